@@ -7,15 +7,19 @@
  * - One part (starts or loads) with given connection counts: `node bench/ensemble.mjs --only loads --at 8,64`
  * - CPU profiles of the three Zooscope servers under load: `node bench/ensemble.mjs --profile DIR`
  *
- * The connections are spread over the three servers. Each keeps 8 requests in flight, and values are 100 bytes. CPU is
- * the CPU time of all three servers per request in µs, which other programs on the machine do not affect.
+ * The connections are spread over the three servers. Each connection keeps 8 requests in flight, and values are 100
+ * bytes. The reported figures are defined as follows:
+ * - CPU is the CPU time of all three servers per request, in µs. Other programs on the machine do not affect it.
+ * - Write downtime starts at kill -9. It ends when the first write sent after the kill is acknowledged. Clients try to
+ *   reconnect every 5 ms.
+ * - Resident memory counts shared pages once per process.
  *
- * Limitations: the three servers and the client share one machine, so its CPUs and its single disk limit the
- * throughput, and no traffic crosses a network. Both ensembles are warmed up before the measurement, but a Java server
- * keeps getting faster for minutes. Write downtime is the time from kill -9 to the acknowledgement of the first write
- * that was sent after it; clients try to reconnect every 5 ms. Resident memory counts shared pages once per process.
- * Three empty Node processes use about 130 MiB, so the target of a quarter of the initial memory of three small Java
- * servers cannot be reached.
+ * Limitations:
+ * - The three servers and the client share one machine. Its CPUs and its single disk limit the throughput, and no
+ *   traffic crosses a network.
+ * - Both ensembles are warmed up before the measurement, but a Java server keeps getting faster for minutes.
+ * - The memory target is a quarter of what three small Java servers use at startup. It cannot be reached, because three
+ *   empty Node processes already use about 130 MiB.
  */
 import { mkdirSync } from 'node:fs';
 import { resolve } from 'node:path';

@@ -27,8 +27,8 @@ async function measureLive() {
   await zk.create('/other', null);
 
   /**
-   * Runs a client for one minute that writes and reads 20 times per second.
-   * @param {boolean} watched
+   * Runs a client for one minute. The client writes and reads 20 times per second.
+   * @param {boolean} watched Whether the health monitor runs at the same time.
    */
   async function measureMinute(watched) {
     let sent = 0;

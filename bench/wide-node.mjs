@@ -31,7 +31,7 @@ const { values } = parseArgs({
 const sizes = values.sizes.split(',').map(Number);
 const runs = Number(values.runs);
 
-/** The time that the window needs to load the stats of its rows and the editor, and to become idle. */
+/** How long to wait for the page to become idle. In this time, the page loads the stats of its rows and the editor. */
 const SETTLE_MS = 4_000;
 
 const queryReceivedCount = async (/** @type {number} */ port) =>
@@ -90,7 +90,8 @@ function scrollThrough(frames) {
 }
 
 /**
- * Clicks an element or types into it, and returns the longest frame until an element matches the selector `until`.
+ * Clicks an element or types into it, and waits until an element matches the selector `until`. Returns the duration of
+ * the longest animation frame during that wait, in milliseconds.
  * @param {{ selector: string, text?: string, until: string }} options
  */
 function measureLongestFrame({ selector, text, until }) {

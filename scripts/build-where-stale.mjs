@@ -79,7 +79,10 @@ export async function buildWhereStale() {
 
 let holdsLock = false;
 
-/** Releases the lock only if this process holds it. When this process exits, another one may own the lock. */
+/**
+ * Releases the lock, but only if this process holds it. This function also runs at process exit, when another process
+ * may already own the lock.
+ */
 function releaseLock() {
   if (!holdsLock) return;
   holdsLock = false;
@@ -95,7 +98,7 @@ function tryAcquireLock() {
   } catch (error) {
     if (/** @type {NodeJS.ErrnoException} */ (error).code !== 'EEXIST') throw error;
     const lockStat = statSync(lockDirectory, { throwIfNoEntry: false });
-    // A lock this old was left behind by a build that was killed.
+    // If the lock is older than BUILD_WAIT_MS, it was left behind by a build that was killed, so remove it.
     if (lockStat !== undefined && Date.now() - lockStat.mtimeMs > BUILD_WAIT_MS) rmdirSync(lockDirectory);
     return false;
   }

@@ -97,7 +97,8 @@ function checkImport(layer, file, target, { specifier, kind }) {
 }
 
 /**
- * Returns the position of a file's folder in FOLDER_ORDER: -1 if it is not listed, and 0 in a layer without an order.
+ * Returns the index of a file's folder in FOLDER_ORDER, or -1 if the folder is not listed there. Returns 0 if the
+ * file's layer defines no folder order.
  * @param {string} file
  */
 function getFolderRank(file) {

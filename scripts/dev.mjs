@@ -53,7 +53,8 @@ const { WEBSOCKET_URL_PATH, SESSION_CHECK_URL_PATH, KEY_EXCHANGE_URL_PATH, FILE_
 const appDirectory = join(devDirectory, 'app');
 const backend = new BackendProcess({ appDirectory, dataDirectory: join(devDirectory, 'data'), log });
 
-// Ctrl-C arrives twice, from the terminal and from npm, so a repeated signal must not cut the shutdown short.
+// One Ctrl-C sends two signals, one from the terminal and one from npm. The handler stays registered, so that the
+// second signal does not interrupt the shutdown.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
   process.on(signal, () => void backend.close().then(() => process.exit(0)));
 }

@@ -1,7 +1,8 @@
 #!/usr/bin/env node
 /**
- * Builds a deb with dpkg-deb from the arguments that electron-builder passes to fpm, so that fpm and its Ruby need not
- * be downloaded. Other formats are passed on to the real fpm. `npm run package` points CUSTOM_FPM_PATH at this script.
+ * A replacement for the packaging tool fpm, so that fpm and its Ruby runtime need not be downloaded. The script takes
+ * the arguments that electron-builder passes to fpm, and builds the deb package with dpkg-deb. For other formats, it
+ * calls the real fpm. `npm run package` sets CUSTOM_FPM_PATH to this script.
  */
 import { execFileSync } from 'node:child_process';
 import { chmodSync, cpSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';

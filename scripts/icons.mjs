@@ -85,8 +85,9 @@ function encodeIcns(entries) {
 }
 
 /**
- * Encodes a small icon as a bitmap for an ico file, because the installer needs that format. The pixels are BGRA, from
- * the bottom row up. A 1-bit mask follows, which stays empty because the alpha channel replaces it.
+ * Encodes a small icon as a bitmap for an ico file, because the installer needs that format. The pixels are in BGRA
+ * order, starting with the bottom row. The format requires a 1-bit transparency mask after the pixels. That mask is all
+ * zeros, because the alpha channel already provides transparency.
  * @param {number} size
  * @param {Buffer} rgba
  */

@@ -1,7 +1,10 @@
 /**
  * `npm run package` builds the desktop packages into dist/. It accepts electron-builder's arguments, such as
- * `--linux deb --arm64`; the default is this system, for both architectures. `--check` only tests the app's archive.
- * A package contains what `npm pack` includes, the keychain and Kerberos bindings, and the updater.
+ * `--linux deb --arm64`. By default, it builds for the current operating system and both CPU architectures. With
+ * `--check`, it only tests the app's archive.
+ *
+ * A package contains the files that `npm pack` includes, the native modules for the keychain and Kerberos, and the
+ * updater.
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -186,8 +189,8 @@ function stageApp(system) {
 }
 
 /**
- * Copies the `kerberos` package from the checkout, without its download and build tools. Its binary therefore works
- * only on the current system and architecture.
+ * Copies the `kerberos` package from this repository's node_modules into the app, without the tools that download or
+ * build its binary. The copied binary works only on the current operating system and architecture.
  * @param {boolean} forThisSystem
  */
 function stageKerberos(forThisSystem) {

@@ -78,7 +78,8 @@ function writeClientTypes() {
 }
 
 async function prepareClone() {
-  // npm runs `prepare` twice: when it installs the clone's dependencies, and when it packs. Skip the first run.
+  // During an install from git, npm runs `prepare` twice. The first run comes when npm installs the dependencies of its
+  // temporary clone, and the second when it packs the clone. Skip the first run.
   if (env['_PACOTE_NO_PREPARE_'] !== undefined) return;
   repairGlobalInstall();
   await buildWhereStale();

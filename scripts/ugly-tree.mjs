@@ -21,8 +21,8 @@ import { PipelinedSession } from './lib/pipelined-session.mjs';
 
 const TTL_MS = 30n * 24n * 3600n * 1000n;
 /**
- * The data size of the largest znodes. By default a server accepts requests of up to 1,048,575 bytes, which must also
- * hold the path, ACL and header.
+ * The data size of the largest znodes. By default, a server accepts requests of up to 1,048,575 bytes. The data is a
+ * little smaller, to leave room for the path, the ACL and the request header.
  */
 const BIG_BYTES = 1_048_575 - 1_500;
 

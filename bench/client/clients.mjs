@@ -25,7 +25,7 @@ const benchDirectory = import.meta.dirname;
 function buildCommandLine(name) {
   if (name === 'kazoo')
     return [process.env['KAZOO_PYTHON'] ?? '/usr/bin/python3', [join(benchDirectory, 'kazoo_load.py')]];
-  // By default, Apache's client rejects a reply larger than 1 MB.
+  // Raise jute.maxbuffer, because by default Apache's Java client rejects a reply larger than 1 MB.
   if (name === 'java')
     return [
       'java',

@@ -1,6 +1,6 @@
 /**
- * Puts a Node.js client under load, with the line protocol that clients.mjs describes. Each client is driven through
- * its cheapest API.
+ * Generates load with one Node.js ZooKeeper client library. The benchmark controls this process through the line-based
+ * protocol that clients.mjs describes. Each library is called through its API with the lowest overhead.
  *
  * Usage: node-load.mjs CLIENT HOST:PORT VALUE_BYTES
  */
@@ -65,7 +65,8 @@ async function openNativeClient() {
     debug_level: ZooKeeper.constants.ZOO_LOG_LEVEL_ERROR,
     host_order_deterministic: false,
   });
-  // Without a higher limit, this client ends its session when a reply takes more than a few socket reads.
+  // Raise `response_counter_limit`. With the default, this client library ends its session when receiving one reply
+  // takes more than a few socket reads.
   client.init({ response_counter_limit: 100_000 });
   await once(client, 'connect');
   return {

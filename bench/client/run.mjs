@@ -28,8 +28,8 @@ const { values } = parseArgs({
 const childCounts = values.names.split(',').map(Number);
 const VALUE_BYTES = 100;
 /**
- * The number of operations that warm up a client before it is measured. JIT warm-up depends on this number, not on the
- * time. A slow client stops earlier, after MAX_WARM_UP_TURNS runs.
+ * The number of operations that a client runs before it is measured. JIT warm-up depends on the number of operations,
+ * and not on elapsed time. A slow client ends its warm-up earlier, after MAX_WARM_UP_TURNS runs.
  */
 const WARM_UP_OPERATIONS = 50_000;
 const MAX_WARM_UP_TURNS = 6;

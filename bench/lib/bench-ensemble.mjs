@@ -104,9 +104,9 @@ export async function startBenchEnsemble(kind, name, nodeOptions = [], settings 
     cpuMicros: () => members.reduce((sum, member) => sum + member.cpuMicros(), 0),
 
     /**
-     * Kills the leader while three clients write, one on each server, and then restarts the killed server.
-     * @returns {Promise<{ leaders: number, followers: number }>} The write downtime in milliseconds of the leader's
-     *   client, and the longest downtime among the followers' clients.
+     * Kills the leader while three clients are writing, one client on each server. Then restarts the killed server.
+     * @returns {Promise<{ leaders: number, followers: number }>} How long the clients could not write, in milliseconds.
+     *   `leaders` is the time for the leader's client, and `followers` is the longest time among the other clients.
      */
     async killLeader() {
       const clients = SERVER_IDS.map((_id, index) => new ContinuousWriter(ports, index));

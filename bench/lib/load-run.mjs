@@ -66,7 +66,8 @@ export async function runLoad(target, overrides) {
 }
 
 /**
- * Creates the znodes that the loads read and set, and the parent of the znodes that the loads create.
+ * Prepares the tree for a load test. Creates the znodes that the test reads and updates, and the parent under which it
+ * creates new znodes.
  * @param {Target} target
  */
 export async function createLoadTestNodes({ ports: [port = 0] }, dataBytes = DATA_BYTES) {

@@ -12,7 +12,7 @@ import {
 } from '../../scripts/golden/raw.mjs';
 
 export const LOAD_TEST_PARENT_PATH = '/bench';
-/** The path of a znode that has `WIDE_NODE_CHILD_COUNT` children. */
+/** The path of a znode that has `MANY_CHILDREN_ZNODE_CHILD_COUNT` children. */
 export const WIDE_NODE_PATH = '/wide';
 export const WIDE_NODE_CHILD_COUNT = 100;
 const NO_NODE = -101;

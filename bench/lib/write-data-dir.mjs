@@ -10,8 +10,8 @@ const TXNS_PER_LOG = 100_000;
 const NODES_PER_PARENT = 1_000;
 const BEGIN_MS = Date.UTC(2026, 0, 1);
 /**
- * The distance between the znodes that consecutive transactions change. It is a prime number, so that every znode is
- * reached.
+ * Each transaction changes the znode whose index is this much higher than in the previous transaction. The step is a
+ * prime number, so that the transactions reach every znode.
  */
 const STRIDE = 7_919;
 

@@ -62,7 +62,8 @@ export async function watchBackend({ root, appDirectory, mainConfig, onBuilt, on
 
 /**
  * Creates a directory with the layout of an installed package. The backend looks for its files next to the nearest
- * package.json. With this directory, it starts its servers from the dev build and never uses the production build.
+ * package.json. So a backend that runs in this directory starts its servers from the dev build, never from the
+ * production build.
  *
  * @param {string} root
  * @param {string} appDirectory

@@ -133,7 +133,8 @@ function createEnvironment(dataDirectory) {
 }
 
 /**
- * Returns the arguments that open the local ensemble. On its first run the backend creates and opens one by itself.
+ * Returns the backend arguments that open the local ensemble. On the first run, no arguments are needed, because the
+ * backend then creates and opens a local ensemble by itself.
  *
  * @param {string} dataDirectory
  */
@@ -141,7 +142,8 @@ function selectLocalEnsemble(dataDirectory) {
   try {
     /** @type {{ name: string, labId: string | null }[]} */
     const profiles = JSON.parse(readFileSync(join(dataDirectory, 'profiles.json'), 'utf8')).profiles;
-    // The backend refuses to start if the name matches more than one connection.
+    // Choose a local ensemble with a unique name. The backend refuses to start if `--connection` matches more than one
+    // saved connection.
     const local = profiles.find(
       ({ name, labId }) => labId !== null && profiles.filter((other) => other.name === name).length === 1,
     );

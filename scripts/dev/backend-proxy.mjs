@@ -1,7 +1,9 @@
 /**
- * Forwards the page's requests from the dev server to the backend, which still checks the token, cookie, key, Host and
- * Origin of each one. The proxy translates only its own token, host and origin. It adds no credentials to any other
- * request, so the backend refuses whatever it would refuse in production.
+ * Forwards the page's requests from the dev server to the backend. The backend still checks the token, cookie, key,
+ * Host and Origin of each request.
+ *
+ * The proxy replaces only the dev server's own token, host and origin with those of the backend. It adds no credentials
+ * to any other request, so the backend refuses the same requests as in production.
  */
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import { request as httpRequest } from 'node:http';
@@ -59,8 +61,8 @@ export class BackendProxy {
   }
 
   /**
-   * Logs the browser in with the backend's current token. It adds the dev server's token and the backend's id to the
-   * redirect URL, where page-reconnect.js reads them.
+   * Logs the browser in with the backend's current token. The backend replies with a redirect. This method adds the dev
+   * server's token and the backend's id to the redirect URL, where page-reconnect.js reads them.
    *
    * @param {IncomingMessage} request
    * @param {ServerResponse} response

@@ -1,6 +1,7 @@
 /**
- * This module is preloaded into the dev server's backend, and shuts it down when its IPC channel closes. Unlike a
- * signal, this allows a clean shutdown on Windows, and it also works when the dev server is killed.
+ * The dev server preloads this module into the backend process. The module shuts the backend down when the IPC channel
+ * to the dev server closes. Unlike a signal, this allows a clean shutdown on Windows. It also works if the dev server
+ * is killed.
  */
 function stop() {
   const hasHandler = process.emit('SIGTERM', 'SIGTERM');

@@ -108,8 +108,8 @@ export async function runJavaClientScenario(recorder, options = [], programArgs 
 }
 
 /**
- * The kazoo calls to record, each with a label. They omit `reconfig`: this server replies with ReconfigDisabled (-123),
- * and kazoo 2.8.0 hangs on that unknown error code.
+ * The kazoo calls to record, each with a label. `reconfig` is not recorded. The test server would reply with
+ * ReconfigDisabled (-123), and kazoo 2.8.0 hangs because it does not know that error code.
  * @type {readonly (readonly [label: string, script: string])[]}
  */
 const KAZOO_STEPS = [

@@ -54,7 +54,10 @@ export function spawnJava(options, args, stdio) {
   return spawnTrackedProcess('java', [...fastStartOptions, ...options, '-cp', getZooKeeperClasspath(), ...args], stdio);
 }
 
-/** The ports returned so far. The OS may offer the same port again until a server binds it. @type {Set<number>} */
+/**
+ * The ports that `findFreePort` has returned. They are remembered because the OS may offer a port again until a server
+ * binds it. @type {Set<number>}
+ */
 const allocatedPorts = new Set();
 
 /** @returns {Promise<number>} */

@@ -26,8 +26,8 @@ import { LOOPBACK_HOST } from './launch.mjs';
  */
 
 /**
- * The byte offset of the sender's sid. In the initial election message it follows the protocol version. In FOLLOWERINFO
- * it follows the type, zxid and length.
+ * The byte offset of the sender's server id in the first message on each port. On the election port, the id follows the
+ * protocol version. On the quorum port (FOLLOWERINFO), it follows the type, the zxid and the length.
  */
 const SID_OFFSET = { election: 8, quorum: 16 };
 /** The maximum number of bytes to record per connection and direction. It is enough to capture every message type. */

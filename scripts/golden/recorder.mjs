@@ -200,7 +200,8 @@ export class RecordingProxy {
     }
     const request = getPendingQueue(pendingByXid, xid).shift();
     if (request === undefined) {
-      // The only reply without a reply header is the reply to a createSession request sent by a client.
+      // The xid matches no request, so this frame has no reply header. Only one reply lacks the header: the reply to a
+      // createSession request that a client sent.
       const createSessionRequest = [...pendingByXid.values()].flat().find((one) => one.opcode === CREATE_SESSION);
       this.#add({
         connection,

@@ -76,8 +76,9 @@ function checkImport(manifests, file, target) {
 }
 
 /**
- * Finds uses of another feature's calls, events and messages. Such a use needs no import, because these names are typed
- * globally. Each name begins with the name of its feature, so this check searches the string literals.
+ * Finds places where a file uses the backend calls, events or UI messages of another feature. The import check misses
+ * them, because their names are plain strings with global types. Each name starts with the name of its feature, so this
+ * check searches the string literals.
  * @param {ReadonlyMap<string, Manifest>} manifests @param {string} file @param {string} text
  */
 function checkNamespaces(manifests, file, text) {

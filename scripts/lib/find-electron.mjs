@@ -1,10 +1,14 @@
-/** Finds the Electron release that scripts/install-electron.sh provides. The desktop tests and packages use it. */
+/**
+ * Finds the Electron release that scripts/install-electron.sh installs. It is used to run the desktop tests and to
+ * build the desktop packages.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 
 /**
- * Warns about an Electron without its graphics libraries, which install-electron.sh removes from conda-forge's copy.
+ * Returns a warning if the Electron in `directory` lacks its graphics libraries. install-electron.sh removes them from
+ * the conda-forge build of Electron.
  * @param {string} directory
  * @returns {string | undefined} The warning, or undefined for a complete release.
  */

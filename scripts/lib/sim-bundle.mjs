@@ -1,7 +1,8 @@
 /**
- * Bundles the ensemble simulator into one plain JavaScript program, so that many seeds run quickly on every core.
- * Source patches can inject bugs. A patch that no longer matches fails the build, so an injected bug cannot silently
- * disappear.
+ * Bundles the ensemble simulator into one plain JavaScript file, so that many simulations can run quickly on all cores.
+ *
+ * A caller can inject bugs by passing text replacements for the source code. If the text to replace is not found, the
+ * build fails. A bug therefore cannot be left out unnoticed.
  */
 import { join } from 'node:path';
 import { build } from 'vite';

@@ -9,7 +9,7 @@ import { relative, sep } from 'node:path';
 
 /** @param {ReportedError} error */
 function describeError({ message = 'An error without a message', stack = '', diff }) {
-  // The stack of a timeout does not contain its message.
+  // For a timeout error, Vitest's stack trace does not include the error message, so prepend the message.
   const lines = (stack.includes(message) ? stack : `${message}\n${stack}`).split('\n');
   const ownFrames = lines.filter((line) => !/^\s+at .*(node_modules|<anonymous>\)$)/.test(line));
   return [...ownFrames, ...(typeof diff === 'string' ? [diff] : [])].join('\n');

@@ -245,8 +245,8 @@ function decodeAction(request: ServerRequest): AuditedAction | null {
 const formatAclList = (acl: readonly Acl[]): string => acl.map(formatAcl).join('');
 
 /**
- * Maps each path that a multi creates to the name of its create mode. The keys are the requested paths, so the final
- * path of a sequential znode has no entry.
+ * Returns the name of the create mode for each path that a multi creates. The keys are the paths in the request. So a
+ * sequential znode cannot be looked up by its final path, which includes the sequence number.
  */
 function mapCreateModesByPath(request: ServerRequest): ReadonlyMap<string, string | undefined> {
   return new Map(

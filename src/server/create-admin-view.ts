@@ -1,4 +1,4 @@
-/** Builds the view of a running server that the admin commands use. */
+/** Builds the `AdminView`, through which the admin commands access the state of a running server. */
 
 import type { EnsembleAdminView } from './admin/ensemble-view.ts';
 import type { AdminView, ConnectionExpiryBucket, AdminConnectionView, DirectorySizes } from './admin/admin-view.ts';

@@ -63,8 +63,8 @@ export class ServerHousekeeping {
     const { sessions, localSessions } = this.#deps;
     this.#repeat('sockets', SOCKET_SWEEP_MS, () => this.#closeIdleConnections());
     if (sessions !== null) {
-      // Close unknown sessions that still own ephemeral znodes. Nothing else would delete those znodes
-      // (ZooKeeperServer.loadData).
+      // An ephemeral znode may belong to a session that this server no longer knows. Close such sessions, because
+      // nothing else would delete their znodes (ZooKeeperServer.loadData).
       for (const owner of this.#deps.ownersWithoutSession()) this.#deps.requests.expire(owner);
       this.#armExpiry('expiry', sessions);
       this.#repeat('containers', containerCheckMs, () => this.#deleteExpiredNodes());

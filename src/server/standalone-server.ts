@@ -159,7 +159,7 @@ export class StandaloneServer {
     return this.#ports?.host ?? '';
   }
 
-  /** The view of this server for admin commands. */
+  /** The server state that admin commands read. */
   get view(): AdminView {
     return this.#instance.serving.view;
   }
@@ -246,8 +246,9 @@ export class StandaloneServer {
     await previous.syncProcessor.close();
     previous.serving.closeAll();
     const zxid = previous.database.tree.lastZxid + 1n;
-    // Clients must never see the zxid decrease. Skipping a zxid also leaves a gap in the log, so that recovery cannot
-    // mistake the old transactions for this state's history.
+    // Give the restored tree a zxid above the previous tree's, because clients must never see the zxid decrease. The
+    // skipped zxid also leaves a gap in the log. Recovery then cannot mistake the old transactions for the history of
+    // the restored tree.
     if (database.tree.lastZxid < zxid) database.tree.lastZxid = zxid;
     const next = this.#createInstance(database);
     try {

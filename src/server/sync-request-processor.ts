@@ -1,7 +1,7 @@
 /**
- * Writes transactions to the log in order, with one fsync for all that arrived during the previous fsync
- * (SyncRequestProcessor). It also takes periodic snapshots in the background. `onDurable` reports a zxid only after it
- * is on disk.
+ * Writes transactions to the log in order (SyncRequestProcessor). Transactions that arrive during one fsync share the
+ * next fsync. `onDurable` reports a zxid only after its transaction is on disk. The processor also takes periodic
+ * snapshots in the background.
  */
 
 import type { Clock } from '../core/base/clock.ts';
@@ -126,8 +126,8 @@ export class SyncRequestProcessor {
   }
 
   /**
-   * Takes a snapshot for an administrator, after any snapshot in progress has finished. It is uncompressed and ends
-   * with the last zxid.
+   * Takes a snapshot that an administrator has requested. If another snapshot is being written, the method first waits
+   * for it. The new snapshot file is uncompressed, and has the last processed zxid at its end.
    *
    * @throws StorageError if the snapshot cannot be written.
    */
@@ -167,7 +167,8 @@ export class SyncRequestProcessor {
   /** Waits until all appended transactions are durable, and then closes the log. */
   async close(): Promise<void> {
     while (this.#running !== null || this.#snapshot !== null) await (this.#running ?? this.#snapshot);
-    // Ignore late appends, such as those from timers, because another processor may take over this directory.
+    // From now on, ignore appends, such as those from late timers. Another SyncRequestProcessor may soon write to the
+    // same data directory.
     this.#closed = true;
     await this.#deps.log.close();
   }
@@ -241,7 +242,8 @@ export class SyncRequestProcessor {
     try {
       await this.#writeSnapshot(this.#options);
     } catch (error) {
-      // The log still has all transactions, so the server can continue and retry later.
+      // A failed snapshot is not fatal, because the transaction log still has all transactions. The server continues
+      // and tries again later.
       this.#deps.stats.count('snapshot_error_count');
       this.#deps.logger.log('error', 'a snapshot could not be written', { error });
     }

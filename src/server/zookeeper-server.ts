@@ -1,7 +1,7 @@
 /**
- * Serves clients in one role, and owns the sessions, watches and request processors. A standalone server keeps one
- * instance, while an ensemble member creates one per epoch. It performs the role's effects in the order persist, send,
- * apply, answer.
+ * Serves clients in one role, such as leader or follower, and owns the sessions, watches and request processors. A
+ * standalone server has one instance, and an ensemble member has one per epoch. The role's actions run in this order:
+ * persist, send, apply, answer.
  */
 
 import type { ErrorCode } from '../core/model/error-code.ts';
@@ -50,8 +50,8 @@ export interface ZooKeeperServerDeps {
   readonly configText: string;
   readonly port: () => number;
   /**
-   * Returns the TLS port (-1 if there is none) and the number of handshakes in progress. It may be omitted if TLS is
-   * not used.
+   * Provides the TLS port (-1 if there is none) and the number of handshakes in progress. A server without TLS may omit
+   * this option.
    */
   readonly tls?: { readonly port: () => number; readonly handshakes: () => number };
   /** Returns the ensemble state for admin commands. It is absent on a standalone server. */
@@ -68,12 +68,12 @@ export interface ServerRoleOptions {
    * deletes containers.
    */
   readonly expires: SessionExpiryQueue | null;
-  /** Whether local writes that violate an ACL are rejected before they consume a transaction. */
+  /** Whether a local client's write that violates an ACL is rejected early, so that it gets no zxid. */
   readonly checksAclsEarly?: boolean;
   /** Whether the server accepts only read-only clients, with local sessions, and rejects all writes. */
   readonly readOnly?: boolean;
   readonly createRole: (access: AccessControl) => ServerRole;
-  /** Delivers the role's messages to the ensemble. It is absent if the server is not part of a quorum. */
+  /** Sends the role's messages to other ensemble members. It is omitted if the server is not part of a quorum. */
   readonly send?: (message: ServerRoleOutboundMessage) => void;
   /** Asks the leader whether a session is alive. It is null if this server tracks all sessions itself. */
   readonly revalidate: SessionRevalidator | null;
@@ -83,7 +83,7 @@ export interface ServerRoleOptions {
    */
   readonly voters?: () => number;
   /**
-   * Whether local requests pass through LocalSessionUpgrader before they reach the role, as they do on ensemble
+   * Whether LocalSessionUpgrader preprocesses the requests of this server's own clients. This is true on ensemble
    * members.
    */
   readonly upgradesSessions: boolean;
@@ -111,7 +111,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
   readonly #voters: (() => number) | undefined;
   #stopping = false;
 
-  /** @throws ConfigError if the JAAS file is invalid, MD5 is unavailable, or an enforced scheme is unknown. */
+  /** @throws ConfigError for an invalid JAAS file, unavailable MD5, or an unknown enforced auth scheme. */
   constructor(deps: ZooKeeperServerDeps, role: ServerRoleOptions) {
     const { settings, environment, database } = deps;
     this.#deps = deps;
@@ -146,7 +146,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
     });
   }
 
-  /** The view of this server for admin commands. */
+  /** The server state that admin commands can access. */
   get view(): AdminView {
     return this.#view;
   }
@@ -218,7 +218,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
     this.perform(this.#role.step({ kind: 'durable', zxid }));
   }
 
-  /** Performs the role's effects. */
+  /** Carries out the actions that the server's role has requested: log, send, apply and reply. */
   perform(effects: ServerRoleEffects): void {
     const { database, stats, environment } = this.#deps;
     for (const txn of effects.persist) this.#deps.persist(txn);
@@ -238,7 +238,8 @@ export class ZooKeeperServer implements ClientConnectionOwner {
   }
 
   /**
-   * Passes a request to the role. The request was either forwarded by a learner or has already been preprocessed here.
+   * Passes a request to the server's role. The request was forwarded by a learner, or is local and already
+   * preprocessed.
    */
   submit(request: ServerRequest): void {
     const { clock } = this.#deps.environment;
@@ -254,8 +255,8 @@ export class ZooKeeperServer implements ClientConnectionOwner {
   }
 
   /**
-   * Checks a request on arrival. A read's session is checked now, as in PrepRequestProcessor, so a later closeSession
-   * does not fail a waiting read. A write gets only the eager ACL check here.
+   * Checks a request on arrival. For a write, only the eager ACL check runs. For a read, the session is checked now (as
+   * in PrepRequestProcessor), so that a later closeSession cannot make the queued read fail.
    */
   #precheck(request: ServerRequest): ServerRequest {
     if (request.refusal !== undefined || request.local === true) return request;

@@ -258,8 +258,8 @@ describe('events', () => {
     }
     const names = new Set(harness.events.map(({ name }) => name));
     const missing = (Object.keys(EVENTS) as EventName[]).filter((name) => !names.has(name));
-    // This test does not trigger these events. They need damaged files, monitoring, scans, the console, the playground,
-    // prompts from a route or a desktop window.
+    // This test cannot trigger the events listed below. They occur only with damaged files, health monitoring, scans,
+    // the console, the playground, SSH prompts or a desktop window.
     expect(missing.toSorted()).toEqual([
       'app.notice',
       'comparisons.race',

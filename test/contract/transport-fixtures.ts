@@ -1,6 +1,6 @@
 /**
- * Wraps the transports between the renderer and the host in one interface, so that they can share tests. The desktop
- * tests cover Electron's IPC.
+ * Gives each transport between the renderer and the backend the same interface, so that the same tests can run on all
+ * of them. Electron's IPC is not included, because the desktop tests cover it.
  */
 
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';

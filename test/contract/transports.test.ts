@@ -172,8 +172,8 @@ describe.each(TEST_TRANSPORTS)('$name', (kind) => {
     await vi.waitFor(() => expect(dispatchers.running.size).toBe(1));
     for (let n = 1n; n <= 100n; n++) dispatchers.emit('tick', n);
     const seenBefore = await after;
-    // The reply was sent after the first tick, so the first tick must arrive before the reply. The later ticks may
-    // arrive after it.
+    // The reply was sent after the first `tick` event, so that event must arrive before the reply. Later events may
+    // arrive after the reply.
     expect(seenBefore[0]).toBe(1n);
     await vi.waitFor(() => expect(seen).toHaveLength(100));
     expect(seen).toStrictEqual(Array.from({ length: 100 }, (_, i) => BigInt(i + 1)));

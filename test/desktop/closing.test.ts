@@ -1,4 +1,7 @@
-/** Unsaved edits in real Electron: the prompt before the window closes, and the recovery from a renderer crash. */
+/**
+ * Tests how the app handles unsaved edits in real Electron: the prompt before the window closes, and the recovery after
+ * a renderer crash.
+ */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

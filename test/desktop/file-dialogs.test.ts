@@ -82,7 +82,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'file dialogs in Electron', (
     const button = dialog.getByRole('button', { name: 'Export 1 connection' });
     await button.click();
     await saveTo(file);
-    // Cancel is the default, and leads back to the save dialog.
+    // In the dialog that asks whether to replace the file, Return selects Cancel. That leads back to the save dialog.
     await pressKeysInNativeDialog(session, REPLACE, 'Return');
     await pressKeysInNativeDialog(session, SAVE, 'Escape');
     expect(readFileSync(file, 'utf8')).toBe(OLD_CONTENTS);

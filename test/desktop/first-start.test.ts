@@ -1,4 +1,4 @@
-/** The first start of the app in real Electron. */
+/** Tests the first start of the app, in a real Electron process. */
 
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';

@@ -149,7 +149,8 @@ describeWithPrerequisites(['electron', 'desktop'], 'the page in Electron', () =>
     await navigateToNode(page, '/zookeeper');
   });
 
-  // This test is last, because Playwright keeps waiting for a navigation that Electron has cancelled.
+  // This test must run last. Electron cancels the navigation, but Playwright keeps waiting for it, which would block
+  // later tests.
   test('cannot navigate away, and is still served after the attempt', async () => {
     await page.evaluate((url) => location.assign(url), listenerUrl);
     await waitForLog(`a page was not let go to ${listenerUrl}`);

@@ -30,7 +30,9 @@ import { openSavedConnection } from './support/window.ts';
 
 const EDIT = { undo: 0, redo: 1, cut: 2, copy: 3, paste: 4, selectAll: 5 };
 const HELP = { manual: 0, shortcuts: 1, about: 4 };
-/** A 768-pixel screen, less the title bar and the menu bar. */
+/**
+ * The height that is available on a screen that is 768 pixels high, after subtracting the title bar and the menu bar.
+ */
 const MAX_MENU_HEIGHT = 710;
 const PATH = '/greeting';
 

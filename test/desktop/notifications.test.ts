@@ -1,4 +1,7 @@
-/** What the app shows outside its window: notifications, sleep inhibition, the log file and the report details. */
+/**
+ * Tests what the app does outside its window: showing notifications, preventing system sleep, writing the log file and
+ * providing details for a bug report.
+ */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

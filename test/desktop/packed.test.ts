@@ -1,6 +1,7 @@
 /**
- * The desktop packages in real Electron. The first suite runs on Linux, macOS and Windows; the others need Linux.
- * The packages are built once for this file, unless ZOOSCOPE_PACKAGES names a directory that has them.
+ * Tests the desktop packages with real Electron. The first suite runs on Linux, macOS and Windows, and the other suites
+ * need Linux. The packages are built once for this file, unless ZOOSCOPE_PACKAGES names a directory that already
+ * contains them.
  */
 
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
@@ -215,7 +216,8 @@ function testInstalledDeb(): void {
 
   test('starts from its desktop entry, and edits a znode on an Apache server', async () => {
     expect(execFileSync('desktop-file-validate', [DESKTOP_ENTRY], { encoding: 'utf8' })).toBe('');
-    // A desktop entry takes no flags, so the test launches a copy that adds them to the Exec line.
+    // Flags cannot be passed when a .desktop file is launched. So the test launches a copy of the file that has the
+    // flags in its Exec line.
     const port = await pickFreePort();
     const flags = [...CHROMIUM_FLAGS, `--remote-debugging-port=${port}`].join(' ');
     const entry = join(session.home, 'zooscope.desktop');

@@ -1,4 +1,4 @@
-/** What survives a restart of the app: local servers, the window's position and saved passwords. */
+/** Tests that local servers, the window's position and saved passwords survive a restart of the app. */
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';

@@ -101,8 +101,8 @@ describeWithPrerequisites(['electron', 'desktop'], 'links, files and a second la
   test('a file that is given while the first instance is still starting is not lost', async () => {
     await app.stop();
     dataDirectory = createDataDirectoryWithProfile(session, servers.connectString);
-    // The app reads window.json just before it creates its window. Making the file a named pipe blocks the startup
-    // there until the test writes to it.
+    // Pause the startup just before the app creates its window. The app reads window.json at that point, so make that
+    // file a named pipe. The read then blocks until the test writes to the pipe.
     const windowState = join(dataDirectory, 'window.json');
     await session.run('mkfifo', [windowState]);
     const launching = launchApp(session, { dataDirectory });

@@ -52,7 +52,8 @@ describeWithPrerequisites(['electron', 'desktop'], 'a start that fails', () => {
     const damaged = `${appDirectory}-damaged`;
     execFileSync('cp', ['-alT', appDirectory, damaged]);
     const index = join(damaged, 'out/renderer/index.html');
-    // The file is a hard link to the real build, so it must be replaced and not modified.
+    // The file is a hard link to the file in the real build. Delete it first, because writing to it would damage the
+    // real build.
     rmSync(index);
     writeFileSync(index, '', { mode: 0 });
     const dataDirectory = createDataDirectoryWithProfile(session, servers.connectString);

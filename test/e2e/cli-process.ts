@@ -18,7 +18,10 @@ export interface CliProcess {
   readonly ended: Promise<number | string>;
 }
 
-/** Starts the command with `home` as its data directory. It has no display unless `env` sets one. */
+/**
+ * Starts the `zooscope` command with `home` as its data directory. DISPLAY and WAYLAND_DISPLAY are removed from its
+ * environment, unless `env` sets them.
+ */
 export function spawnCli(
   home: string,
   args: readonly string[],

@@ -1,5 +1,6 @@
 /**
- * Tests the comparison of consensus protocols in the browser. lock-comparison.soak.test.ts tests the lock comparison.
+ * Browser test of the page that compares consensus protocols. The page that compares locks is tested in
+ * lock-comparison.soak.test.ts.
  */
 
 import { expect, test } from 'vitest';

@@ -21,7 +21,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
   const suite = setUpBrowserSuite();
   const submit = (dialog: Locator): Locator => dialog.getByRole('button', { name: 'Create', exact: true });
 
-  /** Opens the app, logged in as the user of the suite's other client. */
+  /** Opens the app and logs in with the same digest user as the test's own ZooKeeper client. */
   async function openAuthenticated(connect?: string) {
     const { page, app } = await suite.open(connect);
     await getTreeRow(page, '/').waitFor();

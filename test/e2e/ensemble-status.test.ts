@@ -21,7 +21,10 @@ import {
   getStatusLine,
 } from './support/workbench.ts';
 
-/** Writes a data directory with two changes. The second one either creates a znode or only sets a value. */
+/**
+ * Creates a data directory by running two writes on a server. The first write creates `/a`. The second creates `/b` if
+ * `createsSecond` is true, and otherwise sets the data of `/a`.
+ */
 async function writeHistory(dataDir: string, createsSecond: boolean): Promise<void> {
   await using server = await startEmbeddedStandalone({ dataDir });
   const client = await connect(server.connectString);
@@ -46,7 +49,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
       servers: 3,
       dataDirs: await writeDivergedData(folder),
       jvm: ['-Dzookeeper.digest.enabled=false'],
-      // With this syncLimit, the leader counts the paused follower as synced for the whole test.
+      // The test pauses a follower. With this long syncLimit, the leader keeps reporting that follower as synced until
+      // the test ends.
       config: { syncLimit: '1200' },
     });
     onTestFinished(() => ensemble.stopAll());

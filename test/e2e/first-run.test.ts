@@ -57,7 +57,8 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
         .textContent()) ?? '',
     );
     expect(await otherClient.children('/')).toContain('samples');
-    // The sample workers are real clients: three sessions own the znodes of the lock that the overview shows.
+    // The demo workers are real ZooKeeper clients. Check that three different sessions own the znodes of the lock that
+    // the overview page shows.
     await retryUntilPasses(async () => {
       const contenders = (await otherClient.children('/locks/nightly-report')).sort();
       const owners = await Promise.all(contenders.map((name) => otherClient.exists(`/locks/nightly-report/${name}`)));
@@ -132,7 +133,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     await page.getByText('Empty: zero bytes. That is not the same as null.').waitFor();
     await getNodeView(page, '/samples/empty').getByRole('button', { name: 'Set to null' }).click();
     await saveNodeValue(page, '/samples/empty');
-    // kazoo returns None for null data, which the driver passes on as null.
+    // kazoo returns None for null data, and the test's kazoo wrapper converts None to null.
     expect((await otherClient.get('/samples/empty')).data).toBeNull();
     await getNodeView(page, '/samples/empty').getByRole('button', { name: 'Set to empty' }).click();
     await saveNodeValue(page, '/samples/empty');
@@ -187,7 +188,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     await otherClient.delete('/made/plain/below');
     await feedEntry(feed, 'deleted', '/made/plain/below').waitFor();
     await captureScreenshot(page, 'watch-and-feed');
-    // New events must not scroll the expanded values out of view.
+    // While an entry in the event feed is expanded, new events must not scroll its values out of view.
     await feed.getByRole('button', { name: 'Show the values' }).first().click();
     for (let index = 0; index < 60; index++)
       await otherClient.create(`/made/plain/n${index}`, '').then(() => otherClient.delete(`/made/plain/n${index}`));

@@ -92,7 +92,8 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
       expect(lines).toContain('theirs');
     });
     await captureScreenshot(page, 'history-node');
-    // Each read updates the connection's counters. That update must not trigger another read.
+    // Check that the UI is not caught in a read loop. Each read updates the connection's request counters, and that
+    // update must not trigger another read.
     const api = await app.api();
     const connectionId = (await api.call('connections.list', {}))[0]?.connectionId ?? '';
     const countReads = async (): Promise<number> =>

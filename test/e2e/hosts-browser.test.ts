@@ -4,7 +4,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-// The `ws` class has an alias, because `WebSocket` means the browser's class in functions that run in the page.
+// Import the class from `ws` under another name. Functions that run in the page need `WebSocket` to mean the browser's
+// class.
 import { WebSocket as NodeSocket } from 'ws';
 import { decodeMessagePackFrame, encodeMessagePackFrame } from '../../src/app/node/message-pack.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
@@ -47,7 +48,10 @@ describeWithPrerequisites(['chromium'], 'the web host in Chromium', () => {
   afterEach(() => context.close());
 
   const origin = (): string => new URL(address).origin;
-  /** Opens the printed URL and waits until the page has fetched its key, which happens after the load event. */
+  /**
+   * Opens the login URL that the app printed. Then waits until the page has fetched and stored its access key, which
+   * happens after the load event.
+   */
   const logIn = async (): Promise<void> => {
     await page.goto(address);
     await page.waitForFunction(() => localStorage.getItem('zooscope.key') !== null);

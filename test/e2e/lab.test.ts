@@ -1,4 +1,7 @@
-/** Tests the Lab's controls in a browser, on three real servers. The lab-walkthroughs files run the walkthroughs. */
+/**
+ * Tests the Lab's controls in a browser, on three real servers. The walkthroughs are tested in the files named
+ * lab-walkthroughs*.
+ */
 
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
@@ -163,7 +166,7 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
           /kill (followerB)\n[^]*stop \1\n[^]*start \1\n[^]*cut \1 ([a-z]+[A-Z])\n[^]*partition \1 [a-z]+[A-Z],\2\n[^]*heal\n/,
         );
       await script.fill('name follower as one\nname follower as other\nslow one other 1ms\nwait 2s\nheal');
-      // The second run checks that the script can redefine its server names.
+      // Run the script twice, to check that the second run can assign the same server names again.
       for (let run = 0; run < 2; run++) {
         await clickButton('Run');
         await page.getByText('Step 4 of 5: wait 2s').waitFor();

@@ -18,8 +18,8 @@ import {
 } from './support/workbench.ts';
 
 /**
- * Returns the English messages without parameters whose Chinese text differs. Single lowercase words are excluded,
- * because they can also be protocol names.
+ * Returns the English messages that differ from their Chinese translation. Messages with parameters are excluded.
+ * Single lowercase words are also excluded, because they can be protocol names that appear in every language.
  */
 function listTranslatedEnglishMessages(english: object, chinese: object): string[] {
   return Object.entries(english).flatMap(([key, text]: [string, unknown]) => {
@@ -121,7 +121,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
       await suite.other.create(path, '{"limit": 10}');
       const { page } = await suite.open(undefined, {}, { theme });
       const checkAccessibility = async (screenName: string): Promise<void> => {
-        // Only contrast depends on the theme, and `findLowContrastTexts` checks it much faster than axe.
+        // The regular suite runs the slow axe check only in the light theme. Only contrast depends on the theme, and
+        // `findLowContrastTexts` checks contrast much faster than axe.
         if (theme === 'light' || isSoak) expect(await findAxeViolations(page), screenName).toEqual([]);
         expect(await findLowContrastTexts(page), screenName).toEqual([]);
       };

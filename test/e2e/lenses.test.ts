@@ -33,8 +33,8 @@ import { retryUntilPasses, navigateToNode, waitUntilConnected, getTreeRow } from
 const VIEWPORT = { width: 1440, height: 900 };
 const EVENTS_TABLE_PATH = '/clickhouse/tables/01/events';
 /**
- * Patroni's status znode must be created before its member znodes. The lens reports lag only if a member's znode is
- * newer than the status.
+ * Patroni's status znode must be created before the member znodes, because the Patroni lens reports lag only if a
+ * member's znode is newer than the status znode.
  */
 const PATRONI_STATUS_NODES = { '/service/orders/status': persistentZnode() };
 const WIDE_NODES = {

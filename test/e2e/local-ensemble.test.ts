@@ -211,7 +211,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await clickEnsembleAction(page, 'Local ensemble', 'Stop…');
     await page.getByRole('alertdialog').getByRole('button', { name: 'Stop' }).click();
     await ensembleItem(page).getByRole('status').getByText('stopped', { exact: true }).waitFor();
-    // With wrong election ports for their peers, the servers cannot elect a leader.
+    // Make the start hang: give each server wrong election ports for its peers, so that no leader is elected.
     const files = readdirSync(join(app.home, 'servers'))
       .flatMap((name) => [1, 2, 3].map((id) => join(app.home, 'servers', name, `server-${id}`, 'zoo.cfg')))
       .filter((file) => existsSync(file) && readFileSync(file, 'utf8').includes('server.3='));

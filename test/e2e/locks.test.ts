@@ -39,7 +39,10 @@ const createInstanceJson = (name: string, id: string, port: number): string =>
     enabled: true,
   });
 
-/** Sets up two clients in a deadlock, clients that wait for a holder that will be killed, services and an election. */
+/**
+ * Creates the test data: two deadlocked clients, some registered services and an election. It also adds clients that
+ * wait for a lock whose holder the test will kill.
+ */
 const SETUP_SCRIPT = `
 import threading, time
 clients = {}

@@ -94,11 +94,11 @@ describeWithPrerequisites(
 
     test('edits and saves JSON', async () => {
       const { page } = opened;
-      // Showing the value formatted does not mark it as edited.
+      // Switching to the formatted view must not mark the value as edited.
       await getNodeView(page, '/a/b').getByRole('radio', { name: 'Formatted' }).click();
       await waitForEditorText(page, '/a/b', /\n {2}"limit": 10/);
       expect(await getEditedBadge(page, '/a/b').count()).toBe(0);
-      // An edit in the formatted view keeps the stored value on one line.
+      // The value is stored on one line. It must stay on one line after an edit in the formatted view.
       await page.getByRole('textbox', { name: 'Data of /a/b, formatted' }).focus();
       for (const key of ['Control+Home', 'ArrowDown', 'End', 'Enter']) await page.keyboard.press(key);
       await page.keyboard.type('"new": 1,');
@@ -195,7 +195,8 @@ describeWithPrerequisites(
       await tab.getByText('no majority').waitFor({ timeout: 30_000 });
       await getStatusLine(page).getByText('1 of 3 up: no majority, nothing can be written').waitFor();
       await page.getByRole('alert').getByText('1 of 3 up: no majority, nothing can be written').waitFor();
-      // The app may poll the last server before that server notices that the others are gone.
+      // The app may poll the surviving server before that server notices that the other two are down. One extra
+      // announcement is therefore allowed.
       const transientAnnouncement = 'orders: It serves, but only 1 of 3 can be reached from here';
       await retryUntilPasses(() =>
         expect(announcements.filter((text, index) => index !== 1 || text !== transientAnnouncement)).toEqual([

@@ -1,6 +1,7 @@
 /**
- * Tests the app's messages and fixes for an ensemble in containers: its host names do not resolve on this machine, its
- * membership changes, and it loses its quorum.
+ * Tests how the app handles an ensemble that runs in containers. The ensemble's host names do not resolve on this
+ * machine, its membership changes, and it loses its quorum. The tests check the messages and the fixes that the app
+ * offers.
  */
 
 import type { Page } from 'playwright-core';
@@ -80,10 +81,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemb
     await warningToast.waitFor({ state: 'detached' });
   });
 
-  /**
-   * Returns the id of the server that the app is connected to, then the two other ids. The last one is never the
-   * leader.
-   */
+  /** Returns three server ids. The first is the server that the app is connected to. The third is never the leader. */
   async function getServerIds(): Promise<[here: number, other: number, spare: number]> {
     const [state] = await (await app.api()).call('connections.list', {});
     const currentId = ensemble.servers.find(({ connectString: address }) => address === state?.server)?.id as number;
@@ -116,8 +114,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemb
     const [currentId, otherId] = remainingIds;
     await server(otherId).kill();
     await retryUntilPasses(async () => expect(await server(currentId).mode()).toBe('read-only'));
-    // A server without a quorum keeps only local sessions, and it drops the old ones when it loses the quorum. The app
-    // then opens a new session automatically.
+    // When the server loses its quorum, it drops the existing sessions and accepts only local sessions. The app then
+    // opens a new session automatically.
     await page.getByRole('alert').filter({ hasText: 'This server has lost its quorum' }).waitFor();
     await page.getByRole('treeitem', { name: 'zookeeper' }).waitFor();
     await captureScreenshotVariants(app, page, 'ensemble-read-only');

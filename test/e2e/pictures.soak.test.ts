@@ -1,6 +1,7 @@
 /**
- * Goes through the scenes that the README shows, on a first run. If ZOOSCOPE_PICTURES names a folder, the screenshots
- * and animation frames are saved there. `npm run pictures` sets it, and then compresses the images.
+ * Performs the scenarios that the README's pictures show, starting from the app's first launch. If ZOOSCOPE_PICTURES
+ * names a folder, the screenshots and animation frames are saved there. `npm run pictures` sets that variable, runs
+ * this test, and then compresses the images.
  */
 
 import { appendFileSync } from 'node:fs';

@@ -21,7 +21,8 @@ describeWithPrerequisites(['chromium'], 'the lock playground', () => {
 
   captureScreenshotOnFailure(() => opened?.page);
   beforeAll(async () => {
-    // The crashed client's session must expire soon, but not before the test has checked the waiting state.
+    // The test crashes a lock holder and waits for its session to expire, so the session timeout is short. It is still
+    // long enough for the test to see the other client waiting first.
     servers = await startEmbeddedStandalone({ config: { maxSessionTimeout: '4000' } });
     app = await startWebApp(servers.connectString);
     opened = await openAppPage(app.url, { width: 1280, height: 720 });

@@ -1,6 +1,7 @@
 /**
- * Tests connecting to a production ensemble behind an SSH bastion, where the servers require TLS and SASL and their
- * certificates are checked by host name. It starts from pasted client settings, and checks that no password leaks.
+ * Tests connecting to a production ensemble behind an SSH bastion. The servers require TLS and SASL, and the host names
+ * in their certificates are verified. The test starts by pasting client settings, and ends by checking that no password
+ * has leaked.
  */
 
 import { writeFileSync } from 'node:fs';
@@ -80,8 +81,8 @@ describeWithPrerequisites(
       opened.page.on('websocket', (socket) =>
         socket.on('framereceived', ({ payload }) => recordTraffic('what the page was sent', payload)),
       );
-      // Reload the page so that its WebSocket traffic is recorded. Wait until it has rendered first, because only then
-      // has it stored its login key.
+      // The WebSocket opened before the listeners above were added, so reload the page to record its traffic. First
+      // wait until the page has rendered, because only then has it stored its login key.
       await opened.page.getByRole('button', { name: 'Start page' }).waitFor({ timeout: 60_000 });
       await opened.page.reload();
     }, 120_000);
@@ -195,7 +196,8 @@ describeWithPrerequisites(
       await steps.getByText('with a certificate that you accepted').waitFor();
       await steps.getByText('It works, with a warning.').waitFor();
       await captureScreenshotVariants(app, page, 'mistake-accepted');
-      // Withdraw the accepted certificate, and save the connection with the wrong CA.
+      // Remove the exception that was just granted for the server's certificate. Then save the connection while it
+      // still trusts the wrong CA.
       await dialog
         .getByRole('button', { name: `No longer accept the certificate of ${SERVER_HOST}:${securePort}` })
         .click();
@@ -287,7 +289,8 @@ describeWithPrerequisites(
         { where: 'the page', bytes: Buffer.from(pageState) },
         { where: 'what was printed', bytes: Buffer.from(app.getOutput()) },
       ];
-      // As a control, the search must find the host name, which is not secret, in each of these sources.
+      // First prove that the leak search works. The host name is not secret, so the search must find it in each source
+      // listed below.
       const hostNameMatches = findPasswordLeaks([SERVER_HOST], allTraces).join('\n');
       for (const where of ['profiles.json', 'exports', 'what the page was sent', 'the page'])
         expect(hostNameMatches).toContain(where);

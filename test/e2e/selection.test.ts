@@ -16,8 +16,8 @@ import {
 } from './support/workbench.ts';
 
 /**
- * Starts a proxy that closes the connection instead of delivering the first reply after a request that contains
- * `marker`.
+ * Starts a proxy that loses one reply. It forwards the first request that contains `marker`, and then closes the
+ * connection when the next reply arrives.
  */
 async function startReplyDropper(port: number, marker: string): Promise<{ address: string; dropped: () => boolean }> {
   let state: 'waiting' | 'sent' | 'dropped' = 'waiting';

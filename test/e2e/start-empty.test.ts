@@ -1,4 +1,7 @@
-/** Tests the start page without any connection or local ensemble. It must still offer to create one with options. */
+/**
+ * Tests the start page when there is no saved connection and no local ensemble. The page must still let the user create
+ * a local ensemble with custom options.
+ */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';

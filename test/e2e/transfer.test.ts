@@ -84,7 +84,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     expect(await importDialog.getByLabel('File on this machine').inputValue()).toBe(
       join(app.home, 'exports', 'away-2.jsonl.gz'),
     );
-    // The target defaults to the path that was exported, not to the selected znode, but the user can switch.
+    // The import path defaults to the path that was exported, and not to the selected znode. The user can switch
+    // between the two.
     await retryUntilPasses(async () => expect(await target.inputValue()).toBe('/away'));
     await captureScreenshotVariants(app, page, 'transfer-import');
     await importDialog.getByRole('button', { name: 'Here: /back/away' }).click();
@@ -121,7 +122,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     expect(await copyDialog.getByRole('button', { name: 'Copy 21 nodes' }).isDisabled()).toBe(true);
     await captureScreenshotVariants(app, page, 'transfer-preview-stops');
 
-    // Create a conflict after the preview, so that the running job stops and needs another conflict policy.
+    // Remove the conflict for the preview, and create it again afterwards. The running job must then stop and ask for
+    // another conflict policy.
     await suite.other.delete('/onto/features');
     await copyDialog.getByRole('button', { name: 'Change the settings' }).click();
     await copyDialog.getByRole('button', { name: 'Preview' }).click();

@@ -122,7 +122,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     await banner.waitFor({ state: 'detached' });
     expect(await readDisplayedSessionId(page)).not.toBe(session);
     await waitForEditorText(page, path, 'hours of typing');
-    // The new session owns no ephemeral znodes, so the app replaces it without asking.
+    // Expire the session again. This time it owns no ephemeral znodes, so the app opens a new session without asking
+    // the user.
     const second = await expireSession();
     await retryUntilPasses(async () => expect(await readDisplayedSessionId(page)).not.toBe(second));
     await waitUntilConnected(page);
@@ -173,7 +174,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     const tryNow = notConnectedView.getByRole('button', { name: 'Try now' });
     await tryNow.click({ trial: true });
     await network.heal();
-    // An automatic retry may connect first and remove the button, so the click must not wait for it.
+    // An automatic retry may connect first and remove the button. So click the button only if it is still there,
+    // without waiting for it.
     await tryNow.evaluateAll((buttons) => buttons.forEach((button) => (button as HTMLElement).click()));
     await waitUntilConnected(page);
     await getTreeRow(page, '/zookeeper').waitFor();

@@ -206,7 +206,7 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     await dialog.getByLabel('Name', { exact: true }).fill('orders');
     await dialog.getByRole('button', { name: 'Advanced' }).click();
     await dialog.getByLabel('Group').fill('Shop');
-    // The colour follows the environment until the user selects one.
+    // Selecting an environment also sets the colour, but only until the user has picked a colour.
     await dialog.getByRole('radio', { name: 'Staging' }).click();
     await dialog.getByRole('radio', { name: 'Yellow', checked: true }).waitFor();
     await dialog.getByRole('radio', { name: 'Pink' }).click();

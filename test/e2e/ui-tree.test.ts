@@ -29,7 +29,7 @@ import {
 const WIDE_CHILD_COUNT = 3_000;
 const WIDE_NODE_THRESHOLD = 1_000;
 
-/** Fills /wide in one transaction. Creating the children through the app would journal and render each one. */
+/** Creates the children of /wide in one multi. Through the app, each one would be recorded for undo and rendered. */
 async function createWideChildren(connectString: string): Promise<void> {
   const client = await connect(connectString);
   try {
@@ -136,7 +136,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
 
   test('opens a preview tab on a single click, and a permanent tab on a double click', async () => {
     const { page } = appPage;
-    // Ignore the tabs that the first run opens.
+    // Ignore the Overview and readme tabs, which the app opens automatically on its first start.
     const tabs = page
       .getByRole('tablist', { name: 'Open nodes' })
       .getByRole('tab')
@@ -183,8 +183,8 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
 
   test('requests child counts only for the visible rows', async () => {
     const { page } = appPage;
-    // A row has `aria-expanded` until its stat shows that it has no children. Only a few rows just outside the viewport
-    // may still be in that state.
+    // A row has `aria-expanded` until its stat is loaded and shows that the znode has no children. Wait until the stats
+    // of all visible rows are loaded. A few rows just outside the viewport may stay unloaded.
     const unloadedRows = page.locator('[data-key^="/wide/item-01"][aria-expanded]');
     await retryUntilPasses(async () => expect(await unloadedRows.count()).toBeLessThanOrEqual(16));
     const log = await api.call('requests.history', { connectionId, afterSeq: 0 });
@@ -332,7 +332,8 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await page.mouse.down();
     await page.mouse.up();
     await getNodeView(page, '/edge/n-41').waitFor();
-    // Shift the rows between the two clicks, as happens when a new sidebar entry appears above the tree.
+    // Move the rows between the two clicks of a double click. In real use, this happens when a new entry appears above
+    // the tree.
     await getTreeWidget(page).evaluate((element) => element.scrollBy(0, -26));
     await page.mouse.down({ clickCount: 2 });
     await page.mouse.up({ clickCount: 2 });

@@ -47,7 +47,10 @@ const CODECS = [
   'snappy-framed',
   'base64',
 ];
-/** Each case has the encodings that Java applies, the layer labels that the UI shows, and sample text. */
+/**
+ * Each case has three fields: the encodings that the Java program applies, the labels that the UI shows for those
+ * encodings, and the text to encode.
+ */
 const ENCODING_CASES: readonly (readonly [string, string, string])[] = [
   ...CODECS.map((name) => [name, name, 'orders'] as const),
   ['curator', 'gzip', '订单'],
@@ -63,7 +66,10 @@ const ENCODING_CASES: readonly (readonly [string, string, string])[] = [
   ['UTF-16LE', 'UTF-16LE', '订单'],
   ['base64-url,gzip,GBK', 'base64 › gzip › GBK', '订单服务'],
 ];
-/** The cases that are also edited in the UI. Set ZOOSCOPE_ALL_LAYERS=1 to include all of them. */
+/**
+ * The encoding cases for which the test also edits the value in the UI. Set ZOOSCOPE_ALL_LAYERS=1 to do this for every
+ * case.
+ */
 const UI_CASES = ENCODING_CASES.filter(
   ([encodings]) => process.env['ZOOSCOPE_ALL_LAYERS'] !== undefined || encodings === 'zstd' || encodings.includes(','),
 );

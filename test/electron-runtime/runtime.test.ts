@@ -1,4 +1,7 @@
-/** Checks that the `electron-runtime` suite tests what it claims to: its workers and their children use BoringSSL. */
+/**
+ * Checks that the `electron-runtime` test suite really runs on BoringSSL, both in its test workers and in their child
+ * processes.
+ */
 
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';

@@ -225,7 +225,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'CL
       ['export', secureAddress, '/zookeeper', '-o', join(home, 'none.jsonl'), '--tls', '--ssh', 'down'],
       { ZOOSCOPE_SSH_CONFIG: bastion.configFile },
     );
-    // A progress line comes first if ssh starts slowly.
+    // If ssh starts slowly, a progress line is printed first, so the pattern may match any line.
     await vi.waitFor(
       () => expect(command.err()).toMatch(/^zooscope: waiting: SSH to down: .*refused the connection/m),
       {

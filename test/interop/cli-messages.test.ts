@@ -1,6 +1,6 @@
 /**
  * Tests the exit codes and messages of the built CLI in three cases: the output cannot be written, an argument contains
- * a password, or the server is saved as production.
+ * a password, or the server belongs to a saved connection that is marked as production.
  */
 
 import { spawn } from 'node:child_process';

@@ -97,7 +97,8 @@ for (const topology of SERVER_TOPOLOGIES.filter((each) => each.serverCount === 1
       const sent = zk.setData(path, toUtf8Bytes('perhaps'), -1);
       const unsent = zk.getData(path);
       await waitForCondition('the request is on its way', () => zk.load.inFlight === 1);
-      // Otherwise the server could apply this write after the other client's write below.
+      // Wait until the server has applied the write. Otherwise it could be applied after the other client's write
+      // below.
       await expect
         .poll(async () => fromUtf8Bytes((await writer.getData(path)).data), { timeout: 20_000 })
         .toBe('perhaps');

@@ -170,8 +170,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the client library', () => {
     const deps = await createDeps();
     const { client } = deps;
     await client.create('/spent', null);
-    // Apache's server generates these sequence numbers when its counter overflows. The candidate that joins next gets a
-    // small number, but must still be last in the election.
+    // Apache's server generates these sequence numbers when its counter overflows. The next candidate to join gets a
+    // small sequence number, but must still come last in the election's queue.
     const names = ['2147483647', '-2147483648', '2147483647'].map(
       (number) => `/spent/_c_${createRandomUuid(nodeRandom)}-latch-${number}`,
     );

@@ -100,8 +100,8 @@ export const fromUtf8Bytes = (data: Uint8Array | null): string | null =>
   data === null ? null : new TextDecoder().decode(data);
 
 /**
- * Declares a test suite for one server topology. The embedded server is skipped if it has not been built, unless
- * prerequisites are mandatory.
+ * Declares a test suite for one server topology. If the embedded server has not been built, its suite is skipped. The
+ * suite is not skipped if the test run makes all prerequisites mandatory.
  */
 export function describeTopology(topology: ServerTopology, body: () => void): void {
   if (topology.kind === 'embedded' && !existsSync(getEmbeddedServerEntry()) && !arePrerequisitesMandatory()) {

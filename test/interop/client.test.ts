@@ -32,8 +32,8 @@ const toDigestId = (pair: string): string =>
   `${pair.split(':')[0]}:${createHash('sha1').update(pair).digest('base64')}`;
 
 /**
- * The number of children and their name prefix for a very wide znode. In both suites the getChildren reply exceeds 2
- * MB, which is twice jute.maxbuffer.
+ * The child count and name prefix for a znode with very many children. In both regular and soak runs, the getChildren
+ * reply exceeds 2 MB, which is twice jute.maxbuffer.
  */
 const WIDE_NODE = pickRegularOrSoak({
   regular: { count: 10_000, prefix: 'long-name-'.repeat(20) },

@@ -14,7 +14,10 @@ import { connectTestClient, waitForCondition } from './client-support.ts';
 
 const config = { forceSync: 'no', initLimit: '120', syncLimit: '60', maxSessionTimeout: '120000' };
 
-/** Connects to one member, with a connect string that lists all of them. */
+/**
+ * Connects a client to the member `first`. The connect string also lists the other members, so that the client can
+ * switch to them.
+ */
 function connectTo(servers: ServerGroupHandle, first: ServerHandle): Promise<ZooKeeper> {
   const ordered = [first, ...servers.servers.filter((server) => server !== first)];
   const options = { keepServerOrder: true, sessionTimeoutMs: 120_000 };
@@ -38,7 +41,8 @@ describeWithPrerequisites(['java', 'maven'], 'a rolling upgrade', () => {
     // (ZOOKEEPER-3056).
     const jvm = ['-Dzookeeper.snapshot.trust.empty=true'];
     await using servers = await startApacheReleaseEnsemble('3.4.14', { servers: 3, config, jvm });
-    // Upgrade the member with the highest id first. In the second step, a 3.5 leader then has a 3.4 follower.
+    // Upgrade the members from the highest id to the lowest. After the second upgrade, the leader runs 3.5 while one
+    // follower still runs 3.4.
     for (const [step, upgraded] of servers.servers.toReversed().entries()) {
       await upgrade(servers, upgraded, '3.5.10');
       for (const server of servers.servers) {

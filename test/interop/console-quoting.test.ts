@@ -35,8 +35,8 @@ const EXAMPLES = [
 ];
 
 /**
- * Generates command lines. Each line writes one child of its own parent `/ID`, so that its effect can be compared
- * separately.
+ * Generates the command lines to test. Each line writes one child below a separate parent znode, which is named after
+ * the line's index. This allows the effect of each line to be compared separately.
  */
 function generateLines(): string[] {
   const random = createSeededRandom(SEED);
@@ -48,8 +48,8 @@ function generateLines(): string[] {
   const tails = EXAMPLES.flatMap((value) => [`create ID/new ${value}`, `set ID/old ${value}`]);
   tails.push(String.raw`create ID/a\u0020b x`, 'create "ID/a b" x', 'create ID/new "-s"', 'delete ID/old extra');
   while (tails.length < EXAMPLES.length * 2 + RANDOM_LINES) {
-    // Keep the line from ending in a number, which would be read as a znode version. zkCli 3.8 ignores that version,
-    // but the console checks it, as zkCli 3.4 did.
+    // The command line must not end in a number, because that number would be parsed as a znode version. zkCli 3.8
+    // ignores the version, but the console checks it, as zkCli 3.4 did.
     const value = noise(7).replace(/(?<=[\s'"])1+(?=[\s'"]*$)/, 'a');
     const name = noise(3).replace(/[😀\u0085\t\f]/gu, 'c');
     tails.push([`create ID/new ${value}`, `set ID/old ${value}`, `create ID/n${name} x`][randomIntBelow(random, 3)]!);
@@ -65,14 +65,20 @@ describeWithPrerequisites(['java', 'zookeeper'], 'console quoting compared with 
   let admin: TestConsole;
   let expected: string[];
 
-  /** Creates a tree with one parent per line, and returns the connect string of its chroot. */
+  /**
+   * Creates one parent znode below `root` for each tested command line. Returns a connect string with `root` as its
+   * chroot.
+   */
   async function prepare(root: string): Promise<string> {
     const creates = lines.flatMap((_, index) => [`"create ${root}/${index}"`, `"create ${root}/${index}/old old"`]);
     await admin.ok(`txn "create ${root}" ${creates.join(' ')}`);
     return server.connectString + root;
   }
 
-  /** Returns the names and values below each parent. */
+  /**
+   * Returns one string for each tested command line. The string lists the names and values of the children of that
+   * line's parent znode.
+   */
   async function readTree(connectionId: string): Promise<string[]> {
     const { ok } = openTestConsole(app, connectionId);
     const states: string[][] = lines.map(() => []);

@@ -1,6 +1,6 @@
 /**
- * Tests that the console's writes preserve bytes, warn before access widens or undo is impossible, and survive lost
- * replies.
+ * Tests the console's writes. They must store the exact bytes, and must handle lost replies. The console must warn
+ * before a write that widens access or cannot be undone.
  */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';

@@ -74,7 +74,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console compared with zkCl
   });
 
   test.each(ZKCLI_SCRIPTS)('$name', async (script) => {
-    // Without -m, zkCli reuses the mode of the previous addWatch, although its help says otherwise.
+    // Pass the mode explicitly with -m. Without -m, zkCli reuses the mode of the previous addWatch, instead of the
+    // default that its help text names.
     const commands = script.commands
       .filter((command) => !INTENDED_DIFFERENCES.has(command))
       .map((command) => command.replace('addWatch /', 'addWatch -m PERSISTENT_RECURSIVE /'));

@@ -37,7 +37,10 @@ const taskOptions = { signal: new AbortController().signal };
 let state = Number(process.env['ZOOSCOPE_SEED'] ?? 1);
 const randomBelow = (bound: number): number => (state = (state * 48_271) % 0x7fff_ffff) % bound;
 
-/** Sends one random write. It uses few names, so that znodes are created and deleted while a snapshot is written. */
+/**
+ * Sends one random write. The paths use only a few names, so the same znodes are often created and deleted while the
+ * server writes a snapshot.
+ */
 function writeRandomly(client: ZooKeeper): Promise<unknown> {
   const path = Array.from({ length: 1 + randomBelow(3) }, () => `/节${randomBelow(7)}`).join('');
   const data = randomBelow(9) === 0 ? null : toUtf8Bytes('x'.repeat(randomBelow(300)));
@@ -125,8 +128,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the tree at a point in time', 
         );
         const logged: bigint[] = [];
         for await (const { header } of searchTxnLogs(dir, {}, taskOptions)) logged.push(header.zxid);
-        // Always test the zxid right after the one in each snapshot's file name. At that point a fuzzy snapshot
-        // contains the most changes from later transactions.
+        // For each snapshot, test the zxid in its file name plus one. A fuzzy snapshot can contain changes from later
+        // transactions, and at this zxid it contains the most.
         const zxids = new Set(dir.snapshots.map(({ zxid }) => zxid + 1n).filter((zxid) => logged.includes(zxid)));
         expect(zxids.size).toBeGreaterThan(2);
         for (const targetCount = Math.min(logged.length, zxids.size + SAMPLED_ZXIDS); zxids.size < targetCount;)

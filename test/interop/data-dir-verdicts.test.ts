@@ -1,6 +1,6 @@
 /**
- * Starts Apache's server on damaged data directories and on their repaired copies, and compares the outcome with the
- * verdict of `inspect`.
+ * Checks that `zooscope inspect` correctly predicts whether Apache's server can start from a data directory. The tests
+ * start the server on damaged directories and on repaired copies of them.
  */
 
 import { execFile } from 'node:child_process';
@@ -35,8 +35,8 @@ const SERVERS: readonly (readonly [string, boolean, ...string[]])[] = [
 async function startServers(release: string, jvm: readonly string[], dataDirs: readonly string[]): Promise<string[]> {
   const { java, zookeeper } = requirePrerequisites('java', 'zookeeper');
   const classpath = release === INSTALLED ? zookeeper.classpath : await resolveApacheClasspath(release);
-  // The configuration has two members, but only the first runs. It gets new client and election ports for each
-  // directory, because a failed start leaves them bound.
+  // The configuration lists two members, but only the first member is started. Each data directory gets new client and
+  // election ports, because a failed start leaves its ports bound.
   const [quorumPort, ...absent] = await pickFreePorts(3);
   const configs: string[] = [];
   for (const dataDir of dataDirs) {
@@ -60,7 +60,10 @@ interface Expectation {
   readonly dataDir: string;
   /** The result line (`starts ZXID CHILDREN`) that is expected if the server loads all the data. */
   readonly complete: string;
-  /** Whether the server should start with all the data, or null if either outcome is acceptable. */
+  /**
+   * True if the server must start and load all the data, and false if it must not. Null if both outcomes are
+   * acceptable.
+   */
   readonly starts: boolean | null;
 }
 
@@ -79,8 +82,8 @@ async function prepareDirectories(home: string, hasDigests: boolean): Promise<Ex
     });
     if (!remedies.includes('repairedCopy')) continue;
     const past = await rebuildLatestTree(dir, NEVER_CANCELLED_OPTIONS);
-    // A fuzzy snapshot may contain parts of later transactions, up to `horizon`. The repaired copy starts at that zxid
-    // if it is later than the last replayed one.
+    // A fuzzy snapshot may contain parts of later transactions, up to the zxid `horizon`. A server that starts from the
+    // repaired copy therefore reports `horizon` or the last replayed zxid, whichever is higher.
     const zxid = past.horizon > past.zxid ? past.horizon : past.zxid;
     const complete = `starts ${zxid} ${past.tree.children('/app')?.length ?? 0}`;
     // If `inspect` recommends a repaired copy but no resync from the leader, the copy must contain all the data.

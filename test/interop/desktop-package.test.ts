@@ -15,8 +15,8 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url));
 
 /**
- * The marker text that precedes the fuses (build-time feature flags) in the Electron binary. It comes from
- * @electron/fuses. The fuse version and the fuse count follow the marker.
+ * The marker text that precedes the fuses (build-time feature flags) in the Electron binary. The value comes from the
+ * package `@electron/fuses`. In the binary, the marker is followed by the fuse version and the number of fuses.
  */
 const FUSE_SENTINEL = 'dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX';
 const MAX_ARCHIVE_BYTES = 13_000_000;
@@ -37,7 +37,8 @@ describeWithPrerequisites(['registry'], 'a desktop package', () => {
     mkdirSync(join(dist, 'resources'), { recursive: true });
     const fuses = [Buffer.from(FUSE_SENTINEL), Buffer.from([1, 8]), Buffer.from('00000000\n')];
     writeFileSync(join(dist, 'electron'), Buffer.concat(fuses), { mode: 0o755 });
-    // Write an empty asar archive. Its header starts with four nested size fields.
+    // Write an empty asar archive, which is Electron's archive format. Its header consists of four size fields,
+    // followed by the file list as JSON.
     const files = '{"files":{}}';
     const sizes = Buffer.from(Uint32Array.of(4, files.length + 8, files.length + 4, files.length).buffer);
     writeFileSync(join(dist, 'resources', 'default_app.asar'), Buffer.concat([sizes, Buffer.from(files)]));
@@ -54,7 +55,7 @@ describeWithPrerequisites(['registry'], 'a desktop package', () => {
         HAS_DPKG ? 'deb' : 'dir',
         '--x64',
         `-c.electronDist=${createFakeElectron()}`,
-        // These are the arguments of the release workflow. Nothing is uploaded.
+        // Pass the same arguments as the release workflow. With `--publish never`, nothing is uploaded.
         ...'--publish never -c.publish.provider=github -c.publish.owner=example -c.publish.repo=zooscope'.split(' '),
         `-c.directories.output=${join(folder, 'dist')}`,
       ],
@@ -139,8 +140,9 @@ describeWithPrerequisites(['registry'], 'a desktop package', () => {
   test('has fuses that allow running as Node, and otherwise load only its own archive', () => {
     const program = readFileSync(join(installed, 'zooscope-desktop'), 'latin1');
     const offset = program.indexOf(FUSE_SENTINEL) + FUSE_SENTINEL.length + 2;
-    // The fuses in order: RunAsNode, cookie encryption, NODE_OPTIONS, --inspect, asar integrity validation, load only
-    // from asar, process-specific V8 snapshot, extra privileges for file: URLs.
+    // Electron's fuses are feature flags in its binary. Each digit is one fuse, in this order: RunAsNode, cookie
+    // encryption, NODE_OPTIONS, --inspect, asar integrity validation, load only from asar, process-specific V8
+    // snapshot, extra privileges for file: URLs.
     expect(program.slice(offset, offset + 8)).toBe('11001100');
   });
 

@@ -101,14 +101,16 @@ async function createAllNodeKinds(apache: ServerGroupHandle, kazoo: KazooClient)
 }
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "Apache's data directory, recovered by our code", () => {
-  // Apache's server writes nothing on SIGTERM, so a stop leaves the same files as a kill.
+  // Apache's server writes nothing on SIGTERM, so a stop leaves the same files as a kill. The "stopped" case therefore
+  // runs only in the soak suite.
   const killCases = ['killed', 'killed, after a restart'];
   test.each(pickRegularOrSoak({ regular: killCases, soak: ['stopped', ...killCases] }))(
     'has the same tree when the server was %s',
     async (shutdown) => {
       await using apache = await startApacheStandalone({ jvm: EXTENDED_TYPES_JVM_OPTIONS });
       const server = apache.server(1);
-      // kazoo may wait for two thirds of its session timeout if it connects to a server that is not ready yet.
+      // Use a long session timeout. If kazoo connects to a server that is not ready yet, it may spend two thirds of
+      // that timeout waiting.
       const kazoo = await startKazoo(apache.connectString, { auth, timeoutSeconds: 40 });
       await createAllNodeKinds(apache, kazoo);
       if (shutdown.endsWith('restart')) {

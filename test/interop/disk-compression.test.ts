@@ -1,5 +1,6 @@
 /**
- * Tests compressed snapshots in both directions: each server starts from the files that the other wrote while serving.
+ * Tests that compressed snapshots are compatible between Apache's server and our server. Each server must start from
+ * the files that the other server wrote.
  */
 
 import { readdirSync } from 'node:fs';

@@ -1,7 +1,9 @@
 /**
- * Gives the same damaged data directory to Apache's server and to ours. Each case states the expected outcome for both.
- * Where Apache's server silently starts with data missing, ours must report the damage, unless only an unfinished last
- * log entry is lost.
+ * Starts Apache's server and ours on the same damaged data directory. Each case states the expected outcome for both
+ * servers.
+ *
+ * In some cases, Apache's server starts with missing data and reports nothing. Our server must then report the damage.
+ * The only exception is the loss of an unfinished last log entry.
  */
 
 import { cpSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
@@ -17,13 +19,13 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { recoverDataDir } from './disk-support.ts';
 import { requestBodyEncoders } from './server-scenario.ts';
 
-/** The zxid at which a server starts on a directory, or `refused`. */
+/** The last zxid that a server has after it starts on a data directory, or `refused` if it does not start. */
 type StartOutcome = string;
 const REFUSED: StartOutcome = 'refused';
 const LOGS = 3;
 const CREATES_PER_LOG = 30;
 /**
- * The long tick keeps the sessions in the log from expiring. An expiry would add a transaction and change the last
+ * A long tickTime prevents the sessions in the log from expiring. An expiry would add a transaction and change the last
  * zxid.
  */
 const config = { tickTime: '600000' };
@@ -91,7 +93,8 @@ async function startApacheOn(dataDir: string): Promise<StartOutcome> {
   try {
     await server.waitServing();
   } catch (error) {
-    // A server that is only slow has not refused the directory.
+    // If the server is still running, it is only slow to start. That does not mean that it has rejected the data
+    // directory.
     if (server.running) throw error;
     return REFUSED;
   }

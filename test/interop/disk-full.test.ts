@@ -1,6 +1,7 @@
 /**
- * Simulates a full disk with the shell's file size limit. The server must stop with a reason and keep every
- * acknowledged write. With free space, both our server and Apache's must start on the directory.
+ * Simulates a full disk with the shell's file size limit (ulimit). The server must stop, log the reason, and keep every
+ * acknowledged write. After the limit is removed, both our server and Apache's must be able to start on the same data
+ * directory.
  */
 
 import { expect, test } from 'vitest';
@@ -91,7 +92,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a full disk', () => {
 
   test('does not stop the server when only a snapshot cannot be written, because the log has all the data', async () => {
     const dataDir = createTemporaryDirectory();
-    // Keep the logs short, so that only snapshots exceed the limit.
+    // Keep the transaction logs small, so that only snapshots exceed the file size limit.
     await using limitedServers = await startLimited(dataDir, {
       preAllocSize: '0',
       snapCount: '20',

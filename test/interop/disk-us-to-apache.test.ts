@@ -90,8 +90,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'our data directory, s
     expect(recovered.target.digestMismatches).toBe(0);
     expect(recovered.zxid).toBe(database.tree.lastZxid);
 
-    // The sessions in our log expire at the first tick after their timeout. A long tick keeps that from happening
-    // during the comparison.
+    // Apache's server loads the sessions from our log, and expires them at the first tick after their timeout. A very
+    // long tickTime keeps these sessions alive while the trees are compared.
     await using apache = await startApacheStandalone({ dataDir, jvm, config: { tickTime: '86400000' } });
     const server = apache.server(1);
     const kazoo = await startKazoo(apache.connectString, { auth, timeoutSeconds: 240 });

@@ -1,6 +1,6 @@
 /**
- * Sets the same watches on an Apache server and in our watch managers. Applying Apache's log to our tree must send each
- * connection the same events in the same order.
+ * Compares our watch managers with Apache's server. The test sets the same watches on both, and then applies Apache's
+ * transaction log to our tree. Each connection must receive the same events in the same order.
  */
 
 import { expect, test } from 'vitest';
@@ -19,8 +19,8 @@ const paths = ['/w', '/w/a', '/w/a/x', '/w/a/y', '/w/b', '/w/b/x'];
 const openAcl = jute.vector([jute.acl(31, 'world', 'anyone')]);
 
 /**
- * One recorded step of the test: either a watch was set, or a write was made. For a write, the replay applies the log
- * up to `zxid`.
+ * One step that the test performed on Apache's server: setting a watch, or a write. To repeat a write on our tree, the
+ * test applies Apache's log up to `zxid`.
  */
 type Step =
   | { readonly kind: 'watch'; readonly connection: number; readonly path: string; readonly watch: ServerWatchKind }
@@ -50,9 +50,9 @@ const WATCH_REQUESTS: Readonly<Record<ServerWatchKind, (path: string) => [number
 };
 
 /**
- * Returns the watch kinds that a connection may set on a path. A connection never mixes one-shot and persistent watches
- * on one path. Up to ZooKeeper 3.8, the one-shot watch would replace the persistent one. Later releases and our server
- * keep both.
+ * Returns the watch kinds that a connection may set on a path in this test. The test never mixes one-shot and
+ * persistent watches on one connection and path, because servers differ there. Up to ZooKeeper 3.8, the one-shot watch
+ * replaces the persistent watch. Later releases and our server keep both.
  */
 function getAllowedWatchKinds(connection: number, path: string): readonly ServerWatchKind[] {
   if (connection === 0) return ['exist', 'data', 'child'];

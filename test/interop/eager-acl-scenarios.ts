@@ -1,5 +1,6 @@
 /**
- * Protocol scenarios for the requests that a member rejects based on the ACLs in its own tree (enableEagerACLCheck).
+ * Protocol test scenarios for enableEagerACLCheck. With that setting, a server checks a write against the ACLs in its
+ * own tree, and can reject the write before the leader sees it.
  */
 
 import { installedApacheHasChange } from '../support/apache-releases.ts';
@@ -53,8 +54,8 @@ const REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
   ['deleting the root', DELETE, requestBodyEncoders.delete('/')],
   ['deleting what cannot be', DELETE, requestBodyEncoders.delete('/zookeeper')],
   ['setData of nothing', SET, requestBodyEncoders.setData('/none', 'x')],
-  // Skip the truncated request on later Apache releases. Their leader proposes the resulting error with a zxid that is
-  // already in use, and the ensemble then stops replying to writes.
+  // Skip the truncated request on newer Apache releases. Their leader proposes the resulting error transaction with a
+  // zxid that is already in use. After that, the ensemble no longer replies to writes.
   ...(installedApacheHasChange('unreadableWithoutZxid')
     ? []
     : [['cut off', SET, requestBodyEncoders.setData('/closed', 'x').subarray(0, 9)] as const]),

@@ -1,7 +1,7 @@
 /**
- * Tests a voter whose acceptedEpoch is later than the leader's epoch, as after a failed attempt to lead. An Apache
- * leader excludes such a voter permanently. Our leader steps down instead, so that all members can join a new, later
- * epoch.
+ * Tests a voter whose acceptedEpoch is higher than the leader's epoch. This can happen after the voter has failed to
+ * become the leader. An Apache leader excludes such a voter permanently. Our leader steps down instead, so that all
+ * members can join a new, higher epoch.
  */
 
 import { readFileSync, writeFileSync } from 'node:fs';

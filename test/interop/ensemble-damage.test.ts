@@ -273,7 +273,7 @@ describeWithPrerequisites(['kazoo'], 'a member of a three-server ensemble', () =
       try {
         await kazoo.create(`${prefix}/n${created}`, 'v'.repeat(20_000));
       } catch {
-        // The leader has exited, and an election is in progress.
+        // The create has failed because the leader has exited and an election is in progress.
         break;
       }
     }

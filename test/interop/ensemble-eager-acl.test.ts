@@ -1,4 +1,7 @@
-/** Tests enableEagerACLCheck: a write that an ACL forbids creates no transaction, on Apache's members and on ours. */
+/**
+ * Tests enableEagerACLCheck on Apache's servers and on Zooscope's. With this setting, a write that violates an ACL is
+ * rejected without creating a transaction.
+ */
 
 import { expect, test } from 'vitest';
 import { jute, connectRaw } from '../support/raw-client.ts';
@@ -46,7 +49,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the eager ACL check', () => {
         ];
         expect(await readLastZxid(server), `server ${server.id}`).toBe(created.zxid);
         const forwarded = [
-          // The eager check cannot know the ACL of a missing znode, and it does not inspect the operations of a multi.
+          // These requests pass the eager ACL check and reach the leader. A missing znode has no ACL to check, and the
+          // operations inside a multi are not checked.
           await client.request(5, requestBodyEncoders.setData('/none', 'y')),
           await client.request(14, requestBodyEncoders.multi([5, requestBodyEncoders.setData(lockedPath, 'y')])),
           await client.request(5, requestBodyEncoders.setData('/', 'y')),

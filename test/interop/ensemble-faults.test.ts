@@ -40,8 +40,8 @@ function startEnsemble(
 const printSummary = (label: string, summary: string): void => void process.stderr.write(`${label}: ${summary}\n`);
 
 /**
- * The fault proxies between the ensemble members. There is one proxy for each pair of a connecting member and a target
- * port.
+ * Proxies that can inject network faults between the ensemble members. Each member connects to each port of another
+ * member through a separate proxy.
  */
 class PeerProxies {
   readonly #proxies: { readonly from: number; readonly to: number; readonly proxy: FaultProxy }[] = [];
@@ -61,7 +61,10 @@ class PeerProxies {
     }
   }
 
-  /** Drops either the traffic that a member sends or the traffic that it receives. New connections get no response. */
+  /**
+   * Drops the traffic of member `id` in one direction: outgoing for `its words`, and incoming for `words to it`. New
+   * connections get no response.
+   */
   async dropOneDirection(id: number, label: 'its words' | 'words to it'): Promise<void> {
     for (const { from, to, proxy } of this.#proxies) {
       if (from !== id && to !== id) continue;
@@ -74,7 +77,7 @@ class PeerProxies {
     await Promise.all(this.#proxies.map(({ proxy }) => proxy.heal()));
   }
 
-  /** Closes all connections of a member, and allows new ones. */
+  /** Closes all current connections to and from member `id`. The member can reconnect immediately. */
   cut(id: number): void {
     for (const { from, to, proxy } of this.#proxies) if (from === id || to === id) proxy.cut();
   }
@@ -122,7 +125,8 @@ describeWithPrerequisites(['kazoo'], 'three servers under contending clients', (
         const [follower] = (await servers.followers()) as [ServerHandle];
         const which = (['the leader', 'a follower', 'both'] as const)[(round + FAULT_TEST_SEED - 1) % 3];
         const paused = which === 'the leader' ? [leader] : which === 'a follower' ? [follower] : [follower, leader];
-        // These clients send reads while their server is paused. Any reply arrives after the server resumes.
+        // Connect clients to the servers that are about to be paused. The clients send reads during the pause, so any
+        // reply comes after the server has resumed.
         const pinnedClients = await Promise.all(
           paused.flatMap(({ connectString }) =>
             [0, 1, 2].map(() => connectTestClient(connectString, { sessionTimeoutMs: LONG_MS })),

@@ -63,7 +63,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a hierarchical quorum', () => 
     await servers.server(3).kill();
     await expectWriteCommits(servers, 2, '/three-of-four');
     await servers.server(3).start();
-    // Without server 4, a majority of the servers remains, but the second group has no member left.
+    // Kill server 4, the only member of group 2. A majority of all servers remains, but a quorum needs a majority in
+    // each group.
     await servers.server(4).kill();
     await waitUntilNoneServes(servers, [1, 2, 3]);
     await servers.server(4).start();
@@ -80,7 +81,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a hierarchical quorum', () => 
     expect(await readModes(servers, [3])).toEqual(['leader']);
     await Promise.all([1, 2].map((id) => servers.server(id).start()));
     await servers.server(3).kill();
-    // Two of the three servers remain, but they have only a third of the weight.
+    // Servers 1 and 2 are still up, but together they have only a third of the voting weight, so there is no quorum.
     await waitUntilNoneServes(servers, [1, 2]);
     await servers.server(3).start();
     await expectWriteCommits(servers, 1, '/again');

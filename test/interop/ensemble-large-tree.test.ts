@@ -21,13 +21,13 @@ const NODE_BYTES = 1_000_000;
 /** The amount of snapshot data that the leader queues in one step. */
 const MAX_QUEUED_SNAPSHOT_BYTES = 64 * 1024 * 1024;
 /**
- * The proxy settings that slow the connection down. Less than 64 MB can pass within SLOW_MS, however fast the machine
- * is.
+ * The proxy settings that slow down the connection. With these settings, less than 64 MB passes within SLOW_MS, even on
+ * a fast machine.
  */
 const SLOW_CHUNKING = { bytes: 64 * 1024, pauseMs: 30 };
 /**
- * How long the connection stays slow. The last part of the snapshot must pass at full speed. Otherwise it would wait in
- * proxy and kernel buffers, where the leader cannot see any progress.
+ * How long the connection stays slow. This period must end before the last part of the snapshot is sent. Otherwise that
+ * part would wait in proxy and kernel buffers, and the leader would see no progress.
  */
 const SLOW_MS = 22_000;
 
@@ -40,9 +40,9 @@ describeWithPrerequisites(['kazoo'], 'a tree of more than 64 MB', () => {
       return proxy.port;
     };
     const member = { kind: 'embedded', launcher: embeddedLauncher } as const;
-    // initLimit and syncLimit add up to 20 s, which is shorter than the transfer. So the leader must notice the
-    // learner's progress to keep it. Much shorter limits would fail on a busy machine, where the leader needs seconds
-    // to serialize 64 MB.
+    // initLimit and syncLimit add up to 20 s, and the snapshot transfer takes longer. So the test passes only if the
+    // leader notices that the learner makes progress and keeps the connection. Much shorter limits would fail on a busy
+    // machine, where the leader needs seconds to serialize 64 MB.
     const config = { tickTime: '100', initLimit: '100', syncLimit: '100', maxSessionTimeout: '60000' };
     await using servers = await startServers({
       name: 'three of ours',

@@ -1,4 +1,7 @@
-/** Tests members that use a dynamic configuration file, both under the launcher and alone with `zooscope server`. */
+/**
+ * Tests ensemble members that use a dynamic configuration file. The members are started both together with
+ * `zooscope ensemble` and individually with `zooscope server`.
+ */
 
 import { spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -17,8 +17,8 @@ const KINDS: (readonly ('apache' | 'embedded')[])[] = [
 if (isSoak) KINDS.push(['apache', 'apache', 'apache'], ['embedded', 'embedded', 'embedded']);
 
 /**
- * Waits until exactly one running server is not serving and all others are followers. Returns the non-serving server,
- * which is the leader.
+ * Waits until exactly one running server does not serve clients and all other servers are followers. Returns that one
+ * server. With leaderServes=no, it is the leader.
  */
 async function waitForNonServingLeader(servers: ServerGroupHandle): Promise<ServerHandle> {
   let notServing: ServerHandle[] = [];
@@ -53,8 +53,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'leaderServes=no', () 
       const kazoo = await startKazoo(servers.connectString, { timeoutSeconds: 10 });
       await kazoo.create('/through-a-follower', 'x');
       await leader.kill();
-      // A successful write proves that a new leader exists. Before that, a server in an election could be mistaken for
-      // the leader.
+      // Wait for a successful write, which proves that a new leader exists. This test identifies the leader as the
+      // server that does not serve clients, and a server that is still in an election would look the same.
       await pollUntil('the client writes again', async () =>
         kazoo.create('/after', 'x').then(
           () => true,

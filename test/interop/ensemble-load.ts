@@ -25,12 +25,12 @@ export interface KazooWorkload extends AsyncDisposable {
   waitForProgress(replies?: number): Promise<void>;
   /** Stops sending requests. The sessions stay open. */
   stop(): Promise<void>;
-  /** Compares the tree of one server with the replies that the clients received. Call it after `stop`. */
+  /** Checks that the tree of one server matches the writes that the clients recorded. Call this method after `stop`. */
   compare(): Promise<KazooWorkloadReport>;
   /**
-   * Stops the workload and verifies it. One server's tree must match the writes that the clients recorded, and all
-   * servers must have equal trees and digests. Then it closes the sessions, checks that their ephemerals are deleted,
-   * and removes the other znodes.
+   * Stops the workload, verifies the result and cleans up. One server's tree must match the writes that the clients
+   * recorded, and all servers must have equal trees and digests. The cleanup closes the sessions, checks that their
+   * ephemeral znodes are deleted, and removes the other znodes.
    */
   finish(servers: ServerGroupHandle): Promise<KazooWorkloadReport>;
 }

@@ -149,8 +149,8 @@ class ComparedEnsemble {
   }
 
   /**
-   * Starts an ensemble whose leader builds a DIFF only from memory, never from the log on disk. Apache's server and
-   * ours differ in how much of the log they would send.
+   * Starts an ensemble whose leader sends a DIFF only from the transactions in memory. Reading the log on disk is
+   * disabled, because Apache's server and ours would send different amounts of it.
    */
   static async start(kind: 'apache' | 'embedded'): Promise<ComparedEnsemble> {
     const group = await startEnsembleLedByServer3(createThreeVotersAndObserver(kind), {

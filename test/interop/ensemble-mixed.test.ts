@@ -1,4 +1,7 @@
-/** Tests that embedded, Apache and mixed ensembles keep one history, whichever server leads. */
+/**
+ * Tests that all servers of an ensemble commit the same transactions, whichever server is the leader. The ensembles
+ * consist of embedded servers, Apache servers or both.
+ */
 
 import { expect, test } from 'vitest';
 import { startMixedEnsemble } from '../support/embedded.ts';
@@ -25,7 +28,7 @@ const ENSEMBLE_CASES = pickRegularOrSoak<readonly ServerKinds[]>({
   ],
 });
 
-/** The session must outlast an election on a busy machine. */
+/** Allows a long session timeout, so that the test's session survives a leader election on a busy machine. */
 const config = { maxSessionTimeout: '40000' };
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an ensemble of three or five servers', () => {

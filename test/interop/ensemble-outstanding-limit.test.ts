@@ -1,6 +1,7 @@
 /**
- * Compares globalOutstandingLimit in an ensemble with Apache's: the voters share the limit, and an observer gets all of
- * it. `outstanding_requests` shows how many requests a server accepts while it cannot commit.
+ * Tests that an embedded ensemble applies globalOutstandingLimit as an Apache ensemble does. Each voter gets a part of
+ * the limit, and an observer gets the whole limit. The test stops a server from committing, and reads the metric
+ * `outstanding_requests` to see how many requests the server has accepted.
  */
 
 import { expect, test } from 'vitest';
@@ -76,8 +77,8 @@ describeWithPrerequisites(
       const ours = await countAcceptedRequests('embedded');
       for (const [role, limit] of ROLES) {
         expect(ours.get(role), role).toBe(limit + 1);
-        // Apache's server may accept up to twice as many requests. Its first processing stage can hold requests that the
-        // later stages have not counted yet.
+        // Apache's server may accept up to twice the limit. Requests that wait in its first queue do not count as
+        // outstanding yet, so it can accept more of them.
         expect(apache.get(role), role).toBeGreaterThan(limit);
         expect(apache.get(role), role).toBeLessThanOrEqual(2 * (limit + 1));
       }

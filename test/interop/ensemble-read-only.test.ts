@@ -1,6 +1,6 @@
 /**
- * Tests read-only mode. An Apache member and an embedded member of one ensemble lose their quorum, and must then give
- * the same replies to raw clients, kazoo and zkCli.
+ * Tests read-only mode. An Apache server and an embedded server in the same ensemble lose their quorum. Both must then
+ * give the same replies to raw clients, kazoo and zkCli.
  */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -36,7 +36,8 @@ async function startFiveServers(
     name: 'five',
     quorum: true,
     members: [
-      // Without local sessions, Apache's server answers a connect request with only a reply header and error -119.
+      // If local sessions are disabled, Apache's server rejects a connect request in read-only mode. It sends only a
+      // reply header with error -119 (NotReadOnly).
       {
         kind: 'apache',
         launcher: apacheLauncher,
@@ -59,8 +60,8 @@ function maskServerDetails(text: string): string[] {
       line
         .replace(/^Zookeeper version: .*/, 'Zookeeper version: (version)')
         .replace(/^(Latency .*): .*/, '$1: (ms)')
-        // Mask the request counters. Apache's server counts rejected requests as outstanding, and includes requests
-        // from before read-only mode.
+        // Mask the request counters, because they differ between the two servers. Apache's server counts rejected
+        // requests as outstanding, and its counts include requests from before it became read-only.
         .replace(/^(Received|Sent|Outstanding): \d+/, '$1: (n)')
         .replace(/^(clientPort|dataDir|dataDirSize|dataLogDir|dataLogSize|serverId|electionPort|quorumPort)=.*/, '$1=')
         .replace(/0x[0-9a-f]{10,}/, '(session)')
@@ -143,7 +144,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a minority in read-on
     expectSameTranscript(async (recorder) => {
       const client = await recorder.openSession('silent', { readOnly: true, timeoutMs: 1_000 });
       await client.waitForClose();
-      // The connection may close before the session expires.
+      // The connection may close before the session has expired, so also wait until the server has removed the session.
       const server = servers.servers.find(({ clientPort }) => clientPort === recorder.port) as ServerHandle;
       await pollUntil('its session is gone', async () => (await readMntrMetric(server, 'zk_local_sessions')) === 0);
       const { sessionId, password } = client;

@@ -21,9 +21,9 @@ async function readConfig(server: ServerHandle): Promise<string> {
 }
 
 /**
- * Removes the server `leaving` with a reconfig request sent to `via`, and waits until one of the remaining voters (at
- * most two) leads. Removing the leader closes every client connection, so the reply may be lost. New sessions are
- * reliable only after the new leader is elected.
+ * Removes the server `leaving` by sending a reconfig request to the server `via`. Removing the leader closes every
+ * client connection, so the reply may be lost. The function then waits until one of the remaining voters (at most two)
+ * is the leader, because new sessions are reliable only after that election.
  */
 async function removeServer(
   leaving: ServerHandle,
@@ -225,7 +225,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an observer', () => {
 
     expect(await reconfigureWithKazoo(leader, formatServerLine(4), '')).toContain(formatServerLine(4));
     await pollUntil('it follows', async () => (await fourth.mode()) === 'follower');
-    // Three of four voters must agree. With another voter down, a write commits only if the new voter's ack counts.
+    // A quorum now needs three of the four voters. Kill one of the old voters, so that a write can commit only if the
+    // leader counts the new voter's ack.
     const other = voters.find((server) => server !== leader) as ServerHandle;
     await other.kill();
     await createZnodesOnServer(fourth, '/with-its-vote', 20);

@@ -80,7 +80,8 @@ describeWithPrerequisites(
       await replaceAll(servers, 'apache', order, workload);
       await workload.waitForProgress(150);
       const report = await workload.finish(servers);
-      // As in a rolling restart of Apache servers, a session survives if its timeout is longer than an election.
+      // No session may be lost. The session timeout is longer than an election, so sessions survive, as in a rolling
+      // restart of Apache servers.
       expect(report.lost).toBe(0);
       expect(report.watched).toBeGreaterThan(100);
     });

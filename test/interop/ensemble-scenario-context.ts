@@ -12,20 +12,24 @@ import { readMntrMetric, pollUntil, waitForSameZxid } from './ensemble-support.t
 export type EnsembleScenarioRole = 'leader' | 'first' | 'second' | 'observer';
 
 /**
- * The timeout of a global session that a scenario uses and then lets expire. It is long enough for the scenario's
- * requests on a busy machine.
+ * The timeout of a global session that a scenario uses and then lets expire. The timeout is long enough for the
+ * scenario's requests on a busy machine.
  *
- * A scenario cannot start with a long timeout and reconnect with a shorter one. Each Apache learner reports the
- * original timeout to the leader with its next ping (LearnerSessionTracker.commitSession), which may undo the change.
+ * A scenario cannot start with a long timeout and then reconnect with a shorter one. Each Apache learner reports the
+ * original timeout to the leader with its next ping (LearnerSessionTracker.commitSession), so the leader may restore
+ * the long timeout.
  */
 export const EXPIRING_SESSION_TIMEOUT_MS = 3_000;
-/** The number of xids that a resumed session skips, because its old connection may still send requests. */
+/**
+ * The number of xids that a resumed session skips. The skipped xids stay available for requests on the session's old
+ * connection.
+ */
 const XID_GAP = 100;
 const CREATE = 1;
 const CLOSE = -11;
 /**
- * The mask for the counter part of a zxid (its low 32 bits). Transcripts omit the epoch, because an extra election
- * would change it.
+ * The mask for the counter part of a zxid (the low 32 bits). Test transcripts contain only the counter, because an
+ * unexpected extra election would change the epoch.
  */
 const ZXID_COUNTER_MASK = 0xffff_ffffn;
 const SERVER_ID_SHIFT = 56n;
@@ -52,7 +56,8 @@ export class EnsembleScenarioContext {
       if (mode === 'follower') roles.set(roles.has('first') ? 'second' : 'first', server);
       if (mode === 'observer') roles.set('observer', server);
     }
-    // Write once, because the servers report different zxids until the first transaction of an epoch.
+    // After an election, the servers report different zxids until the first transaction of the new epoch. Make one
+    // write, so that the zxids become equal.
     const raw = await connectRaw(leader.host, leader.clientPort);
     await raw.connectSession();
     await raw.request(CREATE, requestBodyEncoders.create('/begun', 'x'));
@@ -96,8 +101,9 @@ export class EnsembleScenarioContext {
   }
 
   /**
-   * Resumes a session on a new connection. Like a real client, it continues the xid sequence: servers match replies by
-   * session and xid, and would otherwise confuse the requests of the two connections.
+   * Resumes a session on a new connection. Like a real client, the new connection continues the old xid sequence.
+   * Servers match replies to requests by session and xid, so reused xids would mix up the requests of the two
+   * connections.
    */
   async resumeSession(
     previous: RecordingClient,
@@ -133,7 +139,8 @@ export class EnsembleScenarioContext {
   /** Closes the remaining sessions, and returns the transcript of the scenario. */
   async endScenario(): Promise<string[]> {
     const transcript = this.lines.splice(0);
-    // Only the latest connection of a session may close it. A second close would be a transaction as well.
+    // Close each session only once, through its latest connection. A second closeSession would create an extra
+    // transaction.
     const latest = new Map([...this.#clients.keys()].map((client) => [client.sessionId, client]));
     latest.delete(0n);
     for (const client of latest.values()) {

@@ -30,14 +30,20 @@ export interface EnsembleScenarioSuite {
   readonly name: string;
   readonly options: { readonly config?: Readonly<Record<string, string>>; readonly jvm?: readonly string[] };
   readonly scenarios: readonly EnsembleScenario[];
-  /** The mixed ensembles to compare with Apache's, in addition to an ensemble of our servers. */
+  /**
+   * The ensembles that mix Apache and embedded servers. Each is compared with an ensemble of only Apache servers. An
+   * ensemble of only embedded servers is always compared too.
+   */
   readonly mixedEnsembles: readonly NamedEnsembleLayout[];
 }
 
 /**
- * The pairs of server roles that each scenario runs with. Ensembles without an observer skip the observer's pair. That
- * pair must come last, because every run raises the root's cversion, which appears in later transcripts. In the regular
- * suite it is also the only pair of two learners.
+ * The pairs of server roles that each scenario runs with. An ensemble without an observer skips the pair that includes
+ * the observer.
+ *
+ * The observer's pair must come last. Every run raises the root's cversion, which appears in later transcripts, so
+ * skipping an earlier pair would change them. In the regular suite, the observer's pair is also the only pair of two
+ * learners.
  */
 const ROLE_PAIRS: readonly (readonly [EnsembleScenarioRole, EnsembleScenarioRole])[] = [
   ['leader', 'first'],
@@ -53,7 +59,8 @@ type Transcripts = Readonly<Record<string, readonly string[]>>;
 export type NamedEnsembleLayout = readonly [string, readonly (QuorumMemberOptions | ServerImplementation)[]];
 
 /**
- * Two mixed ensembles that need only one JVM each. Our server leads the first, and Apache's server leads the second.
+ * Two ensembles with one Apache server and two embedded servers, so each needs only one JVM. An embedded server leads
+ * the first ensemble, and the Apache server leads the second.
  */
 export const SMALL_MIXED_ENSEMBLES: readonly NamedEnsembleLayout[] = [
   ['ours leads Apache’s and ours', ['apache', 'embedded', 'embedded']],
@@ -75,8 +82,8 @@ const EMBEDDED_ENSEMBLE: NamedEnsembleLayout = [
 const CONFIG = { maxSessionTimeout: '60000', syncLimit: '60' };
 
 /**
- * Registers tests that compare the transcripts of embedded and mixed ensembles with those of an Apache ensemble. The
- * tests mostly wait, so they run concurrently.
+ * Registers tests that run the same scenarios on an Apache ensemble, on an embedded ensemble and on mixed ensembles,
+ * and then compare the transcripts. The tests spend most of their time waiting, so they run concurrently.
  */
 export function defineEnsembleComparisonTests(title: string, suite: EnsembleScenarioSuite): void {
   describeWithPrerequisites(['java', 'zookeeper'], title, () => {

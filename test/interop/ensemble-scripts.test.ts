@@ -18,7 +18,8 @@ import { pollUntil } from './ensemble-support.ts';
 
 describeWithPrerequisites(['kazoo'], 'zooscope ensemble in a script', () => {
   test("--exec passes the connect string in the environment, returns the command's exit code and removes its files", async () => {
-    // Other test files create ensembles in the shared temporary directory at the same time.
+    // Use a separate TMPDIR, because other test files create ensembles in the shared temporary directory at the same
+    // time.
     const temporary = createTemporaryDirectory();
     const command = 'echo "$ZOOKEEPER_CONNECT"; exit 7';
     const result = await runLauncherUntilExit(['--servers', '1', '--exec', command], { env: { TMPDIR: temporary } });
@@ -59,7 +60,8 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble in a script', () => {
       expect(readFileSync(log, 'utf8')).toContain('server 3 (pid');
       const second = await runLauncherUntilExit(['--detach', '--dir', dir]);
       expect(second).toMatchObject({ code: 2, out: '', err: expect.stringContaining('end that one with --stop') });
-      // As docs/ensemble.md says, a manually started server is not the launcher's child, but --stop ends it too.
+      // A server that was started manually is not a child process of the launcher. --stop must end it anyway, as
+      // docs/ensemble.md says.
       const manualServer = spawn(process.execPath, [CLI_PATH, 'server', ready.servers[2]?.config ?? ''], {
         stdio: ['ignore', 'pipe', 'inherit'],
       });

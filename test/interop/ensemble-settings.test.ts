@@ -23,8 +23,8 @@ function readElectionPort({ id, configFile }: ServerHandle): number {
 }
 
 /**
- * The implementations of servers 1 to 3. Server 2 is Apache's and has weight 0, so it never leads. Its log shows
- * whether it received a SNAP or a DIFF.
+ * The implementations of servers 1 to 3. Server 2 is Apache's server, and has weight 0 so that it never becomes the
+ * leader. The test reads that server's log to see whether it received a SNAP or a DIFF.
  */
 const KINDS = ['embedded', 'apache', 'embedded'] as const;
 const WEIGHTS = { 'group.1': '1:2:3', 'weight.1': '1', 'weight.2': '0', 'weight.3': '1' };

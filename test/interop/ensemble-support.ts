@@ -37,15 +37,15 @@ const DUPLICATE_TXN_MESSAGE = /\(highestZxid\) > \d+\(next log\)/;
 const SNAPSHOT_SENT_MESSAGE = /Sending snapshot last zxid/;
 
 /**
- * Whether a server may count digest mismatches although its tree is correct. There are two causes.
+ * Returns whether a server may count digest mismatches although its tree is correct. The tests still compare the trees
+ * of such servers. There are two causes:
  *
- * Apache's followers log some transactions twice during a leader change under load, even in pure Apache ensembles. On
- * the next start they count mismatches during replay, and as leaders they may pass those digests on.
+ * 1. During a leader change under load, Apache's followers log some transactions twice, even if all members are Apache
+ * servers. At its next start, such a server counts mismatches while it replays its log. As a leader, it may also send
+ * the wrong digests to others.
  *
- * A snapshot that Apache's leader sends during writes is fuzzy, so the learner's digests differ from the leader's until
- * it has caught up.
- *
- * The tests still compare the trees in both cases.
+ * 2. If Apache's leader sends a snapshot during writes, the snapshot is fuzzy. The learner's digests then differ from
+ * the leader's until the learner has caught up.
  */
 function mayReportFalseMismatch(server: ServerHandle, { servers }: ServerGroupHandle): boolean {
   const apacheLogs = servers.filter(({ kind }) => kind === 'apache').map((other) => other.log());
@@ -90,8 +90,9 @@ export async function readMntrMetric(server: ServerHandle, name: string): Promis
 }
 
 /**
- * Rewrites the output of `dump` so that each session expiry queue has a single bucket. The real buckets cannot be
- * compared: they depend on timing, and Apache's server also lists empty ones.
+ * Normalizes the output of `dump`, which groups sessions into buckets by expiry time. It merges the buckets of each
+ * expiry queue into one. The original buckets cannot be compared between servers: they depend on timing, and Apache's
+ * server also lists empty buckets.
  */
 export function mergeExpiryBuckets(dump: string): string {
   return dump.replace(

@@ -21,10 +21,13 @@ import { startEnsembleLedByServer3 } from './quorum-support.ts';
 
 type ServerKinds = readonly ('apache' | 'embedded')[];
 
-/** Starts an ensemble that server 3 leads. All servers have the same zxid, so server 2 wins the next election. */
+/**
+ * Starts an ensemble with server 3 as the leader, and waits until all servers have the same zxid. If server 3 then
+ * stops, server 2 wins the election, because it has the highest remaining id.
+ */
 async function startEnsemble(kinds: ServerKinds): Promise<ServerGroupHandle> {
-  // Keep the log files small, so that the test can search them quickly. Keep the sessions long, because an expiry would
-  // add a transaction and turn a TRUNC into a SNAP.
+  // Keep the log files small, so that the test can search them quickly. Use long session timeouts, because a session
+  // expiry would add a transaction, and the leader would then send a SNAP instead of the expected TRUNC.
   const config = { preAllocSize: '64', minSessionTimeout: '200000', maxSessionTimeout: '200000' };
   const servers = await startEnsembleLedByServer3(kinds, { jvm, config });
   await createZnodesOnServer(servers.server(3), '/before', 20);
@@ -33,9 +36,9 @@ async function startEnsemble(kinds: ServerKinds): Promise<ServerGroupHandle> {
 }
 
 /**
- * Creates proposals that only the leader has logged, and kills the leader. The other servers are paused while the
- * leader sends the proposals. They are then killed and restarted, because on resuming they would read the proposals
- * from their sockets.
+ * Creates proposals that only the leader has logged. First the other servers are paused. The leader then logs the
+ * proposals and is killed. Finally the other servers are killed and restarted. They are not simply resumed, because
+ * they would then read the proposals from their sockets.
  */
 async function createUncommittedProposals(servers: ServerGroupHandle, leader: ServerHandle): Promise<void> {
   const others = servers.servers.filter((server) => server !== leader);
@@ -81,10 +84,10 @@ const SYNC_MESSAGES = [
 ] as const;
 
 /**
- * Restarts server 3, which follows server 2, and waits until all trees are equal.
+ * Restarts server 3, which follows server 2, and waits until all servers have the same tree.
  *
- * @returns The sync methods that the Apache server among servers 2 and 3 has logged. The list is empty if both servers
- *   are ours.
+ * @returns The sync methods (DIFF, TRUNC or SNAP) in the log of server 2 or 3, whichever is an Apache server. The list
+ *   is empty if both are embedded servers.
  */
 async function restartAndReadSyncMethods(servers: ServerGroupHandle): Promise<readonly string[]> {
   const apacheServer = [servers.server(2), servers.server(3)].find(({ kind }) => kind === 'apache');
@@ -131,7 +134,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a returning member', () => {
       expect(leader.id).toBe(2);
       await createLargeNode(leader, LARGE_BYTES);
       rmSync(join(learner.dataDir, 'version-2'), { recursive: true });
-      // The learner must start serving although no client is writing, so that few packets follow the snapshot.
+      // No client is writing, so only a few packets follow the snapshot. The learner must still start serving.
       expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'SNAP'));
 
       await learner.kill();
@@ -150,8 +153,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a returning member', () => {
 
   test.each([
     ...CASES.map(([name, kinds]) => [`${name}: what only a lost leader had is cut off`, kinds, false] as const),
-    // In these cases the leader must choose SNAP instead of TRUNC. The regular suite tests only our leader, because the
-    // test above already covers our learner receiving a SNAP.
+    // In the following cases, the leader must choose SNAP instead of TRUNC. The regular suite runs only the case with
+    // an embedded leader. The test above already covers an embedded learner that receives a SNAP.
     ...pickRegularOrSoak({ regular: [OURS_LEADS], soak: CASES }).map(
       ([name, kinds]) => [`${name}: what only a lost leader had gives way to what came after`, kinds, true] as const,
     ),
@@ -162,7 +165,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a returning member', () => {
     const leader = await servers.leader();
     expect(leader.id).toBe(2);
     if (writeMeanwhile) await createZnodesOnServer(leader, '/meanwhile', 20);
-    // A TRUNC never crosses an epoch boundary (LearnerHandler.queueCommittedProposals).
+    // If the new epoch already has writes, the leader must send a SNAP, because a TRUNC never crosses an epoch boundary
+    // (LearnerHandler.queueCommittedProposals).
     expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, writeMeanwhile ? 'SNAP' : 'TRUNC'));
     const paths = Object.keys(await readServerTree(oldLeader));
     expect(paths).toContain('/committed');

@@ -1,4 +1,7 @@
-/** Tests `zooscope check` and `zooscope watch` on a mixed ensemble. The long fault scenarios are in the benchmarks. */
+/**
+ * Tests `zooscope check` and `zooscope watch` on an ensemble of Apache and embedded servers. Fault scenarios that take
+ * a long time are in the benchmarks.
+ */
 
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -49,8 +52,9 @@ const createEventDroppingProxy = (port: number): Server =>
       .on('end', () => clientSocket.end(buffered));
     serverSocket.on('data', (chunk: Buffer) => {
       buffered = Buffer.concat([buffered, chunk]);
-      // The reply to a four-letter command has no length prefix and looks like an incomplete frame. It stays in the
-      // buffer and is forwarded when the connection ends.
+      // Forward each complete frame unless it is a watch event (xid -1). The reply to a four-letter command has no
+      // length prefix, so it looks like an incomplete frame. It stays in the buffer and is forwarded when the
+      // connection ends.
       for (
         let end;
         buffered.length >= 8 && buffered.length >= (end = 4 + buffered.readUInt32BE(0));

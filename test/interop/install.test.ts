@@ -1,7 +1,8 @@
 /**
- * Packs Zooscope, installs the tarball into an empty directory, and uses it. A soak run also installs from a git URL,
- * which builds the app. It then repeats both installs with npm 12, which needs a newer Node and runs no install scripts
- * by default.
+ * Runs `npm pack`, installs the tarball into an empty directory, and uses the installed Zooscope.
+ *
+ * The longer soak run also installs from a git URL, which builds the app. It then repeats both installs with npm 12,
+ * which needs a newer Node and runs no install scripts by default.
  */
 
 import { execFileSync } from 'node:child_process';

@@ -30,12 +30,15 @@ interface RecordedResults {
 const recording = process.env['ZOOSCOPE_KAZOO_RECORD'] === '1';
 const only = process.env['ZOOSCOPE_KAZOO_ONLY'] ?? '';
 const requestedSize = process.env['ZOOSCOPE_KAZOO_SERVERS'];
-/** The number of clusters that run concurrently, by server kind and cluster size. The tests mostly wait. */
+/**
+ * The number of clusters that run concurrently, by server kind and cluster size. Several can run together, because the
+ * tests spend most of their time waiting.
+ */
 const CONCURRENCY = { apache: { 1: recording ? 6 : 1, 3: 3 }, embedded: { 1: 4, 3: 4 } } as const;
 
 /**
- * The kazoo test modules that only repeat test_client and test_lock with other Python event loops. The server sees the
- * same requests.
+ * The kazoo test modules that only repeat test_client and test_lock with other Python event loops. They add no
+ * coverage, because the server receives the same requests.
  */
 const REPEATED_MODULES = ['test_eventlet_handler', 'test_gevent_handler'];
 
@@ -64,8 +67,8 @@ type ServerKind = keyof typeof CONCURRENCY;
 /**
  * The zoo.cfg settings that kazoo's test harness gives its servers.
  *
- * kazoo's read-only test is expected to fail on three Apache servers. Since 3.7, a read-only server refuses a session
- * that was created while the ensemble had a quorum.
+ * kazoo's test of read-only mode is expected to fail on an ensemble of three Apache servers. The reason is that, since
+ * 3.7, a read-only server refuses a session that was created while the ensemble had a quorum.
  */
 const HARNESS_CONFIG = { 'authProvider.1': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider' };
 
@@ -146,8 +149,8 @@ describe.each(recording ? [] : sizes)("kazoo's test suite with %d of our servers
     beforeAll(async () => {
       const tests = (await listKazooTests()).tests.filter(isSelected);
       if ((servers === 1 || requestedSize === '3') && hasPrerequisites('java', 'zookeeper')) {
-        // Run Apache's server only for the tests that are not recorded as passed. Our server must pass the recorded
-        // ones in any case.
+        // Our server must pass every test that Apache's server passes. Most of Apache's passes are already recorded, so
+        // run only the remaining tests on Apache's server.
         const others = tests.filter((id) => !passing.has(id));
         const apache = await runAll({ kind: 'apache', servers, tests: others, known });
         for (const { test: id, outcome } of apache.values()) if (outcome === 'passed') passing.add(id);

@@ -104,7 +104,10 @@ function splitIntoShards(tests: readonly string[], shardCount: number, seconds: 
     .filter((shard) => shard.length > 0);
 }
 
-/** Runs one shard, and returns the end of the process's error output, which explains any tests that did not run. */
+/**
+ * Runs a subset (shard) of the kazoo tests in one process. Returns the end of that process's error output. If some
+ * tests did not run, this output explains why.
+ */
 async function runShard(
   start: KazooClusterStarter,
   shard: readonly string[],

@@ -142,7 +142,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 
     expect(await tryRead(['--kerberos'], {}, toLocalhost(skewedServer))).toContain(
       `the clock of ${toLocalhost(skewedServer)} is 20 minutes ahead`,
     );
-    // The two standalone servers do not share sessions, which does not matter for a new client.
+    // The connect string below lists two standalone servers, which do not share sessions. That is harmless, because the
+    // client has no session yet.
     const sasl = createNodeKerberos(ROOT).login(
       { principal: null, keytab: realm.file('anna.keytab'), serverPrincipal: null, configFile: realm.env.KRB5_CONFIG },
       false,

@@ -1,4 +1,7 @@
-/** Tests `zooscope lab run` as a project's own tests would use it, on both engines. */
+/**
+ * Tests `zooscope lab run` in the way that a user's test suite would call it, with the embedded server and with
+ * Apache's server.
+ */
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -73,8 +76,8 @@ test(
       '',
       server,
     ]);
-    // At least one write must have been delayed. The proxy's packet loss uses a fixed seed, so it always hits some of
-    // the 40 packets of these writes.
+    // Packet loss must have delayed at least one write. The proxy chooses lost packets with a fixed seed, so some of
+    // the 40 packets of these writes are always lost.
     expect(Math.max(...steps.filter(({ text }) => writes.includes(text)).map(({ ms }) => ms))).toBeGreaterThanOrEqual(
       200,
     );

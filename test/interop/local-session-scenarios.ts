@@ -1,4 +1,4 @@
-/** Protocol scenarios for local sessions. Every ensemble that enables them must produce the same transcripts. */
+/** Protocol scenarios for local sessions. Apache's servers and ours must give the same replies in them. */
 
 import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { jute } from '../support/raw-client.ts';
@@ -39,8 +39,8 @@ const expectSessionCounts = async (
 };
 
 /**
- * Makes the writes of other clients visible to this client. A sync request alone is not enough on the leader, which may
- * reply before it has applied a write that a follower has already applied.
+ * Makes the writes of other clients visible to this client. A sync request alone is not enough on the leader: a
+ * follower may have applied a write, and the leader may still reply to the sync before applying that write itself.
  */
 async function catchUp(context: EnsembleScenarioContext, client: RecordingClient): Promise<void> {
   await context.waitForSync();
@@ -74,7 +74,10 @@ async function createUseAndClose(
 
 const UNREADABLE_MULTI = 'multi with an unknown flag';
 
-/** Different requests for an ephemeral znode. Only some of them upgrade a local session to a global one. */
+/**
+ * Valid and invalid requests that try to create an ephemeral znode. Only some of them upgrade a local session to a
+ * global one.
+ */
 const EPHEMERAL_REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
   ['create', CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL)],
   ['create2', CREATE2, requestBodyEncoders.create('/e', 'x', EPHEMERAL)],
@@ -82,8 +85,8 @@ const EPHEMERAL_REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
   ['below nothing', CREATE, requestBodyEncoders.create('/none/e', 'x', EPHEMERAL)],
   ['without an ACL', CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL, jute.vector([]))],
   ['an unknown flag', CREATE, requestBodyEncoders.create('/e', 'x', 99)],
-  // Skip the truncated request on later Apache releases. Their leader proposes the resulting error with a zxid that is
-  // already in use, and the ensemble then stops replying to writes.
+  // Skip the truncated request on later Apache releases, where it triggers a bug. The leader proposes the error
+  // transaction with a zxid that is already in use, and the ensemble then stops replying to writes.
   ...(installedApacheHasChange('unreadableWithoutZxid')
     ? []
     : [['cut off', CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL).subarray(0, 12)] as const]),
@@ -122,8 +125,8 @@ const EPHEMERAL_REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
     MULTI,
     requestBodyEncoders.multi([1, requestBodyEncoders.create('/m', 'x')], [2, requestBodyEncoders.delete('/m')]),
   ],
-  // Skip this request on older Apache releases. They fail only the operation that has the unknown flag, while later
-  // releases fail the whole multi.
+  // This multi contains a create with an unknown flag. Older Apache releases fail only that operation, while later
+  // releases fail the whole multi. Skip the request on the older releases.
   ...(installedApacheHasChange('create2InMulti')
     ? [
         [
@@ -141,8 +144,9 @@ const EPHEMERAL_REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
 const createEphemeralScenario = ([name, type, body]: (typeof EPHEMERAL_REQUESTS)[number]): EnsembleScenario => ({
   name: `an ephemeral node: ${name}`,
   async run(context, role, other) {
-    // Skip this case on the leader, where the results differ on purpose. Apache's leader runs the operations that
-    // precede the invalid one, and reports success. Our servers reject the whole multi in every role.
+    // Skip this case on the leader, where our server deliberately differs from Apache's. Apache's leader applies the
+    // operations that come before the invalid one, and reports success. Our server rejects the whole multi in every
+    // role.
     if (name === UNREADABLE_MULTI && role === 'leader') return;
     const client = await context.openSession('a', role);
     await client.request(type, body);
@@ -252,7 +256,8 @@ async function expireLocalSession(
   await survivor.request(GET, requestBodyEncoders.read('/', true));
   lost.raw.destroy();
   await expectSessionCounts(context, role, 2, 0);
-  // The session gets its short timeout only now, so that it cannot expire before it has been counted.
+  // Resume the lost session with a short timeout, and disconnect again. With a short timeout from the start, the
+  // session could expire before the count above.
   (await context.resumeSession(lost, role, { timeoutMs: SHORT_TIMEOUT_MS })).raw.destroy();
   await context.expectMetric(role, 'zk_local_sessions', 1);
   await context.waitForSync();

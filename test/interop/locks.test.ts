@@ -78,7 +78,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'locks on a real serve
     const random = createSeededRandom(5);
     for (let round = 0; round < 12; round++) {
       const name = 'abcd'[randomIntBelow(random, 4)] as string;
-      // A holder releases the lock, a waiter cancels, and any other client requests it.
+      // Change the state of the randomly chosen client. If it holds the lock, it releases the lock. If it is waiting,
+      // it cancels. Otherwise it requests the lock.
       await kazoo.run(
         `
 lock = locks[args]
@@ -174,7 +175,8 @@ wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
     const home = createTemporaryDirectory();
     try {
       const all = await runCli(home, 'locks', group.connectString);
-      // The scan of this small tree also finds the locks below /jobs, which is not a well-known path.
+      // /jobs is not one of the well-known lock paths. The command still finds the locks there, because it scans this
+      // small tree.
       expect(all).toMatchObject({ code: 0, err: expect.stringMatching(/^deadlock: .* at \/jobs\/.*\[inferred\]\n$/) });
       expect(all.out).toMatch(/^\/locks\/rw +read-write lock +a and 1 more +127\.0\.0\.1:\d+ +\d+ s +1 +\d+ s$/m);
       // Search the whole tree below a chroot.

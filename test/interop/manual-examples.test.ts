@@ -51,7 +51,7 @@ async function runCommands(sandbox: ManualSandbox, block: ManualCodeBlock): Prom
   }
 }
 
-/** Writes a session record, as if the app had seen the client that docs/sessions.md looks up. */
+/** Writes a record to the app's log of seen sessions. The example in docs/sessions.md looks up this session. */
 async function rememberSession({
   folder,
   fixtures: {
@@ -123,8 +123,8 @@ const RUNNERS: Readonly<Record<string, BlockRunner>> = {
   'jaas docs/tls.md': (sandbox) =>
     runZooCfg(sandbox, MANUAL_CODE_BLOCKS.find(({ text }) => text.includes('quorum.auth.serverRequireSasl'))!.text),
   connect: createFileRunner('hosts', 'zooscope sh "$(cat hosts)" ls /', /\[config\]/),
-  // The example filter needs a znode that is a month old, and no test znode is. The second command removes `not` from
-  // the filter, so that it finds a znode.
+  // The example filter matches only znodes that are a month old, and the test has no such znode. So the second command
+  // removes `not` from the filter, and that version must find a znode.
   filter: createFileRunner(
     'filter',
     'zooscope find zk1 / "$(cat filter)" --quiet; zooscope find zk1 / "$(sed "s/ not / /" filter)" --quiet',
@@ -158,7 +158,8 @@ const RUNNERS: Readonly<Record<string, BlockRunner>> = {
     await sandbox.run('zooscope watch zk1 --rules a.rules --test');
     expect(sandbox.fixtures.posted).toContain('/hooks/abc');
   },
-  // These addresses point to other machines, so do not connect. Only parse them as the connection dialog does.
+  // The example addresses belong to other machines, so the test does not connect to them. The test only parses the
+  // addresses, as the connection dialog does.
   addresses(_sandbox, { text }) {
     expect(
       toAccessForm(formToAccessSettings({ ...toAccessForm(createDirectAccess()), addresses: text })).addresses,

@@ -123,7 +123,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'our voter among Apache servers
   test('with the lowest id, votes for the highest id and reports the result to a late server', async () => {
     await using fixture = await prepareFixture([1n, 2n, 3n], 1n);
     await using ours = await startElectionOnlyPeer({ sid: 1n, membership: fixture.membership });
-    // These two voters form a quorum, so the result does not depend on how fast server 2 starts.
+    // Start only server 3 for now. It forms a quorum with our server, so the result cannot depend on how fast server 2
+    // starts.
     await fixture.apache(3n).start({ waitServing: false });
     ours.startElection(stub);
     const first = await ours.waitForOutcome();
@@ -136,7 +137,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'our voter among Apache servers
       /n\.sid:1, n\.state:LOOKING, n\.leader:\d, n\.round:0x1, n\.peerEpoch:0x0, n\.zxid:0x0, message format version:0x2, n\.config version:0x0/,
     );
 
-    // In the FOLLOWING state, our voter reports its leader to a restarted server.
+    // Our server is now FOLLOWING. When an Apache server restarts and asks for votes, our server must reply with the
+    // current leader.
     await fixture.apache(2n).restart();
     await pollUntil('the answer to the server that came back', () =>
       /my state:LOOKING; n\.sid:1, n\.state:FOLLOWING, n\.leader:3/.test(fixture.apache(2n).log()),

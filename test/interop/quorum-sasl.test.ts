@@ -45,7 +45,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'SASL between member
     return [`-Djava.security.auth.login.config=${file}`];
   };
   let validLogin: string[];
-  // Since 3.9.4, Apache's members use DIGEST-MD5 only with fips-mode off. Older releases and our server ignore the key.
+  // Since 3.9.4, Apache's servers use DIGEST-MD5 between members only if `fips-mode` is false. Older releases and our
+  // server ignore that setting.
   const member = (kind: ServerImplementation, config: ZooCfgEntries, jvm = validLogin): QuorumMemberOptions => ({
     kind,
     config: { 'fips-mode': 'false', ...config },
@@ -57,7 +58,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'SASL between member
     validLogin = writeJaasFile('right', 'member', 'se\\"cret');
   });
 
-  // The regular suite has only an Apache leader here, because later tests cover our server leading Apache's.
+  // The regular test run covers only an Apache leader here. Later tests in this file cover the case in which our server
+  // leads Apache servers.
   const mixtures: [ServerImplementation, readonly ServerImplementation[]][] = [
     ['apache', ['embedded', 'embedded', 'apache']],
   ];

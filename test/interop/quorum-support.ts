@@ -46,8 +46,8 @@ export function startQuorumMembers(
 }
 
 /**
- * Starts an ensemble of three voters, plus any observers, in which server 3 is the leader. Server 2 is paused until the
- * election is over. So only servers 1 and 3 vote, and the higher id wins regardless of timing.
+ * Starts an ensemble of three voters, plus any observers, and makes server 3 the leader. To do that, it pauses server 2
+ * until the election is over. Only servers 1 and 3 vote then, so the higher id wins regardless of timing.
  */
 export async function startEnsembleLedByServer3(
   members: readonly (QuorumMemberOptions | ServerImplementation)[],

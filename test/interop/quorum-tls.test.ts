@@ -26,7 +26,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
     ca = new TestCertificateAuthority();
   });
 
-  // The regular suite has only an Apache leader here, because later tests cover our server leading Apache's.
+  // Outside soak runs, test only an ensemble with an Apache leader. Later tests in this file cover our server as the
+  // leader of Apache followers.
   const mixtures: [ServerImplementation, readonly ServerImplementation[]][] = [
     ['apache', ['embedded', 'embedded', 'apache']],
   ];
@@ -72,7 +73,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
         }
       }
       await expectEqualTrees(servers);
-      // No member accepts plaintext any more, so a member that uses it is isolated.
+      // All members now require TLS. Switch one member back to plaintext, and check that it cannot join the quorum.
       const [first] = servers.servers;
       updateZooCfg(first!, { sslQuorum: 'false', portUnification: 'false' });
       await first!.restart({ waitServing: false });

@@ -52,7 +52,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'recipes after a lost reply or 
   }
 
   /**
-   * Puts an entry into a queue and drops the reply. A worker then finishes the entry before the producer reconnects.
+   * Puts an entry into a queue while the proxy drops the server's reply. Before the producer reconnects, a worker takes
+   * the entry and marks it as done.
    */
   async function putWithLostReply(path: string): Promise<string> {
     proxy.blackhole('toClient');
@@ -83,8 +84,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'recipes after a lost reply or 
     await openQueue(depsFor(proxied), '/no-receipt').put(toUtf8Bytes('first'));
     await (await openQueue(depsFor(direct), '/no-receipt').take()).done();
 
-    // `put` first tries a multi that also creates a receipt znode, which the ACL rejects. It then retries without the
-    // receipt. Drop only the reply to that retry.
+    // `put` first sends a multi that also creates a receipt znode, which would prove after a lost reply that the write
+    // happened. The ACL rejects that multi, so `put` retries without the receipt. Drop only the reply to the retry.
     const multi = proxied.multi.bind(proxied);
     proxied.multi = (operations, options) => {
       if (operations.length === 1) proxy.blackhole('toClient');
@@ -102,7 +103,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'recipes after a lost reply or 
     await direct.create('/counter', null, { acl: [{ perms: Perms.ALL & ~Perms.DELETE, id: WORLD_ANYONE_ID }] });
     const add = () => addToCounter(depsFor(proxied), '/counter', 1n);
     expect(await add()).toBe(1n);
-    // The client tries to delete its receipt znode in the background. Wait until the server has rejected that delete.
+    // The client creates a receipt znode as proof of each write, and then tries to delete it in the background. Wait
+    // until the server has rejected that delete.
     await proxied.sync('/');
     await setImmediate();
     expect([await add(), await add()]).toEqual([2n, 3n]);

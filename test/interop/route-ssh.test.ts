@@ -28,7 +28,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
   let bastion: BastionServer;
   let servers: ServerGroupHandle;
   let app: InteropTestApp;
-  /** The temporary directory of this file's tunnels. Other test files open tunnels at the same time. */
+  /**
+   * The temporary directory for the tunnels of this test file. It is separate because other test files open tunnels at
+   * the same time.
+   */
   let tunnelDirectory: string;
   const listTunnelFolders = (): string[] =>
     readdirSync(tunnelDirectory).filter((name) => /^zooscope-\w{6}$/.test(name));
@@ -142,7 +145,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
     const second = await waitForValue('asked again', async () =>
       (await app.call('questions.list', {})).find(({ id }) => id !== first.id),
     );
-    // Kill ssh to simulate a host that gave up waiting (LoginGraceTime).
+    // Kill ssh to simulate a host that closes the connection because the login took too long (LoginGraceTime).
     for (const line of listTunnelProcesses())
       if (line.includes('ControlMaster')) process.kill(Number.parseInt(line, 10), 'SIGKILL');
     const third = await waitForValue(

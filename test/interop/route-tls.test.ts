@@ -297,7 +297,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
         ...(tls === null ? { tls } : {}),
       });
       const { session, steps } = await attempt(through('zk1.example'));
-      // The first tunnel step reports that the tunnel is waiting for the login.
+      // There are two tunnel steps, because the first one only reports that the tunnel is waiting for the SSH login.
       expect([session, steps.map(({ layer }) => layer)]).toEqual([true, ['tunnel', 'tunnel', 'tls']]);
       expect((await attempt(through('zk9.example'))).failure?.code).toBe('CertificateName');
       expect((await attempt(through('zk1.example', null))).failure?.code).toBe('SpeaksTls');

@@ -110,8 +110,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "the AdminServer compa
       await kazoo.watch('/a', 'data');
       await kazoo.watch('/', 'children');
       for (let i = 0; i < 260; i++) await kazoo.set('/a', 'x');
-      // Set the watch again, so that both servers count this connection. Only Apache's server counts a connection whose
-      // watches have all fired.
+      // Set the watch again, so that both servers count this connection as one that has watches. If all its watches
+      // have fired, Apache's server still counts a connection, but ours does not.
       await kazoo.watch('/a', 'data');
       sides.push({ name, servers, kazoo, url: `http://127.0.0.1:${port}/commands` });
     }
@@ -133,8 +133,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "the AdminServer compa
   const fetchFromBoth = async (command: string) => Promise.all(sides.map((side) => fetchCommand(side, command)));
 
   test.each(COMMANDS)('%s gives the same response', async (command) => {
-    // These commands show each connection's last operation. Send a read first, because otherwise that operation could
-    // be a ping on only one of the servers.
+    // `connections` and `cons` show each connection's last operation. Send a read to both servers first. Otherwise, the
+    // last operation could be a ping on one server but not on the other.
     if (command === 'connections' || command === 'cons') await Promise.all(sides.map(({ kazoo }) => kazoo.get('/a')));
     const [apache, ours] = await fetchFromBoth(command);
     expect(ours?.status).toBe(apache?.status);
@@ -207,7 +207,7 @@ const STATE_COUNTERS = [
   ...['avg', 'min', 'max', 'cnt', 'sum'].map((aggregate) => `${aggregate}_restore_time`),
 ];
 
-/** The metrics that our `monitor` command reports but that of Apache 3.8.0 does not. */
+/** The metrics that our server reports in the `monitor` command, but Apache ZooKeeper 3.8.0 does not. */
 const NEWER_METRICS: ReadonlySet<string> = new Set([
   'auth_failed_count',
   'ttl_node_deleted_count',

@@ -1,6 +1,6 @@
 /**
- * Protocol scenarios that compare our fixes for Apache's security advisories with Apache's own, on the releases that
- * have them.
+ * Protocol scenarios for the vulnerabilities in Apache's security advisories. They compare our server with the Apache
+ * releases that contain the fixes.
  */
 
 import { installedApacheHasChange } from '../support/apache-releases.ts';
@@ -64,8 +64,8 @@ const malformedQuotas: ServerScenario = {
 };
 
 /**
- * Tests the limit on the number of operations in a multiRead. The limit on the reply size is covered only by unit
- * tests, because the small Apache server used here closes the connection at 64 MiB.
+ * Tests the limit on the number of operations in a multiRead. The limit on the reply size is tested only in unit tests,
+ * because the small Apache server in this suite closes the connection when a reply reaches 64 MiB.
  */
 const largeMultiReads: ServerScenario = {
   name: 'multiReads with too many operations',

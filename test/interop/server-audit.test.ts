@@ -15,7 +15,7 @@ const config = { 'audit.enable': 'true', tickTime: '2000' };
 const jvm = ['-Dzookeeper.DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs='];
 const CREATOR_ACL = jute.vector([jute.acl(31, 'auth', ''), jute.acl(1, 'world', 'anyone')]);
 
-/** Matches the audit lines of requests that are truncated within their path or right after it. */
+/** Matches the audit log lines for truncated requests, which end inside the znode path or directly after the path. */
 const TRUNCATED_REQUEST_LINE = /operation=create\tznode_type|znode=\/cut-off/;
 
 /** Runs every audited operation, both successfully and with errors, and some operations that are not audited. */

@@ -113,7 +113,8 @@ describeWithPrerequisites(
   () => {
     test.each(variants)('both give the same replies with $name', async ({ config, withJaas }) => {
       const jvm = withJaas === true ? [`-Djava.security.auth.login.config=${writeJaasFile()}`] : [];
-      // Four-letter commands need no authentication, so the startup check still works.
+      // The test helpers detect that a server has started by sending a four-letter command. That works here too,
+      // because those commands need no authentication.
       const groups = await Promise.all([
         startApacheStandalone({ config, jvm }),
         startEmbeddedStandalone({ config, jvm }),

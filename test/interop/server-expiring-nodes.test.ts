@@ -17,7 +17,10 @@ const jvm = ['-Dzookeeper.extendedTypesEnabled=true', '-Dznode.container.checkIn
 const config = { tickTime: '300', minSessionTimeout: '600', maxSessionTimeout: '240000' };
 const RECURSIVE = 1;
 
-/** Waits for this many watch events. Events for deletions by the server itself arrive at unpredictable times. */
+/**
+ * Waits for `count` watch events. Waiting is necessary, because the server deletes expired znodes at unpredictable
+ * times.
+ */
 async function readEvents(watcher: RecordingClient, count: number): Promise<void> {
   for (let i = 0; i < count; i++) await watcher.readReply(-1);
 }
@@ -57,7 +60,8 @@ async function runScenario(recorder: ScenarioRecorder): Promise<void> {
   const c = await recorder.openSession('c');
   await a.request(19, requestBodyEncoders.create('/e/of-c', 'x', 4));
   await c.request(1, requestBodyEncoders.create('/e/of-c/e', 'x', 1));
-  // The timeout is shortened only now, by reconnecting, so the session cannot expire before it owns the node.
+  // Now that the session owns the znode, reconnect with a short timeout. With a short timeout from the start, the
+  // session could expire too early.
   const lost = await recorder.openSession('c', { sessionId: c.sessionId, password: c.password, timeoutMs: 600 });
   c.raw.destroy();
   lost.raw.destroy();
@@ -65,7 +69,9 @@ async function runScenario(recorder: ScenarioRecorder): Promise<void> {
   await a.request(12, requestBodyEncoders.read('/e'));
 }
 
-/** Masks zxids, because they depend on when the server's periodic check runs. */
+/**
+ * Masks zxids. They vary between runs, because they depend on when the server's periodic check for expired znodes runs.
+ */
 const maskZxids = (lines: readonly string[]): string[] =>
   lines.map((line) => line.replace(/ zxid -?\d+| [cmp]\d+(?= |$)|\{c\d+ m\d+ p\d+/g, ' #'));
 

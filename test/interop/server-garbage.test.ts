@@ -21,7 +21,7 @@ const FRAMES = Number(process.env['ZOOSCOPE_FRAMES'] ?? 10_000);
 const TIMEOUT_MS_PER_FRAME = 5;
 const FRAMES_PER_CONNECTION = 25;
 const CONCURRENT_CONNECTIONS = 8;
-/** The number of connections between two checks of the frame count. */
+/** The number of connections that the test opens before it checks again how many frames the server has received. */
 const CONNECTIONS_PER_BATCH = 160;
 const MAX_GROWTH_BYTES = 80 * 1024 * 1024;
 const PING = 11;
@@ -85,7 +85,7 @@ async function waitUntilIdle(server: ServerHandle): Promise<ReadonlyMap<string, 
   const deadline = Date.now() + 30_000;
   for (;;) {
     const metrics = await readMntrMetrics(server);
-    // Only the healthy client and the `mntr` connection may remain.
+    // The server is idle when only two connections remain: the well-behaved client and this `mntr` query.
     if (metrics.get('global_sessions') === '1' && Number(metrics.get('num_alive_connections')) <= 2) return metrics;
     if (Date.now() > deadline)
       throw new Error(
@@ -120,7 +120,8 @@ test(
     await waitUntilIdle(server);
     const after = { bytes: residentBytes(server.pid), files: openFiles(server.pid) };
     expect(after.bytes - before.bytes).toBeLessThan(MAX_GROWTH_BYTES);
-    // A log or snapshot file may be open during only one of the two measurements.
+    // Allow one more open file, because a log or snapshot file may happen to be open during the second measurement
+    // only.
     expect(after.files).toBeLessThanOrEqual(before.files + 1);
     console.log(
       `${await countFuzzedFrames(server, healthyClient)} frames, resident ${mib(before.bytes)} to ${mib(after.bytes)} MiB, open files ${before.files} to ${after.files}`,

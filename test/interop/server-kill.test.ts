@@ -51,7 +51,8 @@ async function startWriter(server: ServerHandle, state: WriterState): Promise<{ 
   const client = await connectRaw(server.host, server.clientPort);
   await client.connectSession({ timeoutMs: 30_000 });
   const sent: ({ readonly value: number } | { readonly child: string })[] = [];
-  // Use a new prefix, because writes that were in flight at the last kill may exist without having been acknowledged.
+  // Use a new prefix for the child names. A create that was in flight at the last kill may have succeeded without an
+  // acknowledgement, so old names may already exist.
   const prefix = `run${++runs}-`;
   let next = state.value;
   let xid = 0;
@@ -155,7 +156,7 @@ async function writeAndKill(server: ServerHandle, states: readonly WriterState[]
   await ends;
 }
 
-/** Starts the server. At random, it first starts the server and kills it again during startup. */
+/** Kills the server during startup a random number of times, possibly zero, and then starts the server normally. */
 async function startWithRandomKills(server: ServerHandle, random: Random): Promise<void> {
   while (randomIntBelow(random, STARTS_KILLED_ONE_IN) === 0) {
     await server.start({ waitServing: false });

@@ -80,7 +80,7 @@ describeWithPrerequisites(
           for (const bytes of [900, 1008, 2999, 3000, 3001, 100_000]) {
             const client = await connectRaw(server.host, server.plainPort);
             await client.connectSession();
-            // The length prefix alone causes the rejection.
+            // Send only the length prefix, because the server rejects an oversized request before it reads the body.
             if (bytes > 3000) client.sendBytes(jute.int(bytes));
             else client.sendFrame(createRequestOfSize(bytes));
             out.push(
@@ -128,7 +128,8 @@ describeWithPrerequisites(
         async (server) => {
           const clients: RawClient[] = [];
           const out: string[] = [];
-          // The connections of the startup check may still be counted for a moment.
+          // The server may still count the connections that checked whether it had started. Wait until only the `stat`
+          // connection is left.
           await expect
             .poll(() =>
               sendFourLetterCommand(server.host, server.plainPort, 'stat').then(
@@ -162,16 +163,18 @@ describeWithPrerequisites(
 
     test('both limit the number of outstanding TLS handshakes', async () => {
       const jvm = ['-Dzookeeper.netty.server.outstandingHandshake.limit=2'];
-      // Enable port unification, because Apache's server otherwise ignores the handshake limit. It reads the limit
-      // before it knows that the port is secure.
+      // Enable port unification, or Apache's server ignores the handshake limit. The reason is that the server reads
+      // the limit before it knows that the port is secure.
       const config = { ...createPemStoreConfig(ca, serverCertificate), 'client.portUnification': 'true' };
       const results = await expectSameOnBoth({ config, jvm }, async (server) => {
         const tryTlsSession = (): Promise<string> => describeSessionAttempt(server, toTlsClientOptions(alice));
-        // Warm up the Java server, whose first handshake is so slow that later ones overtake it.
+        // Do one handshake first to warm up the Java server. Its first handshake is so slow that later handshakes would
+        // finish before it.
         expect(await tryTlsSession()).toContain('joined');
         let silent: Socket[] = [];
         const fillHandshakeSlots = (): void => {
-          // Replace any socket that was rejected because a concurrent connection took its slot.
+          // Keep two idle connections open, which occupy both handshake slots. The server may have closed one because
+          // another connection took its slot, so replace any closed ones.
           silent = silent.filter((socket) => !socket.destroyed);
           while (silent.length < 2)
             silent.push(
@@ -180,7 +183,8 @@ describeWithPrerequisites(
                 .resume(),
             );
         };
-        // Apache's metric of outstanding handshakes excludes the secure port, so probe until a connection is refused.
+        // Apache's metric of outstanding handshakes does not count the secure port, so the test cannot wait on that
+        // metric. Instead, keep connecting until a connection is refused.
         await expect
           .poll(
             () => {

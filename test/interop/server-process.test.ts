@@ -236,7 +236,8 @@ describe('startup and shutdown', () => {
       server.child.kill('SIGTERM');
       expect(await server.ended).toBe(0);
     }
-    // Compare with the startup of bare Node, which a busy machine delays just as much.
+    // Measure the startup time relative to that of an empty Node process. A busy machine slows both down equally, so
+    // the ratio is stable.
     expect(Math.min(...times) / Math.min(...nodeStartTimes)).toBeLessThan(15);
   });
 

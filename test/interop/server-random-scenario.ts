@@ -1,6 +1,6 @@
 /**
- * Generates random protocol scenarios with two connections, a few paths and every operation. Both servers get the same
- * requests.
+ * Generates random request sequences that use two connections, a few paths and every operation. Apache's server and the
+ * embedded server both receive the same sequence.
  */
 
 import { installedApacheHasChange } from '../support/apache-releases.ts';
@@ -47,9 +47,10 @@ class RandomRequestGenerator extends ScenarioRandom {
   }
 
   /**
-   * Returns a random write.
+   * Returns a random write request.
    *
-   * @param inMulti Whether it is part of a multi, where older servers handle unknown flags differently.
+   * @param inMulti Whether the write is part of a multi. Older servers handle invalid create flags in a multi
+   *   differently, so no such flags are generated for them.
    */
   write(inMulti = false): OpcodeAndBody {
     switch (this.below(7)) {
@@ -100,7 +101,8 @@ class RandomRequestGenerator extends ScenarioRandom {
       case 5:
         return [this.pick([6, 9, 103]), requestBodyEncoders.path(path)];
       case 6:
-        // Avoid the empty path: it is an alias of the root, but reports one more descendant than '/'.
+        // Send '/' instead of the empty path. Both mean the root, but getAllChildrenNumber (104) counts one more
+        // descendant for the empty path.
         return [104, requestBodyEncoders.path(path === '' ? '/' : path)];
       case 7:
         return [
@@ -109,8 +111,8 @@ class RandomRequestGenerator extends ScenarioRandom {
         ];
       default: {
         const write = this.write();
-        // Replace a check operation (13) with createContainer (19). A check outside a multi corrupts the log of older
-        // servers.
+        // A `check` operation (opcode 13) outside a multi corrupts the log of older servers. If `write()` returned one,
+        // send a createContainer (opcode 19) instead.
         return write[0] === 13 ? [19, requestBodyEncoders.create(path, 'c', 4)] : write;
       }
     }

@@ -1,6 +1,7 @@
 /**
- * Generates random protocol scenarios about state that outlives a request: resumed and closed sessions, re-registered
- * watches, added identities, quotas, containers, TTL znodes and sequence numbers. Both servers get the same requests.
+ * Generates random protocol scenarios that test server state across requests: resumed and closed sessions,
+ * re-registered watches, added identities, quotas, containers, TTL znodes and sequence numbers. Apache's server and
+ * ours get the same requests.
  */
 
 import { jute } from '../support/raw-client.ts';
@@ -36,7 +37,10 @@ const PING = 11;
 /** The index of the client that sets persistent watches. The others set one-shot watches. */
 const PERSISTENT_WATCHER = 2;
 
-/** Returns a fixed addWatch mode for each path, because up to ZooKeeper 3.8 one mode replaces the other. */
+/**
+ * Returns the addWatch mode for a path. A path always gets the same mode, because in ZooKeeper 3.8 and earlier a second
+ * mode on a path replaces the first.
+ */
 const getPersistentMode = (path: string): number => path.length % 2;
 
 class RandomSessionDriver {
@@ -101,8 +105,8 @@ class RandomSessionDriver {
   async #reconnect(clientIndex: number, takeOver: boolean): Promise<void> {
     const before = this.#client(clientIndex);
     if (!takeOver) {
-      // Wait until the old connection is closed before opening the new one. In the opposite order, Apache's server
-      // forgets which server owns the session.
+      // Wait until the old connection is closed before opening the new one. If the old connection closes later,
+      // Apache's server forgets which server owns the session.
       before.raw.socket.end();
       await before.raw.closed;
     }

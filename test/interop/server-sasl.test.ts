@@ -50,7 +50,7 @@ interface LoginAttempt {
    * computed by then.
    */
   readonly change?: (fields: Directives) => Directives;
-  /** Returns the text to send in place of the directives. */
+  /** Returns raw text to send instead of the formatted DIGEST-MD5 directives (key-value pairs). */
   readonly raw?: (fields: Directives) => string;
   readonly initial?: string;
 }
@@ -298,7 +298,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'SASL with Apache ZooKeeper and
       const file = join(createTemporaryDirectory('zooscope-jaas-'), 'jaas.conf');
       writeFileSync(file, JAAS_CONFIG);
       const properties = [...jvm, ...(withFile ? [`-Djava.security.auth.login.config=${file}`] : [])];
-      // Zxids are compared, so the sessions that earlier attempts abandon must not expire during the run.
+      // The test compares the zxids of the two servers, and a session expiry would consume a zxid. Use long sessions,
+      // so that sessions left over from earlier login attempts do not expire during the run.
       const withLongSessions = { ...config, tickTime: '600000' };
       running = await Promise.all([
         startApacheStandalone({ config: withLongSessions, jvm: [...properties, '-Dfile.encoding=UTF-8'] }),
@@ -312,9 +313,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'SASL with Apache ZooKeeper and
       expect(embedded).toEqual(apache);
     });
 
-    // These logins are tested only on our server. Apache's server shares one callback handler among all connections, so
-    // it checks an unknown user against the password of the previous login. An empty user name makes it throw and close
-    // the connection.
+    // These logins are tested only on our server, because Apache's server mishandles them. It shares one callback
+    // handler among all connections, so it checks an unknown user against the password of the previous login. With an
+    // empty user name, Apache's server throws and closes the connection.
     const unknownUsers = [
       ['nobody', 'plain'],
       ['', 'plain'],
@@ -335,7 +336,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'SASL with Apache ZooKeeper and
     test('our client logs in, or reports why it cannot', async () => {
       const offersDigest = withFile && !jvm.some((each) => each.endsWith('=Nowhere'));
       for (const server of running) {
-        // Skip two users: one variant changes the password of `super`, and Apache's servers accept unknown users.
+        // Skip `super`, because one server configuration in this test changes that user's password. Skip the unknown
+        // user `nobody`, because Apache's servers may accept unknown users.
         const logins = attempts.filter(
           ({ change, raw, initial, user }) =>
             (change ?? raw ?? initial) === undefined && !['nobody', 'super'].includes(user),

@@ -120,8 +120,9 @@ class ReplyFormatter {
       const err = this.int();
       if (done) return `<${parts.join('; ')}>`;
       const part = this.part(type);
-      // Older Apache releases answer a create2 in a multi like a create. With those releases, omit the stat for both
-      // servers.
+      // For a create2 inside a multi, older Apache releases send the reply of a plain create, which has no stat. If
+      // such a release is installed, omit the stat from the embedded server's reply too, so that the replies can be
+      // compared.
       const asCreate =
         type === 15 && this.#multiOpcodes[parts.length] === 15 && !installedApacheHasChange('create2InMulti');
       parts.push(asCreate ? `1/${err} ${part.split(' {')[0]}` : `${type}/${err} ${part}`.trim());
@@ -280,7 +281,7 @@ export class ScenarioRecorder {
     this.port = port;
   }
 
-  /** Opens a connection without a handshake. */
+  /** Opens a TCP connection to the server, but does not send a connect request. */
   async openConnection(name: string): Promise<RecordingClient> {
     const client = new RecordingClient(name, await connectRaw(this.host, this.port), this.lines);
     this.#clients.push(client);
@@ -305,7 +306,10 @@ export class ScenarioRecorder {
 
 export interface ServerScenario {
   readonly name: string;
-  /** Whether the zxids of the two servers diverge in this scenario. Such a scenario must run last. */
+  /**
+   * True if this scenario leaves Apache's server and ours with different zxids. It must run last, because later
+   * scenarios could no longer compare zxids.
+   */
   readonly ownZxids?: boolean;
   run(recorder: ScenarioRecorder): Promise<void>;
 }

@@ -134,7 +134,7 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
         await a.request(6, requestBodyEncoders.path(path));
         await a.request(5, requestBodyEncoders.setData(path, 'y', 77));
         await a.request(7, requestBodyEncoders.setAcl(path, ENCODED_OPEN_ACL, 77));
-        // Apache's server echoes a character outside the BMP as two surrogates (CESU-8). No znode can have such a name.
+        // Skip `sync` for non-BMP characters, which no znode name has. Apache echoes them as surrogate pairs (CESU-8).
         if (!path.includes('\ud83d')) await a.request(9, requestBodyEncoders.path(path));
         await a.request(2, requestBodyEncoders.delete(path, 77));
         if (path !== '/' && path !== '') await a.request(2, requestBodyEncoders.delete(path));
@@ -315,7 +315,7 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
           [19, requestBodyEncoders.create('/x/cont19', '', 4)],
         ),
       );
-      // In releases that support create2 in a multi, invalid flags in one operation fail the whole request.
+      // If the release supports create2 in a multi, one operation with invalid create flags fails the whole request.
       if (installedApacheHasChange('create2InMulti'))
         await a.request(
           14,
@@ -630,7 +630,7 @@ function getSeeds(): readonly number[] {
   return Array.from({ length: Number(match[2] ?? first) - first + 1 }, (_, index) => first + index);
 }
 
-/** Two random scenarios for each seed. The name of each contains its seed. */
+/** Two random scenarios per seed. Each scenario's name contains the seed. */
 export const RANDOM_SERVER_SCENARIOS = getSeeds().flatMap((seed) => [
   createRandomRequestScenario(seed, RANDOM_REQUESTS),
   createRandomSessionScenario(seed, RANDOM_REQUESTS),

@@ -68,7 +68,7 @@ test('the server stops producing replies for a client that does not read them', 
       client.sendFrame(Buffer.concat([jute.int(xid), jute.int(4), requestBodyEncoders.read('/large')]));
   }
   const repliesSent = await waitForStableValue(async () => {
-    // Another client must still be served meanwhile.
+    // While the slow clients are blocked, the server must still serve another client.
     expect((await other.request(5, requestBodyEncoders.setData('/', 'busy'))).err).toBe(0);
     expect((await other.request(PING, undefined, -2)).err).toBe(0);
     return countRepliesSent(server, slow);

@@ -36,8 +36,8 @@ async function startServer(config: Record<string, string> = {}): Promise<AdminTe
       ...config,
     },
   });
-  // Use a long session timeout. A snapshot copies this session to servers where no client renews it, and its ephemeral
-  // znode must outlast the test.
+  // Use a long session timeout. Restoring a snapshot copies this session to another server, where no client keeps it
+  // alive. The session's ephemeral znode must exist there until the test ends.
   const kazoo = await startKazoo(servers.connectString, { timeoutSeconds: 120 });
   return { servers, kazoo, url: `http://127.0.0.1:${port}/commands` };
 }
@@ -95,7 +95,8 @@ describeWithPrerequisites(['kazoo'], 'snapshot and restore', () => {
       } = JSON.parse(await restoreResponse.text()) as Record<string, unknown>;
       expect([command, error]).toEqual(['restore', null]);
       expect(BigInt(lastZxid as number) >= zxid && BigInt(lastZxid as number) > BigInt(seen as number)).toBe(true);
-      // The trees are equal including the ephemeral znode, because the snapshot also contains the session that owns it.
+      // The restored tree must equal the source, including the ephemeral znode. That znode survives because the
+      // snapshot also contains its session.
       expect(await readTree(to.servers.connectString)).toEqual(sourceTree);
       const again = await startKazoo(to.servers.connectString);
       await again.create('/after', 'x');
@@ -146,7 +147,7 @@ result = zk.retry(zk.exists, "/later")
       await server.kazoo.create('/big/too', 'y'.repeat(300_000));
       expect((await restore(server.url, (await takeSnapshot(server.url)).bytes)).status).toBe(413);
       expect((await readMntrMetrics(server.servers.server(1))).get('restore_error_count')).toBe('5');
-      // The client must not even have been disconnected.
+      // The failed restores must leave the data unchanged and the client connected.
       expect((await server.kazoo.get('/kept')).data.toString()).toBe('changed');
     } finally {
       await stopServer(server);
@@ -167,7 +168,8 @@ result = zk.retry(zk.exists, "/later")
       expect((await fetch(`${server.url}/ruok`)).status).toBe(200);
       await server.kazoo.kill();
       await server.servers.server(1).stop();
-      // A server that had to be killed would have left its lock socket.
+      // A clean shutdown removes the lock socket. If the socket still exists, the server did not stop by itself and was
+      // killed.
       expect(readdirSync(server.servers.server(1).dataDir)).not.toContain('instance.sock');
     } finally {
       sender.destroy();

@@ -73,7 +73,8 @@ describeWithPrerequisites(
           // default, but 3.9.5 offers only TLS 1.3.
           ...(name === 'apache' ? { 'ssl.enabledProtocols': 'TLSv1.2' } : {}),
         }),
-        // `stat` reports the zxid, so the sessions that earlier tests abandon must not expire during the run.
+        // Use a long tick, so that sessions left open by earlier tests do not expire. An expiry would change the zxid
+        // that `stat` reports.
         config: {
           tickTime: '600000',
           ...createPemStoreConfig(ca, own),

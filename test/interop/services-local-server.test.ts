@@ -1,6 +1,6 @@
 /**
- * Tests the single local servers that the app creates as processes of the built embedded server: the sample tree, and
- * recovery after a kill.
+ * Tests the standalone local servers that the app starts. Each one is a process that runs the production build of the
+ * embedded server. The tests cover the sample tree and recovery after a kill.
  */
 
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -83,7 +83,7 @@ test('a killed server with the sample tree is reported as failed, and restarts w
   expect(stopped).toMatchObject({ state: 'stopped', servers: [{ pid: null }], failure: null });
   expect(isAlive(restarted.servers[0]!.pid!)).toBe(false);
   await app.call('connections.close', { connectionId });
-  // Opening the connection of a stopped server starts it.
+  // Opening a connection to a stopped local server starts that server.
   const reopened = await app.call('connections.open', { profileId });
   const running = await app.call('localEnsemble.list', {});
   expect(running[0]?.state).toBe('running');

@@ -67,8 +67,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on an ensem
   test.each(['apache', 'ours'] as const)(
     '%s: reports read-only mode, allows reads and refuses writes until the quorum returns',
     async (kind) => {
-      // The Apache case uses TLS and host names that only this connection can resolve. This checks that the client also
-      // uses these settings when it searches for a writable server.
+      // With Apache's servers, the connection uses TLS and host names that resolve only through its own address
+      // overrides. This checks that the client also applies those settings when it searches for a writable server.
       const { config, nameOf, access } = kind === 'apache' ? await createTlsSetup() : plain;
       const member = KINDS[kind];
       const members = [1, 2, 3].map((id) => ({
@@ -117,11 +117,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on an ensem
       const connectionId = await app.open(names.join(), draft);
       const target = { connectionId, path: '/kept' };
       expect(await readConnection(connectionId)).toMatchObject({ state: 'connectedReadOnly', server: names[1] });
-      // A read-only server does not resume a global session, so the earlier connection keeps its session id and waits
-      // for the quorum.
+      // A read-only server cannot resume a global session. The connection that was opened before the quorum was lost
+      // therefore keeps its session id, and waits for the quorum to return.
       expect(await readConnection(earlierId)).toMatchObject({ state: 'connecting', sessionId });
       expect((await app.call('node.read', { ...target, watch: false })).data).toEqual(toUtf8Bytes('x'));
-      // A read with `newest` needs a sync, which fails without a leader.
+      // With `newest: true`, the app sends a `sync` request before the read. That request fails without a leader.
       expect(await app.callExpectingFailure('node.read', { ...target, watch: false, newest: true })).toMatchObject({
         code: 'NotReadOnly',
       });

@@ -280,7 +280,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
       limit: 100,
       jobId: 'p',
     });
-    // If the server allows `exists` on unreadable znodes, the preview can see that one of them has children.
+    // One of the unreadable znodes has children. The preview sees that only if the server allows `exists` without READ.
     expect(shown).toMatchObject(
       installedApacheHasChange('existsNeedsRead')
         ? { nodes: 3, staying: 0, unseen: 2 }
@@ -293,7 +293,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
   });
 
   test('a wide znode is listed only on request, and 5,000 znodes are deleted with a bounded pipeline', async () => {
-    // In both suites, the list of child names is longer than jute.maxbuffer.
+    // In both the regular and the soak suite, the child names together exceed jute.maxbuffer.
     const wide = pickRegularOrSoak({ regular: { count: 21_000, digits: 48 }, soak: { count: 100_000, digits: 8 } });
     const { transport, clock } = app.ports;
     const writer = connectZooKeeper({

@@ -24,13 +24,15 @@ const PING = 11;
 const EPHEMERAL = 1;
 const PING_INTERVAL_MS = 200;
 /**
- * How long the client sends pings. Without them, the session would expire within this time (its timeout plus one tick).
+ * How long the client sends pings. This time covers the session timeout plus one tick, so the session would expire
+ * without the pings.
  */
 const PING_DURATION_MS = EXPIRING_SESSION_TIMEOUT_MS + 1_000;
 
 /**
- * Makes the writes of other clients visible to this client. A sync request alone is not enough on the leader, which may
- * reply before it has applied a write that a follower has already applied.
+ * Makes the writes of other clients visible to this client. The function first waits until all servers have the same
+ * zxid, and then sends a sync request. A sync alone is not enough on the leader: the leader may reply before it has
+ * applied a write that a follower has already applied.
  */
 async function catchUp(context: EnsembleScenarioContext, client: RecordingClient): Promise<void> {
   await context.waitForSync();
@@ -87,8 +89,8 @@ async function moveAndMoveBack(
 }
 
 /**
- * The requests to send on the old connection after the session has moved. A follower or observer still serves reads
- * there, because it does not know about the move.
+ * The requests to send on the old connection after the session has moved to another server. If the old server is a
+ * follower or an observer, it does not know about the move, so it still serves reads on that connection.
  */
 const STALE_CONNECTION_REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
   ['a read', EXISTS, requestBodyEncoders.read('/')],

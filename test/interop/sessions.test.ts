@@ -130,7 +130,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the sessions and who commands'
 
   test('a command reaches the responding server although two others are silent', { timeout: 60_000 }, async () => {
     const connect = [await startSilentServer(), await startSilentServer(), permissiveServer.connectString].join(',');
-    // Clients shuffle their servers, so several run concurrently to make it likely that one starts with a silent server.
+    // Each client tries the servers in random order. Run several clients, so that at least one of them probably tries
+    // an unresponsive server first.
     const results = await Promise.all(Array.from({ length: 6 }, () => runCommand('who', connect, '/locks')));
     for (const { exitCode, err } of results) expect(exitCode, err).toBe(0);
   });

@@ -199,7 +199,8 @@ describeWithPrerequisites(['openssl'], 'the TLS acceptor', () => {
   test('rejects a client that does not start with TLS, and reports the reason', async () => {
     const acceptor = await startListener();
     const plain = connectClient(acceptor.port, null);
-    // Read and discard the reply. BoringSSL sends a TLS alert, and a socket with unread data does not close.
+    // BoringSSL replies with a TLS alert. Read and discard that reply, because a socket with unread data does not
+    // close.
     plain.resume();
     plain.write('\0\0\0\x2d and so on');
     await waitForClose(plain);

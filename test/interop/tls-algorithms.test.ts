@@ -1,6 +1,7 @@
 /**
- * Tests the TLS client's certificate types and cipher suites against three servers: OpenSSL's, Apache's and ours.
- * Whatever works on Node must also work in Electron, or fail there with the real reason.
+ * Tests the TLS client's certificate types and cipher suites against OpenSSL's server, Apache's server and our server.
+ * A combination that works on Node must either work in Electron too, or fail there with an error that names the real
+ * cause.
  */
 
 import { spawn } from 'node:child_process';

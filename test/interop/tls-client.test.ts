@@ -283,8 +283,8 @@ describeWithPrerequisites(['openssl'], 'the TLS client', () => {
   test('detects an HTTP server, however it responds to a non-HTTP request', async () => {
     const replyImmediately = (socket: Socket): void =>
       void socket.once('data', () => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
-    // The HTTP servers of Go and Python wait for the end of a line. Python's then sends only an HTML page, without a
-    // status line.
+    // Go's and Python's HTTP servers reply only after a full line. Python's reply is an HTML page without a status
+    // line.
     const replyAfterLine =
       (response: string) =>
       (socket: Socket): void =>

@@ -1,6 +1,6 @@
 /**
- * Tests reading every kind of key and certificate file that openssl and keytool write (test/vectors/key-files), also as
- * users' editors save them.
+ * Tests that every kind of key and certificate file from openssl and keytool can be read (test/vectors/key-files). It
+ * also tests the files with the changes that text editors make when they save them.
  */
 
 import { X509Certificate } from 'node:crypto';
@@ -14,8 +14,8 @@ const PASSWORD = 'open sesame';
 const BEGIN = /-----BEGIN/g;
 
 /**
- * Reads a key file. Returns its number of certificates, and the subject and chain length of the certificate that has
- * the key.
+ * Reads a key file and returns the number of certificates in it. If it contains a private key, also returns the subject
+ * and the chain length of the matching certificate.
  */
 function summarize(
   bytes: Uint8Array,

@@ -23,7 +23,7 @@ export interface TlsTestServer {
 
 export interface TlsServerPairOptions {
   readonly config: Readonly<Record<string, string>>;
-  /** Returns additional settings for only one of the two servers. */
+  /** Given the name of one of the two servers, returns additional zoo.cfg settings for that server. */
   readonly configOf?: (name: TlsTestServer['name']) => Readonly<Record<string, string>>;
   readonly jvm?: readonly string[];
   /** If false, the servers get no secureClientPort. */
@@ -98,8 +98,8 @@ export async function openTlsRawSession(
 }
 
 /**
- * Tries to open a session, in plaintext if `options` is null. Returns `joined as` with its identities, or `refused` if
- * any step fails.
+ * Tries to open a session, in plaintext if `options` is null. Returns the text `joined as` followed by the session's
+ * identities, or the text `refused` if any step fails.
  */
 export async function describeSessionAttempt(
   server: TlsTestServer,

@@ -19,7 +19,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "the app's transfers o
   let other: KazooClient;
 
   beforeAll(async () => {
-    // Raise the listener limit as the hosts do, because one call may have many requests in flight.
+    // Raise Node's limit on event listeners, as the app does at startup, because one call may have many requests in
+    // flight.
     setMaxListeners(1_000);
     apache = await startApacheStandalone({
       jvm: ['-Dzookeeper.extendedTypesEnabled=true'],
@@ -41,7 +42,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "the app's transfers o
   async function createTree(app: InteropTestApp, connectionId: string, root: string, children: number): Promise<void> {
     const plain = { connectionId, kind: 'persistent', acl: null, ttlMs: null, parents: true } as const;
     await app.call('node.create', { ...plain, path: root, data: toUtf8Bytes('top') });
-    // One transaction is much cheaper than a journaled call per znode, and creating the tree is not under test.
+    // Create the tree with one kazoo transaction. That is much faster than one app call per znode, and this step is not
+    // under test.
     await other.run(
       `
 top, count = args
@@ -136,7 +138,7 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     expect(await waitForJob(app, (await undo('overwrite')).jobId)).toMatchObject({ counts: { leave: 0, change: 1 } });
     expect((await other.get('/save')).data.toString()).toBe('one');
 
-    // The undo overwrote "theirs", and can itself be undone.
+    // The undo overwrote the other client's value. Check that the undo can be undone too.
     const [undone] = (
       await app.call('history.list', { profileId: null, path: '/save', below: false, from: 0, count: 10 })
     ).operations;

@@ -280,8 +280,8 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
       const port = servers.servers[0]?.clientPort as number;
       await using proxy = await startFaultProxy({ port });
       const proxiedSource = (): JobSessionProvider => createEndpointSource(proxy.connectString, { identities: [USER] });
-      // Limit the number of connection cuts. They come so fast that the job barely progresses, so the test would
-      // otherwise take minutes.
+      // Limit the number of connection cuts. They are so frequent that the job barely progresses, and unlimited cuts
+      // would make the test take minutes.
       let cutsLeft = CUTS;
       const cutting = setInterval(() => {
         // Count a cut only if it hit a connection. Otherwise a slow reconnect would use up the cuts.
@@ -336,7 +336,7 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
       await proxy.refuse();
       proxy.cut();
       await waitForCondition('it waits', () => job.progress.state === 'waiting');
-      // The marker is ephemeral, so its deletion shows that the server has expired the session.
+      // The marker znode is ephemeral, so its deletion shows that the server has expired the session.
       await waitForCondition('the session has expired', async () => (await client.exists(marker)).stat === null);
       await proxy.heal();
       job.setNodesPerSecondMax(null);

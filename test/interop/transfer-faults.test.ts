@@ -37,8 +37,8 @@ import {
 
 const NODES = pickRegularOrSoak({ regular: 1_000, soak: 3_000 });
 /**
- * The CLI options that slow a job down to five seconds. The job reports progress about once a second, so a fault
- * triggered in its first half arrives before it ends.
+ * The CLI options that make a job take five seconds. Faults are triggered by progress reports, which come about once a
+ * second. A fault triggered in the first half of the job therefore arrives before the job ends.
  */
 const RATE = ['--rate', String(NODES / 5)];
 
@@ -263,7 +263,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
       });
       await zk.create('/shared', 'x');
       const revoke = async (): Promise<void> => {
-        // The second half of the tree is below this znode.
+        // Make this znode read-only. The second half of the import goes below it.
         await vi.waitUntil(() => zk.exists('/shared/ugly/wide'), { timeout: 60_000 });
         await zk.setAcl('/shared/ugly/wide', [{ perms: 1, scheme: 'world', id: 'anyone' }]);
       };
@@ -293,8 +293,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
         currentServer = await startServer('other');
         upstreamProxy.setUpstream('127.0.0.1', currentServer.servers[0]?.clientPort ?? 0);
       };
-      // Import over existing znodes. The password change would not affect new znodes, because the job keeps access to
-      // those until it finishes.
+      // Create the znodes first, so that the import has to overwrite them. The job keeps its access to znodes that it
+      // creates until it finishes, so the password change would not affect those.
       await createEdgeCaseTreeOnServer(currentServer, { nodes: NODES, ...FAULT_TEST_TREE_OPTIONS, seed: 2 });
       const overwriteArgs = ['--policy', 'overwrite', '--remove-extra'];
       const partial = await runWithFaults(

@@ -25,7 +25,10 @@ import {
 interface KillPlan {
   /** The number of znodes in the tree. */
   readonly nodes: number;
-  /** The rate limit in znodes per second. It leaves at least a second between a kill point and the end of the job. */
+  /**
+   * The rate limit in znodes per second. It must be low enough that the job runs for at least one more second after the
+   * last kill point.
+   */
   readonly rate: number;
   /** The numbers of processed znodes at which the command is killed. */
   readonly killPoints: readonly number[];
@@ -33,16 +36,17 @@ interface KillPlan {
 
 const SOAK: KillPlan = { nodes: 4_000, rate: 1_200, killPoints: [1, 1_500, 2_500] };
 /**
- * The kill plan for export and import. Its second kill hits a resumed run after 1,000 znodes. By then an export has
- * written its first checkpoint, and an import has started batching.
+ * The kill points for export and import. The first kill interrupts a new run. The second kill interrupts the resumed
+ * run after 1,000 znodes, when an export has written its first checkpoint and an import has started to batch its
+ * writes.
  */
 const LARGE = pickRegularOrSoak<KillPlan>({
   regular: { nodes: 1_800, rate: 300, killPoints: [550, 1_100] },
   soak: SOAK,
 });
 /**
- * The kill plan for the other commands. Its kill comes after 500 znodes, when a job that changes znodes has written its
- * first checkpoint.
+ * The kill point for all commands except export and import. It comes after 500 znodes, when a job that changes znodes
+ * has written its first checkpoint.
  */
 const SMALL = pickRegularOrSoak<KillPlan>({ regular: { nodes: 800, rate: 100, killPoints: [530] }, soak: SOAK });
 

@@ -100,7 +100,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'containers and TTL no
     expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/ugly'))).toStrictEqual([]);
     await runCliExpectingSuccess({ home }, 'diff', exact, connect, '/ugly');
 
-    // The first export reads the kinds from the log. The second reads them from the snapshot that the restart writes.
+    // The first export reads the znode kinds from the transaction log. The server then restarts and writes a snapshot,
+    // so the second export reads the kinds from that snapshot.
     for (const name of ['c', 'd']) {
       await runCliExpectingSuccess(
         { home },

@@ -30,8 +30,8 @@ const MINUTE_MS = 60_000;
 const TIMEOUT_MS = 3 * MINUTE_MS + (NODES / 1000) * 6_000;
 
 /**
- * Returns counts and a digest of the znode lines in an export file. The digest covers the znode kinds but not the
- * stats, because an import produces new stats.
+ * Returns counts and a SHA-256 hash of the znode lines in an export file. The hash includes the znode kinds. It
+ * excludes the stats, because imported znodes get new stats.
  */
 function summarizeExport(file: string): { readonly count: number; readonly kinds: number; readonly digest: string } {
   const lines = readFileSync(file, 'utf8')
@@ -152,8 +152,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a tree of edge cases 
       expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/ugly'))).toStrictEqual([]);
     });
 
-    // Without this check, the move would find that every znode already exists at the target, and would then delete the
-    // source.
+    // If such a move were allowed, it would find that every znode already exists at the target. It would then delete
+    // the source, which is the only copy.
     test('a move onto itself through another server of the same ensemble is refused', async () => {
       const [first = '', second = ''] = connect.split(',');
       await using zk = await startKazoo(connect, { auth: [['digest', 'super:secret']] });

@@ -150,9 +150,9 @@ export interface EdgeCaseTreeOptions {
 }
 
 /**
- * The depth and the number of 1 MB values of the tree that the fault tests transfer. Deep paths and large values double
- * the cost of a transfer, so the fault tests include them only in a soak run. transfer-roundtrip.test.ts always
- * includes them.
+ * The shape of the tree that the fault tests transfer: its depth, and its number of 1 MB values (`big`). Deep paths and
+ * large values double the cost of a transfer, so the fault tests include them only in a soak run.
+ * transfer-roundtrip.test.ts always includes them.
  */
 export const FAULT_TEST_TREE_OPTIONS = pickRegularOrSoak({
   regular: { depth: 20, big: 0 },

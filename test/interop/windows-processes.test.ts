@@ -60,8 +60,8 @@ describeWithPrerequisites(['wine'], 'child processes on Node for Windows', () =>
     await waitForValue('the guard ends the other server', async () => !(await isListening(temporary)), TIMEOUT_MS);
     expect(await isListening(kept)).toBe(true);
 
-    // The restarted app must find the running server without PowerShell. Wine has none, like a computer whose policy
-    // blocks it.
+    // The restarted app must find the running server without PowerShell, because a security policy can block
+    // PowerShell. Wine has no PowerShell, so this test covers that case.
     const { api } = await serve();
     const found = (await api.call('localEnsemble.list', {})).find(({ labId }) => labId === kept.labId);
     expect(found).toMatchObject({ state: 'running', servers: [{ pid: kept.servers[0]!.pid }] });

@@ -98,7 +98,8 @@ describeWithPrerequisites(['wine'], 'shells on Windows', () => {
       },
     });
     fs.copyFileSync(join(SUPPORT, 'win32-ssh-mock.cjs'), workFile('mock.cjs'));
-    // Like a desktop app that is installed in a Chinese user folder, this executable is not on PATH.
+    // Imitate a desktop app that is installed in a user folder with a Chinese name. The executable's path has non-ASCII
+    // characters, and the executable is not on PATH.
     const app = `${WINDOWS_WORK_DIR}\\程序\\Zooscope.exe`;
     fs.mkdirSync(dirname(wine.hostPath(app)));
     fs.symlinkSync(wine.hostPath(WINDOWS_NODE_PATH), wine.hostPath(app));
@@ -132,8 +133,8 @@ describeWithPrerequisites(['wine'], 'shells on Windows', () => {
     ]);
     expect(fs.existsSync(workFile('written.txt'))).toBe(false);
 
-    // After a wrong password, the same ssh process repeats its prompt. Only the unchanged pid tells the app that the
-    // first password was rejected.
+    // After a wrong password, the same ssh process prompts again. The app can detect the rejected password only because
+    // the second prompt comes from the same pid.
     const second = await logIn(app, { jump: [password, password], target: [password] }, 'second.log');
     expect(second.questions).toMatchObject([{ refused: false }, { refused: true }]);
     expect(second.answers).toEqual([

@@ -456,7 +456,10 @@ const session: ZkCliScript = {
 
 export const ZKCLI_SCRIPTS: readonly ZkCliScript[] = [nodes, deep, acls, watches, quotas, session];
 
-/** Commands that are passed to zkCli as arguments. Their exit codes are compared too. */
+/**
+ * Commands that are passed to zkCli as command-line arguments. For these, the test compares zkCli's exit code as well
+ * as its output.
+ */
 export const ZKCLI_ONE_SHOT_COMMANDS: readonly (readonly string[])[] = [
   ['create', '/shot', 'data'],
   ['get', '/shot'],

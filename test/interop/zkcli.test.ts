@@ -17,8 +17,8 @@ import { runZkCliOnce, runZkCliCommands, type ZkCliReport } from './zkcli.ts';
 const MATCH_APACHE_OPTIONS = [`-Dzookeeper.zooscope.existsNeedsRead=${installedApacheHasChange('existsNeedsRead')}`];
 
 /**
- * Returns the commands to pass to zkCli as arguments. The regular suite skips them on an ensemble, because each starts
- * a JVM and none behaves differently there.
+ * Returns the commands that are each run as the arguments of a separate zkCli process. On an ensemble, they run only in
+ * soak tests. Each command starts a JVM, and none behaves differently than on a standalone server.
  */
 const selectOneShots = (members: number): typeof ZKCLI_ONE_SHOT_COMMANDS =>
   members === 1 ? ZKCLI_ONE_SHOT_COMMANDS : pickRegularOrSoak({ regular: [], soak: ZKCLI_ONE_SHOT_COMMANDS });
@@ -61,7 +61,8 @@ describe.each([1, 3])('zkCli with %d Apache or embedded servers', (members) =>
           ? startEmbeddedEnsemble({ servers: members, config, jvm: [...jvm, ...MATCH_APACHE_OPTIONS] })
           : startEmbeddedStandalone({ config, jvm: [...jvm, ...MATCH_APACHE_OPTIONS] }),
       ]);
-      // A script changes the address of server 2, so that server must not be the leader.
+      // Make server 3 the leader. One of the zkCli scripts changes the address of server 2, so server 2 must not be the
+      // leader.
       if (members > 1) for (const group of running) await makeServerLeader(group, 3);
       const servers = running.map((group) => group.server(1).connectString);
       [apache, embedded] = (await Promise.all(servers.map((server) => runScripts(server, oneShots)))) as [

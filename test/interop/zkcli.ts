@@ -1,7 +1,9 @@
 /**
- * Runs commands in Apache's zkCli (org.apache.zookeeper.ZooKeeperMain), and collects the output of each command and the
- * watch events. To find where a command's output ends, each command is followed by `printwatches`. zkCli prints a known
- * line for that command, even when disconnected.
+ * Runs commands in Apache's zkCli (org.apache.zookeeper.ZooKeeperMain). It collects the watch events and the output of
+ * each command.
+ *
+ * After each command, `printwatches` is sent as a separator. zkCli always answers it with a known line, even when
+ * disconnected. That line marks the end of the previous command's output.
  */
 
 import { spawn } from 'node:child_process';
@@ -73,8 +75,8 @@ function sortRemovals(events: readonly string[]): readonly string[] {
 }
 
 /**
- * Whether the line is a connection state event. These events are unreliable: each connection has its own event thread,
- * and zkCli exits without waiting for it.
+ * Returns whether a line of zkCli's output is an event about the connection state. zkCli does not always print these
+ * events. Each connection has its own event thread, and zkCli exits without waiting for those threads.
  */
 function isStateEvent(line: string): boolean {
   return line.includes(' type:None ');

@@ -1,4 +1,7 @@
-/** Runs ClickHouse, causes each failure that its lens reports, and follows the advice. Each test continues the previous one. */
+/**
+ * Runs ClickHouse and causes each failure that the ClickHouse lens can report. The tests then follow the lens's advice
+ * for fixing the failure. Each test starts from the state that the previous test left.
+ */
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -13,7 +16,10 @@ import { waitFor } from './support/processes.ts';
 import { ProductRecorder } from './support/recorder.ts';
 
 const TABLES = '/clickhouse/tables/01';
-/** The lens waits 5 minutes before it reports a replica as behind or inactive. */
+/**
+ * A timeout that is longer than the 5 minutes that the ClickHouse lens waits before it reports a replica as behind or
+ * inactive.
+ */
 const LONG_WAIT_MS = 420_000;
 
 let servers: ServerGroupHandle;
@@ -139,7 +145,8 @@ test('a replica that does not fetch is behind after 5 minutes', async () => {
   await insert('ch1', 'events', 3);
   await record('queued', ['behind']);
   expect(await cluster.sql('ch2', await waitForSuggestedCommand(recorder, 'behind'))).toContain('GET_PART');
-  // The lens reports `oldMutation` only after a day, so this test only runs the query that the finding suggests.
+  // The lens reports the finding `oldMutation` only after a day, which is too long to wait. So this test checks only
+  // the query that the finding would suggest.
   await cluster.sql('ch1', 'ALTER TABLE events DELETE WHERE id = 0');
   const listMutations = () => cluster.sql('ch2', 'SELECT * FROM system.mutations WHERE NOT is_done');
   expect(await waitFor('an unfinished mutation', listMutations)).toContain('DELETE WHERE id = 0');
@@ -168,8 +175,8 @@ test('the suggested SYSTEM DROP REPLICA removes a lost replica and keeps the tab
   await cluster.stop('ch2');
   await insert('ch1', 'visits', 12);
   const command = await waitForSuggestedCommand(recorder, 'lost');
-  // chDB must join the table as a replica to run the statement. It refuses to join while an old release is the leader,
-  // so stop ch1 first.
+  // To run the statement, chDB must join the table as a replica. chDB refuses to join while the table's leader runs an
+  // old ClickHouse release, as ch1 does. So stop ch1 first.
   await cluster.stop('ch1');
   const options = 'SETTINGS index_granularity_bytes = 0';
   await chdb.sql(formatCreate('visits', { replica: 'chdb', options }));
@@ -191,7 +198,8 @@ test('a table whose metadata znode is missing is reported, and cannot be used af
   const use = cluster.sql('ch1', 'ATTACH TABLE notes').then(() => insert('ch1', 'notes', 1));
   await expect(use).rejects.toThrow(/readonly|No node/);
   await chdb.sql(`SYSTEM DROP REPLICA 'ch1' FROM ZKPATH '${TABLES}/notes'`);
-  // Dropping the last replica deletes the whole table. The lens therefore never suggests it for an offline table.
+  // Dropping the last replica deletes the whole table. That is why the ClickHouse lens never suggests dropping a
+  // replica of an offline table.
   expect((await recorder.client.exists(`${TABLES}/notes`)).stat).toBeNull();
 });
 
@@ -204,8 +212,8 @@ test('the suggested statements restore missing metadata', async () => {
     await current.client.delete(`${root}/orders/${path}`, -1);
     const commands = listSuggestedCommands(await waitForFinding(current, 'metadataMissing'));
     expect(commands).toHaveLength(2);
-    // The commands contain a placeholder for the table's name. A replica stores that name only when it becomes active,
-    // which chDB never does.
+    // Replace the placeholder for the table's name in the suggested commands. The lens does not know the name, because
+    // a replica stores it in ZooKeeper only when the replica becomes active. A chDB replica never becomes active.
     for (const command of commands) await chdb.sql(command.replaceAll('DATABASE.TABLE', 'default.orders'));
     await current.waitForProblems([]);
   }
@@ -223,7 +231,8 @@ test('inserts into 10,200 partitions leave a long log, many parts and many parti
   const options = 'PARTITION BY id SETTINGS max_replicated_logs_to_keep = 100000, cleanup_delay_period = 5';
   await cluster.sql('ch1', formatCreate('wide', { cluster: 'shop', options }));
   await cluster.stop('ch2');
-  // Each part costs several round trips to ZooKeeper, so the inserts run concurrently.
+  // ClickHouse makes several round trips to ZooKeeper for each data part that it writes. Run the inserts concurrently
+  // to save time.
   for (let round = 0; round < 17; round++) {
     const firstIds = Array.from({ length: 12 }, (_, index) => (round * 12 + index) * 50);
     const inserts = firstIds.map((id) => `INSERT INTO wide SELECT toUInt32(number + ${id}) FROM numbers(50)`);

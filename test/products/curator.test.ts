@@ -54,7 +54,9 @@ const openRecorder = (path: string): Promise<ProductRecorder> =>
 const find = (path: string | null): Promise<RecipeReport> => app.call('coordination.find', { connectionId, path });
 const listHolders = (path: string): Promise<string[]> => curator.run('holders', '-', path);
 
-/** Joins a recipe with each client in turn, so that their order is known. */
+/**
+ * Makes the clients in `steps` join the recipe at `path`. They join one after another, so that their order is known.
+ */
 async function join(path: string, steps: string, process = curator): Promise<void> {
   const count = async (): Promise<number> =>
     (await find(path)).found.reduce((sum, one) => sum + one.holdersTotal + one.waitingTotal, 0);
@@ -66,7 +68,10 @@ async function join(path: string, steps: string, process = curator): Promise<voi
   }
 }
 
-/** Waits for exactly these findings below /SCENARIO, and records that subtree. */
+/**
+ * Waits until the Locks view reports exactly these findings below `/<scenario>`. Then saves a recording of that
+ * subtree.
+ */
 async function expectFailure(scenario: string, findings: readonly string[]): Promise<RecipeReport> {
   await expect.poll(async () => formatFindingLines(await find(`/${scenario}`)), POLL).toEqual(findings);
   const subtree = await openRecorder(`/${scenario}`);
@@ -74,7 +79,7 @@ async function expectFailure(scenario: string, findings: readonly string[]): Pro
   return find(`/${scenario}`);
 }
 
-/** Deletes the znode of the first holder, as the "Break lock" action in the UI does. */
+/** Deletes the znode of the first client that holds the lock, as the "Break lock" action in the UI does. */
 async function breakLock(path: string): Promise<void> {
   const [lock] = (await find(path)).found.filter(isLockBreakable);
   await recorder.client.delete(lock!.holders[0]!.node, -1);
@@ -117,8 +122,8 @@ test('contention between shared sessions, and clean restarts of clients, cause n
   }
   const rounds = await curator.run('stop', '-', '-');
   expect(Math.min(...rounds.map(Number))).toBeGreaterThan(10);
-  // Clients d and e never really deadlock. Their sessions only appear to wait for each other whenever each holds one of
-  // the locks.
+  // The only finding is an unconfirmed deadlock. Clients d and e never really deadlock. But whenever each holds one of
+  // the two locks, the znodes look as if their sessions were waiting for each other.
   expect([...seen]).toEqual(['deadlock note inferred open']);
 });
 

@@ -83,7 +83,10 @@ async function waitForCalls(consumer: string, ...outcomes: string[]): Promise<vo
   await expect.poll(async () => Object.keys(await call(consumer)), { timeout: 90_000 }).toEqual(outcomes);
 }
 
-/** Saves the tree together with the outcome of each consumer's calls, by application. */
+/**
+ * Records a test scenario. It saves the znode tree and, for each consumer application, the outcomes of that
+ * application's calls.
+ */
 async function record(scenario: string, problems: readonly string[], count = 40): Promise<void> {
   await recorder.waitForProblems(problems);
   const calls: Record<string, Record<string, number>> = {};

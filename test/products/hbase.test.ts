@@ -152,8 +152,8 @@ describe('HBase 2.6', () => {
 
   test('without region servers, hbase:meta stays unavailable until one starts', async () => {
     for (const server of await list('rs')) await hbase.run(`stop ${server}`);
-    // The finding for hbase:meta depends on timing, because the master may already have started to move it off the last
-    // server.
+    // Accept either of two findings for hbase:meta. Which one appears depends on whether the master has already started
+    // to move hbase:meta off the last region server.
     const problems = await waitFor('the outage to be reported', async () => {
       const codes = listLensProblemCodes(await hbase.recorder.readLive());
       return /^meta(NotOpen|OnDeadServer),noRegionServers$/.test(codes.join()) ? codes : null;

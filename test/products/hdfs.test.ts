@@ -152,8 +152,8 @@ test('failed fencing is always reported, and a last fencing method that succeeds
   await recorder.waitForProblems(['fencing']);
   await recorder.record('fencing', ['fencing'], ['Failed', 'standby']);
   const seen = new Set<string>();
-  // The ZKFC releases the lock after each failed attempt. The lens must not report a healthy state between two
-  // attempts.
+  // The ZKFC releases the lock after each failed fencing attempt. The lens must not report a healthy state in the gap
+  // before the next attempt.
   const attempts = new Set<bigint>();
   await waitFor('the next fencing attempt', async () => {
     seen.add((await readFindingCodes(recorder)).join());

@@ -1,4 +1,7 @@
-/** Runs Apache Helix, causes each failure that its lens reports, and runs each command that the lens suggests. */
+/**
+ * Runs Apache Helix and causes each failure that the app's Helix report can detect. Then runs each command that the
+ * report suggests.
+ */
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -22,7 +25,7 @@ const run = (line: string) => helix.run(...line.split(' '));
 const admin = (args: string) => run(`helix-admin.sh --zkSvr ${zookeeper.connectString} ${args}`);
 const readViews = async () => JSON.parse(await run('view')) as Record<string, Record<string, string>>;
 
-/** Waits for exactly these findings, including notes. */
+/** Waits until the Helix report has exactly the findings with these codes. Informational findings count too. */
 async function waitForFindings(...codes: string[]): Promise<void> {
   const read = async () => (await recorder.readLive())?.findings.map(({ code }) => code).sort();
   await expect.poll(read, { timeout: 120_000, interval: 500 }).toEqual(codes.sort());

@@ -120,7 +120,8 @@ test('two stopped brokers put partitions under min.insync.replicas', async () =>
   await kafka.stop(2);
   await recorder.waitForProblems(['belowMinIsr', 'brokerGone', 'underReplicated']);
   const [command] = listCommandsOfFinding(await read(), 'belowMinIsr');
-  // The leader learns the new ISR from the controller, shortly after ZooKeeper does.
+  // Poll, because the partition leader is updated later than ZooKeeper. The controller writes the new list of in-sync
+  // replicas (ISR) to ZooKeeper first, and then notifies the leader.
   await expect.poll(async () => (await kafka.runCommand(command)).match(/Isr: 1\s/g), POLL).toHaveLength(3);
   expect(await kafka.produce('orders', 1)).toBe('NotEnoughReplicasException');
   await record('below-min-isr', ['belowMinIsr', 'brokerGone', 'underReplicated']);
@@ -136,7 +137,7 @@ test('an offline partition keeps its messages if its last leader returns, but no
     await kafka.stop(3);
     expect(await kafka.produce('ledger', 5)).toBe('acknowledged');
     await kafka.stop(2);
-    // No replica is running, so there is nothing to elect.
+    // No replica is running, so the lens must not suggest a leader election command.
     await expect.poll(async () => listCommandsOfFinding(await read(), 'offline'), POLL).toEqual([]);
     await kafka.start(3);
     await recorder.waitForProblems(['brokerGone', 'offline', 'underReplicated']);
@@ -171,7 +172,8 @@ test('a lost broker blocks deletions and reassignments to it, and an empty repla
   await waitForLastingProblems(['brokerGone', 'deletionBlocked', 'moveStuck', 'underReplicated']);
   await recorder.record('broker-lost', []);
 
-  // Only the reassignment to the lost broker is stuck. The reassignment away from it can continue.
+  // Only the reassignment that moves a partition to the lost broker is stuck. The reassignment that moves a partition
+  // away from that broker can continue.
   const report = await read(LATER);
   expect(getFindingByCode(report, 'moveStuck').paths).toEqual([`${ROOT}/brokers/topics/arriving/partitions/0/state`]);
   const [list, cancel] = listCommandsOfFinding(report, 'moveStuck');
@@ -197,7 +199,8 @@ test('a failed log directory leaves a partition under-replicated and delays a de
   const withSecondDisk = { 'log.dirs': `${kafka.logDir(3)},${disk}` };
   await kafka.stop(3);
   await kafka.start(3, withSecondDisk);
-  // Kafka puts new partitions into the directory that has the fewest.
+  // Kafka puts a new partition into the log directory with the fewest partitions, which is now the empty second
+  // directory.
   for (const topic of ['audit', 'scratch']) await kafka.createTopic(topic, '1:3');
   await waitUntilWritable('scratch');
   await waitUntilHealthy();

@@ -1,4 +1,7 @@
-/** Runs Patroni, causes each failure that its lens reports, and follows the advice. Each test continues the previous one. */
+/**
+ * Runs a real Patroni cluster and causes each failure that the Patroni lens can report. The tests then follow the
+ * lens's advice to fix the failure. Each test depends on the state that the previous test left.
+ */
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -70,8 +73,8 @@ async function switchOverTo(name: PatroniMemberName, ...replicas: PatroniMemberN
 }
 
 /**
- * Runs `work` while writing 400 kB of WAL per second. In each loop_wait, that amounts to about twice
- * maximum_lag_on_failover.
+ * Runs `work` while writing 400 kB of WAL per second. In one Patroni cycle (`loop_wait`), the WAL then grows by about
+ * twice `maximum_lag_on_failover`.
  */
 async function underLoad(work: () => Promise<void>): Promise<void> {
   const progress = { isDone: false, writes: 0 };
@@ -87,8 +90,8 @@ async function underLoad(work: () => Promise<void>): Promise<void> {
 }
 
 /**
- * Waits until a replica's last reported WAL position is over 1 MiB behind the leader's. The replica only seems to lag,
- * because its report is outdated.
+ * Waits until a replica's last reported WAL position is more than 1 MiB behind the leader's position. The replica is
+ * not really lagging. Only its report is outdated.
  */
 async function waitForOutdatedReport(): Promise<void> {
   await waitFor('an outdated report', async () => {
@@ -227,7 +230,10 @@ test('a replica whose WAL is gone stays on its old timeline until it is rebuilt'
   await waitForNoFindings(recorder);
 });
 
-/** Stops the leader when pg1 is 3 MB behind and pg3 is 6 MB behind, and then starts both replicas. */
+/**
+ * Stops the replicas pg3 and pg1, so that they fall 6 MB and 3 MB behind. It then stops the leader and restarts both
+ * replicas.
+ */
 async function loseLeaderWithLaggingReplicas(): Promise<void> {
   for (const name of ['pg3', 'pg1'] as const) {
     await cluster.stop(name);
@@ -282,7 +288,8 @@ test('an unusable watchdog leaves the cluster without a leader for a reason that
 });
 
 test('the command for a Citus group selects that group', async () => {
-  // Citus itself is not needed: patronictl finds a group by its path, and edits the znode if no member answers.
+  // The test does not need a real Citus installation. patronictl finds a Citus group by its znode path. If no member
+  // responds, patronictl edits the znode directly.
   const root = '/service/sharded/1';
   for (const path of ['/service/sharded', root, `${root}/members`]) await createZnode(path);
   for (const name of ['config', 'initialize']) await createZnode(`${root}/${name}`, await readText(name));

@@ -60,7 +60,8 @@ async function leaveOnlyOutdatedReplica(id: string): Promise<void> {
   await waitForLastingProblems(['nodeGone']);
   await solr.index('reviews', id);
   await solr.stop(2);
-  // No replica is running, so there is nothing to promote, and no replica may be deleted.
+  // No replica is running, so none can be promoted. The lens must not suggest a destructive step, such as deleting a
+  // replica.
   await waitForLastingProblems(['noLeader', 'nodeGone']);
   expect((await read(LATER))?.findings.flatMap(({ steps }) => steps.filter((step) => step.destructive))).toEqual([]);
   await solr.start(3);
@@ -116,8 +117,8 @@ test('a rolling restart under load causes only notes', async () => {
       if (node === 3) await record('restarting', []);
       await solr.start(node);
       await waitUntilHealthy();
-      // The restarted replica can fall behind again if the leader accepts a write before it notices the replica. Wait
-      // for more writes, and check again.
+      // The shard leader may accept a write before it notices the restarted replica, so that replica can fall behind
+      // again. Wait for more writes, and then check again.
       const { acknowledged } = load;
       await waitFor('more writes', () => load.acknowledged >= acknowledged + 4);
       await waitUntilInSync();
@@ -157,7 +158,8 @@ test.each([
   expect(await solr.countDocuments('reviews')).toBe(documents);
   await solr.start(2);
   await waitUntilHealthy();
-  // Node 2 may still have the lost document, so the next test starts with an empty collection.
+  // Solr node 2 may still hold the document that this test lost. Delete the collection, so that the next test does not
+  // see that document.
   await solr.call('DELETE', 'name=reviews');
   if (isForced) await solr.createCollection('reviews', [2, 3]);
 });
@@ -170,7 +172,8 @@ test('the suggested commands move a replica, repair an alias and restore a confi
   await solr.runCommand(listCommandsOfFinding(await read(), 'sameNode')[0]?.replace('NODE', solr.nodeName(3)));
   await waitUntilHealthy();
 
-  // Solr refuses to delete a collection that an alias names, so only an edit or a restore breaks an alias.
+  // Solr refuses to delete a collection that an alias points to. So an alias can break only through a restore or a
+  // direct edit of the znode. The test edits the znode.
   const aliases = JSON.stringify({ collection: { catalog: 'twins,missing' } });
   await recorder.client.setData(`${ROOT}/aliases.json`, Buffer.from(aliases), -1);
   const config = `${ROOT}/configs/shop`;
@@ -210,7 +213,8 @@ test('a hung node blocks the overseer election, and its replica is replaced afte
   await solr.stop(3);
   for (let id = 0; id < 101; id++) await solr.call('DELETEALIAS', `name=unused${id}&async=${id}`);
   await waitForLastingProblems(['longQueue', 'noOverseer']);
-  // No problem is reported yet, because in its first minute a missing overseer looks like a normal election.
+  // The recording expects no problems. During the first minute, the lens treats a missing overseer as a normal
+  // election.
   await recorder.record('no-overseer', []);
 
   await jvm.process.stop('SIGKILL');

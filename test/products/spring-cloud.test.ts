@@ -28,7 +28,8 @@ const startInstance = (index: number, jvm = spring) =>
   run(`start payment-${index} server.port=${ports[index]} spring.cloud.zookeeper.discovery.metadata.version=2.1`, jvm);
 
 /**
- * Records the tree once the load balancer chooses exactly these instances. Returns the findings of the Services view.
+ * Waits until the load balancer chooses exactly the given instances, and then records the znode tree. Returns the
+ * problems that the Services view reports for that tree.
  */
 async function record(scenario: string, indexes: readonly number[]): Promise<string[]> {
   const choose = async () => JSON.parse(await run('choose web payment 12')) as Record<string, number>;

@@ -1,4 +1,7 @@
-/** YARN with two ResourceManagers and ZKRMStateStore. The tests build on each other, and must run in order. */
+/**
+ * Tests with a real YARN that has two ResourceManagers and uses ZKRMStateStore. The tests depend on each other, and
+ * must run in order.
+ */
 
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -224,7 +227,8 @@ test('a large application is harmless, and one above the limit is rejected', asy
 });
 
 test('31,000 names stop the recovery, until jute.maxbuffer is raised', async () => {
-  // These names are as long as application IDs. The ResourceManager lists them, but does not load their values.
+  // Create 31,000 znodes whose names are as long as application IDs. The ResourceManager lists these names, but does
+  // not read the znodes' data.
   for (let batch = 0; batch < 31; batch++) {
     const paths = Array.from(
       { length: 1_000 },

@@ -89,7 +89,7 @@ test(
     await Promise.all(others.map((server) => server.waitServing()));
     expectElections('3.6', [before, before], 0);
     expectElections('3.6', [before, await read()], 1);
-    // Four voters do not survive a second failure.
+    // An ensemble of four voters loses its quorum when a second server fails.
     await others[0]?.kill();
     await expect.poll(() => others[1]?.mode(), { timeout: 60_000 }).toBeUndefined();
   },
@@ -147,7 +147,8 @@ test(
     const rules = formatPrometheusRules(DEFAULT_ALERT_RULES, { release: '3.9', job: 'zk', packetBytesMax: 1e6 });
     expect(rules.match(/\w+(?=\{job="zk")/g)?.filter((name) => !scraped.has(name))).toEqual([]);
     await (await group.followers())[0]?.kill();
-    // The no-leader alert depends on the absence of this metric.
+    // The `synced_followers` metric must disappear when there is no leader. The alert rule for a missing leader depends
+    // on that.
     await expect.poll(async () => (await scrape()).has('synced_followers'), { timeout: 60_000 }).toBe(false);
   },
   TIMEOUT_MS,

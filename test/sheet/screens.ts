@@ -1,6 +1,6 @@
 /**
- * Lists every screen of the UI, with the steps that reach it from the workbench of a local ensemble that has the sample
- * tree.
+ * Lists every screen of the UI, with the steps that navigate to it. The steps start on the page of an open connection
+ * to a local ensemble that contains the sample tree.
  */
 
 import type { Page } from 'playwright-core';
@@ -80,8 +80,8 @@ const search = (filter: string): Step[] => [
 const selectAll: Step = ({ page }) => page.getByRole('checkbox', { name: englishMessages.common.chooseAll }).check();
 
 /**
- * The steps for each screen, by group. Within a group, each screen starts where the previous one ended, after any
- * dialog has been closed.
+ * The steps that navigate to each screen. The screens are organized in groups. Within a group, the steps for a screen
+ * start from the previous screen, after any open dialog has been closed.
  */
 export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<string, readonly Step[]>>>> = {
   views: {

@@ -36,7 +36,7 @@ const VARIANTS = SIZES.flatMap((size) =>
     })),
   ),
 );
-/** The variant in which the navigation steps run. */
+/** The combination of language, theme and window size that is used while the test navigates to a screen. */
 const DEFAULT_VARIANT = VARIANTS.at(-1)!;
 const SELECTED_VARIANTS = VARIANTS.filter(
   ({ name }) => process.env['ZOOSCOPE_LOOKS']?.split(',').includes(name) ?? true,

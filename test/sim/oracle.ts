@@ -1,7 +1,7 @@
 /**
  * Tracks every transaction that the server under test appended to its log, and the last zxid that it acknowledged to a
- * client. After a crash, the recovered state must match a prefix of these transactions that includes everything
- * acknowledged.
+ * client. After a crash, the recovered state must equal the result of the first N transactions, for some N. Those N
+ * must include every acknowledged transaction.
  */
 
 import { expect } from 'vitest';
@@ -52,7 +52,10 @@ export class DurabilityOracle {
     return this.#transactions[Number(zxid) - 1];
   }
 
-  /** Whether the history still contains a closeSession transaction for this session. */
+  /**
+   * Returns whether the recorded transactions include a closeSession for this session. Transactions that were dropped
+   * after a recovery do not count.
+   */
   wasClosed(sessionId: bigint): boolean {
     return this.#transactions.some(({ header }) => header.type === -11 && header.sessionId === sessionId);
   }

@@ -1,6 +1,6 @@
 /**
- * Checks that the simulation detects a recovery that ignores missing transactions. Such a recovery produces a state
- * that never existed.
+ * Injects a bug that makes recovery ignore missing transactions, and checks that the simulation detects it. With that
+ * bug, recovery produces a tree that never existed.
  */
 
 import { expect, test, vi } from 'vitest';

@@ -110,7 +110,8 @@ class SimTransport implements Transport {
 }
 
 /**
- * The work of one simulated client, which runs in a loop. After a session is lost, the next iteration gets a new one.
+ * The task of one simulated client. The simulation calls it repeatedly. If the client loses its session, the next call
+ * gets a new session.
  */
 export type RecipeActor = (deps: RecipeDeps, simulation: RecipesSimulation) => Promise<void>;
 
@@ -221,8 +222,8 @@ export class RecipesSimulation {
   }
 
   /**
-   * Delivers nothing on one connection for twice the session timeout, and then drops it. The other connections keep
-   * working.
+   * Stalls one connection for twice the session timeout, so that no data passes, and then drops the connection. The
+   * other connections keep working.
    */
   async #silence(connection: SimConnection | undefined): Promise<void> {
     if (connection === undefined) return;

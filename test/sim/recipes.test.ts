@@ -15,7 +15,7 @@ import { retryOnConnectionLoss } from '../../src/core/recipes/client/retry.ts';
 import { pickRegularOrSoak } from '../support/soak.ts';
 import { RecipesSimulation, type RecipeActor } from './recipes-world.ts';
 
-// The run time depends on the number of seeds, so this timeout is only meant to stop a simulation that hangs.
+// The timeout is very long because the run time depends on the number of seeds. It only stops a simulation that hangs.
 vi.setConfig({ testTimeout: 3_600_000 });
 
 const only = process.env['ZOOSCOPE_SEED'];
@@ -181,7 +181,7 @@ test('a counter applies each addition exactly once', async () => {
       [actor, actor, actor],
       async (deps) => void (counted = await addToCounter(deps, '/counter', 0n)),
     );
-    // An addition whose session was lost may or may not have been applied.
+    // If the session was lost during an increment, the counter may or may not include that increment.
     expect(
       counted >= confirmed && counted <= confirmed + lost,
       `${counted} counted, ${confirmed} sure, ${lost} lost`,

@@ -34,8 +34,8 @@ export class SimClient {
   /** The time at which the client last sent a request to the server. */
   #lastActivityMs = 0;
   /**
-   * The time at which the client sent its connect request. The server starts the session timeout then, even if its
-   * reply is delayed.
+   * The time at which the client sent its connect request. The server counts the session timeout from this time, even
+   * if the server's reply is delayed.
    */
   #connectSentMs = 0;
   #hasSentClose = false;
@@ -139,7 +139,10 @@ export class SimClient {
     }
   }
 
-  /** Returns a value without zero bytes, so that a lost disk sector always differs from it. */
+  /**
+   * Returns random znode data that contains no zero bytes. A disk sector that is lost in a crash reads as zeros, so
+   * such a loss always changes the data.
+   */
   #createPayload(): string {
     return String.fromCharCode(97 + randomIntBelow(this.#random, 26)).repeat(
       PAYLOAD_BYTES[randomIntBelow(this.#random, PAYLOAD_BYTES.length)] as number,
@@ -178,8 +181,8 @@ export class SimClient {
       this.#lastActivityMs = this.#connectSentMs;
       return;
     }
-    // The server reports the session as expired. That is valid only if the session was closed, or the client asked to
-    // close it, or the client was silent for a whole timeout.
+    // The server reports that the session has expired. That is correct only in three cases: the session was closed, the
+    // client has sent a close request, or the client sent nothing for a whole session timeout.
     const silentMs = this.#nowMs() - this.#lastActivityMs;
     if (
       this.#session !== null &&

@@ -9,14 +9,17 @@ import { SimFile } from './sim-file.ts';
 
 interface Operation {
   run(): void;
-  /** Applies the partial effect that the operation may have if the process is killed while it is pending. */
+  /** Simulates a process kill during this operation, by applying only a random part of its effect. */
   applyPartially(random: Random): void;
 }
 
 export interface DiskFaults {
   /** Makes fsync report success without writing anything. */
   readonly lyingSync?: boolean;
-  /** Makes recovery skip rewriting the data that an earlier failed fsync may have lost. */
+  /**
+   * Injects a bug into recovery. Recovery normally writes data again if an earlier failed fsync may have lost it. With
+   * this flag, it does not.
+   */
   readonly forgetsDoubt?: boolean;
   /** Deletes a transaction log at each power cut, if there are more than two. */
   readonly losesLogs?: boolean;
@@ -64,7 +67,8 @@ export class SimDisk {
     this.onProcessKilled();
     for (const file of this.files.values()) file.powerCut(this.#random);
     const logs = [...this.files.keys()].filter((name) => name.startsWith('log.'));
-    // The two newest logs are never deleted, because recovery cannot detect the loss of the last log that has entries.
+    // Simulate the loss of a log file, but never of the two newest ones. Recovery cannot detect that the last log with
+    // entries is missing.
     if (this.#faults.losesLogs === true && logs.length > 2)
       this.files.delete(logs[randomIntBelow(this.#random, logs.length - 2)] as string);
   }
@@ -104,7 +108,8 @@ export class SimDisk {
           const file = this.#file(name);
           file.resize(bytes);
           if (this.#faults.forgetsDoubt !== true) file.write(doubtful, file.view.slice(doubtful));
-          // An fsync makes durable only what was written since the previous fsync.
+          // An fsync makes only the bytes durable that were written since the previous fsync. That is why the line
+          // above writes the possibly unsynced bytes again.
           this.#sync(file);
         }),
       remove: (name) =>

@@ -8,7 +8,7 @@ import { randomIntBelow, type Random } from '../../src/core/base/random.ts';
 export const SECTOR_BYTES = 512;
 
 export class SimFile {
-  /** The contents that a reader sees. */
+  /** The file contents that a read returns, including writes that have not been synced yet. */
   view: Uint8Array = new Uint8Array(0);
   /** The contents that are certain to survive a power cut. */
   durable: Uint8Array = new Uint8Array(0);
@@ -40,7 +40,10 @@ export class SimFile {
     for (const sector of this.#dirty) if (sector * SECTOR_BYTES >= bytes) this.#dirty.delete(sector);
   }
 
-  /** Writes only the dirty sectors. Data that a failed sync lost stays lost until it is written again. */
+  /**
+   * Simulates a successful fsync, which writes only the dirty sectors. Sectors that an earlier failed fsync lost are no
+   * longer dirty, so they do not reach the disk unless they are written again.
+   */
   sync(): void {
     const next = new Uint8Array(this.view.length);
     next.set(this.durable.subarray(0, next.length));
@@ -52,8 +55,8 @@ export class SimFile {
   }
 
   /**
-   * Simulates a failed fsync. Only some dirty sectors reach the disk, but all are marked clean, as operating systems
-   * do.
+   * Simulates a failed fsync. Only some dirty sectors reach the disk. All sectors are still marked clean, as in a real
+   * operating system.
    */
   failSync(random: Random): void {
     this.#persistSomeSectors(random);
@@ -74,8 +77,8 @@ export class SimFile {
     const length = keepLength ? this.view.length : this.durable.length;
     const next = new Uint8Array(length);
     next.set(this.durable.subarray(0, length));
-    // The fraction of dirty sectors that is lost, in sixteenths. Low fractions matter most, because a single lost
-    // sector is the worst case.
+    // Choose which fraction of the dirty sectors is lost, in sixteenths. Most choices are small, because losing a
+    // single sector is the worst case.
     const loss = [0, 1, 4, 8, 15, 16][randomIntBelow(random, 6)] as number;
     for (const sector of this.#dirty) {
       if (randomIntBelow(random, 16) < loss) continue;

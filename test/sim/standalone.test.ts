@@ -1,7 +1,9 @@
 /**
- * Simulates a standalone server that is killed at random times, on a disk that loses or tears unsynced writes, fails
- * and fills up. Every acknowledged write must survive, no other data may appear, live sessions must persist, and
- * expired sessions must be gone.
+ * Simulates a standalone server that is killed at random times. Its simulated disk can fail, fill up, and lose all or
+ * part of an unsynced write.
+ *
+ * After each restart, every acknowledged write must still exist, and no other data may appear. Live sessions must
+ * survive, and expired sessions must be gone.
  *
  * ZOOSCOPE_SEEDS sets the number of runs, and ZOOSCOPE_SEED runs a single seed.
  */

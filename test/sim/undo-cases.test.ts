@@ -205,7 +205,7 @@ test('an undo whose create is lost does not claim an identical znode that was al
   await create('/t');
   simulation.beforeWrite = () => 'loseReply';
   expect(await undo(operationId)).toEqual([]);
-  // The undo wrote nothing, so it must not add an operation to History. Undoing such an operation would delete the
-  // other client's znode.
+  // The undo wrote nothing, so it must not add an operation to the undo history. If it did, undoing that new operation
+  // would delete the znode that the other client created.
   expect(await newest()).toBe(operationId);
 });

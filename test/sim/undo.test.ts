@@ -1,6 +1,7 @@
 /**
- * Runs every kind of write that the app offers, and then undoes it. Replies get lost, and a second client interferes.
- * UndoModel holds the rules that are checked. ZOOSCOPE_SEEDS sets the number of runs, and ZOOSCOPE_SEED replays one.
+ * Runs every kind of write that the app offers, and then undoes it. Meanwhile the simulation loses replies and lets a
+ * second client write too. UndoModel defines the rules that the results must satisfy. ZOOSCOPE_SEEDS sets the number of
+ * runs, and ZOOSCOPE_SEED repeats the run with the given seed.
  */
 
 import { expect, test } from 'vitest';

@@ -16,8 +16,9 @@ import { LongRunSimulation, type SimulatedWindow } from './week-world.ts';
 const AWAKE_MS = Number(process.env['ZOOSCOPE_AWAKE_MINUTES'] ?? 0) * MS_PER_MINUTE;
 const CYCLES_PER_DAY = 12;
 /**
- * The heap growth that does not count as a leak. Compiled code grows, and the event feed and request log are not full
- * yet. The files of downsampled metrics are also on the heap in this test.
+ * The maximum heap growth that does not count as a leak. Some growth is expected: V8 compiles more code, and the event
+ * feed and request log have not reached their size limits. In this test, the files of downsampled metrics are also kept
+ * in memory.
  */
 const MAX_HEAP_GROWTH_BYTES = 4_000_000;
 const CREATE_OPTIONS = { kind: 'persistent', acl: null, ttlMs: null, parents: true } as const;
@@ -130,12 +131,12 @@ test('a week of use does not increase the number of timers, connections or files
     for (let cycle = from * CYCLES_PER_DAY; cycle < to * CYCLES_PER_DAY; cycle++)
       await simulateUsageCycle(cycle, connectionId, temporaryProfileId);
     await expectConnected(window, connectionId);
-    // Clear History, because it is meant to grow. A week does not reach its limits, which the journal's own tests
-    // cover.
+    // Clear History before measuring, because its growth is not a leak. It has size limits, but a week does not reach
+    // them. The journal's own tests cover those limits.
     await window.call('history.forget', { operationIds: null });
     return { handles: simulation.countHandles(), heap: simulation.measureHeap(), files: await simulation.listFiles() };
   };
-  // After three days, the job list has reached its maximum length.
+  // Take the first measurement after three days, when the job list has reached its maximum length and stops growing.
   const early = await simulateDays(0, 3);
   const late = await simulateDays(3, 7);
 
@@ -143,12 +144,13 @@ test('a week of use does not increase the number of timers, connections or files
   const countAddedFiles = (names: RegExp): number =>
     late.files.filter((name) => names.test(name)).length - early.files.filter((name) => names.test(name)).length;
   expect(countAddedFiles(/^jobs|^history|\.raw\./)).toBe(0);
-  // The server's files accumulate only between two automatic purges.
+  // The server's automatic purge deletes old files, so their number grows only until the next purge.
   expect(countAddedFiles(/^server/)).toBeLessThanOrEqual(2);
-  // Session records and each connection's downsampled metrics and events are stored in daily files, which are retained
-  // for one or five weeks.
+  // Some growth is expected here. The app writes daily files for session records, and for each connection's downsampled
+  // metrics and events. It keeps them for one or five weeks.
   expect(countAddedFiles(/^sessions|^health/)).toBeLessThanOrEqual(4 * 5);
-  // Allow fewer than one additional object per day. A leak would add at least one in every two-hour cycle.
+  // The heap must grow by fewer than one object per simulated day. A leak would add at least one object in each
+  // two-hour cycle of the simulation.
   expect(late.heap.functions - early.heap.functions).toBeLessThan(4);
   expect(late.heap.promises - early.heap.promises).toBeLessThan(4);
   expect(late.heap.bytes - early.heap.bytes).toBeLessThan(MAX_HEAP_GROWTH_BYTES);

@@ -236,8 +236,8 @@ class StandaloneSimulation {
       },
       (error: unknown) => {
         if (serverProcess.over) return;
-        // A full or failing disk may prevent the start. Any other error is a violation, because the simulation does not
-        // corrupt synced data.
+        // The server may fail to start if the simulated disk is full or failing. Any other start error is a server bug,
+        // because the simulation never corrupts data that was synced.
         if (/ENOSPC|EIO/.test(String(error))) fail(error);
         else
           this.#failure =

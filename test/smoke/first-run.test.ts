@@ -50,7 +50,7 @@ test('the first start elects one leader among three local servers', async () => 
 
 test('a value saved through the app survives an export and an import on the command line', async () => {
   await runCommand('sh', hosts, '-c', 'create /smoke draft');
-  // The app's session may be on a server that has not applied the create yet.
+  // Retry the read, because the app may be connected to a server that has not applied the create yet.
   const { stat } = await vi.waitFor(
     () => api.call('node.read', { connectionId, path: '/smoke', watch: false }),
     WAIT_OPTIONS,

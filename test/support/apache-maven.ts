@@ -27,8 +27,8 @@ const PROVIDED_LIBRARIES: readonly { readonly artifact: string; readonly from: n
 ];
 
 /**
- * Returns the classpath of a release such as `3.9.7`. Only the first call needs Maven and the network. JLine is
- * excluded, as it is for ZOOKEEPER_HOME, because it makes zkCli echo its input.
+ * Returns the classpath of an Apache release such as `3.9.7`. Only the first call needs Maven and the network. JLine is
+ * excluded because it makes zkCli echo its input. The classpath for ZOOKEEPER_HOME also excludes JLine.
  */
 export function resolveApacheClasspath(version: string): Promise<string> {
   const minor = Number(version.split('.')[1]);
@@ -43,8 +43,8 @@ export function resolveApacheClasspath(version: string): Promise<string> {
 }
 
 /**
- * Returns the engine that runs an Apache release, for use as a member in `startServers` or as the target of a rolling
- * upgrade.
+ * Returns a launcher for the given Apache release. Use it for a member in `startServers`, or as the new version in a
+ * rolling upgrade.
  */
 export async function resolveApacheEngine(version: string): Promise<ServerEngine> {
   return { kind: 'apache', launcher: createApacheLauncher(await resolveApacheClasspath(version)) };

@@ -1,7 +1,9 @@
 /**
- * The behaviors that differ between Apache releases, so that a test can adapt its expectations to the installed server.
- * The embedded server follows release 3.9.5. In each entry, `since` lists the first release with the change in each
- * release line, and `by` names the Apache class that introduced it.
+ * The behaviors that differ between Apache releases. A test uses this table to adapt its expectations to the installed
+ * server. The embedded server follows release 3.9.5.
+ *
+ * `since` lists, for each release line (such as 3.8 or 3.9), the first version that has the change. `by` names the
+ * Apache class that implements the change.
  */
 
 import { findPrerequisite } from './requirements.ts';
@@ -12,8 +14,8 @@ const APACHE_CHANGES = {
   /** `exists` requires the READ permission. */
   existsNeedsRead: { since: ['3.8.4', '3.9.2'], by: 'FinalRequestProcessor' },
   /**
-   * The watch events that setWatches replays require the READ permission (CVE-2026-59739). The embedded server checks
-   * this too.
+   * After setWatches, the server sends a missed watch event only if the client has the READ permission
+   * (CVE-2026-59739). The embedded server checks this too.
    */
   replayedEventsNeedRead: { since: ['3.8.7', '3.9.6'], by: 'DataTree' },
   /** The server rejects malformed quota znodes (CVE-2026-100300). The embedded server rejects them too. */
@@ -25,8 +27,8 @@ const APACHE_CHANGES = {
   /** A connection can have several watch modes on one path, and removeWatches and checkWatches distinguish them. */
   watchKinds: { since: ['3.9.0'], by: 'WatchStats' },
   /**
-   * The error reply to a write that cannot be deserialized carries the zxid of the previous transaction, instead of a
-   * new one. The embedded server assigns a new zxid.
+   * If a write request cannot be deserialized, the error reply carries the zxid of the previous transaction instead of
+   * a new zxid. The embedded server differs, and assigns a new zxid.
    */
   unreadableWithoutZxid: { since: ['3.9.0'], by: 'PrepRequestProcessor' },
   /** A write that cannot be deserialized gets a line in the audit log, with the fields that could be read. */

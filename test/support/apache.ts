@@ -42,8 +42,8 @@ export const SILENT_LOGGING_JVM_OPTIONS = [
 ];
 
 /**
- * Returns options that speed up the start of a short-lived JVM with ZooKeeper's classpath. The JVM silently ignores a
- * class data sharing archive that does not match.
+ * Returns options that speed up the start of a short-lived JVM with ZooKeeper's classpath. The options may name a class
+ * data sharing (CDS) archive. If that archive does not match, the JVM silently ignores it.
  */
 export function getFastStartJvmOptions(): string[] {
   const archive = process.env['ZOOSCOPE_JAVA_CLASSES'];
@@ -68,8 +68,8 @@ export function createApacheLauncher(classpath: string): ServerLauncher {
       '-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS',
       `-Dlogback.configurationFile=${fileURLToPath(new URL('apache-logback.xml', import.meta.url))}`,
       `-Dlog4j.configuration=${new URL('apache-log4j.properties', import.meta.url).href}`,
-      // Releases after 3.9.5 enable FIPS mode by default, and FIPS mode rejects DIGEST-MD5 logins. It is therefore
-      // disabled when a JAAS file is given.
+      // Releases after 3.9.5 enable FIPS mode by default, and FIPS mode rejects DIGEST-MD5 logins. So disable FIPS mode
+      // if the options name a JAAS file.
       ...(jvm.some((option) => option.includes('auth.login.config')) ? ['-Dzookeeper.fips-mode=false'] : []),
       ...jvm,
       '-cp',
@@ -106,7 +106,10 @@ export function startApacheEnsemble(options: TestEnsembleOptions): Promise<Serve
   });
 }
 
-/** Returns one copy of `member` for each voter and then each observer, each with its own data directory. */
+/**
+ * Returns one copy of `member` for each server: first the voters, then the observers. Each copy has its own data
+ * directory.
+ */
 export function createEnsembleMemberSpecs(
   member: ServerGroupMemberSpec,
   options: TestEnsembleOptions,

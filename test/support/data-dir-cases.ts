@@ -1,6 +1,7 @@
 /**
- * Damaged data directories, each with the expected verdict. A unit test checks the verdicts against `inspect`, and an
- * interop test checks them against Apache's server.
+ * Test cases of damaged data directories. Each case states whether a server is expected to start from the directory. A
+ * unit test compares these expectations with the result of `inspect`, and an interop test compares them with Apache's
+ * server.
  */
 
 import { gzipSync } from 'node:zlib';
@@ -18,13 +19,13 @@ export interface DataDirDamageCase {
   readonly title: string;
   readonly damage: (files: DataDirFixture) => void;
   /**
-   * The expected verdict, such as `fails confirmed gap > resync`. It lists whether a server starts, the confidence and
-   * the problem codes. The remedies follow the `>`.
+   * The expected result of the inspection, such as `fails confirmed gap > resync`. The first word says whether a server
+   * starts, and the second is the confidence. The problem codes follow. The suggested remedies come after the `>`.
    */
   readonly expected: string;
   /**
-   * Set if the verdict depends on the ZooKeeper release or on jute.maxbuffer. A real server may then behave differently
-   * from `expected`.
+   * Set if the result of this case depends on the ZooKeeper release or on jute.maxbuffer. A real server may then behave
+   * differently from `expected`.
    */
   readonly varies?: true;
 }

@@ -1,4 +1,7 @@
-/** Writes the files of a small ensemble member, for tests that then damage or rearrange them. */
+/**
+ * Writes the snapshots and transaction logs of an ensemble member with a small data tree. Tests then damage or
+ * rearrange these files.
+ */
 
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -27,8 +30,9 @@ export const buildCreateTxnBody = (path: string, bytes = 600): TxnBody => ({
 });
 
 /**
- * Encodes a transaction, including a `check` outside a multi. Apache servers before 3.8.5 write such checks, but the
- * regular encoder rejects them. A check is encoded like a delete, followed by a version.
+ * Like `encodeTransaction`, but also encodes a `check` transaction outside a multi. Apache servers before 3.8.5 write
+ * such transactions, but `encodeTransaction` rejects them. A `check` has the same encoding as a `delete`, followed by a
+ * version.
  */
 function encodeAnyTransaction({ header, body, digest }: Transaction): Uint8Array {
   if (body.type !== 13) return encodeTransaction({ header, body, digest });

@@ -1,4 +1,7 @@
-/** A Vitest pool whose workers run in Electron's Node, which has BoringSSL where Node has OpenSSL. */
+/**
+ * A Vitest pool whose workers run in the Node runtime inside Electron. That runtime uses BoringSSL, whereas plain Node
+ * uses OpenSSL.
+ */
 
 import { ForksPoolWorker, type PoolOptions, type PoolRunnerInitializer } from 'vitest/node';
 
@@ -11,8 +14,8 @@ class ElectronWorker extends ForksPoolWorker {
   }
 
   /**
-   * Starts the worker in Electron. Vitest has no option for the executable and forks process.execPath, so that value is
-   * replaced during the call.
+   * Starts the worker in Electron. Vitest always forks `process.execPath` and has no option to change that. So
+   * `process.execPath` is replaced for the duration of this call.
    */
   override start(): Promise<void> {
     const node = process.execPath;

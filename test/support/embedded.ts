@@ -1,6 +1,6 @@
 /**
- * Starts the embedded server as child processes, with the same handle as Apache's servers, and lists the topologies
- * that the shared client tests run against. Requires a build.
+ * Starts embedded servers as child processes. Tests control them through the same interface as Apache's servers. This
+ * module also lists the server setups against which the shared client tests run. The app must be built first.
  *
  * Command line: node out/main/server.js [-Dname=value ...] <zoo.cfg>
  */

@@ -1,6 +1,8 @@
 /**
- * One proxied connection: two sockets, and for each direction a queue of chunks with a delivery time. Each queue keeps
- * its order, the end of a stream is delivered after its data, and `destroy()` leaves no timer running.
+ * Forwards one connection between a client socket and a server socket. Each direction has a queue of chunks, and each
+ * chunk has a delivery time.
+ *
+ * Chunks are delivered in order, and the end of a stream is delivered after its data. `destroy()` stops all timers.
  */
 
 import { connect, type Socket } from 'node:net';
@@ -76,8 +78,8 @@ export class ProxiedConnection {
   }
 
   #watch(socket: Socket): void {
-    // When one socket is reset, the proxy resets the other socket too. It does not do so while that direction is on
-    // hold.
+    // If a socket closes with an error, reset the other socket too. The exception is while traffic from the failed
+    // socket is being held back by `hold()`.
     socket.on('error', () => {});
     socket.once('close', (hadError) => {
       const lane = socket === this.#client ? this.#lanes.toServer : this.#lanes.toClient;
@@ -183,7 +185,7 @@ class OneWayQueue {
       const chunk = this.#queue[0];
       if (target === undefined || chunk === undefined) return;
       const waitMs = chunk.dueAt - performance.now();
-      // Timers may fire a fraction of a millisecond early.
+      // Treat a chunk as due if at most 0.5 ms remain, because timers may fire slightly early.
       if (waitMs > 0.5) return this.#pumpLater(waitMs);
       this.#write(chunk, target);
     }

@@ -12,8 +12,8 @@ import { ProxiedConnection, type ProxiedConnectionSettings } from './fault-proxy
 export type ProxyTrafficDirection = 'toServer' | 'toClient';
 
 /**
- * How the proxy treats a new connection. `forward` is normal operation, and the other modes are described at the
- * FaultProxy methods of the same name.
+ * How the proxy treats a new connection. `forward` is normal operation. For each other mode, see the `FaultProxy`
+ * method with the same name.
  */
 export type ProxyAcceptMode = 'forward' | 'refuse' | 'reset' | 'halfOpen';
 

@@ -1,6 +1,6 @@
 /**
- * Creates the backend with all its features, using platform interfaces (ports) that a test supplies. The real hosts
- * have their own list of features.
+ * Creates the backend with all its features, on platform adapters that a test supplies. This file lists the features
+ * separately from the real hosts.
  */
 
 import type { LogFolder, PlatformPorts } from '../../src/app/service/ports.ts';

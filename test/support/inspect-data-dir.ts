@@ -32,7 +32,10 @@ export function writeZooCfg(dataDir: string, ...extraLines: readonly string[]): 
   return file;
 }
 
-/** Formats the result of an inspection as one line, such as `fails confirmed gap > resync`. */
+/**
+ * Formats an inspection as one line: whether a server starts, the confidence, the problems, and after `>` the remedies.
+ * An example is `fails confirmed gap > resync`.
+ */
 export function summarizeDataDirInspection({ starts, confidence, problems, remedies }: DataDirInspection): string {
   const words = [starts ? 'starts' : 'fails', confidence, ...problems.map(({ reason }) => reason)];
   return [...words, ...(remedies.length === 0 ? [] : ['>', ...remedies])].join(' ');

@@ -1,7 +1,7 @@
 /**
- * Implements the kubelet's side of a port forward over SPDY/3.1. Headers are not parsed, so all ports of a pod lead to
- * the same target. A stream that kubectl closes without data is treated as the error stream, and a stream with data as
- * a forwarded connection.
+ * Implements the kubelet's side of a port forward over SPDY/3.1. It does not parse stream headers, so all ports of a
+ * pod lead to the same target. For the same reason, it guesses the type of each stream. A stream that kubectl closes
+ * without sending data is the error stream. A stream with data is a forwarded connection.
  */
 
 import { connect, type Socket } from 'node:net';
@@ -15,7 +15,10 @@ const CONTROL = 0x80000000;
 const FIN = 1;
 const HEADER_BYTES = 8;
 const ZLIB_START = Buffer.from('7801', 'hex');
-/** An empty header list: a count of 0 in a stored deflate block, followed by a flush. */
+/**
+ * A SPDY header block without headers. The bytes are an uncompressed deflate block that holds the header count 0,
+ * followed by a deflate flush marker.
+ */
 const NO_HEADERS = Buffer.from('000400fbff00000000' + '000000ffff', 'hex');
 const REFUSED = 'error forwarding port 2181 to pod: dial tcp4 127.0.0.1:2181: connect: connection refused';
 

@@ -35,8 +35,8 @@ function listEncodings(password: string): { readonly name: string; readonly form
     { name: 'UTF-16', form: Buffer.from(password, 'utf16le') },
     { name: 'hex', form: Buffer.from(plain.toString('hex')) },
   );
-  // The Base64 form of a password depends on its offset modulo 3. Its first and last characters also depend on the
-  // neighboring bytes, so they are cut off.
+  // A password inside longer data has three possible Base64 forms, depending on its byte offset modulo 3. The first and
+  // last characters of each form also depend on the neighboring bytes, so they are removed.
   for (const before of [0, 1, 2]) {
     const whole = Buffer.concat([Buffer.alloc(before), plain])
       .toString('base64')
@@ -58,11 +58,12 @@ export function readFilesRecursively(folder: string): CapturedOutput[] {
 }
 
 /**
- * Polls the command lines and environments of this process and its descendants. Other processes cannot hold the test's
- * secrets, and reading all of them would cost more CPU than the test itself.
+ * Repeatedly reads the command lines and environments of this process and its descendants, so that a test can check
+ * them for leaked secrets. Other processes are skipped: they cannot hold the test's secrets, and reading them all would
+ * cost more CPU than the test itself.
  *
- * @param exemptCommands Matches the command lines of processes whose environment the test itself has set. Their
- *   environment is not captured.
+ * @param exemptCommands Matches the command lines of processes whose environment the test itself has set. The
+ *   environments of those processes are not captured.
  */
 export function captureProcessInfo(exemptCommands: RegExp): { stop(): CapturedOutput[] } {
   const seen = new Map<string, Buffer>();
@@ -93,8 +94,8 @@ export function captureProcessInfo(exemptCommands: RegExp): { stop(): CapturedOu
 }
 
 /**
- * Returns the ids of a process's children. Only the main thread is checked, because Node and OpenSSH start child
- * processes from it.
+ * Returns the ids of a process's child processes. Linux lists children per thread. Only the main thread's list is read,
+ * because Node and OpenSSH start their children from the main thread.
  */
 function listChildren(pid: string): string[] {
   return readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? [];

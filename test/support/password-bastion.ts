@@ -1,6 +1,6 @@
 /**
- * An SSH server that asks for a password and then for a verification code. The real sshd does that only for system user
- * accounts.
+ * A test SSH server that asks for a password and then for a verification code. The tests cannot use the real sshd for
+ * this, because sshd supports such logins only for system user accounts.
  */
 
 import { readFileSync } from 'node:fs';
@@ -31,7 +31,8 @@ export async function startPasswordBastion(
       submitted.push(context.password);
       verified.password = context.password === password;
       if (verified.password && code === null) context.accept();
-      // A correct password is reported as a partial success, because the code is still required.
+      // If a code is required, reject a correct password with SSH's "partial success" flag, so that the client
+      // continues with the code.
       else context.reject(verified.password ? ['keyboard-interactive'] : ['password'], verified.password);
     } else if (context.method === 'keyboard-interactive' && verified.password) {
       context.prompt([{ prompt: 'Verification code: ', echo: false }], ([answer = '']) => {

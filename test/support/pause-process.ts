@@ -23,7 +23,7 @@ export async function pauseProcess(pid: number): Promise<void> {
 async function isPaused(pid: number): Promise<boolean> {
   const threads = `/proc/${pid}/task`;
   if (!existsSync(threads)) return (await queryProcessInfo(pid))?.paused === true;
-  // According to proc(5), the state is the field after the name in parentheses.
+  // In a thread's stat file, the state follows the parenthesized name. `T` or `t` means stopped (see proc(5)).
   return readdirSync(threads).every((thread) => /^[^]*\) [Tt]/.test(readThreadStat(`${threads}/${thread}/stat`)));
 }
 

@@ -1,6 +1,6 @@
 /**
- * A minimal ZooKeeper session on a raw socket, for tests that fill and compare trees many times. It does not depend on
- * src/, so it can check the embedded server, and unlike kazoo it needs no separate process.
+ * A minimal ZooKeeper client on a raw socket, for tests that fill and compare trees many times. It uses no code from
+ * src/, so it is an independent check of the embedded server. Unlike kazoo, it needs no separate process.
  */
 
 import { createHash } from 'node:crypto';

@@ -1,9 +1,9 @@
 /**
- * Free TCP ports for the servers that a test starts.
+ * Picks free TCP ports for the servers that a test starts.
  *
- * A port can stay unbound for a long time after it is picked: a server is stopped and restarted, or a follower binds
- * its quorum port only when it becomes the leader. Checking that a port is free is therefore not enough when test
- * files run concurrently. Each process reserves whole blocks of ports and returns each port only once.
+ * A port can stay unbound for a long time after it is picked. For example, a server may be stopped and restarted, and a
+ * follower binds its quorum port only when it becomes the leader. During that time, a concurrent test would see the
+ * port as free. So each test process reserves whole blocks of ports, and returns each port only once.
  */
 
 import { randomInt } from 'node:crypto';

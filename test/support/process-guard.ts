@@ -87,7 +87,8 @@ function notifyGuard(verb: 'add' | 'remove', kind: 'pid' | 'dir', value: number 
 }
 
 function startGuard(): ChildProcess {
-  // The guard is detached, so that a Ctrl-C for the test run does not end it before it has cleaned up.
+  // Start the guard process detached. Otherwise Ctrl-C in the test run would also end the guard before it has cleaned
+  // up.
   const child = spawn(process.execPath, ['-e', GUARD_SCRIPT], { stdio: ['pipe', 'ignore', 'ignore'], detached: true });
   child.unref();
   child.stdin?.on('error', () => {});

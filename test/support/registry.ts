@@ -1,4 +1,4 @@
-/** Prepares a test file that uses the npm registry. */
+/** Sets up the environment for tests that download packages from the npm registry. */
 
 /**
  * Restores NODE_EXTRA_CA_CERTS, which npm may need to reach its registry. Call this before

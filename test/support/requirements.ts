@@ -84,8 +84,8 @@ export interface Prerequisites {
   readonly promtool: { readonly command: string };
   readonly sshd: SshdPrerequisite;
   /**
-   * MIT's KDC with its tools, the compiled npm package `kerberos`, and libfaketime, which shifts the clock of a
-   * process.
+   * The tools for Kerberos tests: MIT's KDC and its utilities, the compiled npm package `kerberos`, and libfaketime.
+   * libfaketime shifts the clock that a process sees.
    */
   readonly kerberos: { readonly faketime: string };
   readonly kubectl: { readonly command: string };

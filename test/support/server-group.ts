@@ -121,8 +121,8 @@ async function withPorts(members: readonly ServerGroupMemberSpec[]): Promise<Mem
 /**
  * Returns the `server.N` lines for one member's zoo.cfg.
  *
- * A member announces its own address in its first election message, and peers could use that address to bypass a proxy.
- * With proxies, the member therefore lists itself as 0.0.0.0, which peers ignore.
+ * A member sends its own address in its first election message. If the test uses proxies, a peer could connect to that
+ * address and bypass the proxy. To prevent this, the member then lists its own address as 0.0.0.0, which peers ignore.
  */
 function serverLines(
   { between }: ServerGroupSpec,

@@ -52,7 +52,7 @@ export async function startSetAclProxy(upstreamPort: number): Promise<SetAclProx
       isSilent = true;
       void Promise.resolve(meanwhile?.()).finally(cut);
     };
-    // A four-letter command and its response are not framed.
+    // Forward a four-letter command and its response directly, because they have no length prefix.
     client.once('data', (chunk: Buffer) => {
       if (!/^[a-z]{4}/.test(chunk.toString('latin1'))) return;
       upstream.removeAllListeners('close').pipe(client);

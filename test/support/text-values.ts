@@ -41,7 +41,8 @@ const ENCODINGS: readonly Encoding[] = [
   createUnicodeEncoding('UTF-8', (text) => Buffer.from(text), [2, 3]),
   createUnicodeEncoding('UTF-16LE', (text) => Buffer.from(text, 'utf16le'), [0, 1, 2, 3]),
   createUnicodeEncoding('UTF-16BE', (text) => Buffer.from(text, 'utf16le').swap16(), [0, 1, 2, 3]),
-  // For GBK, Big5 and Shift_JIS, the last two words are different byte sequences that decode to the same character.
+  // For GBK, Big5 and Shift_JIS, the last two entries in `words` are different byte sequences that decode to the same
+  // character.
   { name: 'GBK', encode: latin1, markCounts: [0], words: hex('b6a9b5a5b7fecef1', 'c5e4d6c3', '80', 'a2e3') },
   { name: 'Big5', encode: latin1, markCounts: [0], words: hex('ad71b3e6aa41b0c8', 'b35d', 'a451', 'a2cc') },
   { name: 'Shift_JIS', encode: latin1, markCounts: [0], words: hex('8354815b83728358', '955c', '81e0', '8790') },

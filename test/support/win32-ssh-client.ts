@@ -1,7 +1,7 @@
 /**
- * Opens one SSH tunnel through a mock of Microsoft's ssh, and prints the prompts that were shown to the user. The
- * program is bundled and run on Node for Windows. Its arguments are the mock's file and the Node executable for the
- * askpass helper.
+ * A test program that is bundled and run on Node for Windows. It opens one SSH tunnel through a mock of Microsoft's
+ * ssh, and prints the prompts that the user would see. It takes two arguments: the path of the mock, and the Node
+ * executable for the askpass helper.
  */
 
 import childProcess from 'node:child_process';

@@ -1,7 +1,12 @@
 /**
- * Runs the built app on Node for Windows under Wine, in a prefix of its own.
- * Wine's limits: programs cannot write to Unix pipes, so output goes through files; there is no PowerShell; its
- * cmd.exe cannot run npm.cmd; and named pipes are not exclusive.
+ * Runs the built app with the Windows build of Node.js under Wine. Each run has its own Wine prefix (a separate Windows
+ * installation).
+ *
+ * Wine has these limits:
+ * - Programs cannot write to Unix pipes, so their output goes through files.
+ * - There is no PowerShell.
+ * - Wine's cmd.exe cannot run npm.cmd.
+ * - Named pipes are not exclusive.
  */
 
 import { execFile, spawn } from 'node:child_process';
@@ -23,7 +28,7 @@ export const WINDOWS_NODE_PATH = 'C:\\nodejs\\node.exe';
  */
 export const WINDOWS_APP_DIR = 'C:\\应用 程序\\zooscope';
 export const WINDOWS_LAUNCHER_PATH = `${WINDOWS_APP_DIR}\\bin\\zooscope.js`;
-/** The default working directory. The app's data folder is `home` inside it. */
+/** The default working directory. The app stores its data in the subfolder `home`. */
 export const WINDOWS_WORK_DIR = 'C:\\我的 文件';
 
 export interface WineRunOptions {
@@ -124,8 +129,8 @@ async function startServer(prefix: string): Promise<() => Promise<void>> {
   const server = spawn('wineserver', ['--foreground', '--persistent'], { env, stdio: 'ignore' });
   killChildOnExit(server);
   const exited = once(server, 'exit');
-  // Wait until the wineserver is ready, because a program that ran before then would start a second one. `--kill=0`
-  // only checks whether it is running.
+  // Wait until the wineserver is ready. A Windows program that started earlier would launch a second wineserver.
+  // `--kill=0` kills nothing, and only checks whether the wineserver is running.
   const isUp = (): Promise<boolean> =>
     execute('wineserver', ['--kill=0'], { env }).then(
       () => true,
@@ -155,7 +160,7 @@ async function createTemplate(template: string): Promise<void> {
     } finally {
       await stop();
     }
-    // Another test file may have finished its template first.
+    // Another test file may have created the template in the meantime. The rename then fails, which is harmless.
     await fs.promises.rename(prefix, template).catch((error: unknown) => {
       if (!fs.existsSync(template)) throw error;
     });
@@ -176,7 +181,10 @@ function copyTemplate(template: string, prefix: string): void {
 
 interface ProgramOptions {
   readonly input: string | Uint8Array;
-  /** The common path prefix of the three files that serve as the standard streams. */
+  /**
+   * The path prefix of the files for the program's standard input, output and error. Their names end in `.in`, `.out`
+   * and `.err`.
+   */
   readonly streams: string;
   readonly cwd: string;
   readonly env: NodeJS.ProcessEnv;

@@ -7,7 +7,7 @@ type Files = Readonly<Record<string, string>>;
 const script = new URL('../../scripts/check-layers.mjs', import.meta.url).href;
 const { checkLayers } = (await import(script)) as { checkLayers(root: string): { problems: string[] } };
 
-/** Calls the check directly, because each new process needs a second to load TypeScript. */
+/** Runs the layer check in this process. A child process for each test would need a second to load TypeScript. */
 const findProblems = (files: Files): string[] => checkLayers(createTempWorkspace(files)).problems;
 const runScript = (files: Files) => runCheckScript('check-layers.mjs', createTempWorkspace(files));
 

@@ -1,4 +1,7 @@
-/** Tests the password leak detector. An empty result in other tests proves something only if it can find real leaks. */
+/**
+ * Tests the password leak detector. Other tests expect the detector to find nothing. That result is meaningful only if
+ * the detector can find real leaks.
+ */
 
 import { expect, test } from 'vitest';
 import { findPasswordLeaks } from '../support/leaks.ts';

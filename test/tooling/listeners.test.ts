@@ -18,7 +18,7 @@ test('only listenExclusively binds TCP ports', () => {
       return /from 'node:(net|tls|https?)'/.test(text) && text.includes('.listen(');
     })
     .map((file) => `src/${file.replaceAll('\\', '/')}`);
-  // Besides listen-exclusively.ts, these files listen only on Unix sockets or named pipes.
+  // Only listen-exclusively.ts may listen on TCP ports. The other two files listen on Unix sockets or named pipes.
   expect(binding.sort()).toEqual([
     'src/platform/files/instance-lock.ts',
     'src/platform/network/listen-exclusively.ts',

@@ -24,7 +24,7 @@ test('zooscope/client exports every released function, class and constant', () =
   expect(findMissingReleasedEntries('library', listLibraryExportEntries())).toEqual([]);
 });
 
-/** The type checker enforces this test. */
+/** This test has no effect at run time. If a type is missing, the type checker reports an error. */
 test('zooscope/client exports every released type, with its released options and states', () => {
   expectTypeOf<
     [

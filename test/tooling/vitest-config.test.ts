@@ -1,4 +1,7 @@
-/** Vitest ignores a pattern that matches nothing, so a renamed test file could silently drop out of its suite. */
+/**
+ * Checks that every file pattern in vitest.config.ts matches a file. Vitest silently ignores a pattern that matches
+ * nothing, so a renamed test file could otherwise drop out of its suite unnoticed.
+ */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

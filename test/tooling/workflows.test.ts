@@ -6,7 +6,8 @@ import { expect, test } from 'vitest';
 
 const DIRECTORY = join(import.meta.dirname, '../../.github/workflows');
 
-// The default shell on Windows is PowerShell, which splits `-c.publish.provider=github` at the first dot.
+// Bash is required because the default shell on Windows is PowerShell, which splits the argument
+// `-c.publish.provider=github` at the first dot.
 test.each(readdirSync(DIRECTORY))('%s runs every step in bash', (name) => {
   const text = readFileSync(join(DIRECTORY, name), 'utf8');
   expect(text).toContain('\ndefaults:\n  run:\n    shell: bash\n');

@@ -1,6 +1,7 @@
 /**
- * Connects a command that works on a single ensemble. It opens a session, and can send four-letter commands to each
- * server over the same route, even if no session could be established. Nothing is saved.
+ * Opens the connection for a CLI command that works on a single ensemble. The connection has a session, and can send
+ * four-letter commands to each server over the same route. Four-letter commands work even if no session could be
+ * established. Nothing is saved.
  */
 
 import { join } from 'node:path';
@@ -37,7 +38,7 @@ import type { EnsembleTargetArguments } from './one-ensemble-options.ts';
 const SESSION_TIMEOUT_MS = 30_000;
 const LOGIN_PROBE_TIMEOUT_MS = 3_000;
 const LOGIN_REQUIRED_MESSAGE = 'the servers demand a login: say --sasl USER, --kerberos or --auth';
-/** Matches the errors of a server that drops a client's connection. Such a server gives no reason. */
+/** Matches the error messages that the client reports when a server closes the connection without giving a reason. */
 const CONNECTION_DROPPED_PATTERN =
   /: the (?:server closed the connection|connection was (?:reset|closed while sending))$/;
 
@@ -84,9 +85,9 @@ export function describeSessionFailure(ensemble: CliEnsembleConnection): string 
 }
 
 /**
- * Connects to the ensemble and sends one request to check that no login is missing. A server that requires a login
- * grants a session but rejects the first request. Without this check, a command would mistake that error for an empty
- * tree.
+ * Connects to the ensemble, and sends one request to find out whether the servers require a login. Such a server grants
+ * a session to a client without a login, but rejects the client's first request. Without this check, a command would
+ * mistake that error for an empty tree.
  *
  * @throws The same errors as `connectEnsemble`.
  */
@@ -109,7 +110,8 @@ export async function openEnsemble(
 }
 
 /**
- * Connects to the ensemble without sending a request, because a console session may start with `addauth`.
+ * Connects to the ensemble, but sends no request to check the login. The console needs this, because the user's first
+ * command may be the `addauth` that provides the login.
  *
  * @throws UsageError if the options cannot be used.
  * @throws CancelledError if the signal is aborted.
@@ -131,7 +133,8 @@ export async function connectEnsemble(
     nodeClock,
     (line) => stderr(`zooscope: ${toSingleLine(line)}\n`),
   );
-  // Closing the session on cancellation rejects all outstanding requests, even if the server never replies.
+  // Close the session when the command is cancelled. That rejects all outstanding requests, so the command ends even if
+  // the server never replies.
   const removeCancelListener = onCancel(signal, () => void client.close());
   const close = async (): Promise<void> => {
     stopReporting();

@@ -1,4 +1,7 @@
-/** Opens dedicated sessions to one ensemble of a command, with the credentials that were given for that ensemble. */
+/**
+ * Opens the sessions that a CLI command needs to one ensemble. A command can involve two ensembles, and each has its
+ * own credentials.
+ */
 
 import { connectZooKeeper } from '../../core/client/connect-zookeeper.ts';
 import { formatServer, parseConnectString } from '../../core/client/connect-string.ts';
@@ -25,7 +28,10 @@ import { withTimeout } from '../../core/tasks/cancel.ts';
 import type { AuthArgument } from './arguments.ts';
 
 const CHROOT_TIMEOUT_MS = 5_000;
-/** The client's limit on outstanding requests. It covers a transfer's pipelined requests plus a few additional ones. */
+/**
+ * The client's limit on outstanding requests. It is slightly higher than the number of requests that a transfer
+ * pipelines.
+ */
 const MAX_IN_FLIGHT = 512;
 
 export interface CliSessionProviderOptions {
@@ -97,7 +103,7 @@ export async function createCliSessionProvider(
     network: getKubernetesNetworkKey(settings.access),
     requestBytesMax,
     identities: await computeDigestIdentities(auth),
-    // A permanent failure is not included here, because `open` throws it.
+    // After a permanent failure, return null here. That failure is reported by `open`, which throws it.
     describeFailure: () => (permanentFailure === null ? diagnostics.describeFailure() : null),
     getPermanentFailure: () => permanentFailure,
     async open() {
@@ -119,8 +125,8 @@ export async function createCliSessionProvider(
 }
 
 /**
- * Returns the `connectTimeoutMs` option that divides the wait among the servers. With a single server, the client's
- * default applies.
+ * Returns the client option `connectTimeoutMs`, which is chosen so that every server can be tried within `waitMs`. With
+ * a single server or without `waitMs`, the option is omitted and the client's default applies.
  */
 function getAttemptTimeoutOption(
   servers: readonly unknown[],
@@ -132,8 +138,8 @@ function getAttemptTimeoutOption(
 }
 
 /**
- * Returns the chroot path if that znode does not exist, and otherwise null. Also returns null if the check fails or
- * times out.
+ * Checks whether the chroot znode exists. Returns the chroot path if the znode is missing. Returns null if it exists,
+ * if there is no chroot, or if the check fails or times out.
  */
 async function findMissingChroot(options: Parameters<typeof connectZooKeeper>[0]): Promise<string | null> {
   const { chroot, servers } = parseConnectString(options.connectString);

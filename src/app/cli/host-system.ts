@@ -14,7 +14,7 @@ export interface ProgramExit {
 export interface RunProgramOptions {
   /** `quiet` hides the program's output. `shared` lets the program inherit this process's standard streams. */
   readonly output: 'quiet' | 'shared';
-  /** Receives the standard error of a quiet program. */
+  /** Receives the program's standard error if `output` is `quiet`. */
   readonly onStderr?: (text: string) => void;
   /** Additional environment variables for the program. */
   readonly env?: Readonly<Record<string, string>>;
@@ -43,7 +43,7 @@ export interface HostSystem {
   start(command: string, args: readonly string[]): Promise<boolean>;
 }
 
-/** Returns the implementation for the real operating system. */
+/** Returns the adapter that finds and runs real programs. Tests use a fake adapter instead. */
 export function createHostSystem(): HostSystem {
   const { platform, env } = process;
   return {

@@ -7,8 +7,8 @@ import { maskEmbeddedPasswords } from '../../core/model/connect-string.ts';
 import { maskCredentials, maskUnknownOption } from '../../core/model/mask-credentials.ts';
 
 /**
- * Lists the strings to mask, each with its replacement. Each string includes the password's delimiters, because a short
- * password could also occur inside ordinary words.
+ * Lists the strings to mask, each with its replacement. Each string is a password with the characters around it, as in
+ * `:secret@`. A short password alone could also match parts of ordinary words.
  */
 function listReplacements(argv: readonly string[]): (readonly [secret: string, mask: string])[] {
   return argv.flatMap((argument) => {
@@ -32,7 +32,8 @@ export function createPasswordMasker(argv: readonly string[]): (text: string) =>
 export function maskUsageError(text: string, argv: readonly string[]): string {
   let masked = text.replace(/(?<=unknown option ')[^]*(?=')/, maskUnknownOption);
   for (const argument of argv) {
-    // The parser quotes only the value of a known `--option=value`.
+    // For an argument `--option=value` with a known option, the parser's error message contains only the value. So
+    // search the message for the value alone.
     const value = argument.replace(/^--[\w-]+=/, '');
     masked = masked.replaceAll(value, () => maskCredentials(value));
   }

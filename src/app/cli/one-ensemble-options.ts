@@ -21,7 +21,7 @@ import {
   type PointInTimeArgument,
 } from './server-files/data-dir-arguments.ts';
 
-/** The ensemble of a command, and how it is reached. */
+/** The parsed CLI arguments that say which ensemble a command uses, and how to connect to it. */
 export interface EnsembleTargetArguments {
   /** A connect string, or the absolute path of a server's files. */
   readonly connect: string;
@@ -45,7 +45,8 @@ export interface RawEnsembleTargetOptions extends RawAccessOptions {
 const TIMEOUT_MS = 10_000;
 
 export const createEnsembleTargetOptions = (): Option[] => [
-  // The value is validated later, because commander's error message would repeat it and it may be a password.
+  // Do not validate the --auth value here. Commander would print an invalid value in its error message, and the value
+  // may contain a password. It is validated later.
   new Option(
     '--auth <scheme:credentials>',
     'such as digest:user:password; may be given again; or ZOOSCOPE_AUTH, one a line',

@@ -23,7 +23,7 @@ export interface QueryCommandDefinition<Options, Task> {
   /** The page in docs/ that the help refers to. */
   readonly page: string;
   readonly options: readonly Option[];
-  /** Whether a server's data directory may replace the connect string. */
+  /** Whether the user may pass the path of a server's data directory instead of a connect string. */
   readonly acceptsFiles?: boolean;
   /**
    * Converts the argument and options to the task that the command runs.

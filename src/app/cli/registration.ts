@@ -23,14 +23,16 @@ export interface CommandSyntax<Parsed extends ParsedCommand> {
   /** The heading under which `zooscope --help` lists these commands. */
   readonly group: string;
   /**
-   * The sort position of these commands in the help, lowest first. A heading appears at the position of its first
-   * command.
+   * The position of these commands in `zooscope --help`. Lower numbers come first. The headings are sorted by the
+   * lowest `order` among their commands.
    */
   readonly order: number;
   /**
-   * Adds the commands to the program. A command's action only validates the arguments and calls `onParsed`.
+   * Adds the commands to the Commander program. A command's action must only validate the arguments and call
+   * `onParsed`.
    *
-   * @param argv All arguments. Some commands need them, because their positional arguments depend on their options.
+   * @param argv All command-line arguments. Some commands inspect them, because an option can change which positional
+   *   arguments the command takes.
    */
   define(
     program: Command,
@@ -41,7 +43,8 @@ export interface CommandSyntax<Parsed extends ParsedCommand> {
   /** Rewrites the arguments before they are parsed. It is called only if the first argument is one of `names`. */
   rewriteArguments?(argv: readonly string[]): readonly string[];
   /**
-   * Returns a suggestion for an unknown command name, if this feature offers the same function under another command.
+   * Called when the user types an unknown command. Returns a suggestion if one of this feature's commands does what the
+   * user probably meant.
    */
   suggestAlternative?(unknown: string): string | undefined;
 }

@@ -5,10 +5,11 @@ import type { RoutePrompter, RoutePromptAnswer, RoutePromptRequest } from '../se
 import type { Terminal } from './terminal.ts';
 
 /**
- * Creates the prompt function for a route's settings. Prompts from several connections are queued and shown one at a
- * time.
+ * Creates the function that asks the user questions on the terminal, such as an SSH password, while a connection is
+ * opened. Prompts from several connections are queued and shown one at a time.
  *
- * @returns undefined if there is no terminal. A route that needs a prompt then fails immediately, with instructions.
+ * @returns undefined if there is no terminal. A connection that needs a prompt then fails immediately, with
+ *   instructions.
  */
 export function createTerminalRoutePrompter(terminal: Terminal): RoutePrompter | undefined {
   if (!terminal.isTty) return undefined;

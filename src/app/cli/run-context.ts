@@ -21,7 +21,8 @@ export interface RunContext {
   readonly deps: CommandDeps;
   readonly files: AppFilePaths;
   /**
-   * A copy of the environment that still includes the password variables. They have been removed from `process.env`.
+   * A copy of the original environment. It still includes the password variables, which have been removed from
+   * `process.env`.
    */
   readonly env: EnvironmentVariables;
 }
@@ -49,8 +50,8 @@ interface ClientCommandDeps extends CommandDeps {
 }
 
 /**
- * Creates the dependencies of a command that connects to an ensemble. They include the environment and the terminal,
- * which supply passwords.
+ * Creates the dependencies of a command that connects to an ensemble. The environment variables and the terminal are
+ * included, because the command reads passwords from them.
  */
 export const createClientCommandDeps = ({ deps, env }: RunContext): ClientCommandDeps => ({
   ...deps,
@@ -59,7 +60,8 @@ export const createClientCommandDeps = ({ deps, env }: RunContext): ClientComman
 });
 
 /**
- * Returns a signal that is aborted by the first SIGINT, SIGTERM or SIGHUP. A second one exits the process immediately.
+ * Returns an AbortSignal that is aborted by the first SIGINT, SIGTERM or SIGHUP. If the process receives one of these
+ * again, it exits immediately.
  */
 export function createTerminationSignal(): AbortSignal {
   const abort = new AbortController();

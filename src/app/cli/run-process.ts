@@ -1,4 +1,4 @@
-/** Runs a command as the main program of this process, and exits with its exit code. */
+/** Runs a CLI command as the main program, and then ends the process with the command's exit code. */
 
 import { clearRunAsNodeEnv } from '../../platform/processes/run-as-node.ts';
 import { watchStandardOutput } from '../node/standard-output.ts';
@@ -18,7 +18,8 @@ export function runAsMainProcess(run: (argv: readonly string[]) => Promise<numbe
   // If the event loop drains before the command ends, the process must not report success.
   process.exitCode = 1;
   void run(argv).then(async (exitCode) => {
-    // Open handles must not keep a finished command alive, but its output has to be flushed first.
+    // Flush standard output, and then exit explicitly. Otherwise open handles could keep the process alive after the
+    // command has finished.
     await new Promise((resolve) => process.stdout.write('', resolve));
     process.exit(await finish(exitCode));
   });

@@ -13,8 +13,8 @@ import type { CliEnsembleConnection, OpenEnsembleDeps } from './ensemble-connect
 
 export const EXIT_QUERY_FAILED = 1;
 /**
- * Each request in flight adds a listener to the abort signal, and by default Node warns about a leak above 10
- * listeners.
+ * The raised limit on listeners of the abort signal. Each request in flight adds one listener, and by default Node
+ * warns about a leak if there are more than 10.
  */
 const MAX_SIGNAL_LISTENERS = 1_000;
 

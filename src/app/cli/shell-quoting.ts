@@ -4,11 +4,12 @@ import { quoteCommandArgument } from '../../core/model/command-tokenizer.ts';
 import { escapeForDisplay } from '../../core/model/display-escape.ts';
 
 /**
- * Quotes a file name for the user's shell. Double quotes are preferred, because every shell accepts them. POSIX shells
- * still expand `$`, backticks and `!` inside them, so such names get other quoting.
+ * Quotes a file name for the user's shell. Double quotes are preferred, because every shell accepts them. However,
+ * POSIX shells expand `$`, backticks and `!` inside double quotes. A name with such characters is quoted with
+ * `quoteCommandArgument` instead.
  */
 export function quoteFileName(name: string, platform: string = process.platform): string {
-  // A Windows program reads a backslash before the closing quote as an escape.
+  // On Windows, a trailing backslash would escape the closing quote. Append a dot, which names the same folder.
   if (platform === 'win32') return `"${name.replace(/\\$/, '\\.')}"`;
   return /[$`!"\\\p{C}]/u.test(name) ? quoteCommandArgument(name) : `"${name}"`;
 }

@@ -14,7 +14,7 @@ export interface Terminal {
    * @param signal Cancels the prompt.
    */
   prompt(question: string, signal?: CancelSignal): Promise<string | null>;
-  /** Prompts for one line like `ask`, but does not echo the input. Use this for passwords. */
+  /** Prompts for one line like `prompt`, but does not echo the input. Use this method for passwords. */
   askHidden(question: string, signal?: CancelSignal): Promise<string | null>;
   print(text: string): void;
 }

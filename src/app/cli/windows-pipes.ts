@@ -1,6 +1,7 @@
 /**
- * Protects standard input and output from PowerShell, which treats both as text. It decodes a program's output in the
- * console's code page (before 7.4 even for `>`), and version 5.1 encodes a program's input as ASCII.
+ * Protects standard input and output from PowerShell, which treats both as text. PowerShell decodes a program's output
+ * with the console's code page. Before version 7.4, it does so even for a `>` redirection. Version 5.1 also encodes a
+ * program's input as ASCII.
  */
 
 import { isAscii } from 'node:buffer';
@@ -19,10 +20,10 @@ const OUTPUT_WARNING =
 const LOST_CHARACTERS = 'Windows PowerShell replaces non-ASCII characters in a pipe with "?"';
 
 /**
- * Guesses the shell from PSModulePath, to which PowerShell adds the user's module folder. The result is only a guess,
- * because programs started from PowerShell inherit the variable.
+ * Guesses the shell from the PSModulePath variable, to which PowerShell adds the user's module folder. The guess can be
+ * wrong, because another shell that was started from PowerShell inherits the variable.
  *
- * @returns null if pipes pass bytes through unchanged.
+ * @returns null if pipes do not change bytes: on other platforms, or with ZOOSCOPE_RAW_PIPES=1.
  */
 export function guessWindowsPipeShell(platform: string, env: Environment): WindowsPipeShell | null {
   if (platform !== 'win32' || env['ZOOSCOPE_RAW_PIPES'] === '1') return null;
@@ -53,8 +54,9 @@ function isJson(text: string): boolean {
 }
 
 /**
- * Creates a filter for output that goes to a pipe on Windows. JSON is escaped to ASCII, which every code page
- * preserves. Other non-ASCII output cannot be escaped, so it causes one warning in PowerShell.
+ * Creates a filter for output that goes to a pipe on Windows. Non-ASCII characters in JSON are escaped, because every
+ * code page preserves ASCII. Other output cannot be escaped: if it is not ASCII and the shell is PowerShell, the filter
+ * warns once.
  */
 export function createWindowsPipeFilter(shell: WindowsPipeShell, warn = printWarning): <T>(chunk: T) => T | string {
   let shouldWarn = shell !== 'unknown';
@@ -94,7 +96,7 @@ export async function* checkPipedInput(
   let shouldWarn = true;
   let last: Buffer | undefined;
   for await (const chunk of chunks) {
-    // A single non-ASCII byte proves that the pipe is not limited to ASCII.
+    // If any non-ASCII byte arrives, the shell is not replacing non-ASCII characters with "?".
     mayBeLossy &&= isAscii(chunk);
     if (mayBeLossy && chunk.includes('??')) {
       const advice = `Pass the file by name instead. ${OVERRIDE_HINT}`;

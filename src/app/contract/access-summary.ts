@@ -1,4 +1,7 @@
-/** Summarizes how a connection reaches its servers, using only terms that need no translation. */
+/**
+ * Summarizes how a connection reaches its servers. The summary contains only technical names, such as SSH and TLS, so
+ * it needs no translation.
+ */
 
 import type { ProfileDraft } from './connections.ts';
 

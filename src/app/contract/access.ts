@@ -59,7 +59,10 @@ export type SshAccess = v.InferOutput<typeof SshAccess>;
  * Maps a server's name to its address, for a name that this machine cannot resolve or resolves to the wrong address.
  */
 export const AddressOverride = v.object({
-  /** The name that the ensemble uses: `host`, or `host:port` to override only that port. */
+  /**
+   * The name to override, as the ensemble's configuration has it. Use `host` for all ports of that host, or `host:port`
+   * for one port.
+   */
   name: v.pipe(v.string(), v.minLength(1)),
   /** The address to connect to: `host`, or `host:port` if the port also differs. */
   address: v.pipe(v.string(), v.minLength(1)),
@@ -81,7 +84,10 @@ export type AccessSettings = v.InferOutput<typeof AccessSettings>;
 /** Returns the access settings for a plain TCP connection. */
 export const createDirectAccess = (): AccessSettings => ({ tls: null, sasl: null, ssh: null, addresses: [] });
 
-/** Returns whether the connection goes through SSH or kubectl. Its server names then belong to the remote network. */
+/**
+ * Returns whether the connection goes through SSH or kubectl. If so, its server names are resolved in the remote
+ * network.
+ */
 export const isTunnelled = ({ ssh, kubernetes }: AccessSettings): boolean => ssh !== null || kubernetes !== undefined;
 
 /** Returns a key that identifies the Kubernetes cluster and namespace, or undefined if Kubernetes is not used. */

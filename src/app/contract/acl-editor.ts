@@ -16,9 +16,12 @@ export type PathSample = v.InferOutput<typeof PathSample>;
 
 export const AclScanResult = v.object({
   scanned: CountSchema,
-  /** One group for each distinct ACL. The order of entries does not matter. */
+  /** The scanned znodes, grouped by ACL. Two ACLs count as equal if they have the same entries in any order. */
   groups: v.array(v.object({ acl: v.array(AclSchema), ...PathSample.entries })),
-  /** Znodes whose digest hashes the server hides, because the session lacks ADMIN. */
+  /**
+   * The znodes whose ACL is only partly visible. The server hides the hashes of digest ids if the session lacks ADMIN
+   * permission.
+   */
   masked: PathSample,
   /** Znodes whose ACL or children the session cannot read. Their descendants are not scanned. */
   unreadable: PathSample,

@@ -4,7 +4,10 @@ import * as v from 'valibot';
 import { defineCommand } from './define.ts';
 import { ConnectionRefSchema, FailureSchema, Int64Schema } from './shapes.ts';
 
-/** `zooscope` is the embedded server, which reports the ZooKeeper release that it is compatible with. */
+/**
+ * The server software: Apache ZooKeeper, ClickHouse Keeper or Zooscope's embedded server. As its version, the embedded
+ * server reports the ZooKeeper release that it is compatible with.
+ */
 const ServerProductSchema = v.picklist(['zookeeper', 'keeper', 'zooscope']);
 
 export const ServerStatus = v.object({
@@ -16,7 +19,10 @@ export const ServerStatus = v.object({
    * - `down`: the connection failed.
    */
   reach: v.picklist(['up', 'silent', 'down', 'unknown']),
-  /** Why the server reported no status when `reach` is `silent`. Absent if it refused `srvr` or has no leader. */
+  /**
+   * If `reach` is `silent`, this says why the server reported no status. The field is absent if the reason is that the
+   * server forbids `srvr` or has no leader.
+   */
   silence: v.optional(v.picklist(['timeout', 'closed', 'unparsed'])),
   product: v.optional(ServerProductSchema),
   role: v.nullable(v.picklist(['leader', 'follower', 'observer', 'standalone', 'read-only'])),
@@ -28,9 +34,9 @@ export const ServerStatus = v.object({
   epoch: v.nullable(v.number()),
   counter: v.nullable(v.number()),
   /**
-   * The number of transactions by which this server is behind the ensemble. The reference is the ensemble's zxid in the
-   * previous poll, or the highest zxid in the first poll. Null if the epochs differ. ClickHouse Keeper reports its own
-   * lag, in Raft log entries.
+   * The number of transactions that this server is behind the ensemble. Its zxid is compared with the ensemble's zxid
+   * from the previous poll. In the first poll, it is compared with the highest zxid of all servers. Null if the two
+   * zxids have different epochs. For ClickHouse Keeper, this is the lag that the server reports, in Raft log entries.
    */
   lag: v.nullable(v.number()),
   /** The request latency since the server started, in ms, as the server reports it. */
@@ -65,7 +71,10 @@ export const ClusterMember = v.object({
   id: Int64Schema,
   /** Whether the member votes. False for an observer. */
   votes: v.boolean(),
-  /** The matching server in the connect string. Null if there is none or it cannot be determined. */
+  /**
+   * The address of this member as it appears in the connect string. Null if the connect string does not list this
+   * member, or if no address can be matched to it.
+   */
   server: v.nullable(v.string()),
   /** The member's group in a hierarchical quorum. Null if all votes have the same weight. */
   group: v.nullable(Int64Schema),
@@ -81,7 +90,10 @@ export const ClusterStatus = v.object({
   members: v.nullable(v.array(ClusterMember)),
   /** Whether the session was connected to a server that accepts writes. */
   takesWrites: v.boolean(),
-  /** Whether the servers last identified themselves as ClickHouse Keeper. The flag stays set during an outage. */
+  /**
+   * Whether the servers are ClickHouse Keeper, according to their latest replies. The value is kept while no server
+   * replies.
+   */
   isKeeper: v.optional(v.boolean()),
 });
 export type ClusterStatus = v.InferOutput<typeof ClusterStatus>;

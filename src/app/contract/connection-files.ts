@@ -18,7 +18,7 @@ export type ConnectionImportSource = v.InferOutput<typeof ConnectionImportSource
 /** A connection found in an imported file, without its passwords. */
 export const ConnectionImportEntry = v.object({
   name: v.string(),
-  /** `saved` means that an equivalent connection is already saved. */
+  /** Whether the connection can be imported. It is `saved` if an equivalent connection already exists in the app. */
   state: v.picklist(['new', 'saved', 'unusable']),
   /** The profile that would be saved, or null if the entry is unusable. */
   draft: v.nullable(ProfileDraft),

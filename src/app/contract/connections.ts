@@ -113,8 +113,10 @@ export type EnsembleMembershipDiff = v.InferOutput<typeof EnsembleMembershipDiff
 const EphemeralSampleSchema = v.object({ count: CountSchema, first: v.array(v.string()) });
 
 /**
- * The state of an open connection to an ensemble or to a file. If a session expires and owned no ephemeral znodes, it
- * is replaced automatically. Otherwise the connection stays expired until the user reopens or closes it.
+ * The state of an open connection to an ensemble or to a file.
+ *
+ * When a session without ephemeral znodes expires, a new session replaces it automatically. If the expired session
+ * owned ephemeral znodes, the connection stays expired until the user reopens or closes it.
  */
 export const ConnectionState = v.object({
   connectionId: v.string(),
@@ -124,18 +126,22 @@ export const ConnectionState = v.object({
   name: v.string(),
   colour: v.picklist(PROFILE_COLOURS),
   environment: v.picklist(PROFILE_ENVIRONMENTS),
-  /** The name of another saved connection that marks these servers as production. `environment` is then production. */
+  /**
+   * The name of another saved connection that points to the same servers and is marked as production. If there is one,
+   * this connection's `environment` is production too.
+   */
   productionAlias: v.optional(v.string()),
   readOnly: v.boolean(),
   /** The time at which temporary write access ends and the connection is read-only again, in Unix ms. */
   writableUntilMs: v.optional(v.number()),
-  /** Present if the server is not ZooKeeper. `SERVER_TRAITS` lists the differences. */
+  /** `keeper` for ClickHouse Keeper, and absent for ZooKeeper. `SERVER_TRAITS` lists how the two differ. */
   product: v.optional(v.literal('keeper')),
   chroot: v.string(),
   /** Whether the chroot znode is missing. Nothing can be read until it is created. */
   chrootMissing: v.optional(v.boolean()),
   /**
-   * The servers that the session may connect to. The list follows the ensemble's configuration if that is available.
+   * The servers that the session may connect to. If the ensemble's configuration can be read, this list is kept up to
+   * date with it.
    */
   servers: v.array(v.string()),
   ensemble: EnsembleMembershipDiff,
@@ -163,7 +169,7 @@ export const ConnectionState = v.object({
 });
 export type ConnectionState = v.InferOutput<typeof ConnectionState>;
 
-/** Describes what is lost if the session is closed. A new session does not restore it. */
+/** Describes what would be lost if the session were closed. Opening a new session would not bring these things back. */
 export const SessionCloseImpact = v.object({
   /**
    * The session's ephemeral znodes. Servers before 3.6 cannot list them. For those servers, only the znodes created
@@ -209,7 +215,10 @@ const ConnectionTestMessage = v.object({
 });
 export type ConnectionTestMessage = v.InferOutput<typeof ConnectionTestMessage>;
 
-/** The result for one layer of a connection test. The layers up to `tls` have one result per server. */
+/**
+ * The result of one step of a connection test, such as name lookup or TLS. The steps up to and including `tls` run once
+ * for each server.
+ */
 export const ConnectionTestStep = v.object({
   step: v.picklist(CONNECTION_TEST_STEPS),
   server: v.nullable(v.string()),
@@ -229,13 +238,19 @@ export type ConnectionTestStep = v.InferOutput<typeof ConnectionTestStep>;
 export const RequiredSecret = v.object({
   /** Identifies the secret within its profile. */
   id: v.string(),
-  /** `auth` is an addAuth credential. Any other value names a password of the access settings. */
+  /**
+   * The type of the secret. `auth` means a credential for addAuth. The other values name passwords in the profile's
+   * access settings, such as the SASL password.
+   */
   kind: v.picklist(['auth', ...ACCESS_SECRET_NAMES]),
   /** The authentication scheme if `kind` is `auth`, and otherwise empty. */
   scheme: v.string(),
   /** The user name if `kind` is `auth` or `sasl`, and otherwise empty. */
   user: v.string(),
-  /** Whether the user has entered or skipped this secret since the app started, so that a session can be opened. */
+  /**
+   * Whether the user has already entered this secret, or chosen to skip it, since the app started. If so, the secret no
+   * longer prevents opening a session.
+   */
   answered: v.boolean(),
 });
 export type RequiredSecret = v.InferOutput<typeof RequiredSecret>;
@@ -293,9 +308,11 @@ export const connectionCommands = {
   'connections.ending': defineCommand('read', ConnectionRefSchema, SessionCloseImpact),
   'connections.list': defineCommand('read', v.object({}), v.array(ConnectionState)),
   /**
-   * Opens an export for browsing, or returns its connection if it is already open. The call reads the whole file first,
-   * emits `connections.openingFile` and can be cancelled. `edited` allows a file whose checksum and counts do not
-   * match.
+   * Opens an export file for browsing, as if it were a connection. If the file is already open, its existing connection
+   * is returned.
+   *
+   * The call first reads the whole file and reports progress with `connections.openingFile`. It can be cancelled. With
+   * `edited`, a file is accepted even if its checksum and counts do not match its content.
    */
   'connections.openFile': defineCommand(
     'admin',

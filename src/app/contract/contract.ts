@@ -16,7 +16,10 @@ import { transferCommands, transferEvents } from './jobs.ts';
 import { watchCommands, watchEvents } from './watches.ts';
 import { windowCommands, windowEvents } from './window.ts';
 
-/** The calls of the app itself, without those of the features. Each feature passes its calls to `defineFeature`. */
+/**
+ * The backend calls of the core app. The calls of a feature are not listed here: each feature passes them to
+ * `defineFeature`.
+ */
 export const APP_COMMANDS = {
   ...appCommands,
   ...connectionCommands,

@@ -1,4 +1,4 @@
-/** Provides the helpers and types for defining the commands and events of the contract. */
+/** Helpers and types for defining the API between the backend and the UI, which consists of commands and events. */
 
 import type { BaseIssue, BaseSchema, InferOutput } from 'valibot';
 

@@ -16,17 +16,15 @@ export const ExpectedNodeVersion = v.object({
 });
 export type ExpectedNodeVersion = v.InferOutput<typeof ExpectedNodeVersion>;
 
-/**
- * The differences between the znodes that the user selected and the znodes that will be deleted. Paths are absolute.
- */
+/** Describes how the set of znodes that will be deleted differs from the user's selection. Paths are absolute. */
 export const DeleteSelectionSummary = v.object({
   /** Selected znodes that are skipped because they changed after the user selected them. */
   changed: v.array(v.string()),
-  /** Selected znodes that are skipped because a descendant is not deleted. */
+  /** Selected znodes that cannot be deleted, because one of their descendants will remain. */
   blocked: v.array(v.string()),
   /**
-   * Whether some znode in `blocked` has descendants that are not selected. A preview with `descendants: true` would
-   * delete them too.
+   * Whether some znode in `blocked` has descendants that are not selected. If so, the user can request a new preview
+   * with `descendants: true`, which includes these descendants in the deletion.
    */
   canIncludeDescendants: v.boolean(),
   /** How many selected znodes no longer exist. */
@@ -43,9 +41,12 @@ export type DeleteSelectionSummary = v.InferOutput<typeof DeleteSelectionSummary
 /** Describes what a deletion would remove. It is computed without reading any values. */
 export const DeletePreview = v.object({
   path: NodePathSchema,
-  /** The selected znodes, relative to `path`. The znode at `path` is not deleted. */
+  /**
+   * The selected znodes, as paths relative to `path`. If this list is present, the znode at `path` itself is not
+   * deleted.
+   */
   only: v.optional(v.array(v.string())),
-  /** How the plan differs from the selection in `only`. */
+  /** How the set of znodes to delete differs from the selected znodes in `only`. */
   selection: v.optional(DeleteSelectionSummary),
   /** The number of znodes that will be deleted. */
   nodes: CountSchema,
@@ -54,14 +55,18 @@ export const DeletePreview = v.object({
   /** The number of znodes that will not be deleted, because the session cannot list their whole subtree. */
   staying: CountSchema,
   /**
-   * The number of planned znodes whose version cannot be read. They are deleted even if they change after the preview.
+   * The number of znodes to delete whose version cannot be read. Without a version check, these znodes are deleted even
+   * if they change after the preview.
    */
   unseen: CountSchema,
-  /** The number of planned znodes that History cannot record for undo, because they are unreadable. Absent if none. */
+  /**
+   * The number of znodes to delete that cannot be saved for undo, because they are unreadable. Absent if there are
+   * none.
+   */
   unrecorded: v.optional(CountSchema),
   /**
-   * The number of planned znodes whose ACL History cannot record, because the server masks its digest hashes. Absent if
-   * none.
+   * The number of znodes to delete whose ACL cannot be saved for undo, because the server masks the digest hashes in
+   * that ACL. Absent if there are none.
    */
   maskedAcls: v.optional(CountSchema),
   /** The znodes whose children could not be listed. */
@@ -106,10 +111,14 @@ export const deletionCommands = {
       ...targetFields,
       only: v.optional(v.pipe(v.array(v.string()), v.minLength(1), v.maxLength(MAX_SELECTED_NODES))),
       /**
-       * If false, a znode in `only` that has unselected descendants is skipped. By default they are deleted with it.
+       * Whether to also delete the unselected descendants of the znodes in `only`. The default is true. If false, a
+       * znode that has unselected descendants is skipped.
        */
       descendants: v.optional(v.boolean()),
-      /** A znode of `only` that was modified or recreated since the user saw it is skipped. */
+      /**
+       * The versions of the selected znodes as the user saw them. A znode that has been modified or recreated since
+       * then is skipped.
+       */
       expected: v.optional(v.pipe(v.array(ExpectedNodeVersion), v.maxLength(MAX_SELECTED_NODES))),
       limit: CountSchema,
       jobId: v.string(),

@@ -4,9 +4,14 @@ import type { FailureLayer } from './shapes.ts';
 
 export interface FailureAdvice {
   readonly layer: FailureLayer;
-  /** One of `FAILURE_HINT_KEYS`, or a new hint, whose text the feature must then provide. */
+  /**
+   * The message key of the advice to show. A feature can use one of `FAILURE_HINT_KEYS`, or define a new key and
+   * provide its text.
+   */
   readonly hint: `hint.${string}` | null;
 }
 
-/** Maps each error code to the layer in which it occurs and the hint to show. */
+/**
+ * Maps each error code to the connection layer in which that error occurs, and to the advice that the UI shows for it.
+ */
 export type FailureAdviceByCode = Readonly<Record<string, FailureAdvice>>;

@@ -1,6 +1,6 @@
 /**
- * Defines a finding, which is a problem that a check detected. A finding holds data instead of text, so that the UI can
- * translate it: the message `finding.<code>` is filled in from `facts`.
+ * Defines a finding, which is a problem that a check has detected. A finding holds data instead of text, so that the UI
+ * can translate it. The UI looks up the message `finding.<code>`, and fills its placeholders from `facts`.
  */
 
 import * as v from 'valibot';
@@ -23,11 +23,11 @@ export const Finding = v.object({
    * a duration.
    */
   facts: v.record(v.string(), v.union([v.string(), v.number()])),
-  /** The related znodes. The meaning of their order depends on `code`. */
+  /** The znodes that the finding concerns. Each `code` defines what the positions in this list mean. */
   paths: v.array(NodePathSchema),
   /**
-   * The action offered to the user. `open` shows the subject, and `delete` deletes it. Only a confirmed finding may
-   * offer `delete`.
+   * The action that is offered to the user. `open` shows the finding's `subject` (a znode, session or server), and
+   * `delete` deletes it. Only a finding with the confidence `confirmed` may offer `delete`.
    */
   repair: v.nullable(v.picklist(['delete', 'open'])),
 });

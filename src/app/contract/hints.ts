@@ -11,14 +11,14 @@ export const FAILURE_HINT_KEYS = [
   /** The port belongs to another program, or is not the server's client port. */
   'hint.clientPort',
   /**
-   * The port is open but gives no valid reply. It is not a ZooKeeper client port, requires TLS, or the server has no
-   * quorum.
+   * The port is open but gives no valid reply. Possible causes: the port is not a ZooKeeper client port, the port
+   * requires TLS, or the server has no quorum.
    */
   'hint.checkServer',
   /** The server has no leader, because an election is in progress or too few servers are running. */
   'hint.notServing',
   'hint.checkConnectString',
-  /** No trusted CA signed the certificate. Verify it, then accept it or trust its CA. */
+  /** The certificate is not signed by a trusted CA. Verify the certificate, then accept it or add its CA as trusted. */
   'hint.trust',
   'hint.certificateName',
   'hint.certificateDates',
@@ -32,7 +32,7 @@ export const FAILURE_HINT_KEYS = [
   /** Check the server's TLS settings. */
   'hint.serverTls',
   'hint.checkCredentials',
-  /** Add credentials that the ACL allows. */
+  /** Add credentials for a user to whom the ACL grants access. */
   'hint.addAuth',
   /** The session has ended. Open a new one. */
   'hint.reopen',
@@ -45,7 +45,7 @@ export const FAILURE_HINT_KEYS = [
   /** Another client changed the znode. Compare the two versions and choose one. */
   'hint.compare',
   'hint.chooseOtherName',
-  /** Delete the children first, or create a new preview. */
+  /** The znode has children. Delete them first, or create a new preview. */
   'hint.children',
   'hint.newPreview',
   'hint.checkAcl',

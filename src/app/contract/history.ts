@@ -20,7 +20,7 @@ export const HistoryOperation = v.object({
   path: NodePathSchema,
   /** Set if the operation affected only the descendants of `path`. */
   below: v.optional(v.literal(true)),
-  /** The new path, if the operation was a rename. The journal holds the znodes at the old path. */
+  /** The new path, if the operation was a rename. The undo journal records the znodes under their old paths. */
   renamedTo: v.optional(NodePathSchema),
   /** The `TransferJobKind` of a transfer. Operations recorded by older releases lack it. */
   job: v.optional(v.string()),
@@ -50,8 +50,9 @@ export type HistoryEntry = v.InferOutput<typeof HistoryEntry>;
 
 export const historyCommands = {
   /**
-   * Lists operations, newest first. A null `profileId` matches all connections. `path` matches operations that affected
-   * that znode or, with `below`, its subtree.
+   * Lists operations, newest first. If `profileId` is null, the operations of all connections are listed. If `path` is
+   * set, only operations that affected that znode are listed. If `below` is true, operations on the znode's descendants
+   * are included.
    */
   'history.list': defineCommand(
     'read',
@@ -73,8 +74,9 @@ export const historyCommands = {
   /** Returns a znode as it was before the operation. */
   'history.value': defineCommand('read', v.object({ operationId: v.string(), index: CountSchema }), TransferNode),
   /**
-   * Starts a job that undoes the entries in `indexes`, or all entries if it is null. `conflicts` applies to znodes that
-   * have changed since the operation: `leave` skips and reports them, and `overwrite` overwrites them.
+   * Starts a job that undoes the entries in `indexes`, or all entries if `indexes` is null. `conflicts` decides what
+   * happens to znodes that have changed since the operation. With `leave`, the job skips and reports these znodes. With
+   * `overwrite`, the job overwrites them.
    */
   'history.undo': defineCommand(
     'write',

@@ -35,11 +35,9 @@ const FileSideSchema = v.object({
   kind: v.literal('file'),
   file: v.string(),
   below: v.string(),
-  /** Allows a file that was edited on purpose, so its checksum and counts need not match. */
+  /** If true, the file was edited on purpose, so a wrong checksum or count is accepted. */
   edited: v.optional(v.boolean()),
-  /**
-   * Present for a data directory. Selects the tree at this zxid, or the znodes as they were before a session's changes.
-   */
+  /** Only for a data directory: the zxid to read the tree at, or a session whose changes are to be undone. */
   at: v.optional(v.union([Int64Schema, SessionChangeSelector])),
 });
 export const TransferSide = v.variant('kind', [LiveSideSchema, FileSideSchema]);
@@ -61,7 +59,7 @@ export const ExportJobSpecSchema = v.object({
   file: v.string(),
   compression: v.picklist(['none', 'gzip', 'zstd']),
   overwriteFile: v.boolean(),
-  /** The data directory to export from. The backend sets it if `connectionId` refers to one. */
+  /** Set by the backend if `connectionId` refers to an opened data directory, which is then the source. */
   from: v.optional(FileSideSchema),
   /** The file format. The default is Zooscope's own format, which is lossless. */
   format: v.optional(v.picklist(['zkui'])),
@@ -75,8 +73,8 @@ export const CompareJobSpecSchema = v.object({
   ...includeFields,
 });
 /**
- * Specifies an import, a copy, or the application of selected differences. `only` holds the relative paths of the
- * selected znodes.
+ * Specifies a job that imports, copies, or applies differences from a comparison. `only` limits the job to the znodes
+ * with these relative paths.
  */
 export const WriteJobSpecSchema = v.object({
   kind: v.literal('write'),
@@ -101,7 +99,7 @@ export const SetAclJobSpecSchema = v.object({
   ...includeFields,
   acl: v.pipe(v.array(AclSchema), v.minLength(1)),
   mode: v.picklist(['replace', 'add', 'remove']),
-  /** The current ACLs that the user approved. A znode with any other ACL is skipped with reason `aclChanged`. */
+  /** Only znodes that still have one of these ACLs are changed. Others are skipped with reason `aclChanged`. */
   onlyIfAcl: v.optional(v.array(v.array(AclSchema))),
   /** Absolute paths that are left unchanged, each with its descendants. */
   excludePaths: v.optional(v.array(NodePathSchema)),
@@ -144,8 +142,8 @@ export const TransferItem = v.object({
   /** The path relative to the job's root. Empty for the root itself. */
   path: v.string(),
   /**
-   * In a comparison, `create` means that only side b has the znode, `remove` that only side a has it, and `change` that
-   * the sides differ.
+   * In a comparison: `create` if only side b has the znode, `remove` if only side a has it, `change` if both have it
+   * and they differ.
    */
   action: TransferAction,
   differences: v.array(v.picklist(['data', 'acl', 'kind'])),
@@ -162,8 +160,8 @@ export const TransferItem = v.object({
 export type TransferItem = v.InferOutput<typeof TransferItem>;
 
 /**
- * The state of a job. `waiting` means that it is retrying an unreachable ensemble. `interrupted` means that it was
- * found unfinished when the app started.
+ * A job's state. `waiting`: the job is retrying an unreachable ensemble. `interrupted`: the app found the job
+ * unfinished at startup.
  */
 export const TransferState = v.picklist([
   'running',
@@ -268,9 +266,9 @@ export const transferCommands = {
     TransferJob,
   ),
   /**
-   * Starts a job that writes to an ensemble. `connectionId` must equal the one in `work`, and the source of a move must
-   * also be writable. `previewId` identifies the dry run that the user saw. The conflict policy applies to each znode
-   * that has changed since then.
+   * Starts a job that writes to an ensemble. `connectionId` must match `work`. A move also needs a writable source.
+   * `previewId` identifies the dry run that the user saw. A znode that changed after that dry run is handled by the
+   * conflict policy.
    */
   'jobs.write': defineCommand(
     'write',
@@ -285,8 +283,8 @@ export const transferCommands = {
   /** Lists the jobs. Running jobs come first, and newer jobs come before older ones. */
   'jobs.list': defineCommand('read', v.object({}), v.array(TransferJob)),
   /**
-   * Returns a page of a job's report or preview, in tree order. A null `actions` matches all items. If the job had too
-   * many items to store, `cutAt` is the number that were stored.
+   * Returns one page of a job's per-znode results, in tree order. `actions` filters them, and null matches all. If the
+   * job had too many results to store, `cutAt` is the number stored.
    */
   'jobs.items': defineCommand(
     'read',

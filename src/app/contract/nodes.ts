@@ -67,7 +67,10 @@ export const NodeReadResult = v.object({
   data: NodeDataSchema,
   stat: StatSchema,
   read: ReadOrigin,
-  /** Set if the source does not store Stats. Only the size fields of `stat` are then valid. */
+  /**
+   * Set if the znode comes from a source, such as a file, that does not store Stats. Only the size fields of `stat` are
+   * then valid.
+   */
   noStat: v.optional(v.literal(true)),
   /** Set if the server had synced with the leader before the read. */
   newest: v.optional(v.literal(true)),
@@ -129,8 +132,8 @@ export const AclReadResult = v.object({
   /** This session's identities, as `scheme:id`. Null if the server cannot report them (before 3.7). */
   identities: v.nullable(v.array(v.string())),
   /**
-   * Whether the server masked the digest hashes because the session lacks ADMIN. Saving a masked ACL would destroy
-   * them, so it is rejected.
+   * Whether the server masked the password hashes in the ACL's digest entries, because the session lacks ADMIN
+   * permission. Saving a masked ACL is rejected, because it would destroy the hashes.
    */
   masked: v.boolean(),
   read: ReadOrigin,
@@ -146,7 +149,7 @@ export const AclWriteResult = v.variant('kind', [
 const ParentAclsSchema = v.array(v.object({ path: NodePathSchema, acl: v.array(AclSchema) }));
 
 export const NodeCreatePlan = v.object({
-  /** The parent, or the nearest znode above it that exists. */
+  /** The nearest existing ancestor of the new znode. This is its parent, if the parent exists. */
   ancestor: NodePathSchema,
   /** The ACL of `ancestor`, or null if the session may not read it. */
   ancestorAcl: v.nullable(v.array(AclSchema)),
@@ -156,7 +159,10 @@ export const NodeCreatePlan = v.object({
   identities: v.object({ own: v.array(AclSchema.entries.id), reported: v.nullable(v.array(AclSchema.entries.id)) }),
   /** The last known ACL of the deleted znode that is being recreated, or null if none is known. */
   lastKnown: v.nullable(v.object({ acl: v.array(AclSchema), czxid: Int64Schema, aversion: NodeVersionSchema })),
-  /** The last known ACLs of the deleted znode's ancestors that are now missing too. */
+  /**
+   * Used when a deleted znode is recreated and some of its ancestors were also deleted. Holds the last known ACLs of
+   * those ancestors.
+   */
   previousParents: v.optional(ParentAclsSchema),
 });
 export type NodeCreatePlan = v.InferOutput<typeof NodeCreatePlan>;
@@ -169,15 +175,18 @@ const NodeIdentitySchema = v.optional(v.object({ czxid: Int64Schema, ctime: Int6
 
 export const nodeCommands = {
   /**
-   * Lists the children with one getChildren2, or sends only an exists if there are more than `wideAbove`. `watch` also
-   * sets a child watch.
+   * Lists a znode's children with one getChildren2 request. If the znode has more than `wideAbove` children, only an
+   * exists request is sent. If `watch` is true, a child watch is also set.
    */
   'tree.children': defineCommand(
     'read',
     v.object({ ...nodeRefFields, wideAbove: v.nullable(CountSchema), watch: v.boolean() }),
     ChildListResult,
   ),
-  /** Counts the znodes at and below a path with one request. The count is null if the source does not support this. */
+  /**
+   * Counts the znodes at and below a path with one request. The count is null if the server or file does not support
+   * counting.
+   */
   'tree.countNodes': defineCommand(
     'read',
     v.object({ connectionId: v.string(), path: NodePathSchema }),
@@ -213,8 +222,8 @@ export const nodeCommands = {
     v.nullable(v.object({ stat: StatSchema, read: ReadOrigin })),
   ),
   /**
-   * Writes the data if `version` matches. Version -1 (any) is rejected: to overwrite after a conflict, pass the version
-   * from the conflict.
+   * Writes the znode's data if `version` matches the znode's version. Version -1 (any version) is rejected. To
+   * overwrite after a conflict, pass the current version from the conflict result.
    */
   'node.write': defineCommand(
     'write',
@@ -239,11 +248,11 @@ export const nodeCommands = {
        */
       acl: v.nullable(v.pipe(v.array(AclSchema), v.minLength(1))),
       ttlMs: v.nullable(v.bigint()),
-      /** Creates missing parents first, as persistent znodes with the ACL that `inheritAcl` gives. */
+      /** Whether to create missing parents first. They are persistent znodes, and `inheritAcl` determines their ACL. */
       parents: v.boolean(),
       /**
-       * Whether the user accepts a fallback ACL for new parents. It is needed if the ancestor's ACL is masked or
-       * unreadable.
+       * Whether the user accepts a fallback ACL for the parents that must be created. A fallback is needed if the ACL
+       * of the nearest existing ancestor is masked or unreadable.
        */
       acceptParentFallback: v.optional(v.boolean()),
       /** The ACLs to restore on missing parents. See `restoreParentAcls`. */
@@ -268,7 +277,7 @@ export const nodeCommands = {
     NodeCreatePlan,
   ),
   ...deletionCommands,
-  /** Scans the subtree for a rename, up to the size that one transaction can hold. */
+  /** Scans the subtree that a rename would move. The scan stops when the subtree no longer fits in one transaction. */
   'node.renamePreview': defineCommand('read', v.object(nodeRefFields), RenamePreview),
   /**
    * Renames a subtree by copying and deleting it in one transaction. `to` is the full new path, which must have the

@@ -27,7 +27,7 @@ export const RoutePrompt = v.object({
   /** The prompt text, exactly as the external program printed it. */
   text: v.string(),
   fingerprint: v.nullable(v.object({ keyType: v.string(), value: v.string() })),
-  /** Whether the previous answer, entered or stored, was rejected. */
+  /** Whether the previous answer to this prompt was rejected. That answer was either typed by the user or stored. */
   refused: v.boolean(),
   /** Whether the answer may be stored for later use. */
   canKeep: v.boolean(),
@@ -38,7 +38,10 @@ const PromptRefSchema = v.object({ id: v.string() });
 
 export const routePromptCommands = {
   'questions.list': defineCommand('read', v.object({}), v.array(RoutePrompt)),
-  /** Claims a prompt for the calling UI. Returns false if another UI is showing it or it is no longer pending. */
+  /**
+   * Reserves a prompt for the UI window that calls this. Returns false if another window is showing the prompt, or if
+   * the prompt is no longer pending.
+   */
   'questions.take': defineCommand('admin', PromptRefSchema, v.boolean()),
   /**
    * Answers a prompt. A null answer cancels the connection attempt. The call is ignored if the prompt is no longer

@@ -14,8 +14,8 @@ export const ScanCounts = v.object({
   /** The number of compressed values that were too large or too corrupt to search, and the path of the first one. */
   unopened: v.optional(v.object({ count: CountSchema, path: v.string() })),
   /**
-   * The number of ephemeral znodes that were skipped because their owner's address is unknown, and the path of the
-   * first one.
+   * The ephemeral znodes that the scan skipped because the client address of their owner is unknown. Holds their number
+   * and the path of the first one.
    */
   ownerUnknown: v.optional(v.object({ count: CountSchema, path: v.string() })),
 });

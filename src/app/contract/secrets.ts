@@ -12,8 +12,8 @@ import { defineCommand } from './define.ts';
 export const SECRET_STORAGE_KINDS = ['keychain', 'passphrase', 'memory'] as const;
 
 /**
- * The exact storage locations, for the hint beside a password field. `desktopKeychain` means that only the desktop app
- * can decrypt the passwords.
+ * The places where passwords can be stored, in more detail than `SECRET_STORAGE_KINDS`. The hint next to a password
+ * field names the place. `desktopKeychain` means that only the desktop app can decrypt the passwords.
  */
 export const SECRET_STORAGE_LOCATIONS = [
   'macKeychain',
@@ -28,8 +28,8 @@ export const SecretStorageState = v.object({
   kind: v.picklist(SECRET_STORAGE_KINDS),
   place: v.picklist(SECRET_STORAGE_LOCATIONS),
   /**
-   * Whether a storage kind is in effect. It is false if there is no keychain and the user has not chosen an
-   * alternative. Passwords are then held in memory.
+   * Whether it has been decided where passwords are stored. It is false if there is no keychain and the user has not
+   * chosen an alternative yet. Until then, passwords are held in memory.
    */
   chosen: v.boolean(),
   /** Whether the store is still waiting to be unlocked with its passphrase. */
@@ -50,14 +50,20 @@ export const SecretStorageRequest = v.object({
   passphrase: v.optional(PassphraseSchema),
   /** The current passphrase, if one is set. */
   current: v.optional(PassphraseSchema),
-  /** Discards the passwords under the current passphrase, for a user who has forgotten it. */
+  /**
+   * If true, the passwords that are encrypted with the current passphrase are deleted. This option is for a user who
+   * has forgotten the passphrase.
+   */
   anew: v.optional(v.boolean()),
 });
 export type SecretStorageRequest = v.InferOutput<typeof SecretStorageRequest>;
 
 export const secretCommands = {
   'secrets.state': defineCommand('read', v.object({}), SecretStorageState),
-  /** Unlocks the stored passwords. With a null passphrase, waiting operations continue without them. */
+  /**
+   * Unlocks the stored passwords. If the passphrase is null, the passwords stay locked, and the operations that were
+   * waiting for them continue without passwords.
+   */
   'secrets.unlock': defineCommand('admin', v.object({ passphrase: v.nullable(PassphraseSchema) }), SecretStorageState),
   'secrets.keep': defineCommand('admin', SecretStorageRequest, SecretStorageState),
 };

@@ -4,8 +4,8 @@ import * as v from 'valibot';
 import { describeInvalidCreatePath, describeInvalidPath } from '../../core/model/znode-path.ts';
 
 /**
- * A 64-bit value such as a zxid or session ID. It remains a bigint over both Electron IPC and the WebSocket's
- * MessagePack.
+ * A 64-bit value such as a zxid or session ID. Both transports preserve bigint values: Electron IPC, and MessagePack
+ * over the WebSocket.
  */
 export const Int64Schema = v.bigint();
 

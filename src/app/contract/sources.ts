@@ -1,6 +1,6 @@
 /**
- * Describes the sources of znodes: live ensembles and files. An ensemble supports every operation. A file declares its
- * capabilities, and the UI hides the operations that it lacks.
+ * Describes where the app reads znodes from: live ensembles and files. A live ensemble supports every operation. A file
+ * supports only some, and the UI hides the others.
  */
 
 import * as v from 'valibot';
@@ -22,14 +22,18 @@ export type SourceCapabilities = v.InferOutput<typeof SourceCapabilities>;
 export const LIVE_ENSEMBLE_CAPABILITIES: SourceCapabilities = { write: true, watch: true, acls: true, servers: true };
 
 /**
- * How accurately a tree was reconstructed from a data directory.
- * - `about`: the snapshot contains parts of later transactions, or the digest does not match.
- * - `partial`: no snapshot precedes this point, so the tree has only the znodes that the logs mention.
+ * How accurately a tree was rebuilt from a data directory for a selected point in time.
+ * - `about`: the tree is approximate. The snapshot contains changes from later transactions, or the digest does not
+ *   match.
+ * - `partial`: no snapshot is older than the selected time, so the tree has only the znodes that appear in the logs.
  */
 export const ReconstructionPrecision = v.picklist(['exact', 'about', 'partial']);
 export type ReconstructionPrecision = v.InferOutput<typeof ReconstructionPrecision>;
 
-/** Describes an export or a data directory on the backend machine, as it was when it was opened. */
+/**
+ * Describes an export file or a data directory on the machine that runs the backend. The values are from the time when
+ * it was opened.
+ */
 export const FileSourceInfo = v.object({
   kind: v.literal('file'),
   can: SourceCapabilities,
@@ -54,7 +58,10 @@ export const FileSourceInfo = v.object({
           confidence: v.picklist(CONFIDENCE_LEVELS),
         }),
       ),
-      /** The name of the first log in `suspectLogs` that was used to build the displayed tree. */
+      /**
+       * The name of the first log in `suspectLogs` that contributed transactions to the displayed tree, or null if none
+       * did.
+       */
       suspectSource: v.nullable(v.string()),
     }),
   ),

@@ -21,8 +21,8 @@ export const WatchInfo = v.object({
   ended: v.optional(v.nullable(v.picklist(['expired', 'fired']))),
   endedAtMs: v.optional(v.nullable(v.number())),
   /**
-   * Whether this session lacks READ permission on the znode. Servers since 3.8.4 and 3.9.2 then send no events for it,
-   * but a recursive watch still reports readable descendants.
+   * True if this session lacks READ permission on the watched znode. Since ZooKeeper 3.8.4 and 3.9.2, the server then
+   * sends no events for that znode. A recursive watch still reports events for readable descendants.
    */
   unread: v.optional(v.boolean()),
 });
@@ -105,7 +105,7 @@ export const watchEvents = {
   'requests.entries': v.array(RequestLogEntry),
   'watches.changed': v.object({ connectionId: v.string(), watches: v.array(WatchInfo) }),
   /**
-   * Tells the UI that a displayed znode has changed and must be read again. Emitted for watches that a read call set
+   * Tells the UI that a displayed znode has changed and must be read again. It is emitted only if the UI read the znode
    * with `watch: true`.
    */
   'tree.stale': v.object({

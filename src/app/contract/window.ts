@@ -5,8 +5,8 @@ import { defineCommand } from './define.ts';
 import { BytesSchema, CountSchema } from './shapes.ts';
 
 /**
- * An external request to show something, such as a URL or a file from the operating system. The renderer displays it
- * but takes no action without the user.
+ * A request from outside the UI to show something, such as a link or a file that the operating system passed to the
+ * app. The renderer only displays it. Any further action is up to the user.
  */
 export const OpenRequest = v.variant('kind', [
   /** A `zk://host:port/path` link, which fills in the dialog for a new connection. */
@@ -41,19 +41,25 @@ export const NativeMenuDefinition = v.object({
   name: v.picklist(['file', 'node', 'view', 'go', 'help']),
   label: v.string(),
   groups: v.array(v.array(NativeMenuItem)),
-  /** The submenus, which follow the groups. */
+  /** The submenus, which are shown below the items in `groups`. */
   submenus: v.optional(v.array(v.object({ label: v.string(), groups: v.array(v.array(NativeMenuItem)) }))),
 });
 export type NativeMenuDefinition = v.InferOutput<typeof NativeMenuDefinition>;
 
-/** A request for the system's open dialog. `current` is the path that the field already holds. */
+/**
+ * A request to show the operating system's dialog for choosing a file or folder. `current` is the path that is already
+ * in the input field.
+ */
 export const PathRequest = v.object({ kind: v.picklist(['file', 'folder']), title: v.string(), current: v.string() });
 export type PathRequest = v.InferOutput<typeof PathRequest>;
 
 export const windowCommands = {
-  /** Returns the pending open requests, oldest first, and removes them from the queue. */
+  /**
+   * Returns the queued requests to show something in the window, such as a `zk://` link or a file, oldest first. The
+   * queue is then cleared.
+   */
   'window.arrivals': defineCommand('admin', v.object({}), v.array(OpenRequest)),
-  /** Restores and focuses the desktop app's window. Other hosts ignore it. */
+  /** Restores and focuses the desktop app's window. The call does nothing if the app runs in a browser. */
   'window.activate': defineCommand('read', v.object({}), v.object({})),
   /** Responds to `window.closing`. */
   'window.leave': defineCommand('admin', v.object({ answer: WindowCloseResponse }), v.object({})),
@@ -92,7 +98,10 @@ export const windowCommands = {
 };
 
 export const windowEvents = {
-  /** Signals that `window.arrivals` has new open requests. */
+  /**
+   * Signals that a new request to show something, such as a link or a file, is waiting. The renderer fetches it with
+   * `window.arrivals`.
+   */
   'window.arrived': v.object({}),
   /** Signals that the user is closing the window. The window stays open until the renderer calls `window.leave`. */
   'window.closing': v.object({}),

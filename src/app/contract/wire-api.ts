@@ -41,15 +41,18 @@ export const KEY_EXCHANGE_URL_PATH = '/key';
 export const FILE_TRANSFER_URL_PATH = '/files';
 
 /**
- * The prefix of the URL fragment that carries a page's one-time entry code. Browsers never send the fragment to a
- * server.
+ * The prefix of the URL fragment that carries the entry code, a one-time secret with which a page gets access to the
+ * web host. The code is in the fragment because browsers never send the fragment to a server.
  */
 export const ENTRY_CODE_HASH_PREFIX = '#entry=';
 
 /** Formats the Authorization header with which a page sends its access key or entry code. */
 export const formatBearerHeader = (secret: string): string => `Bearer ${secret}`;
 
-/** The WebSocket subprotocol. The page offers it first, and the host never selects another one. */
+/**
+ * The name of the app's WebSocket subprotocol. The page lists it first among the subprotocols that it offers, and the
+ * web host always selects this one.
+ */
 const SOCKET_PROTOCOL = 'zooscope';
 const KEY_PROTOCOL_PREFIX = 'zooscope.key.';
 

@@ -1,7 +1,7 @@
 /**
- * Composes the app's backend: the services, wired to this machine's files, sockets and processes. Each host adds its
- * own channel to the UI. Only one app can run per data directory, and `close` leaves no session, server process or lock
- * behind.
+ * Assembles the app's backend by connecting the services to this machine's files, sockets and processes. Each host
+ * program, such as the desktop app or the web server, adds its own channel to the UI. Only one app can run per data
+ * directory. `close` closes all sessions, stops all server processes and releases the lock.
  */
 
 import { setMaxListeners } from 'node:events';
@@ -52,7 +52,9 @@ export interface ComposeAppOptions {
   readonly dataDirectory: string;
   readonly secrets: SecretStore;
   readonly logger: Logger;
-  /** The environment variables that make `process.execPath` run as plain Node for server processes. */
+  /**
+   * Extra environment variables for local server processes. They make `process.execPath` (Electron) run as plain Node.
+   */
   readonly serverEnv?: Readonly<Record<string, string>>;
   /** Shows the system's file dialog. Omitted if the host has none. */
   readonly chooseFile?: ExportFileSystem['choose'];
@@ -65,8 +67,8 @@ export interface StartupOptions {
   readonly connection?: string;
   readonly access?: AccessSettings;
   /**
-   * The environment label, such as production, for a saved connection that is created for the connect string. If
-   * omitted, a default is chosen.
+   * The environment label, such as production. It is used if the app creates a saved connection for the connect string.
+   * If omitted, a default is chosen.
    */
   readonly environment?: ProfileEnvironment;
   /** Called on the first run of the app, before the sample local ensemble is created. */
@@ -83,11 +85,12 @@ export interface ComposedApp {
   /** The default folder for exports. */
   readonly exportFolder: string;
   /**
-   * Selects what the UI opens at startup. On the first run, it does not wait for the local servers, so the window can
-   * load while they start. Errors other than those below are logged, and the UI then starts empty.
+   * Selects what the UI opens at startup. On the first run, this method does not wait for the local servers, so the
+   * window can load while they start. Any error that is not listed under `@throws` is only logged, and the UI then
+   * starts with nothing open.
    *
    * @param connect The connect string to open. If null, the first run creates a local ensemble with the sample tree.
-   * @throws UsageError UnknownProfile or AmbiguousProfile if the named connection cannot be identified.
+   * @throws UsageError UnknownProfile or AmbiguousProfile if the name matches no saved connection, or more than one.
    */
   selectStartupTarget(connect: string | null, startup?: StartupOptions): Promise<void>;
   /** Closes all sessions, stops the servers and releases the instance lock. Safe to call twice. */
@@ -96,11 +99,14 @@ export interface ComposedApp {
 
 const MAX_SIGNAL_LISTENERS = 1_000;
 
-/** The time allowed for sessions to close and servers to stop. After that, the exit of the process ends them. */
+/**
+ * The time allowed for closing the sessions and stopping the servers. Any that remain after this time end when the
+ * app's process exits.
+ */
 const CLOSE_TIMEOUT_MS = 12_000;
 
 /**
- * Takes the instance lock and creates the services.
+ * Takes the lock that allows only one app process per data directory, and then creates the services.
  *
  * @throws UsageError AlreadyRunning if another process is using the data directory.
  * @throws A system error if the directory cannot be created.
@@ -115,8 +121,8 @@ export async function composeApp(options: ComposeAppOptions): Promise<ComposedAp
     );
   }
   installNodeUtf8Codec();
-  // One call can have hundreds of requests in flight that all listen to its signal. By default Node warns about a leak
-  // above 10 listeners.
+  // One API call can have hundreds of requests in flight, and each request adds a listener to the call's abort signal.
+  // Raise the limit, because by default Node warns about a leak above 10 listeners.
   setMaxListeners(MAX_SIGNAL_LISTENERS);
   const context: FeatureHostContext = { ...options, exportFolder: getExportFolder() };
   const services = createServices(

@@ -1,7 +1,7 @@
 /**
- * Dispatches calls from the UI to the service handlers, and is the only entry point to them. No call reaches a handler
- * until its parameters are validated and the connection's read-only guard has allowed it. Any error that a handler
- * throws is returned as a Failure value.
+ * Dispatches calls from the UI to the service handlers. There is no other way to reach a handler. Before a handler
+ * runs, the call's parameters are validated, and writes on a read-only connection are rejected. If a handler throws,
+ * the error is returned as a Failure value.
  */
 
 import { setMaxListeners } from 'node:events';
@@ -87,8 +87,8 @@ export function createCallDispatcher(services: AppServices, options: CallDispatc
 }
 
 /**
- * Returns the failure that rejects a call, or null if the call is allowed. The parameters are not validated yet, so the
- * decision uses only the connection id.
+ * Checks whether a call is allowed. Returns the reason for rejecting it, or null if it is allowed. The parameters have
+ * not been validated yet, so only `connectionId` is read from them.
  */
 function authorize(services: AppServices, name: string, params: unknown): Failure | null {
   if (!Object.hasOwn(services.commands, name))
@@ -126,7 +126,7 @@ async function invokeHandler(
     };
   }
   try {
-    // The casts are safe, because the schema of this same command has just validated the parameters.
+    // The casts are safe, because the parameters were just validated against the schema of this command.
     const handler = services.handlers[name] as CommandHandler<CommandName>;
     return { ok: true, value: await handler(checked.output as CommandParams<typeof name>, context) };
   } catch (error) {
@@ -165,7 +165,8 @@ function createCaller(): { readonly caller: Caller; readonly gone: () => void } 
 }
 
 /**
- * Marks a failed read as safe to retry. A read changes nothing, so the user does not need to check its effect first.
+ * If a read has failed, marks the failure as safe to retry. A read changes nothing, so the user does not need to check
+ * whether it took effect before retrying.
  */
 function adjustRetryHint(command: CommandDefinition, failure: Failure): Failure {
   const isRead = command.access === 'read' && failure.hint === 'hint.lookThenRetry';

@@ -1,4 +1,7 @@
-/** Defines the exit codes that all commands share, and those that one Zooscope process reads from another. */
+/**
+ * Defines the exit codes that all commands share. It also defines the exit codes with which a Zooscope child process
+ * reports to its parent.
+ */
 
 import { constants } from 'node:os';
 

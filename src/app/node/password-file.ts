@@ -20,7 +20,8 @@ export function readPasswordFileLines(file: string, label: string): readonly str
     throw new UsageError('FileFailed', `${label}: ${errorMessage(error)}`);
   }
   const { text, encoding } = decodeTextFile(bytes);
-  // Latin-1 is only a guess, because a password has no natural-language text from which to infer the encoding.
+  // A file that is not valid UTF-8 was read as Latin-1. Warn the user, because that is only a guess: a password has no
+  // words from which its encoding could be detected.
   if (encoding === 'latin-1') {
     process.stderr.write(
       `zooscope: warning: ${toSingleLine(file)} is not UTF-8 and is read as Latin-1; save it as UTF-8\n`,

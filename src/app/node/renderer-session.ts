@@ -1,7 +1,7 @@
 /**
- * Serves one renderer over any kind of channel: its calls go to a dispatcher, and the app's events are sent to it. Each
- * renderer has its own dispatcher, which closes with the channel, so it can only reach its own calls. A malformed frame
- * disconnects only the renderer that sent it.
+ * Serves one renderer (UI page) over any kind of channel. The renderer's calls go to a dispatcher, and the app's events
+ * are sent to the renderer. Each renderer has its own dispatcher, so a renderer can access only its own calls. The
+ * dispatcher closes when the channel closes. A malformed frame disconnects only the renderer that sent it.
  */
 
 import { createBirpc } from 'birpc';
@@ -73,7 +73,8 @@ export function serveRenderer(channel: RendererChannel, createDispatcher: Dispat
       on: (listener) => {
         receive = listener;
       },
-      // Resolve only these two names, never an inherited property such as `constructor`.
+      // The renderer may invoke only `call` and `cancel`. An explicit resolver keeps it from invoking an inherited
+      // property such as `constructor`.
       resolver: (name) => (name === 'call' ? call : name === 'cancel' ? cancel : undefined),
       timeout: -1,
       onGeneralError(error) {

@@ -4,8 +4,8 @@
  */
 
 /**
- * Allows scripts only from the app's own files. The exceptions are for Monaco, which writes style elements, loads its
- * icon font from a data URL and may start its workers from a blob.
+ * Allows scripts only from the app's own files. The rules for styles, fonts and workers are relaxed for the Monaco
+ * editor. Monaco writes style elements, loads its icon font from a data URL, and may start its workers from a blob.
  */
 export const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",

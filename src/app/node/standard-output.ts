@@ -1,4 +1,7 @@
-/** Makes a failed write to standard output fail the process. A reader that closes the pipe is not a failure. */
+/**
+ * Makes the process exit with an error if a write to standard output fails. If the reading program closes the pipe,
+ * that does not count as an error.
+ */
 
 import { fstatSync, writeSync } from 'node:fs';
 import { getSystemErrorCode } from '../../core/base/error-info.ts';
@@ -24,17 +27,17 @@ export function watchStandardOutput(): (exitCode: number) => Promise<number> {
     isReported = true;
   };
   completeShortWrites();
-  // There is nowhere left to report a failure of standard error.
+  // Ignore write errors on standard error, because there is no other place to report them.
   stderr.on('error', () => undefined);
   stdout.on('error', (error: Error) => {
     if (failure !== null || PIPE_CLOSED_CODES.has(getSystemErrorCode(error))) return;
     failure = error;
-    // A command with its own error listener reports the error itself. If that command still returns 0, the error is
-    // reported at exit.
+    // Report the error now, unless the running command has its own error listener and so reports the error itself. If
+    // such a command still returns 0, the error is reported at exit.
     if (stdout.listenerCount('error') === 1) report();
   });
   return async (exitCode) => {
-    // Streams emit the error of the last write asynchronously.
+    // Wait one event loop turn, because a stream emits the error of its last write asynchronously.
     await new Promise(setImmediate);
     if (failure === null || exitCode !== 0) return exitCode;
     report();
@@ -43,8 +46,8 @@ export function watchStandardOutput(): (exitCode: number) => Promise<number> {
 }
 
 /**
- * Makes writes to a redirected standard output retry until the whole chunk is written. Node ignores a partial write to
- * a file, so a full disk would truncate the output silently. Writing the remainder raises the error.
+ * If standard output is a file, repeats each write until the whole chunk is written. Node ignores a partial write to a
+ * file, so a full disk would truncate the output silently. With the repeated write, the full disk causes an error.
  */
 function completeShortWrites(): void {
   if (!isFileOrDevice()) return;

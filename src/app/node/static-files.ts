@@ -36,7 +36,7 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 const HASHED_ASSET_PATTERN = /^\/assets\/.+-[\w-]{8,}\.\w+$/;
 
 /**
- * Builds the table for a folder. The path `/` maps to its index.html.
+ * Maps URL paths to the files in a folder and its subfolders. The path `/` maps to the folder's index.html.
  *
  * @throws A system error if the folder cannot be read.
  */

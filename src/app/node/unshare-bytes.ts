@@ -1,9 +1,9 @@
 /**
- * Replaces byte arrays that are slices of a larger buffer (a socket chunk, a whole reply) with copies. A structured
- * clone of a slice would copy the whole buffer and expose the adjacent bytes to the receiver.
+ * Copies each byte array that is a view of a larger buffer, such as a socket chunk or a whole reply. Without this step,
+ * a structured clone of the view would copy the whole buffer, and the receiver could see the unrelated bytes in it.
  */
 
-/** No value in the contract is nested more deeply than this. */
+/** The maximum nesting depth. No valid value in the API between the UI and the backend is nested more deeply. */
 const MAX_DEPTH = 64;
 
 /**

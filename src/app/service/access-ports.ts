@@ -11,8 +11,8 @@ export interface KerberosPort {
   /**
    * Creates a SASL login that uses Kerberos.
    *
-   * @param foreignNames Whether the server names belong to another network. If so, they are used exactly as written,
-   *   without a DNS lookup.
+   * @param foreignNames Whether the servers' host names are valid only in a remote network, such as one behind a
+   *   tunnel. If so, the names are used exactly as written, without a DNS lookup.
    */
   login(access: KerberosAccess, foreignNames: boolean): SaslLogin;
   identity(access: KerberosAccess): Promise<KerberosIdentity>;

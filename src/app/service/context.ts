@@ -4,7 +4,10 @@ import type { Unsubscribe } from '../../core/base/emitter.ts';
 import type { CancelSignal } from '../../core/base/signal.ts';
 import type { CommandName, EventName, EventPayload, CommandParams, CommandResult } from '../contract/contract.ts';
 
-/** The renderer that makes a call. Subscriptions and other resources that it requested end when it disconnects. */
+/**
+ * The renderer that makes a call. When the renderer disconnects, the backend releases its subscriptions and other
+ * resources.
+ */
 export interface Caller {
   /** Calls `fn` once when the renderer disconnects, or immediately if it already has. */
   onGone(fn: () => void): Unsubscribe;

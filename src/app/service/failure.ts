@@ -89,7 +89,7 @@ const ADVICE_BY_CODE: Readonly<Record<BuiltInFailureCode, BuiltInAdvice>> = {
   SshFailed: advice('tunnel', null),
   NoTunnel: advice('tunnel', null),
   NoPrivateFolder: advice('tunnel', null),
-  // Kubernetes errors. Their messages also say what to do.
+  // Kubernetes errors. They have no hint, because their messages already say what to do.
   NoKubectl: advice('kubernetes', null),
   KubeConfig: advice('kubernetes', null),
   KubeDenied: advice('kubernetes', null),
@@ -181,7 +181,10 @@ const ADVICE_BY_CODE: Readonly<Record<BuiltInFailureCode, BuiltInAdvice>> = {
   NotUndoable: advice('request', null),
 };
 
-/** The advice for failure reasons that need a more specific hint than their error code gives. */
+/**
+ * The advice for a failure, by the key of its translated message. These entries are more specific than the advice for
+ * the error code, and take precedence.
+ */
 const ADVICE_BY_REASON: Readonly<Record<string, BuiltInAdvice>> = {
   'reason.file.missing': advice('request', 'hint.otherFile'),
   'reason.file.path': advice('request', 'hint.otherFile'),

@@ -1,4 +1,7 @@
-/** The handlers of the app's own calls. Features add theirs through `defineFeature`. */
+/**
+ * The handlers of the backend calls that belong to the app itself. Features add their own handlers through
+ * `defineFeature`.
+ */
 
 import type { APP_COMMANDS } from '../contract/contract.ts';
 import type { IdentityDeps } from './acl/identities.ts';
@@ -58,7 +61,7 @@ export function createAllHandlers(deps: HandlerDeps): HandlersOf<keyof typeof AP
   const { ports, openClient, emit, profiles, needs, questions, logins, connections, sources, journal } = deps;
   const recorder = createJournaledWriter(journal, ports.transfer.tools);
   return {
-    // The app, profiles and connections.
+    // The handlers for the app itself, for connection profiles and for open connections.
     ...createAppHandlers(ports.app, deps.start, deps.settings, deps.notices),
     ...deps.window.handlers,
     ...createSecretsHandlers(ports.secrets, emit),
@@ -68,10 +71,10 @@ export function createAllHandlers(deps: HandlerDeps): HandlersOf<keyof typeof AP
     ...createConnectionTestHandlers({ ports, openClient, needs, helpers: { profiles, questions }, logins }, emit),
     ...createConnectionHandlers(connections),
     ...createRoutePromptHandlers(questions),
-    // Reading znodes.
+    // The handlers that read znodes.
     ...createSourceHandlers(sources, connections),
     ...createWatchHandlers(connections, ports),
-    // Changing znodes.
+    // The handlers that change znodes.
     ...createNodeWriteHandlers(
       connections,
       createDeletionService(ports, connections, journal, emit),
@@ -83,7 +86,7 @@ export function createAllHandlers(deps: HandlerDeps): HandlersOf<keyof typeof AP
     ...createAclEditorHandlers(deps),
     ...createJobHandlers(deps.transfers, connections, sources, ports),
     ...createHistoryHandlers(deps),
-    // Servers.
+    // The handlers that query the ensemble's servers.
     ...createClusterHandlers(deps.cluster),
   };
 }

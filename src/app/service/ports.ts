@@ -1,6 +1,7 @@
 /**
- * Declares the platform interfaces (ports) that hosts implement for the services. They are the services' only access to
- * files, keychains, processes, DNS, clocks, randomness and sockets.
+ * Declares the platform interfaces ("ports" in hexagonal architecture) that each host, such as Electron or the web
+ * server, implements for the services. Services access files, keychains, processes, DNS, clocks, randomness and sockets
+ * only through these interfaces.
  */
 
 import type { ClientOptions, ZooKeeper } from '../../core/client/api.ts';
@@ -50,7 +51,10 @@ export interface DocumentStore {
 
 /** Stores secrets by key, separately from the settings. */
 export interface SecretStore {
-  /** @returns null if the secret is missing or undecryptable, or the user does not give the passphrase. */
+  /**
+   * Returns a secret. Returns null if the secret is missing or cannot be decrypted, or if the user does not enter the
+   * passphrase.
+   */
   get(key: string): Promise<string | null>;
   /** @throws UsageError SecretsLocked, KeychainFailed or StoreFailed. The secret is then not stored. */
   set(key: string, secret: string): Promise<void>;
@@ -63,12 +67,19 @@ export interface SecretStore {
 /** Lets the user unlock the saved secrets and choose where they are stored. */
 export interface SecretStorageControl {
   state(): Promise<SecretStorageState>;
-  /** Fires on state changes and passphrase requests. Without a listener, the user is never prompted. */
+  /**
+   * Fires when the storage state changes, and when a passphrase is needed. The user is prompted for the passphrase only
+   * if this event has a listener.
+   */
   readonly changed: Event<SecretStorageState>;
-  /** Unlocks the secrets for this run. Null declines the prompt. @throws UsageError WrongPassphrase. */
+  /**
+   * Unlocks the secrets until the app exits. A null passphrase means that the user declined to enter one.
+   *
+   * @throws UsageError WrongPassphrase.
+   */
   unlock(passphrase: string | null): Promise<SecretStorageState>;
   /**
-   * Moves the secrets to another kind of storage, either all or none.
+   * Moves the secrets to another kind of storage. Either all secrets are moved, or none of them.
    *
    * @throws UsageError WrongPassphrase, SecretsLocked, KeychainFailed or StoreFailed.
    */
@@ -143,7 +154,10 @@ export interface AppRuntimeInfo {
   readonly platform: string;
   /** Whether this version of Node supports zstd compression. */
   readonly zstd: boolean;
-  /** Whether local servers can outlive the app, which requires its executable to remain available. */
+  /**
+   * Whether local servers can keep running after the app exits. This is possible only if the app's executable still
+   * exists after the exit.
+   */
   readonly serversMayStay: boolean;
 }
 
@@ -152,7 +166,7 @@ export type { HostWindow };
 export interface ServerCommandOptions {
   readonly timeoutMs: number;
   readonly signal?: CancelSignal | undefined;
-  /** The transport of the server's connection. Defaults to plain TCP. */
+  /** The transport with which to reach the server. Defaults to plain TCP. */
   readonly transport?: Transport | undefined;
 }
 
@@ -165,12 +179,15 @@ export type ServerCommandSender = (
 
 export type AccessSecrets = Readonly<Partial<Record<AccessSecretName, string>>>;
 
-/** A prompt that a route needs to show. The prompt service adds the id and the connection name. */
+/**
+ * A question for the user while a route opens, such as an SSH password prompt. The prompt service adds the id and the
+ * connection name.
+ */
 export type RoutePromptRequest = Omit<RoutePrompt, 'id' | 'connection'>;
 
 export interface RoutePromptAnswer {
   readonly text: string;
-  /** Whether the user wants the answer saved if it is accepted. */
+  /** Whether to save the user's answer, such as a password, after the login has succeeded with it. */
   readonly keep: boolean;
 }
 
@@ -188,9 +205,9 @@ export interface RouteSettings {
   readonly name: string;
   readonly access: AccessSettings;
   readonly secrets: AccessSecrets;
-  /** Prompts the user. Omitted if there is no user who could answer. */
+  /** Shows a prompt to the user. It is omitted if the program runs without user interaction. */
   readonly ask?: RoutePrompter;
-  /** Saves a password that was accepted and that the user chose to save. */
+  /** Saves a password. It is called after a successful login, if the user chose to save the password. */
   readonly keepSecret?: (name: AccessSecretName, secret: string) => void;
 }
 
@@ -210,7 +227,10 @@ export interface PlatformPorts extends AccessPorts {
   readonly secrets: SecretStore;
   /** The plain TCP transport, for local servers and for connections without access settings. */
   readonly transport: Transport;
-  /** Prepares a route, which opens its files and tunnels on first use. If omitted, plain TCP is used. */
+  /**
+   * Creates the route to a connection's servers, for example with TLS or through an SSH tunnel. Key files and tunnels
+   * are opened on first use. If this function is omitted, plain TCP is used.
+   */
   readonly openRoute?: (settings: RouteSettings) => ConnectionRoute;
   readonly resolver: DnsResolver;
   readonly hash: Sha1Hasher;
@@ -220,10 +240,12 @@ export interface PlatformPorts extends AccessPorts {
   readonly logger: Logger;
   readonly transfer: TransferPorts;
   readonly window?: HostWindow;
-  /** Opens a session. Defaults to `connectZooKeeper`, and tests inject a fake. */
+  /** Opens a ZooKeeper session. Tests set this field to a fake. If it is omitted, `connectZooKeeper` is used. */
   readonly openClient?: (options: ClientOptions) => ZooKeeper;
-  /** Sends a four-letter command. Defaults to the client's implementation, and tests inject a fake. */
+  /** Sends a four-letter command. Tests set this field to a fake. If it is omitted, the real implementation is used. */
   readonly askServer?: ServerCommandSender;
-  /** Sends an AdminServer command. Defaults to the client's implementation, and tests inject a fake. */
+  /**
+   * Sends an AdminServer command. Tests set this field to a fake. If it is omitted, the real implementation is used.
+   */
   readonly askAdmin?: ServerCommandSender;
 }

@@ -1,4 +1,4 @@
-/** Lets a feature use a service that an earlier feature provides. */
+/** Lets a feature use a service that is provided by a feature that was registered before it. */
 
 import { InvariantError } from '../../core/base/invariant.ts';
 

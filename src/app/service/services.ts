@@ -1,6 +1,6 @@
 /**
- * Assembles the app's services from the platform ports, and exposes a handler for every command and one event stream.
- * This code does not depend on the host that runs it.
+ * Creates the app's services from the platform's interfaces. The result has a handler for every backend call, and one
+ * event stream. The same code runs in every host program, such as the desktop app and the web server.
  */
 
 import { Emitter, type Event } from '../../core/base/emitter.ts';
@@ -22,13 +22,13 @@ import { getProfileByName, findProfileByTarget } from './profiles/find-profile.t
 import type { ProfilesService } from './profiles/profiles-service.ts';
 import { createServiceGraph } from './service-graph.ts';
 
-/** The connection state that the dispatcher checks before it allows a write. */
+/** The connection's setting that is checked before a call from the UI is allowed to write. */
 export interface ConnectionGuard {
   readonly readOnly: boolean;
 }
 
 export interface AppServices {
-  /** The schemas of the calls and events of the app and of its registered features. */
+  /** The schemas of all backend calls and events, including those of the registered features. */
   readonly commands: Commands;
   readonly eventSchemas: Events;
   readonly handlers: CommandHandlers;
@@ -37,7 +37,7 @@ export interface AppServices {
   readonly logger: Logger;
   /** The bridge to the native window. Only hosts that have a window use it. */
   readonly window: WindowBridge;
-  /** Returns the guard for a connection, or null if the connection is not open. */
+  /** Returns whether a connection is read-only, as `{ readOnly }`. Returns null if the connection is not open. */
   guard(connectionId: string): ConnectionGuard | null;
   /**
    * Creates the sample local ensemble if no connection is saved yet.
@@ -65,7 +65,7 @@ export interface AppServices {
    * @throws UsageError UnknownProfile or AmbiguousProfile.
    */
   getProfileIdByName(name: string): Promise<string>;
-  /** Provides passwords for a connection that were passed when the app started. They are not stored. */
+  /** Gives a connection the passwords that the user passed to the app at startup. The passwords are not stored. */
   provideStartupSecrets(profileId: string, secrets: AccessSecrets): void;
   /** Sets what the UI opens at startup. If this is a promise, `app.info` waits for it. */
   setStartupTarget(start: StartupTarget | Promise<StartupTarget>): void;
@@ -116,8 +116,10 @@ export function createServices(ports: PlatformPorts, features: readonly BackendF
 }
 
 /**
- * Merges the tables of the app and its features, and throws if a name occurs twice. The result is typed as complete
- * even if a host omits a feature. The dispatcher then rejects that feature's calls as unknown.
+ * Merges the name-to-value tables (such as call handlers) of the app and its features. Throws if a name occurs twice.
+ *
+ * The result type includes all features, even if the host program has omitted one. Calls to an omitted feature are
+ * rejected at run time as unknown.
  */
 function mergeRegistrations<T>(tables: readonly Partial<T>[]): T {
   const entries = tables.flatMap((table) => Object.entries(table));

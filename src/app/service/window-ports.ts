@@ -2,7 +2,7 @@
 
 import type { PathRequest } from '../contract/window.ts';
 
-/** The functions that only a host with a native window can provide. */
+/** The functions that only the desktop app can provide, because they need a native window. */
 export interface HostWindow {
   /** Shows the log file in the system's file manager. */
   showLogs(): void;

@@ -63,7 +63,10 @@ export async function startUi(link: HostLink, element: Element): Promise<VueApp>
   return app;
 }
 
-/** The sessionStorage key for the active connection. The value belongs to this browser tab and ends with it. */
+/**
+ * The sessionStorage key for the id of the active connection. Each browser tab has its own value, which is discarded
+ * when the tab closes.
+ */
 const ACTIVE_CONNECTION_KEY = 'zooscope.shown';
 
 async function showInitialPage(toasts: ReturnType<typeof useToastsStore>): Promise<void> {

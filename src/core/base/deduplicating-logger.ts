@@ -4,8 +4,8 @@ import type { Logger } from './logger.ts';
 
 const REPEAT_INTERVAL_MS = 60_000;
 /**
- * The maximum number of subjects (such as peer addresses) whose last warning is remembered. It leaves room for all
- * ensemble members plus some hosts that connect by mistake.
+ * The logger remembers the last warning about each subject, such as a peer's address, for at most this many subjects.
+ * That is enough for all ensemble members plus some hosts that connect by mistake.
  */
 const MAX_SUBJECTS = 256;
 

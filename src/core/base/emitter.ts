@@ -20,7 +20,10 @@ export class Emitter<T> implements Event<T> {
     };
   }
 
-  /** Calls the listeners that were subscribed when this call began. An exception from a listener reaches the caller. */
+  /**
+   * Calls all listeners that are subscribed at the start of this call. If a listener throws, the exception propagates
+   * to the caller of `emit`.
+   */
   emit(value: T): void {
     for (const listener of this.#listeners) listener(value);
   }

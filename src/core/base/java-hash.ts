@@ -39,8 +39,9 @@ export function sortInJavaHashOrder<T>(items: readonly T[], hashOf: (item: T) =>
 }
 
 /**
- * Returns the iteration order of a HashSet that was cloned and then extended with `added`. Java sizes a clone's table
- * for its contents, so a clone with few items has fewer buckets than the original.
+ * Returns the iteration order of a Java HashSet that was cloned and then extended with `added`. Java chooses the number
+ * of buckets of a clone from its number of items. So a small clone has fewer buckets than the original set, and can
+ * have a different order.
  *
  * @param cloned The items of the original set, in insertion order.
  */

@@ -1,4 +1,4 @@
-/** Cryptographic hash functions, which the host injects. */
+/** Cryptographic hash functions. The platform layer provides the implementation. */
 
 export interface MessageDigests {
   /**

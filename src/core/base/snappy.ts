@@ -7,9 +7,7 @@ const HASH_BITS = 14;
 const MIN_MATCH_BYTES = 4;
 const MAX_COPY_BYTES = 64;
 const MAX_SHORT_COPY_OFFSET = 2048;
-/**
- * The maximum uncompressed size of a block. With this limit, every offset fits in a copy element with a 2-byte offset.
- */
+/** The maximum uncompressed size of a block. With this limit, the offset of every back-reference fits in two bytes. */
 export const MAX_SNAPPY_BLOCK_BYTES = 65_535;
 
 const LITERAL = 0;
@@ -93,7 +91,7 @@ export function compressSnappyBlock(bytes: Uint8Array): Uint8Array {
     const candidate = seen[slot] as number;
     seen[slot] = at;
     if (candidate >= at || view.getUint32(candidate, true) !== word) {
-      // The longer no match is found, the larger the step, so that incompressible data is skipped quickly.
+      // Increase the step size with the distance from the last match, so that incompressible data is skipped quickly.
       at += 1 + ((at - from) >>> 5);
       continue;
     }
@@ -143,7 +141,8 @@ class BlockWriter {
   copy(offset: number, bytes: number): void {
     let left = bytes;
     while (left > 0) {
-      // Split the copy so that the last piece has at least MIN_MATCH_BYTES, the minimum length of a short copy.
+      // A long match is written in several pieces. Leave at least MIN_MATCH_BYTES for the last piece, because Snappy's
+      // short copy element (COPY_1) cannot encode fewer bytes.
       const piece = left > MAX_COPY_BYTES ? Math.min(MAX_COPY_BYTES, left - MIN_MATCH_BYTES) : left;
       if (piece < 12 && offset < MAX_SHORT_COPY_OFFSET) {
         this.#put(((offset >>> 8) << 5) | ((piece - MIN_MATCH_BYTES) << 2) | COPY_1);

@@ -25,7 +25,8 @@ const MAX_CALL_ARGUMENTS = 4096;
 export function decodeTextFile(bytes: Uint8Array): TextFile {
   const utf16 = detectUtf16(bytes);
   if (utf16 !== null) return { text: stripBom(decodeUtf16(bytes, utf16 === 'utf-16le')), encoding: utf16 };
-  // Valid UTF-8 can contain U+FFFD itself, so that character does not prove a decoding error.
+  // Decode strictly instead of searching the result for the replacement character U+FFFD, because a valid UTF-8 file
+  // can contain that character too.
   const text = decodeUtf8Strict(bytes);
   if (text !== null) return { text: stripBom(text), encoding: 'utf-8' };
   return { text: decodeLatin1(bytes), encoding: 'latin-1' };
@@ -76,8 +77,8 @@ export function decodeLatin1(bytes: Uint8Array): string {
 }
 
 /**
- * Detects UTF-16 by its byte order mark or, without one, by the zero byte in the first ASCII character. Text in other
- * encodings contains no zero bytes.
+ * Detects UTF-16 from the first two bytes. They are either a byte order mark, or an ASCII character in which one byte
+ * is zero. Text in other encodings contains no zero bytes.
  */
 function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {
   const [first, second] = bytes;

@@ -155,6 +155,9 @@ export function decodeUtf8Strict(bytes: Uint8Array): string | null {
   return !text.includes('\ufffd') || equalBytes(encodeUtf8(text), bytes) ? text : null;
 }
 
-/** Splits text into lines and copies each line. In V8, a substring would keep the whole original string in memory. */
+/**
+ * Splits text into lines, and copies each line into a new string. Without the copy, V8 would keep the whole text in
+ * memory for as long as any line is in use.
+ */
 export const splitIntoCopiedLines = (text: string): string[] =>
   JSON.parse(JSON.stringify(text.split('\n'))) as string[];

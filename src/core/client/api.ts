@@ -28,8 +28,8 @@ export interface ClientOptions {
   /** The requested session timeout. The server may negotiate a different value. Defaults to 30,000. */
   readonly sessionTimeoutMs?: number;
   /**
-   * The timeout of one connection attempt. Defaults to the session timeout divided by the number of servers, but at
-   * least 1,000.
+   * The timeout of one connection attempt. The default is the session timeout divided by the number of servers, but at
+   * least 1,000 ms.
    */
   readonly connectTimeoutMs?: number;
   /**
@@ -89,7 +89,7 @@ export interface ReplyInfo {
   readonly atMs: number;
 }
 
-/** Describes one completed request for the command log. */
+/** Describes one completed request for the request log. */
 export interface RequestRecord {
   readonly xid: number;
   readonly operation: string;
@@ -118,11 +118,12 @@ export interface WatchedEvent {
 }
 
 /**
- * A callback for watch events. Events are ordered with replies, so a watcher always runs before a read that reflects
- * the change resolves.
+ * A callback for watch events. Events and replies are delivered in order, so the watcher runs before any read returns
+ * the changed data.
  *
- * The watcher also receives one final event when removeWatches removes it (a ...WatchRemoved type), and when the
- * session expires or authentication fails (type None, path null). Exceptions from a watcher are logged.
+ * The watcher receives one final event when removeWatches removes it (a ...WatchRemoved type). It also receives one
+ * when the session expires or authentication fails (type None, path null). If a watcher throws, the exception is
+ * logged.
  */
 export type Watcher = (event: WatchedEvent) => void;
 
@@ -196,13 +197,15 @@ export interface ZooKeeper {
   readonly load: { readonly inFlight: number; readonly queued: number; readonly watches: number };
 
   /**
-   * The known capabilities of the current server. The handshake reveals the product and its traits. Most features are
-   * `unknown` until `identifyServer` or a request needs them. Every new connection resets this value.
+   * What is known about the features of the current server. The handshake identifies the server product and its basic
+   * behavior. Most features stay `unknown` until `identifyServer` is called or a request needs them. Every new
+   * connection resets this value.
    */
   readonly capabilities: ServerCapabilities;
   /**
-   * Determines the version and the features of the current server, with `srvr` and at most one read per connection.
-   * Without a connection it returns `capabilities` immediately. It never rejects.
+   * Determines the version and the features of the current server. This costs one `srvr` command and at most one read
+   * per connection. If the client is not connected, the result is the current `capabilities`, without waiting. The
+   * promise never rejects.
    */
   identifyServer(): Promise<ServerCapabilities>;
 

@@ -32,7 +32,7 @@ export function checkCreatePath(path: string, mode: CreateMode): void {
 }
 
 /**
- * Requires bytes or null, because a string would be encoded as zeros.
+ * Checks that znode data is a Uint8Array or null. Without this check, a string would be silently encoded as zeros.
  *
  * @throws UsageError (BadArguments) for any other value.
  */
@@ -63,8 +63,8 @@ export function checkWatcherArgument(watcher: unknown): void {
 }
 
 /**
- * Requires an options object. Other clients take a mode, an ACL or a watcher in this position, and such a value would
- * be silently ignored.
+ * Checks that the argument is an options object. Other ZooKeeper libraries take a mode, an ACL or a watcher in this
+ * position. Without this check, such a value would be silently ignored.
  *
  * @throws UsageError (BadArguments) for any other value.
  */

@@ -132,8 +132,8 @@ export const RECONFIG_REQUEST_DEFINITION = defineRequest(
 export const SET_DATA_REQUEST_DEFINITION = defineRequest(SET_DATA_OPERATION, withStat);
 export const SET_ACL_REQUEST_DEFINITION = defineRequest(SET_ACL_OPERATION, withStat);
 /**
- * ClickHouse Keeper reports the open ACL as an empty list. No server accepts an empty ACL in a write, so it is replaced
- * with OPEN_ACL.
+ * ClickHouse Keeper reports the open ACL as an empty list. This definition replaces the empty list with OPEN_ACL,
+ * because no server accepts an empty ACL in a write.
  */
 export const GET_ACL_REQUEST_DEFINITION = defineRequest(GET_ACL_OPERATION, ({ acl, stat }, _call, reply) => ({
   acl: acl.length === 0 ? OPEN_ACL : acl,

@@ -24,7 +24,10 @@ export interface RequestDefinition<Out, Req = unknown> extends Pick<WireOperatio
    * @throws ZooError if the body reports a failure.
    */
   finish(reader: JuteReader, call: ClientCall, reply: ReplyInfo): Out;
-  /** Converts an expected error code to a result. Returns undefined if the code is a real failure. */
+  /**
+   * Converts an error code that is a normal outcome of this operation into a result. Returns undefined for any other
+   * error code.
+   */
   recover?(err: number, call: ClientCall, reply: ReplyInfo): Out | undefined;
 }
 
@@ -104,7 +107,10 @@ export class ClientCall {
     this.kind = kind;
   }
 
-  /** Writes the xid into the frame and returns the frame. The call then drops it, so it cannot be sent twice. */
+  /**
+   * Writes the xid into the request frame and returns the frame. Later calls return null, so that the request cannot be
+   * sent twice.
+   */
   takeFrame(xid: number): Uint8Array | null {
     const frame = this.frame;
     if (frame === null) return null;

@@ -1,4 +1,7 @@
-/** Reconstructs the stat of a new znode on a server without create2. The reply to `create` contains only the path. */
+/**
+ * Reconstructs the stat of a newly created znode on a server that does not support create2. Such a server supports only
+ * `create`, whose reply contains the path but no stat.
+ */
 
 import { isEphemeralMode, type CreateMode } from '../model/create-mode.ts';
 import type { Stat } from '../model/stat.ts';
@@ -12,8 +15,9 @@ export interface CreatedZnode {
 }
 
 /**
- * Returns the stat as of the znode's creation, even if another client has changed the znode since. Only the creation
- * time has to be read. If that read fails, the time of the reply is used instead, because the create itself succeeded.
+ * Returns the stat that the znode had when it was created, even if another client has changed the znode since. The
+ * creation time is read from the server, and most other fields are already known. If that read fails, the time of the
+ * create reply is used. No error is thrown, because the create itself succeeded.
  */
 export async function readCreationStat(client: ZooKeeper, znode: CreatedZnode, options: CallOptions): Promise<Stat> {
   const { path, reply, mode, dataLength } = znode;

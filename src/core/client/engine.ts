@@ -1,6 +1,6 @@
 /**
- * Connects the session state machine, the server connection and the request pipeline. The session makes all decisions,
- * and the engine applies the resulting effects in order.
+ * Links the session state machine, the server connection and the request pipeline. The state machine makes all
+ * decisions and returns them as effects, which this engine applies in order.
  */
 
 import type { Clock } from '../base/clock.ts';
@@ -65,7 +65,7 @@ export class ClientEngine {
   readonly #clock: Clock;
   readonly #transport: ClientOptions['transport'];
   readonly #writableFinder: WritableServerFinder;
-  /** The callers that wait for a connection, and the callers that wait for the client to end. */
+  /** `#ready` holds the callers that wait for a connection, and `#ended` those that wait for the client to end. */
   readonly #ready = new WaiterSet();
   readonly #ended = new WaiterSet();
   readonly #sasl: SaslAuthenticator | null;
@@ -201,7 +201,7 @@ export class ClientEngine {
       this.submit(call, undefined);
   }
 
-  /** Calls a listener in order with replies and watch events. */
+  /** Queues a listener call, so that it runs after the earlier replies and watch events have been delivered. */
   dispatch(listener: () => void): void {
     this.deliveries.enqueue(listener);
   }
@@ -305,7 +305,7 @@ export class ClientEngine {
     this.#step(end);
   }
 
-  /** Restores the session: credentials first (watches need them), then watches, so events precede replies. */
+  /** Sends credentials, then the watches that need them, then requests. Missed events thus arrive before replies. */
   #attach(): void {
     const connection = this.#connection as FramedConnection;
     this.exchange.attach(connection.server, (bytes) => connection.write(bytes));
@@ -316,7 +316,7 @@ export class ClientEngine {
     this.#flush();
   }
 
-  /** Leaves a server that is no longer in the list, once no requests are pending. Apache's client does not wait. */
+  /** Disconnects from a server that left the server list. Unlike Apache's client, it waits for pending requests. */
   #switchServerIfIdle(): void {
     const { inFlight, queued } = this.exchange.pending;
     if (this.session.mustSwitchServer && isConnectedPhase(this.session.phase) && inFlight + queued === 0)
@@ -348,7 +348,7 @@ export class ClientEngine {
       () => new ConnectionLostError(`the connection was lost before the reply came: ${lost.reason}`, true),
     );
     if (!lost.unsent) return;
-    // Reject queued requests too, as Apache's client does, so that none takes effect after an earlier one was lost.
+    // Like Apache's client, also reject unsent requests. None may take effect after an earlier request was lost.
     this.exchange.rejectAllQueued(() =>
       isFinalPhase(this.session.phase)
         ? this.#endError()

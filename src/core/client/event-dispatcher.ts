@@ -1,7 +1,7 @@
 /**
- * Delivers events to listeners in order with the promises of replies. Each event runs in its own microtask, like a
- * promise continuation. So code that awaits an earlier reply resumes first, and a watch event arrives before any later
- * reply that reflects the change.
+ * Delivers events to listeners, and keeps events and replies in their order of arrival. Each event runs in its own
+ * microtask, like a promise continuation. As a result, code that awaits an earlier reply resumes before the event.
+ * Also, a watch event arrives before any later reply that reflects the change.
  */
 
 import type { Event } from '../base/emitter.ts';

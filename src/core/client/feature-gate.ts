@@ -1,6 +1,7 @@
 /**
- * Prevents the client from sending requests that the server does not support. A request that requires a feature waits
- * at the head of the queue until the server is identified, so requests keep their order.
+ * Prevents the client from sending requests that the server does not support. If a request needs an optional server
+ * feature, it waits at the head of the queue until the server's features are known. Later requests wait behind it, so
+ * the order is preserved.
  */
 
 import { UnsupportedError } from '../model/capabilities.ts';
@@ -14,17 +15,20 @@ export class FeatureGate {
   readonly #pipeline: RequestPipeline;
   readonly #identifier: ServerIdentifier;
   readonly #resume: () => void;
-  /** The request that is waiting until the server is identified, or null if there is none. */
+  /** The request that is waiting until the server's features are known, or null if there is none. */
   #waiting: ClientCall | null = null;
 
-  /** @param resume Flushes the queue again if the client is still connected. */
+  /** @param resume A callback that continues sending the queued requests, if the client is still connected. */
   constructor(pipeline: RequestPipeline, identifier: ServerIdentifier, resume: () => void) {
     this.#pipeline = pipeline;
     this.#identifier = identifier;
     this.#resume = resume;
   }
 
-  /** Sends queued requests until one has to wait, and rejects those that the server does not support. */
+  /**
+   * Sends queued requests, and rejects those that the server does not support. It stops at the first request that must
+   * wait, for example until the server's features are known.
+   */
   flush(nowMs: number): void {
     for (;;) {
       const call = this.#pipeline.flush(nowMs, this.#admit);
@@ -49,8 +53,8 @@ export class FeatureGate {
   };
 
   /**
-   * Returns a required feature that the server is known to lack. A feature whose support is still unknown is allowed,
-   * because the caller asked for it and the server is 3.5 or later.
+   * Returns a feature that the request needs and the server is known to lack. If it is unknown whether the server has a
+   * feature, the request is allowed: the caller asked for it, and the server is 3.5 or later.
    */
   #findMissing(call: ClientCall) {
     const { features } = this.#identifier.capabilities;
@@ -64,7 +68,8 @@ export class FeatureGate {
       await probe;
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
-      // The server refuses every request of this session, for example because it requires authentication.
+      // The server rejected the request that detects its features, so it refuses every request of this session. For
+      // example, it may require authentication. Fail the waiting request with the same error.
       if (error instanceof KeeperError) this.#pipeline.rejectQueued(call, new KeeperError(error.number, call.path));
     }
     if (this.#waiting === call) this.#waiting = null;

@@ -1,18 +1,23 @@
 /**
- * Decides when queued requests are written to the socket. One write costs about as much as a dozen requests, so
- * requests from the same tick are batched. While many requests are outstanding, a small batch also waits briefly for
- * more. A request is delayed by at most `MAX_FLUSH_DELAY_MS`, and not at all while few requests are outstanding.
+ * Decides when queued requests are written to the socket. One socket write costs about as much as processing a dozen
+ * requests, so requests from the same event loop tick are written together.
+ *
+ * If many requests are outstanding, a small batch also waits for more requests, for at most `MAX_FLUSH_DELAY_MS`. If
+ * few are outstanding, there is no delay.
  */
 
 import type { CancelTimer, Clock } from '../base/clock.ts';
 import type { PendingCalls } from './pending-calls.ts';
 
 /**
- * The minimum number of outstanding requests at which a write may be delayed. With this many, the server stays busy
+ * A socket write is delayed only if at least this many requests are outstanding. These requests keep the server busy
  * during the delay.
  */
 export const MIN_IN_FLIGHT_TO_DELAY_FLUSH = 16;
-/** Delayed requests are flushed once their number reaches this fraction of the outstanding requests. */
+/**
+ * Delayed requests are written to the socket when their number reaches this fraction of the number of outstanding
+ * requests.
+ */
 const FLUSH_RATIO = 1 / 3;
 export const MAX_FLUSH_DELAY_MS = 1;
 
@@ -25,7 +30,7 @@ export class FlushScheduler {
   #isScheduled = false;
   #cancelDelay: CancelTimer | null = null;
 
-  /** @param flush Writes the sendable requests if there is a connection. */
+  /** @param flush Writes the requests that are ready to be sent to the socket, if the client is connected. */
   constructor(pending: PendingCalls, clock: Clock, flush: () => void) {
     this.#pending = pending;
     this.#clock = clock;
@@ -39,7 +44,10 @@ export class FlushScheduler {
     void RESOLVED.then(() => this.flushOrDelay());
   }
 
-  /** Writes the sendable requests, or delays them if the server is busy and the batch is small. */
+  /**
+   * Writes the requests that are ready to be sent. If they are few and many requests are outstanding, the write is
+   * delayed instead.
+   */
   flushOrDelay(): void {
     this.#isScheduled = false;
     const { inFlight, sendable } = this.#pending;
@@ -48,7 +56,7 @@ export class FlushScheduler {
     else this.#cancelDelay ??= this.#clock.after(MAX_FLUSH_DELAY_MS, () => this.flushNow());
   }
 
-  /** Writes the sendable requests immediately. */
+  /** Writes the requests that are ready to be sent, without any delay. */
   flushNow(): void {
     this.stop();
     this.#flush();

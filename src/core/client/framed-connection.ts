@@ -12,8 +12,8 @@ import type { Connection, ServerAddress, Transport } from './transport.ts';
 /** The size limit for the first frame from a server. A valid handshake response has 36 or 37 bytes. */
 export const MAX_HANDSHAKE_FRAME_BYTES = 1_024;
 /**
- * The size limit for a reply. It fits five million child names of 40 characters each, and it keeps a longer reply from
- * exhausting memory.
+ * The size limit for a reply, which protects the client from running out of memory. It is large enough for five million
+ * child names of 40 characters each.
  */
 export const MAX_REPLY_BYTES = 256 * 1024 * 1024;
 /** The first bytes of a TLS alert record and a TLS handshake record. Both are followed by the major version 3. */
@@ -21,7 +21,10 @@ const TLS_RECORD_TYPES: readonly number[] = [0x15, 0x16];
 
 export interface FramedConnectionEvents {
   onOpen(): void;
-  /** Called when the tunnel starts or stops waiting for a step that has its own timeout, such as a login. */
+  /**
+   * Called when the SSH or kubectl tunnel starts or stops waiting for something that has its own timeout, such as a
+   * login.
+   */
   onTunnelWait(waits: boolean): void;
   /** Called before the frames of a received chunk are processed. */
   onChunkStart(): void;
@@ -69,7 +72,7 @@ export class FramedConnection {
     });
   }
 
-  /** Raises the frame size limit, because ordinary replies follow the handshake. */
+  /** Raises the frame size limit after the handshake, because the replies that follow can be much larger. */
   markHandshakeDone(): void {
     this.#isHandshakeDone = true;
     this.#decoder.limit = MAX_REPLY_BYTES;

@@ -53,21 +53,24 @@ export class HostProvider {
     return { address: this.#servers[this.#index] as ServerAddress, delayMs };
   }
 
-  /** Resets the backoff after a stable connection. The next round starts with the server after the current one. */
+  /**
+   * Resets the backoff after a connection has stayed open long enough. The next connection attempt goes to the server
+   * that follows the current one in the list.
+   */
   resetBackoff(): void {
     this.#tried = 0;
     this.#failedRounds = 0;
   }
 
-  /** Moves the rotation to the given server, so that `next` returns the server after it. */
+  /** Makes the given server the current one, so that `next` returns the server that follows it in the list. */
   skipTo(address: ServerAddress): void {
     const index = this.#servers.findIndex((server) => isSameServer(server, address));
     if (index >= 0) this.#index = index;
   }
 
   /**
-   * Replaces the server list. Apache's client may also move to a random new server to balance the load. This client
-   * does not, because moving would end a local session without any benefit.
+   * Replaces the server list. Apache's client may then move to a random new server to balance the load. This client
+   * stays on its server, because moving has no benefit here and would end a local session.
    *
    * @param current The server that the client is connected to or would try next.
    * @returns Whether `current` is missing from the new list.

@@ -48,9 +48,9 @@ export function createWatchRenewalCalls(
 /**
  * Registers all watches again on a new connection.
  *
- * @param mayBeOldServer Whether the server may lack persistent watches. If so, they are renewed only after the server
- *   is identified.
- * @returns The deferred requests, which the caller must add to the queue.
+ * @param mayBeOldServer Whether the server may be too old to support persistent watches. If true, the requests for
+ *   those watches are not sent yet, because the server's version must be determined first.
+ * @returns The requests that were not sent yet. The caller must add them to the queue.
  */
 export function renewWatches(deps: WatchRenewalDeps, mayBeOldServer: boolean): ClientCall[] {
   const select = (deferred: boolean): WatchedPaths => ({
@@ -63,7 +63,7 @@ export function renewWatches(deps: WatchRenewalDeps, mayBeOldServer: boolean): C
   return createWatchRenewalCalls(deps, select(true));
 }
 
-/** Reads a znode by its server path, ignoring the chroot. The request bypasses the queue. */
+/** Reads a znode without adding the chroot to `path`. The request is sent immediately, ahead of any queued requests. */
 export function readSystemZnode(pipeline: RequestPipeline, path: string): Promise<Uint8Array | null> {
   return new Promise((resolve, reject) => {
     const frame = encodeRequestFrame(

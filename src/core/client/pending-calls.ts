@@ -25,7 +25,7 @@ export class PendingCalls {
   #cancelledCount = 0;
   #lastXid: number;
 
-  /** @param lastXid The xid after which numbering continues. */
+  /** @param lastXid The first request gets the xid that follows this one. */
   constructor(limits: PendingCallLimits, lastXid = 0) {
     this.#limits = limits;
     this.#lastXid = lastXid;

@@ -1,12 +1,13 @@
 /**
- * Implements ZooKeeper.removeWatches. Several client watchers on one path share a single watch on the server. So the
- * client sends removeWatches only when the last watcher is removed, and checkWatches otherwise.
+ * Implements ZooKeeper.removeWatches. Several watchers on one path share a single watch on the server. The client
+ * therefore sends removeWatches only when it removes the last watcher. For any other watcher, it sends checkWatches.
  *
- * Since 3.9, persistent watches are removed with their own watcher types. Older servers do not know these types and
- * keep a single watch per path. On such a server, the client removes all watches on the path and registers the
- * remaining ones again.
+ * Since 3.9, a removeWatches request can name the persistent watch types. Older servers do not know these types and
+ * keep a single watch per path. On such a server, the client removes all watches on the path, and then registers the
+ * ones that should remain again.
  *
- * If the server does not support removeWatches, the watch is removed only in the client, and its event is ignored.
+ * If the server does not support removeWatches at all, the watch stays on the server. The client forgets the watch, and
+ * ignores the event if the watch fires later.
  */
 
 import { UnsupportedError } from '../model/capabilities.ts';

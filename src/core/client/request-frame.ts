@@ -39,7 +39,8 @@ export function encodeRequestFrame<T>(
       );
     }
     page.intAt(start, length);
-    // Copy the frame if the page had to grow, because the buffer may now be twice as large as its contents.
+    // If the shared buffer had to grow for this frame, it may now be twice as large as its contents. Return a copy in
+    // that case, so that the frame does not keep the large buffer in memory.
     return page.length > PAGE_BYTES ? page.viewFrom(start).slice() : page.viewFrom(start);
   } finally {
     if (page.length > PAGE_BYTES - MIN_FREE_BYTES) page = new JuteWriter(PAGE_BYTES);

@@ -25,7 +25,10 @@ import { toRequestRecord } from './request-record.ts';
 import type { ServerAddress } from './transport.ts';
 import { ZkWatchManager } from './zk-watch-manager.ts';
 
-/** Small frames are batched up to roughly this size, because an extra write costs more than copying them. */
+/**
+ * Small frames are copied into one buffer of up to about this size. That is cheaper than a separate socket write for
+ * each frame.
+ */
 const WRITE_BATCH_BYTES = 64 * 1024;
 
 export interface RequestPipelineOptions {
@@ -74,10 +77,11 @@ export class RequestPipeline {
   }
 
   /**
-   * Sends queued requests up to the in-flight limit, batching several into one write.
+   * Sends queued requests until the limit on requests in flight is reached. Several requests are combined into one
+   * socket write.
    *
-   * @param admit Decides whether a call that requires a server feature may be sent.
-   * @returns The first call that was not admitted, which stays at the head of the queue, or null.
+   * @param admit Called for a request that needs an optional server feature. If it returns false, sending stops.
+   * @returns The request that `admit` refused, or null. That request stays at the head of the queue.
    */
   flush(nowMs: number, admit: (call: ClientCall) => boolean): ClientCall | null {
     const send = this.#send;
@@ -121,7 +125,10 @@ export class RequestPipeline {
     return true;
   }
 
-  /** Records the arrival time of a chunk, which applies to all replies in that chunk. */
+  /**
+   * Records the time at which data arrived from the socket. Every reply in that data gets this time as its receive
+   * time.
+   */
   markReceiveTime(nowMs: number): void {
     this.#nowMs = nowMs;
     this.#wallMs = this.#options.clock.wallMs();
@@ -215,7 +222,8 @@ export class RequestPipeline {
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       call.reject(error);
-      // A failed multi affects only this call, but a malformed body means that the connection cannot be trusted.
+      // An error such as a failed multi only rejects this call. A malformed reply is rethrown, because later data on
+      // this connection cannot be trusted.
       if (error instanceof WireError) throw error;
     }
   }

@@ -1,6 +1,6 @@
 /**
- * Runs the SASL login on each connection of a session. If a connection closes while the mechanism is still computing a
- * step, the result of that step is ignored.
+ * Runs the SASL login on each connection of a session. A step of the SASL mechanism can be asynchronous. If the
+ * connection closes before the step has finished, the step's result is ignored.
  */
 
 import { ErrorCode, describeErrorCode } from '../model/error-code.ts';
@@ -109,8 +109,9 @@ export class SaslAuthenticator {
   }
 
   /**
-   * Decides whether to retry a rejected login. If another server may accept the login, each server is tried once. If a
-   * later attempt may succeed, the login is retried only if this session has logged in before.
+   * Decides whether to retry a rejected login. If `retry` is `elsewhere`, another server may accept the login, so each
+   * server is tried once. If `retry` is `later`, the failure may be temporary. The login is then retried, but only if
+   * this session has logged in successfully before.
    */
   #onRejected(
     { server, serverCount }: LoginAttempt,

@@ -22,13 +22,20 @@ export type SaslStep =
    */
   | { readonly kind: 'refused'; readonly reason: string; readonly retry?: 'elsewhere' | 'later' };
 
-/** The token exchange of one login on one connection. Its promises never reject. */
+/** The exchange of SASL tokens for one login on one connection. The promises that its methods return never reject. */
 export interface SaslExchange {
   /** Returns the first step. Its token is empty if the mechanism expects the server to send a challenge first. */
   first(): SaslStep | Promise<SaslStep>;
-  /** @param token The server's token, or null if the reply contained none. */
+  /**
+   * Processes the server's reply and returns the next step of the login.
+   *
+   * @param token The server's token, or null if the reply contained none.
+   */
   next(token: Uint8Array | null): SaslStep | Promise<SaslStep>;
-  /** Returns the step that explains a rejection by the server. The server itself gives no reason. */
+  /**
+   * Called when the server rejects the login. The server gives no reason, so this method returns a step with a likely
+   * explanation.
+   */
   denied(): SaslStep;
   /** Called when the login has finished or its connection has closed. */
   close?(): void;
@@ -39,7 +46,10 @@ export interface SaslLogin {
   /** The SASL mechanism name, such as `DIGEST-MD5`. */
   readonly mechanism: string;
   readonly user: string;
-  /** The extra time that the mechanism may need, in addition to the server's response time. */
+  /**
+   * The time in milliseconds that the SASL mechanism itself may need for a login. It is allowed in addition to the
+   * server's response time.
+   */
   readonly extraMs?: number;
   begin(server: ServerAddress): SaslExchange;
 }
@@ -91,8 +101,8 @@ export function createDigestMd5Login({ digests, random, user, password }: Digest
 }
 
 /**
- * Explains a null first token. Apache's server sends one if it has no JAAS section for the mechanism, or if FIPS mode
- * disables DIGEST-MD5.
+ * Returns the error message for a server whose first SASL token is null. Apache's server sends a null token if its JAAS
+ * file has no section for the mechanism, or if FIPS mode disables DIGEST-MD5.
  */
 function describeMissingMechanism(mechanism: string): string {
   const fips =

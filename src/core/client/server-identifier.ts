@@ -52,7 +52,8 @@ export function chooseCapabilityProbe(feature: Feature, evidence: ServerProbeInf
   if (since === '3.5' && configZnode === 'empty') return null;
   if (version === undefined) return 'srvr';
   if (version === null && configZnode === undefined) return 'configZnode';
-  // The session may move to any peer, and its persistent watches move with it.
+  // Persistent watches must be supported by every ensemble member, because the session may reconnect to any of them and
+  // takes its watches along.
   const involvesPeers = (replicated || feature === 'persistentWatches') && configZnode !== 'empty';
   if (!involvesPeers || oldestPeerVersion !== undefined) return null;
   return deriveCapabilities(evidence).features[feature] === 'no' ? null : 'peers';
@@ -64,7 +65,10 @@ export interface ServerIdentifierDeps {
   readonly listServers: () => readonly ServerAddress[];
   /** Reads a znode by its server path, bypassing the request queue. */
   readonly readZnode: (path: string) => Promise<Uint8Array | null>;
-  /** Describes the server in advance, which disables all probes. */
+  /**
+   * Facts about the server, such as its product, if the caller already knows them. When this is set, the server is
+   * never probed.
+   */
   readonly knownServer?: ServerProbeInfo | undefined;
 }
 
@@ -98,8 +102,8 @@ export class ServerIdentifier {
   readonly #deps: ServerIdentifierDeps;
   #current: ConnectionProbeState;
   /**
-   * The oldest version among the other ensemble members. It is cached across connections, so that an up-to-date
-   * ensemble is queried only once.
+   * The oldest ZooKeeper version that another ensemble member runs. The result is kept when the client reconnects, so
+   * the members of an up-to-date ensemble are queried only once.
    */
   #peers: { readonly oldestPeerVersion: string | null; readonly atMs: number } | null = null;
 

@@ -57,7 +57,8 @@ export function isConnectedPhase(phase: SessionPhase): phase is 'connected' | 'c
 /**
  * Maps an internal phase to the public client state.
  *
- * @param previous The current state, which stays unchanged while the session is closing.
+ * @param previous The client state before this phase. It is returned for the `closing` phase, which has no public
+ *   state.
  */
 export function toClientState(phase: SessionPhase, previous: ClientState): ClientState {
   if (phase === 'resting' || phase === 'opening' || phase === 'greeting' || phase === 'loggingIn') return 'connecting';

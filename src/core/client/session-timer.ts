@@ -3,8 +3,8 @@
 import type { CancelTimer, Clock } from '../base/clock.ts';
 
 /**
- * The lateness above which the process or machine is assumed to have been suspended. The tick is then delayed briefly,
- * so that data received in the meantime is read first.
+ * If the timer fires more than this many milliseconds late, the process or machine was probably suspended. The tick is
+ * then postponed briefly, so that data that arrived during the suspension is read first.
  */
 const LATE_MS = 500;
 const LATE_GRACE_MS = 50;
@@ -23,8 +23,8 @@ export class SessionTimer {
 
   /** Schedules a tick at or before the given monotonic time. Infinity cancels the timer. */
   arm(dueMs: number): void {
-    // Keep a timer that is due earlier. It may fire too soon, but the session then just checks its deadlines and sets a
-    // new one.
+    // If the running timer is due earlier than `dueMs`, keep it. An early tick is harmless: the session checks its
+    // deadlines and schedules the timer again.
     if (this.#cancel !== null && this.#atMs <= dueMs && dueMs !== Infinity) return;
     this.#cancel?.();
     this.#cancel = null;

@@ -1,13 +1,18 @@
 /** Derives the client's timeouts from the session timeout, as ClientCnxn does. All values are in milliseconds. */
 
 export const DEFAULT_SESSION_TIMEOUT_MS = 30_000;
-/** The lower bound of the derived connect timeout. It does not apply to an explicitly configured timeout. */
+/**
+ * The minimum connect timeout if it is computed from the session timeout. A connect timeout that the user configured
+ * may be lower.
+ */
 const MIN_CONNECT_TIMEOUT_MS = 1_000;
 /** The client sends a request or a ping at least this often (ClientCnxn.MAX_SEND_PING_INTERVAL). */
 const MAX_PING_INTERVAL_MS = 10_000;
 /** The maximum wait for the closeSession reply. The server processes the request even if the client stops waiting. */
 const MAX_CLOSE_TIMEOUT_MS = 5_000;
-/** A connection that lasts at least this long does not count as a failed attempt. */
+/**
+ * A connection counts as successful once it has stayed open this long. A shorter connection counts as a failed attempt.
+ */
 export const STABLE_CONNECTION_MS = 1_000;
 
 /**
@@ -44,8 +49,9 @@ export function getQueueTimeoutMs(timeoutMs: number): number {
 }
 
 /**
- * Returns the time without contact after which a healthy ensemble has certainly expired the session. Servers round the
- * timeout up to a whole tick, and a tick is at most half of the timeout.
+ * Returns how long a client must be silent until a healthy ensemble has certainly expired its session. Servers round
+ * the session timeout up to a whole tick, and a tick is at most half of the timeout. Twice the timeout is therefore a
+ * safe limit.
  */
 export function getGuaranteedSessionExpiryMs(timeoutMs: number): number {
   return timeoutMs * 2;

@@ -1,7 +1,7 @@
 /**
  * A pure state machine for the client session: server selection, handshake, pings, timeouts, expiry and closing
- * (ClientCnxn.SendThread). It turns timestamped inputs into effects, which the engine applies. It does not track
- * requests or watches.
+ * (ClientCnxn.SendThread). It receives timestamped events, and returns actions that `ClientEngine` then performs. It
+ * does not track requests or watches.
  *
  * Every phase change is validated. An established session keeps its id and password until it ends.
  */
@@ -46,7 +46,7 @@ export interface SessionSettings {
 }
 
 export type SessionInput =
-  /** The tunnel has started or stopped waiting for a step that has its own timeout. */
+  /** The tunnel began or ended a wait that has its own timeout, such as a password prompt. */
   | { readonly kind: 'wayWaits'; readonly waits: boolean }
   /** The socket is connected. */
   | { readonly kind: 'opened' }
@@ -68,7 +68,7 @@ export type SessionInput =
   /** The timer has fired. */
   | { readonly kind: 'tick' };
 
-/** The actions that the engine must perform, in the order of these fields. */
+/** The actions that the state machine asks the client to perform, in the order of these fields. */
 export interface SessionEffects {
   /** Closes the current connection or connection attempt. */
   readonly drop?: true;
@@ -97,7 +97,7 @@ export class SessionStateMachine {
   #sessionId = 0n;
   #password: Uint8Array = new Uint8Array(SESSION_PASSWORD_BYTES);
   #timeoutMs = 0;
-  /** Whether a writable server has confirmed this session. Only then is its id sent to other servers. */
+  /** Whether a writable server has accepted this session. Until then, the session id is not sent to other servers. */
   #confirmed = false;
   #phaseUntilMs: number;
   #connectedAtMs = 0;
@@ -249,7 +249,7 @@ export class SessionStateMachine {
         protocolVersion: 0,
         lastZxidSeen: this.#isProbing ? 0n : this.lastZxid,
         timeoutMs: this.#settings.sessionTimeoutMs,
-        // A session on a read-only server is local, so no other server knows it.
+        // Do not resume a session that a read-only server created, because no other server knows it.
         sessionId: this.#confirmed ? this.#sessionId : 0n,
         password: this.#confirmed ? this.#password : new Uint8Array(SESSION_PASSWORD_BYTES),
         readOnly: this.#settings.canBeReadOnly,
@@ -264,7 +264,7 @@ export class SessionStateMachine {
     if (this.#confirmed && response.sessionId !== this.#sessionId)
       return this.#end('expired', 'the server has given another session in its place');
     if (this.#isProbing) {
-      // This probe has renewed the session. Do not probe again until the session has had time to expire.
+      // Checking the session has also renewed it. Wait until it could have expired before checking again.
       this.#nextProbeAtMs = nowMs + getGuaranteedSessionExpiryMs(this.#timeoutMs);
       return this.#onLoss('a server that has the session may be behind what this client has seen', nowMs, true);
     }
@@ -279,7 +279,7 @@ export class SessionStateMachine {
   }
 
   #enterConnectedPhase(nowMs: number): SessionEffects {
-    // Confirm the session only after the login, because the server may close a session whose login has failed.
+    // The session counts as established only now, because the server may close it if the SASL login fails.
     this.#confirmed ||= !this.#readOnly;
     this.#connectedAtMs = nowMs;
     this.#receivedAtMs = nowMs;
@@ -292,7 +292,7 @@ export class SessionStateMachine {
   #onLoss(reason: string, nowMs: number, drop: boolean): SessionEffects {
     if (this.#phase === 'closing') return this.#end('closed', 'closed');
     const wasServing = isConnectedPhase(this.#phase);
-    // Only a stable connection resets the backoff, so a server that keeps disconnecting is not retried in a loop.
+    // Reset the backoff only after a stable connection. Otherwise a server that keeps dropping us is retried nonstop.
     if (wasServing && nowMs - this.#connectedAtMs >= STABLE_CONNECTION_MS) this.#hosts.resetBackoff();
     if (wasServing) {
       this.#waitsSinceMs = nowMs;
@@ -312,9 +312,9 @@ export class SessionStateMachine {
   }
 
   /**
-   * Returns whether to retry the handshake with zxid 0, only to learn if the session still exists. A server that has
-   * lost its data drops clients with a higher zxid before it checks their session
-   * (ZooKeeperServer.processConnectRequest). The probe connection serves no requests, as its data may be stale.
+   * Whether to repeat a failed handshake with zxid 0, to learn if the session still exists. With the real zxid, a
+   * server that has lost its data disconnects without checking the session (ZooKeeperServer.processConnectRequest). No
+   * requests are sent on such a probe connection, because the server's data may be stale.
    */
   #shouldProbe(nowMs: number): boolean {
     return (
@@ -378,11 +378,11 @@ export class SessionStateMachine {
     return this.#receivedAtMs + getReadTimeoutMs(this.#timeoutMs);
   }
   /**
-   * Returns the time at which queued requests are rejected. The session itself continues: sessions do not expire
-   * without a quorum, so only a server can report expiry. (Since 3.9.3, Apache's client uses its own clock.)
+   * Returns the time at which queued requests are rejected. The session is not treated as expired then, because
+   * sessions do not expire while there is no quorum. (Since 3.9.3, Apache's client decides expiry by its own clock.)
    */
   #queueDeadlineMs(): number {
-    // A resumed session has no negotiated timeout until its first handshake completes.
+    // `#timeoutMs` is 0 for a resumed session until its first handshake completes.
     return this.#confirmed && this.#timeoutMs > 0 ? this.#waitsSinceMs + getQueueTimeoutMs(this.#timeoutMs) : Infinity;
   }
 }

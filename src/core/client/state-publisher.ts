@@ -1,4 +1,7 @@
-/** Publishes the session's state changes, without repeating the reason of a failed connection attempt. */
+/**
+ * Publishes the session's state changes. If several connection attempts in one outage fail for the same reason, that
+ * reason is published only once.
+ */
 
 import type { Clock } from '../base/clock.ts';
 import { Emitter } from '../base/emitter.ts';

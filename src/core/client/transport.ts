@@ -1,4 +1,7 @@
-/** The network interface that the client depends on. The platform layer implements it with Node's sockets. */
+/**
+ * Defines the interface through which the client uses the network. The platform layer implements it with Node's
+ * sockets.
+ */
 
 import type { FailureCode } from '../model/failure-codes.ts';
 import type { TlsHandshakeReport } from '../model/certificate.ts';
@@ -11,13 +14,13 @@ export interface Connection {
 }
 
 /**
- * A progress report from establishing a connection. Layers report in the order listed here, and layers that the route
- * does not use are skipped.
+ * Reports one step in establishing a connection. The steps occur in the order listed here. A step that the connection
+ * does not need, such as the tunnel, is skipped.
  */
 export type ConnectProgressStep =
   /**
-   * The tunnel (SSH or kubectl) has made progress. `waits` is set while it waits for a login or a user prompt, which
-   * has its own timeout. The caller's timeout restarts at the next step.
+   * The tunnel (SSH or kubectl) has made progress. `waits` is set while the tunnel waits for a login or for the user to
+   * answer a prompt. That wait has its own timeout, so the caller restarts its timeout at the next progress report.
    */
   | { readonly layer: 'tunnel'; readonly detail: string; readonly waits?: true }
   /** The host name was resolved to `addresses`, by this machine's resolver or by the connection's host map. */

@@ -7,7 +7,7 @@ import { EventType, WatcherType } from '../model/watch.ts';
 import { listPathsFromRoot } from '../model/znode-path.ts';
 import type { Watcher } from './api.ts';
 
-/** Identifies the table in which a watcher is registered. */
+/** The kinds of watch. The client keeps a separate table of watchers for each kind. */
 export type WatchKind = 'data' | 'exist' | 'child' | 'persistent' | 'recursive';
 
 export const WATCH_KINDS: readonly WatchKind[] = ['data', 'exist', 'child', 'persistent', 'recursive'];
@@ -63,7 +63,8 @@ export class ZkWatchManager {
     } else if (type === EventType.NodeChildrenChanged) {
       this.#take('child', path, out);
       this.#collect('persistent', path, out);
-      // Recursive watchers are skipped, because they receive a separate event for the child itself.
+      // NodeChildrenChanged does not trigger recursive watchers. They get a NodeCreated or NodeDeleted event for the
+      // child instead.
       return [...out];
     } else if (type === EventType.NodeDeleted) {
       this.#take('data', path, out);
@@ -91,7 +92,10 @@ export class ZkWatchManager {
     });
   }
 
-  /** Returns whether the path would still have a watcher of any kind after the removal. */
+  /**
+   * Returns whether the path would still have any watcher after `watcher` is removed for the given type. A null
+   * `watcher` means all watchers of that type.
+   */
   hasOthers(path: string, watcher: Watcher | null, type: WatcherType): boolean {
     const removedKinds = KINDS_OF_TYPE[type];
     return WATCH_KINDS.some((kind) => {
@@ -102,7 +106,10 @@ export class ZkWatchManager {
     });
   }
 
-  /** Returns the kinds of watch for which the path would have no watcher left after the removal. */
+  /**
+   * Returns the kinds of watch that would have no watcher left on the path after `watcher` is removed for the given
+   * type.
+   */
   findKindsEmptiedByRemoval(path: string, watcher: Watcher | null, type: WatcherType): WatchKind[] {
     return KINDS_OF_TYPE[type].filter((kind) => {
       const watchers = this.#tables[kind].get(path);
@@ -136,7 +143,7 @@ export class ZkWatchManager {
     return this.#tables[kind].keys();
   }
 
-  /** Returns a view that contains only the watches on the given path. */
+  /** Returns a `WatchedPaths` object that lists only the watches on the given path. */
   at(path: string): WatchedPaths {
     return { paths: (kind) => (this.#tables[kind].has(path) ? [path] : []) };
   }

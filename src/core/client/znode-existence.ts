@@ -1,7 +1,7 @@
 /**
- * Checks for znodes that the session may not be allowed to read. Since ZooKeeper 3.8.4 and 3.9.2, `exists` requires
- * READ permission on an existing znode, but needs no permission for a missing one (FinalRequestProcessor). So NoAuth
- * proves that the znode exists.
+ * Checks whether a znode exists, even if the session is not allowed to read it. Since ZooKeeper 3.8.4 and 3.9.2,
+ * `exists` requires READ permission on an existing znode, but needs no permission for a missing znode
+ * (FinalRequestProcessor). So a NoAuth error proves that the znode exists.
  */
 
 import { ErrorCode } from '../model/error-code.ts';

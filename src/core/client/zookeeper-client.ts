@@ -345,7 +345,7 @@ export class ZooKeeperClient implements ZooKeeper {
   }
 
   /**
-   * @param build Builds the request from the server path. An exception from it rejects the call.
+   * @param build Builds the request for the path with the chroot. If it throws, the call rejects.
    * @param describe Returns extra call properties. It runs after `build` has validated the arguments.
    */
   #call<Out, Req>(

@@ -33,8 +33,8 @@ export interface NumericComparison {
 }
 
 /**
- * A point in time in a filter: either relative to the start of the search, or an absolute date. If `local` is true, the
- * date is in the user's time zone, and the zone offset has not been subtracted from `atMs` yet.
+ * A point in time in a filter. `agoMs` is a time before the start of the search, and `atMs` is an absolute time. If
+ * `local` is true, `atMs` is in the user's time zone and must still be converted to UTC.
  */
 export type FilterTimePoint = { readonly agoMs: number } | { readonly atMs: number; readonly local: boolean };
 

@@ -37,7 +37,10 @@ export const FIND_COMMAND_OPTIONS: readonly (readonly [
   ],
 ];
 
-/** Joins command-line arguments into a filter. Restores the quotes that the shell removes from `value "two words"`. */
+/**
+ * Joins command-line arguments into the text of a filter. The shell removes the quotes from an argument, as in
+ * `value "two words"`, so this function adds them again.
+ */
 export const joinFilterArguments = (words: readonly string[]): string =>
   words
     .map((keyword, at) =>

@@ -17,8 +17,8 @@ export type JsonPath = readonly JsonPathStep[];
 
 const QUOTED_KEY = String.raw`"(?<double>[^"]*)"|'(?<single>[^']*)'`;
 /**
- * Matches an unquoted field name. It must not start with a quote or end with a backslash, because those usually come
- * from a failed attempt to escape a dot.
+ * Matches an unquoted field name. A name that starts with a quote or ends with a backslash is rejected. Such input
+ * usually means that the user tried to escape a dot with the wrong syntax.
  */
 const NAME = String.raw`(?<name>(?![\s"'])[^.[\]]+(?<![\s\\]))`;
 const DOT_STEP = new RegExp(String.raw`(?<dots>\.\.?)(?:${QUOTED_KEY}|${NAME})`, 'y');

@@ -27,7 +27,9 @@ export interface FilterCandidateNode {
   readonly acl: readonly Acl[] | null;
   /** The znode data as text. It is empty if the znode has no data. */
   readonly text: string | null;
-  /** The znode data before decoding, if the stored form is also text, such as base64. */
+  /**
+   * The znode data as it is stored, before decoding. This is set only if the stored data is also text, such as base64.
+   */
   readonly storedText?: string | undefined;
   /** The size of the znode data, for sources that provide no stat. */
   readonly bytes?: number | undefined;
@@ -40,8 +42,8 @@ export interface FilterContext {
   /** The session ids of each client IP address that the filter mentions. */
   readonly sessionsOf: ReadonlyMap<string, ReadonlySet<bigint>>;
   /**
-   * The ids of all sessions that the servers listed. It is set only if the lists may be incomplete, in which case the
-   * client IP address of an unlisted session is unknown.
+   * The ids of all sessions that the servers listed. This field is set only if the servers' lists may be incomplete. A
+   * session that is not in this set then has an unknown client IP address.
    */
   readonly listedSessions?: ReadonlySet<bigint> | undefined;
 }

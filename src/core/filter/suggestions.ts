@@ -31,8 +31,9 @@ const COMPLETIONS: Readonly<Partial<Record<ExpectedFilterToken, readonly string[
 };
 
 /**
- * Suggests a filter that searches for the same text anywhere in the znode data. This applies to a single condition that
- * searches names or paths, or that requires the data to equal the text. Returns null for any other filter.
+ * Suggests a broader filter, which searches for the same text anywhere in the znode data. The given filter must have a
+ * single text condition: the name or path contains the text, or the data equals the text. Returns null for any other
+ * filter.
  */
 export function suggestBroaderFilter(filter: NodeFilter): string | null {
   const [only, second] = listFilterConditions(filter, true).filter(({ on }) => on !== 'below');

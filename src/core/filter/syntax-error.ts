@@ -1,4 +1,4 @@
-/** Defines the error that describes a syntax error in a filter and its position. */
+/** Defines the error for invalid syntax in a search filter. The error includes the position of the problem. */
 
 /** Describes what the parser expected, for CLI messages. The UI has translations under the same keys. */
 export const EXPECTED_FILTER_TOKEN_DESCRIPTIONS = {

@@ -46,7 +46,8 @@ export function tokenizeFilter(text: string): FilterToken[] {
 function readUnquotedToken(text: string, start: number, previous: FilterToken | undefined): FilterToken | null {
   const sign = matchAt(OPERATOR, text, start);
   if (sign !== undefined) return { kind: 'sign', text: sign === '==' ? '=' : sign, start, end: start + sign.length };
-  // In `value version=2`, `version=2` is the search text and not a condition.
+  // The word after `name`, `path` or `value` is search text. For example, the filter `value version=2` searches for the
+  // text `version=2`, and does not compare the version.
   const isSearchText =
     previous?.kind === 'plain' && /^(?:name|path|value)$/i.test(previous.text) && text[start] !== '$';
   const plain =

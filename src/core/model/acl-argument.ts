@@ -15,14 +15,17 @@ export function splitAclEntries(text: string): { readonly entries: string[]; rea
 }
 
 /**
- * Whether a parsed entry looks like two entries that were not split. This happens when the first one has missing or
- * invalid permissions.
+ * Whether a parsed ACL entry seems to contain a second entry inside its id. `splitAclEntries` fails to separate two
+ * entries if the permissions of the first are missing or invalid.
  */
 export function looksLikeTwoAclEntries({ id }: Acl): boolean {
   return id.scheme !== 'x509' && /,\w+:/.test(id.id);
 }
 
-/** Formats an ACL so that `splitAclEntries` returns exactly its entries. It uses zkCli's form where that is safe. */
+/**
+ * Formats an ACL as one argument that `splitAclEntries` can split into the same entries again. The entries are joined
+ * with commas, as in zkCli. If that would be ambiguous, they are written as a JSON array.
+ */
 export function joinAclEntries(acl: readonly Acl[]): string {
   const entries = acl.map(formatAcl);
   const joined = entries.join(',');

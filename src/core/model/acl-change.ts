@@ -21,7 +21,7 @@ export function toCanonicalAclKey(acl: readonly Acl[]): string {
   return [...new Set(entries)].sort().join();
 }
 
-/** Applies a change to an ACL. Returns null if no entry would remain, which servers reject. */
+/** Applies a change to an ACL. Returns null if the result would be empty, because servers reject an empty ACL. */
 export function applyAclChange(
   current: readonly Acl[],
   entries: readonly Acl[],
@@ -67,7 +67,7 @@ export function assessAclChange(
   return { ...comparison, adminLoss: findLoss('admin', Perms.ADMIN), readLoss: findLoss('read', Perms.READ) };
 }
 
-/** Whether the session loses, or may lose, ADMIN or READ. */
+/** Whether the ACL change removes, or may remove, the ADMIN or READ permission of the current session. */
 export function risksLockout({ adminLoss, readLoss }: AclChangeAssessment): boolean {
   return adminLoss !== 'none' || readLoss !== 'none';
 }

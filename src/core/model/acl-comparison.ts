@@ -10,10 +10,12 @@ export interface AclComparison {
 }
 
 /**
- * Compares the access that two ACLs grant, regardless of the order or duplication of entries.
+ * Compares the access that two ACLs grant. The order of entries and duplicate entries do not matter.
  *
- * An identity gains a permission unless `before` certainly granted it already: directly, through `world:anyone`, or
- * through an enclosing IP range. Resolve `auth` entries first; otherwise they count as an identity of their own.
+ * A permission in `after` counts as gained unless `before` certainly granted it too. `before` can grant it to the same
+ * identity, to `world:anyone`, or to an IP range that contains the identity.
+ *
+ * The caller must expand `auth` entries first. Otherwise `auth` is treated as a separate identity.
  */
 export function compareAcls(before: readonly Acl[], after: readonly Acl[]): AclComparison {
   return { gained: findUncoveredEntries(after, before), lost: findUncoveredEntries(before, after) };
@@ -24,7 +26,7 @@ export function widensAccess(before: readonly Acl[], after: readonly Acl[]): boo
   return findUncoveredEntries(after, before).length > 0;
 }
 
-/** The permissions that `acl` certainly grants to every client that matches `id`. */
+/** Returns the permissions that `acl` is guaranteed to grant to every client that matches `id`. */
 export function getGrantedPerms(acl: readonly Acl[], id: Id): number {
   return effectiveEntries(acl).reduce((perms, entry) => (covers(entry.id, id) ? perms | entry.perms : perms), 0);
 }

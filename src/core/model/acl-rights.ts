@@ -8,18 +8,27 @@ import { matchesIpPattern } from './ip-address.ts';
 
 /** What is known about the identities of a session. */
 export interface SessionIdentities {
-  /** The complete IDs that follow from the session's credentials, such as `digest:user:hash`. */
+  /**
+   * The identities that the client computes from the session's credentials. They are complete, including the hash, as
+   * in `digest:user:hash`.
+   */
   readonly own: readonly Id[];
   /** The reply to whoAmI, which omits digest hashes. Null if the server cannot report it (before 3.7). */
   readonly reported: readonly Id[] | null;
 }
 
-/** The identities that a session certainly has. Reported digests are omitted, because whoAmI hides their hashes. */
+/**
+ * Returns the identities that a session is known to have. Digest identities from the whoAmI reply are left out, because
+ * that reply omits their hashes.
+ */
 export function listConfirmedSessionIdentities({ own, reported }: SessionIdentities): Id[] {
   return [...own, ...(reported ?? []).filter(({ scheme }) => scheme !== 'digest')];
 }
 
-/** Whether an `auth` ACL entry expands to this identity (AuthenticationProvider.isAuthenticated). */
+/**
+ * Whether the identity counts as authenticated (AuthenticationProvider.isAuthenticated). A server replaces an `auth`
+ * ACL entry with the session's authenticated identities.
+ */
 export function isAuthenticatedIdentity({ scheme }: Id): boolean {
   return scheme !== 'world' && scheme !== 'ip' && scheme !== 'super';
 }
@@ -77,8 +86,9 @@ function hasIdentity(id: Id, identities: SessionIdentities): boolean | null {
 }
 
 /**
- * Checks a digest identity that has no exact match among the session's own. Returns null (unknown) if the session has a
- * digest for the same user, because the hash in the ACL may be masked or may not be SHA-1.
+ * Checks a digest id from an ACL that equals none of the session's identities. If the session has a digest identity for
+ * the same user, the result is null (unknown), because the hash in the ACL may be masked or may use an algorithm other
+ * than SHA-1. Otherwise the result is false.
  */
 function hasDigestIdentity(id: Id, identities: SessionIdentities): boolean | null {
   const user = userOf(id.id);

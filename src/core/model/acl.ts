@@ -25,8 +25,9 @@ export const READ_ACL: readonly Acl[] = [{ perms: Perms.READ, id: WORLD_ANYONE_I
 export const CREATOR_ALL_ACL: readonly Acl[] = [{ perms: Perms.ALL, id: AUTH_ID }];
 
 /**
- * Whether every server rejects `addAuth` for this scheme and closes the connection. `world` and `auth` have no
- * provider, and SASL uses its own handshake (SASLAuthenticationProvider.handleAuthentication).
+ * Returns whether `addAuth` with this scheme always fails, so that the server closes the connection. `world` and `auth`
+ * have no authentication provider. `sasl` requires its own handshake instead of `addAuth`
+ * (SASLAuthenticationProvider.handleAuthentication).
  */
 export const schemeRejectsAddAuth = (scheme: string): boolean =>
   scheme === 'world' || scheme === 'auth' || scheme === 'sasl';

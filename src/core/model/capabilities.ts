@@ -1,7 +1,7 @@
 /**
- * Describes what each kind of server supports. ZooKeeper and ClickHouse Keeper both close the connection when they
- * receive an unknown operation. So support is derived from the version and other server information, and never found by
- * trying.
+ * Describes what each kind of server supports. The client must not test a feature by sending its request, because
+ * ZooKeeper and ClickHouse Keeper both close the connection on an unknown operation. So support is derived from the
+ * version and other server information.
  */
 
 import { Perms, type Acl } from './acl.ts';
@@ -19,7 +19,10 @@ export interface ServerTraits {
   readonly systemPath: string;
   /** The znode that lists the members of the ensemble. */
   readonly configPath: string;
-  /** Whether `(cversion + numChildren) / 2` is the number of children ever created, and the next sequence number. */
+  /**
+   * Whether the number of children ever created under a znode can be computed as `(cversion + numChildren) / 2`. That
+   * number is also the next sequence number.
+   */
   readonly cversionCountsChildren: boolean;
   /** Whether deleting a child changes the parent's `pzxid`. */
   readonly pzxidTracksDeletes: boolean;
@@ -66,7 +69,10 @@ export interface FeatureSupportRule {
   readonly keeperFlag?: number;
   /** The first Keeper release with this feature, if the feature has no flag. */
   readonly keeperSince?: string;
-  /** Whether every member of the ensemble must support the feature, because it creates a transaction. */
+  /**
+   * Set if the feature creates a transaction. Transactions are replicated, so every member of the ensemble must then
+   * support the feature.
+   */
   readonly replicated?: true;
 }
 
@@ -157,13 +163,14 @@ export function deriveCapabilities(evidence: ServerProbeInfo): ServerCapabilitie
 function deriveZooKeeperSupport({ since, replicated }: FeatureSupportRule, evidence: ServerProbeInfo): Support {
   const { version = null, standalone = false, configZnode, oldestPeerVersion } = evidence;
   if (since === undefined) return 'yes';
-  // A missing config znode means 3.4, except on a standalone server that was upgraded and kept its 3.4 data. This check
-  // comes before the version from `srvr`, because a load balancer may route `srvr` to another server.
+  // A missing config znode means ZooKeeper 3.4. The exception is a standalone server, which may have been upgraded and
+  // kept its 3.4 data. Check the znode before the version from `srvr`, because a load balancer may have sent `srvr` to
+  // another server.
   if (configZnode === 'missing' && !standalone) return 'no';
   if (replicated === true && isBefore(oldestPeerVersion, since)) return 'no';
   if (version !== null) return isBefore(version, since) ? 'no' : 'yes';
-  // Only an empty config znode proves 3.5 or later. A 3.4 follower can have a non-empty one, from the snapshot of a
-  // newer leader.
+  // The version is unknown, so use the config znode. An empty config znode proves 3.5 or later. A non-empty one proves
+  // nothing, because a 3.4 follower can receive it in the snapshot of a newer leader.
   return configZnode === 'empty' && since === '3.5' ? 'yes' : 'unknown';
 }
 
@@ -189,7 +196,10 @@ export function listFeaturesRequiredByAcl(acl: readonly Acl[]): Feature[] {
 
 const ACL_FEATURES: readonly Feature[] = ['otherAclSchemes', 'restrictedWorldAcl', 'combinedOpenAcl'];
 
-/** Names the server that lacks a feature, such as `ZooKeeper 3.4.14`. It may be another member of the ensemble. */
+/**
+ * Returns the product and version of the server that lacks a feature, such as `ZooKeeper 3.4.14`. That server may be an
+ * older member of the ensemble, and not the server that the client is connected to.
+ */
 export function describeServerLackingFeature(feature: Feature, evidence: ServerProbeInfo): string {
   const { product, version = null, configZnode, oldestPeerVersion } = evidence;
   if (product === 'keeper') return `ClickHouse Keeper ${version ?? ''}`.trimEnd();
@@ -199,8 +209,8 @@ export function describeServerLackingFeature(feature: Feature, evidence: ServerP
 }
 
 /**
- * Thrown instead of sending a request that the server does not support. It has the error code that a server would
- * return.
+ * Thrown by the client, without sending the request, if the server does not support that request. The error has the
+ * same code that a server would return.
  */
 export class UnsupportedError extends KeeperError {
   readonly feature: Feature;

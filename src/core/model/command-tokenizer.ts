@@ -1,12 +1,16 @@
 /**
- * Tokenizes and quotes the arguments of console commands. Quoting follows the POSIX shell, with three exceptions for
- * compatibility with zkCli input. A word that starts with a bracket is JSON and keeps its quotes. A backslash before a
- * letter or digit is literal. A `;` inside a word is literal (`server.1=a:2888:3888;2181`). Nothing is expanded.
+ * Tokenizes and quotes the arguments of console commands. Quoting follows the POSIX shell, but nothing is expanded.
+ * There are three exceptions, for compatibility with zkCli input:
+ * - A word that starts with a bracket is JSON, and keeps its quotes.
+ * - A backslash before a letter or digit is an ordinary character.
+ * - A `;` inside a word is an ordinary character, as in `server.1=a:2888:3888;2181`.
  */
 
 export interface CommandToken {
   readonly text: string;
-  /** Whether the token starts unquoted. Only such a token can be a flag or a file reference. */
+  /**
+   * Whether the first character of the token is outside quotes. Only such a token can be a flag or a file reference.
+   */
   readonly plain: boolean;
   /** The token as a Windows file name, in which backslashes are path separators. It is absent if it equals `text`. */
   readonly windowsText?: string;
@@ -95,9 +99,9 @@ function readWord(text: string, start: number): TokenFragment {
 const BEFORE_FILE_NAME = /^(?:@|[-\w.]+=|[a-z]+:\/\/)?$/;
 
 /**
- * Reads a word as a Windows file name, in which a backslash is a path separator. A backslash still escapes a space, a
- * quote or another backslash, so an already escaped name keeps its meaning. The two backslashes that begin a UNC path
- * are both kept.
+ * Reads a word as a Windows file name, in which a backslash is normally a path separator. Before a space, a quote or
+ * another backslash, a backslash is still an escape character, so that names the user has already escaped keep working.
+ * As an exception, the two backslashes at the start of a UNC path are both kept.
  */
 function readWindowsWord(source: string): string {
   let word = '';

@@ -26,7 +26,7 @@ export function allowsDestructiveAdvice(confidence: Confidence): boolean {
   return confidence === 'confirmed';
 }
 
-/** The label for a line of CLI output, with a leading space. Confirmed statements have none. */
+/** Returns a label such as ` [inferred]` to append to a line of CLI output. Returns an empty string for `confirmed`. */
 export function formatConfidenceLabel(confidence: Confidence): string {
   return confidence === 'confirmed' ? '' : ` [${confidence}]`;
 }

@@ -1,7 +1,9 @@
 /**
  * Parses a typed or pasted connect string (`host:port,host:port/chroot`) into servers and a chroot. docs/connections.md
- * lists the rules. The result matches Apache's ConnectStringParser, with one exception: servers listed after the chroot
- * are never treated as part of it. Ambiguous input is rejected, and parsing takes linear time.
+ * lists the rules. Ambiguous input is rejected, and parsing takes linear time.
+ *
+ * The result is the same as with Apache's ConnectStringParser, with one exception. If more servers follow the chroot,
+ * as in `a:2181/app,b:2181/app`, this parser never treats them as part of the chroot.
  */
 
 import { parseIpAddress } from './ip-address.ts';
@@ -44,16 +46,16 @@ export type ConnectStringParseResult =
       readonly ok: true;
       readonly target: ParsedConnectString;
       /**
-       * The connect string in the standard form that every ZooKeeper client accepts. Standard input is returned
-       * unchanged.
+       * The connect string in the standard form that every ZooKeeper client accepts. If the input already has that
+       * form, it is returned unchanged.
        */
       readonly text: string;
     }
   | { readonly ok: false; readonly fault: ConnectStringProblem };
 
 /**
- * Matches the separators between servers, including full-width Chinese punctuation. Except for line breaks, these
- * characters are also valid in a znode name.
+ * Matches the separators between servers, including full-width Chinese punctuation. All of these characters except line
+ * breaks can also occur in a znode name, and therefore in the chroot.
  */
 const SERVER_SEPARATORS = /[\s,;，；、]+/;
 /** Matches zero-width characters, which get copied unnoticed from web pages and chats. */
@@ -65,7 +67,7 @@ const SCHEME = /^([a-z][a-z0-9+.-]*):\/\//i;
 const SCHEMES: ReadonlySet<string> = new Set(['zk', 'zookeeper', 'curator', 'dubbo']);
 const MAX_QUOTED_LENGTH = 100;
 
-/** Carries a problem out of the parsing helpers. It is always caught within this file. */
+/** Thrown by the parsing helpers to report an invalid connect string. It is always caught within this file. */
 class InvalidConnectString extends Error {
   readonly fault: ConnectStringProblem;
 
@@ -98,13 +100,16 @@ export function tryParseConnectString(input: string): ConnectStringParseResult {
   }
 }
 
-/** Whether an invalid connect string starts with `user@` or `user:password@`. A chroot may contain an @ too. */
+/**
+ * Returns whether an invalid connect string starts with `user@` or `user:password@`. Searching for an @ is not enough,
+ * because a chroot may also contain one.
+ */
 function hasLogin(input: string): boolean {
   const text = stripQuotes(input).normalize('NFKC').replace(SCHEME, '');
   const at = text.lastIndexOf('@');
   const slash = text.indexOf('/');
   if (at < 0 || slash < 0 || text.indexOf('@') < slash) return at >= 0;
-  // The slash is either part of the password or the start of the chroot.
+  // A slash comes before the first @. Decide whether that slash is part of a password or starts the chroot.
   const start = text.slice(0, slash);
   return start.includes(':') && (!/:\d+$/.test(start) || /^[^/]*:\d/.test(text.slice(at)));
 }
@@ -204,8 +209,8 @@ function stripUrlScheme(text: string): string {
 }
 
 /**
- * Parses a list of servers. Whitespace separates servers only if every word looks like a server, because the input
- * might be a pasted sentence.
+ * Parses a list of servers. Words that are separated only by whitespace are accepted only if every word looks like a
+ * server address. Otherwise a sentence that was pasted by mistake would be parsed as a list of hosts.
  */
 function parseServerList(listed: string): ServerEntry[] {
   // Name resolvers treat full-width letters, digits and punctuation like their ASCII forms (RFC 3491).
@@ -235,9 +240,12 @@ function parseServerEntry(entry: string): ServerEntry {
 }
 
 /**
- * Parses the chroot, and any further servers that repeat it, as in `a:2181/app,b:2181/app`. Znode names may contain
- * commas and spaces (`/hbase/rs/host,16020,17`), so a piece counts as a server only if it has a port or the same
- * chroot.
+ * Parses the text from the first slash onwards. That text is usually just the chroot. It can also contain more servers
+ * that repeat the chroot, as in `a:2181/app,b:2181/app`.
+ *
+ * A comma or a space does not always start another server, because znode names may contain both
+ * (`/hbase/rs/host,16020,17`). The text after a separator counts as a server only if it has a port or ends with the
+ * same chroot.
  */
 function parseChroot(path: string): { readonly chroot: string; readonly more: readonly ServerEntry[] } {
   const [first = '', ...others] = path.split(SERVER_SEPARATORS).filter((piece) => piece !== '');

@@ -11,14 +11,14 @@ import { escapeForDisplay } from './display-escape.ts';
 import { nodeName } from './znode-path.ts';
 
 /**
- * The maximum size of znode data that is written inline in a command. Longer data is shown as a file reference, because
- * the activity feed holds thousands of these commands.
+ * The maximum size of znode data that appears directly in a displayed console command. Larger data is shown as an
+ * `@file` reference. This saves memory, because the activity feed holds thousands of commands.
  */
 const MAX_INLINE_BYTES = 4_096;
 
 /**
- * Formats a znode path as a command argument. The path is escaped as for display, because the console decodes `\uXXXX`
- * in a path even inside quotes.
+ * Formats a znode path as a command argument. The path gets the same `\uXXXX` escapes as in the UI, because the console
+ * decodes these escapes in a path, even inside quotes.
  */
 const formatPathArgument = (path: string): string => quoteCommandArgument(escapeForDisplay(path));
 
@@ -30,8 +30,8 @@ const formatLocationArgument = (location: string): string =>
   location.startsWith('/') ? formatPathArgument(location) : quoteCommandArgument(location);
 
 /**
- * Formats an `@file` reference named after the znode. The names `-` and the empty name are replaced, because `@-` means
- * standard input and `@` alone is literal data.
+ * Formats an `@file` argument, using the znode's name as the file name. If that name is `-` or empty, `value` is used
+ * instead. In the console, `@-` means standard input, and `@` alone is literal data.
  */
 function formatFileArgument(path: string): string {
   const name = nodeName(path);
@@ -77,8 +77,8 @@ export const consoleCommandFormatters = {
   /**
    * Formats the commands that set a quota.
    *
-   * @param replaces Whether the path already has a quota. It is deleted first, because `setquota` would keep its other
-   *   limits.
+   * @param replaces Whether the path already has a quota. If so, the old quota is deleted first, because `setquota`
+   *   alone would keep the old limits that it does not set.
    */
   quota(path: string, limits: ReadonlyMap<string, number>, replaces: boolean): string {
     const flags = QUOTA_FLAGS.flatMap(([flag, key]) => (limits.has(key) ? [`${flag} ${limits.get(key)}`] : []));

@@ -13,8 +13,8 @@ const PRINTABLE_ASCII = /^[!-[\]-~]*$/;
 const INVISIBLE_PATTERN = new RegExp(`[${INVISIBLE_CHARS}]`, 'u');
 const NEEDS_ESCAPE = new RegExp(String.raw`\\u[\da-fA-F]{4}|${AMBIGUOUS_SPACE}|[${INVISIBLE_CHARS}]`, 'gu');
 /**
- * Matches the characters that can corrupt the display of a whole message. Joiners are allowed, because some scripts and
- * emoji need them.
+ * Matches the characters that can corrupt the display of a whole message. Zero-width joiners are not matched, because
+ * some writing systems and emoji need them.
  */
 const UNSAFE_IN_MESSAGE = /[^\P{Cc}\n\t]|[\p{Bidi_Control}\p{Zl}\p{Zp}\u200b\u2060-\u206f\ufeff]/gu;
 
@@ -24,7 +24,10 @@ function toUnicodeEscapes(text: string): string {
   return out;
 }
 
-/** Whether this code unit may be escaped for display. Only the escapes of such code units are decoded again. */
+/**
+ * Returns whether `escapeForDisplay` may escape this UTF-16 code unit. `unescapeDisplayText` decodes only the escapes
+ * of such code units.
+ */
 const isEscapable = (unit: string): boolean => unit === '\\' || unit === ' ' || INVISIBLE_PATTERN.test(unit);
 
 /**
@@ -36,7 +39,8 @@ export function escapeForDisplay(text: string): string {
   return text.replace(NEEDS_ESCAPE, (found) => {
     if (found.startsWith('/')) return `/${toUnicodeEscapes(found.slice(1))}`;
     if (found.length < 6) return toUnicodeEscapes(found);
-    // The name contains a literal `\uXXXX`. Escape its backslash if the sequence would otherwise be decoded.
+    // The text itself contains the six characters `\uXXXX`. If `unescapeDisplayText` would decode them, escape the
+    // backslash.
     return isEscapable(decodeCodeUnit(found.slice(2))) ? `${toUnicodeEscapes('\\')}${found.slice(1)}` : found;
   });
 }

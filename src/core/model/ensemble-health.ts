@@ -72,15 +72,18 @@ export interface EnsembleHealth {
    * cannot be determined.
    */
   readonly tone: 'good' | 'warning' | 'bad' | 'unknown';
-  /** Inferred if the member list is unknown, or if a voter that does not reply may still be in the quorum. */
+  /**
+   * How certain the verdict is. The value is `inferred` if the member list is unknown, or if a voter that does not
+   * reply may still be in the quorum.
+   */
   readonly confidence: Confidence;
   /** The number of voters that are known to be up. */
   readonly up: number;
   /** The total number of voters. */
   readonly all: number;
-  /** The number of further failures that the quorum survives, whichever servers fail. */
+  /** How many more voters can fail without losing the quorum, in the worst case. */
   readonly more: number;
-  /** Whether votes are weighted, so that it matters which server fails. */
+  /** Whether votes are weighted. If so, the quorum depends on which servers fail, and not only on how many. */
   readonly weighed: boolean;
   readonly notes: readonly EnsembleHealthNote[];
 }
@@ -130,7 +133,8 @@ function rateConfidence(
   if (poll.members === null || verdict === 'adrift') return 'inferred';
   if (up === all || verdict === 'seen' || verdict === 'atLeast') return 'confirmed';
   if (counted !== null) return counted > up ? 'inferred' : 'confirmed';
-  // The leader reported no follower count. A server that times out may be up, but unreachable from this machine.
+  // Without the leader's follower count, only a refused connection proves that a voter is down. A voter that times out
+  // may be up, but unreachable from this machine.
   return unresponsive.every(({ answer, isObserver }) => answer === 'refuses' || isObserver) ? 'confirmed' : 'inferred';
 }
 
@@ -147,7 +151,10 @@ interface ServerGroups {
   /** The servers that did not reply. */
   readonly gone: readonly ServerProbeResult[];
   readonly isEnsemble: boolean;
-  /** Voters that the leader reports as in sync, including itself. Null if no leader reports it. */
+  /**
+   * The number of voters that the leader reports as in sync, including the leader. Null if no leader reports this
+   * number.
+   */
   readonly counted: number | null;
   /** The total number of voters. */
   readonly all: number;
@@ -169,8 +176,8 @@ function groupServersByState({ servers, members }: EnsemblePollResult): ServerGr
   const unresponsive = withOutcome('hangs', 'closes', 'refuses', 'unreachable', 'unknown');
   const counts = quorum.flatMap(({ inSync }) => inSync ?? []);
   const counted = counts.length === 0 ? null : Math.max(...counts);
-  // Without a member list, estimate the number of voters. If only followers and observers replied, add one for the
-  // leader.
+  // Estimate the number of voters, in case the member list is unknown. If all polled servers are followers or
+  // observers, add one for the leader.
   const lacksLeader = serving('follower').length + observers.length === servers.length;
   const assumed = Math.max(mayVote - (quorum.length > 0 ? standalone.length : 0) + Number(lacksLeader), counted ?? 0);
   const all = members?.filter(({ votes }) => votes).length || assumed;
@@ -218,7 +225,7 @@ function assessStandalone(
   }
 }
 
-/** Assesses an ensemble in which no server reports having a leader. */
+/** Assesses the health of an ensemble in which no server reports that it is the leader or follows a leader. */
 function assessLeaderless(
   poll: EnsemblePollResult,
   { leaderless, mute, gone: unresponsive, all, unasked, alone: standalone }: ServerGroups,
@@ -242,11 +249,11 @@ function assessLeaderless(
   return unasked > 0 && up + unasked > all / 2 ? withVerdict('adrift', 'warning') : withVerdict('stopped', 'bad');
 }
 
-/** Assesses an ensemble in which at least one server has a leader. */
+/** Assesses the health of an ensemble in which at least one server is the leader or follows a leader. */
 function assessServing(poll: EnsemblePollResult, groups: ServerGroups): Assessment {
   const { quorum, mute, leaderless, outside, gone: unresponsive, counted, all, unasked } = groups;
-  // The leader's in-sync count can be too high: it includes a follower that is not serving yet, and a hung one until
-  // syncLimit.
+  // The leader's count of synced followers can be too high. It includes a follower that is not serving yet. It also
+  // includes a hung follower until syncLimit has passed.
   const hung = unresponsive.filter(({ answer, isObserver }) => answer === 'hangs' && !isObserver);
   const up = Math.min(all, Math.max(quorum.length, Math.min(counted ?? 0, all - leaderless.length - hung.length)));
   const notes = [...buildMissingServerNotes(poll, groups, up), ...toNotes('outside', outside)];
@@ -254,10 +261,11 @@ function assessServing(poll: EnsemblePollResult, groups: ServerGroups): Assessme
   const hasNoNotes = notes.length === 0;
   if (poll.members === null && poll.servers.length === 1)
     return { ...base, up: 1, all: 1, verdict: 'member', tone: 'unknown' };
-  // Only the leader's in-sync count covers all voters. Without it, some voters have an unknown state.
+  // The leader's count of synced followers is missing. It is the only information about voters that were not polled or
+  // did not report their state, so the state of those voters is unknown.
   if (counted === null && up < all && mute.length + unasked > 0) {
     const answering = Math.min(all, up + mute.length);
-    // A server that has a leader proves that at least a quorum is up.
+    // At least one server is the leader or follows a leader, which proves that a quorum is up.
     const quorum = poll.grouping === null ? Math.floor(all / 2) + 1 : 0;
     if (unasked > 0)
       return { ...base, verdict: 'atLeast', up: Math.max(answering, quorum), tone: hasNoNotes ? 'good' : 'warning' };
@@ -284,8 +292,8 @@ function assessServing(poll: EnsemblePollResult, groups: ServerGroups): Assessme
 }
 
 /**
- * Returns notes about the servers that did not reply: observers first, then voters. If all voters are known to be up,
- * the voters that did not reply are marked `unseen`.
+ * Returns notes about the servers that did not reply: observers first, then voters. If all voters are known to be up, a
+ * voter that did not reply is only unreachable from here (`unseen`).
  */
 function buildMissingServerNotes(
   { members }: EnsemblePollResult,
@@ -312,7 +320,10 @@ function toNotes(kind: EnsembleHealthNote['kind'], poll: readonly ServerProbeRes
   return poll.length === 0 ? [] : [{ kind, servers: poll.map(({ server }) => server) }];
 }
 
-/** Creates a quorum verifier from the configuration. If that is unknown, assumes `all` voters with placeholder ids. */
+/**
+ * Creates a quorum verifier from the ensemble's configuration. If the configuration is unknown, it uses placeholder
+ * ids, and `all` gives the number of voters.
+ */
 function createVerifier({ members, grouping }: EnsemblePollResult, all: number): QuorumVerifier {
   const configuredVoters = members?.filter(({ votes }) => votes).map(({ id }) => id) ?? [];
   const voters = new Set(
@@ -322,8 +333,8 @@ function createVerifier({ members, grouping }: EnsemblePollResult, all: number):
 }
 
 /**
- * Returns the ids of the servers. With equal votes only their number matters, so any ids will do. Returns null if votes
- * are weighted and an id is unknown.
+ * Returns the servers' ids for a quorum check. Without weights, only the number of ids matters, so arbitrary voter ids
+ * are returned. With weights, returns null if an id is unknown.
  */
 function findServerIds(poll: EnsemblePollResult, servers: readonly ServerProbeResult[]): ReadonlySet<bigint> | null {
   if (poll.grouping === null) return takeVoterIds(createVerifier(poll, servers.length), servers.length);

@@ -34,19 +34,22 @@ export interface ServerProbeResult {
 export interface ConfiguredMemberInfo {
   readonly id: bigint;
   readonly votes: boolean;
-  /** The address of the polled server that is this member. Null if no match can be determined. */
+  /** The address under which this member was polled. Null if the member cannot be matched to any polled server. */
   readonly server: string | null;
 }
 
 export interface EnsemblePollResult {
   readonly servers: readonly ServerProbeResult[];
-  /** Null if the configuration is unknown. The polled servers are then assumed to include all voters. */
+  /**
+   * The members in the ensemble's configuration, or null if the configuration is unknown. In that case, `servers` is
+   * assumed to include all voters.
+   */
   readonly members: readonly ConfiguredMemberInfo[] | null;
   /** The groups and weights of a hierarchical quorum. Null if all votes count equally. */
   readonly grouping: QuorumGroupConfig | null;
   /**
-   * Whether a session is connected to a server that accepts writes. That proves a quorum, regardless of the other
-   * replies.
+   * Whether the app's session is connected to a server that accepts writes. If so, the ensemble certainly has a quorum,
+   * whatever the polled servers replied.
    */
   readonly takesWrites: boolean;
   /** Whether the servers run on this machine. If so, an unreachable server is certainly down. */

@@ -1,7 +1,7 @@
 /**
  * Defines Zooscope's error codes, which identify a failure in scripts, logs and bug reports. Each code that the UI can
- * show needs a layer, a hint and a message in every language. The app or the owning feature declares these, and the
- * compiler reports any that are missing.
+ * show needs three things: the layer that failed, a hint, and a message in every language. The app or the feature that
+ * owns the code declares them. The compiler reports a missing declaration.
  */
 
 import type { ErrorCodeName } from './error-code.ts';
@@ -187,8 +187,9 @@ export type NonUiErrorCode =
   | 'WriteFailed';
 
 /**
- * Error codes that features own, but that the released types of `zooscope/client` include. The library has no features,
- * so a program that compares `error.code` with one of these would no longer compile without this list. Do not add to it.
+ * These error codes belong to individual features, but earlier releases of the `zooscope/client` library included them
+ * in its types. The library contains no features. Without this list, a program that compares `error.code` with one of
+ * these codes would no longer compile. Do not add codes to this list.
  */
 export type ReleasedFeatureErrorCode =
   | 'BadLabId'

@@ -5,28 +5,30 @@ import { isAuthenticatedIdentity } from './acl-rights.ts';
 import { WORLD_ANYONE_ID, OPEN_ACL, Perms, equalIds, hasMaskedDigest, type Acl, type Id } from './acl.ts';
 
 /**
- * The ACL that a new znode inherits, or the reason why it is not known.
+ * The ACL that a new znode inherits from its ancestor, or the reason why that ACL is not known.
  *
- * `masked` means that the server hid digest hashes. `unreadable` means that the server refused to show the ACL. The
- * `fallback` ACL omits the unknown entries, so it may lock other users out. Write it only after the user has agreed.
+ * `masked` means that the server hid the password hashes of digest entries. `unreadable` means that the server refused
+ * to show the ACL. In both cases, `fallback` is a suggested ACL without the unknown entries. It may lock other users
+ * out, so use it only after the user has agreed.
  */
 export type InheritedAcl =
   | { readonly kind: 'known'; readonly acl: readonly Acl[] }
   | { readonly kind: 'masked' | 'unreadable'; readonly fallback: readonly Acl[] | null };
 
 /**
- * Returns the ACL of the nearest existing ancestor. Missing parents are created with it, and it is the default for the
- * new znode.
+ * Returns the ACL to inherit from the nearest existing ancestor. This ACL is the default for the new znode, and it is
+ * always used for missing parents.
  *
- * Missing parents do not depend on the ACL of the new znode, because other clients may need them for their own znodes.
+ * Missing parents never get a custom ACL that the user chose for the new znode, because other clients may need to
+ * create their own znodes below those parents.
  *
  * @param ancestor The ancestor's ACL as this session read it, or null if the session may not read it.
- * @param identities The identities that the session certainly has, including every digest with its hash.
+ * @param identities The identities that the session is known to have. Each digest identity includes its hash.
  */
 export function inheritAcl(ancestor: readonly Acl[] | null, identities: readonly Id[]): InheritedAcl {
   if (ancestor === null) return { kind: 'unreadable', fallback: suggestAcl([], identities) };
-  // The session must have READ, because it could read this ACL. It must also have CREATE, or the create request will
-  // fail anyway.
+  // The session could read this ACL, so it has the READ permission. Assume that it also has CREATE, because without
+  // CREATE the create request fails anyway.
   const acl = unmaskAcl(ancestor.length === 0 ? OPEN_ACL : ancestor, identities, [Perms.READ, Perms.CREATE]);
   return hasMaskedDigest(acl) ? { kind: 'masked', fallback: suggestAcl(acl, identities) } : { kind: 'known', acl };
 }
@@ -37,10 +39,11 @@ export interface ParentAcl {
 }
 
 /**
- * Returns the ACL for each missing parent of a znode that is being recreated, topmost first.
+ * When a deleted znode is recreated, some of its parents may be missing too. Returns the ACL for each missing parent,
+ * topmost first.
  *
- * A parent gets its previous ACL back, unless that ACL has masked digests or grants more access than the ACL one level
- * up. In those cases it inherits the ACL one level up.
+ * A missing parent normally gets its previous ACL back. It gets the ACL of its own parent instead if the previous ACL
+ * has masked digests, or if the previous ACL grants more access than that parent's ACL.
  */
 export function restoreParentAcls(
   missing: readonly string[],
@@ -57,21 +60,25 @@ export function restoreParentAcls(
 
 /** The reasons to warn before missing parents are created. Superusers, who bypass ACLs, are not considered. */
 export interface ParentAclRisks {
-  /** The users, as `digest:name`, who lose access because their hashes are masked. Empty if the ACL is unreadable. */
+  /**
+   * The users, as `digest:name`, who would have no access to the new parents. The server masked their password hashes,
+   * so their ACL entries cannot be copied. The list is empty if the ancestor's ACL is unreadable.
+   */
   readonly droppedUsers: readonly string[];
-  /** Whether no client could change the ACL of the new parents. */
+  /** True if the ACL grants ADMIN to no one, so that the ACL of the new parents could never be changed. */
   readonly lacksAdmin: boolean;
   /**
-   * Whether no client could delete the children of the new parents. If `lacksAdmin` is also true, this can never be
-   * fixed.
+   * True if the ACL grants DELETE to no one, so that children of the new parents could not be deleted. If `lacksAdmin`
+   * is also true, the ACL can never be corrected.
    */
   readonly lacksDelete: boolean;
 }
 
 /**
- * Finds the risks of creating missing parents with `parentAcl`.
+ * Finds the problems that the user should be warned about before missing parents are created with `parentAcl`.
  *
- * @param parentAcl The ACL or the fallback that `inheritAcl` returns for `ancestor`.
+ * @param parentAcl The ACL for the missing parents. It is the `acl` or the `fallback` in the result of
+ *   `inheritAcl(ancestor)`.
  */
 export function findParentAclRisks(
   ancestor: readonly Acl[] | null,
@@ -90,10 +97,11 @@ export function findParentAclRisks(
 }
 
 /**
- * Replaces a masked digest (`user:x`) with the session's own digest if the two are certainly the same.
+ * A server hides the password hashes in an ACL (`user:x`) from sessions without ADMIN. This function restores the hash
+ * in each entry that provably belongs to this session.
  *
- * A matching user name is not enough, because any client can log in under any name with its own password. The entry
- * must also be the only possible source of a permission that the session is known to have.
+ * A matching user name is no proof, because any client can log in under any name with its own password. The proof is a
+ * permission that the session is known to have, and that no other entry could have granted.
  *
  * @param provenPerms The permissions that the session is known to have on the znode.
  */
@@ -119,7 +127,10 @@ export function expandAuthEntries(acl: readonly Acl[], identities: readonly Id[]
   );
 }
 
-/** Whether every client may delete the children of a znode with this ACL, whatever their own ACLs are. */
+/**
+ * Returns whether this ACL lets every client delete the znode's children. The ACLs of the children do not matter,
+ * because ZooKeeper checks DELETE on the parent.
+ */
 export function letsEveryoneDelete(acl: readonly Acl[]): boolean {
   return (getGrantedPerms(acl, WORLD_ANYONE_ID) & Perms.DELETE) !== 0;
 }
@@ -136,8 +147,9 @@ export function intersectAcls(first: readonly Acl[], second: readonly Acl[]): Ac
 }
 
 /**
- * Builds a fallback ACL without the masked entries of other users. If that leaves the session without CREATE, its
- * authenticated identities get all permissions.
+ * Builds an ACL to use when the inherited ACL is not fully known. Entries of other users with masked password hashes
+ * are left out. If the remaining entries do not grant CREATE to this session, entries with all permissions are added
+ * for the session's authenticated identities.
  */
 function suggestAcl(acl: readonly Acl[], identities: readonly Id[]): readonly Acl[] | null {
   const entries = acl.flatMap((entry) =>
@@ -150,8 +162,8 @@ function suggestAcl(acl: readonly Acl[], identities: readonly Id[]): readonly Ac
 }
 
 /**
- * Returns the permissions that the ACL certainly grants to the session. Unlike on a server, an empty ACL grants
- * nothing.
+ * Returns the permissions that the ACL is known to grant to the session. This function treats an empty ACL as granting
+ * nothing, whereas a server treats it as granting everything.
  */
 function getSessionPerms(acl: readonly Acl[], identities: readonly Id[]): number {
   return acl.length === 0

@@ -1,6 +1,6 @@
 /**
- * Parses IP addresses and matches them against `address/bits` patterns like the `ip` ACL scheme. The mask is applied to
- * both sides (IPAuthenticationProvider).
+ * Parses IP addresses and matches them against `address/bits` patterns, as the `ip` ACL scheme does. The mask is
+ * applied to both the address and the pattern (IPAuthenticationProvider).
  */
 
 /** Returns whether an address is in the range `address[/bits]`, or null if either cannot be parsed. */

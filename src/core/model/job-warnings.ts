@@ -1,15 +1,20 @@
-/** Defines the warnings about the effects of a job that writes. The UI, the console and the CLI share them. */
+/**
+ * Defines the warnings that a job can report about the effects of its writes. The UI, the console and the CLI all use
+ * these definitions.
+ */
 
 import { escapeForDisplay } from './display-escape.ts';
 
 /**
- * The kinds of warning.
- * - lockout: the new ACL denies the job's session ADMIN, and also READ or WRITE.
- * - possibleLockout: a lockout is possible, but not all identities of the session are known.
+ * The kinds of warning that a job can report.
+ * - lockout: with the new ACL, the job's own session loses ADMIN permission, and also READ or WRITE.
+ * - possibleLockout: the new ACL may cause a lockout. This is uncertain, because some of the session's identities are
+ *   unknown.
  * - widensAccess: an existing znode becomes accessible to more clients.
- * - temporaryAcl: the job ended before it could replace a temporary ACL.
- * - notUndoable: History cannot restore the znode, because the session may not read its data or its whole ACL.
- * - undoLimit: the job creates more znodes than History records.
+ * - temporaryAcl: the job ended early, and a znode still has a temporary ACL instead of its final one.
+ * - notUndoable: the write cannot be undone, because the session lacks permission to read the znode's data or its whole
+ *   ACL.
+ * - undoLimit: the job creates more znodes than can be recorded for undo.
  */
 export const JOB_WARNING_KINDS = [
   'lockout',

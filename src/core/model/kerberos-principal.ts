@@ -7,8 +7,8 @@
 export const DEFAULT_KERBEROS_SERVICE = 'zookeeper';
 
 /**
- * Matches `service[/host][@REALM]`. The components are written to a krb5.conf, so they must not contain that file's
- * special characters.
+ * Matches a Kerberos principal of the form `service[/host][@REALM]`. The parts are later written to a krb5.conf file,
+ * so the pattern excludes characters that have a special meaning in that file.
  */
 export const SERVER_PRINCIPAL_PATTERN = /^([\w.$-]+)(?:\/([\w.-]+))?(?:@([\w.-]+))?$/;
 

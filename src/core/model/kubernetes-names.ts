@@ -23,7 +23,7 @@ export function guessKubernetesTargets(host: string): KubernetesTarget[] {
   if (fourth === 'svc') return [pod(third)];
   if (third === 'svc') return [service(second)];
   if (third !== null) return fourth === undefined ? [pod(third)] : [];
-  // The pod names of a StatefulSet end with an ordinal number.
+  // A name that ends with a number, such as `zk-0`, is probably a pod of a StatefulSet.
   if (/-\d+$/.test(name)) return [pod(null), service(second)];
   return second === null ? [service(null), pod(null)] : [service(second)];
 }

@@ -2,7 +2,7 @@
 
 import { diffArrays, type ArrayChange } from 'diff';
 
-/** Two texts are always compared exactly if the product of their line counts does not exceed this limit. */
+/** If the product of the two texts' line counts is at most this limit, the diff is always exact. */
 const MAX_EXACT_PAIRS = 250_000;
 /**
  * The limits for comparing larger texts. The Myers diff algorithm takes up to lines × edits steps, so both the edits
@@ -51,9 +51,9 @@ function diffWithinLimits(before: string[], after: string[]): readonly Change[] 
 }
 
 /**
- * Returns the numbers of the changed lines.
+ * Returns the line numbers of the changed lines in one text.
  *
- * @param changes The unchanged and changed runs of one text, beginning at line `start`.
+ * @param changes Consecutive groups of changed or unchanged lines. The first group begins at line `start`.
  */
 function collectLineNumbers(changes: readonly Change[], start: number): Set<number> {
   const numbers = new Set<number>();

@@ -1,8 +1,8 @@
 /** Keeps passwords out of messages that quote an argument. */
 
 /**
- * Masks everything after the user name of `digest:user:password` or `username_password:user:password:perms`. The
- * permissions are masked too, because a malformed argument does not show where its password ends.
+ * Masks everything after the user name in `digest:user:password` or `username_password:user:password:perms`. The
+ * permissions are masked too, because in a malformed argument they cannot be distinguished from the password.
  */
 export function maskCredentials(argument: string): string {
   return argument.replace(/((?:username[_-]?password|digest|auth):[^:]*:)[^]+/i, '$1***');

@@ -1,14 +1,16 @@
 /**
- * Reads and writes the znodes under /zookeeper/quota, which hold limits and current usage as text (Apache's Quotas,
- * StatsTrack and PathTrie). Each server updates the usage locally, without changing a version or zxid and without
- * firing watches.
+ * Reads and writes the znodes under /zookeeper/quota, which hold the quota limits and the current usage as text. See
+ * Apache's Quotas, StatsTrack and PathTrie.
+ *
+ * Each server updates the usage in its own copy of the tree. Such an update changes no version or zxid, and fires no
+ * watch.
  */
 
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import { isInSubtree } from './znode-path.ts';
 
 export const QUOTA_ROOT = '/zookeeper/quota';
-/** Maps each zkCli flag to the name of its limit. */
+/** Maps each flag of zkCli's `setquota` to the name under which that limit is stored. */
 export const QUOTA_FLAGS = [
   ['-n', 'count'],
   ['-b', 'bytes'],
@@ -84,8 +86,8 @@ export function encodeQuotaStats(bytes: number, count: number): Uint8Array {
 }
 
 /**
- * Formats the value of a quota znode. `count` and `bytes` come first, and an extra `=` hides the remaining entries from
- * parsers older than 3.7.
+ * Formats the value of a quota znode. `count` and `bytes` come first. If more entries follow, an extra `=` is put
+ * before them, which makes ZooKeeper releases before 3.7 ignore them.
  */
 export function formatQuota(values: ReadonlyMap<string, number>): Uint8Array {
   const rest = [...values.keys()].filter((key) => key !== 'count' && key !== 'bytes').sort();

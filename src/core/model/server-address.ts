@@ -3,7 +3,7 @@
  * address overrides.
  */
 
-/** An IPv6 `host` is stored without brackets. */
+/** A host and a port. If `host` is an IPv6 address, it is stored without brackets. */
 export interface HostPort {
   readonly host: string;
   readonly port: number;
@@ -18,15 +18,15 @@ export interface HostAddressOverride {
   readonly address: string;
 }
 
-/** A host name or IP address with a port. An IPv6 address is stored without brackets. */
+/** A server as it is listed in the ensemble's configuration. */
 export interface EnsembleMember {
   readonly id: bigint;
   readonly votes: boolean;
   /** The hosts at which the other members reach this server. */
   readonly hosts: readonly string[];
   /**
-   * The client address, or null if only the server's own zoo.cfg sets it. A host in `WILDCARD_HOSTS` means all of the
-   * server's addresses.
+   * The address for clients, or null if the configuration line omits it and only the server's own zoo.cfg has it. If
+   * the host is in `WILDCARD_HOSTS`, the server listens on all its addresses.
    */
   readonly client: HostPort | null;
   /** The TLS client address, which the configuration line can include since 3.10. */

@@ -18,8 +18,8 @@ export interface OperationSummary {
 export interface QuorumPacketSummary extends OperationSummary {
   readonly packet: string;
   /**
-   * For a NOTIFICATION packet, the id of the proposed leader. Such a packet also has `round` (the election round) and
-   * `settled` (whether the sender already has a leader).
+   * The id of the proposed leader. This field, `round` and `settled` are set only for a NOTIFICATION packet. `round` is
+   * the election round, and `settled` says whether the sender already has a leader.
    */
   readonly leader?: number;
   readonly round?: number;
@@ -29,8 +29,9 @@ export interface QuorumPacketSummary extends OperationSummary {
 export type MemberRole = 'leader' | 'follower' | 'observer';
 
 /**
- * The reason for a vote. `own` means that the server knows no better candidate than itself. The other values name the
- * field that made the new candidate win over the previous one.
+ * The reason why a server votes for a candidate. `own` means that the server votes for itself, because it knows no
+ * better candidate. Otherwise the server has changed its vote, because the new candidate has a higher `epoch`, `zxid`
+ * or `id`.
  */
 export type VoteReason = 'own' | 'epoch' | 'zxid' | 'id';
 
@@ -88,7 +89,10 @@ export type ServerEventSink = (event: ServerEvent) => void;
 
 /** An event that the Lab records itself, without help from a server. */
 export type LabObservedEvent =
-  /** The user or a script ran an action. `verb` is the script verb, and `parties` identifies servers by id. */
+  /**
+   * The user or a script ran an action, such as killing a server. `verb` is the keyword of that action in a Lab script.
+   * `parties` lists its targets, with servers given by id.
+   */
   | { readonly kind: 'action'; readonly verb: string; readonly parties: readonly string[]; readonly amount?: number }
   | { readonly kind: 'role'; readonly role: MemberRole | 'looking' }
   /**

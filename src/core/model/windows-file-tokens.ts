@@ -16,7 +16,10 @@ const WINDOWS_PATH = /^(?:[-\w.]+=|@)?(?:[A-Za-z]:\\|\\\\|[\p{L}\p{N}_.-]+\\)/u;
 export const tokenToLocalFileName = (token: CommandToken, platform: string): string =>
   platform === 'win32' ? (token.windowsText ?? token.text) : token.text;
 
-/** Whether a token has the form of a Windows path. This is used for the arguments of external programs. */
+/**
+ * Returns whether a token looks like a Windows path. The console uses this check for arguments that it passes to
+ * external programs.
+ */
 export const isWindowsPathToken = (token: CommandToken): boolean => WINDOWS_PATH.test(token.windowsText ?? token.text);
 
 /**

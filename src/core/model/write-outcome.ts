@@ -6,17 +6,17 @@ import type { Stat } from './stat.ts';
 
 export interface WriteAttempt {
   readonly czxid: bigint;
-  /** The version that the write required. */
+  /** The expected version that was sent with the write. */
   readonly version: number;
   readonly data: Uint8Array | null;
 }
 
 /**
- * The outcome of a write whose reply was lost.
- * - `unchanged`: the znode still has the required version.
- * - `applied`: the znode has a newer version and holds the attempted bytes.
- * - `superseded`: another write took the required version, so the attempt can never be applied.
- * - `unknown`: later writes or a deletion have erased the evidence.
+ * The outcome of a versioned write whose reply was lost.
+ * - `unchanged`: the znode still has the version that the write expected.
+ * - `applied`: the znode has a newer version and contains the data that was sent.
+ * - `superseded`: another client wrote first, so this write can never be applied.
+ * - `unknown`: the znode was deleted or written several times, so the outcome cannot be determined.
  */
 export type UnconfirmedWriteOutcome = 'unchanged' | 'applied' | 'superseded' | 'unknown';
 

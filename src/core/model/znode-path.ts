@@ -33,7 +33,8 @@ export function findPathViolation(path: string): PathViolation | null {
 }
 
 /**
- * A fast check that covers nearly all paths: only printable ASCII, and no segment that is empty or starts with a dot.
+ * A fast check that accepts nearly all valid paths. Returns true if the path contains only printable ASCII, and no
+ * segment is empty or starts with a dot.
  */
 function isSimpleAsciiPath(path: string): boolean {
   let previous = 0;
@@ -77,8 +78,8 @@ function isForbiddenUnit(unit: number): boolean {
 }
 
 /**
- * Like `describeInvalidPath`, for a path that is about to be created. A sequential path is validated with a suffix
- * appended.
+ * Explains why a path cannot be created, or returns null if the path is valid. For a sequential znode, a digit is
+ * appended before the check, because the server will append a sequence number.
  */
 export function describeInvalidCreatePath(path: string, sequential: boolean): string | null {
   return describeInvalidPath(sequential ? `${path}1` : path);
@@ -116,9 +117,11 @@ export function isInSubtree(path: string, ancestor: string): boolean {
 }
 
 /**
- * Splits a name into its prefix and its sequence number, or returns null if it has none. The suffix is normally ten
- * digits. After the parent's counter overflows, it is a minus sign with nine or ten digits. An ambiguous dash is
- * treated as part of the prefix, not as a minus sign.
+ * Splits a znode name into its prefix and its sequence number. Returns null if the name has no sequence number.
+ *
+ * The sequence number normally has ten digits. After the parent's counter has overflowed, it is a minus sign followed
+ * by nine or ten digits. If a dash could be either a minus sign or the end of the prefix, it counts as part of the
+ * prefix.
  */
 export function splitSequenceSuffix(name: string): { readonly prefix: string; readonly sequence: number } | null {
   const digits = /\d{10}$/.exec(name)?.[0];

@@ -8,16 +8,16 @@ export interface SequentialNodeInfo {
 }
 
 /**
- * Whether the parent's 32-bit sequence counter has overflowed, so that the number no longer reflects creation order.
- * After an overflow, the server repeats the highest number, and assigns negative numbers to concurrent creates
- * (DataTree.createNode).
+ * Whether the parent's 32-bit sequence counter has overflowed. If so, the sequence number no longer shows the creation
+ * order. After an overflow, the server assigns the maximum number again and again, and concurrent creates get negative
+ * numbers (DataTree.createNode).
  */
 export const hasOverflowedSequence = ({ sequence }: SequentialNodeInfo): boolean =>
   sequence < 0 || sequence === 0x7fff_ffff;
 
 /**
- * Sorts znodes by sequence number. The parent's counter is a signed 32-bit integer, so after an overflow the znodes are
- * sorted by czxid instead. If a stat is missing, negative numbers sort last.
+ * Sorts znodes by sequence number. If the parent's signed 32-bit counter has overflowed, they are sorted by czxid
+ * instead. If that is impossible because a stat is missing, the negative sequence numbers are placed last.
  */
 export function sortByCreationOrder<T extends SequentialNodeInfo>(nodes: readonly T[]): T[] {
   if (!nodes.some(hasOverflowedSequence)) return nodes.toSorted((a, b) => a.sequence - b.sequence);

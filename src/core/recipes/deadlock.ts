@@ -18,9 +18,9 @@ export interface DeadlockEdge {
 }
 
 /**
- * Finds the cycles in which each session waits for a lock that the next one holds. For a session in several cycles,
- * only one may be reported. A session that waits for its own lock is not a deadlock, because it may have several
- * threads.
+ * Finds the cycles in which each session waits for a lock that the next session holds. If a session is in several
+ * cycles, some of them may be missing from the result. A session that waits for its own lock is not reported as a
+ * deadlock, because the client may have several threads.
  */
 export function findDeadlocks(locks: readonly LockHoldersAndWaiters[]): readonly (readonly DeadlockEdge[])[] {
   const waits = new Map<bigint, { readonly path: string; readonly holder: bigint }[]>();

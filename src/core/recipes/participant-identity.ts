@@ -5,7 +5,7 @@
 
 import { decodeUtf8 } from '../base/utf8.ts';
 
-/** The maximum length of an identity. A longer text is probably more than a name. */
+/** The maximum length of a participant's identity. Longer text is probably other data, not a name. */
 const MAX_IDENTITY_LENGTH = 60;
 const MAX_VALUE_BYTES = 4_096;
 /** The JSON fields that may identify a participant, in order of preference. */

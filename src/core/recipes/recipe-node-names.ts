@@ -9,19 +9,22 @@
 import { splitSequenceSuffix } from '../model/znode-path.ts';
 
 export type RecipeNodeRole =
-  /** A contender in a wait queue, where the first one holds the lock or leads. */
+  /** The znode is in a wait queue. The owner of the first znode in the queue holds the lock or is the leader. */
   | 'exclusive'
   | 'candidate'
   | 'read'
   | 'write'
-  /** A semaphore lease or a group member. Neither has to wait for its siblings. */
+  /** The znode is a semaphore lease or a group member. Its owner does not wait for the sibling znodes. */
   | 'lease'
   | 'member'
   /** A work item in a queue. */
   | 'item'
   /** A service instance with an address. */
   | 'provider'
-  /** A random id with any purpose. About 1 in 100 ends in ten digits and so looks like a sequential name. */
+  /**
+   * The name is a random id, which does not reveal the znode's purpose. About 1 in 100 such ids ends in ten digits, and
+   * so looks like the name of a sequential znode.
+   */
   | 'id';
 
 export interface RecipeNamingRule {
@@ -36,8 +39,8 @@ export interface RecipeNamingRule {
   readonly sequential: boolean;
   readonly ephemeral: boolean;
   /**
-   * Identifies the clients that recognize each other's znodes. A znode with a different scheme under the same parent
-   * does not block them.
+   * Identifies the naming convention. Clients with the same convention wait for each other's znodes. They ignore
+   * sibling znodes that follow another convention.
    */
   readonly namingScheme: string;
   /** Whether the name alone identifies the recipe. A name such as `lock-` or `n_` may also be used for other things. */
@@ -116,7 +119,10 @@ const PROTECTION_PREFIX = /^_c_[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}-/;
  */
 const TIMESTAMP_SUFFIX = /(?<!\d)1\d{12}$/;
 
-/** Whether the name identifies a library's recipe, even if the znode is not ephemeral. */
+/**
+ * Whether the name alone proves that a recipe library created the znode. This also applies to a znode that is not
+ * ephemeral.
+ */
 export function isDistinctiveRecipeName(name: string): boolean {
   const namingRule = parseRecipeNodeName(name)?.row;
   return namingRule != null && (namingRule.isDistinctive || PROTECTION_PREFIX.test(name));
@@ -140,7 +146,8 @@ export function parseRecipeNodeName(name: string): ParsedRecipeNodeName | null {
   const { prefix, sequence } = split;
   const numbered = matchNamingRule(prefix, true);
   if (numbered !== null) return { ...numbered, sequence };
-  // A dash before ten digits is a minus sign if the name without the dash matches a rule.
+  // The sequence number may be negative after a counter overflow. If the prefix ends with a dash and matches a rule
+  // without that dash, the dash is the number's minus sign.
   const negative = prefix.endsWith('-') ? matchNamingRule(prefix.slice(0, -1), true) : null;
   if (negative !== null) return { ...negative, sequence: -sequence };
   return unnumbered === null ? { row: null, sequence, rank: '' } : { ...unnumbered, sequence: null };

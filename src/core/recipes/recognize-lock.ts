@@ -12,7 +12,10 @@ interface ContenderNode extends RecipeChildNode {
 }
 
 const CONTENDER_ROLES = new Set(['exclusive', 'candidate', 'read', 'write']);
-/** Words in the paths of elections and of locks. They do not match `select`, `block` or `clock`. */
+/**
+ * These two patterns match words that suggest an election or a lock in a path. The lookbehinds exclude `select`,
+ * `block` and `clock`.
+ */
 const ELECTION = /(?<!(?:^|[^a-z])s)elect|leader|master|latch/i;
 const LOCK = /(?<!(?:^|[^a-z])[bc])lock|mutex|semaphore/i;
 
@@ -81,8 +84,8 @@ export function recognizeLockOrElection(parent: RecipeParentNode, limit: number 
   const libraries = [...new Set(contenders.flatMap(({ row }) => row?.madeBy ?? []))];
   return {
     kind: inferRecipeKind(parent, contenders, shared, limit),
-    // With several naming schemes the holders are uncertain, because a client may be configured to respect another
-    // library's znodes.
+    // If the znodes follow the naming schemes of several libraries, it is uncertain who holds the lock. Each client may
+    // or may not be configured to respect the other library's znodes.
     confidence: schemes.length > 1 ? 'inferred' : confidence,
     madeBy: libraries.length === 0 ? null : libraries.join(', '),
     holders: contenders.filter((node) => holderNodes.has(node)).map(toParticipant),
@@ -96,8 +99,8 @@ export function recognizeLockOrElection(parent: RecipeParentNode, limit: number 
 }
 
 /**
- * Returns the first `limit` contenders. If the first contender is a reader, returns all readers before the first
- * writer.
+ * Returns the contenders that hold the lock. Normally these are the first `limit` contenders. If the first contender is
+ * a reader, they are all the readers before the first writer.
  */
 function selectHolders(contenders: readonly ContenderNode[], limit: number): readonly ContenderNode[] {
   if (contenders[0]?.row?.role !== 'read') return contenders.slice(0, limit);
@@ -118,8 +121,9 @@ function inferRecipeKind(
 }
 
 /**
- * Whether the children look like the wait queue of a lock. If their names match no rule, the path must suggest a lock,
- * because service registries use sequential znodes too.
+ * Returns whether the children look like the wait queue of a lock. Sequential znodes alone are not enough, because
+ * service registries use them too. If the child names match no known lock library, the parent's path must therefore
+ * contain a word such as `lock`.
  */
 function resemblesLockQueue(
   { path, children }: RecipeParentNode,

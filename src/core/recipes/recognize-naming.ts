@@ -1,6 +1,6 @@
 /**
- * Recognizes naming services: tables that map names to addresses, and id generators built on sequential znodes. No
- * library defines a convention for these.
+ * Recognizes two naming-service recipes: tables that map names to addresses, and id generators that use sequential
+ * znodes. No client library defines a standard znode layout for either recipe.
  */
 
 import { decodeUtf8 } from '../base/utf8.ts';
@@ -66,11 +66,11 @@ export function recognizeNameTable({ children }: RecipeParentNode): RecognizedRe
 }
 
 /**
- * Recognizes an id generator: persistent sequential children whose names match no known recipe. They are listed newest
- * first. If the path contains `queue`, the result is a queue instead.
+ * Recognizes an id generator, which is a znode with persistent sequential children whose names match no known recipe.
+ * The result lists the children newest first. If the path contains `queue`, the znode is recognized as a queue instead.
  *
- * Many clients delete the znode once they have its number. So a parent without children is recognized by its path and
- * its cversion.
+ * Many clients delete their child znode as soon as they know its sequence number. So a parent without children is
+ * recognized by its path and its cversion.
  */
 export function recognizeIdSequence({ path, stat, children }: RecipeParentNode): RecognizedRecipe | null {
   const base = { ...RECOGNIZED_RECIPE_DEFAULTS, kind: 'sequence', ephemeral: false } as const;

@@ -1,7 +1,7 @@
 /**
- * Determines which recipe a znode implements, who holds it and who is waiting. The input is the names of its children,
- * plus any stats and data that were read. Participants are ordered by sequence number, never by name. If more znodes
- * must be read, the result lists them in `wants`.
+ * Determines which recipe (such as a lock or an election) a znode implements, which clients hold it and which are
+ * waiting. The input is the names of the znode's children, plus any stats and data that were read. Participants are
+ * ordered by sequence number, never by name. If more znodes must be read first, the result lists them in `wants`.
  */
 
 import { decodeUtf8 } from '../base/utf8.ts';
@@ -31,8 +31,8 @@ import { parseJsonObject, extractParticipantIdentity } from './participant-ident
 
 export interface RecognizeRecipeOptions {
   /**
-   * The maximum number of concurrent holders, if the user knows it. Without it, Curator's original
-   * InterProcessSemaphore cannot be distinguished from a lock.
+   * The maximum number of concurrent holders, if the user knows it. Without this number, Curator's first semaphore
+   * class (InterProcessSemaphore) looks exactly like a lock.
    */
   readonly limit?: number | null;
 }
@@ -60,15 +60,16 @@ export function recognizeRecipe(
 
 function recognizeLeaderNode({ path, stat, value }: RecipeParentNode): RecognizedRecipe | null {
   const found = LEADER_NODE_PATTERNS.find((each) => each.path.test(path));
-  // A leader znode never has children. If this znode has had any, it only happens to have the same name.
+  // A real leader znode never has children. A znode that has ever had a child (cversion is not 0) matches the name only
+  // by coincidence.
   if (found === undefined || (stat?.cversion ?? 0) !== 0) return null;
   return {
     ...RECOGNIZED_RECIPE_DEFAULTS,
     kind: 'election',
     madeBy: found.madeBy,
     limit: 1,
-    // Do not report a persistent leader znode as a leftover. For example, Kafka's /controller is persistent during a
-    // KRaft migration.
+    // A leader znode need not be ephemeral, so do not report a persistent one as a problem. For example, Kafka's
+    // /controller is persistent during a KRaft migration.
     ephemeral: false,
     holders: [{ node: '', mode: null, stat: stat ?? null, who: extractParticipantIdentity(value), claimsLead: false }],
   };
@@ -93,8 +94,10 @@ function recognizeLease({ children }: RecipeParentNode): RecognizedRecipe | null
 }
 
 /**
- * Parses a UTC time such as `2026-01-02T03:04:05` into Unix milliseconds, ignoring any fraction. Returns null if the
- * text is invalid. The day count starts each year in March, so that the leap day comes last.
+ * Parses a UTC time such as `2026-01-02T03:04:05` into Unix milliseconds, ignoring fractions of a second. Returns null
+ * if the text is invalid.
+ *
+ * The calculation treats March as the first month, so that the leap day is the last day of the year.
  */
 function parseUtcTime(text: string): number | null {
   const match = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)/.exec(text);
@@ -129,7 +132,7 @@ const sortBySequence = (nodes: readonly RecipeChildNode[]): RecipeChildNode[] =>
  * waiter, not to a holder.
  */
 function recognizeCuratorSemaphore({ children, beside }: RecipeParentNode): RecognizedRecipe | null {
-  // `locks` is a container, which the server removes when no client waits.
+  // The `locks` child may be missing. It is a container znode, so the server deletes it when no client is waiting.
   const hasLocks = hasOnly(children, 'locks', 'leases');
   if (!hasLocks && !hasOnly(children, 'leases')) return null;
   const leases = beside?.['/leases'];
@@ -152,7 +155,8 @@ function recognizeCuratorSemaphore({ children, beside }: RecipeParentNode): Reco
 }
 
 /**
- * Matches the short-lived receipt znode that Zooscope's queue recipe creates next to `entries` when it adds an entry.
+ * Matches the name of a receipt znode. When Zooscope's queue recipe adds an entry, it also creates such a short-lived
+ * znode as a sibling of `entries`.
  */
 const PUT_RECEIPT = /^_c_[-0-9a-f]{36}-put$/;
 
@@ -240,13 +244,14 @@ function recognizeKazooSemaphore({ children, value, beside, missing }: RecipePar
   if (value !== undefined && !(Number.isInteger(limit) && limit > 0)) return null;
   const waiters = beside?.['-__lock__'];
   const hasLock = waiters !== undefined && missing?.includes('-__lock__') !== true;
-  // Every contender for the sibling `-__lock__` znode is waiting for a lease, including the one that holds that lock.
+  // A kazoo client takes the sibling lock `-__lock__` while it waits for a lease. All contenders for that lock
+  // therefore count as waiting, including the lock's holder.
   const waiting = sortBySequence(waiters ?? []).map((node) => toRecognizedParticipant(node, '-__lock__'));
   return {
     ...RECOGNIZED_RECIPE_DEFAULTS,
     kind: 'semaphore',
-    // Other software also uses 32 hex digits as names, so only the sibling `-__lock__` znode proves that this is a
-    // kazoo Semaphore.
+    // kazoo names its lease znodes with 32 hex digits, but other software uses such names too. Only the sibling
+    // `-__lock__` znode proves that this is a kazoo Semaphore.
     confidence: hasLock ? 'confirmed' : 'inferred',
     madeBy: 'kazoo Semaphore',
     limit: Number.isInteger(limit) ? limit : null,
@@ -279,12 +284,13 @@ function recognizeDubboInterface({ path, children, beside }: RecipeParentNode): 
 }
 
 /**
- * Recognizes the instances of a service. Their names may be sequential, so only their znode data distinguishes them
- * from lock contenders.
+ * Recognizes a service whose instances are registered as child znodes. Instances may have sequential names, like the
+ * contenders for a lock, so only their data identifies them.
  */
 function recognizeService({ path, children }: RecipeParentNode): RecognizedRecipe | null {
   const instance = children.map(parseServiceInstance).find((each) => each !== null);
-  // Dubbo uses the same name format for consumers and rules as for providers.
+  // Dubbo's consumers and routing rules have names in the same format as its providers, but they are not service
+  // instances.
   if (instance?.madeBy === 'Dubbo' && /\/(?:consumers|routers|configurators)$/.test(path)) return null;
   return instance == null
     ? null

@@ -70,8 +70,8 @@ function isUp(attributes: DiscoveredServiceInstance['says']): boolean {
 }
 
 /**
- * Parses custom JSON. Znodes with a known recipe name are excluded, because a lock contender may also store its
- * address.
+ * Parses a service instance from application-specific JSON that has a host and a port. Returns null if the znode's name
+ * belongs to a known recipe, because a client that waits for a lock may also store its address.
  */
 function parseGenericInstance(
   name: string,
@@ -79,8 +79,8 @@ function parseGenericInstance(
 ): DiscoveredServiceInstance | null {
   if (typeof host !== 'string' || !Number.isInteger(port) || (parseRecipeNodeName(name)?.row ?? null) !== null)
     return null;
-  // `jmx_port` identifies a Kafka broker. That is a cluster member and not a service, and its `version` field refers to
-  // the JSON format.
+  // A znode with `jmx_port` describes a Kafka broker, which is a cluster member and not a service instance. Its
+  // `version` field is the version of the JSON format, not of a service.
   if ('jmx_port' in payload) return null;
   return {
     madeBy: null,

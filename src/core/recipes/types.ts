@@ -3,7 +3,7 @@
 import type { Confidence } from '../model/confidence.ts';
 import type { Stat } from '../model/stat.ts';
 
-/** A child of a recipe's parent znode. An absent field has not been read. */
+/** A child of a recipe's parent znode. If `stat` or `value` is absent, it has not been read from the server. */
 export interface RecipeChildNode {
   readonly name: string;
   readonly stat?: Stat | undefined;
@@ -22,7 +22,7 @@ export interface RecipeParentNode {
    * The children of related znodes, keyed by the suffix that is appended to `path`, such as `/leases` or `-__lock__`.
    */
   readonly beside?: Readonly<Record<string, readonly RecipeChildNode[]>>;
-  /** The keys of `beside` whose znodes do not exist or could not be read. */
+  /** The path suffixes (keys of `beside`) for which the related znode does not exist or could not be read. */
   readonly missing?: readonly string[];
 }
 
@@ -74,14 +74,19 @@ export interface RecognizedRecipe {
   readonly limit: number | null;
   /** Whether there are several holders because clients of different libraries ignore each other's znodes. */
   readonly rivals: boolean;
-  /** Whether the recipe's znodes should be ephemeral. If so, a persistent one is a leftover. */
+  /**
+   * Whether this recipe normally uses ephemeral znodes. If so, any persistent znode in the recipe is a stale leftover.
+   */
   readonly ephemeral: boolean;
   /**
-   * The expiry time as Unix time in milliseconds, which is independent of any session. Null if the recipe does not
-   * expire.
+   * The time at which the recipe expires, as Unix time in milliseconds. This expiry does not depend on any ZooKeeper
+   * session. Null if the recipe has no expiry time.
    */
   readonly untilMs: number | null;
-  /** The keys of `RecipeParentNode.beside` that the caller must still read to get a complete result. */
+  /**
+   * The related znodes that the caller must still read to get a complete result. Each is given as a path suffix, such
+   * as `/leases` (see `RecipeParentNode.beside`).
+   */
   readonly wants: readonly string[];
 }
 

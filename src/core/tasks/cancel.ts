@@ -13,7 +13,7 @@ export interface CancelSource {
 /**
  * Creates a cancel signal and the function that aborts it, like AbortController.
  *
- * @param parent A signal that also cancels the new source. Call `release` to detach from it.
+ * @param parent If this signal is aborted, the new signal is aborted too. Call `release` to stop listening to `parent`.
  */
 export function createCancelSource(parent?: CancelSignal): CancelSource & { readonly release: () => void } {
   let isAborted = false;
@@ -41,7 +41,8 @@ export function createCancelSource(parent?: CancelSignal): CancelSource & { read
     listeners = [];
     for (const listener of pending) listener();
   };
-  // The parent may live much longer than this source, so the creator must call `release` when its work is done.
+  // The parent signal may live much longer than this one. To avoid a listener leak, the caller must call `release` when
+  // its work is done.
   const release = onCancel(parent, () => cancel(parent?.reason));
   return { signal, cancel, release };
 }

@@ -1,6 +1,6 @@
 /**
- * The public types of the job engine: job specifications, progress and results. The caller (the app's transfer service
- * or the CLI) provides sessions, files and logs.
+ * The public types of the engine that runs transfer jobs, such as export, import and copy: job specifications, progress
+ * and results. The caller provides the sessions, files and logs. The caller is the app's transfer service or the CLI.
  */
 
 import type { Clock } from '../base/clock.ts';
@@ -20,8 +20,8 @@ export interface LiveSubtreeRef {
   /** The absolute path of the subtree, without the chroot. */
   readonly path: string;
   /**
-   * Identifies container and TTL znodes, which the protocol reports as persistent (DataNode.copyStat hides their
-   * owner).
+   * Tells which znodes are container or TTL znodes. The client protocol reports both as persistent, because
+   * DataNode.copyStat hides their ephemeralOwner.
    */
   readonly kinds?: NodeKindResolver | null;
 }
@@ -52,14 +52,15 @@ export interface NodeSelection {
   readonly path: string;
   readonly below: boolean;
   /**
-   * If true, the znode is selected only as an ancestor of another. It is created if it is missing, and never modified.
+   * If true, the znode is included only because it is an ancestor of a selected znode. The job creates it if it is
+   * missing, but never modifies it.
    */
   readonly ifMissing?: boolean | undefined;
 }
 
 /**
- * An alternative export format. `zkui` is zkui's editable text format. The default is the lossless format in
- * docs/export-format.md.
+ * An export format other than the default. `zkui` is the editable text format of the zkui tool. The default is the
+ * lossless format that docs/export-format.md describes.
  */
 export type ExportFormat = 'zkui';
 
@@ -75,7 +76,10 @@ export type JobSpec =
        */
       readonly only?: readonly NodeSelection[] | null | undefined;
     }
-  /** Writes a source to a target. Import, copy, partial restore and applying selected differences all use this kind. */
+  /**
+   * Writes a source subtree to a target subtree. This job kind is used to import, to copy, to restore part of a tree,
+   * and to apply selected differences.
+   */
   | {
       readonly kind: 'write';
       readonly from: SubtreeRef;
@@ -99,7 +103,10 @@ export type JobSpec =
       readonly at: LiveSubtreeRef;
       readonly acl: readonly Acl[];
       readonly mode: 'replace' | 'add' | 'remove';
-      /** The current ACLs that the user approved. A znode with any other ACL is skipped with reason `aclChanged`. */
+      /**
+       * The existing ACLs that the user agreed to change. A znode with any other ACL is skipped, with the reason
+       * `aclChanged`.
+       */
       readonly onlyIfAcl?: readonly (readonly Acl[])[] | undefined;
       /** Absolute paths that are left unchanged, each with its descendants. */
       readonly excludePaths?: readonly string[] | undefined;
@@ -110,8 +117,8 @@ export interface JobOptions {
   /** If true, nothing is written to any ensemble or file. The reported items show what would happen. */
   readonly dryRun: boolean;
   /**
-   * Whether to include ephemeral znodes. They are never written to an ensemble, because they would belong to the job's
-   * session. The default is false.
+   * Whether the job includes ephemeral znodes. The default is false. Even if this is true, the job never creates them
+   * in an ensemble, because they would belong to the job's own session.
    */
   readonly ephemerals: boolean;
   /** Whether ACLs are read, written and compared. */
@@ -186,7 +193,7 @@ export interface JobProgress {
    * included in `counts.leave`.
    */
   readonly leftOut: Readonly<Record<string, number>>;
-  /** The rate over the last few seconds. */
+  /** The number of znodes processed per second, averaged over the last few seconds. */
   readonly nodesPerSecond: number;
   readonly remainingMs: number | null;
   readonly elapsedMs: number;
@@ -195,21 +202,21 @@ export interface JobProgress {
   /** The moving average of the servers' response time. Null before the first response. */
   readonly latencyMs: number | null;
   readonly sessionsLost: number;
-  /** The relative path of the current znode. */
+  /** The path of the znode that is being processed, relative to the job's root. */
   readonly at: string | null;
 }
 
 /**
  * A notice that the user should see although nothing failed.
  * - secrets: the export contains data that looks like secrets.
- * - sequence: sequence counters cannot be copied, so new sequential znodes will sort before the copied ones or clash
- *   with them.
+ * - sequence: a parent's sequence counter cannot be copied. So new sequential znodes in the target will sort before the
+ *   copied ones, or get the same names.
  */
 export interface JobNotice {
   readonly kind: 'secrets' | 'sequence';
   /** The absolute path of the first affected znode. */
   readonly path: string;
-  /** For `secrets`, up to four more affected paths. */
+  /** If `kind` is `secrets`, the paths of up to four more affected znodes. */
   readonly others?: string[];
   /** Set if there are more affected znodes than are listed. */
   readonly more?: true;
@@ -234,8 +241,8 @@ export interface BeforeImage {
   /** The absolute path, without the chroot. */
   readonly path: string;
   /**
-   * The write that the job makes. For `create`, the znode did not exist before. Its image is saved after the write,
-   * with the new Stat and no data.
+   * The write that the job makes. For `create`, there is no previous state. The record is then saved after the write,
+   * and holds the new Stat and no data.
    */
   readonly action: 'delete' | 'setData' | 'setAcl' | 'create';
   /** The previous znode data. It is null for a job that only sets ACLs, because such a job does not read data. */
@@ -246,22 +253,29 @@ export interface BeforeImage {
   readonly kind: NodeKind;
   readonly ttlMs: bigint | null;
   /**
-   * The previous Stat. Undo requires the znode to still have this czxid. If the `after` hash is unknown, undo also
-   * requires the version to be exactly one higher.
+   * The Stat before the write. Undo proceeds only if the znode still has this czxid. If the `after` hash is unknown,
+   * the znode's version must also be exactly one higher than in this Stat.
    */
   readonly stat: Stat;
   /** The hash of the data or ACL that the job writes. Null or absent if it is unknown. */
   readonly after?: string | null;
   /**
-   * Set if this image replaces an earlier image of the same znode, because another client changed the znode in between.
+   * Set if this record replaces an earlier before-image of the same znode. That happens if another client changed the
+   * znode after the earlier one was saved.
    */
   readonly again?: true | undefined;
 }
 
-/** Stores before-images. `save` resolves when they are durable, and only then does the job modify the znode. */
+/**
+ * Stores before-images, which are the states of znodes before a job changes them. The promise from `save` resolves when
+ * they are on disk. The job modifies the znodes only after that.
+ */
 export interface BeforeImageSink {
   save(images: readonly BeforeImage[]): Promise<void>;
-  /** Reports that the write for which an image was saved certainly did not happen. */
+  /**
+   * Called if a before-image was saved, but the job now knows that the write did not happen. The image is then not
+   * needed for undo.
+   */
   discard?(path: string, action: BeforeImage['action']): void;
 }
 
@@ -270,7 +284,7 @@ export interface JobDeps {
   readonly tools: TransferPlatformUtils;
   /** The log from which the job can be resumed. Null means that it cannot be resumed after a crash. */
   readonly log: AppendOnlyLog | null;
-  /** Receives before-images for undo. Null disables undo. */
+  /** Stores the previous state of each znode that the job changes, for undo. Null disables undo. */
   readonly before: BeforeImageSink | null;
   /**
    * Receives the per-znode results in batches. Unchanged znodes are reported only in a dry run or a comparison. A

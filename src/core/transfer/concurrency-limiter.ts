@@ -1,34 +1,46 @@
 /**
- * Limits the number of requests in flight (the window) with the TCP Vegas algorithm. The window grows while the server
- * replies at its best latency, and shrinks when requests start to queue on the server. A short server queue protects
- * other clients, whose requests wait in it too.
+ * Limits the number of requests in flight, using the TCP Vegas algorithm. The limit is called the window. It grows
+ * while the server replies with its lowest latency, and shrinks when requests start to queue on the server. Other
+ * clients' requests wait in the same queue, so keeping it short protects them.
  *
- * The queue length is estimated as the requests in flight times the fraction of the latency spent waiting.
+ * The queue length is estimated as: requests in flight × (waiting time / total latency).
  */
 
 import type { Clock } from '../base/clock.ts';
 
-/** The class of a request. Latency is tracked separately for each class. */
+/** The category of a request. Latency is measured separately for each category. */
 export type RequestLatencyClass = 'read' | 'bulk' | 'write';
 
 const MIN_WINDOW = 4;
 const INITIAL_WINDOW = 32;
 export const MAX_REQUEST_WINDOW = 128;
-/** The window grows while the estimated server queue is below QUEUE_LOW, and shrinks when it is above QUEUE_HIGH. */
+/**
+ * Thresholds for the estimated number of requests that are queued on the server. The concurrency limit grows below
+ * QUEUE_LOW, and shrinks above QUEUE_HIGH.
+ */
 const QUEUE_LOW = 24;
 const QUEUE_HIGH = 96;
-/** How long a minimum latency stays valid. It must expire, because servers and network routes change. */
+/**
+ * How long the lowest measured latency is used as the baseline. The baseline must expire, because the server or the
+ * network route may change.
+ */
 const MIN_LATENCY_LIFETIME_MS = 10_000;
 /** The weight of a new sample in the moving average. */
 const EWMA_WEIGHT = 0.05;
-/** The extra latency that does not count as queueing. It allows for clock resolution and garbage collection. */
+/**
+ * Latency up to this much above the baseline is treated as noise, and not as queueing on the server. Such noise comes
+ * from clock resolution and garbage collection.
+ */
 const NOISE_MS = 1;
-/** The minimum time between two reductions of the window. */
+/** The minimum time between two reductions of the limit on concurrent requests. */
 const MIN_SHRINK_INTERVAL_MS = 100;
 
 interface LatencyStats {
   bestMs: number;
-  /** The minimum latency of the previous period, so that a new period does not start without a baseline. */
+  /**
+   * The lowest latency in the previous period of MIN_LATENCY_LIFETIME_MS. It provides a baseline at the start of the
+   * next period.
+   */
   previousBestMs: number;
   bestSinceMs: number;
   averageMs: number;
@@ -61,7 +73,10 @@ export class AdaptiveConcurrencyLimiter {
     return this.#inFlight < this.window;
   }
 
-  /** Caps the window, however fast the server is. Null restores the default maximum. */
+  /**
+   * Sets an upper limit on the number of requests in flight, which applies even if the server is fast. Null restores
+   * the default limit.
+   */
   setMaxWindow(requestsMax: number | null): void {
     this.#maxWindow = Math.max(1, Math.min(requestsMax ?? MAX_REQUEST_WINDOW, MAX_REQUEST_WINDOW));
   }
@@ -105,7 +120,10 @@ export class AdaptiveConcurrencyLimiter {
     return (this.#latencies.read ?? this.#latencies.write)?.averageMs ?? null;
   }
 
-  /** Resolves when the window has room. The caller must check `hasRoom` again before it sends. */
+  /**
+   * Resolves when fewer requests are in flight than the limit allows. Another caller may use the free capacity first,
+   * so check `hasRoom` again before sending.
+   */
   async waitForRoom(): Promise<void> {
     while (!this.hasRoom) await new Promise<void>((resolve) => this.#waiting.push(resolve));
   }

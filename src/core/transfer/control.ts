@@ -1,6 +1,7 @@
 /**
- * Lets the user pause, cancel and rate-limit a running job. Before each step, the job asks how many znodes it may
- * process. Each permit is counted once, and every change of state wakes the waiting callers.
+ * Lets the user pause, cancel and rate-limit a running job. Before each step, the job asks for permission to process
+ * some znodes, and waits if none is given. Each permitted znode counts once against the rate limit. Every change of
+ * state wakes the waiting callers.
  */
 
 import type { CancelTimer, Clock } from '../base/clock.ts';
@@ -9,8 +10,8 @@ import { CancelledError } from '../model/errors.ts';
 import { createCancelSource } from '../tasks/cancel.ts';
 
 /**
- * The size of the rate limiter's token bucket, as a duration at the configured rate. It keeps a low rate smooth, and
- * avoids a timer for each znode at a high rate.
+ * The rate limiter's token bucket holds the tokens for this many milliseconds. The value is small enough to keep a low
+ * rate smooth. It is also large enough that a high rate does not need a timer for each znode.
  */
 const BURST_WINDOW_MS = 250;
 
@@ -20,7 +21,10 @@ export class JobController {
   readonly #cancel = createCancelSource();
   #paused = false;
   #perSecondMax: number | null;
-  /** The number of znodes that may be processed now. It is negative if more were taken than were available. */
+  /**
+   * The tokens in the rate limiter's bucket. Each allows one znode to be processed. The number is negative if the job
+   * has used more tokens than were available.
+   */
   #tokens = 0;
   #filledAtMs: number;
   #waiting: (() => void)[] = [];

@@ -26,8 +26,8 @@ export interface JobSessionProvider {
   /** The name for messages and export files: the connect string, without credentials. */
   readonly name: string;
   /**
-   * Identifies the network in which the host names resolve, if it is not this machine's. Two Kubernetes clusters may
-   * each have a `zookeeper:2181`.
+   * Identifies the remote network in which the host names are resolved. It is undefined for this machine's network.
+   * Host names alone do not identify an ensemble: two Kubernetes clusters may each have a `zookeeper:2181`.
    */
   readonly network?: string | undefined;
   /** Returns a session, which may still be connecting. It is called again after the previous session has expired. */
@@ -40,7 +40,10 @@ export interface JobSessionProvider {
   readonly singleReads?: boolean;
   /** The identities that the session certainly has, excluding world:anyone. */
   readonly identities: readonly Id[];
-  /** Set if the source is not a live ensemble, but a tree rebuilt as of this time. */
+  /**
+   * Set only if the znodes come from a tree that was reconstructed for a point in time, instead of from a live
+   * ensemble. The value is that point in time.
+   */
   readonly asOfMs?: number;
 }
 
@@ -48,8 +51,8 @@ export interface JobSessionProvider {
 export const DEFAULT_RECONNECT_TIMEOUT_MS = 60_000;
 const RETRY_DELAY_MS = 200;
 /**
- * The maximum number of attempts for one read. If it loses the connection this many times, the read itself is probably
- * the cause.
+ * The maximum number of attempts for one read request. If the connection is lost in every attempt, the request itself
+ * is probably the cause.
  */
 const MAX_ATTEMPTS = 8;
 
@@ -84,7 +87,7 @@ export class TransferEndpoint {
     this.#onWaiting = options.onWaiting ?? (() => undefined);
   }
 
-  /** The maximum size of a request that every server accepts. */
+  /** The size limit for one request, in bytes. Every server of the ensemble accepts a request of this size. */
   get requestBytesMax(): number {
     return this.source.requestBytesMax;
   }
@@ -126,8 +129,8 @@ export class TransferEndpoint {
   }
 
   /**
-   * Sends an idempotent request, and retries it after transient errors. After MAX_ATTEMPTS, the last transient error is
-   * thrown. All other errors of the request and of `client` are thrown immediately.
+   * Sends an idempotent request, and retries it after a transient error. After MAX_ATTEMPTS attempts, the last
+   * transient error is thrown. Any other error, whether from the request or from connecting, is thrown immediately.
    */
   async read<T>(kind: RequestLatencyClass, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
     for (let attempt = 1; ; attempt++) {
@@ -150,7 +153,8 @@ export class TransferEndpoint {
   }
 
   /**
-   * Sends a request without waiting for a connection, so that requests are sent in call order.
+   * Sends a request immediately, and fails if there is no connection. Because this method never waits for a connection,
+   * requests are sent in the order of the calls.
    *
    * @throws ConnectionLostError with `retrySafe` set if there is no connection.
    */
@@ -166,13 +170,13 @@ export class TransferEndpoint {
   }
 
   /**
-   * Returns a zxid that covers every write that any client completed before this call.
+   * Returns a zxid that is at least as high as the zxid of every write that any client completed before this call.
    *
-   * @param path The path for `sync`. It does not need to exist.
+   * @param path The path to send in the `sync` request. The znode does not need to exist.
    */
   async getSyncedZxid(path: string): Promise<bigint> {
     return this.read('write', async (client) => {
-      // A read-only server rejects `sync`, so its own last zxid is the best available.
+      // A read-only server rejects `sync`. Send a read instead, and return the last zxid that this server reports.
       if (client.state === 'connectedReadOnly') {
         await znodeExists(client, path);
         return client.lastZxid;
@@ -238,7 +242,8 @@ export class TransferEndpoint {
           if (error instanceof CancelledError && this.signal.aborted) throw error;
           if (error instanceof AuthFailedError || this.#client?.state === 'authFailed') throw error;
           if (!(error instanceof ZooError)) throw error;
-          // If the provider refused to open a session, report its error. If a session has merely ended, replace it.
+          // If the session provider refused to open a session, throw its error. If an existing session has ended, wait
+          // and then open a new one.
           if (error.kind === 'usage' && this.#client === null) throw error;
           lastFailure = error.message;
           await cancellableSleep(this.clock, RETRY_DELAY_MS, this.signal);
@@ -268,7 +273,8 @@ export class TransferEndpoint {
 }
 
 /**
- * Whether the connection or the session failed. The outcome of the request is unknown unless the error is `retrySafe`.
+ * Returns whether an error means that the connection or the session failed. The server may or may not have executed the
+ * request, unless the error has `retrySafe` set.
  */
 export function isConnectionFailure(error: unknown): error is ZooError {
   return error instanceof ZooError && error.kind === 'weather';

@@ -1,4 +1,4 @@
-/** Hashes data and ACLs, so that undo can check later whether a znode still has what a job wrote. */
+/** Hashes znode data and ACLs. Before an undo, the hashes show whether a znode is still as the job wrote it. */
 
 import type { Acl } from '../model/acl.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
@@ -11,8 +11,8 @@ export function hashNodeData(tools: TransferPlatformUtils, data: Uint8Array | nu
 }
 
 /**
- * Returns the hash of an ACL. An ACL with `auth` entries is returned as text instead, because the server replaces those
- * entries and undo has to match them individually.
+ * Returns the hash of an ACL. An ACL with `auth` entries is returned as plain text instead. The server replaces `auth`
+ * entries with the session's identities, so a hash would never match, and undo must compare the entries one by one.
  */
 export function hashAcl(tools: TransferPlatformUtils, acl: readonly Acl[]): string {
   const text = JSON.stringify(dedupeAclEntries(acl).map(({ perms, id }) => [perms, id.scheme, id.id]));

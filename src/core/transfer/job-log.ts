@@ -1,7 +1,7 @@
 /**
- * The log from which a job resumes after a crash. It records the job's identity, its progress, the writes that it is
- * about to make, and the skipped znodes. A checkpoint covers only completed work, and the log does not grow with the
- * size of the subtree.
+ * The log from which a job resumes after a crash. The log records the job's identity, checkpoints of its progress, the
+ * writes that the job is about to make, and the skipped znodes. A checkpoint includes only completed work. The size of
+ * the log does not depend on the size of the subtree.
  */
 
 import { UsageError } from '../model/errors.ts';
@@ -18,8 +18,8 @@ const LOG_VERSION = 1;
 const COMPACTION_THRESHOLD_BYTES = 4 * 1024 * 1024;
 
 /**
- * An action on a znode that must wait until all its descendants are processed. `depth` is the znode's depth below the
- * job's root.
+ * An action on a znode that is postponed until all descendants of the znode have been processed. `depth` is the znode's
+ * depth below the job's root.
  */
 export interface DeferredNodeAction {
   readonly depth: number;
@@ -31,9 +31,9 @@ export interface DeferredNodeAction {
   readonly czxid: string;
   /** The ACL to set, for `setAcl`. */
   readonly acl: NodeRecord['acl'];
-  /** Whether the znode has already been counted in the job's report, so that this action must not count it again. */
+  /** Whether the job's report already counts this znode. If so, this action must not count the znode again. */
   readonly second: boolean;
-  /** Whether a descendant was skipped, so that the znode cannot be removed. */
+  /** Whether a descendant was skipped. If so, the znode still has children and cannot be removed. */
   readonly blocked: boolean;
 }
 
@@ -48,7 +48,7 @@ export interface JobCheckpoint extends JobReportState {
   readonly bytes: number;
   readonly zxidBefore: string | null;
   readonly postponed: readonly DeferredNodeAction[];
-  /** For an export, the length of the file content that is complete up to `at`. */
+  /** For an export, the number of bytes of the output file that were completely written at this checkpoint. */
   readonly fileBytes: number | null;
 }
 
@@ -90,7 +90,7 @@ export class JobResumeLog {
 
   /**
    * @param log The log file, or null to disable logging.
-   * @param fingerprint A text that is equal for identical jobs.
+   * @param fingerprint A string that identifies the job. Identical jobs have the same fingerprint.
    */
   constructor(log: AppendOnlyLog | null, fingerprint: string) {
     this.#log = log;
@@ -127,8 +127,9 @@ export class JobResumeLog {
   }
 
   /**
-   * Whether the only change to a znode is this job's own logged write. Such a write raises each version by at most one
-   * and results in the desired state. Any other change must come from another client.
+   * Returns whether this job's own logged write explains all changes to a znode. That write increases the data version
+   * and the ACL version by at most one each, and leaves the znode in the desired state. Any other change must come from
+   * another client.
    */
   isOwnChange(path: string, current: NodeRecord, desired: NodeRecord): boolean {
     const intent = this.#intents.get(path);
@@ -141,7 +142,8 @@ export class JobResumeLog {
     if (data > 1 || acl > 1 || (data === 1 && !isSameNodeData(current.data, desired.data))) return false;
     if (acl !== 1) return true;
     if (current.acl === null || desired.acl === null) return false;
-    // A temporary ACL starts with the desired entries (see buildInterimAcl), so also compare only that prefix.
+    // The znode may still have a temporary ACL, which consists of the desired entries followed by extra ones (see
+    // buildInterimAcl). In that case, compare only the first entries with the desired ACL.
     const start = { ...current, acl: current.acl.slice(0, desired.acl.length) };
     return (
       matchesWrittenAcl(current, desired.acl) || (intent.interim === true && matchesWrittenAcl(start, desired.acl))
@@ -160,9 +162,10 @@ export class JobResumeLog {
   }
 
   /**
-   * Schedules a checkpoint. If several are scheduled during one write, only the last is written.
+   * Schedules a checkpoint to be written to the log. If several checkpoints are scheduled while the log is busy, only
+   * the newest is written.
    *
-   * @param items The results to log for the znodes since the previous checkpoint.
+   * @param items The results of the znodes that were processed since the previous checkpoint.
    */
   checkpoint(checkpoint: JobCheckpoint, items: readonly JobNodeResult[]): void {
     if (this.#log === null) return;
@@ -198,8 +201,8 @@ export class JobResumeLog {
   }
 
   /**
-   * Makes a checkpoint current and drops the write intents that it covers. Only intents after the checkpoint are needed
-   * to resume.
+   * Makes the given checkpoint the current one. The planned writes (intents) up to that checkpoint are discarded,
+   * because a resumed job needs only the later ones.
    */
   #applyCheckpoint(checkpoint: JobCheckpoint, items: readonly JobNodeResult[]): void {
     this.#checkpoint = checkpoint;
@@ -255,7 +258,7 @@ function parseLine(text: string): LogLine {
     const value: unknown = JSON.parse(text);
     if (typeof value === 'object' && value !== null) return value as LogLine;
   } catch {
-    // The error is thrown below.
+    // The line is not valid JSON. Fall through to the UsageError below.
   }
   throw new UsageError('LogMismatch', 'the log of the interrupted job cannot be read');
 }

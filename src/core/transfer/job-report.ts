@@ -1,6 +1,6 @@
 /**
- * Counts the result of each znode in a job, and emits the results in batches. Results that were skipped, failed or have
- * a reason are also saved for the job's log.
+ * Collects a job's result for each znode, counts the results, and emits them in batches. If a znode was skipped,
+ * failed, or has a `reason`, its result is also saved for the job's log.
  */
 
 import { JOB_WARNING_KINDS, type JobWarning, type JobWarningKind } from '../model/job-warnings.ts';
@@ -59,7 +59,7 @@ export class JobReport {
     }
   }
 
-  /** Counts a znode without emitting a result. */
+  /** Adds a znode to the counts, but does not report an individual result for it. */
   count(action: JobNodeAction, leftOut: string | null = null): void {
     this.#counts[action]++;
     if (leftOut !== null) this.#leftOut[leftOut] = (this.#leftOut[leftOut] ?? 0) + 1;

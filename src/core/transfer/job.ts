@@ -91,7 +91,7 @@ class EngineJob implements JobHandle {
   }
 }
 
-/** These errors would occur again on a second attempt, so the job cannot be resumed. */
+/** The error codes after which a job cannot be resumed, because the same error would occur again. */
 const NON_RESUMABLE_CODES = new Set([
   'SystemPath',
   'RootRefused',
@@ -120,7 +120,10 @@ function runJobSpec(run: JobRunContext, spec: JobSpec, from: JobCheckpoint | nul
   }
 }
 
-/** Returns a text that is equal for identical jobs. It prevents a job from resuming another job's log. */
+/**
+ * Returns a string that identifies a job by its settings. An interrupted job is resumed from its log only if this
+ * string matches, so a job never resumes from the log of a different job.
+ */
 function computeFingerprint(spec: JobSpec, acl: boolean, ephemerals: boolean): string {
   const options = { acl, ephemerals };
   switch (spec.kind) {

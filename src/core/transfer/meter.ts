@@ -32,7 +32,7 @@ export class JobProgressMeter {
     return this.#clock.monotonicMs() - this.#startMs;
   }
 
-  /** Resets the count, because each phase goes through the znodes again. */
+  /** Starts a new phase of the job. The znode count is reset, because each phase processes all znodes again. */
   begin(nodesTotal: number | null, nodes = 0): void {
     this.nodes = nodes;
     this.nodesTotal = nodesTotal;

@@ -1,6 +1,6 @@
 /**
- * Collects the notices of a job: things that the user should know although nothing failed. A notice lists the first
- * affected znode, or the first five for secrets.
+ * Collects the notices of a job. A notice tells the user about something important that is not a failure. It names the
+ * first affected znode, except that the notice about secrets names the first five.
  */
 
 import { decodeUtf8 } from '../base/utf8.ts';
@@ -30,12 +30,15 @@ interface NewParent {
 
 export class JobNoticeCollector {
   /**
-   * The paths of znodes that seem to contain secrets. One more path is kept than a notice lists, to detect that the
-   * list is incomplete.
+   * The paths of znodes that seem to contain secrets. A warning lists at most MAX_LISTED_SECRETS paths. One extra path
+   * is stored here, to detect that there are more.
    */
   readonly #secrets: string[] = [];
   #sequence: string | null = null;
-  /** The stack of created znodes that may still get children, from the topmost to the most recently created. */
+  /**
+   * The created znodes on the current path of the traversal, starting with the one closest to the root. These are the
+   * znodes that may still get children.
+   */
   readonly #parents: NewParent[] = [];
 
   /**
@@ -78,9 +81,10 @@ export class JobNoticeCollector {
   }
 
   /**
-   * Checks and removes the parents that will get no more children.
+   * Removes from `#parents` the znodes that the walk has left. If such a znode has a child whose sequence number the
+   * server would assign again, a notice is recorded.
    *
-   * @param currentPath The path that the walk has reached, or null to close all parents.
+   * @param currentPath The path that the walk has reached, or null to remove all entries.
    */
   #closeParents(currentPath: string | null): void {
     for (

@@ -48,11 +48,11 @@ export const getPathWithChroot = ({ client, path }: SubtreeLocation): string =>
   path === '/' ? (client.chroot === '' ? '/' : client.chroot) : `${client.chroot}${path}`;
 
 /**
- * Explains why a subtree cannot be copied or moved to a target in the same ensemble. With an overlap, the walk would
- * read its own writes, and a move would delete its own copy.
+ * Checks whether the source and the destination of a copy or move overlap in the same ensemble. If they did, the job
+ * would read the znodes that it has just written, and a move would delete its own result.
  *
- * @param removes Whether the job deletes znodes. If so, the source must not be inside the target either.
- * @returns Null if the subtrees do not overlap.
+ * @param removes Whether the job deletes znodes. If so, the source must not be inside the destination either.
+ * @returns A description of the overlap, or null if there is none.
  */
 export function describeSubtreeOverlap(from: SubtreeLocation, to: SubtreeLocation, removes: boolean): string | null {
   const source = getPathWithChroot(from);

@@ -52,7 +52,8 @@ export interface ExportOutput {
    */
   readPartial(): AsyncIterable<Uint8Array>;
   /**
-   * Starts writing after the first `bytes` uncompressed bytes of the earlier output. 0 starts from scratch.
+   * Prepares the file for writing. The first `bytes` uncompressed bytes from an interrupted run are kept, and new
+   * output follows them. Pass 0 to start from scratch.
    *
    * @throws UsageError FileFailed if the file cannot be written.
    */
@@ -76,8 +77,8 @@ export interface ExportOutput {
    */
   finish(): Promise<void>;
   /**
-   * Closes the file so that the export can be resumed later. An export that failed at its start leaves no file. Never
-   * rejects.
+   * Closes the unfinished file, so that the export can be resumed later. If the export failed right at its start, no
+   * file is left behind. The returned promise never rejects.
    */
   close(): Promise<void>;
 }

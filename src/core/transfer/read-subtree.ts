@@ -18,18 +18,22 @@ export interface SubtreeReadOptions {
   readonly data: boolean;
   readonly acl: boolean;
   readonly ephemerals: boolean;
-  /** Whether the subtree's root must exist and be readable. With `unread`, it must exist but may be unreadable. */
+  /** If true, the subtree's root must exist and be readable. If 'unread', the root must exist but may be unreadable. */
   readonly needsRoot: boolean | 'unread';
   /** Znodes modified after this zxid are marked as changed. The default is the current last zxid. */
   readonly since?: bigint | null;
-  /** See LiveWalkOptions.within. It is ignored for a file, which is always read completely. */
+  /**
+   * Restricts which znodes are read; see `LiveWalkOptions.within`. This option is ignored for a file, which is always
+   * read completely.
+   */
   readonly within?: ((relative: string) => boolean) | null;
 }
 
 /**
- * Connects to a live subtree, or validates a whole file. Also throws the errors of `TransferEndpoint.prepare`.
+ * Prepares a subtree for reading. For a live subtree it connects to the ensemble. For an export file it validates the
+ * whole file.
  *
- * @throws UsageError BadExport, FileFailed or NotInFile.
+ * @throws UsageError BadExport, FileFailed or NotInFile, and the errors of `TransferEndpoint.prepare`.
  */
 export function openSubtree(
   run: JobRunContext,
@@ -86,8 +90,8 @@ async function openFile(run: JobRunContext, subtree: FileSubtreeRef): Promise<Op
 }
 
 /**
- * Yields the entries of the subtree `below`, with paths relative to it. If `after` is given, the stream starts after
- * that path.
+ * Yields the entries in the subtree whose root is the path `below`. Their paths are made relative to that root. If
+ * `after` is given, the stream starts after that path.
  */
 export async function* extractSubtreeEntries(
   batches: AsyncIterable<readonly NodeStreamEntry[]>,
@@ -122,8 +126,8 @@ export async function* filterSelectedEntries(
   const shouldVisit = createSelectionWalkFilter(selection);
   const implied = new Set(selection.filter(({ ifMissing }) => ifMissing).map(({ path }) => path));
   for await (const batch of batches) {
-    // Keep a skipped entry that is an ancestor of selected znodes. Otherwise those znodes would appear to be missing,
-    // not skipped.
+    // Keep the entry for a skipped znode if it is an ancestor of selected znodes. Without that entry, the selected
+    // znodes would be reported as missing instead of skipped.
     const out = batch.filter(
       (entry) => isSelected(entry.path) || (isSkippedEntry(entry) && shouldVisit?.(entry.path) === true),
     );

@@ -21,15 +21,18 @@ export interface NodeRecord extends NodeKindInfo {
   readonly data: Uint8Array | null;
   /** The znode's ACL, or null if it is unknown. */
   readonly acl: readonly Acl[] | null;
-  /** Whether the server masked digest ids because the session lacks ADMIN. Writing such an ACL would lock users out. */
+  /**
+   * Whether the server hid the password hashes in the ACL, because the session lacks ADMIN permission. Writing a masked
+   * ACL back would lock the users out.
+   */
   readonly aclMasked: boolean;
   /** The znode's stat, or null if the source has none, as in exports from other tools. */
   readonly stat: Stat | null;
   /** Whether the znode changed while it was being read. */
   readonly changed: boolean;
   /**
-   * Set if the source contains only descendants of this znode. The znode is created empty if the target lacks it. An
-   * existing one is left unchanged and compares as equal.
+   * Set if the source does not contain this znode itself, but only its descendants. If the target lacks the znode, it
+   * is created empty. If the target has it, it stays unchanged and counts as equal in a comparison.
    */
   readonly implied?: true;
   /**
@@ -39,7 +42,10 @@ export interface NodeRecord extends NodeKindInfo {
   readonly defaultAcl?: true;
 }
 
-/** Whether the znode is ephemeral, which is the only kind that a Stat reveals. */
+/**
+ * Returns whether the znode is ephemeral. A Stat shows only this distinction, and not whether a znode is a container or
+ * has a TTL.
+ */
 export function isEphemeralKind({ kind }: NodeKindInfo): boolean {
   return kind === 'ephemeral';
 }
@@ -48,10 +54,10 @@ export function isEphemeralKind({ kind }: NodeKindInfo): boolean {
 export type NodeDifference = 'data' | 'acl' | 'kind';
 
 /**
- * Returns the aspects in which two znodes differ. Unknown ACLs are not compared, and masked ACLs are compared without
- * their hashes.
+ * Returns which properties of two znodes differ: data, ACL or kind. An unknown ACL is not compared. If the server has
+ * masked the digest hashes of an ACL, the ACLs are compared without hashes.
  *
- * @param kinds Whether both sides know their znode kinds.
+ * @param kinds Whether both sources can identify container and TTL znodes.
  */
 export function findNodeDifferences(a: NodeRecord, b: NodeRecord, kinds: boolean): NodeDifference[] {
   const out: NodeDifference[] = [];
@@ -79,8 +85,9 @@ export function isSameNodeData(a: Uint8Array | null, b: Uint8Array | null): bool
 }
 
 /**
- * Whether both znodes have null or empty data, and at least one has children. Clients create parents with either value,
- * so the difference is meaningless. A znode without a stat is assumed to have children.
+ * Returns whether both znodes have null or empty data, and at least one has children. Some clients create parent znodes
+ * with null data and others with empty data, so that difference does not matter. A znode without a stat is assumed to
+ * have children.
  */
 export function areBothEmptyParents(
   a: Pick<NodeRecord, 'data' | 'stat'>,
@@ -101,7 +108,10 @@ export function dedupeAclEntries(acl: readonly Acl[]): readonly Acl[] {
   return acl.filter((entry) => !seen.has(key(entry)) && seen.add(key(entry)) !== undefined);
 }
 
-/** Returns the create mode for a znode kind. It is never sequential, because the copied name already has its suffix. */
+/**
+ * Returns the create mode for a znode kind. The mode is never sequential, because the name of a copied sequential znode
+ * already ends in its sequence number.
+ */
 export function toCreateMode(kind: NodeKind): CreateMode {
   if (kind === 'container') return CreateMode.CONTAINER;
   if (kind === 'ttl') return CreateMode.PERSISTENT_WITH_TTL;

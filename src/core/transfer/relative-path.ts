@@ -1,7 +1,7 @@
 /**
- * Defines relative paths and the traversal order that every walk, file and comparison uses: a znode before its
- * descendants, and siblings sorted by the UTF-8 bytes of their names. Names contain no surrogates
- * (PathUtils.validatePath), so comparing code units gives the same order.
+ * Defines relative paths, and the order in which transfers visit, store and compare znodes. A znode comes before its
+ * descendants, and siblings are sorted by the UTF-8 bytes of their names. Names contain no UTF-16 surrogates
+ * (PathUtils.validatePath), so comparing JavaScript's code units gives the same order.
  */
 
 /** The znode names from the root of a transfer down to a znode. Empty for the root itself. */

@@ -122,8 +122,8 @@ export class JobRunContext {
   }
 
   /**
-   * A synchronous fast path for `step`, which saves one `await` per znode. If it returns false, the caller must await
-   * `step`.
+   * Returns whether the job can process the next znode without waiting. If the result is false, the caller must await
+   * `step`. This synchronous check saves one `await` per znode.
    */
   canStepImmediately(): boolean {
     this.log.throwFailure();
@@ -197,10 +197,10 @@ export class JobRunContext {
 }
 
 /**
- * Passes the entries through, and checks the subtree's root.
+ * Yields the entries unchanged, but throws if the root of the subtree cannot be used.
  *
- * @param readable Whether the root must also be readable.
- * @throws KeeperError NoNode if the root is missing, or NoAuth if it must be readable and is not.
+ * @param readable Whether the root must be readable, in addition to existing.
+ * @throws KeeperError NoNode if the root is missing, or NoAuth if `readable` is true and the root is unreadable.
  */
 export async function* requireSubtreeRoot(
   entries: AsyncIterable<readonly NodeStreamEntry[]>,

@@ -1,6 +1,7 @@
 /**
- * Determines whether two connect strings lead to the same ensemble, even if they use different servers or host names.
- * If in doubt, the result is "same ensemble", because moving a subtree onto itself would delete the data.
+ * Determines whether two connect strings lead to the same ensemble, even if they list different servers or host names.
+ * If the check is inconclusive, it reports the same ensemble. That is the safe result, because an undetected move of a
+ * subtree onto itself would delete the data.
  */
 
 import { getStatIfReadable } from '../client/znode-existence.ts';
@@ -10,20 +11,25 @@ import type { LiveSubtreeRef } from './api.ts';
 import { TransferEndpoint } from './endpoint.ts';
 import { getPathWithChroot, type SubtreeLocation } from './path-guards.ts';
 
-/** A subtree together with its endpoint. */
+/** A subtree, together with the connection to its ensemble. */
 export interface SubtreeWithEndpoint {
   readonly endpoint: TransferEndpoint;
   readonly side: LiveSubtreeRef;
 }
 
 /**
- * Connects `from` and checks whether it reaches the same ensemble as `to`.
+ * Connects `from`, and checks whether `from` and `to` lead to the same ensemble.
  *
- * The check reads the zxid of `to`, opens the session of `from` and reads its zxid, and then reads the zxid of `to`
- * again. Opening a session is a transaction, so in a single ensemble these zxids must increase in that order. With
- * localSessionsEnabled it is not a transaction, so the stat of a znode is compared instead.
+ * The check has three steps:
+ * 1. Read the current zxid through `to`.
+ * 2. Open the session of `from`, and read the zxid through it.
+ * 3. Read the zxid through `to` again.
  *
- * Throws the same errors as `TransferEndpoint.prepare`.
+ * Opening a session is a transaction. In a single ensemble, the second zxid is therefore higher than the first, and the
+ * third is at least as high as the second. With localSessionsEnabled, opening a session is not a transaction, so the
+ * stat of a znode is compared instead.
+ *
+ * Throws the same errors as `endpoint.prepare()`.
  *
  * @param from Must not be connected yet, unless it shares the session of `to`.
  */
@@ -35,8 +41,9 @@ export async function isSameEnsemble(from: SubtreeWithEndpoint, to: SubtreeWithE
   const between = await readSyncedZxid(from);
   const after = await readSyncedZxid(to);
   if (between !== before) return before < between && between <= after;
-  // The zxids are equal, either by coincidence or because opening a session is not a transaction here. Open another
-  // session to see if the zxid advances.
+  // The zxids are equal. Either these are two ensembles with the same zxid by coincidence, or this ensemble uses local
+  // sessions, which need no transaction. To tell the cases apart, open another session and check whether the zxid
+  // advances.
   await openTemporarySession(from);
   const now = await readSyncedZxid(from);
   return now === between ? sessionsSeeSameZnode(from, to) : now <= (await readSyncedZxid(to));
@@ -57,7 +64,8 @@ async function sessionsSeeSameZnode(from: SubtreeWithEndpoint, to: SubtreeWithEn
   const [a, b] = await Promise.all([getLocation(from), getLocation(to)]);
   const realA = getPathWithChroot(a);
   const realB = getPathWithChroot(b);
-  // Start with the deeper path, which is the one that can be inside both chroots.
+  // Look for a znode that both sessions can see. Start with the longer of the two paths, because only that path can be
+  // inside both chroots.
   for (let path: string | null = realA.length > realB.length ? realA : realB; path !== null; path = parentPath(path)) {
     if (!isInsideChroot(a, path) || !isInsideChroot(b, path)) return true;
     const [sourceStat, targetStat] = await Promise.all([readStat(from, a, path), readStat(to, b, path)]);

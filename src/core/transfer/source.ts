@@ -1,6 +1,6 @@
 /**
- * Defines the znode streams that transfers read, from any source. A stream is strictly ascending in traversal order,
- * and every znode comes after its parent.
+ * Defines the streams of znodes that a transfer reads, whether from an ensemble or from a file. A stream lists its
+ * znodes in tree traversal order, without duplicates. Every znode comes after its parent.
  */
 
 import type { Stat } from '../model/stat.ts';
@@ -17,7 +17,9 @@ import type { NodeKind, NodeRecord } from './record.ts';
 export const NODE_SKIP_REASONS = ['ephemeral', 'system', 'unreadable', 'vanished'] as const;
 export type NodeSkipReason = (typeof NODE_SKIP_REASONS)[number];
 
-/** A znode that was not read. It takes the position in the stream that its record would have had. */
+/**
+ * A placeholder for a znode that was skipped. It appears in the stream of znodes at the position of the missing record.
+ */
 export interface SkippedNodeEntry {
   readonly path: string;
   readonly left: NodeSkipReason;
@@ -42,8 +44,8 @@ export function isSkippedEntry(entry: NodeStreamEntry): entry is SkippedNodeEntr
 }
 
 /**
- * Replaces null znode data with empty data. A server that does not store null does the same, so the source and the
- * target would otherwise never be equal.
+ * Replaces null znode data with empty data. Some servers cannot store null, and store empty data instead. Without this
+ * replacement, the source and such a target would never compare as equal.
  */
 export async function* replaceNullData(
   batches: AsyncIterable<readonly NodeStreamEntry[]>,
@@ -58,14 +60,15 @@ export async function* replaceNullData(
 /** A source of znodes. Each batch is limited in both its number of znodes and its data size. */
 export interface NodeRecordSource {
   /**
-   * Whether the source distinguishes container and TTL znodes from persistent ones. The protocol does not
-   * (DataNode.copyStat).
+   * Whether the source distinguishes container and TTL znodes from persistent znodes. A live server cannot, because the
+   * Stat that it sends hides the difference (DataNode.copyStat).
    */
   readonly kinds: boolean;
   /** Whether the source provides ACLs. */
   readonly acls: boolean;
   /**
-   * Streams the entries after the path `after`, or all entries if it is null. Call it only once.
+   * Streams the entries that follow the path `after`. If `after` is null, it streams all entries. Call this method only
+   * once.
    *
    * @throws UsageError BadExport, FileFailed or Unreachable; AuthFailedError; or CancelledError.
    */
@@ -111,7 +114,10 @@ export type ExportFileValidator = (
   onNodes: (nodes: number) => void,
 ) => Promise<ValidatedExportFile>;
 
-/** Provides the znode kinds that the protocol does not reveal, for example from a local data directory. */
+/**
+ * Finds out whether a znode is a container or a TTL znode, which the client protocol does not reveal. One source of
+ * this information is a server's data directory on this machine.
+ */
 export interface NodeKindResolver {
   /**
    * Returns the kind of a znode, or null if the znode is unknown.

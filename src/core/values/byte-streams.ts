@@ -71,8 +71,8 @@ export class ByteInput {
 }
 
 /**
- * A growable output buffer. It allocates memory for the bytes actually written, and never for a size that a header
- * claims.
+ * An output buffer that grows as bytes are written. It never allocates memory in advance for a size that is declared in
+ * the input, because that size may be wrong.
  */
 export class ByteOutput {
   readonly #maxBytes: number;

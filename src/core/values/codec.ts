@@ -1,7 +1,7 @@
 /** Defines the interface of a value layer: a compression format, base64 or a character encoding. */
 
 /**
- * Encodes bytes with one layer.
+ * Applies one layer, such as gzip or base64, to the bytes.
  *
  * @throws ValueError if the layer cannot represent the content.
  */
@@ -10,8 +10,8 @@ export type LayerEncodeFn = (inner: Uint8Array) => Uint8Array;
 export interface DecodedLayer {
   readonly inner: Uint8Array;
   /**
-   * Encodes new content with the options of the original value, such as its header, checksums, line length or byte
-   * order mark.
+   * Encodes new content in the same way as the original value was encoded. For example, it keeps the original header,
+   * use of checksums, line length and byte order mark.
    */
   readonly wrap: LayerEncodeFn;
 }
@@ -21,23 +21,25 @@ export interface ValueLayerCodec {
   /** The display name, which is not translated. */
   readonly label: string;
   /**
-   * `packing` is compression or base64. `encoding` is a character encoding, which decodes to UTF-8 and is always the
-   * innermost layer.
+   * The kind of layer. `packing` is compression or base64. `encoding` is a character encoding. A character encoding
+   * decodes to UTF-8, and is always the innermost layer.
    */
   readonly kind: 'packing' | 'encoding';
   /** The magic number of the format. A value that starts with it but cannot be decoded is reported as damaged. */
   readonly magic?: Uint8Array;
   /**
-   * Whether to try this codec on a value without the magic number. The attempt is accepted only if the decoded content
-   * is recognizable.
+   * Returns whether this codec should be tried on a value that has no magic number. The decoded result is used only if
+   * its content is in a recognizable format.
    */
   readonly mayMatch?: (bytes: Uint8Array, isText: boolean) => boolean;
   /**
-   * Whether successful decoding alone proves the format, because the format has a checksum or an inner magic number.
+   * Whether the format has a checksum or a magic number inside the encoded data. If so, a value that decodes without an
+   * error is certainly in this format.
    */
   readonly checksummed?: boolean;
   /**
-   * For a character encoding, scores how plausible non-UTF-8 bytes are in that encoding. Ordinary text scores about 1.
+   * Only for character encodings. Given bytes that are not valid UTF-8, returns a score for how likely they are to be
+   * text in this encoding. Ordinary text scores about 1.
    */
   readonly scoreLikelihood?: (bytes: Uint8Array) => number;
   /**

@@ -1,6 +1,7 @@
 /**
- * Decodes the layers of a stored value, and encodes edited content with the same layers. Unchanged content keeps its
- * original bytes, and no layer may decode to more than the size limit.
+ * A znode's data can have several layers of encoding, such as compression or a character set. This module decodes those
+ * layers, and encodes edited content with the same layers. Unchanged content keeps its original bytes. The decoded size
+ * of each layer is limited.
  */
 
 import { equalBytes } from '../base/bytes.ts';
@@ -39,7 +40,7 @@ export interface DecodeValueOptions {
   readonly bytesMax?: number | undefined;
 }
 
-/** Decodes as many layers as possible. Never throws. */
+/** Decodes as many of a value's encoding layers (such as gzip) as possible. Never throws. */
 export function decodeValueLayers(
   stored: Uint8Array,
   { layers: requested, bytesMax = MAX_DECODED_VALUE_BYTES }: DecodeValueOptions = {},
@@ -71,8 +72,8 @@ const toLayerError = (name: ValueLayerName, { fault }: ValueError, bytesMax: num
   new ValueError(fault, String(fault === 'tooDeep' ? MAX_VALUE_LAYERS : bytesMax), VALUE_LAYER_CODECS[name].label);
 
 /**
- * Detects layers by their magic numbers, then by trying the formats that have none, and finally by guessing the
- * character encoding.
+ * Detects the encoding layers of a value, such as compression. It first checks for magic numbers. It then tries the
+ * formats that have no magic number, and finally guesses the character encoding.
  */
 function detectLayers(bytes: Uint8Array, bytesMax: number, depth: number): DecodedValue {
   const undecoded = { layers: [], bytes, stopped: null };
@@ -97,7 +98,10 @@ function detectLayers(bytes: Uint8Array, bytesMax: number, depth: number): Decod
   return encoding === null ? undecoded : { layers: [encoding], bytes: encoding.inner, stopped: null };
 }
 
-/** The minimum length at which decoded content is recognized as text. A few random bytes can easily look like text. */
+/**
+ * Decoded content must have at least this many bytes to count as text, because a few random bytes can easily look like
+ * text.
+ */
 const MIN_RECOGNIZED_TEXT_BYTES = 4;
 const MIN_RECOGNIZED_ENCODED_BYTES = 48;
 
@@ -157,8 +161,8 @@ export function encodeValueLayers(names: readonly ValueLayerName[], content: Uin
 }
 
 /**
- * Returns the layers whose stored bytes would change if the same content were encoded again. To find them, this encodes
- * each layer once.
+ * Returns the encoding layers that do not survive a round trip: decoding and then encoding gives different bytes. To
+ * find them, this function encodes each layer once.
  */
 export function findNonReproducibleLayers({ layers }: Pick<DecodedValue, 'layers'>): ValueLayerName[] {
   return layers

@@ -1,6 +1,6 @@
 /**
- * Extracts the text of a value for editing in an external editor. Bytes that the user did not change stay the same, and
- * input whose encoding is unknown is never converted silently.
+ * Converts znode data to text for an external editor, and converts the edited text back. Bytes that the user did not
+ * change are preserved. If the encoding of an input file has to be guessed, the guess is reported to the caller.
  */
 
 import { decodeTextFile, isPlausibleLatin1 } from '../base/text-file.ts';
@@ -19,7 +19,7 @@ export interface DecodedTextInput {
 export interface EditableValueText {
   /** The content without its leading byte order marks, which `encode` restores. */
   readonly text: string;
-  /** The labels of the layers, as in `gzip › GBK`. Empty for plain UTF-8. */
+  /** The encodings of the stored value, outermost first, such as `gzip › GBK`. Empty for plain UTF-8. */
   readonly layers: string;
   /**
    * Returns the bytes to store.
@@ -27,7 +27,10 @@ export interface EditableValueText {
    * @throws ValueError if the value's encoding cannot represent a character.
    */
   readonly encode: (text: string) => Uint8Array;
-  /** Decodes a file that replaces the text. Returns null if its encoding cannot be determined. */
+  /**
+   * Decodes the bytes of a file whose content will replace the znode's text. Returns null if the file's encoding cannot
+   * be determined.
+   */
   readonly decodeInput: (bytes: Uint8Array) => DecodedTextInput | null;
 }
 
@@ -60,7 +63,8 @@ function decodeInput({ layers }: DecodedValue, bytes: Uint8Array): DecodedTextIn
   const unicode = decodeUnicodeFile(bytes);
   if (unicode !== null) return { text: unicode, assumedEncoding: null };
   const name = layers.at(-1)?.name;
-  // Assume that the input uses the same legacy encoding as the stored value. Its bytes are then stored unchanged.
+  // The input is not Unicode. If the stored value has a legacy encoding, such as GBK, assume that the input has the
+  // same encoding. The input bytes are then stored unchanged.
   if (name !== undefined && VALUE_LAYER_CODECS[name].kind === 'encoding' && !name.startsWith('utf-16')) {
     const inner = nullOnValueError(() => VALUE_LAYER_CODECS[name].unwrap(bytes, Infinity).inner);
     const text = inner === null ? null : tryDecodePlainText(inner);
@@ -71,14 +75,20 @@ function decodeInput({ layers }: DecodedValue, bytes: Uint8Array): DecodedTextIn
   return isLatin1 ? { text, assumedEncoding: VALUE_LAYER_CODECS['latin-1'].label } : null;
 }
 
-/** Removes the line ending that editors add to a last line that had none. */
+/**
+ * Many editors add a final line ending when they save a file. This function removes that line ending if the original
+ * text had none.
+ */
 export function removeAddedLineEnding(original: string, saved: string): string {
   if (original.endsWith('\n')) return saved;
   // If the original ends with a carriage return, keep it, and remove only the added line feed.
   return saved.replace(original.endsWith('\r') ? /\n$/ : /\r?\n$/, '');
 }
 
-/** Whether a kind of line ending appeared or disappeared, which usually means that the editor converted them. */
+/**
+ * Whether the two texts use different kinds of line endings (LF, CRLF or CR). That usually means that the editor
+ * converted the line endings.
+ */
 export function haveLineEndingsChanged(original: string, edited: string): boolean {
   const before = listLineEndings(original);
   const after = listLineEndings(edited);

@@ -85,7 +85,10 @@ export function formatSingleLineJson(text: string, { gap, tail }: SingleLineJson
   return fault === null ? out.join('') + tail : null;
 }
 
-/** Returns the single-line style that reproduces this text exactly, or null if there is none. */
+/**
+ * Detects the spacing of JSON that is written on one line. Formatting with the returned style reproduces the text
+ * exactly. Returns null if no style does that.
+ */
 export function detectSingleLineJsonStyle(text: string): SingleLineJsonStyle | null {
   const tail = text.slice(text.trimEnd().length);
   let gap: string | undefined;

@@ -27,7 +27,7 @@ export const BINARY_FORMAT_READERS = {
 export type BinaryFormatName = keyof typeof BINARY_FORMAT_READERS;
 export const BINARY_FORMAT_NAMES = Object.keys(BINARY_FORMAT_READERS) as readonly BinaryFormatName[];
 
-/** The maximum size of a binary value that is decoded, because decoding takes many times its size in memory. */
+/** Larger binary values are not decoded, because decoding needs many times the value's size in memory. */
 export const MAX_BINARY_DECODE_BYTES = 2 * 1024 * 1024;
 
 export interface BinaryValueAsJson {

@@ -48,8 +48,8 @@ function matchEnd(pattern: RegExp, text: string, start: number): number | null {
 }
 
 /**
- * Finds the end of a named value. If the name starts its line, as in properties files and YAML, the value may contain
- * spaces.
+ * Returns the index at which the value of a `name=value` pair ends. If the name is at the start of a line, as in
+ * properties files and YAML, the value may contain spaces.
  */
 function findValueEnd(text: string, nameStart: number, start: number): number | null {
   if (text[start - 1] === '>') return matchEnd(IN_ELEMENT, text, start);

@@ -19,7 +19,7 @@ export class ValueError extends Error {
   readonly fault: ValueErrorKind;
   /** The exceeded limit or the unsupported character, depending on `fault`. */
   readonly detail: string;
-  /** The label of the layer that failed. Empty until it is known. */
+  /** The label of the encoding layer, such as gzip, that failed. It is empty while that layer is not known yet. */
   readonly form: string;
 
   constructor(fault: ValueErrorKind, detail = '', form = '') {

@@ -9,9 +9,15 @@ export interface DecodedValueText {
   readonly opened: DecodedValue;
   /** The value as text, or null if it is binary and no reader can decode it. */
   readonly text: string | null;
-  /** The binary format reader that produced the text, if any. Such text cannot be written back. */
+  /**
+   * The binary format that was decoded to produce the text, or null if there is none. Text from a binary format cannot
+   * be written back to the znode.
+   */
   readonly reader: BinaryFormatName | null;
-  /** The labels of the layers and the reader, outermost first. Empty for plain text. */
+  /**
+   * The display names of the decoded encoding layers, outermost first, followed by the binary format if there is one.
+   * Empty for plain text.
+   */
   readonly labels: readonly string[];
 }
 

@@ -33,7 +33,10 @@ export interface WireOperation<Req = unknown, Res = unknown, Code extends number
   readonly label: string;
 }
 
-/** Returns the permissions as a bit mask, of which any one is sufficient. It is 0 if no permission is required. */
+/**
+ * Returns a bit mask of the permissions that allow the operation. The session needs only one of them. Returns 0 if the
+ * operation requires no permission.
+ */
 export function getRequiredPerms({ permission }: Pick<WireOperation, 'permission'>): number {
   return permission?.anyOf.reduce((bits, perm) => bits | perm, 0) ?? 0;
 }

@@ -32,7 +32,10 @@ export const BulkEditNode = v.variant('kind', [
 ]);
 export type BulkEditNode = v.InferOutput<typeof BulkEditNode>;
 
-/** A new value, with the version and identity of the znode that the user previewed. */
+/**
+ * The new value for one znode. `version` and `shown` hold the version, czxid and ctime that the znode had in the
+ * preview.
+ */
 const BulkValueChange = v.object({
   path: NodePathSchema,
   data: NodeDataSchema,
@@ -42,13 +45,16 @@ const BulkValueChange = v.object({
 export type BulkValueChange = v.InferOutput<typeof BulkValueChange>;
 
 export const BulkWriteOutcome = v.object({
-  /** How many changes were written. They are the first ones of the request. */
+  /**
+   * The number of changes that were written. The changes are written in the order of the request, so these are its
+   * first entries.
+   */
   written: CountSchema,
-  /** The path under which History lists this operation. */
+  /** The znode path that the History view shows for this operation. */
   path: NodePathSchema,
   /**
-   * The znodes that another client changed after the preview. `current` is null for a deleted znode. A transaction that
-   * contains one of these znodes is not written at all.
+   * The znodes that another client changed after the preview. `current` is the znode's new state, or null if it was
+   * deleted. If a transaction includes one of these znodes, none of its changes are written.
    */
   changed: v.array(v.object({ path: NodePathSchema, current: v.nullable(NodeReadResult) })),
   /**
@@ -64,8 +70,8 @@ export type BulkWriteOutcome = v.InferOutput<typeof BulkWriteOutcome>;
 
 export const bulkEditCommands = {
   /**
-   * Reads the value or ACL of each znode with limited concurrency. `identities` is the same as in `acl.read`. The call
-   * can be cancelled.
+   * Reads the value or the ACL of each znode, with limited concurrency. The result's `identities` field has the same
+   * meaning as in the `acl.read` call. The call can be cancelled.
    */
   'bulkEdit.read': defineCommand(
     'read',
@@ -73,8 +79,8 @@ export const bulkEditCommands = {
     v.object({ nodes: v.array(BulkEditNode), identities: v.nullable(v.array(v.string())) }),
   ),
   /**
-   * Writes the values in one transaction, or in several if they are too large for one. Each write uses the previewed
-   * version. The old values are first recorded in History as one operation.
+   * Writes the values in one transaction, or in several if they are too large for one. Each write requires the version
+   * that the znode had in the preview. Before writing, the old values are saved in the undo history as one operation.
    */
   'bulkEdit.writeValues': defineCommand(
     'write',
@@ -82,9 +88,9 @@ export const bulkEditCommands = {
     BulkWriteOutcome,
   ),
   /**
-   * Sets one ACL on all the znodes, as one History operation. The change is not atomic, because a multi cannot contain
-   * setACL. Nothing is written if any znode has changed since the preview. If the server then refuses one znode, the
-   * others are still written.
+   * Sets the same ACL on all the given znodes, and records this as one operation in the History view. First, the znodes
+   * are compared with the preview, and nothing is written if any has changed. The writes are not atomic, because a
+   * multi cannot contain setACL. If the server rejects one write, the other znodes are still written.
    */
   'bulkEdit.writeAcl': defineCommand(
     'write',

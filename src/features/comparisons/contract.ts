@@ -32,7 +32,10 @@ const EventKindSchema = v.picklist([
 ]);
 export type ProtocolEventKind = v.InferOutput<typeof EventKindSchema>;
 
-/** A message or a local event in a simulated run. Machines are numbered 1 to 3. */
+/**
+ * One step of a simulated protocol run: a message between two machines, or an event on one machine. The machines are
+ * numbered 1 to 3.
+ */
 export const ProtocolStep = v.variant('kind', [
   v.object({ kind: v.literal('message'), from: CountSchema, to: CountSchema, label: v.string(), lost: v.boolean() }),
   v.object({ kind: v.literal('happening'), machine: CountSchema, what: EventKindSchema }),
@@ -64,8 +67,8 @@ export const LockBackend = v.picklist(['table', 'redis', 'zookeeper']);
 export type LockBackend = v.InferOutput<typeof LockBackend>;
 
 /**
- * The fault that is injected into the lock holder: it crashes, works for longer than its lease, or pauses for that
- * long.
+ * The fault that is injected into the lock holder. The holder crashes (`dies`), works for longer than its lease
+ * (`slow`), or is paused for longer than its lease (`paused`).
  */
 export const LockHolderFault = v.picklist(['dies', 'slow', 'paused']);
 export type LockHolderFault = v.InferOutput<typeof LockHolderFault>;
@@ -76,7 +79,7 @@ export type LockHolderFault = v.InferOutput<typeof LockHolderFault>;
  */
 export const LockTrialResult = v.object({
   kind: LockBackend,
-  /** The name and version of the program that ran, or null if it was simulated. */
+  /** The name and version of the real server that provided the lock, or null if the lock was simulated. */
   program: v.nullable(v.string()),
   /** The number of requests that the waiting client sent. */
   requests: CountSchema,
@@ -99,8 +102,8 @@ export type LockComparisonResult = v.InferOutput<typeof LockComparisonResult>;
 
 export const comparisonCommands = {
   /**
-   * Simulates a commit protocol. The leader fails after `moment` actions. If `moment` is null, the call tries every
-   * value and returns the worst outcome.
+   * Simulates a commit protocol in which the leader fails after it has performed `moment` actions. If `moment` is null,
+   * every possible failure point is simulated, and the worst outcome is returned.
    */
   'comparisons.protocol': defineCommand(
     'read',

@@ -43,8 +43,8 @@ const InputSchema = v.pipe(v.string(), v.maxLength(MAX_CONSOLE_INPUT_LENGTH));
 
 export const consoleCommands = {
   /**
-   * Runs the entered commands and can be cancelled. The call is allowed on a read-only connection, where the console
-   * itself rejects commands that write.
+   * Runs the commands that the user entered. The call can be cancelled. It is also allowed on a read-only connection,
+   * because the console checks each command itself and rejects those that write.
    */
   'console.run': defineCommand(
     'admin',

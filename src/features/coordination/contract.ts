@@ -10,7 +10,10 @@ import { Finding } from '../../app/contract/finding.ts';
 import { IncompleteConnectionListReason } from '../sessions/contract.ts';
 import { ConnectionRefSchema, CountSchema, Int64Schema, NodePathSchema } from '../../app/contract/shapes.ts';
 
-/** A client that takes part in a recipe, identified by its znode. A field is null if no server reports it. */
+/**
+ * A client that takes part in a recipe, such as a lock holder or a waiter. It is identified by the znode that it
+ * created. A field is null if no server reports that information.
+ */
 export const RecipeParticipantInfo = v.object({
   node: NodePathSchema,
   /** The session that owns the znode. */
@@ -34,8 +37,8 @@ export const RecipeParticipantInfo = v.object({
   /** The requested mode, for a read-write lock. */
   mode: v.nullable(v.picklist(['read', 'write'])),
   /**
-   * The address and metadata of a service instance. For an entry in a name table, `id` is the name and `address` holds
-   * its addresses.
+   * The address and metadata of a service instance. A znode that maps a name to addresses uses this field too: `id` is
+   * then the name, and `address` holds the addresses.
    */
   instance: v.nullable(
     v.object({
@@ -77,7 +80,10 @@ export const DetectedRecipe = v.object({
    * reports problems with them.
    */
   product: v.nullable(v.object({ lens: v.string(), name: v.string(), root: NodePathSchema })),
-  /** The library class or product that names its znodes in this way, or null if many do. */
+  /**
+   * The library class or product that created the znodes, judging by their names. Null if many libraries use such
+   * names.
+   */
   madeBy: v.nullable(v.string()),
   /** The lock holders, leaders, group members or service providers. The list may be truncated; see `holdersTotal`. */
   holders: v.array(RecipeParticipantInfo),
@@ -89,9 +95,12 @@ export const DetectedRecipe = v.object({
   limit: v.nullable(CountSchema),
   /** The time at which the lease expires, in Unix ms. */
   untilMs: v.nullable(v.number()),
-  /** The average hold time, estimated from the number of znodes ever created here. Null until ten have been created. */
+  /**
+   * The average time for which the lock is held. It is estimated from the number of children ever created under the
+   * lock's path, and is null until there have been ten.
+   */
   usualMs: v.nullable(v.number()),
-  /** The number that the next sequential znode will get. Present only for a sequence. */
+  /** The number that the next sequential znode will get. Present only if the recipe is an id generator. */
   nextNumber: v.optional(CountSchema),
   /**
    * Details that are present only for a Dubbo interface. For such an interface, `holders` lists only the providers that
@@ -99,15 +108,15 @@ export const DetectedRecipe = v.object({
    */
   dubbo: v.optional(
     v.object({
-      /** The running applications that are mapped to the interface. */
+      /** The names of the running applications that Dubbo's service mapping lists for this interface. */
       applications: v.array(v.string()),
-      /** The number of instances of these applications, or null if it could not be read. */
+      /** The total number of instances of the applications in `applications`, or null if it could not be read. */
       instances: v.nullable(CountSchema),
-      /** The confidence that these instances export the interface. */
+      /** How certain it is that the instances counted in `instances` really provide this Dubbo interface. */
       exportConfidence: v.picklist(CONFIDENCE_LEVELS),
       /**
-       * True if the provider URLs alone determine which provider gets a call. Routing rules, additional application
-       * instances or mixed protocols make it false.
+       * Whether the Dubbo provider URLs are enough to determine which provider receives a call. It is false if there
+       * are routing rules, additional application instances or mixed protocols.
        */
       hasPlainRouting: v.boolean(),
     }),
@@ -124,8 +133,8 @@ export const RecipeReport = v.object({
   unreadable: v.array(NodePathSchema),
   unreadableTotal: CountSchema,
   /**
-   * The zoo.cfg line that would let the servers report the holders' addresses and connection state. Null if no setting
-   * is missing.
+   * A line that is missing from zoo.cfg, or null if none is missing. With this line, the servers would report the
+   * address and connection state of each lock holder.
    */
   setting: v.nullable(v.string()),
   /**
@@ -134,10 +143,11 @@ export const RecipeReport = v.object({
    */
   gap: v.nullable(IncompleteConnectionListReason),
   /**
-   * What was examined besides `places`, in a report on the whole tree. Null in a report on one path.
+   * How much of the tree was searched in addition to the subtrees in `places`. Null if the search was limited to one
+   * path.
    * - `tree`: every znode.
    * - `ephemerals`: every ephemeral znode that `dump` lists. Queues and persistent lock znodes may be missing.
-   * - `partial`: neither, so any recipe outside `places` may be missing.
+   * - `partial`: only a part of the tree. Any recipe outside `places` may be missing.
    */
   coverage: v.nullable(v.picklist(['tree', 'ephemerals', 'partial'])),
   /** The number of requests that the search sent. */
@@ -160,8 +170,9 @@ export const coordinationCommands = {
     RecipeReport,
   ),
   /**
-   * Reads one recipe with up to 1,000 waiters, or returns null if there is none at `path`. With `watch`, `tree.stale`
-   * is emitted when its znodes are created or deleted.
+   * Reads the recipe at `path`, such as a lock, with up to 1,000 of its waiters. Returns null if there is no recipe at
+   * that path. With `watch`, the event `tree.stale` is emitted whenever one of the recipe's znodes is created or
+   * deleted.
    */
   'coordination.read': defineCommand(
     'read',

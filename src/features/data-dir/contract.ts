@@ -40,7 +40,7 @@ export type TxnSearchFilter = v.InferOutput<typeof TxnSearchFilter>;
 
 const txnHeaderFields = { zxid: Int64Schema, atMs: v.number(), session: Int64Schema };
 
-/** One transaction, with the first few of its operations that match the query. */
+/** A transaction in the results of a log search. `parts` lists only the first few operations that match the search. */
 export const LoggedTransaction = v.object({
   ...txnHeaderFields,
   multi: v.boolean(),
@@ -92,7 +92,10 @@ export const NodeHistoryEvent = v.object({
 });
 export type NodeHistoryEvent = v.InferOutput<typeof NodeHistoryEvent>;
 
-/** The client behind a session in the logs. A field is null if no source records it. */
+/**
+ * Describes the client that owned a session found in the transaction logs. A field is null if its value could not be
+ * found.
+ */
 export const PastSessionInfo = v.object({
   session: Int64Schema,
   address: v.nullable(v.string()),
@@ -122,7 +125,7 @@ export type SessionChangeCounts = v.InferOutput<typeof SessionChangeCounts>;
 const keysOf = <Key extends string>(table: Readonly<Record<Key, unknown>>): Key[] => Object.keys(table) as Key[];
 const ConfidenceSchema = v.picklist(CONFIDENCE_LEVELS);
 
-/** A file that was found but not used. */
+/** A file in the data directory that the app ignores, with the reason. */
 export const SkippedFile = v.object({
   name: v.string(),
   reason: v.picklist(keysOf(SKIPPED_FILE_MESSAGES)),
@@ -165,12 +168,18 @@ export const DataDirInspection = v.object({
   problems: v.array(DataDirFileProblem),
   /** Whether a server would start from these files without losing transactions. */
   starts: v.boolean(),
-  /** The confidence in `starts`. It is `unknown` if only some of the server's files may have been opened. */
+  /**
+   * How certain the value of `starts` is. It is `unknown` if the server may have more files than the ones that the user
+   * opened.
+   */
   confidence: ConfidenceSchema,
   /** The suggested remedies. A remedy that can lose data is listed only for a confirmed problem. */
   remedies: v.array(v.picklist(keysOf(RECOVERY_ADVICE_MESSAGES))),
   skipped: v.array(SkippedFile),
-  /** The last consistent state, or null if there is none. `lost` counts the readable transactions that follow it. */
+  /**
+   * The latest consistent tree that can be rebuilt from the files, or null if there is none. `lost` is the number of
+   * later transactions that are readable but not included in that tree.
+   */
   whole: v.nullable(v.object({ zxid: Int64Schema, atMs: v.number(), nodes: CountSchema, lost: CountSchema })),
 });
 export type DataDirInspection = v.InferOutput<typeof DataDirInspection>;
@@ -179,7 +188,9 @@ export const PointInTimeRequest = v.variant('to', [
   v.object({ to: v.literal('newest') }),
   v.object({ to: v.literal('zxid'), zxid: Int64Schema }),
   v.object({ to: v.literal('time'), atMs: v.number() }),
-  /** Moves by one transaction. With `path`, only transactions that change that znode count. */
+  /**
+   * Moves one transaction forward or back. If `path` is set, transactions that do not change that znode are skipped.
+   */
   v.object({ to: v.literal('step'), back: v.boolean(), path: v.optional(NodePathSchema) }),
 ]);
 export type PointInTimeRequest = v.InferOutput<typeof PointInTimeRequest>;
@@ -219,7 +230,8 @@ export const dataDirCommands = {
     v.object({ events: v.array(NodeHistoryEvent), more: v.boolean() }),
   ),
   /**
-   * Returns a znode before and after a transaction. A side is null if the znode did not exist or its state is unknown.
+   * Returns the states of a znode before and after a transaction. `before` or `after` is null if the znode did not
+   * exist at that time, or if its state is unknown.
    */
   'dataDir.difference': defineCommand(
     'read',
@@ -239,7 +251,7 @@ export const dataDirCommands = {
     v.object({ ...connectionRefFields, targetId: v.string(), wish: RestoreRequest }),
     WriteJobSpecSchema,
   ),
-  /** Writes the last consistent state to a new or empty folder. */
+  /** Rebuilds the latest consistent tree from the files, and writes it as a data directory to a new or empty folder. */
   'dataDir.repair': defineCommand('admin', v.object({ ...connectionRefFields, folder: v.string() }), v.null()),
   /** Starts a local server with the tree at the current point in time. */
   'dataDir.startLocal': defineCommand('admin', ConnectionRefSchema, v.object({ profileId: v.string() })),

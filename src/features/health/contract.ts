@@ -38,8 +38,8 @@ export const AlertTransition = v.object({
 export type AlertTransition = v.InferOutput<typeof AlertTransition>;
 
 /**
- * A finding in a stored event. Older releases stored no confidence and did not verify their evidence, so a missing
- * confidence loads as `inferred`.
+ * A health finding as it is stored in an event. Events from older releases have no `confidence` field. Those releases
+ * did not verify their findings, so the default is `inferred`.
  */
 const StoredFindingSchema = v.object({
   ...HealthFinding.entries,
@@ -66,8 +66,8 @@ export const HealthTimeSeries = v.object({
   toMs: v.number(),
   servers: v.array(v.string()),
   /**
-   * One point for each sample time. `joined` is false if samples are missing just before the point. `leader` is null if
-   * there was no leader, and empty if the leader is unknown.
+   * One entry for each sample time. `joined` is false if there is a gap in the samples just before this entry. `leader`
+   * is null if the ensemble had no leader, and an empty string if the leader is unknown.
    */
   points: v.array(
     v.object({ atMs: v.number(), joined: v.boolean(), leader: v.nullable(v.string()), epoch: v.nullable(v.number()) }),
@@ -124,11 +124,14 @@ export const HealthCheckResult = v.object({
     ]),
   ),
   /**
-   * The input that the check lacks. For the reasons `untold` and `unreported`, this names four-letter commands. For the
-   * reason `release`, this is the minimum ZooKeeper version.
+   * What the check would need to reach a result. If `reason` is `untold` or `unreported`, this field lists four-letter
+   * commands. If `reason` is `release`, it holds the minimum ZooKeeper version.
    */
   needs: v.optional(v.string()),
-  /** How certain `state` is. If there are findings, this is the highest confidence among the most severe ones. */
+  /**
+   * The confidence that `state` is correct. If the check has findings, only the most severe findings are considered,
+   * and the highest of their confidence levels is used.
+   */
   confidence: v.picklist(CONFIDENCE_LEVELS),
   findings: v.array(HealthFinding),
 });

@@ -57,7 +57,10 @@ export const labCommands = {
   'lab.open': defineCommand('admin', v.object({ labId }), v.null()),
   /** Closes the lab session by restarting the servers with their original configuration, without the proxy. */
   'lab.close': defineCommand('admin', v.object({ labId }), v.null()),
-  /** Returns the current state and the events that follow event `after`. Returns null if no lab session is open. */
+  /**
+   * Returns the current state of the lab session, and the events with a number greater than `after`. Returns null if no
+   * lab session is open.
+   */
   'lab.read': defineCommand(
     'read',
     v.object({ labId, after: v.number() }),

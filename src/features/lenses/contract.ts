@@ -22,7 +22,10 @@ const DetectedProduct = v.object({
   certain: v.boolean(),
   /** A short summary of what was read while the product was being detected. */
   brief: LocalizedText,
-  /** Whether every ensemble has this product, in which case the UI does not list it above the tree. */
+  /**
+   * True if this product is present in every ensemble. The UI then leaves it out of the list of detected products above
+   * the tree.
+   */
   ordinary: v.boolean(),
 });
 export type DetectedProduct = v.InferOutput<typeof DetectedProduct>;
@@ -59,7 +62,7 @@ const LensRow = v.object({
   /** The session that owns the row's znode, if it is ephemeral. */
   session: v.nullable(Int64Schema),
   cells: v.array(LensCell),
-  /** The keys of the table's subsets that contain this row. */
+  /** The keys of the row groups (`LensTable.subsets`) to which this row belongs. */
   subsets: v.array(v.string()),
   fields: FieldListSchema,
 });
@@ -69,7 +72,10 @@ const LensTable = v.object({
   key: v.string(),
   title: LocalizedText,
   columns: v.array(LensColumn),
-  /** The non-empty subsets of rows, most severe first. */
+  /**
+   * Named groups of rows, such as the rows with a particular problem. Empty groups are omitted, and the most severe
+   * group comes first.
+   */
   subsets: v.array(v.object({ key: v.string(), label: LocalizedText, count: CountSchema })),
   rows: v.array(LensRow),
 });
@@ -96,11 +102,13 @@ const LensReport = v.object({
   answers: v.array(LensAnswer),
   tables: v.array(LensTable),
   requests: CountSchema,
-  /** A lower bound on the number of requests that were skipped because the request budget ran out. */
+  /**
+   * The number of requests that were not sent because the limit on requests was reached. The real number may be higher.
+   */
   unread: CountSchema,
   /** Whether the lens could read everything that it needed. */
   whole: v.boolean(),
-  /** The time of the state that was read, in Unix ms. Ages are relative to this time. */
+  /** The point in time that the report describes, in Unix ms. All ages in the report are relative to this time. */
   atMs: v.number(),
 });
 export type LensReport = v.InferOutput<typeof LensReport>;
@@ -132,8 +140,8 @@ export type ProductSearchResult = v.InferOutput<typeof ProductSearchResult>;
 
 export const lensesCommands = {
   /**
-   * Searches for products at their usual paths, or breadth-first below `below` if it is set. Both searches have a
-   * request budget.
+   * Searches for products that use ZooKeeper, such as Kafka. If `below` is null, only their usual paths are checked.
+   * Otherwise the subtree at `below` is searched breadth-first. In both cases, the number of requests is limited.
    */
   'lenses.find': defineCommand(
     'read',
@@ -141,8 +149,9 @@ export const lensesCommands = {
     ProductSearchResult,
   ),
   /**
-   * Reads a product's report, or returns null if the product is not at `root`. `all` raises the request budget. Emits
-   * `lenses.progress` and can be cancelled.
+   * Reads the znodes of one product, such as Kafka, and returns its report. Returns null if the product is not found at
+   * `root`. If `all` is true, the limit on the number of requests is higher. The call emits `lenses.progress` events
+   * and can be cancelled.
    */
   'lenses.read': defineCommand(
     'read',
@@ -150,8 +159,8 @@ export const lensesCommands = {
     v.nullable(LensReport),
   ),
   /**
-   * Explains a znode's role in its product. If the path is outside the `known` products, znodes are read only if a name
-   * in the path suggests a product.
+   * Explains what a product, such as Kafka, uses a znode for. `known` lists the products that were already detected. If
+   * the path belongs to none of them, the call reads znodes only if a name in the path is typical of some product.
    */
   'lenses.explain': defineCommand(
     'read',

@@ -1,6 +1,8 @@
 /**
- * Defines the calls for local ensembles, which this app creates and runs. In error codes and in the `labId` field,
- * "lab" means a local ensemble. It does not refer to the Lab feature, which injects faults.
+ * Defines the backend calls for local ensembles, which are ensembles that this app creates and runs.
+ *
+ * In error codes and in the `labId` field, the word "lab" means a local ensemble. The fault injection feature that is
+ * named Lab is a separate thing.
  */
 
 import * as v from 'valibot';
@@ -42,15 +44,18 @@ export const LocalEnsembleInfo = v.object({
   zookeeper: v.nullable(v.string()),
   /** Whether the servers keep running after the app exits or crashes. */
   stays: v.boolean(),
-  /** Whether demo clients use the sample tree while the servers and the app are running. */
+  /**
+   * Whether the app runs demo clients that work on the sample tree. They run only while both the servers and the app
+   * are running.
+   */
   clients: v.optional(v.boolean()),
-  /** Whether a lab session is open on this ensemble. */
+  /** Whether the Lab feature, which injects faults, is currently using this ensemble. */
   onStage: v.optional(v.boolean()),
   /** `noQuorum` means that some servers are running, but too few to accept writes. */
   state: v.picklist(['stopped', 'starting', 'running', 'noQuorum', 'failed']),
   /** The current startup phase: starting the processes, making the first write, or creating the sample tree. */
   phase: v.nullable(v.picklist(['servers', 'write', 'sample'])),
-  /** Lists every server, including stopped ones. Null if the ensemble's files cannot be read. */
+  /** The connect string of all servers, including stopped ones. It is null if the ensemble's files cannot be read. */
   connectString: v.nullable(v.string()),
   servers: v.array(LocalServerInfo),
   dataDir: v.string(),
@@ -84,8 +89,8 @@ export const ApacheInstallationInfo = v.object({
   java: v.nullable(v.object({ file: v.string(), version: v.nullable(v.string()) })),
   zookeeper: v.nullable(v.object({ folder: v.string(), version: v.nullable(v.string()) })),
   /**
-   * The reasons why Java was not found in each location, as English phrases such as `JAVA_HOME is not set`.
-   * `zookeeperLooked` is the same list for ZooKeeper.
+   * For each location that was searched for Java, the reason why Java was not found there. Each reason is an English
+   * phrase, such as `JAVA_HOME is not set`. `zookeeperLooked` is the same list for ZooKeeper.
    */
   javaLooked: v.array(v.string()),
   zookeeperLooked: v.array(v.string()),
@@ -132,7 +137,7 @@ export const localEnsembleCommands = {
     v.object({ labId: v.string(), engine: v.picklist(LOCAL_SERVER_ENGINES), zookeeper: v.nullable(FolderSchema) }),
     LocalEnsembleInfo,
   ),
-  /** Starts every server that is not running. Resolves when a write has succeeded. */
+  /** Starts every server that is not running. Resolves when the ensemble has accepted a test write. */
   'localEnsemble.start': defineCommand('admin', EnsembleRefSchema, LocalEnsembleInfo),
   'localEnsemble.stop': defineCommand('admin', EnsembleRefSchema, LocalEnsembleInfo),
   /** Starts one server. Resolves when it is listening, which may be before it has found the leader. */
@@ -189,8 +194,8 @@ declare module '../../core/model/failure-codes.ts' {
 declare module '../../app/contract/reasons.ts' {
   interface ReasonsByOwner {
     /**
-     * The keys of the translated error messages of local ensembles. Their `id` parameter identifies a server, and
-     * `cause` is a line from that server's log.
+     * The translation keys of the error messages about local ensembles. In these messages, the parameter `id` is a
+     * server id, and the parameter `cause` is a line from that server's log.
      */
     localEnsemble:
       | 'endedCode'

@@ -13,8 +13,8 @@ const FirstInQueueSchema = v.object({
   /** Whether the znode is ephemeral. A persistent znode remains after its owner has died. */
   ephemeral: v.boolean(),
   /**
-   * How certain it is that the znodes follow a client library's recipe, such as Curator's, and do not only resemble
-   * one.
+   * The confidence that a client library's recipe, such as Curator's, created these znodes. Other znodes may look
+   * similar by coincidence.
    */
   confidence: v.picklist(CONFIDENCE_LEVELS),
 });
@@ -43,7 +43,10 @@ export const DetectedUsage = v.variant('kind', [
 export type DetectedUsage = v.InferOutput<typeof DetectedUsage>;
 
 export const overviewCommands = {
-  /** Reads a limited number of well-known paths below the root. It sets no watches. */
+  /**
+   * Detects what the ensemble is used for, such as locks, elections or Kafka. It reads only a limited number of
+   * well-known paths, and sets no watches.
+   */
   'overview.inhabitants': defineCommand(
     'read',
     ConnectionRefSchema,

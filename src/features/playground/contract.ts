@@ -69,8 +69,8 @@ export const MAX_PLAYGROUND_SESSIONS = 16;
 
 const ClientRefSchema = v.object({ ...ConnectionRefSchema.entries, who: v.picklist(PLAYGROUND_CLIENT_IDS) });
 /**
- * The recipes in which a client holds something, such as a lock, until it releases it. This is every recipe except the
- * counter.
+ * The recipes in which a client acquires a resource, such as a lock, and later releases the resource. These are all
+ * recipes except the counter.
  */
 export const HOLDABLE_PLAYGROUND_RECIPES = ['lock', 'election', 'queue', 'service'] as const;
 const ParticipantRefSchema = v.object({ ...ClientRefSchema.entries, recipe: v.picklist(HOLDABLE_PLAYGROUND_RECIPES) });

@@ -18,7 +18,7 @@ export const SearchHit = v.object({
 });
 export type SearchHit = v.InferOutput<typeof SearchHit>;
 
-/** The size of a znode and its descendants. `bytes` counts only values, as quotas do. */
+/** The size of a znode and its descendants. As in ZooKeeper's quotas, `bytes` counts only the znodes' data. */
 export const SubtreeSize = v.object({
   path: NodePathSchema,
   bytes: CountSchema,
@@ -27,7 +27,10 @@ export const SubtreeSize = v.object({
 });
 export type SubtreeSize = v.InferOutput<typeof SubtreeSize>;
 
-/** The size of a znode's data or of its child list. Each must fit in a single server reply. */
+/**
+ * The size of either a znode's data or its child list. These sizes matter because the server must send the data, or the
+ * list, in a single reply.
+ */
 export const NodeReplySize = v.object({ path: NodePathSchema, bytes: CountSchema, children: CountSchema });
 export type NodeReplySize = v.InferOutput<typeof NodeReplySize>;
 

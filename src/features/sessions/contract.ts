@@ -69,7 +69,10 @@ export const ClientSession = v.object({
   expiresAtMs: v.nullable(v.number()),
   /** The number of the session's ephemeral znodes, or null if unknown. */
   ephemerals: v.nullable(CountSchema),
-  /** False if only a part of the tree was read, so that the session may own more ephemeral znodes. */
+  /**
+   * Whether `ephemerals` is the complete count. It is false if only a part of the tree was read, and the session may
+   * then own more ephemeral znodes.
+   */
   countsAllEphemerals: v.boolean(),
   /** The sorted paths of some of the session's ephemeral znodes. */
   nodes: v.array(v.string()),
@@ -86,7 +89,10 @@ export const ServerConnectionSummary = v.object({
   server: v.string(),
   /** The number of client connections, including this app's. Null if the server does not respond. */
   connections: v.nullable(CountSchema),
-  /** The source of the connection list, or null if the server provided none. */
+  /**
+   * How the server's list of connections was obtained: with the `cons` command or from the AdminServer. Null if the
+   * server provided no list.
+   */
   toldBy: v.nullable(v.picklist(['cons', 'adminServer'])),
   /** The number of data watches on the server, or null if it does not report them. */
   watches: v.nullable(CountSchema),
@@ -141,11 +147,13 @@ export type NodeOwnerAndWatchers = v.InferOutput<typeof NodeOwnerAndWatchers>;
 
 export const sessionsCommands = {
   /**
-   * Lists the sessions by querying every server once. If no server reports the owners of ephemeral znodes, it reads up
-   * to a few hundred znodes below well-known paths. That result is cached until `anew` is set.
+   * Lists the sessions by querying every server once.
+   *
+   * If no server reports the owners of ephemeral znodes, the call finds the owners by reading up to a few hundred
+   * znodes below well-known paths. The result of that scan is cached, and the scan is repeated only if `anew` is true.
    *
    * @property everything Sends `dump` even if its output is expected to be large.
-   * @property further Reads up to a few thousand znodes, beyond the well-known paths.
+   * @property further Extends the scan beyond the well-known paths, to a few thousand znodes.
    */
   'sessions.list': defineCommand(
     'read',

@@ -1,6 +1,6 @@
 /**
- * Starts the CLI from a single bundle with the V8 code cache from the build. Used for commands that load most of the
- * code.
+ * Starts the CLI from a single bundle, using the V8 code cache that the build created. This entry point is used for CLI
+ * commands that load most of the app's code.
  */
 
 import { join } from 'node:path';

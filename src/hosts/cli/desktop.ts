@@ -1,6 +1,7 @@
 /**
- * Starts the desktop app from the command line. A desktop package has its own Electron; a checkout downloads one.
- * A failure is never an error, because the caller falls back to the browser.
+ * Starts the desktop app from the command line. A packaged app includes Electron. In a source checkout, Electron is
+ * downloaded if it is missing. If the app cannot start, this code returns the reason instead of throwing, so that the
+ * caller can fall back to the browser.
  */
 
 import { existsSync, readFileSync } from 'node:fs';
@@ -13,7 +14,10 @@ import { hasDisplay, type HostSystem } from '../../app/cli/host-system.ts';
 
 export type DesktopLaunchResult =
   | { readonly kind: 'ended'; readonly exitCode: number }
-  /** The desktop app is unavailable. `what` gives the reason, as a clause of a message to the user. */
+  /**
+   * The desktop app is unavailable. `what` is the reason, worded so that it can be inserted into a message for the
+   * user.
+   */
   | { readonly kind: 'missing'; readonly what: string };
 
 export interface DesktopLaunchOptions {
@@ -49,13 +53,14 @@ export async function runDesktopApp(options: DesktopLaunchOptions): Promise<Desk
     : (findElectronBinary(files, machine.env) ?? (await fetchElectron(options)));
   if (signal.aborted) return { kind: 'ended', exitCode: 0 };
   if (executable === null) return unavailable('Electron is not installed');
-  // The file is passed as a URL, because the app accepts a plain path only if it has the extension of an export.
+  // Pass the file as a URL. The app accepts a plain path only if the path ends with the extension of an export file.
   const fileArgs = options.file === undefined ? [] : [pathToFileURL(options.file).href];
   const args = isPackaged ? fileArgs : [files.desktopEntry, ...fileArgs];
   // On Windows, start the installed app without waiting, so that the command returns immediately.
   if (isPackaged && machine.platform === 'win32')
     return (await machine.start(executable, args)) ? { kind: 'ended', exitCode: 0 } : unavailable(START_FAILED);
-  // Terminals inside other Electron apps pass on ELECTRON_RUN_AS_NODE, which would make Electron run as plain Node.
+  // Remove ELECTRON_RUN_AS_NODE, which would make Electron start as plain Node. The variable can be inherited from a
+  // terminal inside another Electron app, such as an editor.
   const end = await machine.run(executable, args, { output: 'shared', signal, without: ['ELECTRON_RUN_AS_NODE'] });
   if (signal.aborted) return { kind: 'ended', exitCode: 0 };
   const failedToStart = end.code === EXIT_DESKTOP_FAILED || (end.code !== 0 && end.ranMs < STARTUP_FAILURE_WINDOW_MS);
@@ -63,8 +68,9 @@ export async function runDesktopApp(options: DesktopLaunchOptions): Promise<Desk
 }
 
 /**
- * Returns the executable of the `electron` package if it is completely installed. Like the package's install.js, this
- * checks that the `version` file matches the package, and reads the name from path.txt, which is written last.
+ * Returns the executable of the `electron` package, or null if the package is not completely installed. The check is
+ * the same as in the package's install.js. The `version` file must match the package's version. The executable's name
+ * comes from path.txt, which the installer writes last.
  */
 function findElectronBinary({ root }: AppFilePaths, env: HostSystem['env']): string | null {
   const folder = join(root, 'node_modules', 'electron');

@@ -1,4 +1,7 @@
-/** Downloads Electron in a checkout with the installer of the `electron` package, and reports the progress. */
+/**
+ * Downloads the Electron binary when Zooscope runs from a git checkout. It runs the installer of the `electron`
+ * package, and reports the progress.
+ */
 
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -73,7 +76,7 @@ function watchProgress(
   const timer = setInterval(() => {
     const nowMs = performance.now();
     const downloaded = measureDirectory(downloadDirectory);
-    // Unpacking counts as progress too.
+    // Also count the unpacked files, so that unpacking is not mistaken for a stalled download.
     const bytes = downloaded + measureDirectory(installDirectory);
     if (bytes !== last.bytes) {
       last = { bytes, atMs: nowMs };
@@ -85,7 +88,10 @@ function watchProgress(
   return { abandoned: abort.signal, stop: () => clearInterval(timer) };
 }
 
-/** Returns the total size of the files below a directory, or 0 if the installer has just removed a part of it. */
+/**
+ * Returns the total size of the files below a directory. Returns 0 if reading fails, which happens when the installer
+ * deletes a file at the same time.
+ */
 function measureDirectory(directory: string): number {
   try {
     return readdirSync(directory, { recursive: true, encoding: 'utf8' })

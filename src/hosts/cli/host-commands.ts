@@ -1,4 +1,7 @@
-/** The commands that start a host instead of running a feature: `open`, `serve` and `server`. */
+/**
+ * Defines the commands that start a long-running process: `open` (the app), `serve` (the app in a browser) and `server`
+ * (the embedded ZooKeeper server).
+ */
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';

@@ -4,8 +4,8 @@ import { GUARD_SUBCOMMAND } from '../../features/local-ensemble/node/guard-comma
 import { runAsMainProcess } from '../../app/cli/run-process.ts';
 
 runAsMainProcess(async (argv) => {
-  // The guard process of a local ensemble starts at the same time as its servers. To start quickly, it does not load
-  // the other commands.
+  // This subcommand runs the cleanup process that stops a local ensemble's servers when their parent exits. It starts
+  // at the same time as the servers. To start quickly, it does not load the other commands.
   if (argv[0] === GUARD_SUBCOMMAND)
     return (await import('../../features/local-ensemble/node/guard-main.ts')).runGuardProcess(argv.slice(1));
   return (await import('./run.ts')).runCli(argv);

@@ -45,7 +45,10 @@ export async function runOpenCommand(options: OpenCommandOptions): Promise<numbe
   }
 }
 
-/** Adds the address of the running instance to an AlreadyRunning error, and explains how to open the file there. */
+/**
+ * Improves an AlreadyRunning error. The new message gives the URL of the Zooscope instance that is already running, and
+ * explains how to open the requested file in that instance.
+ */
 async function addRunningAddress(error: UsageError, { dataDirectory, file }: OpenCommandOptions): Promise<UsageError> {
   const address = await readServedAddress(dataDirectory);
   if (address === null) return error;

@@ -18,8 +18,8 @@ import { parseCliArguments, CLI_REGISTRATIONS } from './command-line.ts';
 export async function runCli(argv: readonly string[]): Promise<number> {
   const files = locateAppFiles(import.meta.dirname);
   const command = parseCliArguments(argv, files.version, process.env);
-  // `open` leaves the passwords in the environment, because the desktop app may need them. The app does not pass them
-  // on.
+  // Remove the passwords from the environment, so that child processes do not inherit them. `open` keeps them, because
+  // the desktop app may need them. The app does not pass them on to its own children.
   const passwords = command.kind === 'open' ? process.env : extractPasswordsFromEnv(process.env);
   if (command.kind === 'end') {
     stdout(command.out);

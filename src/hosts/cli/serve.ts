@@ -22,14 +22,20 @@ export interface ServeCommandOptions {
   readonly dataDirectory: string;
   readonly logger: Logger;
   readonly host: string;
-  /** Null uses the default port, or any free port if the default is in use. */
+  /** The port to listen on. If null, the default port is used, or any free port if the default port is taken. */
   readonly port: number | null;
   readonly connect: string | null;
-  /** The environment to assign if `connect` has no saved connection yet. */
+  /**
+   * The environment, such as production, for the saved connection that is created for `connect`. It is ignored if that
+   * connection already exists.
+   */
   readonly environment?: ProfileEnvironment;
   /** The absolute path of an export file to open instead of an ensemble. */
   readonly file?: string;
-  /** The access options for `connect`, or the saved connection to open instead. */
+  /**
+   * The TLS, SASL and tunnel options for the ensemble in `connect`. Alternatively, these arguments name a saved
+   * connection to open.
+   */
   readonly access?: AccessArguments;
   /** The environment variables that may contain passwords. The UI prompts for any that are missing. */
   readonly env?: EnvironmentVariables;
@@ -83,7 +89,7 @@ export async function runServeCommand(options: ServeCommandOptions): Promise<num
           `zooscope: warning: ${options.host} can be reached from other machines, and what passes is not encrypted\n`,
         );
       }
-      // Stop waiting for the startup if a shutdown is requested first.
+      // Wait until the initial connection or file has been selected, but stop waiting if a shutdown is requested.
       await Promise.race([
         app.selectStartupTarget(options.connect, {
           ...toStartupOptions(options),

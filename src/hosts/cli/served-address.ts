@@ -9,7 +9,7 @@ import { join } from 'node:path';
 const getAddressFile = (dataDirectory: string): string => join(dataDirectory, 'address');
 
 /**
- * Writes the address file.
+ * Writes the web app's process id and address to a file in the data directory.
  *
  * @param url The app's URL. Only its origin is written, without the token.
  * @returns A function that removes the file.

@@ -7,7 +7,8 @@ import type { BrowserWindow } from 'electron';
  * shown, because the window has no content before that.
  */
 export function createWindowActivator(window: BrowserWindow): () => void {
-  // isVisible() is not enough, because it is also false for a minimized or hidden window.
+  // Track whether the window has ever been shown. isVisible() cannot tell, because it is also false for a minimized or
+  // hidden window.
   let wasShown = false;
   window.once('show', () => {
     wasShown = true;

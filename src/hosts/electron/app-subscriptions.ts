@@ -1,4 +1,7 @@
-/** Lets the main process observe the app's settings and jobs through the same contract that the renderer uses. */
+/**
+ * Lets Electron's main process observe the app's settings and jobs. It uses the same backend calls and events as the
+ * renderer.
+ */
 
 import { DEFAULT_APP_SETTINGS, type AppSettings } from '../../app/contract/app.ts';
 import type { TransferJob } from '../../app/contract/jobs.ts';
@@ -18,10 +21,10 @@ export async function subscribeToSettings(
 }
 
 /**
- * Tracks the app's jobs. Call this before a renderer can start a job. Jobs from earlier runs have already ended and are
- * not loaded.
+ * Tracks the app's jobs through their change events. Call this function before any renderer can start a job. Jobs from
+ * earlier runs of the app are not loaded, because they have already ended.
  *
- * @param listener Receives the current and the previous jobs after each change.
+ * @param listener Called after each change, with the jobs after and before that change.
  * @returns A function that returns the current jobs.
  */
 export function subscribeToJobs(

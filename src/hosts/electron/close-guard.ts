@@ -1,7 +1,9 @@
 /**
  * Prevents the window from closing with unsaved work. Every way of closing (button, menu, shortcut, signal, system
- * shutdown) leads to the window's `close` event. The window closes once the renderer reports that nothing is lost, or
- * the user accepts the loss. The user is never asked twice, and an unresponsive renderer never keeps the window open.
+ * shutdown) causes the window's `close` event.
+ *
+ * The window closes when the renderer reports that no work would be lost, or when the user agrees to lose the work. The
+ * user is asked at most once. An unresponsive renderer cannot keep the window open.
  */
 
 import type { EventEmitter } from 'node:events';
@@ -11,7 +13,10 @@ import type { MainProcessTexts } from './texts.ts';
 
 export interface CloseGuardOptions {
   readonly app: App;
-  /** Typed as an EventEmitter because Electron's types do not show that the `shutdown` event can be prevented. */
+  /**
+   * Electron's `powerMonitor`. It is typed as an EventEmitter, because Electron's types omit `preventDefault()` on the
+   * `shutdown` event.
+   */
   readonly powerMonitor: EventEmitter;
   readonly windowBridge: WindowBridge;
   /** Returns the number of jobs that would stop if the app exits. */
@@ -39,7 +44,8 @@ export function guardWindowClose(window: BrowserWindow, options: CloseGuardOptio
     if (!window.isDestroyed()) window.destroy();
   };
   const confirmClose = async (): Promise<void> => {
-    // Repeat the request even if one is pending, because the renderer may have started to hang since then.
+    // Send the close request again even if an earlier one is still pending. The renderer may have become unresponsive
+    // since the earlier request.
     const pendingDecision = bridge.requestClose();
     if (isConfirming) return;
     isConfirming = true;
@@ -65,7 +71,8 @@ export function guardWindowClose(window: BrowserWindow, options: CloseGuardOptio
   window.webContents.on('will-prevent-unload', (event) => {
     if (allowed) event.preventDefault();
   });
-  // Windows is shutting down or logging off. It waits for the app only if the event is prevented synchronously.
+  // This event means that Windows is shutting down or logging off. Windows waits for the app only if the handler calls
+  // `preventDefault()` synchronously.
   window.on('query-session-end', (event) => {
     if (bridge.unsaved === 0 && jobs() === 0) return;
     event.preventDefault();
@@ -74,15 +81,16 @@ export function guardWindowClose(window: BrowserWindow, options: CloseGuardOptio
   // Add a `resume` listener first. On Linux, Electron never emits `shutdown` if that is the first powerMonitor event to
   // get a listener.
   powerMonitor.on('resume', () => undefined);
-  // On Linux and macOS, preventing the event delays the shutdown briefly, so that sessions can be closed.
+  // On Linux and macOS, `preventDefault()` delays the system shutdown briefly. That gives the app time to close its
+  // ZooKeeper sessions.
   powerMonitor.on('shutdown', (event: { preventDefault(): void }) => {
     event.preventDefault();
     app.quit();
   });
   for (const name of ['SIGINT', 'SIGTERM'] as const) {
     process.on(name, () => {
-      // The first signal starts to quit, which may show a confirmation. A second signal closes the window without
-      // waiting for the answer.
+      // The first signal makes the app start to quit, and the app may then ask the user to confirm. A second signal
+      // closes the window without waiting for the user's answer.
       if (signalled) forceClose();
       signalled = true;
     });

@@ -54,7 +54,10 @@ export interface StartDesktopOptions {
   readonly logger: Logger;
   /** The path of the log file. */
   readonly logFile: string;
-  /** Sets the receiver for the links and files that the app is asked to open, including those queued since startup. */
+  /**
+   * Registers the callback for the links and files that the operating system asks the app to open. The callback also
+   * receives the requests that arrived earlier during startup.
+   */
   readonly onOpenRequest: (deliver: (request: OpenRequest) => void) => void;
 }
 
@@ -79,7 +82,8 @@ async function launch(options: StartDesktopOptions): Promise<void> {
   lockDownElectronSession(session.defaultSession);
   protocol.handle(APP_SCHEME_NAME, createAppSchemeHandler(await listStaticFiles(files.view)));
 
-  // The callback is safe, because `texts` is assigned long before the renderer can open a file dialog.
+  // The callback refers to `texts`, which is assigned further down. That is safe, because it is called only when a
+  // window opens a file dialog, which happens much later.
   const composed = await compose(options, () => texts());
   const stopIpcServer = startIpcServer({
     ipcMain,
@@ -91,7 +95,8 @@ async function launch(options: StartDesktopOptions): Promise<void> {
   closeBeforeQuit(async () => {
     stopIpcServer();
     await composed.close();
-    // A store runs its operations in order, so this waits until the window's position has been saved.
+    // Wait until the window's position is saved. The store runs its operations in order, so this load finishes after
+    // any pending save.
     await windowStore.load();
   });
   const dispatcher = composed.createDispatcher();
@@ -164,8 +169,8 @@ function attachWindowHandlers(
   attachWindowMenus(window, texts);
   app.on('second-instance', (_event, args, folder) => {
     if (!window.isDestroyed()) return activate();
-    // This instance is quitting, and the second instance has already exited. Relaunch the app to open the second
-    // instance's links and files.
+    // The user started a second instance while this instance was quitting. The second instance has handed over its
+    // arguments and exited. Relaunch the app, so that the links and files in those arguments are still opened.
     app.relaunch({ args: buildRelaunchArguments(process.argv.slice(1), parseOpenRequests(args.slice(1), folder)) });
   });
 }

@@ -1,6 +1,7 @@
 /**
- * On Linux, GTK colours the menus and dialogs, and it ignores `nativeTheme.themeSource` (electron/electron#28887). Its
- * theme can be chosen only through the environment, before Electron is ready.
+ * On Linux, menus and dialogs get their colours from GTK, which ignores `nativeTheme.themeSource`
+ * (electron/electron#28887). The GTK theme can be set only through an environment variable, and only before Electron is
+ * ready.
  */
 
 import { readFileSync } from 'node:fs';
@@ -18,7 +19,8 @@ function isDarkThemeSaved(dataDirectory: string): boolean {
   try {
     return v.is(DarkSettingsSchema, JSON.parse(readFileSync(join(dataDirectory, 'settings.json'), 'utf8')));
   } catch {
-    // The settings service reports a damaged file later.
+    // The settings file is missing or damaged. Ignore that here, because the settings service reports a damaged file
+    // later.
     return false;
   }
 }

@@ -1,7 +1,8 @@
 /**
- * Accepts RPC connections from windows, and is their only entry point into the main process. A window is served from
- * its open message until it navigates, closes, crashes or sends a malformed frame. Messages are accepted only from the
- * main frame of the app's own pages.
+ * Accepts RPC connections from the app's windows. Windows have no other way to call the main process.
+ *
+ * A connection starts when a window sends the `open` message. It ends when the window navigates, closes, crashes or
+ * sends a malformed frame. Messages are accepted only from the main frame of the app's own pages.
  */
 
 import type { IpcMain, IpcMainEvent, WebContents } from 'electron';
@@ -94,11 +95,13 @@ function createWindowChannel(
     end();
   };
   // Close the channel as soon as a navigation or reload starts, because the next page may connect before the navigation
-  // ends. Notify the renderer too, because it stays alive if the navigation is aborted.
+  // has finished. Also tell the current page that the channel is closed, because that page keeps running if the
+  // navigation is aborted.
   const onNavigation = ({ url, isMainFrame, isSameDocument }: NavigationStart): void => {
     if (isMainFrame && !isSameDocument && isOurPage(url)) close('the page is being left');
   };
-  // Navigations to other URLs are normally blocked after they start. End the channel only if one completes.
+  // A navigation to a URL outside the app is normally blocked just after it starts. So close the channel only if such a
+  // navigation completes.
   const onNavigated = (_event: unknown, url: string): void => {
     if (!isOurPage(url)) end();
   };

@@ -5,16 +5,22 @@ import type { TransferJob } from '../../app/contract/jobs.ts';
 
 export type JobsById = ReadonlyMap<string, TransferJob>;
 
-/** The minimum duration of a job for which a notification is shown when it ends. */
+/** When a job ends, a notification is shown only if the job ran at least this long. */
 const MIN_DURATION_TO_NOTIFY_MS = 10_000;
 
-/** Whether a job is running, paused or waiting. Previews do not count, because they belong to their dialog. */
+/**
+ * Returns whether a job is running, paused or waiting. A dry run does not count, because it is only the preview inside
+ * a dialog.
+ */
 const isActive = ({ state, dryRun }: TransferJob): boolean =>
   !dryRun && (state === 'running' || state === 'paused' || state === 'waiting');
 
 export const listActiveJobs = (jobs: JobsById): readonly TransferJob[] => [...jobs.values()].filter(isActive);
 
-/** Whether the machine must stay awake. Paused jobs do not count, because sleep cannot interrupt them. */
+/**
+ * Returns whether the computer must stay awake for a job. Paused jobs do not count, because system sleep does not harm
+ * them.
+ */
 export const shouldPreventSleep = (jobs: JobsById): boolean =>
   listActiveJobs(jobs).some(({ state }) => state !== 'paused');
 

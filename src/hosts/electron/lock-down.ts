@@ -19,14 +19,14 @@ const ALLOWED_PERMISSIONS: ReadonlySet<string> = new Set([
 
 const LOCAL_SCHEMES: ReadonlySet<string> = new Set(['app:', 'blob:', 'data:', 'devtools:']);
 
-/** Applies the restrictions to every page that is created from now on. */
+/** Blocks navigation away from the app, new windows and webviews in every page that Electron creates from now on. */
 export function lockDownPages(app: App, shell: Shell, logger: Logger): void {
   app.on('web-contents-created', (_event, contents) => lockDownPage(contents, shell, logger));
 }
 
 function lockDownPage(contents: WebContents, shell: Shell, logger: Logger): void {
   const blockNavigation = (event: { preventDefault(): void }, url: string): void => {
-    // A reload is a navigation to the page itself.
+    // Allow navigation to the app's own page, because a reload counts as such a navigation.
     if (isAppPageUrl(url)) return;
     event.preventDefault();
     logger.log('warn', `a page was not let go to ${url}`);

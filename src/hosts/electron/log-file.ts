@@ -31,6 +31,7 @@ function tryRotate(file: string): void {
   try {
     renameSync(file, `${file}.old`);
   } catch {
-    // On Windows a viewer may have either file open. The log then grows until the viewer closes it.
+    // On Windows, the rename fails while another program has the log or the `.old` file open. The log then keeps
+    // growing until that program closes the file.
   }
 }

@@ -25,7 +25,7 @@ app.setPath('userData', join(directory, 'desktop'));
 app.enableSandbox();
 applyGtkTheme(platform, env, directory);
 protocol.registerSchemesAsPrivileged([APP_SCHEME]);
-// The terminal that started the app may be closed, and that must not crash the app.
+// Ignore write errors on stderr. Otherwise the app would crash after the terminal that started it is closed.
 process.stderr.on('error', () => undefined);
 
 if (app.requestSingleInstanceLock()) {
@@ -51,6 +51,7 @@ if (app.requestSingleInstanceLock()) {
       startDesktopApp({ files, dataDirectory: directory, logger, logFile: file, onOpenRequest: openRequests }),
     );
 } else {
-  // Another instance is running. It comes to the front and receives this instance's arguments.
+  // Another instance of the app is already running. That instance receives this process's arguments and brings its
+  // window to the front.
   app.quit();
 }

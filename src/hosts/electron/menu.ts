@@ -1,6 +1,6 @@
 /**
- * Builds the native menus. No menu shortcut may close the window or reload the page, because any key that the renderer
- * does not handle reaches these menus.
+ * Builds the native menus. Every key press that the renderer does not handle reaches these menus. For that reason, no
+ * menu shortcut may close the window or reload the page.
  */
 
 import type { ContextMenuParams, MenuItemConstructorOptions } from 'electron';
@@ -13,7 +13,10 @@ const SEPARATOR: MenuItemConstructorOptions = { type: 'separator' };
 export const MENU_MNEMONICS = { file: 'F', edit: 'E', node: 'N', view: 'V', go: 'G', help: 'H' } as const;
 
 export interface AppMenuOptions {
-  /** The value of `process.platform`. macOS has an app menu, and its text fields get their shortcuts from the menu. */
+  /**
+   * The value of `process.platform`. The menu differs on macOS in two ways: there is an extra app menu, and text fields
+   * need menu items for their keyboard shortcuts to work.
+   */
   readonly platform: string;
   readonly texts: MainProcessTexts;
   /** The renderer's menus. Empty until the renderer has started. */
@@ -70,7 +73,8 @@ function createEditItems({
     label: texts[command],
     accelerator,
     registerAccelerator: false,
-    // On macOS no window has the focus while a file dialog is open, and its text fields depend on this menu.
+    // On macOS, no app window has the focus while a native file dialog is open. Send the action to the dialog then,
+    // because its text fields rely on this menu for these shortcuts.
     click: (_item, window) =>
       platform === 'darwin' && !window ? sendNativeAction(`${command}:`) : runCommand(command),
   });
@@ -114,7 +118,8 @@ function createZoomItems(texts: MainProcessTexts): MenuItemConstructorOptions[] 
     reset,
     zoomIn,
     zoomOut,
-    // A menu item can have only one shortcut. These hidden items add the numeric keypad, and the + key without Shift.
+    // A menu item can have only one shortcut. So these hidden items add further zoom shortcuts: the numeric keypad
+    // keys, and `=` (the + key without Shift).
     addShortcut(reset, 'num0'),
     addShortcut(zoomIn, '='),
     addShortcut(zoomIn, 'numadd'),
@@ -168,8 +173,8 @@ function createMacAppItems(texts: MainProcessTexts): MenuItemConstructorOptions[
 }
 
 /**
- * Returns the context menu for a text field or selected text. It is empty for any other target, and is not used where
- * the renderer shows its own menu.
+ * Returns the native context menu for a text field or for selected text. For any other element, the menu is empty. This
+ * menu is not used where the renderer shows its own context menu.
  */
 export function createTextContextMenu(
   { isEditable, selectionText, editFlags }: Pick<ContextMenuParams, 'isEditable' | 'selectionText' | 'editFlags'>,

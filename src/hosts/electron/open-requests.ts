@@ -1,7 +1,7 @@
 /**
- * Collects the links and export files that the operating system asks the app to open, from the command line or from
- * macOS events. The renderer only shows them and takes no action automatically. Requests that arrive before the
- * renderer exists are queued.
+ * Collects the links and export files that the operating system asks the app to open. These requests come from the
+ * command line or from macOS events. The renderer shows each request to the user, and does not act on it automatically.
+ * Requests that arrive before the renderer exists are queued.
  */
 
 import { isAbsolute, join } from 'node:path';
@@ -50,10 +50,10 @@ export function buildRelaunchArguments(currentArgs: readonly string[], requests:
 }
 
 /**
- * Collects open requests from startup onwards, because macOS or a second instance can send them before there is a
- * window.
+ * Collects requests to open a link or a file. macOS or a second app instance can send such a request before a window
+ * exists, so the requests are queued from startup.
  *
- * @returns A function that sets the receiver for the queued requests and all later ones.
+ * @returns A function that sets the callback for the queued requests and all later ones.
  */
 export function collectOpenRequests(
   app: App,

@@ -1,6 +1,6 @@
 /**
- * Reloads a renderer that has crashed or hangs. Sessions and jobs survive, because they live in the main process. After
- * repeated failures, the user is asked instead of reloading in a loop.
+ * Reloads a renderer that has crashed or hangs. ZooKeeper sessions and jobs survive, because they live in the main
+ * process. After repeated failures, the app stops reloading automatically and asks the user.
  */
 
 import { setImmediate } from 'node:timers/promises';
@@ -18,7 +18,10 @@ export interface RendererRecoveryOptions {
   readonly logger: Logger;
   /** Called if the very first load of the page fails. */
   readonly onNeverShown: (reason: string) => void;
-  /** Called when the renderer has crashed and its unsaved input is lost, before it is reloaded or the user is asked. */
+  /**
+   * Called after a renderer crash, in which unsaved input is lost. The call comes before the page is reloaded, and
+   * before the user is asked whether to reload.
+   */
   readonly onCrashed: () => void;
   /** Restores and focuses the window, so that the user sees a dialog that is attached to it. */
   readonly activate: () => void;
@@ -40,7 +43,8 @@ export function attachRendererRecovery(window: BrowserWindow, options: RendererR
     logger.log('error', `the page failed: ${reason}`);
     const now = performance.now();
     failures = [...failures.filter((at) => now - at < RELOAD_WINDOW_MS), now];
-    // Chromium is still cleaning up the old renderer during the event. A reload from inside it crashes the main process.
+    // Wait until the crash event has been handled, because Chromium is still cleaning up the old renderer. A reload
+    // inside the event handler would crash the main process.
     await setImmediate();
     if (window.isDestroyed()) return undefined;
     if (failures.length > MAX_AUTO_RELOADS) {
@@ -111,6 +115,6 @@ async function promptWhileUnresponsive(
     signal: abort.signal,
   });
   window.off('responsive', dismiss);
-  // The forced crash triggers the normal crash handling, which reloads the page.
+  // To reload a hung page, force its renderer to crash. The normal crash handler then reloads the page.
   if (response === 1 && !abort.signal.aborted && !window.isDestroyed()) window.webContents.forcefullyCrashRenderer();
 }

@@ -1,4 +1,4 @@
-/** Determines whether the system's save dialog has already asked before an existing file is replaced. */
+/** Determines whether the operating system's save dialog asks the user for confirmation before it overwrites a file. */
 
 import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
@@ -28,9 +28,10 @@ export interface SaveDialogEnvironment {
 }
 
 /**
- * Whether the system's save dialog asks before it replaces a file. The dialogs of Windows, macOS, the XDG portal and
- * GTK 4 always ask, after appending any extension. GTK 3 needs `showOverwriteConfirmation`, which Electron 41 ignores,
- * so the app must ask there. When in doubt, this returns false, because asking twice is safer than not asking.
+ * Returns whether the system's save dialog asks the user before it overwrites a file. The dialogs of Windows, macOS,
+ * the XDG portal and GTK 4 always ask, after they have appended any file extension. The GTK 3 dialog asks only with the
+ * option `showOverwriteConfirmation`, but Electron 41 ignores that option. With GTK 3, the app itself must therefore
+ * ask. If the dialog is unknown, this returns false, because asking twice is safer than not asking.
  */
 export async function doesSaveDialogConfirmReplace(environment: SaveDialogEnvironment): Promise<boolean> {
   if (environment.platform === 'win32' || environment.platform === 'darwin') return true;
@@ -38,7 +39,7 @@ export async function doesSaveDialogConfirmReplace(environment: SaveDialogEnviro
   return (await environment.readPortalVersion()) >= required || environment.usesGtk4();
 }
 
-/** Queries the session bus for the version of the portal's file chooser. */
+/** Asks D-Bus for the version of the XDG desktop portal's FileChooser interface. */
 export function readXdgPortalVersion(): Promise<number> {
   return new Promise((resolve) => {
     execFile('dbus-send', PORTAL_VERSION_QUERY, { timeout: PORTAL_TIMEOUT_MS }, (error, output) =>

@@ -1,6 +1,6 @@
 /**
- * Uses Electron's safeStorage for two purposes: to decrypt the secrets that earlier releases stored, and to protect the
- * key of the secret store if the system keychain is not otherwise accessible.
+ * Uses Electron's safeStorage for two purposes. It decrypts the secrets that earlier Zooscope releases stored. It also
+ * protects the key of the secret store if there is no other way to access the system keychain.
  */
 
 import type { SafeStorage } from 'electron';

@@ -1,6 +1,6 @@
 /**
- * The translations for the main process: native menus, and the dialogs that it shows when the renderer cannot. All
- * other texts belong to the renderer.
+ * The translated texts of Electron's main process. They cover the native menus, and the dialogs that are needed when
+ * the renderer cannot show a dialog itself. All other texts are translated in the renderer.
  */
 
 import type { AppSettings } from '../../app/contract/app.ts';
@@ -31,7 +31,10 @@ interface MainProcessTexts {
   readonly close: string;
   readonly cancel: string;
   readonly loses: string;
-  /** Describes what closing the app would lose. At least one of the two counts is positive. */
+  /**
+   * Describes the unsaved edits and running jobs that would be lost if the app closed. At least one of the two counts
+   * is positive.
+   */
   readonly losesText: (edits: number, jobs: number) => string;
   readonly jobDone: string;
   readonly jobStopped: string;

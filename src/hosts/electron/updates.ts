@@ -1,7 +1,7 @@
 /**
- * Offers updates for the installed desktop app. Only a package built with an update URL has an app-update.yml next to
- * its archive. Without that file, as in a checkout, no check is made. Nothing is downloaded until the user agrees, and
- * nothing is installed until the app exits.
+ * Offers updates for the installed desktop app. Updates are checked only if the file app-update.yml exists in the app's
+ * resources. Packages that were built with an update URL have that file, and a source checkout does not. Nothing is
+ * downloaded until the user agrees, and nothing is installed until the app exits.
  */
 
 import { existsSync } from 'node:fs';
@@ -43,8 +43,8 @@ export async function offerUpdate(window: BrowserWindow, options: OfferUpdateOpt
   try {
     const updater = await load();
     updater.autoDownload = false;
-    updater.allowPrerelease = false; // If true, a release candidate is never offered the final release on GitHub.
-    updater.logger = null; // The default logger writes to the console.
+    updater.allowPrerelease = false; // With true, users of a release candidate are not offered the final release.
+    updater.logger = null; // Disable the default logger, which writes to the console.
     const result = await updater.checkForUpdates();
     if (result?.isUpdateAvailable !== true || window.isDestroyed()) return;
     const { update, updateText, updateEndsServers, install, later } = texts();

@@ -44,7 +44,7 @@ export async function createMainWindow({ preload, icon, store, logger }: MainWin
     },
   });
   window.once('ready-to-show', () => {
-    // maximize() also shows the window.
+    // Call maximize() only now, because it also shows the window.
     if (placement.maximized) window.maximize();
     window.show();
   });

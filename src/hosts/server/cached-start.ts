@@ -7,5 +7,6 @@ import { join } from 'node:path';
 import { getBuildCodeCachePath, CodeCachedScript } from '../../platform/processes/code-cache.ts';
 
 const file = join(import.meta.dirname, 'server.cjs');
-// The server bundle imports only Node's built-in modules.
+// `process.getBuiltinModule` can serve as `require` here, because the server bundle imports only Node's built-in
+// modules.
 new CodeCachedScript(file, getBuildCodeCachePath(file)).run((name) => process.getBuiltinModule(name));

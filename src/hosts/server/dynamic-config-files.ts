@@ -76,9 +76,10 @@ export function createDynamicConfigFiles(file: string, sid: bigint, logger: Logg
 }
 
 /**
- * Rewrites zoo.cfg to refer to the dynamic file.
+ * Rewrites zoo.cfg so that it refers to the dynamic configuration file.
  *
- * @param ownSpec This server's entry. If it has a client address, the corresponding settings are removed from zoo.cfg.
+ * @param ownSpec This server's `server.N` entry. If the entry has a client address, the matching client port settings
+ *   are removed from zoo.cfg.
  */
 function updateStaticConfig(configFile: string, dynamic: string, ownSpec: QuorumServerSpec | undefined): void {
   const bytes = readFileSync(configFile);

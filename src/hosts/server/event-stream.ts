@@ -1,6 +1,6 @@
 /**
- * Writes a server's events as JSON lines. A slow or disconnected reader never blocks the server, because events are
- * dropped instead.
+ * Writes a server's events as JSON lines. If the reader is slow or disconnected, events are dropped, so that the server
+ * is never blocked.
  */
 
 import { once } from 'node:events';

@@ -1,7 +1,8 @@
 /**
- * Finds the data if dataDir contains non-ASCII characters. Apache's server reads zoo.cfg as Latin-1 (Properties.load),
- * so it sees the UTF-8 path `/data/zoë` as `/data/zoÃ«`. A user who switches from that server to this one with the same
- * zoo.cfg must not get an empty tree.
+ * Finds the data directory if the dataDir path contains non-ASCII characters. Apache's server reads zoo.cfg as Latin-1
+ * (Properties.load), so for the UTF-8 path `/data/zoë` it stores its data in `/data/zoÃ«`. If a user switches from
+ * Apache's server to this server with the same zoo.cfg, this server must find that data instead of starting with an
+ * empty tree.
  */
 
 import { readdir } from 'node:fs/promises';
@@ -18,7 +19,7 @@ const DATA_FILE_PATTERN = /^(snapshot|log)\./;
  * Returns the configuration with dataDir and dataLogDir set to the directories that actually contain the data.
  *
  * @param bytes The raw content of zoo.cfg.
- * @param logger Receives a warning for each path that the two servers interpret differently.
+ * @param logger Receives a warning for each path that Apache's server would decode differently from this server.
  */
 export async function resolveNonAsciiDataDirs(config: ZooCfg, bytes: Uint8Array, logger: Logger): Promise<ZooCfg> {
   const javaProperties = parseJavaProperties(decodeLatin1(bytes));

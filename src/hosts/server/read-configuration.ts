@@ -79,8 +79,9 @@ export async function readServerConfiguration(
 const REQUIRED_PATHS = ['dataDir', 'dataLogDir', 'dynamicConfigFile'];
 
 /**
- * Rejects unescaped backslashes in paths, so that `dataDir=D:\zk\data` does not create `D:zkdata`. It only logs a
- * warning if the resulting path already exists or the setting is optional.
+ * Checks the paths in zoo.cfg for unescaped backslashes. For example, `dataDir=D:\zk\data` is parsed as `D:zkdata`, and
+ * the server would create that directory. Such a path is rejected. If the parsed path already exists or the setting is
+ * optional, only a warning is logged.
  */
 function checkBackslashes(text: string, configFile: string, logger: Logger): void {
   for (const { key, value, isAbsolute, message } of findBackslashProblems(text)) {
@@ -149,8 +150,8 @@ function formatServerIds({ members }: EnsembleMembership): string {
 }
 
 /**
- * Applies the client address from a configuration with only one `server.` line, as in ZooKeeper's Docker image. The
- * server still runs standalone.
+ * Handles a configuration with exactly one `server.` line, as in ZooKeeper's Docker image. The server runs standalone,
+ * but takes its client address from that line.
  */
 async function applySingleServerLine(config: ZooCfg, membership: EnsembleMembership | null): Promise<ZooCfg> {
   const [sid] = membership?.members.keys() ?? [];

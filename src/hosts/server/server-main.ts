@@ -1,6 +1,9 @@
 /**
- * Runs one embedded server as a program. It prints one line once it serves clients, and logs to standard error. SIGTERM
- * never loses an acknowledged write, and with --exit-with-parent the server never outlives its parent.
+ * Runs one embedded server as a program. The program prints one line when it starts to serve clients, and logs to
+ * standard error.
+ *
+ * SIGTERM stops the server without losing an acknowledged write. With --exit-with-parent, the server also stops when
+ * its parent process exits.
  */
 
 import { dirname, isAbsolute, resolve } from 'node:path';

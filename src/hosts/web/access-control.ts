@@ -25,7 +25,9 @@ import { SingleUseTickets } from './tickets.ts';
 
 export type WebAccessDecision =
   | { readonly kind: 'allowed' }
-  /** The token is valid. Set the cookie and redirect to `location`. */
+  /**
+   * The access token in the request is valid. The caller must set the cookie and redirect the browser to `location`.
+   */
   | { readonly kind: 'enter'; readonly cookie: string; readonly location: string }
   /** The single-use code is valid. Send the key to the page. */
   | { readonly kind: 'key'; readonly key: string }
@@ -47,7 +49,10 @@ const WRONG_PORT_MESSAGE =
 const refused = (status: 401 | 403, reason: string): WebAccessDecision => ({ kind: 'refused', status, reason });
 
 export class WebAccessControl {
-  /** The token for the initial URL. It stays valid while the host runs, so that a second browser can sign in. */
+  /**
+   * The token in the URL that the web host prints at startup. It stays valid while the web host runs, so that a second
+   * browser can also sign in.
+   */
   readonly token = generateSecret();
   readonly #session = generateSecret();
   readonly #key = generateSecret();
@@ -67,7 +72,10 @@ export class WebAccessControl {
     return `zooscope-${this.#options.port}`;
   }
 
-  /** Issues a short-lived, single-use token. Use it for a URL that others may see, for example in the process list. */
+  /**
+   * Issues a short-lived, single-use login token. Use it instead of the permanent `token` in a URL that other users of
+   * the machine could see, for example in the process list.
+   */
   issueTicket(): string {
     return this.#tickets.issue(true);
   }
@@ -90,7 +98,8 @@ export class WebAccessControl {
     if (cookieRefusal !== null) return cookieRefusal;
     const authorization = message.headers.authorization ?? '';
     if (url.pathname === KEY_EXCHANGE_URL_PATH) return this.#exchangeCodeForKey(authorization);
-    // A download needs no key, because the browser cannot send one. Its single-use code is checked instead.
+    // Downloads do not require the access key, because the browser cannot add a header to a download request. Each
+    // download is authorized by a single-use code instead.
     const needsKey =
       url.pathname === SESSION_CHECK_URL_PATH || (url.pathname === FILE_TRANSFER_URL_PATH && message.method === 'POST');
     if (needsKey && !secretsEqual(authorization, formatBearerHeader(this.#key)))

@@ -1,6 +1,6 @@
 /**
- * Renders the error page that is shown instead of the app. It is bilingual, because the language setting is not
- * available to a browser that was refused.
+ * Renders the error page that the browser shows instead of the app. The page has both English and Chinese text, because
+ * a browser that was denied access cannot read the app's language setting.
  */
 
 export interface ErrorPageContent {

@@ -1,7 +1,8 @@
 /**
- * Handles uploads (for imports) and downloads (after exports) between a browser and the export folder. Only files in
- * that folder can be downloaded, and each download must first be requested with the page's key. An incomplete upload is
- * deleted, and an existing file is never replaced.
+ * Transfers files between a browser and the export folder: uploads for imports, and downloads of exports.
+ *
+ * Only files in that folder can be downloaded. A download needs a single-use code, which the page must first request
+ * with its access key. An incomplete upload is deleted, and an upload never replaces an existing file.
  */
 
 import { createReadStream, createWriteStream } from 'node:fs';
@@ -18,7 +19,10 @@ import { SingleUseTickets } from './tickets.ts';
 
 const MAX_NAME_ATTEMPTS = 1_000;
 const MAX_NAME_BYTES = 200;
-/** The file mode of uploads. Like exports, they may contain data that ACLs restrict on the servers. */
+/**
+ * Only the owner may read or write uploaded files. Like exports, they may contain znode data that is protected by ACLs
+ * on the servers.
+ */
 const OWNER_ONLY = 0o600;
 
 export class BrowserFileTransferHandler {
@@ -105,8 +109,8 @@ export class BrowserFileTransferHandler {
         return file;
       } catch (error) {
         if (getSystemErrorCode(error) === 'EEXIST') continue;
-        // The file system does not support hard links, so check and rename instead. That is not atomic, but a race is
-        // unlikely.
+        // Assume that the file system does not support hard links. Check that the name is free, and then rename the
+        // file. This is not atomic, but two uploads are unlikely to race for one name.
         if (
           await stat(file).then(
             () => true,

@@ -1,7 +1,7 @@
 /**
- * Implements a renderer's channel over a WebSocket, with a limit on unsent data. While responses are backed up, reading
- * from the socket pauses so that the renderer cannot request more. A renderer that falls behind on events is
- * disconnected, and reloads its state when it reconnects.
+ * Implements the channel to a renderer over a WebSocket, and limits the amount of unsent data. If too many responses
+ * are unsent, the host stops reading from the socket, so that the renderer cannot request more. If too many events are
+ * unsent, the host disconnects the renderer, which then reconnects and reloads its state.
  */
 
 import { WebSocket, type RawData } from 'ws';
@@ -64,8 +64,8 @@ export function createWebSocketChannel(
     },
     onFrame(listener) {
       socket.on('message', (data, isBinary) => {
-        // Pass null for a text message, as for undecodable bytes. The renderer is then disconnected for sending a
-        // malformed frame.
+        // A valid frame is always a binary message. Pass null for a text message and for bytes that cannot be decoded.
+        // Null marks a malformed frame, and causes the renderer to be disconnected.
         listener(isBinary ? decodeMessagePackFrame(toBytes(data)) : null);
       });
     },
@@ -75,8 +75,8 @@ export function createWebSocketChannel(
 }
 
 /**
- * Pings the renderer periodically and disconnects it if it does not respond. While reading is paused, progress in
- * sending counts as a response.
+ * Pings the renderer periodically, and disconnects a renderer that does not respond. While the host has paused reading
+ * from the socket, it cannot see a pong. In that state, a shrinking send buffer counts as a response.
  */
 function startHeartbeat(socket: WebSocket, unsentBytes: () => number, silentMs: number): void {
   let alive = true;

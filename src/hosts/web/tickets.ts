@@ -1,4 +1,7 @@
-/** Issues short-lived, single-use secrets that each refer to a value. Only the newest tickets are retained. */
+/**
+ * Issues tickets. A ticket is a short-lived secret that can be exchanged once for a stored value. If there are too many
+ * unused tickets, the oldest one is discarded.
+ */
 
 import { generateSecret, secretsEqual } from './secret.ts';
 

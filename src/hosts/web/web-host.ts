@@ -1,7 +1,9 @@
 /**
- * The web host serves the renderer's files over HTTP and its RPC calls over a WebSocket, for browsers on this machine.
- * A client without the token or cookie learns only how to sign in, and a client without the page's key cannot make
- * calls. Every response has the security headers.
+ * The web host serves the UI to browsers on this machine. It serves the renderer's files over HTTP, and its RPC calls
+ * over a WebSocket.
+ *
+ * A client without the access token or the cookie only gets instructions for signing in. RPC calls also require the
+ * page's key. Every response includes the security headers.
  */
 
 import { createReadStream } from 'node:fs';
@@ -46,7 +48,7 @@ export interface WebHostOptions {
 export interface WebHost {
   /** The initial URL, which includes the token. */
   readonly url: string;
-  /** Returns a URL like `url` that works only once and expires after two minutes. */
+  /** Returns a sign-in URL that works only once and expires after two minutes. It can be used in place of `url`. */
   ticketUrl(): string;
   /** The base URL, which contains no secret. */
   readonly origin: string;

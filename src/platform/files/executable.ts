@@ -1,5 +1,3 @@
-/** Checks whether a file is a program. */
-
 import { accessSync, constants } from 'node:fs';
 
 /** Returns whether the current user may execute the file. */

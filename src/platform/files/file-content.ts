@@ -33,8 +33,8 @@ function classifyUncompressed(head: Uint8Array): DetectedFileType['kind'] {
  * @param head The first `FILE_TYPE_PROBE_BYTES` bytes of the file, or the whole file if it is shorter.
  */
 export function detectFileTypeFromBytes(head: Uint8Array): DetectedFileType {
-  // A Snappy stream has 20 bytes of headers. The first bytes of the content follow uncompressed, so the snapshot magic
-  // can be found without decompressing.
+  // A Snappy stream starts with 20 bytes of headers, followed by the first bytes of the content in uncompressed form.
+  // The snapshot's magic number can therefore be found without decompressing.
   if (hasText(head, '\x82SNAPPY\0'))
     return { kind: readText(head, 20, 40).includes('ZKSN') ? 'snapshot' : 'other', compression: 'snappy' };
   if (!hasText(head, '\x1f\x8b')) return { kind: classifyUncompressed(head), compression: null };

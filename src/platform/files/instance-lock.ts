@@ -47,10 +47,11 @@ export async function acquireInstanceLock(directory: string, onStop?: () => void
 }
 
 /**
- * Creates a private directory inside the shared temporary directory, where another user may already have taken the
- * name.
+ * Creates a private directory inside the shared temporary directory. Another user may already have created a directory
+ * with this name, so the owner and the permissions are checked.
  *
- * @throws UsageError with code BadDataDirectory if it belongs to another user or is accessible to others.
+ * @throws UsageError with code BadDataDirectory if the directory belongs to another user or is accessible to other
+ *   users.
  */
 async function ensurePrivateDirectory(directory: string): Promise<void> {
   await mkdir(directory, { mode: OWNER_ONLY_DIRECTORY }).catch(() => undefined);
@@ -85,8 +86,8 @@ export async function isInstanceLockHeld(directory: string): Promise<boolean> {
 }
 
 /**
- * Sends a stop request and waits until the connection closes. A holder that accepts the request closes it when it
- * releases the lock.
+ * Sends a stop request to the process that holds the lock, and waits until the connection closes. If that process
+ * accepts the request, it closes the connection when it releases the lock.
  */
 function sendStopRequest(path: string): Promise<void> {
   return withShortPath(
@@ -108,7 +109,8 @@ async function acquireAt(path: string, onStop?: () => void): Promise<InstanceLoc
     );
     if (server !== null) return { release: () => close(server, path, connections) };
     if (await isHeld(path)) return null;
-    // The socket file was left behind by a process that was killed.
+    // No process listens on the socket, so a killed process must have left the socket file behind. Delete it and try
+    // again.
     await unlink(path).catch(() => undefined);
   }
   return null;
@@ -129,8 +131,8 @@ function getLockPaths(directory: string): readonly [string] | readonly [string, 
 }
 
 /**
- * Normalizes a Windows path. Case, slashes, short names and junctions give one directory many spellings, and all of
- * them must map to the same pipe.
+ * Returns the canonical form of a Windows path. One directory can have many paths, which differ in letter case,
+ * slashes, 8.3 short names or junctions. All of them must lead to the same named pipe for the lock.
  */
 function canonicalizeWindowsPath(directory: string): string {
   try {
@@ -160,7 +162,8 @@ async function withShortPath<T>(path: string, use: (path: string) => Promise<T>)
 }
 
 /**
- * Handles a connection to the lock's socket. A process that only probes the lock disconnects immediately.
+ * Handles a connection to the lock's socket. The other process either sends a stop request, or only checks whether the
+ * lock is held and disconnects immediately.
  *
  * @param connections The open connections, which are closed when the lock is released.
  */

@@ -45,7 +45,8 @@ async function load(file: string): Promise<DocumentLoadResult> {
     return { kind: 'damaged', reason: errorMessage(error) };
   }
   const { text, encoding } = decodeTextFile(bytes);
-  // The file is not valid UTF-8. Loading it anyway would corrupt its non-ASCII text at the next save.
+  // The decoder falls back to Latin-1 if the file is not valid UTF-8. Do not load such a file, because the next save
+  // would corrupt its non-ASCII text.
   if (encoding === 'latin-1') return { kind: 'damaged', reason: 'it is cut off or is not UTF-8' };
   try {
     return { kind: 'document', value: JSON.parse(text) as unknown };

@@ -4,8 +4,8 @@ import { mkdir, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
 /**
- * Works like `mkdir` with `recursive`, but fails if the system reports ENOENT although the parent exists, as it does
- * below /proc. Node's own implementation retries forever in that case.
+ * Works like `mkdir` with the `recursive` option, with one difference. Below /proc, the system reports ENOENT although
+ * the parent exists. Node then retries forever, but this function throws.
  *
  * @param path An absolute path.
  * @param mode The mode of each directory that is created.

@@ -14,7 +14,8 @@ const PERMISSION_BITS = 0o7777;
 const CANNOT_REPLACE_CODES = new Set(['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EINVAL', 'ENOTSUP']);
 
 /**
- * Replaces a regular file atomically, with the same permissions and owner. A new file is readable only by its owner.
+ * Writes a regular file. An existing file is replaced atomically where possible, and keeps its permissions and owner.
+ * If the file does not exist yet, it is created readable only by its owner.
  *
  * @param file An absolute path whose symbolic links are already resolved.
  * @throws The file system's error if the file cannot be written.
@@ -28,7 +29,8 @@ export async function saveFileSafely(file: string, data: Uint8Array): Promise<vo
   });
   if (existing === null) return replaceAtomically(file, data, null);
   const previous = await existing.stat().finally(() => existing.close());
-  // A rename would detach the file from its other hard links.
+  // Overwrite a file with several hard links in place. After a rename, the other links would still have the old
+  // content.
   if (previous.nlink > 1) return overwriteInPlace(file, data);
   try {
     await replaceAtomically(file, data, previous);
@@ -72,8 +74,8 @@ async function writeWithSameOwnerAndMode(handle: FileHandle, data: Uint8Array, p
 }
 
 /**
- * Overwrites a file without renaming. The additional space is allocated first, so that a full disk is detected before
- * any old byte is overwritten.
+ * Overwrites a file in place. If the new data is longer, the extra bytes are appended first. A full disk therefore
+ * causes an error before any old byte is overwritten.
  */
 async function overwriteInPlace(file: string, data: Uint8Array): Promise<void> {
   const handle = await open(file, 'r+');

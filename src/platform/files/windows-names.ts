@@ -1,5 +1,6 @@
 /**
- * Checks Windows' rules for file names. Node bypasses them, and would create files that Explorer cannot open or delete.
+ * Checks file names against the rules of Windows. Node does not enforce these rules, so it could create files that
+ * Explorer cannot open or delete.
  */
 
 import { posix, win32 } from 'node:path';
@@ -19,8 +20,8 @@ export function findWindowsNameProblem(path: string): string | null {
 }
 
 /**
- * Returns whether an absolute path is below a folder. On Windows, case is ignored and a path on another drive is
- * outside.
+ * Returns whether an absolute path is inside a folder. On Windows, the comparison ignores case, and a path on another
+ * drive counts as outside the folder.
  */
 export function isInsideFolder(folder: string, file: string, platform: string = process.platform): boolean {
   const paths = platform === 'win32' ? win32 : posix;

@@ -1,6 +1,6 @@
 /**
- * Converts a connection's Kerberos settings to the environment variables of its login process. A keytab login never
- * touches the user's ticket cache.
+ * Converts a connection's Kerberos settings to environment variables for the child process that performs the login. A
+ * login with a keytab neither reads nor changes the user's ticket cache.
  */
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -17,8 +17,8 @@ const MAX_PRINCIPALS_IN_MESSAGE = 5;
 export interface KerberosLoginEnvironment {
   readonly env: NodeJS.ProcessEnv;
   /**
-   * The principal that logs in, followed by the other principals in the keytab. If empty, the default principal of the
-   * ticket cache logs in.
+   * The first entry is the principal to log in as, and the rest are the other principals in the keytab. If the list is
+   * empty, the login uses the default principal of the ticket cache.
    */
   readonly principals: string[];
 }
@@ -72,8 +72,9 @@ function readKerberosFile(file: string, formatMessage: (cause: string) => string
 }
 
 /**
- * Disables DNS canonicalization of the host name and maps the host to the given realm. The Kerberos library accepts
- * only `service@host`, so these settings go into a temporary krb5.conf that overrides the user's configuration.
+ * Disables DNS canonicalization of the host name, and maps the host to the given realm. The Kerberos library has no
+ * options for this, because it accepts only `service@host`. The settings are therefore written to a temporary
+ * krb5.conf, which overrides the user's configuration.
  *
  * @throws The file system's error if the temporary file cannot be written.
  */

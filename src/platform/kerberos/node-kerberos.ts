@@ -54,8 +54,8 @@ async function readIdentity(access: KerberosAccess, { entry, root }: KerberosHel
   if (ticket === 'unknown') return NO_IDENTITY;
   if (ticket === 'none') return { ...NO_IDENTITY, problem: NO_KERBEROS_TICKET_MESSAGE };
   const { principal, untilMs } = ticket;
-  // The default ticket belongs to a different principal. The requested principal may have a ticket in another cache, so
-  // report neither a ticket nor a problem.
+  // If the default ticket belongs to a different principal, report neither a ticket nor a problem. The requested
+  // principal may have a ticket in another cache.
   if (access.principal !== null && ![principal, principal.split('@')[0]].includes(access.principal)) return NO_IDENTITY;
   return {
     principals: [principal],

@@ -32,8 +32,8 @@ export function readDefaultKerberosTicket(env: NodeJS.ProcessEnv): Promise<Kerbe
 }
 
 /**
- * Parses the expiry time, which is the column before the first ticket-granting ticket. MIT prints `12/25/26 16:52:39`,
- * and Heimdal prints `Dec 25 16:52:39 2026`.
+ * Parses the ticket's expiry time from the output of `klist`. It is the column just before the first `krbtgt/`
+ * principal. MIT Kerberos prints `12/25/26 16:52:39`, and Heimdal prints `Dec 25 16:52:39 2026`.
  */
 function parseExpiryMs(listing: string): number | null {
   const end = /([\d/]{8,10} [\d:]{8}|\w{3} [ \d]\d [\d:]{8} \d{4}) +krbtgt\//.exec(listing)?.[1];

@@ -41,7 +41,8 @@ export function decryptWithCipher(
   if (name.startsWith('rc2')) return decryptRc2(key, iv, encrypted);
   if (name.startsWith('rc4')) return decryptRc4(key, encrypted);
   try {
-    // Single and two-key DES are triple DES with repeated keys.
+    // Use triple DES for all DES variants. With the key repeated to 24 bytes, triple DES is equivalent to single DES or
+    // two-key DES.
     const decipher = name.startsWith('des')
       ? createDecipheriv('des-ede3-cbc', concatBytes([key, key, key]).subarray(0, 24), iv)
       : createDecipheriv(name, key, name.endsWith('ecb') ? null : iv);

@@ -8,7 +8,7 @@ import { createPrivateKey, type KeyObject } from 'node:crypto';
  */
 export class Unreadable extends Error {
   override readonly name = 'Unreadable';
-  /** Whether providing a password, or a different password, may help. */
+  /** True if the file might be readable with the correct password. */
   readonly password: boolean;
 
   constructor(message: string, { password = false } = {}) {

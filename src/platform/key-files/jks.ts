@@ -58,8 +58,8 @@ export function readJks(file: Uint8Array, password: string | null): KeyFileConte
 }
 
 /**
- * Decrypts an EncryptedPrivateKeyInfo. It contains a salt, the key XORed with a chain of password digests, and a digest
- * of the key.
+ * Decrypts a private key of a JKS file (an EncryptedPrivateKeyInfo). The encrypted data has three parts: a salt, the
+ * encrypted key, and a digest of the plain key. The key is encrypted by XOR with a chain of digests of the password.
  */
 function decryptKey(encryptedKey: Uint8Array, password: string | null): KeyObject {
   const [algorithm, octets] = readDerElements(readDerElement(encryptedKey)?.contents ?? encryptedKey) ?? [];
@@ -111,7 +111,10 @@ class DataInputReader {
     return this.#readBytes(this.readInt());
   }
 
-  /** Reads a certificate as PEM. Since format version 2, its type comes first, but that is always X.509. */
+  /**
+   * Reads a certificate and returns it as PEM. In JKS version 2 and later, each certificate is preceded by its type.
+   * The type is always X.509, so it is skipped.
+   */
   readCertificate(version: number): string {
     if (version >= 2) this.skipText();
     const bytes = this.readBlock();

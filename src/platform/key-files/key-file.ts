@@ -109,7 +109,8 @@ function matchesKey(certificate: X509Certificate, key: KeyObject): boolean {
   try {
     return certificate.publicKey.equals(createPublicKey(key));
   } catch {
-    // The runtime does not support this certificate's key type, so it cannot match a key that the runtime has read.
+    // The runtime cannot read the certificate's public key, because it does not support that key type. It did read
+    // `key`, so the two keys cannot match.
     return false;
   }
 }

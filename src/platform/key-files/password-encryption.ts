@@ -41,7 +41,10 @@ const PBES2_CIPHERS = new Map([
   ['1.2.840.113533.7.66.10', 'cast5-cbc'],
   ['1.3.6.1.4.1.3029.1.2', 'bf-cbc'],
 ]);
-/** RC2's parameters encode its effective key length as a version (RFC 8018, appendix B.2.3). */
+/**
+ * Maps the version number in RC2's parameters to a cipher name. The version number encodes the effective key length
+ * (RFC 8018, appendix B.2.3).
+ */
 const RC2_VERSIONS: Readonly<Record<number, string>> = { 160: 'rc2-40-cbc', 120: 'rc2-64-cbc', 58: 'rc2-cbc' };
 const PBES1_SCHEMES = new Map(
   mapOids('1.2.840.113549.1.5', {

@@ -1,6 +1,6 @@
 /**
- * Reads PEM files leniently. It accepts a byte order mark, UTF-16, any line endings, indentation, blank lines and text
- * around the blocks.
+ * Reads PEM files leniently. The parser accepts a byte order mark, UTF-16, any line endings, indentation, blank lines,
+ * and text outside the PEM blocks.
  */
 
 import { Buffer } from 'node:buffer';

@@ -67,7 +67,8 @@ function readCiphertext(element: DerElement | undefined): Uint8Array {
 }
 
 function readBags(bytes: Uint8Array, password: string): SafeBag[] {
-  // A wrong password yields random bytes instead of one sequence of bags.
+  // Decrypting with a wrong password yields random bytes. The right password yields exactly one DER sequence of PKCS#12
+  // SafeBags.
   const bags = readDerElement(bytes);
   if (bags?.tag !== DerTag.sequence || bags.bytes.length !== bytes.length) throw createWrongPasswordError();
   return getDerChildren(bags, createWrongPasswordError).flatMap((bag): SafeBag[] => {

@@ -16,8 +16,8 @@ const MISSING_IN_BORINGSSL: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Returns the name of the key type if the runtime uses BoringSSL and does not support that type. Otherwise returns
- * null.
+ * Under BoringSSL, returns the name of the key type if that type is unsupported. Returns null for a supported type, and
+ * always under OpenSSL.
  *
  * @param algorithm The AlgorithmIdentifier of a public or private key.
  */
@@ -29,7 +29,8 @@ export function findUnsupportedKeyType(algorithm: DerElement | undefined): strin
 }
 
 /**
- * Checks whether a PrivateKeyInfo failed to parse because of its key type.
+ * Called after a PrivateKeyInfo has failed to parse. If the cause is an unsupported key type, it throws a specific
+ * error.
  *
  * @throws Unreadable if the runtime does not support the key type.
  */
@@ -43,8 +44,8 @@ export function checkKeyTypeSupported(bytes: Uint8Array): void {
 }
 
 /**
- * Returns whether the bytes are a DER sequence that starts with a version number, as every private key format does.
- * Data decrypted with a wrong password fails this test.
+ * Returns whether the bytes are a DER sequence that starts with a version number. Every private key format starts this
+ * way. Bytes that were decrypted with a wrong password fail this check.
  */
 export function looksLikePrivateKeyDer(bytes: Uint8Array): boolean {
   const outer = readDerElement(bytes);
@@ -92,8 +93,8 @@ export function decryptPkcs8(bytes: Uint8Array, password: string): KeyObject {
 }
 
 /**
- * Calls `decryptKey`, and falls back on the runtime's own decoder for rare ciphers that only OpenSSL knows, such as AES
- * key wrap.
+ * Decrypts a private key with `decryptKey`. If that function does not support the cipher, Node's `createPrivateKey` is
+ * tried instead. This covers rare ciphers that only OpenSSL implements, such as AES key wrap.
  */
 export function decryptKeyWithRuntimeFallback(decryptKey: () => KeyObject, input: PrivateKeyInput): KeyObject {
   try {

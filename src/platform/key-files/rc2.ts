@@ -15,7 +15,10 @@ const PI_TABLE = fromHex(
 const TABLE_BYTES = 128;
 const BLOCK_BYTES = 8;
 const ROTATIONS = [1, 2, 3, 5] as const;
-/** The mixing rounds after which a mashing round follows, counted in decryption order. */
+/**
+ * RC2 has two kinds of rounds, "mixing" and "mashing" (RFC 2268). A mashing round follows each of the mixing rounds
+ * listed here. Rounds are counted in decryption order.
+ */
 const MASH_AFTER_ROUNDS: readonly number[] = [5, 11];
 const ROUNDS = 16;
 
@@ -42,8 +45,8 @@ export function decryptRc2(key: Uint8Array, iv: Uint8Array, encrypted: Uint8Arra
 }
 
 /**
- * Expands the key to 64 words (RFC 2268, section 2). The effective key size is always a whole number of bytes here, so
- * no bits need to be masked.
+ * Expands the key to 64 words (RFC 2268, section 2). The RFC's bit-masking step is omitted, because the effective key
+ * size here is always a whole number of bytes.
  */
 function expandKey(key: Uint8Array): readonly number[] {
   const table = new Uint8Array(TABLE_BYTES);

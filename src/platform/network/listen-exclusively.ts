@@ -19,8 +19,8 @@ export interface ListenAddress {
 }
 
 /**
- * Thrown if the probe finds another listener. It has the same code as the operating system's error, so that callers
- * need only one check.
+ * Thrown if a test connection shows that something already listens on the address. It has the code EADDRINUSE, like the
+ * operating system's error, so that callers need only one check.
  */
 class AddressInUseError extends Error {
   override readonly name = 'AddressInUseError';
@@ -28,8 +28,8 @@ class AddressInUseError extends Error {
 }
 
 /**
- * How long to wait for a probe connection. A local listener accepts immediately, but Windows can take two seconds to
- * refuse a connection.
+ * How long to wait for the test connection that checks whether a port is in use. A local listener accepts immediately.
+ * The timeout avoids waiting for a refusal, which can take two seconds on Windows.
  */
 const PROBE_TIMEOUT_MS = 250;
 const MAX_AUTOMATIC_PORT_ATTEMPTS = 10;
@@ -49,7 +49,8 @@ export async function listenExclusively(
   // Resolve the name once, so that the probe and the listener use the same address.
   const host = address.host === null || address.host === '' ? null : (await lookup(address.host)).address;
   if (address.port !== 0) return probeAndBind(server, { ...address, host });
-  // A port chosen by the operating system may also be in use by another program on an overlapping address.
+  // Let the operating system choose a port, but probe that port too. Another program may already use it on an
+  // overlapping address.
   for (let attempt = 1; ; attempt++) {
     const port = await bindAndClose((scratch) => bind(scratch, { host, port: 0 }));
     try {
@@ -89,7 +90,8 @@ async function probeAndBind(server: Server, address: ListenAddress): Promise<num
 function bind(server: Server, { host, ...options }: ListenAddress): Promise<number> {
   return new Promise((resolve, reject) => {
     const onListening = (): void => resolve((server.address() as AddressInfo).port);
-    // This handler stays after a successful bind, so that a failed accept does not end the process.
+    // Keep this error handler after a successful bind. Without a handler, an error while accepting a connection would
+    // crash the process.
     server.once('error', (error) => {
       server.off('listening', onListening);
       reject(error);
@@ -99,8 +101,9 @@ function bind(server: Server, { host, ...options }: ListenAddress): Promise<numb
 }
 
 /**
- * Returns the addresses to probe before binding an IP address. A wildcard is probed through the loopback addresses that
- * it covers. An address of another machine is never probed, because binding it fails anyway.
+ * Before binding an IP address, we connect to these addresses to check for another listener. For a wildcard address,
+ * they are the loopback addresses that it covers. For an address of another machine the list is empty, because binding
+ * that address fails anyway.
  */
 export function findProbeTargets(ip: string | null, listOwnAddresses = listInterfaceAddresses): readonly string[] {
   if (ip === null || includesAddress(['::'], ip)) return ['127.0.0.1', '::1'];
@@ -123,18 +126,19 @@ function includesAddress(addresses: readonly string[], ip: string): boolean {
 
 function acceptsConnections(host: string, port: number): Promise<boolean> {
   return new Promise((resolve) => {
-    // Use the target as the source address too. The operating system then refuses to connect unless the target is on
-    // this machine.
+    // Use the destination address as the local address too. The operating system then refuses to connect unless the
+    // destination is on this machine.
     const socket = connect({ host, port, localAddress: host });
     const finish = (accepted: boolean): void => {
       clearTimeout(timer);
       socket.destroy();
       resolve(accepted);
     };
-    // Timers run before I/O callbacks. setImmediate lets a connection that completed during an event loop stall be seen
-    // before the timeout.
+    // After an event loop stall, timers run before I/O callbacks. Delay the timeout with setImmediate, so that a
+    // connection that completed during the stall is handled first.
     const timer = setTimeout(() => setImmediate(finish, false), PROBE_TIMEOUT_MS);
-    // If the system picks the probed port as the source port, the socket connects to itself.
+    // If the operating system picks the probed port as the local port, the socket connects to itself. That does not
+    // count as a listener.
     socket.once('connect', () => finish(socket.localPort !== port));
     socket.on('error', () => finish(false));
   });

@@ -16,8 +16,8 @@ async function readBodyPrefix(response: IncomingMessage): Promise<string> {
       if (length >= MAX_RESPONSE_BYTES) break;
     }
   } catch {
-    // Ignore a broken body. The status has already arrived, and the caller can evaluate it together with the partial
-    // body.
+    // Ignore an error while reading the body. The HTTP status has already arrived, so the caller can use the status and
+    // the partial body.
   }
   return new TextDecoder().decode(concatBytes(chunks).subarray(0, MAX_RESPONSE_BYTES));
 }

@@ -1,6 +1,6 @@
 /**
- * Implements the part of SOCKS 5 (RFC 1928) that the Lab needs: CONNECT without authentication. Java sockets support
- * SOCKS, so it works for both the embedded server and Apache ZooKeeper.
+ * Implements the part of SOCKS 5 (RFC 1928) that the Lab's proxy needs: CONNECT without authentication. Java sockets
+ * have built-in SOCKS support, so Apache's servers can use the proxy as well as embedded servers.
  */
 
 import type { Socket } from 'node:net';

@@ -1,7 +1,9 @@
 /**
- * Runs a single-file CommonJS program with the V8 code cache from an earlier run, which saves up to half of the
- * start-up time. Node has a built-in compile cache only since version 22. If the cache is missing, stale, truncated,
- * unwritable or from another Node version, the start is slower but still correct.
+ * Runs a single-file CommonJS program with the V8 code cache from an earlier run. The cache saves up to half of the
+ * start-up time. Node's built-in compile cache is not used, because it needs Node 22.
+ *
+ * If the cache is missing, stale, truncated, unwritable or from another Node version, the program starts more slowly
+ * but still works.
  */
 
 import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
@@ -12,16 +14,16 @@ import { crc32 } from 'node:zlib';
 const CHECKSUM_BYTES = 4;
 
 /**
- * Returns the path of the code cache that the build writes for a program. That cache matches only the Node version of
- * the build, so it is not included in any package.
+ * Returns the path of the V8 code cache that the build writes for a program. The cache works only with the Node version
+ * that made the build, so release packages do not include it.
  */
 export const getBuildCodeCachePath = (program: string): string => `${program}.cache`;
 
 export class CodeCachedScript {
   readonly #file: string;
   /**
-   * The CRC-32 of the source. It is needed because V8 checks only its own version and the lengths of the source and the
-   * cache.
+   * The CRC-32 of the script's source, which detects a stale cache. V8's own check is too weak: it compares only the V8
+   * version and the lengths of the source and the cache.
    */
   readonly #checksum: number;
   readonly #script: Script;
@@ -67,7 +69,8 @@ export class CodeCachedScript {
 
   #readCache(cacheFile: string): Buffer | undefined {
     try {
-      // The cache is executable code, so ignore one that belongs to another user, as can happen under sudo.
+      // Ignore a cache file that belongs to another user, because the cache contains executable code. This case can
+      // occur under sudo.
       if (process.getuid !== undefined && statSync(cacheFile).uid !== process.getuid()) return undefined;
       const stored = readFileSync(cacheFile);
       const cache = stored.subarray(0, -CHECKSUM_BYTES);

@@ -28,7 +28,10 @@ const PATH_PATTERN = new RegExp(`${MARKER}\\n(.*)\\n`);
 
 let pending: Promise<void> = Promise.resolve();
 
-/** Starts to read the login shell's PATH in the background. It does nothing in a terminal or outside macOS. */
+/**
+ * Starts to read the login shell's PATH in the background, and then merges it into `env`. This happens only on macOS,
+ * and only if the app was not started from a terminal.
+ */
 export function importLoginPath({ platform, env, logger, timeoutMs = TIMEOUT_MS }: LoginPathOptions): void {
   if (platform !== 'darwin' || env['TERM'] !== undefined) return;
   const shell = env['SHELL'] || '/bin/zsh';
@@ -48,8 +51,8 @@ export function waitForLoginPath(): Promise<void> {
 }
 
 /**
- * Joins PATH values and removes duplicates. Relative entries are dropped, because the user did not choose the app's
- * working directory.
+ * Joins PATH values and removes duplicates. Relative entries are dropped, because they would depend on the app's
+ * working directory, which the user did not choose.
  */
 function mergePaths(...paths: readonly (string | undefined)[]): string {
   const directories = paths.flatMap((path = '') => path.split(':')).filter((entry) => entry.startsWith('/'));
@@ -58,7 +61,8 @@ function mergePaths(...paths: readonly (string | undefined)[]): string {
 
 function readLoginPath(shell: string, env: LoginPathOptions['env'], timeoutMs: number): Promise<ShellResult> {
   return new Promise<ShellResult>((resolve) => {
-    // Many users set PATH in .zshrc, which only an interactive shell reads. csh accepts -l only as its sole option.
+    // Use an interactive shell (-i), because many users set PATH in .zshrc, which only an interactive shell reads. Omit
+    // -l for csh, which does not allow -l together with other options.
     const flags = basename(shell).endsWith('csh') ? ['-i'] : ['-i', '-l'];
     const child = spawn(shell, [...flags, '-c', `echo ${MARKER}; /usr/bin/printenv PATH`], {
       env,
@@ -76,7 +80,8 @@ function readLoginPath(shell: string, env: LoginPathOptions['env'], timeoutMs: n
       const path = PATH_PATTERN.exec(output)?.[1];
       if (path === undefined) return;
       resolve({ path });
-      // A daemon that a startup file started, such as ssh-agent, may keep the pipe open.
+      // Close the pipe now. The shell's startup files may have started a daemon, such as ssh-agent, that would keep the
+      // pipe open.
       child.stdout.destroy();
     });
     child.once('error', (error) => resolve({ problem: error.message }));

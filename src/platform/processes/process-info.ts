@@ -1,6 +1,6 @@
 /**
- * Looks up the start time and the command line of a process. Process ids are reused, so code that stored an id needs
- * these to check that it still refers to the same process.
+ * Looks up the start time and the command line of a process. The operating system reuses process ids. So code that has
+ * stored a process id uses these two values to check that the id still refers to the same process.
  */
 
 import { execFile } from 'node:child_process';
@@ -10,8 +10,8 @@ import { locateWindowsSystemProgram } from './windows-command.ts';
 
 export interface ProcessInfo {
   /**
-   * An opaque start time. It is constant for the life of a process, even across exec, and differs for any other process
-   * with the same id.
+   * The start time of the process, as a string that is only meant for comparison. It stays the same for the life of the
+   * process, even across exec. Another process with the same id has a different value.
    */
   readonly started: string;
   /** The command line, including the arguments. */
@@ -20,7 +20,7 @@ export interface ProcessInfo {
   readonly paused: boolean;
 }
 
-/** Thrown if the operating system gives no information about a process. It never means that the process has exited. */
+/** Thrown if the query for a process fails. This error does not mean that the process has exited. */
 export class ProcessQueryError extends Error {
   override readonly name = 'ProcessQueryError';
 }
@@ -81,7 +81,8 @@ async function queryProcFs(pid: number): Promise<ProcessInfo | null> {
 }
 
 async function queryPs(pid: number): Promise<ProcessInfo | null> {
-  // Dates must be in English, but in the plain C locale ps escapes every character that is not ASCII.
+  // LC_TIME=C makes ps print dates in English. LC_CTYPE must be UTF-8, because in the C locale ps escapes all non-ASCII
+  // characters.
   const env = { LC_ALL: '', LC_TIME: 'C', LC_CTYPE: process.platform === 'darwin' ? 'en_US.UTF-8' : 'C.UTF-8' };
   const output = await readOutput('ps', ['-ww', '-o', 'stat=,lstart=,command=', '-p', String(pid)], env);
   const [, state = '', started, command] = PS_LINE.exec(output) ?? [];
@@ -92,8 +93,8 @@ async function queryPs(pid: number): Promise<ProcessInfo | null> {
 
 /**
  * Returns a PowerShell script that prints the start time and the command line of a process. The command line is printed
- * as UTF-16 code units, because PowerShell encodes text in the console's code page. The script also works in the
- * constrained language mode of managed computers.
+ * as numbers (UTF-16 code units), because PowerShell would convert text to the console's code page. The script also
+ * works in PowerShell's Constrained Language mode, which managed computers use.
  */
 export const createPowerShellProcessQuery = (pid: number): string =>
   `$p = Get-CimInstance Win32_Process -Filter 'ProcessId=${pid}'; ` +
@@ -122,7 +123,8 @@ function confirmEnded(pid: number, program: string): null {
 async function readOutput(command: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<string> {
   const options = { env: { ...process.env, ...env }, timeout: QUERY_TIMEOUT_MS, windowsHide: true };
   return new Promise<string>((resolve) => {
-    // When a policy blocks the program, execFile throws instead of calling back.
+    // If a system policy blocks the program, execFile throws instead of calling its callback. The `catch` below handles
+    // that case.
     execFile(command, args, options, (error, stdout) => resolve(error === null ? stdout : ''));
   }).catch(() => '');
 }

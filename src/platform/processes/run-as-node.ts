@@ -1,6 +1,9 @@
 /**
- * In a desktop package, process.execPath is Electron, which behaves as Node only with ELECTRON_RUN_AS_NODE=1.
- * Only our own child processes may get that variable: it would turn a user's Electron app, such as an editor, into Node.
+ * Manages the variable ELECTRON_RUN_AS_NODE. In a desktop package, process.execPath is Electron, which acts as Node
+ * only if this variable is 1.
+ *
+ * Only Zooscope's own child processes may receive the variable. If a user's Electron app, such as an editor, inherited
+ * it, that app would start as plain Node.
  */
 
 const isElectron = (): boolean => process.versions['electron'] !== undefined;

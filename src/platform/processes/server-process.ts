@@ -1,6 +1,8 @@
 /**
- * Runs child processes that listen on a port of 127.0.0.1. Unless `outlives` is set, a child ends with this process. On
- * a normal exit, this process kills the child. If this process is killed, the child sees its standard input close.
+ * Runs child processes that listen on a port of 127.0.0.1.
+ *
+ * Unless `outlives` is set, a child must end when the parent process ends. If the parent exits normally, it kills the
+ * child. If the parent is killed, the child detects that through the end of its standard input.
  */
 
 import { spawn, type ChildProcess } from 'node:child_process';
@@ -23,7 +25,7 @@ const MAX_PORT_ATTEMPTS = 40;
 export interface ServerSpawnOptions {
   readonly command: string;
   readonly args: readonly string[];
-  /** Variables that are added to the environment of this process. */
+  /** Extra environment variables for the server. The server also inherits the environment of the current process. */
   readonly env?: Readonly<Record<string, string>>;
   readonly cwd: string;
   /** The file that receives standard output and standard error. It is truncated at each start. */
@@ -34,7 +36,10 @@ export interface ServerSpawnOptions {
   readonly listenWithinMs?: number;
   /** Starts the server in its own process group, so that signals from the terminal, such as Ctrl+C, do not reach it. */
   readonly ownGroup?: boolean;
-  /** Lets the server keep running after this process exits. This process does not wait for it. */
+  /**
+   * Lets the server keep running after its parent process exits. The parent does not wait for the server before
+   * exiting.
+   */
   readonly outlives?: boolean;
 }
 
@@ -79,7 +84,7 @@ export interface SpawnedServerProcess extends ServerProcess {
 export class ProcessFailedError extends Error {
   override readonly name = 'ProcessFailedError';
   readonly code = 'ProcessFailed';
-  /** The exit status, or null if the process is still running or was stopped by this process. */
+  /** The exit status of the child process. It is null if the child is still running, or if the parent stopped it. */
   readonly exit: ServerProcessExit | null;
 
   constructor(message: string, exit: ServerProcessExit | null = null) {
@@ -202,8 +207,8 @@ function launch({ command, args, env, cwd, logFile, ownGroup, outlives }: Server
       env: { ...process.env, ...env },
       stdio: ['pipe', output, output],
       windowsHide: true,
-      // When this process exits, Windows kills every child that is not detached. A detached child has no console
-      // window.
+      // On Windows, a child that is not detached is killed when its parent exits. Detaching the child does not open a
+      // console window.
       detached: ownGroup === true || outlives === true,
     });
     child.stdin?.on('error', () => undefined);

@@ -1,4 +1,4 @@
-/** Starts programs on Windows that are batch files, such as npm.cmd. Node neither finds nor starts them. */
+/** Supports starting batch files, such as npm.cmd, on Windows. Node.js cannot find or start a batch file by itself. */
 
 import { execFile, type ChildProcess } from 'node:child_process';
 import { statSync } from 'node:fs';
@@ -34,15 +34,16 @@ export function prepareSpawnArguments(command: string, args: readonly string[], 
   const { env, platform } = context;
   const file = platform === 'win32' ? findProgram(command, context) : undefined;
   if (file === undefined || !/\.(bat|cmd)$/i.test(file)) return { command, args, options: { env } };
-  // Quoting cannot protect these characters: cmd.exe ends the command at a line break, and a batch file may expand
-  // %NAME% again.
+  // Reject line breaks and %, because quoting does not make them safe. cmd.exe ends the command at a line break, and
+  // the batch file may expand %NAME% in its arguments.
   if (args.some((arg) => /[%\r\n\0]/.test(arg))) {
     throw new UsageError(
       'BadArguments',
       `${file} is a batch file, which cannot safely receive a line break or % in an argument. Remove it, or name an .exe file.`,
     );
   }
-  // The line is passed in a variable, so that cmd.exe does not expand a % in the file's own path.
+  // Pass the command line in an environment variable. Otherwise cmd.exe would expand any % in the path of the batch
+  // file.
   const line = [`"${file}"`, ...args.map(quoteBatchArgument)].join(' ');
   return {
     command: locateWindowsSystemProgram('cmd.exe', env),
@@ -65,8 +66,8 @@ export function killChildProcess(child: ChildProcess, signal: NodeJS.Signals): v
 }
 
 /**
- * Returns the absolute path of a program in System32. With a bare name, Windows would prefer a file of that name in the
- * working directory.
+ * Returns the absolute path of a program in System32. If the program were started by its name alone, Windows would run
+ * a file with that name from the working directory if there is one.
  */
 export function locateWindowsSystemProgram(name: string, env: Environment): string {
   return win32.join(readVariable(env, 'SYSTEMROOT') ?? 'C:\\Windows', 'System32', name);
@@ -95,8 +96,8 @@ function quoteBatchArgument(arg: string): string {
 }
 
 /**
- * Reads a variable regardless of case. A copy of `process.env` is case-sensitive, and Windows spells the names `Path`
- * and `SystemRoot`.
+ * Reads an environment variable, ignoring the case of its name. Windows uses mixed-case names such as `Path` and
+ * `SystemRoot`. `process.env` ignores case on Windows, but a copy of it does not.
  */
 function readVariable(env: Environment, name: string): string | undefined {
   return Object.entries(env).find(([key]) => key.toUpperCase() === name)?.[1];

@@ -1,6 +1,6 @@
 /**
- * A stream that can be returned before the underlying connection exists, because a dialer must return its stream
- * synchronously.
+ * A `StreamDialer` must return its stream synchronously, but connecting takes time. This module provides a stream that
+ * can be returned before the connection exists.
  */
 
 import { Duplex } from 'node:stream';

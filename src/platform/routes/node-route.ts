@@ -1,6 +1,7 @@
 /**
- * Builds the route to a connection's servers from three layers: address overrides, then a tunnel or plain TCP, then
- * TLS. Files are read and tunnels are opened when the first connection is made.
+ * Builds the route to a connection's servers. The route first applies the user's address overrides. It then connects
+ * through a tunnel or plain TCP, and finally adds TLS if that is configured. Key files are read and tunnels are opened
+ * only when the first connection is made.
  */
 
 import type { Duplex } from 'node:stream';
@@ -35,8 +36,8 @@ export interface NodeRouteOptions {
 }
 
 /**
- * A plaintext port responds to a four-letter command immediately, whereas a TLS port waits for more bytes. After this
- * much silence, the port is probed.
+ * If a server sends nothing for this long, its port is probed for TLS. A plaintext port would reply to a four-letter
+ * command immediately, but a TLS port waits for more bytes.
  */
 const SILENCE_BEFORE_PROBE_MS = 500;
 
@@ -99,8 +100,9 @@ function createPlaintextTransport(dial: StreamDialer): Transport {
 }
 
 /**
- * Creates a TLS transport. Some servers complete the handshake with any client and then close the connection if the
- * client certificate is missing or untrusted, so a silent close is diagnosed.
+ * Creates a TLS transport. If the client certificate is missing or untrusted, some servers complete the handshake and
+ * then close the connection without an error. When a connection closes in this way, the transport probes the server to
+ * find the cause.
  */
 function createTlsTransport(dial: StreamDialer, settings: TlsAccess, secrets: RouteSettings['secrets']): Transport {
   const prober = new ProtocolProber();

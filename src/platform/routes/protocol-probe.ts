@@ -12,7 +12,8 @@ import type { StreamDialer } from './dial.ts';
 import { createStreamTransport } from './stream-transport.ts';
 
 /**
- * The `ruok` command plus one byte. A TLS port closes the connection once it has received five bytes that are not TLS.
+ * The `ruok` command, followed by a newline to make it five bytes long. A TLS port waits for five bytes before it
+ * rejects plaintext and closes the connection.
  */
 const RUOK_PROBE = encodeUtf8('ruok\n');
 /**
@@ -51,15 +52,18 @@ export const isHttpResponse = (bytes: Uint8Array): boolean =>
 export class ProtocolProber {
   readonly #cache = new Map<string, { readonly untilMs: number; readonly answer: Promise<ProtocolProbeResult> }>();
 
-  /** Returns whether a port accepts only TLS. If it also accepts plaintext, the failure must have another cause. */
+  /**
+   * Returns whether a port accepts TLS and rejects plaintext. If the port accepts both, missing TLS cannot be the
+   * reason why a connection failed.
+   */
   async requiresTls(dial: StreamDialer, server: ServerAddress): Promise<boolean> {
     if ((await this.#sendTlsHello(dial, server)) !== 'tls') return false;
     return ['end', 'tls'].includes(await this.sendRuok('plain', dial, server));
   }
 
   /**
-   * Returns whether a silent port is an HTTP server. Many web servers wait for a line break, which the ZooKeeper
-   * handshake does not contain.
+   * Checks whether a port that did not reply to the ZooKeeper handshake belongs to an HTTP server. Many web servers
+   * stay silent until they receive a line break, and the handshake contains none.
    */
   async speaksHttp(dial: StreamDialer, server: ServerAddress): Promise<boolean> {
     return (
@@ -75,7 +79,8 @@ export class ProtocolProber {
   /**
    * Sends the `ruok` command and classifies the response.
    *
-   * @param name Whether `dial` opens plaintext or TLS streams. It is part of the cache key.
+   * @param name `plain` if `dial` opens plaintext streams, or `secured` if it opens TLS streams. Results are cached
+   *   separately for the two.
    */
   sendRuok(name: 'plain' | 'secured', dial: StreamDialer, server: ServerAddress): Promise<ProtocolProbeResult> {
     return this.#probe(name, dial, server, RUOK_PROBE);
@@ -145,8 +150,8 @@ export interface ConnectionDiagnosticHooks {
 }
 
 /**
- * Creates a transport that reports the likely cause when a server sends no data, and either closes the connection or
- * stays silent.
+ * Creates a transport that explains why a server sent no data. It handles two cases: the server closes the connection,
+ * or the server leaves it open and stays silent.
  */
 export function createDiagnosingTransport(
   dial: StreamDialer,

@@ -13,8 +13,8 @@ export const USES_BORINGSSL =
 export const CRYPTO_RUNTIME_LABEL = USES_BORINGSSL ? 'the desktop app' : 'this version of Node';
 
 /**
- * The TLS algorithms to enable under BoringSSL, which offers P-521 and Ed25519 only on request. The lists contain
- * BoringSSL's defaults except SHA-1 signatures, plus P-521, Ed25519 and the post-quantum key exchange.
+ * The TLS algorithms to enable under BoringSSL, which disables P-521 and Ed25519 by default. The lists start from
+ * BoringSSL's defaults and remove SHA-1 signatures. They add P-521, Ed25519 and the post-quantum key exchange.
  */
 const BORINGSSL_ALGORITHMS: SecureContextOptions = {
   sigalgs: [

@@ -14,8 +14,8 @@ export const nodeGzip: CompressionCodec = {
  * input.
  */
 async function* pipeThrough(chunks: ByteChunks, transform: Transform): AsyncIterableIterator<Uint8Array> {
-  // The callback can ignore errors. A failing source destroys the transform with its error, so the loop below throws
-  // it.
+  // The empty callback loses no errors. If the source fails, `pipeline` destroys `transform` with that error, and the
+  // loop below throws it.
   pipeline(Readable.from(chunks), transform, () => undefined);
   for await (const chunk of transform as AsyncIterable<Uint8Array>) {
     yield new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.byteLength);

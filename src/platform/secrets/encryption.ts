@@ -1,7 +1,9 @@
 /**
- * Encrypts secrets with AES-256-GCM under one master key. That key can in turn be encrypted with a key derived from a
- * passphrase by scrypt. A nonce is never reused with the same key, and a secret can be decrypted only under the name
- * with which it was encrypted.
+ * Encrypts secrets with AES-256-GCM under one master key. The master key can itself be encrypted, with a key that
+ * scrypt derives from a passphrase.
+ *
+ * A nonce is never reused with the same key. The name of a secret is authenticated together with its value, so
+ * decryption fails if a different name is given.
  */
 
 import { Buffer } from 'node:buffer';
@@ -21,7 +23,7 @@ export interface ScryptCost {
   readonly p: number;
 }
 
-/** These parameters need 128 MB and about half a second. */
+/** With these parameters, scrypt needs 128 MB of memory and about half a second. */
 export const DEFAULT_SCRYPT_COST: ScryptCost = { n: 131_072, r: 8, p: 1 };
 /** The most memory that scrypt may use. It protects against a damaged file with huge cost parameters. */
 const MAX_SCRYPT_BYTES = 1024 ** 3;

@@ -1,7 +1,9 @@
 /**
- * Obtains the master key of the saved secrets from a keychain, or decrypts it with a passphrase. The user is prompted
- * at most once per run, and concurrent callers share that prompt. After the user declines, reading a secret does not
- * prompt again.
+ * Provides the master key that encrypts the saved secrets. The key comes from a keychain, or is decrypted with a
+ * passphrase.
+ *
+ * The user is asked for the passphrase at most once per run, and concurrent callers wait for the same prompt. If the
+ * user declines, later reads of a secret do not prompt again.
  */
 
 import { Buffer } from 'node:buffer';
@@ -43,8 +45,8 @@ export class MasterKeyProvider {
   #prompt: PendingPrompt | null = null;
   #declined = false;
   /**
-   * The encrypted key that the configured passphrase failed to unlock. It is remembered so that the warning is logged
-   * only once.
+   * Identifies the encrypted master key that the configured passphrase could not decrypt. It is stored so that the
+   * warning about the wrong passphrase is logged only once.
    */
   #mismatchedLock: string | null = null;
 
@@ -78,8 +80,8 @@ export class MasterKeyProvider {
   }
 
   /**
-   * Unlocks the key with a passphrase and resolves the open prompt, if there is one. A null passphrase declines the
-   * prompt.
+   * Decrypts the master key with a passphrase. If a passphrase prompt is open, the prompt is closed and its callers
+   * receive the key. A null passphrase means that the user has declined the prompt.
    *
    * @throws UsageError with code WrongPassphrase. The prompt then stays open.
    */
@@ -114,7 +116,10 @@ export class MasterKeyProvider {
     };
   }
 
-  /** Returns the first usable keychain, if any, and the problem of the first unusable one. */
+  /**
+   * Returns the first usable keychain, or null if there is none. `problem` says why the first unusable keychain could
+   * not be used.
+   */
   async findUsableKeychain(): Promise<{ readonly keychain: Keychain | null; readonly problem: string | null }> {
     let problem: string | null = null;
     for (const keychain of this.#options.keychains) {

@@ -1,7 +1,9 @@
 /**
- * The secrets file, which all Zooscope processes on this machine share. Each change is written to a new numbered file,
- * `secrets/<n>.json`, and only one process can create each number. The highest number is the current version. A change
- * is atomic even across a crash, and concurrent changes are never lost.
+ * Stores the secrets that all Zooscope processes on this machine share. Each change writes a new file,
+ * `secrets/<n>.json`, and the file with the highest number is the current version.
+ *
+ * Only one process can create the file with a given number. Therefore concurrent changes are never lost, and a change
+ * is atomic even if the process crashes.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -17,7 +19,8 @@ import type { PassphraseEncryptedKey } from './encryption.ts';
 const SCHEMA_VERSION = 1;
 const MAX_ATTEMPTS = 1_000;
 /**
- * The number of recent change ids stored in the file. A process uses them to check that its own change was included.
+ * Each change has a random id, and the secrets file stores this many of the most recent ids. After a write, a process
+ * looks for its own id to check that its change was not lost.
  */
 const MAX_CHANGE_IDS = 100;
 const NO_HARD_LINK_CODES = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EMLINK'];
@@ -26,7 +29,7 @@ const NO_HARD_LINK_CODES = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EMLINK'
 export type MasterKeyLocation =
   /** There is no master key, and secrets are never written to disk. */
   | { readonly by: 'memory' }
-  /** `held` is the reference with which the keychain finds the key. */
+  /** The master key is in a keychain. `held` is the identifier with which the keychain looks up the key. */
   | { readonly by: 'keychain' | 'desktop'; readonly held: string }
   | { readonly by: 'passphrase'; readonly lock: PassphraseEncryptedKey };
 
@@ -104,7 +107,7 @@ async function readLatestVersion(folder: string): Promise<FileVersion> {
     if (number === 0) return { number, document: null, changes: [] };
     const file = join(folder, `${number}.json`);
     const text = await readFile(file, 'utf8').catch(defaultIfMissing(null));
-    // The file was removed after the listing, so a newer version exists.
+    // If the file was deleted after the folder was listed, a newer version has replaced it. List the folder again.
     if (text === null) continue;
     const parsed = parse(text);
     if (parsed !== null) return { number, ...parsed };
@@ -156,15 +159,16 @@ async function writeNextVersion(folder: string, before: FileVersion, document: S
     );
     if (!(await publishIfAbsent(temporaryFile, file))) return false;
   } catch (error) {
-    // Another process wrote this version first and removed our temporary file during its cleanup.
+    // ENOENT means that another process wrote this version first, and that its cleanup removed our temporary file.
     if (getSystemErrorCode(error) === 'ENOENT') return false;
     throw error;
   } finally {
     await rm(temporaryFile, { force: true });
   }
   await syncDirectory(folder);
-  // Check that the change really took effect. Other processes may have written this version, moved on and deleted it
-  // before we reused its number. The latest version then lacks our change.
+  // Check that the change really took effect. While we were writing, other processes may have created this version
+  // number, written newer versions, and deleted the old file. Our write then succeeded with an outdated number, and the
+  // latest version lacks our change.
   const current = await readLatestVersion(folder);
   if (current.number > number && !current.changes.includes(changeId)) {
     await rm(file, { force: true });

@@ -60,7 +60,10 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
   readonly #keys: MasterKeyProvider;
   #memory = new Map<string, string>();
   #legacy: LegacySecretStore | null;
-  /** The master key for the very first secret. It is created only once, even if the write is retried. */
+  /**
+   * The master key that is being created because the vault has none yet. It is kept here so that a retry of the file
+   * write does not create a second key.
+   */
   #firstKey: Promise<CreatedMasterKey | null> | null = null;
 
   constructor(options: SecretVaultOptions) {
@@ -180,8 +183,8 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
   }
 
   /**
-   * Decrypts all secrets in a document. If the document is protected by a passphrase, the current passphrase is
-   * required.
+   * Decrypts all secrets in the content of the secrets file. If the master key is protected by a passphrase, `current`
+   * must be that passphrase.
    */
   async #decryptAll(document: SecretsDocument, current: string | undefined): Promise<[string, string][]> {
     if (document.key.by === 'passphrase') {
@@ -244,7 +247,8 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
     try {
       const now = await this.#file.change(edit);
       const first = await this.#firstKey;
-      // Another process created the first master key concurrently, so ours is unused.
+      // If another process stored its own first master key at the same time, the key created here is unused. Delete
+      // that key from the keychain.
       if (first !== null && now !== null && getMasterKeyId(first.place) !== getMasterKeyId(now.key))
         await this.#keys.deleteFromKeychain(first.place);
     } finally {

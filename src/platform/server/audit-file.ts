@@ -32,8 +32,8 @@ export interface AuditFileOptions {
 export function openAuditFile({ directory, logger, fileBytesMax = MAX_FILE_BYTES }: AuditFileOptions): AuditFile {
   const path = join(directory, FILE_NAME);
   /**
-   * The file descriptor, or null if reopening failed. A closed descriptor must not be kept, because its number may be
-   * reused for another file.
+   * The file descriptor, or null if reopening the file failed. Set it to null whenever the file is closed, because the
+   * system may reuse the descriptor number for another file.
    */
   let file: number | null = openSync(path, 'a', 0o640);
   let bytes = fstatSync(file).size;
@@ -96,9 +96,9 @@ export function openAuditFile({ directory, logger, fileBytesMax = MAX_FILE_BYTES
 }
 
 /**
- * Rotates the log files. On Windows, the rotation fails while a log collector has a file open, and is then retried at
- * every write. Failed attempts must not discard old files. So the current file is renamed first, and older files are
- * shifted only up to the first unused number.
+ * Rotates the log files. On Windows, a rotation fails while a log collector has one of the files open, and is then
+ * retried at every write. These repeated attempts must not discard old files. So the current file is renamed first, and
+ * the older files are renumbered only up to the first unused number.
  */
 function rotate(path: string): void {
   if (!existsSync(path)) return;

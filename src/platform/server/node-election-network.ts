@@ -1,7 +1,9 @@
 /**
- * Carries leader election traffic over Node's TCP sockets, in plaintext or over TLS. It performs the network effects
- * that the election state machine requests, and reports network events back as inputs. No event is reported for a
- * closed connection, and no socket, listener or timer remains after `close()`.
+ * Sends and receives leader election messages over TCP, in plaintext or with TLS. The election state machine tells this
+ * class what to do on the network, and this class reports network events back to the state machine.
+ *
+ * After a connection is closed, no more events are reported for it. After `close()`, no socket, listener or timer
+ * remains.
  */
 
 import { createServer, type Server, type Socket } from 'node:net';
@@ -59,11 +61,11 @@ export class NodeElectionNetwork {
       const { message, code = 'unknown' } = error as NodeJS.ErrnoException;
       throw new ListenError(`the election port ${host ?? ''}:${port} cannot be listened on: ${message}`, code);
     });
-    // close() may have been called while the address was being probed.
+    // `close()` may have been called while `listenExclusively` was still pending.
     if (this.#closed) server.close();
   }
 
-  /** Performs the effects in order. */
+  /** Performs, in order, the network actions that the election state machine has requested: connect, write or close. */
   perform(effects: readonly ElectionNetworkEffect[]): void {
     for (const effect of effects) {
       switch (effect.kind) {

@@ -18,7 +18,10 @@ import { ListenError } from './node-listener.ts';
 
 const MAX_HEADER_BYTES = 16 * 1024;
 const MAX_CONNECTIONS = 100;
-/** An unused request body is read and discarded up to this size, so that the client can still receive the response. */
+/**
+ * If the handler does not read a request body, up to this many bytes of it are read and discarded, so that the client
+ * can still receive the response.
+ */
 const MAX_DISCARDED_BODY_BYTES = 64 * 1024 * 1024;
 
 /**

@@ -138,7 +138,8 @@ export function attachSocketHandler(
     return;
   }
   socket.on('data', (chunk: Uint8Array) => {
-    // Pass a plain Uint8Array view, because `slice()` on a Buffer does not copy.
+    // Pass a plain Uint8Array instead of the Buffer. The handler expects `slice()` to copy the bytes, but
+    // `Buffer.slice()` does not copy.
     if (!clientSocket.closing) handler.onData(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.byteLength));
   });
   clientSocket.onDrain = () => handler.onDrain();
@@ -161,7 +162,10 @@ class NodeClientSocket implements ClientSocket {
   readonly #outgoing: SocketWriteBatcher;
   #closing = false;
   #paused = false;
-  /** Called after a flush if reading is paused and Node will not emit `drain` itself. */
+  /**
+   * Tells the handler that the pending output has been written. It is called after a flush if reading is paused, in the
+   * cases in which Node emits no `drain` event.
+   */
   onDrain: () => void = () => undefined;
 
   constructor(socket: Socket, peer: TlsPeer | null) {
@@ -214,8 +218,9 @@ class NodeClientSocket implements ClientSocket {
   }
 
   /**
-   * Flushes the batched bytes. The server pauses a connection that has too many unsent bytes, and waits for `drain`.
-   * Node emits `drain` only if a write filled the socket's buffer, so otherwise `onDrain` is called here.
+   * Writes the batched bytes to the socket. If a connection has too many unsent bytes, the server pauses it and waits
+   * for `onDrain`. But Node emits `drain` only after a write has filled the socket's buffer. If the buffer was not
+   * filled, this function calls `onDrain` itself.
    */
   readonly #flushPending = (): void => {
     this.#outgoing.flush();

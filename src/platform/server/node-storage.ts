@@ -13,8 +13,8 @@ import { writeFullyAt } from '../files/file-bytes.ts';
 import { renameWithRetry } from '../files/rename.ts';
 
 /**
- * The prefix of a file that is still being written. ZooKeeper identifies a file by its name up to the first dot, so a
- * temporary name must not start like a real one.
+ * The name prefix of a file that is still being written. A suffix would not work: ZooKeeper determines a file's type
+ * from the name before the first dot, and would take the file for a real log or snapshot.
  */
 const TEMPORARY_PREFIX = 'unfinished-';
 /**

@@ -12,7 +12,10 @@ export interface PeerConnectOptions {
   readonly timeoutMs: number;
   /** The quorum TLS configuration, or null for plaintext. */
   readonly tls: QuorumTls | null;
-  /** The port of the Lab's proxy on 127.0.0.1. It is used only for plaintext connections. */
+  /**
+   * If set, a plaintext connection goes through the Lab's fault-injecting proxy, at this port on 127.0.0.1. A TLS
+   * connection ignores this option.
+   */
   readonly proxyPort?: number | undefined;
 }
 

@@ -1,7 +1,7 @@
 /**
- * Batches the writes to a socket within one event loop iteration, using pooled blocks that all sockets share. A busy
- * connection creates no garbage, and an idle one holds no memory. A block is never reused while the operating system
- * may still read from it.
+ * Combines the writes to a socket that occur within one event loop iteration. The bytes are copied into buffers from a
+ * pool that all sockets share. A busy connection therefore allocates no new buffers, and an idle connection holds none.
+ * A buffer returns to the pool only after the operating system has finished reading it.
  */
 
 import type { Writable } from 'node:stream';
@@ -60,7 +60,8 @@ export class SocketWriteBatcher {
     this.#block = NO_BLOCK;
     this.#length = 0;
     if (length === 0 || socket.destroyed) return;
-    // If the client is not reading, queue an exact-size copy, so that each small write does not hold a whole block.
+    // If earlier data is still waiting in the socket, the client is reading slowly. Write an exact-size copy then, so
+    // that each small waiting write does not occupy a whole pooled buffer.
     const copied = socket.writableLength > 0 && length < block.length;
     socket.write(copied ? block.slice(0, length) : block.subarray(0, length));
     if (copied || socket.writableLength === 0) releaseBlock(block);

@@ -1,4 +1,7 @@
-/** Applies `ssl.ciphersuites` as Java does, as far as the runtime allows, and reports what it cannot apply. */
+/**
+ * Converts the `ssl.ciphersuites` setting to Node's TLS options, with the same effect as in Java where possible. It
+ * returns a warning for each part of the setting that Node or Electron cannot apply.
+ */
 
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import type { TlsVersion } from '../../server/config/tls-names.ts';
@@ -49,7 +52,8 @@ export function planCipherSuites({ ciphers, javaSuiteNames, versions, keyStore }
     const example = versions.includes('TLSv1.2') ? 'an ECDHE suite with GCM' : 'a TLS 1.3 suite';
     throw new UsageError('Tls', `${key}: ${problem}. Add ${example}.`);
   }
-  // Java disables a protocol version that has no listed suite. Node would enable its default suites for TLS 1.3.
+  // Disable each TLS version for which no cipher suite is listed, as Java does. Otherwise Node would accept TLS 1.3
+  // with its default suites.
   const usableVersions = versions.filter((version) => usable.some((suite) => getVersion(suite) === version));
   const warnings =
     missing.length > 0 ? [`${key}: ${unsupportedMessage}. The server uses the other listed suites.`] : [];

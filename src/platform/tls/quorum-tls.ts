@@ -87,8 +87,8 @@ export class QuorumTls {
       },
       onCertificatesReloaded: (): void => undefined,
     };
-    // Always detect plaintext from the first byte, even if it is not allowed, because OpenSSL's error for a plaintext
-    // peer is not helpful.
+    // Always check the first byte for a plaintext peer, even if plaintext is not allowed. Such a peer is rejected below
+    // with a clear message, because OpenSSL's own error is not helpful.
     const acceptor = createTlsAcceptor(
       { settings: tls, plainToo: true, handshakes },
       this.#options,

@@ -44,8 +44,9 @@ export async function loadSecureContextOptions(settings: TlsSettings): Promise<S
 }
 
 /**
- * Reads the private key and its certificate chain as separate options. Given a whole PKCS#12 file, Node would also
- * trust the CA that signed the server's certificate.
+ * Reads the private key and its certificate chain, and returns them as the TLS options `key` and `cert`. A PKCS#12 file
+ * is not passed to Node.js as a whole, because Node.js would then also trust the CA that signed the server's
+ * certificate.
  */
 async function readKeyStore(store: KeyStoreSettings): Promise<SecureContextOptions> {
   const { keys, certificates } = await readStore(store);

@@ -24,13 +24,13 @@ export interface TlsAcceptor {
   readonly accept: (socket: Socket) => void;
   /** Replaces the keys and certificates for future connections. */
   readonly updateCredentials: (options: SecureContextOptions) => void;
-  /** Closes all connections that have not been admitted yet. */
+  /** Closes all connections that have not been passed to the server yet, such as those in a TLS handshake. */
   readonly close: () => void;
 }
 
 interface PendingConnection {
   readonly socket: Socket;
-  /** Ends the pending state. `failure` is null on success. Only the first call has an effect. */
+  /** Records that the connection was accepted (`failure` is null) or has failed. Only the first call has an effect. */
   settle(failure: string | null, closedByPeer?: boolean): void;
   reason: string | null;
 }
@@ -58,8 +58,8 @@ export function createTlsAcceptor(
   { handshakeMs = HANDSHAKE_TIMEOUT_MS, check }: TlsAcceptorOptions = {},
 ): TlsAcceptor {
   const pendingByKey = new Map<string, PendingConnection>();
-  // Client certificates are checked below and not by Node, because a client may omit its certificate if one is
-  // requested but not required.
+  // Node must not reject clients itself (`rejectUnauthorized: false`), because a client may omit its certificate if the
+  // certificate is optional. The handler below checks the certificate instead.
   let context = options;
   const server = createServer({ ...options, requestCert: settings.clientAuth !== 'none', rejectUnauthorized: false });
   server.on('secureConnection', (socket) => {
@@ -78,7 +78,8 @@ export function createTlsAcceptor(
   });
 
   const accept = (socket: Socket): void => {
-    // Drop the socket if it closed before it was accepted and so has no address, or if the handshake limit rejects it.
+    // Drop the socket in two cases: it has no remote address because it closed before it was accepted, or the limit on
+    // concurrent handshakes rejects it.
     if (socket.remoteAddress === undefined || !handshakes.begin(stripIpv4MappedPrefix(socket.remoteAddress))) {
       socket.on('error', () => undefined);
       socket.destroy();
@@ -138,7 +139,8 @@ function peekFirstByte(
 }
 
 /**
- * Calls `decide` with the reason for rejecting a peer, or with null. `check` runs only if there is no `refusal` yet.
+ * Decides whether to accept a peer. If `refusal` is set, the peer is rejected for that reason. Otherwise the optional
+ * `check` runs. `decide` receives the reason for a rejection, or null if the peer is accepted.
  */
 function verifyPeer(
   socket: TLSSocket,
@@ -186,8 +188,8 @@ function trackPendingConnection(
 const getConnectionKey = ({ remoteAddress, remotePort }: Socket): string => `${remoteAddress} ${remotePort}`;
 
 /**
- * Checks the client certificate. As with Java's trust manager, a presented certificate must be trusted even if none is
- * required.
+ * Checks the client certificate. If the client presents a certificate, the certificate must be trusted, even when
+ * client certificates are optional. Java's trust manager does the same.
  */
 function identifyPeer(
   socket: TLSSocket,

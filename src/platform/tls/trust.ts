@@ -1,20 +1,25 @@
 /**
- * Decides whether a peer's certificate is trusted. Normally OpenSSL's result is used. The exception is a certificate
- * that has the same subject name as its CA, which Apache's gencerts.sh produces. OpenSSL rejects such a certificate as
- * self-signed, whereas Java and this module check its signature.
+ * Decides whether a peer's certificate is trusted. Normally OpenSSL's result is used.
+ *
+ * The exception is a certificate with the same subject name as its CA. Apache's gencerts.sh produces such certificates.
+ * OpenSSL rejects them as self-signed, but Java accepts them if the CA's signature is valid. This module behaves like
+ * Java.
  */
 
 import { X509Certificate } from 'node:crypto';
 import type { SecureContextOptions, TLSSocket } from 'node:tls';
 
 const SELF_SIGNED = 'DEPTH_ZERO_SELF_SIGNED_CERT';
-/** The DER tags of a sequence and of a certificate's version field. A certificate without that field is version 1. */
+/**
+ * The DER tags for a SEQUENCE (`SEQUENCE_TAG`) and for the version field of a certificate (`VERSION_TAG`). A
+ * certificate without a version field has version 1.
+ */
 const SEQUENCE_TAG = 0x30;
 const VERSION_TAG = 0xa0;
 
 /**
- * Returns null if the peer's certificate is trusted, and otherwise a short reason. The second argument is the context
- * that the handshake used.
+ * Checks whether the peer's certificate is trusted. Returns null if it is, and otherwise a short reason. `ca` must hold
+ * the same trusted certificates that the TLS handshake used.
  */
 export function findPeerTrustProblem(socket: TLSSocket, { ca }: Pick<SecureContextOptions, 'ca'>): string | null {
   if (socket.authorized) return null;
@@ -27,8 +32,8 @@ export function findPeerTrustProblem(socket: TLSSocket, { ca }: Pick<SecureConte
   if (!authorities.some((authority) => hasSigned(authority, peerCertificate, now)))
     return 'none of the trusted authorities of its issuer’s name has signed it';
   if (!isValidAt(peerCertificate, now)) return 'CERT_HAS_EXPIRED';
-  // Accept only certificates without extensions here. Extensions can restrict the use of a certificate, and only
-  // OpenSSL evaluates them.
+  // Accept only version 1 certificates, which have no extensions. Extensions can restrict the use of a certificate, and
+  // this code does not evaluate them as OpenSSL would.
   return isVersion1(peerCertificate)
     ? null
     : 'it has the same name as the authority that signed it, which OpenSSL takes for signed by itself; give it a name of its own';

@@ -62,7 +62,8 @@ class FileAppendLog implements AppendOnlyLog {
         await writeFullyAt(handle, this.#bytes, bytes);
         await handle.datasync();
       } catch (error) {
-        // Remove the partial write. Otherwise it would be read as part of a line after the next append.
+        // Remove the bytes that were partly written. Otherwise they could remain after the next append and be read as
+        // part of a line.
         await handle.truncate(this.#bytes).catch(() => undefined);
         throw error;
       }

@@ -1,26 +1,27 @@
 /**
- * Stores a compressed file as a sequence of members. A member is an independently compressed block, as in gzip, whose
- * header holds its lengths. An interrupted export can be resumed after any complete member.
+ * Stores a compressed file as a sequence of chunks (gzip calls them members). Each chunk is compressed independently,
+ * and has a header with its compressed and uncompressed lengths. An interrupted export can be resumed after any
+ * complete chunk.
  */
 
 import type { FileHandle } from 'node:fs/promises';
 import { readFullyAt } from '../files/file-bytes.ts';
 
-/** Describes how gzip or zstd encodes a member, which is one independently compressed block of a file. */
+/** Describes how gzip or zstd encodes a chunk, which is one independently compressed part of a file. */
 export interface CompressedMemberFormat {
   /**
-   * The bytes with which every member starts. They are followed by the member's length and its uncompressed length,
+   * The bytes with which every chunk starts. They are followed by the chunk's total length and its uncompressed length,
    * each as a 4-byte little-endian integer.
    */
   readonly start: readonly number[];
   /** Returns the compressed bytes that follow the header. The input must be shorter than 2^32 bytes. */
   compress(bytes: Uint8Array): Promise<Uint8Array>;
-  /** Decompresses a whole member, including its header. Throws if the member is damaged. */
+  /** Decompresses a whole chunk, including its header. Throws if the chunk is damaged. */
   decompress(member: Uint8Array, plainBytes: number): Promise<Uint8Array>;
 }
 
 export interface CompressedMemberInfo {
-  /** The position in the file at which the member starts. */
+  /** The position in the file at which the chunk starts. */
   readonly offset: number;
   readonly compressedBytes: number;
   readonly uncompressedBytes: number;
@@ -29,12 +30,12 @@ export interface CompressedMemberInfo {
 /** The size of the two 4-byte length fields. */
 const LENGTHS_BYTES = 8;
 
-/** Returns the size of a member's header, which precedes the compressed data. */
+/** Returns the size in bytes of a chunk's header, which precedes the compressed data. */
 export function getMemberHeaderBytes(format: CompressedMemberFormat): number {
   return format.start.length + LENGTHS_BYTES;
 }
 
-/** Compresses bytes into one member. The input must be shorter than 2^32 bytes. */
+/** Compresses bytes into one chunk, including its header. The input must be shorter than 2^32 bytes. */
 export async function compressMember(format: CompressedMemberFormat, bytes: Uint8Array): Promise<Uint8Array> {
   const compressed = await format.compress(bytes);
   const header = getMemberHeaderBytes(format);
@@ -47,7 +48,7 @@ export async function compressMember(format: CompressedMemberFormat, bytes: Uint
   return member;
 }
 
-/** Yields the complete members of a file in order. Only their headers are read. */
+/** Yields the position and lengths of each complete chunk of a file, in order. Only the chunk headers are read. */
 export async function* listCompressedMembers(
   format: CompressedMemberFormat,
   handle: FileHandle,
@@ -65,7 +66,7 @@ export async function* listCompressedMembers(
   }
 }
 
-/** Returns the uncompressed content of a member, or null if it is damaged. */
+/** Returns the uncompressed content of a chunk, or null if the chunk is damaged. */
 export async function decompressMember(
   format: CompressedMemberFormat,
   handle: FileHandle,

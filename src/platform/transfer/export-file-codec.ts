@@ -14,13 +14,13 @@ import {
 import { requireNodeZstd, zstdMemberFormat } from './zstd-members.ts';
 
 export interface ExportFileCodec {
-  /** Yields the usable content that an earlier run wrote, uncompressed. */
+  /** Decompresses and yields the content that an earlier export wrote to the file, as far as it can be reused. */
   readExisting(handle: FileHandle): AsyncGenerator<Uint8Array>;
   /**
-   * Determines how to keep only the first `bytes` uncompressed bytes of the file. The caller truncates the file to
-   * `fileBytes` and then writes `bytesToRewrite`.
+   * Determines how to shorten the file to the first `bytes` bytes of its uncompressed content. The caller truncates the
+   * file to `fileBytes`, and then appends `bytesToRewrite`.
    *
-   * @returns Null if the file holds fewer bytes.
+   * @returns Null if the uncompressed content is shorter than `bytes`.
    */
   findResumePoint(
     handle: FileHandle,
@@ -45,7 +45,8 @@ export function getExportFileCodec(compression: ExportCompression): ExportFileCo
 const plainCodec: ExportFileCodec = {
   async *readExisting(handle) {
     const first = await readFullyAt(handle, 0, 4);
-    // An earlier run wrote this file with compression, so an uncompressed run cannot reuse it.
+    // If the file starts with a gzip or zstd header, an earlier run wrote it with compression. This uncompressed run
+    // cannot reuse any of its content.
     if (
       [gzipMemberFormat, zstdMemberFormat].some(
         ({ start }) => first.length > 1 && first.every((byte, i) => byte === start[i]),

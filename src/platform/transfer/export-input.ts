@@ -86,8 +86,8 @@ async function* readZstdMembers(handle: FileHandle): AsyncGenerator<Uint8Array> 
 }
 
 /**
- * Finds the last member that starts at or before an uncompressed offset, so that earlier members need not be
- * decompressed.
+ * A compressed export consists of independent parts (members). Finds the last member that starts at or before an offset
+ * in the uncompressed content. Reading can start at that member, so earlier members need not be decompressed.
  */
 async function findMemberAt(
   format: CompressedMemberFormat,
@@ -119,7 +119,8 @@ async function* decompressStream(
   source.pipe(decompressor);
   try {
     for await (const chunk of decompressor as AsyncIterable<Uint8Array>) {
-      // Yield a plain Uint8Array view, because `slice()` on a Buffer does not copy.
+      // `chunk` is a Node.js Buffer, whose `slice()` does not copy. Yield a plain Uint8Array view instead, so that
+      // callers get a copy from `slice()`.
       yield new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.byteLength);
     }
   } catch (error) {

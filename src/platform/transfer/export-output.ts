@@ -1,7 +1,9 @@
 /**
- * Writes an export to `FILE.part` and renames it atomically when it is complete. Once `checkpoint` has resolved, the
- * data survives a power failure. An existing file is replaced only on request. An interrupted run leaves FILE.part for
- * resuming, unless it has no useful content.
+ * Writes an export to `FILE.part`, and renames that file atomically to FILE when the export is complete. An existing
+ * FILE is replaced only on request.
+ *
+ * Data that was written before a completed `checkpoint` call survives a power failure. If the export is interrupted,
+ * `FILE.part` is kept for resuming, provided that it has useful content.
  */
 
 import { link, open, rm, stat, type FileHandle } from 'node:fs/promises';
@@ -16,9 +18,12 @@ import { syncDirectory, writeFullyAt } from '../files/file-bytes.ts';
 import { toFileError } from '../files/file-error.ts';
 import { openRegularFile, resolveWriteTarget } from './regular-file.ts';
 
-/** Lines are batched up to this size and then written. With compression, each batch becomes one member. */
+/**
+ * Lines are collected up to this size and then written together. With compression, each batch is compressed separately,
+ * as one gzip member or zstd frame.
+ */
 const BATCH_BYTES = 1024 * 1024;
-/** The file is private because the exported znodes may have restrictive ACLs. */
+/** Only the owner may read the export file, because it may contain znodes that are protected by ACLs. */
 const OWNER_ONLY = 0o600;
 /** The error codes with which a file system reports that it has no hard links. */
 const NO_HARD_LINK_CODES = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EMLINK', 'EXDEV', 'EISDIR', 'EINVAL'];
@@ -162,7 +167,7 @@ class FileExportOutput implements ExportOutput {
       await writeFullyAt(handle, this.#offset, bytes);
       this.#offset += bytes.length;
     });
-    // The error is thrown by the next operation that awaits this write.
+    // Prevent an unhandled rejection. The next operation that awaits `#writing` still receives the error.
     this.#writing.catch(() => undefined);
   }
 

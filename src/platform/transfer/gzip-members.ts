@@ -1,6 +1,6 @@
 /**
- * Writes gzip members (RFC 1952, 2.2) that store their lengths in an extra field. Any gunzip reads concatenated members
- * as one stream.
+ * Writes gzip members, which are the independently compressed blocks of a gzip file (RFC 1952, 2.2). Each member stores
+ * its lengths in an extra header field. Standard gunzip tools read the concatenated members as one stream.
  */
 
 import { promisify } from 'node:util';

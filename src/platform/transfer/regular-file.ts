@@ -1,7 +1,8 @@
 /**
- * Checks that a path given by the user is a regular file before it is used. Opening a pipe could block one of the few
- * threads that handle all file operations of the process. A symbolic link, pipe or device is never replaced by a
- * regular file.
+ * Checks that a path from the user is a regular file before it is read or written.
+ *
+ * Reading matters because opening a pipe can block one of the few threads that perform all of Node's file operations.
+ * Writing matters because a symbolic link, pipe or device must never be replaced with a regular file.
  */
 
 import { open, readFile, readlink, realpath, stat, type FileHandle } from 'node:fs/promises';

@@ -28,8 +28,8 @@ export async function createPipedExportInput(source: Readable): Promise<ExportIn
   const folder = await mkdtemp(join(tmpdir(), 'zooscope-input-'));
   const remove = (): void => rmSync(folder, { recursive: true, force: true });
   process.once('exit', remove);
-  // No other signal handler is installed yet, and a process that is killed by a signal does not emit `exit`. So clean
-  // up here.
+  // A process that is killed by a signal does not emit `exit`, and no other signal handler is installed yet. This
+  // handler therefore removes the temporary folder.
   const cleanUpAndReraise = (signal: NodeJS.Signals): void => {
     remove();
     process.kill(process.pid, signal);

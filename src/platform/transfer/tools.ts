@@ -9,8 +9,8 @@ const base64: Base64Codec = {
   encode: (bytes) => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('base64'),
   decode(text) {
     const decoded = Buffer.from(text, 'base64');
-    // Node ignores invalid characters. A round trip accepts only canonical base64 as defined in RFC 4648, including the
-    // padding.
+    // Node's decoder silently ignores invalid characters. So encode the result again and compare it with the input.
+    // This accepts only canonical base64 as defined in RFC 4648, including the padding.
     if (decoded.toString('base64') !== text) return null;
     // Copy the bytes, because small Node buffers share a memory pool.
     return new Uint8Array(decoded);

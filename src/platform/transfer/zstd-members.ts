@@ -1,6 +1,7 @@
 /**
- * Writes Zstandard frames, each preceded by a skippable frame with the lengths (RFC 8878, 3.1), as pzstd does. Every
- * zstd decoder reads such a sequence as one stream, except Node's, which stops after the first frame.
+ * Writes a sequence of Zstandard frames. As in pzstd, each frame is preceded by a skippable frame that holds its
+ * lengths (RFC 8878, 3.1). Other zstd decoders read such a sequence as one stream, but Node's decoder stops after the
+ * first frame.
  */
 
 import { promisify } from 'node:util';
@@ -15,10 +16,13 @@ interface NodeZstd {
   readonly createDecompress: (options: { chunkSize: number }) => Transform;
 }
 
-/** Sets ZSTD_c_checksumFlag, so that a damaged frame is detected. */
+/** Enables the zstd parameter ZSTD_c_checksumFlag (201), so that a damaged frame is detected. */
 const WITH_CHECKSUM = { 201: 1 };
 
-/** The first magic number for skippable frames, followed by the length of the frame's content. */
+/**
+ * The header of a zstd skippable frame: the magic number 0x184D2A50, followed by the length of the frame's content (8
+ * bytes).
+ */
 const SKIPPABLE_FRAME_HEADER = [0x50, 0x2a, 0x4d, 0x18, 8, 0, 0, 0];
 
 export const zstdMemberFormat: CompressedMemberFormat = {

@@ -11,7 +11,10 @@ export interface SnapshotDownload {
 }
 
 export interface AdminControl {
-  /** The current view of the server, which a restore replaces. It is null while an ensemble member has no leader. */
+  /**
+   * The server state that admin commands read. A restore replaces this object. It is null while an ensemble member has
+   * no leader.
+   */
   readonly view: AdminView | null;
   /** Returns the monotonic time in milliseconds. */
   nowMs(): number;

@@ -1,4 +1,7 @@
-/** The view of a server that admin commands use. It is read-only, except that counters can be reset. */
+/**
+ * Defines the server state that admin commands can read. The only change that they can make through these interfaces is
+ * to reset counters.
+ */
 
 import type { EnsembleAdminView } from './ensemble-view.ts';
 import type { ConnectionStats, ServerStats } from '../processors/server-stats.ts';
@@ -66,8 +69,8 @@ export interface AdminView {
   /** Returns the expiry buckets of local sessions, or null if local sessions are disabled. */
   localSessionBuckets(): readonly SessionExpiryBucket[] | null;
   /**
-   * On a learner, returns the timeout in milliseconds of each global session. Returns null if this server expires the
-   * sessions itself.
+   * On a learner, returns the timeout in milliseconds of each global session. Returns null on a leader or a standalone
+   * server, which expires sessions itself.
    */
   knownSessions(): ReadonlyMap<bigint, number> | null;
   connectionBuckets(): readonly ConnectionExpiryBucket[];

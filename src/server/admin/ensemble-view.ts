@@ -1,5 +1,6 @@
 /**
- * The additional state that an ensemble member reports to admin commands (ConfCommand, Commands, the leader's metrics).
+ * Defines the state that admin commands report only for an ensemble member, and not for a standalone server. See
+ * Apache's ConfCommand, Commands and leader metrics.
  */
 
 /** The sizes of proposals in bytes. Each value is -1 until the first proposal. */
@@ -83,7 +84,10 @@ export interface EnsembleAdminView {
 /** The mode that `srvr` reports for a server that is not connected to a quorum. */
 export const READ_ONLY_MODE = 'read-only';
 
-/** Returns the ensemble view, or null if the server is standalone or read-only and so is not part of a quorum. */
+/**
+ * Returns the ensemble status, or null if the server is not part of a quorum. That is the case for a standalone or
+ * read-only server.
+ */
 export function getActiveEnsembleView({
   mode,
   ensemble,

@@ -113,8 +113,8 @@ export class ClientConnection implements SocketHandler {
   }
 
   /**
-   * Called when the client closes its sending side. Returns true after a four-letter command to keep the socket open,
-   * because a client such as `nc` still waits for the response.
+   * Called when the client has closed its sending side of the socket. Returns whether to keep the socket open. It stays
+   * open after a four-letter command, because a client such as `nc` is still waiting for the response.
    */
   onEnd(): boolean {
     return this.#isFourLetterCommand;

@@ -47,7 +47,7 @@ export interface ClientRequestHandlerDeps {
   /** The minimum and maximum session timeout in milliseconds. */
   readonly timeouts: { readonly min: number; readonly max: number };
   readonly lastZxid: () => bigint;
-  /** Set on a read-only server, and null otherwise. */
+  /** Null unless this server is running in read-only mode. */
   readonly readOnly: ConnectContext['readOnly'];
   /** Passes a request to the first request processor. */
   readonly submit: (request: ServerRequest) => void;
@@ -256,7 +256,7 @@ export class ClientRequestHandler {
     });
   }
 
-  /** Sends the connect response to a client that reconnects. The session may have expired. */
+  /** Sends the connect response to a reconnecting client. If its session has expired, the connection is then closed. */
   #attach(connection: ClientConnection, sessionId: bigint, valid: boolean): void {
     if (!valid) {
       this.#send(connection, this.#connectFrame(connection, null));

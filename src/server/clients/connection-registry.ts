@@ -58,9 +58,9 @@ export class ClientConnectionRegistry {
 
   /**
    * Returns whether the limits allow another connection. As in Apache's server, the per-address limit applies to each
-   * port separately.
+   * client port (plaintext and TLS) separately.
    *
-   * @param pending The connections that are still being established: from the same address, and in total.
+   * @param pending The number of connections that are still being established, both from the same address and in total.
    */
   mayAccept(
     origin: ConnectionOrigin,

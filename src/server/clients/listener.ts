@@ -66,10 +66,11 @@ export interface TlsHandshakeGate {
   /** Called for each new connection. Returning false closes it before the expensive handshake starts. */
   begin(remoteAddress: string): boolean;
   /**
-   * Called once for each admitted handshake when it finishes, before the connection is accepted.
+   * Called once when a handshake that `begin` allowed has ended, before the connection is accepted.
    *
    * @param failure The reason why the handshake failed, or null if it succeeded.
-   * @param closedByPeer Whether the peer disconnected by itself, as a port check does.
+   * @param closedByPeer Whether the peer closed the connection, for example because it only checked that the port is
+   *   open.
    */
   end(remoteAddress: string, failure: string | null, closedByPeer: boolean): void;
   /**

@@ -16,7 +16,10 @@ export interface HttpListenSettings {
 export interface SnapshotCommandSettings {
   readonly snapshotEnabled: boolean;
   readonly restoreEnabled: boolean;
-  /** The value of serializeLastProcessedZxid.enabled. As in Apache's server, both commands require it. */
+  /**
+   * The value of serializeLastProcessedZxid.enabled. As in Apache's server, `snapshot` and `restore` work only if this
+   * setting is true.
+   */
   readonly withLastZxid: boolean;
   /** The minimum interval between two calls of the same command (admin.rateLimiterIntervalInMS). */
   readonly intervalMs: number;

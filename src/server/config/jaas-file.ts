@@ -12,8 +12,9 @@ interface LoginModule {
 
 const DIGEST_MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule';
 /**
- * The login modules whose `user_<name>="<password>"` options define users. Apache's server reads these options from any
- * module (SaslServerCallbackHandler), and JAAS files that are shared with Kafka often name Kafka's module.
+ * The login modules in which `user_<name>="<password>"` options define users. Kafka's module is included, because a
+ * JAAS file that is shared with Kafka often names it. Apache's server accepts such a file, because it reads these
+ * options from any module (SaslServerCallbackHandler).
  */
 const SUPPORTED_MODULES: ReadonlySet<string> = new Set([
   DIGEST_MODULE,

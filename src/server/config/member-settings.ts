@@ -37,8 +37,8 @@ export interface ElectionSettings {
   /** The maximum interval for resending an unanswered vote (fastleader.maxNotificationInterval). */
   readonly maxIntervalMs: number;
   /**
-   * How long a new leader waits for a quorum before it may give up early (leader.maxTimeToWaitForEpoch). It gives up
-   * only if a server that voted for it is LOOKING again. Null disables this.
+   * The minimum time that a new leader waits for a quorum (leader.maxTimeToWaitForEpoch). After this time, the leader
+   * gives up early if a server that voted for it is LOOKING again. If null, the leader never gives up early.
    */
   readonly epochWaitMs: number | null;
 }
@@ -54,9 +54,15 @@ export interface LearnerSyncSettings {
   readonly snapshotSizeFactor: number | null;
   /** Whether learners always receive a full snapshot (forceSnapshotSync). */
   readonly forceSnapshot: boolean;
-  /** The number of concurrent SNAP syncs at which further observers are rejected (leader.maxConcurrentSnapSyncs). */
+  /**
+   * The limit on concurrent SNAP syncs (leader.maxConcurrentSnapSyncs). At this limit, the leader rejects further
+   * observers.
+   */
   readonly snapsMax: number;
-  /** The number of concurrent DIFF syncs at which further observers are rejected (leader.maxConcurrentDiffSyncs). */
+  /**
+   * The limit on concurrent DIFF syncs (leader.maxConcurrentDiffSyncs). At this limit, the leader rejects further
+   * observers.
+   */
   readonly diffsMax: number;
 }
 

@@ -12,7 +12,10 @@ const ABSOLUTE_WINDOWS_PATH = /^(?:[A-Za-z]\\?:[\\/]|\\\\)/;
 
 export interface BackslashProblem {
   readonly key: string;
-  /** The value after its escapes are applied; null if one is malformed, as in `C:\users`. */
+  /**
+   * The value as Java reads it, with backslash escapes decoded. Null if an escape is invalid, such as the `\u` in
+   * `C:\users`.
+   */
   readonly value: string | null;
   /** Whether the path begins with a drive letter or is a UNC path. */
   readonly isAbsolute: boolean;

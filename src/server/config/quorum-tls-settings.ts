@@ -19,12 +19,12 @@ export interface QuorumTlsSettings {
    */
   readonly plainToo: boolean;
   /**
-   * Whether the peer of an outgoing connection must present a certificate for its address or host name
+   * Whether a server that this server connects to must present a certificate that matches its address or host name
    * (hostnameVerification).
    */
   readonly checksCalled: boolean;
   /**
-   * Whether the peer of an incoming connection must present a certificate for its address or host name
+   * Whether a server that connects to this server must present a certificate that matches its address or host name
    * (clientHostnameVerification).
    */
   readonly checksCallers: boolean;

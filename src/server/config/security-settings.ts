@@ -35,8 +35,9 @@ export function readSecuritySettings(properties: JavaProperties): SecuritySettin
 }
 
 /**
- * Returns the enforced authentication schemes, or null if there are none. As in Apache's AuthenticationHelper, the
- * older sessionRequireClientSASLAuth enforces only SASL and overrides enforce.auth.*.
+ * Returns the enforced authentication schemes, or null if there are none. If the older setting
+ * sessionRequireClientSASLAuth is true, only SASL is enforced and the enforce.auth.* settings are ignored. Apache's
+ * AuthenticationHelper does the same.
  */
 function readEnforcedSchemes(properties: JavaProperties): ReadonlySet<string> | null {
   const keys = new ConfigKeyReader(properties, { byProperty: true });

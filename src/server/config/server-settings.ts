@@ -39,7 +39,7 @@ export interface ServerSettings {
   readonly digestAuthEnabled: boolean;
   /** Whether authProvider.N lists the SASL provider, which allows sasl ids in ACLs. */
   readonly saslInAcls: boolean;
-  /** An ACL id that matches every SASL user (letAnySaslUserDoX). */
+  /** A special id for `sasl` ACL entries. An entry with this id applies to every SASL user (letAnySaslUserDoX). */
   readonly saslAnyUser: string | null;
   /** The SASL users that have all permissions (superUser and superUser.N). */
   readonly saslSuperUsers: ReadonlySet<string>;
@@ -67,8 +67,8 @@ export interface ServerSettings {
   /** Whether watch events require READ permission, as in Apache's server since 3.8.4 (zooscope.eventsNeedRead). */
   readonly eventsNeedRead: boolean;
   /**
-   * Whether the watch events that setWatches replays after a reconnect require READ permission, as in Apache's server
-   * since 3.8.7 and 3.9.6.
+   * After a reconnect, setWatches sends the events that the client has missed. If true, these events require READ
+   * permission, as in Apache's server since 3.8.7 and 3.9.6.
    */
   readonly replayedEventsNeedRead: boolean;
   /** The maximum number of operations in a multiRead; 0 or less means no limit. */

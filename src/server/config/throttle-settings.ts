@@ -9,7 +9,10 @@ export interface ConnectionThrottleSettings {
   readonly tokens: number;
   readonly fillTimeMs: number;
   readonly fillCount: number;
-  /** The minimum time between changes of the drop probability. -1 disables random dropping. */
+  /**
+   * The throttle randomly drops new connections, with a probability that it adjusts to the load. This is the minimum
+   * time between two adjustments. -1 disables random dropping.
+   */
   readonly freezeTimeMs: number;
   readonly dropIncrease: number;
   readonly dropDecrease: number;
@@ -63,8 +66,9 @@ export function readThrottleSettings(properties: JavaProperties): ThrottleSettin
 }
 
 /**
- * Reads the settings of the connection throttle. If weights are enabled, the token counts are multiplied by the weight
- * of a global session. An invalid weight is corrected as in Apache's server.
+ * Reads the settings of the token bucket that limits new connections. If session weights are enabled, the bucket's
+ * capacity and refill count are multiplied by the weight of a global session. An invalid weight is replaced in the same
+ * way as in Apache's server.
  */
 function readConnectionThrottle(keys: ConfigKeyReader): ConnectionThrottleSettings {
   const readWeight = (name: string, fallback: number, min: number): number => {

@@ -32,7 +32,10 @@ export interface TlsSettings {
   readonly ciphers: string | null;
   /** The Java names of the suites in `ciphers`, in the same order. */
   readonly javaSuiteNames?: readonly string[];
-  /** How long a unified port waits for the first bytes, which show whether the client uses TLS. */
+  /**
+   * How long a port that accepts both TLS and plaintext (port unification) waits for a client's first bytes. Those
+   * bytes show whether the client uses TLS.
+   */
   readonly detectionTimeoutMs: number;
   /** The maximum number of concurrent handshakes, or 0 for no limit (netty.server.outstandingHandshake.limit). */
   readonly handshakesMax: number;
@@ -106,8 +109,8 @@ function rejectUnsupported(properties: JavaProperties): void {
   if (supplier !== undefined)
     throw new ConfigError(`ssl.context.supplier.class=${supplier}: a Java class cannot be used here`);
   for (const name of properties.keys()) {
-    // Reject the `ssl.x509.*` keys of non-Apache builds. They change how a client's identity is derived from its
-    // certificate, whereas this server always uses the subject name.
+    // Reject the `ssl.x509.*` keys, which only forks of ZooKeeper support. These keys change how a client's identity is
+    // derived from its certificate. This server always uses the certificate's subject name.
     if (name.startsWith(`${PREFIX}x509.`)) throw new ConfigError(`${name.slice('zookeeper.'.length)}: not supported`);
   }
   const provider = properties.get(`${PREFIX}authProvider`)?.trim() ?? 'x509';
@@ -133,8 +136,8 @@ function readStore(
 }
 
 /**
- * The types that Apache's KeyStoreFileType defines. The real format is detected from the file's contents, because
- * keytool has written PKCS#12 into .jks files since Java 9.
+ * The key store types that Apache's KeyStoreFileType defines. The configured type is only validated. The actual format
+ * is detected from the file's contents, because since Java 9 keytool writes PKCS#12 data even into .jks files.
  */
 const STORE_TYPES: ReadonlySet<string> = new Set(['PEM', 'PKCS12', 'JKS']);
 
@@ -150,8 +153,9 @@ function readClientAuth(prefix: string, text: string | null): TlsSettings['clien
 }
 
 /**
- * Returns the enabled TLS versions. ssl.enabledProtocols takes precedence. Otherwise ssl.protocol names the highest
- * version, and lower ones are enabled too, as in Java. The default includes TLS 1.3, like Apache's servers after 3.8.1.
+ * Returns the enabled TLS versions. If ssl.enabledProtocols is set, it lists them. Otherwise ssl.protocol names the
+ * highest version, and lower versions are enabled too, as in Java. The default includes TLS 1.3, as on Apache's servers
+ * after 3.8.1.
  */
 function readVersions(prefix: string, get: (name: string) => string | null): readonly TlsVersion[] {
   const protocol = get('protocol');

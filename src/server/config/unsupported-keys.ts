@@ -9,8 +9,8 @@ import type { JavaProperties } from './zoo-cfg.ts';
 
 const PREFIX = 'zookeeper.';
 /**
- * Keys that are not reported as unknown. Most have an arbitrary suffix. `readonlymode.enabled` has no effect in
- * zoo.cfg, as in Apache's server.
+ * Patterns of zoo.cfg keys that must not be reported as unknown. Most match a family of keys with a common prefix.
+ * `readonlymode.enabled` is accepted in zoo.cfg but has no effect there, as in Apache's server.
  */
 const KNOWN_KEY_PATTERNS = [/^authProvider\./, /^superUser(\.|$)/, /^ssl\.x509\./, /^readonlymode\.enabled$/];
 const REJECTED_KEYS: readonly ConfigKeyDefinition[] = CONFIG_KEY_GROUPS.flat().filter(
@@ -33,7 +33,7 @@ export function rejectUnsupportedProperties(properties: JavaProperties): void {
   }
 }
 
-/** A setting that this server ignores. `so` describes the consequence. */
+/** A setting that this server ignores. The field `so` is a message that explains the consequence. */
 export interface IgnoredSetting {
   readonly key: string;
   readonly value: string;

@@ -45,7 +45,10 @@ export interface ZooCfg {
   readonly properties: JavaProperties;
 }
 
-/** Keys for ensembles and for other features that a standalone server does not support. */
+/**
+ * The zoo.cfg keys that a standalone server does not support. They configure an ensemble or another unsupported
+ * feature.
+ */
 const UNSUPPORTED_KEYS = new Set(['dynamicConfigFile', 'oraclePath']);
 const UNSUPPORTED_PREFIXES = ['server.', 'group.', 'weight.'];
 /** Flags for unsupported features. They are allowed in the file as long as they are false. */
@@ -98,7 +101,10 @@ class ZooCfgReader {
   }
 }
 
-/** Options for parsing the zoo.cfg of an ensemble member, whose ensemble keys are parsed separately. */
+/**
+ * Options for parsing the zoo.cfg of an ensemble member. The caller parses the ensemble's settings, such as the
+ * `server.N` lines, separately.
+ */
 export interface ZooCfgOptions {
   /** Returns true for keys that the caller handles, which this parser then ignores. */
   readonly elsewhere?: (key: string) => boolean;
@@ -128,7 +134,9 @@ export function parseZooCfg(
   return { ...cfg, properties };
 }
 
-/** Returns the keys that zoo.cfg defines itself. All other keys in the file become system properties. */
+/**
+ * Returns the keys that are read directly as zoo.cfg settings. Any other key in zoo.cfg becomes a Java system property.
+ */
 export function listNativeZooCfgKeys(): readonly string[] {
   const reader = new ZooCfgReader(new Map([['dataDir', '/']]));
   readKeys(reader);

@@ -11,8 +11,8 @@ const SNAPSHOT_PREFIX = 'snapshot';
 export interface ZxidFile {
   readonly name: string;
   /**
-   * The zxid in the file name. For a log, it is the first transaction. For a snapshot, it is the last transaction that
-   * is guaranteed to be included.
+   * The zxid in the file name. For a log, this is the zxid of its first transaction. For a snapshot, this is the zxid
+   * of the last transaction that the snapshot is guaranteed to include.
    */
   readonly zxid: bigint;
 }
@@ -50,7 +50,8 @@ function filterByPrefix(names: readonly string[], prefix: string): ZxidFile[] {
   const files: ZxidFile[] = [];
   for (const name of names) {
     const [kind, hex] = name.split('.');
-    // Java parses the zxid as a signed long, so values from 2^63 upward are invalid. A sign is not accepted here.
+    // Apache's server parses the zxid as a signed Java long, so values of 2^63 and above are invalid. Unlike Java, this
+    // code does not accept a leading + or -.
     if (kind !== prefix || hex === undefined || !/^[0-9a-f]{1,16}$/i.test(hex)) continue;
     const zxid = BigInt(`0x${hex}`);
     if (zxid < 1n << 63n) files.push({ name, zxid });
@@ -59,8 +60,8 @@ function filterByPrefix(names: readonly string[], prefix: string): ZxidFile[] {
 }
 
 /**
- * Returns the logs that may contain transactions after the zxid, starting with the last log that begins at or before it
- * (FileTxnLog.getLogFiles, FileTxnIterator.init).
+ * Returns the logs that may contain transactions after `zxid`. The first of them is the newest log whose starting zxid
+ * is at most `zxid` (FileTxnLog.getLogFiles, FileTxnIterator.init).
  *
  * @param logs The logs, oldest first.
  */

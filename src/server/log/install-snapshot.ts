@@ -1,7 +1,7 @@
 /**
- * Replaces the local history with a snapshot from the leader (Learner.syncWithLeader, SNAP). After a crash at any
- * point, the directory holds either the old history or the new one, never a mix. To achieve that, the snapshot is first
- * written under a staging name, and the next startup completes the installation.
+ * Replaces the local snapshots and logs with a snapshot from the leader (Learner.syncWithLeader, SNAP). The new
+ * snapshot is first written under a temporary name. If the server crashes after that, the next startup completes the
+ * installation. So after a crash at any point, the server has either the old history or the new history, never a mix.
  */
 
 import { serializeSnapshotFile } from './snapshot-writer.ts';
@@ -12,7 +12,10 @@ import type { DataDirStorage } from './storage.ts';
 
 const STAGED_SNAPSHOT_PATTERN = /^received-(snapshot\.([0-9a-f]{1,16}))$/;
 
-/** Writes the snapshot, removes any newer history, and releases the source. */
+/**
+ * Writes a received snapshot to disk, and removes all snapshots and logged transactions that are newer. Also releases
+ * `source`.
+ */
 export async function installSnapshot(
   snapshots: DataDirStorage,
   logs: DataDirStorage,

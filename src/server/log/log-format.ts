@@ -99,7 +99,9 @@ export function throwInvalidLogHeader(name: string): never {
 export interface LogParseStop {
   /** The file offset of the next entry, or of the unreadable entry. */
   readonly at: number;
-  /** The problem, or null if parsing only reached the end of the given bytes. */
+  /**
+   * Describes why the entry is unreadable. Null if parsing stopped only because it reached the end of the given bytes.
+   */
   readonly what: string | null;
   /** Whether the entry passed its checksum but could not be decoded. */
   readonly unknown: boolean;
@@ -108,9 +110,9 @@ export interface LogParseStop {
 }
 
 /**
- * Yields the complete entries in a section of a log. A zero length or a missing end-of-record byte is reported as a
- * problem, because an acknowledged transaction may have been lost there. Apache's server treats both as the end of the
- * file.
+ * Yields the complete entries in a section of a log. An entry with length zero or without its end-of-record byte is
+ * reported as a problem, because an acknowledged transaction may have been lost there. Apache's server instead treats
+ * both cases as the normal end of the file.
  *
  * @param bytes A section of the file that starts at an entry boundary.
  * @param base The file offset of that section.
@@ -145,9 +147,11 @@ export function* parseLogEntries(
 }
 
 /**
- * Examines the rest of the file to decide whether parsing stopped at a clean end, a torn write or other corruption.
+ * Examines the rest of a log file after parsing has stopped. Decides whether the log ends cleanly, ends with a torn
+ * (interrupted) write, or has other corruption.
  *
- * @param rest The file's bytes from a sector boundary at or before the stop. Trailing zeros may be omitted.
+ * @param rest The remaining bytes of the file. They start at a sector boundary, at or before the offset where parsing
+ *   stopped. Trailing zeros may be omitted.
  * @param base The file offset of `rest`.
  * @returns The corruption, or null for a clean end.
  */
@@ -214,8 +218,8 @@ export function createLogGapError(name: string, before: bigint, after: bigint): 
 }
 
 /**
- * Returns whether `after` can directly follow `before` in the log. Every zxid is logged, so an epoch has no gaps, and
- * its counter starts at 1.
+ * Returns whether the zxid `after` can directly follow the zxid `before` in the log. Within an epoch, the logged zxids
+ * have no gaps. In a new epoch, the first logged zxid has the counter 1.
  */
 export function isConsecutiveZxid(before: bigint, after: bigint): boolean {
   return getZxidEpoch(before) === getZxidEpoch(after) ? after === before + 1n : getZxidCounter(after) === 1;

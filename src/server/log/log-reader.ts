@@ -19,8 +19,8 @@ import type { DataDirStorage } from './storage.ts';
 import { readFileChunks, wrapStorageRead } from './storage-access.ts';
 
 /**
- * The most data to examine after an unreadable entry. More data than this cannot be a torn write, so it counts as
- * corruption.
+ * The maximum number of bytes to examine after an unreadable entry. An interrupted write cannot leave more than this,
+ * so a longer tail counts as corruption.
  */
 const MAX_TAIL_BYTES = 1024 * 1024 * 1024;
 
@@ -87,7 +87,8 @@ const ALL_ZEROS = new Uint8Array(0);
 const TAIL_TOO_LARGE = new Uint8Array(0);
 
 /**
- * Reads the file from the given offset, omitting trailing chunks of zeros. Returns ALL_ZEROS if there is no other data.
+ * Reads the file from the given offset. Chunks at the end that contain only zeros are omitted. Returns ALL_ZEROS if the
+ * rest of the file contains only zeros.
  */
 async function readTail(
   storage: Pick<DataDirStorage, 'size' | 'stream'>,
@@ -109,7 +110,8 @@ async function readTail(
     zeros = 0;
   }
   if (parts.length === 0) return ALL_ZEROS;
-  // Keep some zeros, because an entry that starts in the last non-zero chunk may extend beyond it.
+  // Keep up to one disk sector of the trailing zeros. An entry that starts in the last non-zero chunk may continue into
+  // those zeros.
   if (zeros > 0) parts.push(new Uint8Array(Math.min(zeros, DISK_SECTOR_BYTES)));
   return concatBytes(parts);
 }

@@ -14,15 +14,15 @@ import { StorageError } from './storage-error.ts';
 
 export class TxnLogReplayer {
   readonly #target: SnapshotTarget;
-  /** The zxid of the last transaction in the state. */
+  /** The zxid of the last transaction that has been applied, from the snapshot or from a log. */
   zxid: bigint;
   /** The number of transactions that have been replayed. */
   count = 0;
   /** The names of the logs that contain no complete transaction. */
   readonly emptyLogs: string[] = [];
   /**
-   * The newest log that has a complete transaction. Its last batch, which may not have been synced, starts at
-   * `lastBatchOffset` or later. `end` is the offset after its last entry.
+   * The newest log file that contains a complete transaction. The last batch of writes in that file may not have been
+   * synced to disk, and starts at or after `lastBatchOffset`. `end` is the offset after the file's last entry.
    */
   newestNonEmptyLog: { readonly name: string; readonly lastBatchOffset: number; readonly end: number } | null = null;
   /**
@@ -59,7 +59,8 @@ export class TxnLogReplayer {
     const lastBatchOffset = this.#entryOffsets.at(-MAX_TXNS_PER_SYNC) ?? this.#entryOffsets[0];
     if (lastBatchOffset !== undefined) this.newestNonEmptyLog = { name, lastBatchOffset, end: this.#end };
     else if (corruption === null || corruption.torn) this.emptyLogs.push(name);
-    // Keep only the latest corruption. An earlier one lost no data if the next log continued without a gap.
+    // Remember only the most recent corruption. If a later log continued without a zxid gap, the earlier corruption
+    // lost no data.
     if (corruption !== null) this.#corruption = corruption;
     this.#entryOffsets = [];
   }
@@ -80,11 +81,12 @@ export class TxnLogReplayer {
   }
 
   /**
-   * Validates the result after the last file.
+   * Checks that the replay is complete. Call this after the last log file.
    *
    * @param snapshot The name of the snapshot that the state was loaded from.
-   * @returns A torn write that may be truncated, or null.
-   * @throws StorageError if the logs end in other corruption, or end before the transactions that the snapshot needs.
+   * @returns The partly written (torn) entry at the end of the log, which the caller may truncate, or null.
+   * @throws StorageError if the logs end in any other kind of corruption, or end before the transactions that the
+   *   snapshot needs.
    */
   finish(snapshot: string | null): LogCorruption | null {
     if (this.#corruption !== null && !this.#corruption.torn) throw createLogCorruptError(this.#corruption);

@@ -1,15 +1,15 @@
 /**
- * Decides whether the unreadable end of a log is a torn write or real corruption. A torn write was never acknowledged
- * and may be truncated; corrupt data must not be.
+ * Decides whether the unreadable end of a transaction log is an interrupted (torn) write or real corruption. A torn
+ * write was never acknowledged, so it is safe to truncate. Corrupt data must never be truncated.
  *
- * Each batch is synced before the next one is written. So a crash can affect only the last batch, whose unwritten
- * sectors read as zeros.
+ * The server calls fsync after each batch of transactions, before it writes the next batch. A crash can therefore
+ * affect only the last batch. The disk sectors of that batch that were not written contain zeros.
  */
 
 import { toDataView } from '../../core/base/bytes.ts';
 import { adler32 } from '../../core/base/checksum.ts';
 
-/** A disk writes each sector atomically. */
+/** The size of a disk sector. A disk writes each sector either completely or not at all. */
 export const DISK_SECTOR_BYTES = 512;
 const CHECKSUM_OFFSET = 4;
 const LENGTH_OFFSET = 8;
@@ -40,10 +40,11 @@ export function diagnoseLogTail(bytes: Uint8Array, at: number): LogTailDiagnosis
   const entriesAfter = countEntries(bytes, at + 1);
   if (entriesAfter > MAX_TXNS_PER_SYNC) return { torn: false, entriesAfter };
   const declaredEnd = readDeclaredEnd(bytes, at);
-  // Stop at `dataEnd`, so that a corrupt length cannot make preallocated zeros look like a lost sector.
+  // Search for unwritten sectors only up to `dataEnd`. A corrupt length field may point into the zeros that are
+  // preallocated after the data, and those zeros would look like an unwritten sector.
   if (hasLostSector(bytes, at, Math.min(declaredEnd ?? dataEnd, dataEnd))) return { torn: true, entriesAfter };
-  // If the last entry is shorter than its length field says, it is a torn write. The exception is a complete entry
-  // whose length field is corrupt.
+  // If the last entry is shorter than its length field says, the write was interrupted (torn). But if the entry is
+  // intact except for its length field, the log is corrupt.
   const endedEarly = entriesAfter === 0 && declaredEnd !== null && dataEnd < declaredEnd;
   return { torn: endedEarly && !isIntactExceptLength(bytes, at, dataEnd), entriesAfter };
 }
@@ -71,12 +72,16 @@ function readDeclaredEnd(bytes: Uint8Array, at: number): number | null {
   return length < 0 ? null : at + length + OVERHEAD_BYTES;
 }
 
-/** Returns whether any sector of the entry contains only zeros, ignoring the bytes before the entry. */
+/**
+ * Returns whether any disk sector that the log entry overlaps contains only zeros, which means that the sector was
+ * never written. In the first sector, the bytes before the entry are ignored.
+ */
 function hasLostSector(bytes: Uint8Array, at: number, end: number): boolean {
   for (let sector = Math.floor(at / DISK_SECTOR_BYTES) * DISK_SECTOR_BYTES; sector < end; sector += DISK_SECTOR_BYTES) {
     const from = Math.max(sector, at);
     const to = Math.min(sector + DISK_SECTOR_BYTES, bytes.length);
-    // The first four bytes of the 8-byte checksum are always zero, so they do not indicate a lost sector.
+    // Skip a sector that holds only the first four bytes of the entry, or fewer. Those bytes are the upper half of the
+    // 8-byte checksum, which is always zero, even in a sector that was written.
     if (to <= at + CHECKSUM_OFFSET) continue;
     if (isZero(bytes, from, to)) return true;
   }

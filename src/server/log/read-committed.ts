@@ -9,8 +9,9 @@ import { readLogFile } from './log-reader.ts';
 import type { DataDirStorage } from './storage.ts';
 
 /**
- * Returns the logged transactions in order, starting with the newest one at or before `from`. The result is empty if
- * the logs do not go back that far, or if it would exceed `maxBytes`, in which case a snapshot is cheaper.
+ * Returns the logged transactions in order, starting with the newest one at or before `from`. Returns nothing if the
+ * logs do not go back that far. Also returns nothing if the transactions exceed `maxBytes`, because a snapshot is then
+ * cheaper to send.
  */
 export async function readLoggedTransactions(
   logs: DataDirStorage,

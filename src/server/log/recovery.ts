@@ -25,7 +25,10 @@ import { readFileChunks, wrapStorageRead, wrapStorageRepair } from './storage-ac
 import { StorageError } from './storage-error.ts';
 
 export interface RecoveryOptions<T extends SnapshotTarget> {
-  /** Creates an empty state. It is called again if a snapshot turns out to be corrupt while it is being loaded. */
+  /**
+   * Creates the empty state into which a snapshot is loaded. If a snapshot turns out to be corrupt during loading, this
+   * function is called again.
+   */
   readonly newTarget: () => T;
   /** The codecs for reading compressed snapshots. */
   readonly codecs: SnapshotCodecs;
@@ -34,7 +37,7 @@ export interface RecoveryOptions<T extends SnapshotTarget> {
   /** Whether to recover from the logs alone if there is no snapshot (snapshot.trust.empty). */
   readonly trustEmpty?: boolean;
   readonly logger?: Logger;
-  /** Returns the monotonic time in milliseconds. Without it, the reported durations are 0. */
+  /** Returns the monotonic time in milliseconds. If this function is omitted, the durations in the result are 0. */
   readonly nowMs?: () => number;
 }
 
@@ -60,8 +63,8 @@ interface BaseState<T> {
   readonly zxid: bigint;
   readonly snapshot: string | null;
   /**
-   * The newest snapshot file, if it was corrupt and an older one was loaded instead. The logs must reach the zxid in
-   * its name, or data has been lost.
+   * The newest snapshot file, if that file was corrupt and an older snapshot was loaded instead. The logs must then
+   * reach the zxid in the corrupt file's name. Otherwise data has been lost.
    */
   readonly newer: ZxidFile | null;
 }
@@ -70,8 +73,8 @@ interface BaseState<T> {
  * Loads the newest valid snapshot and replays all later transactions. The recovered log is synced to disk, because a
  * killed process may have left transactions only in the page cache.
  *
- * A log without any complete transaction is removed. The next log may need its name, and Apache's server cannot start
- * if a log has no header.
+ * A log file without any complete transaction is deleted, for two reasons. The next log file may need the same name.
+ * Also, Apache's server cannot start if a log file has no header.
  *
  * @throws StorageError if snapshots or logs are corrupt, missing or inconsistent.
  */
@@ -129,7 +132,8 @@ export async function recoverFromDataDir<T extends SnapshotTarget>(
 }
 
 /**
- * Rejects files in the wrong directory, which would otherwise be ignored (FileTxnSnapLog.checkLogDir, checkSnapDir).
+ * Throws if dataDir contains a log or dataLogDir contains a snapshot (FileTxnSnapLog.checkLogDir, checkSnapDir).
+ * Recovery would otherwise silently ignore such a file.
  */
 function checkFileLocations(names: readonly string[], logNames: readonly string[]): void {
   const [log] = filterLogFiles(names);
@@ -151,8 +155,9 @@ function checkFileLocations(names: readonly string[], logNames: readonly string[
 }
 
 /**
- * Truncates a torn write, so that the next start finds a clean log, even with Apache's server. If the removed part
- * contains complete but unacknowledged transactions, it is saved to a separate file.
+ * Cuts an incomplete write off the end of a log, so that this server or Apache's server finds a clean log at the next
+ * start. The removed bytes may contain complete transactions that were never acknowledged. In that case, the bytes are
+ * first saved to a separate file.
  */
 async function truncateTornWrite(storage: DataDirStorage, corruption: LogCorruption, logger: Logger): Promise<void> {
   const { file, offset, what, entriesAfter } = corruption;
@@ -197,7 +202,8 @@ async function loadNewestValidSnapshot<T extends SnapshotTarget>(
       failures.push(error);
     }
   }
-  // An interrupted first start leaves an incomplete snapshot with zxid 0 and no log.
+  // If the server's very first start was interrupted, there is only an incomplete snapshot with zxid 0, and no log.
+  // Treat that directory as empty.
   const firstStart = logs.length === 0 && snapshots.every(({ zxid }) => zxid === 0n);
   const [failure] = failures;
   if (failure !== undefined && !(firstStart && failure.code === 'SnapshotCorrupt'))
@@ -208,7 +214,10 @@ async function loadNewestValidSnapshot<T extends SnapshotTarget>(
   return { target: options.newTarget(), zxid: 0n, snapshot: null, newer: null };
 }
 
-/** Checks the end marker first, which is much cheaper than reading an incomplete snapshot. */
+/**
+ * Throws if an uncompressed snapshot lacks its end marker. This check is much cheaper than loading the snapshot and
+ * then finding that it is incomplete.
+ */
 async function assertSnapshotComplete(storage: DataDirStorage, name: string): Promise<void> {
   if (getCompressionExtension(name) !== null) return;
   if (!hasSnapshotEndMarker(await wrapStorageRead(name, storage.readTail(name, MIN_SNAPSHOT_BYTES)))) {
@@ -228,8 +237,8 @@ function noUsableSnapshotError(first: StorageError, count: number): StorageError
 }
 
 /**
- * Creates the error for logs that end before the zxid of an unusable snapshot. Apache's server would start without the
- * missing transactions.
+ * Creates the error for missing transactions: the newest snapshot is unusable, and the logs end before that snapshot's
+ * zxid. In this situation, Apache's server would start anyway, without those transactions.
  */
 function logBehindSnapshotError({ name, zxid }: ZxidFile, end: bigint): StorageError {
   return new StorageError(

@@ -11,8 +11,8 @@ import type { ByteChunks } from './stream-codec.ts';
 /** The magic bytes (0x82, "SNAPPY", 0), the format version 1, and the minimum compatible version 1. */
 const HEADER = Uint8Array.of(0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0, 0, 0, 0, 1, 0, 0, 0, 1);
 /**
- * The first four header bytes as an integer. Finding this value in place of a block length means that another stream
- * was appended, which readers must accept.
+ * The first four bytes of the stream header, as an integer. If a block length has this value, it is really the header
+ * of a second stream that was appended to the first. Readers must accept such concatenated streams.
  */
 const HEADER_AS_LENGTH = new DataView(HEADER.buffer).getInt32(0);
 const MAGIC_BYTES = 8;

@@ -4,9 +4,12 @@
 export const SNAPSHOT_MAGIC = 0x5a4b_534e;
 export const SNAPSHOT_VERSION = 2;
 export const SNAPSHOT_DBID = -1n;
-/** The path that marks the end of the znode list. It also follows every checksum. */
+/** The path "/" marks the end of the znode list in a snapshot. The same string is also written after every checksum. */
 export const SNAPSHOT_END_MARKER = '/';
-/** The size of a seal, which ends each section of a snapshot: an Adler-32 checksum (long) and the string "/". */
+/**
+ * The size of the trailer that ends each section of a snapshot: an Adler-32 checksum (long) and the string "/".
+ * Apache's source calls this trailer the seal.
+ */
 export const SNAPSHOT_SEAL_BYTES = 13;
 /** The size of the digest section: a zxid (long), the digest version (int) and the digest (long). */
 export const SNAPSHOT_DIGEST_BYTES = 20;
@@ -14,7 +17,7 @@ export const SNAPSHOT_DIGEST_BYTES = 20;
 export const LAST_ZXID_BYTES = 8;
 /** A complete snapshot ends with these bytes, which are the Jute encoding of the string "/". */
 const END_MARKER_BYTES: readonly number[] = [0, 0, 0, 1, 0x2f];
-/** Apache's server treats a shorter snapshot file as invalid (SnapStream.isValidCheckedStream). */
+/** Apache's server treats a snapshot file with fewer bytes than this as invalid (SnapStream.isValidCheckedStream). */
 export const MIN_SNAPSHOT_BYTES = 10;
 
 /**

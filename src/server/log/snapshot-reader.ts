@@ -1,7 +1,7 @@
 /**
- * Parses a snapshot from a stream of uncompressed bytes into an empty state (FileSnap.deserialize, SerializeUtils,
- * DataTree.deserialize). The checksums come at the end of the file, so the caller must discard the state if parsing
- * fails.
+ * Parses a snapshot from a stream of uncompressed bytes, and loads it into an empty target (FileSnap.deserialize,
+ * SerializeUtils, DataTree.deserialize). The checksums are at the end of the file, so the target may already hold
+ * corrupt data when parsing fails. The caller must then discard the target.
  */
 
 import { EMPTY_BYTES } from '../../core/base/bytes.ts';

@@ -19,9 +19,9 @@ export class SnapshotStreamReader {
   readonly #chunks: AsyncIterator<Uint8Array> | Iterator<Uint8Array>;
   #window: Uint8Array = EMPTY_BYTES;
   #reader = new JuteReader(EMPTY_BYTES);
-  /** The number of stream bytes that precede the buffered window. */
+  /** The offset in the stream at which the current buffer (`#window`) starts. */
   #windowStart = 0;
-  /** The offset in the window up to which the checksum has been computed. */
+  /** The offset in the current buffer (`#window`) up to which the checksum has been computed. */
   #summed = 0;
   #adler = 1;
   /** The minimum number of additional bytes that the last failed read needs. */
@@ -80,8 +80,8 @@ export class SnapshotStreamReader {
   }
 
   /**
-   * Buffers the bytes that the last failed read needs. It does not wait for more, because the leader may send nothing
-   * after the end of a snapshot.
+   * Reads from the stream until the buffer has the bytes that the last failed `tryRead` needed. It never waits for
+   * additional bytes, because the leader may send nothing after the end of a snapshot.
    *
    * @throws WireError if the value would exceed MAX_VALUE_BYTES.
    */
@@ -103,8 +103,8 @@ export class SnapshotStreamReader {
   }
 
   /**
-   * Collects at least `bytes` bytes, or fewer at the end of the stream, so that a large value is not copied again for
-   * every chunk.
+   * Reads chunks until they hold at least `bytes` bytes or the stream ends. The caller then joins all of them at once.
+   * Joining them one by one would copy a large value many times.
    */
   async #readAtLeast(bytes: number): Promise<readonly Uint8Array[]> {
     const chunks: Uint8Array[] = [];

@@ -16,7 +16,7 @@ import { formatSnapshotFileName } from './file-names.ts';
 import { SNAPSHOT_END_MARKER, SNAPSHOT_DBID, SNAPSHOT_MAGIC, SNAPSHOT_VERSION } from './snapshot-format.ts';
 
 const CHUNK_BYTES = 64 * 1024;
-/** Extra capacity for the entry that pushes a chunk over its target size. */
+/** Extra buffer capacity. A chunk ends only after a complete entry, so it usually exceeds CHUNK_BYTES a little. */
 const SLACK_BYTES = 4 * 1024;
 const ADLER_START = 1;
 
@@ -53,9 +53,10 @@ export function* serializeSnapshotContent(source: SnapshotSource): IterableItera
 }
 
 /**
- * Serializes a snapshot file in chunks of about 64 KiB. The source is released when iteration ends for any reason.
+ * Serializes a snapshot file in chunks of about 64 KiB. It calls `source.release()` when the iteration ends, also after
+ * an error or an early return.
  *
- * @param withLastZxid Whether to append the last zxid, as servers do since 3.9. Older servers ignore it.
+ * @param withLastZxid Whether to append the last zxid, as servers do since 3.9. Older servers ignore that zxid.
  */
 export function* serializeSnapshotFile(source: SnapshotSource, withLastZxid = false): IterableIterator<Uint8Array> {
   try {
@@ -154,7 +155,8 @@ export async function writeSnapshot(
     if (error instanceof InvariantError) throw error;
     throw new StorageError('WriteFailed', `${name} cannot be written: ${String(error)}`, name);
   } finally {
-    // The generator also releases the source, but only if iteration has started.
+    // `serializeSnapshotFile` releases `source` too, but only if its generator has started. An early error can prevent
+    // that.
     source.release();
   }
   return name;

@@ -29,8 +29,8 @@ export interface DataDirStorage {
   /** Writes a file atomically: it is written under a temporary name, synced and then renamed. */
   writeAtomically(name: string, parts: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<void>;
   /**
-   * Truncates a file and makes the remainder durable. The bytes from `rewriteFrom` onward are written again, because
-   * after a failed fsync the operating system may treat unwritten pages as written.
+   * Truncates a file and makes the remaining bytes durable. After a failed fsync, the operating system may treat
+   * unwritten pages as written. So the bytes from `rewriteFrom` onward are also written again.
    */
   truncate(name: string, bytes: number, rewriteFrom?: number): Promise<void>;
   remove(name: string): Promise<void>;

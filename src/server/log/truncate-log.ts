@@ -16,9 +16,9 @@ import type { DataDirStorage } from './storage.ts';
 import type { SnapshotTarget } from '../txn/snapshot-content.ts';
 
 /**
- * Removes all transactions after `zxid`, if the state at `zxid` can still be recovered afterwards. That requires an
- * older snapshot and a log without gaps. Otherwise nothing is changed, because the ensemble may depend on this server's
- * data.
+ * Removes all transactions after `zxid`, but only if the state at `zxid` can still be recovered afterwards. Recovery
+ * requires an older snapshot and a log without gaps. If either is missing, no file is changed, because the ensemble may
+ * depend on this server's data.
  *
  * @returns Whether the history was truncated.
  */
@@ -30,8 +30,9 @@ export async function truncateHistoryAfter(
 ): Promise<boolean> {
   const candidates = filterSnapshotFiles(await snapshots.list()).filter((file) => file.zxid <= zxid);
   const newest = candidates.at(-1);
-  // A fuzzy snapshot may contain transactions after the zxid in its name, and so after the truncation point. Only the
-  // newest candidate needs this check, because older snapshots were finished before it started.
+  // A fuzzy snapshot may contain transactions after the zxid in its file name, so it may also contain transactions
+  // after the truncation point. Only the newest candidate needs this check, because all older snapshots were finished
+  // before the newest one was started.
   const tooNewSnapshot =
     newest !== undefined && ((await readMaxSnapshotZxid(snapshots, newest, codecs)) ?? zxid) > zxid ? newest : null;
   const base = tooNewSnapshot === null ? newest : candidates.at(-2);
@@ -59,8 +60,8 @@ async function isLogCompleteUpTo(logs: DataDirStorage, from: bigint, zxid: bigin
       at = current;
     });
   }
-  // A zxid with counter 0 starts an epoch and has no transaction. In that case, the next logged transaction must be the
-  // first of that epoch.
+  // Normally the last transaction found must be `zxid`. But a zxid with counter 0 only marks the start of an epoch, and
+  // has no transaction. For such a zxid, require that the next logged transaction is the first one of that epoch.
   return isContiguous && (at === zxid || (getZxidCounter(zxid) === 0 && next === zxid + 1n));
 }
 
@@ -107,7 +108,7 @@ export async function removeHistoryAfter(snapshots: DataDirStorage, logs: DataDi
     if (!(await truncateLogFile(logs, name, zxid))) return;
 }
 
-/** Truncates one log before its first transaction after `zxid`, and returns whether it had such a transaction. */
+/** Removes all transactions after `zxid` from one log file. Returns whether the file contained any such transaction. */
 async function truncateLogFile(logs: DataDirStorage, name: string, zxid: bigint): Promise<boolean> {
   let end = LOG_HEADER_BYTES;
   let hasLaterTxns = false;

@@ -1,6 +1,6 @@
 /**
- * Writes transactions to `log.<zxid>` files in ZooKeeper's format. A sync resolves only when everything appended before
- * it is durable. After a failed write, no later sync ever succeeds.
+ * Writes transactions to `log.<zxid>` files in ZooKeeper's format. The promise from `sync()` resolves only when
+ * everything that was appended before the call is on disk. After a write has failed, every later `sync()` fails too.
  */
 
 import { invariant } from '../../core/base/invariant.ts';
@@ -13,7 +13,10 @@ import { MAX_TXNS_PER_SYNC } from './log-tail.ts';
 import { StorageError } from './storage-error.ts';
 
 export interface TxnLogOptions {
-  /** The preallocation step (preAllocSize). Defaults to 64 MiB, and 0 disables preallocation. */
+  /**
+   * The number of bytes by which a log file is extended in advance (preAllocSize). The default is 64 MiB, and 0
+   * disables preallocation.
+   */
   readonly preallocateBytes?: number;
   /** If false (forceSync=no), `sync` passes the bytes to the operating system without waiting for the disk. */
   readonly forceSync?: boolean;
@@ -55,7 +58,7 @@ export class TxnLog {
   #fileBytes = 0;
   #bytesAppended = 0;
   #lastZxid: bigint | null = null;
-  /** The sync in progress. `#next` is the sync that starts after it. */
+  /** `#running` is the flush to disk that is in progress. `#next` is the flush that starts after it. */
   #running: Promise<void> | null = null;
   #next: Promise<void> | null = null;
   #failure: StorageError | null = null;
@@ -94,7 +97,8 @@ export class TxnLog {
    * @param zxid The transaction's zxid, which must be greater than the previous one.
    */
   append(bytes: Uint8Array, zxid: bigint): void {
-    // Check before calling `invariant`: this is a hot path, and building the messages costs more than the append.
+    // Call `invariant` only if a condition has failed. This is a hot path, and building the error message would cost
+    // more than the append itself.
     if (bytes.length === 0) invariant(false, `an empty transaction ${formatHexId(zxid)}`);
     if (this.#lastZxid !== null && zxid <= this.#lastZxid)
       invariant(false, `${formatHexId(zxid)} logged after ${formatHexId(this.#lastZxid)}`);
@@ -107,9 +111,10 @@ export class TxnLog {
   }
 
   /**
-   * Resolves when everything appended before the call is durable. Calls made during an fsync share the next one.
+   * Resolves when everything that was appended before this call is on disk. All calls that arrive while an fsync is
+   * running wait for the same next fsync.
    *
-   * @throws StorageError (WriteFailed) if a write fails, and on every later call.
+   * @throws StorageError (WriteFailed) if a write fails. Every later call then throws too.
    */
   sync(): Promise<void> {
     if (this.#running === null) return this.#start();
@@ -220,7 +225,8 @@ export class TxnLog {
   async #preallocate(open: OpenFile, end: number): Promise<void> {
     const step = this.#preallocateBytes;
     if (step <= 0 || end + MIN_FREE_BYTES < open.size) return;
-    // As in Apache's server, the initial size is the header plus one step, and the file then grows in whole steps.
+    // As in Apache's server, a new file has the size of the header plus `preAllocSize`. The file then grows by
+    // multiples of `preAllocSize`.
     const base = open.size === 0 ? LOG_HEADER_BYTES : open.size;
     const steps = Math.max(1, Math.ceil((end + MIN_FREE_BYTES - base) / step));
     open.size = base + steps * step;

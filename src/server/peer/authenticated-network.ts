@@ -50,7 +50,8 @@ export function withQuorumAuthentication(
       return {
         ...listener,
         close: () => {
-          // Closing a port waits for all its connections, so drop the unauthenticated ones, which no other code tracks.
+          // `listener.close()` waits until all connections have closed. No other code knows about the connections that
+          // are still authenticating, so close them here.
           for (const handler of pendingHandlers) handler.abandon();
           return listener.close();
         },

@@ -1,6 +1,6 @@
 /**
- * Records for `mntr` how often and for how long a member has no leader (QuorumPeer.run, setZabState; Leader.lead,
- * Follower.followLeader).
+ * Measures how often and for how long this server has no leader, for the `mntr` metrics (QuorumPeer.run, setZabState;
+ * Leader.lead, Follower.followLeader).
  */
 
 import type { Clock } from '../../core/base/clock.ts';
@@ -19,21 +19,24 @@ export class AvailabilityMetrics {
     this.#clock = clock;
   }
 
-  /** Records the start of an election in `looking_count`. */
+  /** Records that an election has started, and increments the `looking_count` metric. */
   recordElectionStart(): void {
     this.#stats.count('looking_count');
     this.#lookingSinceMs = this.#clock.monotonicMs();
     this.recordUnavailable();
   }
 
-  /** Records that the server has stopped serving, whether an election follows or a new leader was designated. */
+  /**
+   * Records that the server has stopped serving clients. This happens before an election, and also when a
+   * reconfiguration names a new leader without an election.
+   */
   recordUnavailable(): void {
     this.#unavailableSinceMs ??= this.#clock.monotonicMs();
   }
 
   /**
-   * Records `election_time`, except on observers, which do not vote. Nothing is recorded if no election took place.
-   * (Apache's server records the machine's uptime in that case.)
+   * Records the `election_time` metric. Observers do not record it, because they do not vote. If there was no election,
+   * nothing is recorded, while Apache's server records the machine's uptime.
    */
   recordElectionEnd(isObserver: boolean): void {
     if (this.#lookingSinceMs !== null && !isObserver)

@@ -1,6 +1,7 @@
 /**
- * Rebinds the client ports to match this server's `server.N` line whenever a configuration becomes active
- * (QuorumPeer.processReconfig). A port that has never appeared in that line keeps its address from zoo.cfg.
+ * When a new configuration becomes active, rebinds the client ports to the addresses in this server's `server.N` line
+ * (QuorumPeer.processReconfig). If no `server.N` line has ever specified a port, that port keeps its address from
+ * zoo.cfg.
  */
 
 import type { Logger } from '../../core/base/logger.ts';
@@ -15,7 +16,7 @@ const PORT_KINDS = [
 export class ClientPortUpdater {
   readonly #ports: ClientPorts;
   readonly #logger: Logger;
-  /** The kinds of port whose address came from a `server.N` line. */
+  /** The ports (`client`, `secureClient`) whose address came from a `server.N` line. */
   readonly #portsFromSpec: Set<string>;
   #pendingUpdate: Promise<void> = Promise.resolve();
 

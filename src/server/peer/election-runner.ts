@@ -66,7 +66,10 @@ export class ElectionRunner {
     this.#network = environment.quorum.election((input) => this.#step(input));
   }
 
-  /** Opens the election port. A server that is not in the configuration has none. */
+  /**
+   * Opens the election port. Does nothing if this server is not in the configuration, because it then has no election
+   * port.
+   */
   async listen(): Promise<void> {
     const { environment, options, config } = this.#deps;
     const { sid, membership, onAllAddresses = false } = options;
@@ -90,7 +93,10 @@ export class ElectionRunner {
     this.#machine.setEpoch(epoch);
   }
 
-  /** Assumes a role without an election, after a reconfiguration has designated the leader. */
+  /**
+   * Makes this server a leader or a learner without an election. This is used after a reconfiguration has designated
+   * the leader.
+   */
   assumeRole(state: number, leader: bigint, zxid: bigint): void {
     this.#machine.assume(state, leader, zxid);
   }

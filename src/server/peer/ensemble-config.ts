@@ -77,7 +77,8 @@ export function readEnsembleConfig(text: string, dynamic: DynamicConfigFile | nu
 }
 
 /**
- * Reads the ensemble members from the text of zoo.cfg. Unlike `readEnsembleConfig`, it also returns a single member.
+ * Reads the ensemble members from the text of zoo.cfg. Unlike `readEnsembleConfig`, this function also returns a
+ * membership that has only one server.
  *
  * @param dynamic The dynamic configuration file, or null if there is none.
  * @returns The membership, or null if no members are configured.
@@ -139,8 +140,9 @@ export function parseMyId(myid: string, { members }: EnsembleMembership): bigint
 }
 
 /**
- * Applies the plaintext and TLS client addresses from this server's `server.N` line. zoo.cfg may repeat an address or
- * only its port, but must not contradict it (QuorumPeerConfig.setupClientPort, setupSecureClientPort).
+ * Copies the plaintext and TLS client addresses from this server's `server.N` line into the configuration. zoo.cfg may
+ * also set these addresses, or only their ports. If so, the values must agree with the `server.N` line
+ * (QuorumPeerConfig.setupClientPort, setupSecureClientPort).
  *
  * @param resolveHost Returns a host's IP address, or the host name itself if it cannot be resolved.
  * @throws ConfigError that names both conflicting settings.

@@ -1,7 +1,9 @@
 /**
- * Persists a member's two epochs (QuorumPeer.loadDataBase, writeLongToFile). acceptedEpoch is the last epoch that it
- * promised to follow, and currentEpoch is the epoch of the leader whose history it has. Each file holds a decimal
- * number without a newline and is written atomically.
+ * Stores the two epochs of an ensemble member on disk (QuorumPeer.loadDataBase, writeLongToFile). acceptedEpoch is the
+ * last epoch that the member promised to follow. currentEpoch is the epoch of the last leader that the member
+ * synchronized with.
+ *
+ * Each file holds a decimal number without a newline, and is written atomically.
  */
 
 import { decodeUtf8, encodeUtf8 } from '../../core/base/utf8.ts';
@@ -12,13 +14,13 @@ import type { DataDirStorage } from '../log/storage.ts';
 const ACCEPTED_EPOCH_FILE = 'acceptedEpoch';
 const CURRENT_EPOCH_FILE = 'currentEpoch';
 /**
- * If the log has a newer epoch than currentEpoch, Apache's server reads the epoch from this file, and refuses to start
- * without it.
+ * The name of the temporary file for a new epoch. At startup, the transaction log may have a newer epoch than
+ * currentEpoch. Apache's server then reads the epoch from this file, and refuses to start if the file is missing.
  */
 const ANNOUNCED_EPOCH_FILE = 'currentEpoch.tmp';
 /**
- * The advice in errors about damaged epoch files. A lost acceptedEpoch cannot be derived from other data, so a full
- * resync is the only safe repair.
+ * The repair advice in error messages about damaged epoch files. A lost acceptedEpoch cannot be recovered from other
+ * data. The only safe repair is to copy all data from the other servers again.
  */
 const RESYNC_ADVICE = 'Empty this server’s version-2 and let it copy the data from the others.';
 
@@ -55,7 +57,8 @@ export class EpochFiles {
       );
     }
     const files = new EpochFiles(storage, accepted, current);
-    // The log is ahead of the file if the server stopped while it was synchronizing with a leader.
+    // The last logged transaction can have a newer epoch than the currentEpoch file. This happens if the server stopped
+    // while it was synchronizing with a leader.
     if (logged > current) await files.setCurrent(logged);
     else if (!names.has(CURRENT_EPOCH_FILE)) await files.setCurrent(current);
     if (files.current > files.accepted || !names.has(ACCEPTED_EPOCH_FILE))

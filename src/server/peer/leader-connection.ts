@@ -79,7 +79,8 @@ export class LeaderConnection implements SocketHandler {
   }
 
   onDrain(): void {
-    // No backpressure is needed, because the limit on outstanding client requests bounds a learner's output.
+    // A learner needs no backpressure on what it sends to the leader. The limit on outstanding client requests already
+    // bounds that data.
   }
 
   onClose(): void {

@@ -13,9 +13,11 @@ import type { PeerEpochDeps } from './peer-epoch.ts';
  */
 const EARLY_RETRIES_MS = [5, 10, 20, 40] as const;
 /**
- * The number of attempts to connect to the leader. Apache's learner makes five. The early retries are added to those.
- * Three more are needed because an Apache leader may finish the election 200 ms after this server
- * (FastLeaderElection.finalizeWait).
+ * The maximum number of attempts to connect to the leader. It is the sum of three parts:
+ * - five attempts, as Apache's learner makes;
+ * - the quick retries in EARLY_RETRIES_MS;
+ * - three more, because an Apache leader may finish the election 200 ms later than this server
+ *   (FastLeaderElection.finalizeWait).
  */
 const MAX_CONNECT_ATTEMPTS = 5 + EARLY_RETRIES_MS.length + 3;
 
@@ -59,7 +61,10 @@ export class LeaderConnector {
     this.#connect(1);
   }
 
-  /** Stops retrying. If a pending attempt still succeeds, `onOpen` must close the connection. */
+  /**
+   * Stops retrying. An attempt that is already in progress may still succeed. In that case, the `onOpen` callback must
+   * close the new connection.
+   */
   stop(): void {
     this.#stopped = true;
   }

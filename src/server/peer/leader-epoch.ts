@@ -101,7 +101,7 @@ export class LeaderEpoch implements PeerEpoch {
     this.stop(`server ${sid} elected this one and looks for a leader again`);
   }
 
-  /** Stops leading if voters change their votes and no quorum remains. Apache's leader would wait for initLimit. */
+  /** Stops leading if too many voters switch to another candidate. Apache's leader would wait for initLimit. */
   onVoteChanged(sid: bigint): void {
     if (this.#machine.epoch !== null || !this.#voters.delete(sid)) return;
     if (!this.#deps.configurations.current.verifier.hasQuorum(this.#voters))
@@ -181,7 +181,9 @@ export class LeaderEpoch implements PeerEpoch {
     });
   }
 
-  /** Effects are queued, so those of a nested step run after all effects of the current step. */
+  /**
+   * Steps the state machine. If an effect causes another step, the new effects wait until the current ones have run.
+   */
   #step(input: LeaderInput): void {
     if (this.#stopped) return;
     const stepEffects = this.#machine.step(input);
@@ -259,12 +261,12 @@ export class LeaderEpoch implements PeerEpoch {
   #configText(epoch: number): string {
     const { configurations } = this.#deps;
     this.#initConfigVersion(epoch);
-    // Send the pending configuration only before serving starts. Later, it must be committed first.
+    // Before serving starts, send the pending configuration. After that, send only a committed one.
     const useCurrent = this.#serving !== null && configurations.current.version !== 0n;
     return formatMembership(useCurrent ? configurations.current : configurations.lastSeen);
   }
 
-  /** Activates a committed configuration. If it names another leader, this leader commits nothing more. */
+  /** Activates a committed configuration. If `designated` is another server, this one stops committing. */
   #activate({ header: { zxid } }: Transaction, designated: bigint): void {
     const { configurations, sid, events } = this.#deps;
     configurations.activate(configurations.lastSeen, sid, sid, designated);

@@ -41,7 +41,7 @@ export class LeaderMetrics {
     const followers = serving.filter(({ observer }) => !observer);
     return {
       learners: learners.length,
-      // Apache counts non-voting followers here as well (Leader.getForwardingFollowers).
+      // As in Apache's server, `syncedFollowers` includes non-voting followers (Leader.getForwardingFollowers).
       syncedFollowers: followers.length,
       syncedNonVoting: followers.filter(({ sid }) => !verifier.isVoter(sid)).length,
       syncedObservers: serving.length - followers.length,

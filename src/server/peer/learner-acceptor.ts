@@ -16,7 +16,7 @@ export interface LearnerAcceptorDeps extends Pick<LearnerHandlerOptions, 'buffer
   readonly clock: { wallMs(): number; monotonicMs(): number };
   readonly logger: Logger;
   readonly database: () => ZkDatabase;
-  /** How long a new connection may wait before it sends its first message. This is initLimit ticks. */
+  /** The time within which a new connection must send its first message. It equals initLimit * tickTime. */
   readonly silenceMs: number;
 }
 
@@ -48,7 +48,10 @@ export class LearnerAcceptor {
     return this.#handlers.get(link);
   }
 
-  /** Accepts a connection. If too many connections are silent, the oldest silent one is closed. */
+  /**
+   * Accepts a connection from a learner. If too many connections have not sent a message yet, the oldest of them is
+   * closed.
+   */
   accept(socket: ClientSocket): SocketHandler {
     const { bufferMax, syncStats, clock, logger, database, silenceMs } = this.#deps;
     const link = this.#next++;
@@ -89,9 +92,9 @@ export class LearnerAcceptor {
   }
 
   /**
-   * Closes the connections that have been silent for too long.
+   * Closes the connections that have not sent their first message in time.
    *
-   * @returns The links that have made progress on their pending output since the last tick.
+   * @returns The connections that have sent some of their buffered output since the last tick.
    */
   tick(): LearnerLinkId[] {
     const nowMs = this.#deps.clock.monotonicMs();

@@ -1,6 +1,6 @@
 /**
- * Runs one epoch as a follower or observer (Follower, Observer). It applies the effects of the learner state machine to
- * the disk, to the leader connection and to this server's clients.
+ * Runs this server as a follower or observer for one epoch (Follower, Observer). It performs the disk writes, messages
+ * to the leader and client replies that the learner state machine requests.
  */
 
 import type { CancelTimer } from '../../core/base/clock.ts';
@@ -28,8 +28,8 @@ import { ObserverMasterPort } from './observer-master-port.ts';
 import type { DesignatedLeader, PeerEpoch, PeerEpochDeps } from './peer-epoch.ts';
 
 /**
- * A learner must accept a transaction of any size from the leader. It is already in the leader's log, so a learner that
- * rejected it could never rejoin (ZOOKEEPER-4306).
+ * This limit is very high because a learner must accept every transaction in the leader's log. If the learner rejected
+ * one as too large, it could never rejoin (ZOOKEEPER-4306).
  */
 const MAX_LEADER_PACKET_BYTES = 256 * 1024 * 1024;
 
@@ -47,7 +47,7 @@ export class LearnerEpoch implements PeerEpoch {
   /** The time at which this learner acknowledged the epoch and synchronization began. */
   #syncingSinceMs = 0;
   #received: ZkDatabase | null = null;
-  /** Set when the leader's TRUNC cannot be applied, so that a full snapshot is needed. */
+  /** Set if the leader's TRUNC cannot be applied. This learner then needs a full snapshot. */
   #needsSnap = false;
   /** The configuration from NEWLEADER, which is activated when serving starts. */
   #newConfig: EnsembleMembership | null = null;
@@ -76,7 +76,7 @@ export class LearnerEpoch implements PeerEpoch {
       sid,
       wantsTree: this.#needsSnap,
       observer: this.#observer,
-      // Send the active config version. The last seen version may be unknown to all other servers.
+      // Send the active config's version. A newer, proposed config may be unknown to other servers.
       configVersion: configurations.current.version,
       acceptedEpoch: stored.epochs.accepted,
       currentEpoch: stored.epochs.current,
@@ -112,7 +112,7 @@ export class LearnerEpoch implements PeerEpoch {
     void this.#shutDown(observers, reason, designated);
   }
 
-  /** Ends the epoch. Uncommitted proposals are applied too, because they are already in this server's log. */
+  /** Ends the epoch. Logged but uncommitted proposals are applied too, so that the tree matches the log. */
   async #shutDown(observers: Promise<void>, reason: string, designated: DesignatedLeader | null): Promise<void> {
     const { stored, events } = this.#deps;
     try {
@@ -144,7 +144,7 @@ export class LearnerEpoch implements PeerEpoch {
     return link;
   }
 
-  /** Counts messages received while serving, except reconfigurations (processPacket in Follower and Observer). */
+  /** Counts proposals and commits while serving, except for reconfigurations (Follower and Observer.processPacket). */
   #recordStats(message: LeaderMessage): void {
     const { stats, clock } = this.#deps;
     if (message.kind === 'proposal') {
@@ -198,7 +198,7 @@ export class LearnerEpoch implements PeerEpoch {
     }
     stored.committed.add(step.txn);
     this.#serving.perform({ persist: [], send: [], apply: [this.#role.onCommitted(step.txn)], answer: [] });
-    // A reconfiguration is sent to observers on activation, when the designated leader is known.
+    // A reconfig reaches observers later, on activation, because only then is the next leader known.
     if (step.txn.body.type !== OpCode.reconfig) this.#observers?.onCommitted(step.txn, null);
   }
 
@@ -245,7 +245,7 @@ export class LearnerEpoch implements PeerEpoch {
     return body.type === OpCode.reconfig && body.data !== null ? this.#recordConfig(decodeUtf8(body.data)) : null;
   }
 
-  /** Activates a configuration, and returns true if that ends the epoch. `designated` is the next leader, if known. */
+  /** Activates a configuration. Returns true if this stops the learner. `designated` is the next leader, if known. */
   #activate(next: EnsembleMembership | null, designated: DesignatedLeader | null): boolean {
     const { configurations, sid, events } = this.#deps;
     if (next === null) return false;
@@ -259,7 +259,7 @@ export class LearnerEpoch implements PeerEpoch {
     const { sid, clock, stored, events, limits, stats, configurations } = this.#deps;
     if (this.#activate(this.#newConfig, null)) return;
     stats.add(this.#observer ? 'observer_sync_time' : 'follower_sync_time', this.#nowMs() - this.#syncingSinceMs);
-    // All transactions that the leader applied while it sent the snapshot have arrived by now.
+    // The tree is no longer fuzzy: all transactions made during the snapshot have now arrived.
     stored.database.setFuzzy(false);
     const deps = this.#deps.createServerDeps(this.#leader, { leading: () => null, learning: () => this.#learning() });
     const local = deps.config.localSessionsEnabled ? new LocalSessionTracker(limits.tickMs, clock.monotonicMs()) : null;
@@ -370,7 +370,7 @@ export class LearnerEpoch implements PeerEpoch {
     }
   }
 
-  /** Reconnects for a SNAP sync. The local data is kept until it completes, because a quorum may depend on it. */
+  /** Reconnects to get a snapshot (SNAP). Local data is kept until that arrives, because a quorum may rely on it. */
   #requestSnap(): void {
     if (this.#stopped) return;
     if (this.#needsSnap) {

@@ -13,17 +13,21 @@ import type { LearnerSyncStats, LearnerSyncMode } from './learner-sync-stats.ts'
 import { encodeLeaderMessage, readLearnerMessage, encodeSnapshotSignature } from './quorum-packet-codec.ts';
 
 /**
- * This many bytes of a snapshot are serialized synchronously, so they reflect a single zxid. The rest of a larger tree
- * is serialized while transactions continue.
+ * The number of snapshot bytes that are serialized synchronously. No transaction can run during that time, so these
+ * bytes show the tree at a single zxid. If the tree is larger, the rest is serialized while transactions continue.
  */
 const READ_AHEAD_BYTES = 64 * 1024 * 1024;
 /**
- * A snapshot is written to the socket in batches of this size. The socket reports progress only when a whole batch has
- * been sent, and the leader drops a learner that shows no progress for initLimit + syncLimit ticks.
+ * A snapshot is written to the socket in batches of this size. The socket reports progress only after a whole batch has
+ * been sent. Batches must not be too large, because the leader drops a learner that shows no progress for initLimit +
+ * syncLimit ticks.
  */
 const BATCH_BYTES = 4 * 1024 * 1024;
 
-/** Reads the first `maxBytes` bytes from the source synchronously, and then yields all chunks in order. */
+/**
+ * Synchronously buffers the first `maxBytes` bytes of `chunks`. Then yields the buffered chunks, followed by the
+ * remaining chunks.
+ */
 function* readAhead(chunks: IterableIterator<Uint8Array>, maxBytes: number): Iterator<Uint8Array> {
   const ready: Uint8Array[] = [];
   for (let bytes = 0; bytes < maxBytes;) {

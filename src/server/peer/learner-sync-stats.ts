@@ -1,6 +1,6 @@
 /**
- * Counts learner synchronizations by kind, and how many run concurrently (LearnerHandler.run, LearnerSyncThrottler). A
- * leader and an observer master each keep one instance per epoch.
+ * Counts how often learners are synchronized by snapshot or by diff, and how many synchronizations run concurrently
+ * (LearnerHandler.run, LearnerSyncThrottler). A leader or an observer master creates one such counter object per epoch.
  */
 
 import type { ServerStats } from '../processors/server-stats.ts';

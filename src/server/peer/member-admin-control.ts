@@ -9,7 +9,7 @@ import type { MemberDatabase } from './member-database.ts';
 /**
  * Creates the AdminServer's operations for an ensemble member.
  *
- * @param view Returns the server's current view, or null while it is not serving.
+ * @param view Returns the server state that admin commands read, or null while the server is not serving.
  */
 export function createMemberAdminControl(
   { clock, logger, snapshots }: ServerEnvironment,

@@ -1,6 +1,7 @@
 /**
- * Holds a member's state across epochs: the tree and sessions, the log and snapshots, the most recent committed
- * transactions, and the epoch files. The caller must track the transactions that it has logged but not yet applied.
+ * Holds the state that an ensemble member keeps from one epoch to the next: the tree, the sessions, the log, the
+ * snapshots, the most recent committed transactions and the epoch files. It does not track transactions that are logged
+ * but not yet applied. The caller must do that.
  */
 
 import { DEFAULT_LEARNER_SYNC_SETTINGS, type LearnerSyncSettings } from '../config/member-settings.ts';
@@ -27,7 +28,10 @@ export interface MemberDatabaseEvents {
   onFailure(error: unknown): void;
 }
 
-/** Unless snapshotSizeFactor is set, a leader may read at least this much of its log to sync one learner. */
+/**
+ * A leader reads only a limited number of log bytes to synchronize one learner. If snapshotSizeFactor is not set, that
+ * limit is never lower than this value.
+ */
 const MIN_LOG_SYNC_BYTES = 4 * 1024 * 1024;
 const SNAPSHOT_SIZE_FACTOR = 0.33;
 
@@ -44,7 +48,8 @@ export class MemberDatabase {
   #logged: bigint;
   #failure: { readonly reason: unknown } | null = null;
   /**
-   * The lowest zxid from which learners may be synced from the log. Earlier log entries may never have been committed.
+   * The leader may use its log to synchronize learners only from this zxid on, because earlier log entries may never
+   * have been committed.
    */
   #minLogSyncZxid: bigint;
 
@@ -121,15 +126,15 @@ export class MemberDatabase {
   }
 
   /**
-   * Applies a transaction while the server is not serving: either a committed one, or one that was still pending when
-   * its epoch ended.
+   * Applies a transaction while the server is not serving clients. The transaction is either committed, or was still
+   * pending when its epoch ended.
    */
   apply(txn: Transaction): void {
     this.#database.replay(txn);
     this.#committed.add(txn);
   }
 
-  /** Advances the last zxid to the start of a leader's new epoch, although no transaction has that zxid. */
+  /** Sets the last zxid to the first zxid of the leader's new epoch. No transaction has that zxid. */
   beginEpoch(zxid: bigint): void {
     this.#logged = zxid;
     this.#database.tree.lastZxid = zxid;
@@ -143,7 +148,8 @@ export class MemberDatabase {
     if (from < this.#minLogSyncZxid) return [];
     const txns = await readLoggedTransactions(this.#environment.logs, from, await this.#maxLogSyncBytes());
     const first = txns[0]?.header.zxid ?? 0n;
-    // After a SNAP sync, the log has a gap before the installed snapshot.
+    // After a SNAP sync, the log has a gap before the snapshot that was installed. Transactions from before that gap
+    // must not be used.
     return first < this.#minLogSyncZxid ? [] : txns;
   }
 
@@ -207,8 +213,8 @@ export class MemberDatabase {
 
   #openSyncProcessor(): SyncRequestProcessor {
     const state = { database: this.#database, stats: this.#stats };
-    // Wrap the log storage only for the sync processor. Other code tests `logs === snapshots` to detect a shared
-    // directory, which a wrapper would break.
+    // Give the wrapped log storage only to the sync processor. Other code checks `logs === snapshots` to detect that
+    // both use one directory, and that check would fail with a wrapper.
     const logs = withEpochAnnouncement(this.#environment.logs, (epoch) => this.epochs.announce(epoch));
     return openSyncProcessor({ ...this.#environment, logs }, this.#settings, state, {
       onDurable: (zxid) => this.#events.onDurable(zxid),
@@ -220,8 +226,8 @@ export class MemberDatabase {
   }
 
   /**
-   * Returns how much log may be read for a DIFF sync. By default it is a third of the newest snapshot, but at least 4
-   * MiB.
+   * Returns how many bytes of the log may be read for a DIFF sync. The default is a third of the size of the newest
+   * snapshot, but at least 4 MiB.
    */
   async #maxLogSyncBytes(): Promise<number> {
     const { snapshotSizeFactor } = this.#sync;
@@ -283,7 +289,10 @@ function newDatabase(
   return onReplay === undefined ? new ZkDatabase(options) : new ReplayObservingDatabase(options, onReplay);
 }
 
-/** Reports every replayed transaction, so that the most recent ones can be kept for syncing learners. */
+/**
+ * A database that calls `onReplay` for every transaction that it replays. The caller keeps the most recent transactions
+ * to synchronize learners.
+ */
 class ReplayObservingDatabase extends ZkDatabase {
   readonly #onReplay: (txn: Transaction) => void;
 

@@ -1,4 +1,4 @@
-/** Builds the view of an ensemble member that the admin commands report. */
+/** Collects the status of this ensemble member, which the admin commands report. */
 
 import type { EnsembleAdminView, LeaderAdminView, LearnerAdminView, MemberAdminView } from '../admin/ensemble-view.ts';
 import { formatMembership, type EnsembleMembership } from '../replication/quorum/membership.ts';

@@ -25,7 +25,10 @@ export interface DesignatedLeader {
   readonly zxid: bigint;
 }
 
-/** The epoch's state for admin commands. Each function returns null if this server does not have that role. */
+/**
+ * Provides the leader's or the learner's state to admin commands. `leading` returns null unless this server is the
+ * leader, and `learning` returns null unless it is a follower or an observer.
+ */
 export interface EpochAdminView {
   readonly leading: () => LeaderAdminView | null;
   readonly learning: () => LearnerAdminView | null;
@@ -37,7 +40,8 @@ export interface PeerEpochEvents {
   /** Called when a new configuration becomes active. */
   onReconfigured(): void;
   /**
-   * Called when the epoch has shut down and all its data is on disk. An election follows unless a leader is designated.
+   * Called when the epoch has shut down and all its data is on disk. An election follows, unless a reconfiguration has
+   * already named the next leader (`designated`).
    */
   onEnded(reason: string, designated: DesignatedLeader | null): void;
   /** Called when the disk fails. The server must then stop. */
@@ -65,9 +69,12 @@ export interface PeerEpochDeps {
   readonly packetBytesMax: number;
   /** The port on which a follower serves observers, or null if it does not serve them. */
   readonly observerMasterPort: number | null;
-  /** Selects the follower that an observer connects to, or null if observers connect to the leader. */
+  /** Selects the follower that an observer connects to. This field is null if observers connect to the leader. */
   readonly observerMasters: ObserverMasterSelector | null;
-  /** Creates fresh server dependencies, because the database may have been replaced since the last epoch. */
+  /**
+   * Creates the dependencies of the ZooKeeperServer for this epoch. Those of the last epoch cannot be reused, because
+   * the database may have been replaced.
+   */
   createServerDeps(leader: bigint, epochView: EpochAdminView): ZooKeeperServerDeps;
   readonly events: PeerEpochEvents;
 }
@@ -80,7 +87,10 @@ export interface PeerEpoch {
   onDurable(zxid: bigint): void;
   /** Called when another server is in the LOOKING state. */
   onPeerLooking?(sid: bigint): void;
-  /** Called when a server switches to a better candidate in an election that this server has already finished. */
+  /**
+   * Called when this server has finished an election, and another server then changes its vote in that election to a
+   * better candidate.
+   */
   onVoteChanged?(sid: bigint): void;
   /** Ends the epoch. `onEnded` is called when the shutdown is complete. */
   stop(reason: string, designated?: DesignatedLeader | null): void;

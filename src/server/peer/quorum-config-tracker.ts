@@ -36,19 +36,23 @@ export interface DynamicConfigFiles {
 
 /** The effect that activating a configuration has on this server. */
 export interface ConfigActivationResult {
-  /** Whether this server must end its epoch, and then follow the designated leader or start an election. */
+  /**
+   * Whether this server must end its current role. If so, the server then follows the designated leader or starts an
+   * election.
+   */
   readonly major: boolean;
   readonly previous: EnsembleMembership;
 }
 
 /**
  * Determines the last seen configuration at startup, from the log and the `.dynamic.next` file
- * (QuorumPeerConfig.parse). The log alone is not enough: an Apache leader can activate a configuration that a joining
- * member acknowledged but never logged.
+ * (QuorumPeerConfig.parse). The log alone is not enough. A joining member can acknowledge a configuration without
+ * logging it, and an Apache leader can then activate that configuration.
  *
  * @param logged The last configuration in the log, whether committed or not.
  * @param next The contents of the `.dynamic.next` file.
- * @param lastZxid The last logged zxid. An unlogged configuration with a version at or below it was never committed.
+ * @param lastZxid The last logged zxid. If a configuration's version is at most this zxid and the configuration is not
+ *   in the log, it was never committed.
  */
 export function findLastSeenConfig(
   logged: string | null,
@@ -127,8 +131,8 @@ export class QuorumConfigTracker {
    * Records a configuration that was proposed or received from the leader (QuorumPeer.setLastSeenQuorumVerifier). Older
    * versions are ignored.
    *
-   * Nothing is recorded if reconfigEnabled is off. Otherwise a restarted leader would forget the version that it gave
-   * its followers, and would then reject them.
+   * Nothing is recorded if reconfigEnabled is off. In that mode, a restarted leader forgets the configuration version
+   * that it sent to its followers. If the followers had recorded that version, the leader would reject them.
    */
   setLastSeen(membership: EnsembleMembership): void {
     if (!this.#options.reconfigEnabled || membership.version <= this.#lastSeen.version) return;
@@ -138,8 +142,9 @@ export class QuorumConfigTracker {
   }
 
   /**
-   * Recomputes the last seen configuration after the log was truncated or replaced. A proposal that is no longer in the
-   * log was never committed, so its quorum is not required and no leader will activate it.
+   * Recomputes the last seen configuration after the log was truncated or replaced. If a proposed configuration is no
+   * longer in the log, it was never committed. No leader will activate that configuration, so its quorum is no longer
+   * required.
    *
    * @param logged The current data of the config znode, or null if there is none.
    */
@@ -228,8 +233,9 @@ export function designateLeader(
 }
 
 /**
- * Returns a server's role in a configuration. A server that is not listed counts as a participant, so joining or
- * leaving does not end its epoch (QuorumPeer.updateLearnerType).
+ * Returns a server's role in a configuration. A server that is not listed counts as a participant
+ * (QuorumPeer.updateLearnerType). So a participant that joins or leaves the ensemble keeps its role, and can stay in
+ * the current epoch.
  */
 function roleIn({ members }: EnsembleMembership, sid: bigint): MemberRole {
   return members.get(sid)?.role ?? 'participant';

@@ -16,14 +16,17 @@ import { decodeTransaction, encodeTransaction } from '../txn/transaction-codec.t
 import type { Transaction } from '../txn/transaction.ts';
 
 /**
- * Encodes a message from the leader. The result is valid only until the next message is encoded. For SNAP, the caller
- * sends the snapshot data afterwards.
+ * Encodes a message from the leader. The result points into a shared buffer, so it is valid only until the next message
+ * is encoded. After a SNAP message, the caller must send the snapshot data.
  */
 export function encodeLeaderMessage(message: LeaderMessage): Uint8Array {
   return encodeQuorumPacketNoCopy(buildLeaderQuorumPacket(toPacket(message)));
 }
 
-/** Encodes a message from a learner. The result is valid only until the next message is encoded. */
+/**
+ * Encodes a message from a learner. The result points into a shared buffer, so it is valid only until the next message
+ * is encoded.
+ */
 export function encodeLearnerMessage(message: LearnerMessage): Uint8Array {
   switch (message.kind) {
     case 'info':

@@ -1,4 +1,7 @@
-/** The startup options of an ensemble member, and the epoch settings that are derived from them. */
+/**
+ * Defines the startup options of an ensemble member, and derives from them the settings that the member uses in every
+ * epoch.
+ */
 
 import type { PeerConfig } from '../config/server-config.ts';
 import type { ZooCfg } from '../config/zoo-cfg.ts';

@@ -234,7 +234,7 @@ export class QuorumPeer {
     this.#startElection();
   }
 
-  /** The server that accepts clients now. A leader accepts none if leaderServes is off (Leader.startZkServer). */
+  /** The ZooKeeperServer that accepts clients. Null on a leader if leaderServes is off (Leader.startZkServer). */
   get #servingClients(): ZooKeeperServer | null {
     const { leaderServes } = this.#config.member;
     const serving = this.#epoch?.serving ?? this.#readOnly.serving;
@@ -320,7 +320,7 @@ export class QuorumPeer {
     return isObserver(this.#configurations.memberships, this.#options.sid);
   }
 
-  /** Starts the designated leader's epoch without an election, if possible (QuorumPeer.updateServerState). */
+  /** If possible, skips the election and uses the leader that a reconfig chose (QuorumPeer.updateServerState). */
   #useDesignatedLeader({ leader, zxid }: DesignatedLeader): void {
     if (this.#stopping) return;
     this.#availability.recordUnavailable();

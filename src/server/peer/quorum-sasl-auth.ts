@@ -68,8 +68,8 @@ export function createQuorumSaslAuth(
 }
 
 /**
- * Advice for a peer that never authenticates. In FIPS mode, Apache's server connects but does not start the exchange
- * (SecurityUtils.createSaslClient).
+ * The advice that is added to the error message if a peer never authenticates. An Apache server in FIPS mode connects,
+ * but does not start the SASL exchange (SecurityUtils.createSaslClient).
  */
 const FIPS_MODE_HINT = ". If it is Apache's 3.9.4 or later, it needs fips-mode=false for DIGEST-MD5";
 
@@ -113,7 +113,8 @@ class InitiatorExchange implements PeerAuthExchange {
     const step = this.#sasl.next(token);
     if (step.kind === 'refused') return { send: [], end: failed(step.reason) };
     if (step.kind === 'response') {
-      // Reject a success status that arrives before the password has been verified.
+      // The peer has not yet proved that it knows the password, so a success status at this step is an authentication
+      // failure.
       return status === QUORUM_AUTH_STATUS.success
         ? { send: [], end: failed('it asks for no password') }
         : { send: [packet(QUORUM_AUTH_STATUS.inProgress, step.token)], end: null };
@@ -185,7 +186,8 @@ class AcceptorExchange implements PeerAuthExchange {
   }
 
   /**
-   * Sends an error to the peer, which normally disconnects. The connection is still accepted if SASL is not required.
+   * Sends an authentication error to the peer, which then normally disconnects. If SASL is optional, this server
+   * accepts the connection despite the error.
    */
   #reject(before: readonly Uint8Array[], reason: string): PeerAuthProgress {
     const send = [...before, packet(QUORUM_AUTH_STATUS.error, EMPTY_BYTES)];

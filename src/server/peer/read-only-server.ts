@@ -1,6 +1,7 @@
 /**
- * Serves read-only clients while a member has no quorum (QuorumPeer.run, ReadOnlyZooKeeperServer). It starts after a
- * grace period during an election. It never changes data, and its sessions end when the election does.
+ * Serves read-only clients while this ensemble member has no quorum (QuorumPeer.run, ReadOnlyZooKeeperServer).
+ * Read-only mode starts when an election lasts longer than a grace period. The mode never changes data. When the
+ * election ends, all read-only sessions end.
  */
 
 import type { CancelTimer, Clock } from '../../core/base/clock.ts';

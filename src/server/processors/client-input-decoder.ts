@@ -17,7 +17,10 @@ export interface FourLetterCommandRequest {
   readonly word: string;
   /** The bytes that followed the command. For `stmk`, they contain the trace mask. */
   readonly rest?: Uint8Array;
-  /** Whether the command arrived on the secure port. Connection commands report only that port's connections. */
+  /**
+   * Whether the command arrived on the secure port. Commands that list connections, such as `cons`, report only the
+   * connections of the port on which they arrived.
+   */
   readonly onSecurePort?: boolean;
 }
 
@@ -32,7 +35,10 @@ export type ClientInput =
   /** The server closes the connection without a reply. */
   | { readonly kind: 'close'; readonly reason: string };
 
-/** The commands that are recognized in place of the first frame, whether or not they are whitelisted. */
+/**
+ * The four-letter commands that a client can send instead of its first frame. The set includes commands that are not in
+ * the server's whitelist.
+ */
 export const FOUR_LETTER_COMMANDS: ReadonlySet<string> = new Set([
   'conf',
   'cons',
@@ -56,13 +62,13 @@ export const FOUR_LETTER_COMMANDS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Operations that clients must not send. Before 3.8.5, a check outside a multi corrupts the log of Apache's server.
- * That server also replies to createSession with a second handshake.
+ * The operations that clients must not send. Apache's server handles two of them badly. Before 3.8.5, a `check` request
+ * outside a multi corrupts its log. It also replies to createSession with a second handshake response.
  */
 const SERVER_ONLY_OPS: ReadonlySet<number> = new Set([OpCode.createSession, OpCode.deleteContainer, OpCode.check]);
 /**
- * The operations that clients must not send to a read-only server. deleteContainer and check are not listed, because
- * that server rejects them like any other write.
+ * The operations that clients must not send to a read-only server. Unlike SERVER_ONLY_OPS, this set omits
+ * deleteContainer and check, because a read-only server rejects them like any other write.
  */
 const SERVER_ONLY_OPS_READ_ONLY: ReadonlySet<number> = new Set([OpCode.createSession]);
 

@@ -8,14 +8,17 @@ export interface ConnectContext {
   readonly lastZxid: bigint;
   readonly minTimeoutMs: number;
   readonly maxTimeoutMs: number;
-  /** Set on a read-only server, which accepts only clients that allow read-only mode and have no global session. */
+  /**
+   * Null unless the server is read-only. A read-only server accepts a client only if the client allows read-only mode
+   * and has no global session.
+   */
   readonly readOnly: { readonly isEnsembleSession: (sessionId: bigint) => boolean } | null;
 }
 
 export type ConnectDecision =
   /**
-   * Close the connection, so that the client tries another server. Either the client has seen a newer zxid, or this
-   * read-only server cannot serve it.
+   * Close the connection, so that the client tries another server. This happens if the client has seen a newer zxid
+   * than this server, or if this server is read-only and cannot serve the client.
    */
   | { readonly kind: 'close'; readonly reason: string }
   | { readonly kind: 'create'; readonly timeoutMs: number }

@@ -27,7 +27,8 @@ export function findExpiredContainersAndTtlNodes(
   for (const path of tree.containers()) {
     const node = tree.node(path);
     if (node === undefined || node.childCount > 0) continue;
-    // A container that never had a child may be about to get its first one, so it is not deleted immediately.
+    // Delete an empty container if it once had a child. A container that never had a child may be about to get its
+    // first one, so delete it only after `neverUsedMs`.
     if (node.cversion > 0 || (rules.neverUsedMs > 0 && age(node) > rules.neverUsedMs)) out.push(path);
   }
   for (const path of tree.ttlNodes()) {

@@ -1,6 +1,6 @@
 /**
  * Tracks sessions on the leader (LeaderSessionTracker). The leader expires all global sessions and its own local
- * sessions. It also receives writes from other servers' local sessions, which it does not know.
+ * sessions. It does not track the local sessions of other servers, but it does receive writes from those sessions.
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';
@@ -11,8 +11,8 @@ import type { SessionValidator, SessionExpiryBucket, ServerSessionStore } from '
 const SERVER_SHIFT = 56n;
 const SERVER_BITS = 8;
 /**
- * How many closed sessions are remembered. Far fewer can close while one request is in flight, because a learner that
- * lags by more than syncLimit is disconnected.
+ * The maximum number of closed sessions that are remembered. The list must cover the sessions that close while one
+ * request is in flight. That number is far lower, because a learner that lags by more than syncLimit is disconnected.
  */
 const MAX_REMEMBERED_CLOSED_SESSIONS = 50_000;
 
@@ -49,15 +49,18 @@ export class LeaderSessionTracker implements ServerSessionStore, SessionValidato
   }
 
   /**
-   * Records a committed global session. A local session with the same id is removed, because it may have been recreated
-   * while the transaction was in flight (commitSession).
+   * Records a global session whose creation was committed (commitSession). Also removes a local session with the same
+   * id. That local session may have been recreated while the createSession transaction was in flight.
    */
   commitSession(id: bigint, timeoutMs: number, nowMs: number): void {
     this.#global.commitSession(id, timeoutMs, nowMs);
     this.local?.remove(id);
   }
 
-  /** Starts tracking the session now, so that it cannot expire before its createSession is processed. */
+  /**
+   * Marks a local session as being upgraded to a global session. The global tracker starts tracking it now, so that the
+   * session cannot expire before its createSession request is processed.
+   */
   markUpgrading(id: bigint, timeoutMs: number, nowMs: number): void {
     this.#global.track(id, timeoutMs, nowMs);
   }
@@ -67,8 +70,8 @@ export class LeaderSessionTracker implements ServerSessionStore, SessionValidato
   }
 
   /**
-   * Touches a session that a learner is revalidating. Only global sessions can move between servers
-   * (checkIfValidGlobalSession).
+   * Extends the deadline of a session that a learner is revalidating. A local session is not accepted, because only
+   * global sessions can move between servers (checkIfValidGlobalSession).
    */
   touchGlobal(id: bigint, timeoutMs: number, nowMs: number): boolean {
     return this.#global.touch(id, timeoutMs, nowMs);
@@ -80,12 +83,13 @@ export class LeaderSessionTracker implements ServerSessionStore, SessionValidato
   }
 
   /**
-   * Returns 0 if the session may make a request, or else an error code. An unknown session counts as expired, unless
-   * its id shows that it may be another server's local session.
+   * Returns 0 if the session may make a request, or else an error code. An unknown session counts as expired. The
+   * exception is a session whose id was issued by another server, because it may be a local session of that server.
    *
-   * A recently closed global session always counts as expired. A write from it can arrive after the close if the client
-   * moved to another server. Apache's leader mistakes that session for a local one and applies the write, although the
-   * client has released its locks. The client gets no reply either way, because its connections are closed.
+   * A recently closed global session always counts as expired. If its client had moved to another server, a write can
+   * still arrive after the close. Apache's leader mistakes the closed session for a local one and applies that write,
+   * although the client has already released its locks. With either behaviour the client gets no reply, because its
+   * connections are closed.
    */
   check(id: bigint, owner = 0): number {
     const local = this.local?.check(id, owner) ?? null;

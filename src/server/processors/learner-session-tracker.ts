@@ -1,6 +1,7 @@
 /**
- * Tracks sessions on a follower or observer (LearnerSessionTracker). The leader expires global sessions, so this class
- * only records which ones were active, for the next ping. The learner expires its own local sessions.
+ * Tracks sessions on a follower or observer (LearnerSessionTracker). Global sessions are expired by the leader. This
+ * class only records which of them were active, and the next ping reports them to the leader. Local sessions are
+ * expired by the learner itself.
  */
 
 import type { LocalSessionTracker } from './local-session-tracker.ts';
@@ -42,8 +43,8 @@ export class LearnerSessionTracker implements ServerSessionStore {
   }
 
   /**
-   * Records a committed global session. A local session with the same id is removed, because a reconnecting client may
-   * have recreated it in the meantime (commitSession).
+   * Records a global session whose creation was committed (commitSession). Also removes a local session with the same
+   * id. A reconnecting client may have recreated that local session before the commit.
    */
   commitSession(id: bigint, timeoutMs: number): void {
     this.#known.set(id, timeoutMs);
@@ -58,8 +59,8 @@ export class LearnerSessionTracker implements ServerSessionStore {
   }
 
   /**
-   * Records activity of a session for the next ping to the leader. If local sessions are disabled, any id is accepted,
-   * because only the leader knows which sessions exist.
+   * Records that a session is active, so that the next ping reports the session to the leader. If local sessions are
+   * disabled, any session id is accepted, because only the leader knows which sessions exist.
    */
   touch(id: bigint, timeoutMs: number, nowMs: number): boolean {
     if (this.local !== null) {
@@ -70,7 +71,10 @@ export class LearnerSessionTracker implements ServerSessionStore {
     return true;
   }
 
-  /** Always succeeds: the leader validates every write, and an ended session no longer has a connection. */
+  /**
+   * Always returns 0, which means that the session is valid. A learner needs no check, because the leader validates the
+   * session of every write, and an ended session has no connection.
+   */
   check(): number {
     return 0;
   }

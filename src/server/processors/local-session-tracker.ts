@@ -1,7 +1,7 @@
 /**
- * Tracks local sessions (LocalSessionTracker). A local session exists on one server only, needs no transaction, and
- * ends with that server's epoch. To create an ephemeral znode, it is removed from this tracker and recreated as a
- * global session.
+ * Tracks local sessions (Apache's LocalSessionTracker). A local session exists on one server only, needs no
+ * transaction, and ends when that server's epoch ends. When a local session creates an ephemeral znode, the session is
+ * removed from this tracker and recreated as a global session.
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';
@@ -11,8 +11,8 @@ import type { SessionExpiryBucket, LocalSessionStore } from './sessions.ts';
 export class LocalSessionTracker implements LocalSessionStore {
   readonly #tracker: SessionTracker;
   /**
-   * The initial timeout of each session in milliseconds. An upgrade uses this value, even if the client has since
-   * requested another.
+   * The timeout with which each session was created, in milliseconds. When a local session is upgraded to a global one,
+   * it gets this timeout, even if the client has requested another timeout since.
    */
   readonly #timeouts = new Map<bigint, number>();
 

@@ -1,13 +1,13 @@
 /**
- * Rejects a request by throwing. The error code becomes the reply and, for a write, an error transaction. The exception
- * never propagates beyond the request processors.
+ * Lets a request processor reject a request by throwing an error. The request processors always catch this error, and
+ * send its code as the reply. For a write, they also create an error transaction with that code.
  */
 
 import { KeeperError } from '../../core/model/errors.ts';
 
 /**
- * Errors are cached by code, because recipes cause constant rejections and capturing a stack trace costs more than the
- * request.
+ * One error object is reused for each code. Recipes such as locks cause rejections all the time, and capturing a new
+ * stack trace would cost more than handling the request.
  */
 const errorsByCode = new Map<number, KeeperError>();
 

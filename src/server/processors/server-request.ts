@@ -17,22 +17,28 @@ export interface ServerRequest {
   readonly sessionId: bigint;
   readonly cxid: number;
   readonly type: number;
-  /** The undecoded request record. The processor that decodes it reports a malformed one. */
+  /**
+   * The request body, not yet decoded. If the body is malformed, the request processor that decodes it reports the
+   * error.
+   */
   readonly body: Uint8Array;
   /** The identities that the connection had when the request arrived. */
   readonly identities: readonly Id[];
   /** The monotonic time at which the request arrived. */
   readonly receivedMs: number;
   /**
-   * The server that the client is connected to, given as the id of that learner's link to the leader. It is 0 or absent
-   * if the client is connected to this server.
+   * Identifies the server that the client is connected to. For a client of a learner, the value is the id of the
+   * learner's link to the leader. For a client of this server, it is 0 or absent.
    */
   readonly owner?: number;
   /** The error code of a request that has already been rejected and is queued only to keep replies in order. */
   readonly refusal?: ErrorCode;
   /** Whether the request opens or closes a local session, which needs no transaction. */
   readonly local?: boolean;
-  /** The error for creating an ephemeral znode, if the session is local and cannot be upgraded. */
+  /**
+   * The error code to return if this request creates an ephemeral znode. It is set if the session is local and cannot
+   * be upgraded to a global session.
+   */
   readonly ephemeralRefusal?: ErrorCode;
 }
 

@@ -157,7 +157,12 @@ export class ServerStats {
   );
   readonly #keepMetricsOnReset: boolean;
 
-  /** @param keepMetricsOnReset Whether `reset` preserves counters and distributions, as Prometheus requires. */
+  /**
+   * Creates empty statistics.
+   *
+   * @param keepMetricsOnReset If true, `reset` leaves the counters and distributions unchanged. Prometheus requires
+   *   this.
+   */
   constructor(keepMetricsOnReset = false) {
     this.#keepMetricsOnReset = keepMetricsOnReset;
   }

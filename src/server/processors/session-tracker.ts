@@ -18,11 +18,11 @@ interface TrackedSession {
 const MIN_INT64 = -0x8000_0000_0000_0000n;
 
 /**
- * Returns a server's first session id, with the server id in the top byte, followed by a timestamp
- * (SessionTrackerImpl.initializeNextSessionId).
+ * Returns the first session id that a server issues (SessionTrackerImpl.initializeNextSessionId). The top byte is the
+ * server id, and a timestamp follows.
  *
  * @param serverId The server id, from 0 to 255.
- * @param nowMs Any increasing time. Wall-clock time keeps ids unique across restarts.
+ * @param nowMs The current time from any increasing clock. The wall clock keeps ids unique across restarts.
  */
 export function computeFirstSessionId(serverId: number, nowMs: number): bigint {
   const time = BigInt.asUintN(64, BigInt(Math.floor(nowMs)) << 24n) >> 8n;
@@ -78,8 +78,8 @@ export class SessionTracker implements ServerSessionStore, SessionValidator, Ses
   }
 
   /**
-   * Starts tracking a committed session if necessary. Normally it has been tracked since its createSession was
-   * prepared, unless another leader prepared it.
+   * Makes sure that a session is tracked once its createSession is committed. Tracking normally starts earlier, when
+   * this server prepares the createSession. The session is untracked only if a previous leader prepared it.
    */
   commitSession(id: bigint, timeoutMs: number, nowMs: number): void {
     if (!this.#sessions.has(id)) this.track(id, timeoutMs, nowMs);
@@ -127,8 +127,8 @@ export class SessionTracker implements ServerSessionStore, SessionValidator, Ses
   }
 
   /**
-   * Like `check`, but reports an unknown session as expired. It is used for creating ephemeral znodes
-   * (checkGlobalSession).
+   * Checks a session that wants to create an ephemeral znode (checkGlobalSession). Unlike `check`, this method reports
+   * an unknown session as expired.
    */
   checkGlobal(id: bigint, owner = 0): number {
     const code = this.check(id, owner);

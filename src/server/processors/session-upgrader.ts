@@ -1,7 +1,9 @@
 /**
- * Preprocesses the requests of a member's own clients (LeaderRequestProcessor, FollowerRequestProcessor). It marks the
- * requests of local sessions, and upgrades a session that wants to create an ephemeral znode. Forwarded requests were
- * already preprocessed by their learner.
+ * Preprocesses the requests of the clients that are connected to this ensemble member (LeaderRequestProcessor,
+ * FollowerRequestProcessor). The createSession and closeSession requests of a local session are marked as local. If a
+ * local session wants to create an ephemeral znode, it is upgraded to a global session.
+ *
+ * Requests that a learner forwards to the leader skip this step, because the learner has already preprocessed them.
  */
 
 import { encodeJute } from '../../core/wire/jute/encode.ts';
@@ -25,7 +27,10 @@ export class LocalSessionUpgrader {
     this.#canUpgrade = canUpgrade;
   }
 
-  /** Returns the requests to process in place of this one, in order. Usually that is just the request itself. */
+  /**
+   * Returns the requests that the server must process for the given client request, in order. Usually this is only the
+   * request itself. For a session upgrade, a createSession request comes first.
+   */
   preprocess(request: ServerRequest): readonly ServerRequest[] {
     if (request.refusal !== undefined) return [request];
     const { local } = this.#sessions;
@@ -36,7 +41,8 @@ export class LocalSessionUpgrader {
   }
 
   /**
-   * Puts a createSession before the request, which makes the session global (QuorumZooKeeperServer.makeUpgradeRequest).
+   * Inserts a createSession request before the given request. The createSession upgrades the local session to a global
+   * session (QuorumZooKeeperServer.makeUpgradeRequest).
    */
   #withUpgrade(request: ServerRequest): readonly ServerRequest[] {
     const sessions = this.#sessions;
@@ -59,8 +65,9 @@ export class LocalSessionUpgrader {
 }
 
 /**
- * Returns whether a request may create an ephemeral znode (QuorumZooKeeperServer.checkUpgradeSession). createTTL is
- * never checked, regardless of its flags. A malformed request is rejected later, when it is prepared.
+ * Returns whether a request tries to create an ephemeral znode (QuorumZooKeeperServer.checkUpgradeSession). For a
+ * createTTL request, the result is always false, whatever its flags. It is also false for a malformed request, which is
+ * rejected later in the prepare step.
  */
 function wantsEphemeral({ type, body }: ServerRequest): boolean {
   try {
@@ -69,7 +76,7 @@ function wantsEphemeral({ type, body }: ServerRequest): boolean {
     if (type !== OpCode.multi) return false;
     for (const op of MultiRequest.read(new JuteReader(body))) {
       if (op.type !== OpCode.create && op.type !== OpCode.create2) continue;
-      // The multi will fail at this operation, so the remaining ones do not matter.
+      // If the flags are invalid, the multi will fail at this operation, so the remaining operations do not matter.
       if (!isCreateMode(op.request.flags)) return false;
       if (isEphemeralMode(op.request.flags)) return true;
     }

@@ -29,7 +29,10 @@ export interface LocalSessionStore extends SessionExpiryQueue {
   buckets(): SessionExpiryBucket[];
 }
 
-/** A server's view of the sessions, whether this server or the leader expires them. */
+/**
+ * The sessions that a server knows. This interface is used both on a server that expires sessions itself and on a
+ * learner, whose global sessions the leader expires.
+ */
 export interface ServerSessionStore {
   /** The number of global sessions. */
   readonly size: number;
@@ -52,11 +55,14 @@ export interface ServerSessionStore {
    */
   touch(id: bigint, timeoutMs: number, nowMs: number): boolean;
   remove(id: bigint): void;
-  /** Returns the global sessions that this server expires, grouped by deadline, earliest first. */
+  /**
+   * Returns the global sessions whose expiry this server is responsible for. They are grouped by expiry time, earliest
+   * first.
+   */
   buckets(): SessionExpiryBucket[];
   /**
-   * On a learner, returns the timeout in milliseconds of each global session. Returns null if this server expires the
-   * sessions itself.
+   * On a follower or observer, returns the timeout in milliseconds of each global session. Returns null on a leader or
+   * a standalone server, which expire global sessions themselves.
    */
   getLeaderManagedSessions(): ReadonlyMap<bigint, number> | null;
 }
@@ -67,7 +73,7 @@ export interface SessionValidator {
   setOwner(id: bigint, owner: number): void;
   /** Returns 0 if the session may make a request, or else an error code. */
   check(id: bigint, owner?: number): number;
-  /** Like `check`, but requires a global session, as creating an ephemeral znode does. */
+  /** Like `check`, but also fails for a local session. Creating an ephemeral znode requires a global session. */
   checkGlobal(id: bigint, owner?: number): number;
   /** Marks the session as closing, so that its further requests are rejected. */
   setClosing(id: bigint): void;

@@ -1,6 +1,6 @@
 /**
- * Derives trace events from the inputs and effects of the leader and learner state machines. A tap never affects their
- * behaviour. Pings are excluded.
+ * Observes the inputs and effects of the leader and learner state machines, and emits trace events for them. This never
+ * changes how the state machines behave. Pings produce no events.
  */
 
 import type { OperationSummary, ServerEventSink, QuorumPacketSummary } from '../../core/model/server-events.ts';
@@ -73,7 +73,7 @@ export function emitLearnerStepEvents(
 
 interface ServerProgress {
   readonly sid: bigint;
-  /** The last zxid in the server's log when it connected. */
+  /** The last zxid in this server's log at the time when the server connected to the leader. */
   from: bigint;
   acked: bigint;
 }

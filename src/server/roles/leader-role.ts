@@ -41,7 +41,10 @@ export class LeaderRole implements ServerRole {
     return NO_ROLE_EFFECTS;
   }
 
-  /** Returns the local request that a committed transaction completes, and the reads that it unblocks. */
+  /**
+   * Handles a committed transaction. If the write came from one of this server's own clients, the result contains the
+   * client's request and the read requests that were waiting for it.
+   */
   onCommitted(txn: Transaction): CommittedWrite {
     const { zxid } = txn.header;
     const request = this.#inFlight.get(zxid);

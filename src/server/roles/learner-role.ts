@@ -47,7 +47,10 @@ export class LearnerRole implements ServerRole {
     return { ...NO_ROLE_EFFECTS, send: [{ kind: 'forward', request }] };
   }
 
-  /** Returns the local request, if any, that a committed transaction completes, and the reads that it unblocks. */
+  /**
+   * Handles a committed transaction. If it belongs to a request that this server forwarded, returns that request and
+   * the reads that were waiting for it.
+   */
   onCommitted(txn: Transaction): CommittedWrite {
     const { sessionId, cxid } = txn.header;
     const [oldest] = this.#forwarded.get(sessionId) ?? [];

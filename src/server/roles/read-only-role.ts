@@ -7,7 +7,10 @@ import { ErrorCode } from '../../core/model/error-code.ts';
 import { NO_ROLE_EFFECTS, type ServerRoleEffects, type ServerRole, type ServerRoleInput } from './server-role.ts';
 import { isWriteOpcode, OpCode } from '../processors/server-request.ts';
 
-/** These operations need no transaction here, because all sessions are local. */
+/**
+ * A read-only server accepts these operations. All its sessions are local, so opening or closing one needs no
+ * transaction.
+ */
 const SESSION_OPS: ReadonlySet<number> = new Set([OpCode.createSession, OpCode.closeSession]);
 /** These operations are not writes, but are rejected too because they need a leader. */
 const LEADER_ONLY_OPS: ReadonlySet<number> = new Set([OpCode.sync]);

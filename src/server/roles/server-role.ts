@@ -1,6 +1,6 @@
 /**
- * The interface of a server role. Its effects must be performed in the order of their fields: persist, send, apply,
- * answer.
+ * Defines the interface of a server role (standalone, leader or learner). A role returns effects, which the caller must
+ * perform in this order: `persist`, `send`, `apply`, `answer`.
  */
 
 import type { ServerRequest } from '../processors/server-request.ts';
@@ -9,17 +9,26 @@ import type { Transaction } from '../txn/transaction.ts';
 /** A committed transaction that is ready to be applied. */
 export interface CommittedWrite {
   readonly txn: Transaction;
-  /** The local request that is waiting for the transaction, or null if it came from another server. */
+  /**
+   * The client request on this server that is waiting for the transaction. Null if the request was sent to another
+   * server.
+   */
   readonly request: ServerRequest | null;
-  /** The session's reads that were waiting for this write. They run right after it, before the next commit. */
+  /**
+   * The read requests of the same session that were waiting for this write. They run immediately after this write,
+   * before the next transaction is applied.
+   */
   readonly released: readonly ServerRequest[];
 }
 
-/** A message from a server role to the rest of the ensemble. LeaderEpoch or LearnerEpoch delivers it. */
+/** A message from this server's role to other ensemble members. The class LeaderEpoch or LearnerEpoch sends it. */
 export type ServerRoleOutboundMessage =
   /** On the leader, proposes a transaction. */
   | { readonly kind: 'propose'; readonly txn: Transaction }
-  /** On the leader, requests a call to `onSyncReady` once all earlier proposals have been applied. */
+  /**
+   * Sent on the leader for a client's sync request. It asks for `onSyncReady` to be called after all earlier proposals
+   * have been applied.
+   */
   | { readonly kind: 'sync' }
   /** On a learner, forwards a write or a sync to the leader. */
   | { readonly kind: 'forward'; readonly request: ServerRequest };
@@ -32,17 +41,17 @@ export interface ServerRoleEffects {
   readonly answer: readonly ServerRequest[];
 }
 
-/** An event that a role processes. */
+/** An event that a server role (standalone, leader or learner) processes. */
 export type ServerRoleInput =
   | { readonly kind: 'request'; readonly request: ServerRequest; readonly wallMs: number; readonly monotonicMs: number }
   /** All transactions up to this zxid are on disk. */
   | { readonly kind: 'durable'; readonly zxid: bigint }
-  /** This transaction has been applied to the tree. */
+  /** The transaction with this zxid has been applied to the tree. */
   | { readonly kind: 'applied'; readonly zxid: bigint };
 
 /**
- * Determines how a server processes requests, standalone or as part of a quorum. A role performs no I/O and only
- * returns effects.
+ * Determines how a server processes requests, either standalone or as part of a quorum. A role performs no I/O itself.
+ * It only returns effects, which describe the I/O that the caller must perform.
  */
 export interface ServerRole {
   step(input: ServerRoleInput): ServerRoleEffects;

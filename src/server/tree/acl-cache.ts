@@ -1,7 +1,9 @@
 /**
- * Stores each distinct ACL once, with a reference count (Apache's ReferenceCountedACLCache). In memory, a znode refers
- * to its ACL by a small, reusable slot number. In a snapshot, it refers to the ACL by a key that is never reused, as in
- * Apache's server.
+ * Stores each distinct ACL once, with a reference count (Apache's ReferenceCountedACLCache). Each ACL has two
+ * identifiers:
+ * - The slot is a small index, by which a znode in memory refers to the ACL. Slots are reused.
+ * - The key is the number by which a znode in a snapshot refers to the ACL. As in Apache's server, keys are never
+ *   reused.
  */
 
 import { invariant } from '../../core/base/invariant.ts';
@@ -13,8 +15,8 @@ export const OPEN_ACL_SLOT = -1;
 const OPEN_KEY = -1n;
 
 /**
- * A placeholder that grants no permissions. A znode gets it if a fuzzy snapshot lacks its ACL, until the log replay
- * sets the real one.
+ * A placeholder ACL that grants no permissions. A fuzzy snapshot can contain a znode but not its ACL. Such a znode has
+ * this placeholder until the replay of the transaction log sets the real ACL.
  */
 const DENY_ALL_ACL: readonly Acl[] = [{ perms: 0, id: WORLD_ANYONE_ID }];
 
@@ -88,7 +90,10 @@ export class AclCache {
     this.#add(snapshotAcl.key, snapshotAcl.acl);
   }
 
-  /** Returns the slot of a key from a snapshot and increments its reference count. */
+  /**
+   * Looks up an ACL by the numeric key that a snapshot uses for it. Increments the ACL's reference count and returns
+   * its index (slot) in the cache.
+   */
   acquireByKey(key: bigint): number {
     if (key === OPEN_KEY) return OPEN_ACL_SLOT;
     const slot = this.#keys.get(key) ?? this.#add(key, DENY_ALL_ACL);
@@ -96,7 +101,7 @@ export class AclCache {
     return slot;
   }
 
-  /** Removes the ACLs that no znode referenced while a snapshot was loaded. */
+  /** Removes the ACLs that no znode references. Call this method after loading a snapshot. */
   purgeUnused(): void {
     for (const slot of [...this.#keys.values()]) {
       const entry = this.#entry(slot);
@@ -117,7 +122,8 @@ export class AclCache {
     const slot = this.#free.pop() ?? this.#entries.length;
     this.#entries[slot] = { key, acl, users: 0 };
     this.#keys.set(key, slot);
-    // Do not index the placeholder, so that a real ACL with the same entries gets its own slot.
+    // Do not add the DENY_ALL_ACL placeholder to the lookup by content. A real ACL with the same entries must get its
+    // own cache entry.
     if (acl !== DENY_ALL_ACL) this.#slots.set(toLookupKey(acl), slot);
     return slot;
   }

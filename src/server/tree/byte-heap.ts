@@ -1,13 +1,16 @@
 /**
- * An allocator for short byte strings, which avoids creating an object for each one. A separate Uint8Array has about
- * 200 bytes of overhead, far more than a typical znode name or value. Blocks of the same size class share a free list,
- * and long strings get their own array.
+ * Stores short byte strings in large shared arrays. A separate Uint8Array for each string would have about 200 bytes of
+ * overhead, far more than a typical znode name or value. Block sizes are rounded up to size classes, and each size
+ * class has a free list. A long string gets its own array.
  */
 
 import { EMPTY_BYTES } from '../../core/base/bytes.ts';
 import { invariant } from '../../core/base/invariant.ts';
 
-/** A reference to a string in a ByteHeap. 0 is the empty string, and negative values refer to long strings. */
+/**
+ * A reference to a byte string that the allocator stores. 0 is the empty string. A negative value refers to a long
+ * string, which has its own array.
+ */
 export type ByteHeapRef = number;
 
 const UNIT_SHIFT = 3;
@@ -21,8 +24,8 @@ const CLASS_BYTES = classSizes();
 const CLASS_OF_UNITS = classOfUnits();
 
 /**
- * Returns the size classes: steps of 8 bytes up to 128, then eight classes per doubling. At most an eighth of a larger
- * block is wasted.
+ * Returns the block sizes that the allocator uses. Up to 128 bytes, the sizes grow in steps of 8 bytes. Above that,
+ * there are eight sizes between each power of two and the next. So at most an eighth of such a block is wasted.
  */
 function classSizes(): number[] {
   const sizes: number[] = [];
@@ -50,7 +53,7 @@ export class ByteHeap {
    * next one.
    */
   readonly #free = new Int32Array(CLASS_BYTES.length);
-  /** The first unallocated unit in the last chunk. */
+  /** The start of the free space in the last chunk, in units of 8 bytes. */
   #top = 0;
 
   /** The total size of the allocated buffers, including free blocks. */
@@ -74,13 +77,14 @@ export class ByteHeap {
   }
 
   /**
-   * Returns the string as an array that later heap operations do not change.
+   * Returns the stored bytes in an array that stays valid after later allocations and frees.
    *
    * @param length The length of the stored string.
    */
   copy(ref: ByteHeapRef, length: number): Uint8Array {
     if (length === 0) return EMPTY_BYTES;
-    // Long strings are never modified, so they need no copy.
+    // A negative ref denotes a long byte string, which has its own array. That array is never modified, so no copy is
+    // needed.
     if (ref < 0) return this.#longOf(ref);
     const at = this.offsetOf(ref);
     return this.chunkOf(ref).slice(at, at + length);
@@ -93,7 +97,10 @@ export class ByteHeap {
     return this.chunkOf(ref).subarray(at, at + length);
   }
 
-  /** Returns the array that contains the string, for comparing it without a copy. */
+  /**
+   * Returns the underlying array that contains the byte string. With this array, a caller can compare the string
+   * without copying it.
+   */
   chunkOf(ref: ByteHeapRef): Uint8Array {
     return ref < 0 ? this.#longOf(ref) : (this.#chunks[ref >>> CHUNK_UNITS_SHIFT] ?? EMPTY_BYTES);
   }
@@ -104,7 +111,7 @@ export class ByteHeap {
   }
 
   /**
-   * Frees a string.
+   * Frees the memory of a stored byte string.
    *
    * @param length The length of the stored string.
    */
@@ -141,8 +148,8 @@ export class ByteHeap {
     const units = (CLASS_BYTES[sizeClass] as number) >> UNIT_SHIFT;
     const hasRoom = this.#chunks.length > 0 && (this.#top & CHUNK_UNITS_MASK) + units <= CHUNK_UNITS_MASK;
     if (!hasRoom) {
-      // Leave the first unit of each chunk unused, so that 0 is never a valid reference and the last block needs no
-      // special case.
+      // Start a new chunk, and leave its first 8-byte unit unused. As a result, no block has the reference 0, which
+      // means the empty string. The last block of a chunk also needs no special handling.
       this.#top = (this.#chunks.length << CHUNK_UNITS_SHIFT) + 1;
       invariant(this.#top > 0, `${this.#chunks.length} chunks of names and data`);
       this.#chunks.push(new Uint8Array(CHUNK_BYTES));

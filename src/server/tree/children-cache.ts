@@ -1,6 +1,7 @@
 /**
- * Caches the encoded child lists of recent getChildren requests (Apache's ResponseCache). When a member joins a group,
- * all watchers request the same list at once. An entry must be invalidated whenever a child is added or removed.
+ * Caches the encoded child lists of recent getChildren requests (Apache's ResponseCache). This helps when a child is
+ * added to a znode with many watchers, because all of them then request the same list at once. The caller must
+ * invalidate a znode's list whenever a child is added or removed.
  */
 
 const MAX_LISTS = 400;
@@ -15,7 +16,10 @@ export class ChildrenCache {
     return this.#lists.get(parent);
   }
 
-  /** Caches a list that is not cached yet, unless it alone exceeds the size limit. */
+  /**
+   * Caches the child list of a znode. The caller must ensure that the znode has no cached list yet. A list that is
+   * larger than the whole cache is not stored.
+   */
   set(parent: number, list: Uint8Array): void {
     if (list.length > MAX_BYTES) return;
     this.#lists.set(parent, list);

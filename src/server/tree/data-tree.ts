@@ -264,8 +264,9 @@ export class DataTree implements MutableTree {
   }
 
   /**
-   * Applies a multi (DataTree.processTxn). If an operation failed, nothing is applied and every result has the error
-   * type. Earlier operations get code 0, and later ones get RuntimeInconsistency.
+   * Applies a multi (DataTree.processTxn). If one of its operations has failed, nothing is applied, and the result of
+   * every operation is an error result. The operations before the failed one get the code 0, and those after it get
+   * RuntimeInconsistency.
    */
   #multi(header: TxnHeader, parts: readonly TxnBody[], context: TreeChangeContext): TxnApplyResult {
     if (!parts.some((part) => part.type === -1)) {

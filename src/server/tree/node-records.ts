@@ -1,7 +1,7 @@
 /**
- * Stores znodes as fixed-size records in large buffers, linked as a tree and indexed by (parent, name) in one hash
- * table. No per-znode objects exist, so a million znodes add no garbage collection cost. A znode gets an extension
- * record for its remaining fields only once it is modified or gains a child.
+ * Stores znodes as fixed-size records in large buffers, so even a million znodes add no garbage collection cost. The
+ * records are linked as a tree, and one hash table indexes them by (parent, name). A znode gets a second, extension
+ * record for its other fields when it is modified or gains a child.
  */
 
 import { crc32 } from '../../core/base/checksum.ts';
@@ -21,7 +21,7 @@ export const ROOT_NODE_ID: NodeRecordId = 0;
 /** Field offsets from this value upward belong to the extension record. */
 const EXT = 64;
 
-/** The byte offsets of a znode's fields. Extension fields are stored only once they differ from their defaults. */
+/** The byte offsets of a znode's fields. Fields from EXT upward are stored only if they are not the default. */
 export const NodeFieldOffset = {
   czxid: 0,
   ctime: 8,
@@ -41,7 +41,7 @@ export type NodeIntFieldOffset = 16 | 96 | 100 | 104 | 108;
 
 const PARENT = 20;
 const NEXT = 24;
-/** The previous sibling. The first child points to the last one. */
+/** The previous sibling. For the first child, it is the last child. */
 const PREV = 28;
 const NAME = 32;
 const NAME_BYTES = 36;
@@ -51,7 +51,7 @@ const DATA_BYTES = 44;
 /** The CRC-32 of the path and the data. */
 const CONTENT = 48;
 const HASH_NEXT = 52;
-/** The id of the extension record plus one, or 0 if there is none. */
+/** The field that holds the extension record's id plus one. 0 means no extension record. */
 const EXT_ID = 56;
 const NODE_BYTES = 60;
 const FIRST = 112;
@@ -59,7 +59,7 @@ const EXT_BYTES = 52;
 
 const CHUNK_SHIFT = 11;
 const MIN_BUCKETS = 1024;
-/** The parent value that marks a freed record. */
+/** A freed record has this value in its PARENT field. */
 const FREED = -2;
 const NO_CHILDREN = new Uint8Array(4);
 const listWriter = new JuteWriter();
@@ -82,7 +82,7 @@ export class NodeRecordStore {
     this.#allocate(NO_NODE_ID);
   }
 
-  /** The number of znodes, counting the root once. */
+  /** The number of znodes. The root counts as one. */
   get count(): number {
     return this.#count;
   }
@@ -125,12 +125,12 @@ export class NodeRecordStore {
     return ext === 0 ? NO_NODE_ID : this.#ext.int(ext - 1, FIRST - EXT);
   }
 
-  /** Returns the next sibling in creation order, or NO_NODE. */
+  /** Returns the next younger sibling, or NO_NODE_ID. */
   nextSibling(id: NodeRecordId): NodeRecordId {
     return this.#nodes.int(id, NEXT);
   }
 
-  /** Returns the next znode in a preorder walk of the subtree at `top`, or NO_NODE after the last one. */
+  /** Returns the znode after `id` in a preorder walk of the subtree at `top`, or NO_NODE_ID at the end. */
   nextInSubtree(id: NodeRecordId, top: NodeRecordId): NodeRecordId {
     const child = this.firstChild(id);
     if (child !== NO_NODE_ID) return child;
@@ -141,7 +141,7 @@ export class NodeRecordStore {
     return NO_NODE_ID;
   }
 
-  /** Returns the child whose name is bytes[from, to), or NO_NODE if there is none. */
+  /** Returns the child whose name is bytes[from, to), or NO_NODE_ID if none exists. */
   find(parent: NodeRecordId, bytes: Uint8Array, from: number, to: number): NodeRecordId {
     let id = this.#buckets[this.#bucket(parent, bytes, from, to)] as NodeRecordId;
     while (id !== NO_NODE_ID) {
@@ -241,7 +241,7 @@ export class NodeRecordStore {
     this.#nodes.setInt(id, CONTENT, checksum | 0);
   }
 
-  /** Computes the unsigned 32-bit digest from the content checksum and the current fields (DigestCalculator). */
+  /** Computes the znode's unsigned 32-bit digest from its stat and its stored CRC-32 (DigestCalculator). */
   digest(id: NodeRecordId): number {
     const nodes = this.#nodes;
     nodes.copyLong(id, NodeFieldOffset.czxid, digestedView, 0);
@@ -328,7 +328,7 @@ export class NodeRecordStore {
     this.#ext.setInt(ext, NodeFieldOffset.childCount - EXT, this.#ext.int(ext, NodeFieldOffset.childCount - EXT) - 1);
   }
 
-  /** Hashes the name with FNV-1a, seeded with the parent's id. The final mix spreads the low bits. */
+  /** Returns the name's bucket: FNV-1a seeded with the parent's id, then mixed to improve the low bits. */
   #bucket(parent: NodeRecordId, bytes: Uint8Array, from: number, to: number): number {
     let hash = Math.imul(parent ^ this.#seed, 0x9e3779b1) ^ 0x811c9dc5;
     for (let i = from; i < to; i++) hash = Math.imul(hash ^ (bytes[i] as number), 0x01000193);

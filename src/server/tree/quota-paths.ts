@@ -1,8 +1,8 @@
-/** Finds the quota that a znode counts toward (Apache's PathTrie). */
+/** Finds the quota that applies to a znode (Apache's PathTrie). */
 
 import { parentPath } from '../../core/model/znode-path.ts';
 
-/** The set of paths that have a quota limits znode. */
+/** The paths that have a quota, that is, a `zookeeper_limits` znode below /zookeeper/quota. */
 export class QuotaRootSet {
   readonly #paths = new Set<string>();
 

@@ -1,7 +1,7 @@
 /**
- * Maintains the usage of subtrees that have a quota. As in Apache's server, each server does this locally while it
- * applies transactions, and changes only the data of the stats znodes (DataTree.updateQuotaStat, updateQuotaForPath,
- * setupQuota).
+ * Tracks the znode count and data size of each subtree that has a quota. As in Apache's server, each server updates
+ * these numbers locally while it applies transactions. An update changes only the data of the quota's `zookeeper_stats`
+ * znode (DataTree.updateQuotaStat, updateQuotaForPath, setupQuota).
  */
 
 import { NO_NODE_ID, type NodeRecordId, type NodeRecordStore } from './node-records.ts';
@@ -67,13 +67,16 @@ export class QuotaTracker {
     if (stats !== NO_NODE_ID) store.setData(stats, adjustQuotaStats(store.dataView(stats), bytes, count));
   }
 
-  /** Finds all limits znodes and recounts their usage. Call it after loading a snapshot. */
+  /**
+   * Finds every quota by its `zookeeper_limits` znode, and recounts the quota's usage. Call this method after loading a
+   * snapshot.
+   */
   rebuild(): void {
     this.#paths.clear();
     const { store } = this.#nodes;
     const subtreeRoot = this.#nodes.find(QUOTA_ROOT);
-    // Do not recurse. Clients control the depth of the tree, so recursion could overflow the stack at every start
-    // (compare CVE-2026-115448).
+    // Use a loop instead of recursion. Clients can create a very deep tree, and recursion could then overflow the stack
+    // every time the server starts (compare CVE-2026-115448).
     for (let id = subtreeRoot; id !== NO_NODE_ID; id = store.nextInSubtree(id, subtreeRoot)) {
       const limited = store.firstChild(id) === NO_NODE_ID ? parseQuotaLimitsPath(this.#nodes.pathOf(id)) : null;
       if (limited === null) continue;

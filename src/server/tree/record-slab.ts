@@ -27,7 +27,7 @@ export class RecordSlab {
     return this.#views.length * (this.#recordBytes << this.#shift);
   }
 
-  /** An exclusive upper bound of all ids that have ever been allocated. */
+  /** Every id that has ever been allocated is less than this number. */
   get top(): number {
     return this.#top;
   }

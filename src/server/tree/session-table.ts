@@ -1,4 +1,7 @@
-/** The persistent part of the sessions: their ids and timeouts. Deadlines and connections are tracked elsewhere. */
+/**
+ * Holds the session data that is stored on disk: the id and the timeout of each session. Expiry times and connections
+ * are tracked elsewhere.
+ */
 
 import type { Transaction } from '../txn/transaction.ts';
 

@@ -8,6 +8,6 @@ export interface TreeChange {
   readonly zxid: bigint;
   /** The znode's ACL at the time of the change. Events are filtered by READ permission since ZooKeeper 3.8.4. */
   readonly acl: readonly Acl[];
-  /** The parent's ACL, which filters the child event of a creation or deletion. */
+  /** The parent's ACL. It decides which sessions receive the NodeChildrenChanged event for a creation or deletion. */
   readonly parentAcl: readonly Acl[];
 }

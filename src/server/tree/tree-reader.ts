@@ -17,7 +17,9 @@ export interface PersistedNodeFields {
   /** The stored cversion, which counts child creations. Clients see 2 * cversion - childCount. */
   readonly cversion: number;
   readonly aversion: number;
-  /** The stored owner: a session id, the container marker, or a TTL marker with the time to live. */
+  /**
+   * The owner as it is stored: a session id, the special value for a container, or a special value that encodes a TTL.
+   */
   readonly ephemeralOwner: bigint;
   readonly childCount: number;
 }
@@ -26,7 +28,7 @@ export interface NodeWithData extends PersistedNodeFields {
   readonly data: Uint8Array | null;
 }
 
-/** The fields of a znode that the reply to a read needs. */
+/** The znode fields that are needed to reply to a read request. */
 export interface NodeForReply {
   readonly path: string;
   /** A view of the znode's data, which is valid until the next transaction. */
@@ -35,15 +37,15 @@ export interface NodeForReply {
   readonly stat: Stat;
 }
 
-/** A znode's metadata without its data, which is enough to validate a write. */
+/** The metadata of a znode, without the znode's data. The metadata is enough to validate a write. */
 export interface NodeSummary extends PersistedNodeFields {
-  /** The path as it was requested. */
+  /** The path exactly as the caller passed it. */
   readonly path: string;
   /** The size of the data, which is 0 for null data. */
   readonly dataBytes: number;
   /**
-   * The CRC-32 of the path and data, which is the starting value for the znode's digest. It is meaningless for a znode
-   * that is excluded from the digest.
+   * The CRC-32 of the path and data. The znode's digest is computed from this value. It has no meaning for a znode that
+   * is excluded from the tree digest.
    */
   readonly content: number;
   /** The znode's cached digest, or -1 if it has not been computed yet. */
@@ -62,7 +64,7 @@ export type TxnApplyResult =
     }
   | { readonly type: 2 | 20 | 13 | -10 | -11; readonly err: 0 }
   | { readonly type: 14; readonly err: 0; readonly parts: readonly TxnApplyResult[] }
-  /** A failed operation, or a transaction of type error. */
+  /** The result of a failed operation, or of an error transaction (ErrorTxn). */
   | { readonly type: -1; readonly err: number };
 
 export interface AppliedTxn {
@@ -82,7 +84,7 @@ export interface TreeReader {
   node(path: string): NodeWithData | undefined;
   /** Returns a znode's metadata. The path '' also refers to the root. */
   summary(path: string): NodeSummary | undefined;
-  /** Returns the stat in the form that clients see. */
+  /** Returns a znode's Stat as it is sent to clients, and not as it is stored. */
   stat(path: string): Stat | undefined;
   getNodeForReply(path: string): NodeForReply | undefined;
   children(path: string): readonly string[] | undefined;

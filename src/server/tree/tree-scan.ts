@@ -1,7 +1,7 @@
 /**
- * Walks the tree in preorder while it keeps changing, to produce a fuzzy snapshot. Znodes created after the walk
- * started are skipped, because the log replay adds them. A modified znode is reported in its current state, but always
- * with an ACL that existed when the walk started.
+ * Walks the tree in preorder to produce a fuzzy snapshot, while transactions keep changing the tree. Znodes created
+ * after the walk started are skipped, because replaying the transaction log adds them. A modified znode is reported in
+ * its current state, but always with an ACL that existed when the walk started.
  */
 
 import { invariant } from '../../core/base/invariant.ts';
@@ -25,7 +25,7 @@ export class FuzzyTreeScan {
   readonly #state: TreeState;
   readonly #zxid: bigint;
   readonly #lastKey: bigint;
-  /** The original ACL keys of the znodes whose ACL was replaced during the walk. */
+  /** For each znode whose ACL was replaced during the walk, the key of its original ACL in the ACL cache. */
   readonly #oldKeys = new Map<NodeRecordId, bigint>();
   readonly #path = new Utf8PathBuffer();
   readonly #onAcl = (id: NodeRecordId, oldKey: bigint): void => {
@@ -60,7 +60,8 @@ export class FuzzyTreeScan {
         continue;
       }
       const id = level.children[level.next++] as NodeRecordId;
-      // Skip a znode that was deleted. If its id has been reused, the new znode is newer than the walk.
+      // Skip a znode that was deleted during the walk. Its id may have been reused for a new znode, which the czxid
+      // check also skips.
       if (!store.isChildOf(id, level.parent) || store.long(id, NodeFieldOffset.czxid) > this.#zxid) continue;
       this.#path.length = level.pathLength;
       this.#path.push(store.nameBytes(id));
@@ -97,8 +98,8 @@ export class FuzzyTreeScan {
   }
 
   /**
-   * Returns the ACL key that a znode had when the scan started. The snapshot does not contain newer ACLs, so the log
-   * replay sets those.
+   * Returns the key of the ACL that a znode had when the scan started. The snapshot contains only the ACLs that existed
+   * at that time. A newer ACL is set again when the transaction log is replayed.
    */
   #oldKey(id: NodeRecordId): bigint {
     const key = this.#oldKeys.get(id);

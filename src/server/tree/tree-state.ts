@@ -1,7 +1,7 @@
 /**
- * The znode tree and all data derived from it: ACL references, owners, quota usage, the digest and sizes. It applies
- * changes without validating them, and records them for watches. A change that is already present, as in a log replay
- * over a fuzzy snapshot, is handled as in Apache's DataTree.
+ * Holds the znode tree and all data derived from it: ACL references, ephemeral owners, quota usage, the digest and
+ * sizes. Changes are applied without validation, and are recorded for triggering watches. When a log is replayed over a
+ * fuzzy snapshot, a change may already be present. That case is handled as in Apache's DataTree.
  */
 
 import { crc32 } from '../../core/base/checksum.ts';
@@ -54,9 +54,12 @@ export class TreeState {
   readonly owners: EphemeralOwnerIndex;
   readonly quotas: QuotaTracker;
   readonly digest: TreeDigestSum;
-  /** The most recently looked up path. */
+  /** A reusable buffer that holds the path of the most recent lookup. */
   readonly path = new Utf8PathBuffer();
-  /** Called with a znode and its ACL key before the ACL is replaced. Running tree scans register here. */
+  /**
+   * Listeners that are called just before a znode's ACL is replaced, with the znode's id and the key of its old ACL.
+   * Each tree scan that is in progress adds a listener.
+   */
   readonly aclListeners = new Set<(id: NodeRecordId, oldKey: bigint) => void>();
   readonly #hashSeed: number;
   #store: NodeRecordStore;
@@ -89,7 +92,7 @@ export class TreeState {
     this.#dataBytes += pathLength + bytes;
   }
 
-  /** Returns the znode at the path, or NO_NODE if it does not exist or the path is invalid. */
+  /** Returns the id of the znode at the path, or NO_NODE_ID if the znode does not exist or the path is invalid. */
   find(path: string): NodeRecordId {
     this.path.set(path);
     return this.locate(this.path.length);
@@ -168,7 +171,8 @@ export class TreeState {
     const id = store.find(parent, path.bytes, slash + 1, path.length);
     if (id === NO_NODE_ID) return ErrorCode.NoNode;
     const acl = this.acl(id);
-    // Children exist here only during replay, if the fuzzy snapshot holds a later znode with the same path.
+    // A znode that is being deleted can have children only during log replay. The fuzzy snapshot may contain a newer
+    // znode with the same path, and that znode may have children.
     if (store.firstChild(id) !== NO_NODE_ID) this.#deleteDescendants(id, { ...context, changes: null });
     path.set(nodePath);
     const before = this.#digestOf(id, path.length);
@@ -246,7 +250,10 @@ export class TreeState {
     this.#dataBytes = 0;
   }
 
-  /** Deletes all descendants of a znode, deepest first. It does not recurse, because clients control the depth. */
+  /**
+   * Deletes all descendants of a znode, deepest first. Recursion is avoided, because clients can create a tree that is
+   * deep enough to overflow the stack.
+   */
   #deleteDescendants(top: NodeRecordId, context: TreeChangeContext): void {
     const store = this.#store;
     const descendants: NodeRecordId[] = [];
@@ -264,7 +271,7 @@ export class TreeState {
   ): NodeRecordId {
     const store = this.#store;
     const id = store.add(parent, this.path.bytes, slash + 1, this.path.length);
-    // mzxid, pzxid and mtime default to these values.
+    // mzxid and pzxid default to czxid, and mtime defaults to ctime, so they are not set here.
     store.setLong(id, NodeFieldOffset.czxid, context.zxid);
     store.setLong(id, NodeFieldOffset.ctime, context.timeMs);
     store.setLong(id, NodeFieldOffset.owner, creation.owner);

@@ -29,11 +29,14 @@ export class ZkDatabase implements SnapshotTarget {
   readonly #history: ZxidDigest[] = [];
   readonly #digestEnabled: boolean;
   /**
-   * The digest stored in the loaded snapshot. The tree may be inconsistent until the log is replayed up to that
-   * digest's zxid, so no digest is compared before then.
+   * The digest that is stored in the loaded snapshot. The tree may be inconsistent until the log has been replayed up
+   * to the zxid of this digest. Until then, digests are not compared.
    */
   #expected: ZxidDigest | null = null;
-  /** Whether the tree may contain effects of transactions that have not been applied yet. */
+  /**
+   * Whether the tree comes from a fuzzy snapshot, so that it may already contain changes from transactions that have
+   * not been replayed yet.
+   */
   #isFuzzy = false;
   #mismatches = 0;
   #firstMismatch: bigint | null = null;
@@ -67,8 +70,8 @@ export class ZkDatabase implements SnapshotTarget {
   }
 
   /**
-   * Suspends or resumes digest checks. A snapshot from the leader may already contain later changes, so its digest
-   * would not match.
+   * Suspends or resumes digest checks. A snapshot from the leader is fuzzy, which means that it may already contain
+   * changes from later transactions. The tree's digest does not match until those have been replayed.
    *
    * @param isFuzzy Pass false once all transactions that may be in the snapshot have been replayed.
    */
@@ -77,7 +80,8 @@ export class ZkDatabase implements SnapshotTarget {
   }
 
   /**
-   * Returns the ephemeral owners that are not known sessions. A TTL znode has such an owner if TTL support is disabled.
+   * Returns the `ephemeralOwner` values that match no known session. For example, if TTL support is disabled, the
+   * `ephemeralOwner` of a TTL znode is such a value.
    */
   ownersWithoutSession(): readonly bigint[] {
     return this.tree.sessionsWithEphemerals().filter((owner) => !this.sessions.has(owner));
@@ -98,8 +102,8 @@ export class ZkDatabase implements SnapshotTarget {
   }
 
   /**
-   * Starts a fuzzy snapshot, which can be written while the state changes. The caller must release the source, or it
-   * keeps tracking ACL changes.
+   * Starts a fuzzy snapshot, which can be written while the tree keeps changing. The caller must call `release()` on
+   * the result. Until then, the snapshot keeps recording ACL changes.
    */
   snapshot(): SnapshotSource {
     const { tree } = this;
@@ -131,8 +135,8 @@ export class ZkDatabase implements SnapshotTarget {
   finish(zxid: bigint, digest: ZxidDigest | null): void {
     this.#loader.finish();
     this.tree.lastZxid = zxid;
-    // Ignore a digest that is older than the snapshot's zxid. It is from the previous epoch, which means that the tree
-    // did not change while the snapshot was written.
+    // Ignore the snapshot's digest if its zxid is lower than the snapshot's zxid. Such a digest is from the previous
+    // epoch, and means that the tree did not change while the snapshot was written.
     this.#expected = this.#digestEnabled && digest !== null && digest.zxid >= zxid && digest.zxid > 0n ? digest : null;
     this.#checkSnapshotDigest(zxid);
   }

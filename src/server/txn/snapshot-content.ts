@@ -54,13 +54,16 @@ export interface SnapshotSource {
   nodes(): IterableIterator<SnapshotNode>;
   /** Returns the tree digest, or null if digests are disabled. Call it after reading the last znode. */
   digest(): ZxidDigest | null;
-  /** Returns the last transaction that may be included. Call it after reading the last znode. */
+  /** Returns the highest zxid whose changes the snapshot may contain. Call this method after reading the last znode. */
   lastZxid(): bigint;
   /** Releases the source. Call it once, after writing has finished or been aborted. */
   release(): void;
 }
 
-/** An initially empty state that is loaded from a snapshot and then updated by replaying transactions. */
+/**
+ * Receives the contents of a snapshot. The receiver starts empty, loads the snapshot, and then replays the transactions
+ * that follow it.
+ */
 export interface SnapshotTarget {
   addSession(session: SnapshotSession): void;
   addAcl(acl: SnapshotAcl): void;
@@ -74,8 +77,8 @@ export interface SnapshotTarget {
   finish(zxid: bigint, digest: ZxidDigest | null): void;
   replay(txn: Transaction): void;
   /**
-   * The digest stored in the snapshot. It becomes null once the log has been replayed up to the digest's zxid. Until
-   * then, the state may be inconsistent.
+   * The snapshot's digest, as long as it has not been verified. The field becomes null once the log has been replayed
+   * up to the digest's zxid. Until then, the loaded tree may be inconsistent.
    */
   readonly awaitedDigest: ZxidDigest | null;
 }

@@ -19,7 +19,10 @@ const HEADER_BYTES = 32;
 /** The size of a TxnDigest, which is an int (version) and a long (treeDigest). */
 const DIGEST_BYTES = 12;
 const MIN_PART_BYTES = 8;
-/** Creates from before 3.4.0 have no parentCVersion. This value means that the parent's cversion is incremented. */
+/**
+ * A create transaction written before ZooKeeper 3.4.0 has no parentCVersion field. This value replaces the missing
+ * field, and means "increment the parent's cversion".
+ */
 const NO_PARENT_CVERSION = -1;
 
 const aclList: JuteCodec<readonly Acl[]> = defineVectorCodec(AclRecord);
@@ -42,7 +45,8 @@ export function encodeTransaction(txn: Transaction): Uint8Array {
 /** Like `encodeTransaction`, but without a copy. The result is valid only until the next transaction is encoded. */
 export function encodeTransactionNoCopy(txn: Transaction): Uint8Array {
   if (lastEncoded?.txn === txn) return lastEncoded.bytes;
-  // Apache's server can never start again once its log contains a check outside a multi (ZOOKEEPER-2623).
+  // A `check` operation (type 13) may be logged only inside a multi. Apache's server fails to start if its log contains
+  // a standalone `check` (ZOOKEEPER-2623).
   if (txn.body.type === 13) invariant(false, `a check outside a multi must not be logged: zxid ${txn.header.zxid}`);
   if (txn.body.type !== txn.header.type) invariant(false, `header says type ${txn.header.type}, body ${txn.body.type}`);
   const writer = scratch;
@@ -123,8 +127,11 @@ function writePathBody(writer: JuteWriter, body: PathBody): void {
 }
 
 /**
- * Decodes a transaction from this server or from any Apache server since 3.3. Znode data is a view into the input.
- * Unlike Apache's server, it accepts a check outside a multi, which has no effect.
+ * Decodes a transaction that was written by this server or by any Apache server since 3.3. Znode data in the result is
+ * not copied: it shares memory with `bytes`.
+ *
+ * Unlike Apache's server, this function accepts a `check` transaction outside a multi. Applying such a transaction
+ * changes nothing.
  *
  * @throws WireError if the bytes are malformed or the transaction type is unknown.
  */
@@ -170,7 +177,8 @@ function readDigest(reader: JuteReader): bigint | null {
   }
   const version = reader.int();
   const digest = reader.long();
-  // Other digest versions cover different fields, so they cannot be compared.
+  // A digest of another version is computed from different fields. Ignore it, because it cannot be compared with this
+  // server's digest.
   return version === TREE_DIGEST_VERSION ? digest : null;
 }
 
@@ -231,8 +239,9 @@ function readCreate(reader: JuteReader, type: 1 | 15 | 19 | 21): TxnPart {
  */
 function readClosedPaths(bytes: Uint8Array, reader: JuteReader): readonly string[] | null {
   if (reader.remaining === 0) return null;
-  // Distinguish a digest from a path list. A digest starts with its version, 2, which looks like a list length. The
-  // remaining 8 bytes could hold only two empty paths, which never occur.
+  // The remaining bytes are either a path list or only a digest. A digest has 12 bytes and starts with its version, 2.
+  // A list with the same size and start would consist of two empty paths. Paths are never empty, so such bytes are
+  // always a digest.
   const digestOnly =
     reader.remaining === DIGEST_BYTES && new JuteReader(bytes, reader.offset).int() === TREE_DIGEST_VERSION;
   return digestOnly ? null : pathList.read(reader);

@@ -16,7 +16,8 @@ export interface TxnHeader {
 }
 
 /**
- * The operation of a transaction. `type` is the opcode in the log, and the version fields hold the new values to store.
+ * The change that a transaction makes. `type` is the opcode that is written to the log. The version fields hold the
+ * znode's new versions, not the expected ones.
  */
 export type TxnBody =
   | {
@@ -49,7 +50,8 @@ export type TxnBody =
   | { readonly type: -1; readonly err: number }
   | { readonly type: -10; readonly timeoutMs: number }
   /**
-   * A closeSession. `paths` is null if the ephemeral znodes are not listed, as before 3.6, so the tree looks them up.
+   * A closeSession transaction. `paths` lists the session's ephemeral znodes. It is null if the transaction has no such
+   * list, as in versions before 3.6. The data tree then looks up the znodes itself.
    */
   | { readonly type: -11; readonly paths: readonly string[] | null }
   | { readonly type: 14; readonly parts: readonly TxnBody[] };

@@ -21,10 +21,13 @@ export interface NodeDigestFields {
   readonly ctime: bigint;
   readonly mtime: bigint;
   readonly version: number;
-  /** The stored cversion, not the value that clients see. */
+  /** The cversion as the server stores it. It can differ from the cversion in the stat that clients receive. */
   readonly cversion: number;
   readonly aversion: number;
-  /** The stored owner, including container and TTL markers. */
+  /**
+   * The ephemeralOwner as the server stores it. For a container or TTL znode, this is a special value that encodes the
+   * znode's type.
+   */
   readonly ephemeralOwner: bigint;
 }
 

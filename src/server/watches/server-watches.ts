@@ -1,6 +1,6 @@
 /**
- * Holds all watches of a server, and turns tree changes into notifications in the order in which they must be sent (the
- * two watch managers in Apache's DataTree).
+ * Holds all watches of a server, like the two watch managers in Apache's DataTree. It converts each tree change into
+ * watch notifications, in the order in which they must be sent.
  */
 
 import type { Acl } from '../../core/model/acl.ts';
@@ -24,8 +24,8 @@ export interface WatchNotification {
   /** The transaction that triggered the event, or -1 for an event from `setWatches`. */
   readonly zxid: bigint;
   /**
-   * The ACL that must grant READ for the event to be delivered (ZooKeeper 3.8.4 and later), or null if the event is
-   * never filtered.
+   * The event is delivered only if this ACL grants READ to the client (ZooKeeper 3.8.4 and later). Null means that the
+   * event is always delivered.
    */
   readonly acl: readonly Acl[] | null;
 }
@@ -39,7 +39,7 @@ export interface SetWatchesLists {
   readonly persistentRecursiveWatches?: readonly string[];
 }
 
-/** The znode lookup that `setWatches` needs. TreeReader satisfies this interface. */
+/** Gives `setWatches` the zxids and the ACL of a znode. `TreeReader` implements this interface. */
 export interface NodeStatSource {
   summary(path: string): { readonly mzxid: bigint; readonly pzxid: bigint; readonly acl: readonly Acl[] } | undefined;
 }
@@ -146,9 +146,11 @@ export class ServerWatchRegistry {
   }
 
   /**
-   * Registers the watches of a reconnected client again (DataTree.setWatches). If a znode changed while the client was
-   * disconnected, an event is returned instead, which is sent before the reply. Each event except NodeDeleted carries
-   * the znode's current ACL for the READ check (CVE-2026-59739).
+   * Restores the watches of a client that has reconnected (DataTree.setWatches). If a watched znode changed while the
+   * client was disconnected, its watch fires instead. These events are returned, and are sent before the reply.
+   *
+   * Each event except NodeDeleted carries the znode's current ACL, so that the client's READ permission can be checked
+   * (CVE-2026-59739).
    *
    * @param relativeZxid The last zxid that the client has seen.
    */

@@ -4,8 +4,8 @@
  */
 
 /**
- * The server's id for a client connection. It is a non-negative integer that is reused only after the connection has
- * been removed.
+ * The server's id for a client connection, a non-negative integer. An id is reused only after its connection has been
+ * removed.
  */
 export type ConnectionKey = number;
 
@@ -17,7 +17,10 @@ const ANY_MODE = 7;
 const MODE_RADIX = 8;
 
 type ModeMask = number;
-/** Either one connection and its modes packed into a number, or a map for several connections. */
+/**
+ * The watchers of one path. For a single connection, this is one number that packs the connection's id and its watch
+ * modes. For several connections, this is a map from connection id to watch modes.
+ */
 type Watchers = number | Map<ConnectionKey, ModeMask>;
 
 export class WatchManager {
@@ -68,8 +71,9 @@ export class WatchManager {
   }
 
   /**
-   * Returns the connections to notify of a change, nearest watch first, or null if there are none. This includes
-   * recursive watches on ancestors. One-time watches on the path are removed.
+   * Triggers the watches for a change of `path`, and removes the one-time watches on that path. Returns the connections
+   * to notify, or null if there are none. Connections that watch `path` itself come first, followed by those with
+   * recursive watches on its ancestors, nearest ancestor first.
    */
   fire(path: string): Set<ConnectionKey> | null {
     if (this.#size === 0) return null;

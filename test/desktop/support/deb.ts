@@ -1,4 +1,4 @@
-/** Inspects the deb package, and installs it into the system and removes it again. */
+/** Helpers that inspect, install and remove the .deb package. */
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
@@ -23,7 +23,7 @@ export function findReasonNotToInstallDeb(): string | undefined {
   if (!arePrerequisitesMandatory() && process.env['ZOOSCOPE_INSTALL_DEB'] !== '1')
     return 'installing the deb changes the system; set ZOOSCOPE_INSTALL_DEB=1 to allow it (needs root or sudo)';
   if (!existsSync('/var/lib/dpkg/status')) return 'this system does not use dpkg';
-  // An interrupted run may have left its package behind, which the next installation replaces.
+  // If the installed package is left over from an interrupted test run, it is safe to replace.
   if (queryDpkg('--status', 'zooscope').includes(`\nVendor: ${TEST_DEB_VENDOR}\n`)) return undefined;
   const existing = ['/opt/Zooscope', '/usr/bin/zooscope', '/usr/bin/zooscope-desktop'].find(existsSync);
   return existing === undefined ? undefined : `${existing} exists, and the test does not replace an installed Zooscope`;
@@ -42,14 +42,14 @@ export function readDebDependencies(file: string): string[] {
 }
 
 /**
- * Finds the system libraries that the binaries below a directory link to. Returns the names of the installed packages
- * that contain each library.
+ * Finds the system libraries that the binaries below a directory link to. Returns a map from each library to the
+ * installed packages that provide it.
  */
 export function findLinkedLibraries(directory: string): Map<string, string[]> {
   const files = readdirSync(directory, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name));
-  // readelf reports an error for each file that is not a binary, and continues.
+  // It is safe to pass all files. For a file that is not a binary, readelf reports an error and continues.
   const { stdout } = spawnSync('readelf', ['--dynamic', ...files], { encoding: 'utf8' });
   const needed = new Set([...stdout.matchAll(/\(NEEDED\).*\[(.+)\]/g)].map(([, name = '']) => name));
   for (const file of files) needed.delete(basename(file));

@@ -5,14 +5,14 @@ import { retryUntilPasses } from '../../e2e/support/workbench.ts';
 import type { DesktopSession } from './session.ts';
 
 /**
- * Whether a native menu is open. The window manager does not list menus, so this searches the children of the X root
- * window.
+ * Returns the height of each open native menu. The window manager does not list menus, so this function searches the
+ * children of the X root window.
  */
 export async function listMenuHeights(session: DesktopSession): Promise<number[]> {
   const heights: number[] = [];
   const children = await session.run('xwininfo', ['-root', '-children']);
   for (const [, id = '', height] of children.matchAll(/^ +(0x[\da-f]+) .* \d{2,}x(\d{2,})\+/gm)) {
-    // A window may be destroyed between the two commands.
+    // Ignore errors, because the window may have closed since `xwininfo` listed it.
     const type = await session.run('xprop', ['-id', id, '_NET_WM_WINDOW_TYPE']).catch(() => '');
     if (type.includes('_MENU') && (await session.run('xwininfo', ['-id', id])).includes('IsViewable'))
       heights.push(Number(height));
@@ -57,7 +57,10 @@ export async function pressKeysInNativeDialog(
   );
 }
 
-/** Replaces the path in a file dialog. It is pasted, because GTK completes a typed path and may drop characters. */
+/**
+ * Replaces the path in a file dialog. The path is pasted and not typed, because GTK's autocompletion can drop typed
+ * characters.
+ */
 export async function enterPathInFileDialog(session: DesktopSession, title: RegExp, path: string): Promise<void> {
   await setClipboard(session, path);
   await waitForFocusedWindow(session, title);

@@ -20,7 +20,10 @@ export interface UnpackedApp {
   readonly command: string;
 }
 
-/** Returns the directory with this system's packages. Unless they are prebuilt, it builds them without compression. */
+/**
+ * Returns the directory that contains the desktop packages for this operating system. If no prebuilt packages are
+ * configured, the function first builds them, without compression.
+ */
 export async function prepareDesktopPackages(): Promise<string> {
   if (PREBUILT !== undefined) return resolve(PREBUILT);
   const directory = createTemporaryDirectory('zooscope-packages-');
@@ -42,7 +45,10 @@ export function findLinuxPackage(packages: string, extension: 'deb' | 'tar.gz'):
   return join(packages, name);
 }
 
-/** On Linux, unpacks the tar.gz. Elsewhere, returns the directory from which electron-builder makes the installer. */
+/**
+ * Returns the location of the unpacked app. On Linux, the tar.gz package is unpacked first. On macOS and Windows,
+ * electron-builder has already left an unpacked directory, from which it builds the installer.
+ */
 export async function unpackApp(packages: string): Promise<UnpackedApp> {
   const suffix = arch === 'x64' ? '' : `-${arch}`;
   const locate = (directory: string, program: string, command: string): UnpackedApp => ({

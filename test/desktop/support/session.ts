@@ -13,7 +13,10 @@ import { retryUntilPasses } from '../../e2e/support/workbench.ts';
 import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
 
 const NOBODY = 65_534;
-/** The account that runs the session's programs. It is empty when the tests themselves do not run as root. */
+/**
+ * The user account that runs the programs of the test desktop. If the tests run as root, it is `nobody`. Otherwise the
+ * object is empty, and the programs run as the current user.
+ */
 const account = process.getuid?.() === 0 ? { uid: NOBODY, gid: NOBODY } : {};
 
 /**

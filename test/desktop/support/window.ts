@@ -14,7 +14,7 @@ export async function closeWindow(session: DesktopSession): Promise<void> {
   await session.run('wmctrl', ['-i', '-c', await findAppWindow(session)]);
 }
 
-/** Closes the window, which must have nothing unsaved, and checks that the app exits normally. */
+/** Closes the window and checks that the app exits normally. The app must have no unsaved changes. */
 export async function quitApp(session: DesktopSession, app: DesktopApp): Promise<void> {
   await closeWindow(session);
   expect(await app.exited).toBe(0);
@@ -52,7 +52,7 @@ export async function openSavedConnection(page: Page, name = 'orders'): Promise<
 /** Clicks a button of the page's open dialog with the real mouse. */
 export async function clickDialogButton(session: DesktopSession, page: Page, name: string): Promise<void> {
   const button = page.getByRole('alertdialog').getByRole('button', { name, exact: true });
-  // A trial click waits until the button has stopped moving.
+  // Playwright's trial click does not click. It only waits until the button has stopped moving.
   await button.click({ trial: true });
   await clickWithMouse(session, button);
 }

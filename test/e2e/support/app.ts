@@ -29,8 +29,8 @@ export interface WebAppProcess {
 }
 
 /**
- * The ports of apps that have exited. Reusing a port keeps the origin the same, so `openAppPage` can reuse a page whose
- * scripts are already compiled.
+ * The ports of apps that have exited. If the next app reuses a port, its URL has the same origin. `openAppPage` can
+ * then reuse a browser page whose scripts are already compiled.
  */
 const releasedPorts: number[] = [];
 
@@ -71,7 +71,7 @@ export async function startWebApp(
     { timeout: 60_000, interval: 20 },
   );
   if (connect === null) {
-    // On a first run, this call returns only when the local servers are ready.
+    // On a first run, `app.info` returns only when the local servers are ready, so call it to wait for them.
     const api = await connectApi(url);
     await api.call('app.info', {});
     api.close();

@@ -15,8 +15,8 @@ const DISABLED_FEATURES = [
   'WebUIOmniboxPopup',
   'WebUIOmniboxAimPopup',
   'WebUIOmniboxFullPopup',
-  // The rest are the features that Playwright disables. They are repeated here, because only the last
-  // `--disable-features` argument takes effect.
+  // The remaining features are those that Playwright disables by default. They must be repeated here, because Chromium
+  // uses only the last `--disable-features` argument.
   'AvoidUnnecessaryBeforeUnloadCheckSync',
   'DestroyProfileOnBrowserClose',
   'HttpsUpgrades',
@@ -89,8 +89,8 @@ export function launchBrowser(): Promise<Browser> {
 
 let sharedBrowser: Browser | undefined;
 /**
- * The page that a test released last, which is kept for reuse. Its renderer process still holds the compiled UI, so the
- * next load from the same origin takes a third of the time.
+ * The browser page that the previous test has finished with, kept for reuse. Its renderer process still has the
+ * compiled UI code, so loading the app from the same origin takes only a third of the time.
  */
 let idlePage: Page | undefined;
 const openPages = new Set<AppPage>();
@@ -98,8 +98,8 @@ const openPages = new Set<AppPage>();
 /** Returns the browser that `openAppPage` uses. The browser exits when the test process does. */
 async function getSharedBrowser(): Promise<Browser> {
   if (sharedBrowser?.isConnected() === true) return sharedBrowser;
-  // Put the browser profile into a temporary directory that is always removed. Playwright cannot remove the profile
-  // itself, because Vitest kills its workers first.
+  // Put the browser profile into a temporary directory that the test run always removes. Playwright never gets to
+  // remove the profile, because Vitest kills the worker process first.
   const systemDirectory = tmpdir();
   process.env['TMPDIR'] = createTemporaryDirectory();
   try {
@@ -126,7 +126,8 @@ async function acquirePage(origin: string): Promise<Page> {
 async function releasePage(page: Page, origin: string): Promise<void> {
   let pageToClose: Page | undefined = page;
   try {
-    // Unload the app by opening its static 404 page. Going to `about:blank` would end the renderer process.
+    // Unload the app by navigating to the server's static 404 page. Navigating to `about:blank` would end the renderer
+    // process, which the next test reuses.
     await page.goto(`${origin}/idle`, { timeout: 5_000 });
     await page.evaluate(() => {
       localStorage.clear();
@@ -144,8 +145,10 @@ async function releasePage(page: Page, origin: string): Promise<void> {
 }
 
 /**
- * Opens the app with empty storage and clipboard access, in English unless its settings say otherwise.
- * Close the page before stopping the app, so that it can be reused.
+ * Opens the app in a browser page that has empty storage and may use the clipboard. The language is English unless the
+ * app's settings select another.
+ *
+ * Close the returned page before stopping the app, so that the next test can reuse the browser page.
  */
 export async function openAppPage(url: string, options: AppPageOptions = {}): Promise<AppPage> {
   const { origin } = new URL(url);

@@ -8,8 +8,8 @@ import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreensho
 
 const TEST_MS = 180_000;
 /**
- * The index at which two test files split the list of walkthroughs, so that they run in parallel. The earlier
- * walkthroughs are about replication.
+ * The index of the first walkthrough about recipes. The walkthroughs before it are about replication. Two test files
+ * split the list at this index, so that the two parts run in parallel.
  */
 export const FIRST_RECIPE_WALKTHROUGH_INDEX = 6;
 

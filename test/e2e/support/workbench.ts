@@ -64,8 +64,9 @@ export async function readDisplayedSessionId(page: Page): Promise<string> {
 export const getTreeWidget = (page: Page): Locator => page.getByRole('tree');
 
 /**
- * Locates a znode's row in the tree by its full path. Hidden rows match too, because an open dialog hides all rows from
- * assistive technology. A row is therefore `detached` only if it is really gone.
+ * Locates a znode's row in the tree by its full path. An open dialog hides all rows from the accessibility tree, so
+ * this locator also matches hidden rows. As a result, Playwright's state `detached` means that the row was really
+ * removed.
  */
 export function getTreeRow(page: Page, path: string): Locator {
   return page.getByRole('treeitem', { includeHidden: true }).and(page.locator(`[data-key="${path}"]`));
@@ -97,7 +98,7 @@ export async function navigateToNode(page: Page, path: string): Promise<void> {
   await getNodeView(page, path).waitFor();
 }
 
-/** Locates the view of an open znode. */
+/** Locates the pane that shows the details of an open znode. */
 export const getNodeView = (page: Page, path: string): Locator =>
   page.getByRole('region', { name: `Node ${path}`, exact: true });
 

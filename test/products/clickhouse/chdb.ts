@@ -1,6 +1,7 @@
 /**
- * Uses chDB, the embedded build of a current ClickHouse, to run the statements that Debian's old ClickHouse does not
- * support. chDB reads and writes a table's znodes, but has no interserver port, so its replicas never become active.
+ * Runs the SQL statements that Debian's old ClickHouse version does not support. It uses chDB, an in-process build of a
+ * current ClickHouse. chDB reads and writes a table's znodes. Its replicas never become active, because chDB has no
+ * interserver port.
  */
 
 import { writeFileSync } from 'node:fs';
@@ -34,7 +35,7 @@ export class ChdbProcess {
   }
 
   static async start(connectString: string): Promise<ChdbProcess> {
-    // chDB needs its dependencies only for data frames.
+    // Skip chDB's dependencies. chDB needs them only to return data frames, which these tests do not use.
     const environment = await installPythonPackages('chdb', ['--no-deps', `chdb-core==${CHDB_VERSION}`]);
     const cwd = createTemporaryDirectory();
     writeFileSync(join(cwd, 'config.xml'), `<clickhouse>${formatClickHouseZooKeeperXml(connectString)}</clickhouse>`);

@@ -32,7 +32,7 @@ export async function startHadoopLauncher(
   mainClass: string,
 ): Promise<HadoopLauncher> {
   const classes = await compileJava(libraries, [`${FOLDER}/CommandLoop.java`, `${folder}/${mainClass}.java`]);
-  // The HTTP servers of HDFS need these folders, which the jars lack.
+  // The HTTP servers of HDFS need these `webapps` folders. The jar files do not contain them, so create empty ones.
   for (const webApp of ['hdfs', 'journal', 'static']) mkdirSync(join(classes, 'webapps', webApp), { recursive: true });
   const process = startJava(name, [classes, FOLDER, libraries].join(delimiter), [
     ...OPENED_PACKAGES.map((each) => `--add-opens=java.base/${each}=ALL-UNNAMED`),
@@ -76,8 +76,8 @@ export async function startHadoop(name: string): Promise<HadoopLauncher> {
 }
 
 /**
- * Returns the commands that the lens currently suggests for a finding, so that a test runs exactly what a user would
- * copy.
+ * Returns the shell commands that the product's report (lens) currently suggests for a finding. A test can then run
+ * exactly what a user would copy from the UI.
  */
 export async function readSuggestedCommands(recorder: ProductRecorder, code: string): Promise<string[]> {
   const finding = (await recorder.readLive())?.findings.find((each) => each.code === code);
@@ -85,7 +85,7 @@ export async function readSuggestedCommands(recorder: ProductRecorder, code: str
   return finding.steps.flatMap(({ command }) => command ?? []);
 }
 
-/** Returns the codes of all findings, including notes. */
+/** Returns the codes of all findings, including those that are only informational. */
 export async function readFindingCodes(recorder: ProductRecorder): Promise<string[]> {
   return (await recorder.readLive())?.findings.map(({ code }) => code) ?? [];
 }

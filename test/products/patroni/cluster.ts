@@ -95,7 +95,7 @@ export class PatroniCluster {
   async close(): Promise<void> {
     for (const [name, member] of this.#processes) {
       await member.stop('SIGKILL');
-      // pg_ctl fails if PostgreSQL has already stopped.
+      // Ignore the error that pg_ctl reports if PostgreSQL has already stopped.
       await this.pgCtl(name, 'stop', '--mode=immediate').catch(() => undefined);
     }
   }

@@ -53,8 +53,8 @@ export class SolrCloud {
   static async create(zookeeper: string): Promise<SolrCloud> {
     const libraries = await resolveClasspath([`org.apache.solr:solr-test-framework:${SOLR_VERSION}`]);
     const classpath = await compileJavaLauncher(libraries, 'test/products/solr/SolrLauncher.java');
-    // The ports are sorted so that node 1 has the first name. The lens addresses its suggested commands to the first
-    // live node by name.
+    // Sort the ports so that node 1 comes first when the nodes are sorted by name. The commands that the Solr lens
+    // suggests are addressed to the first live node in that order.
     return new SolrCloud(
       classpath,
       zookeeper,
@@ -141,7 +141,10 @@ export class SolrCloud {
     return replicas.map(({ core, state, node_name, leader = 'false' }) => ({ core, state, node_name, leader }));
   }
 
-  /** Runs a suggested `curl` or `bin/solr` command, after its placeholders have been replaced. */
+  /**
+   * Runs a `curl` or `bin/solr` command that the Solr lens has suggested. The caller must replace the command's
+   * placeholders first.
+   */
   async runCommand(commandLine = ''): Promise<void> {
     const [program, ...args] = commandLine.split(' ');
     if (commandLine.includes('HOST:')) throw new Error(`The command has no address: ${commandLine}`);

@@ -1,4 +1,7 @@
-/** Takes findings and their commands from a live lens, so that tests run exactly what a user would copy. */
+/**
+ * Reads findings and their suggested commands from the app's report on a running product, such as Kafka. Tests can then
+ * run exactly the command that a user would copy.
+ */
 
 import type { LensFinding } from '../../../src/features/lenses/contract.ts';
 import { waitFor } from './processes.ts';
@@ -9,7 +12,7 @@ export function waitForFinding(recorder: ProductRecorder, code: string, timeoutM
   return waitFor(`the finding ${code}`, find, timeoutMs);
 }
 
-/** Waits until the lens reports nothing at all, not even a note. */
+/** Waits until the app's report on the product has no findings, not even informational ones. */
 export async function waitForNoFindings(recorder: ProductRecorder): Promise<void> {
   await waitFor('a report without findings', async () => {
     const codes = (await recorder.readLive())?.findings.map(({ code }) => code);

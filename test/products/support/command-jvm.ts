@@ -1,4 +1,7 @@
-/** A long-lived JVM that runs several servers of a product and its tools, which saves a JVM start for each. */
+/**
+ * A long-lived JVM that runs several servers and command-line tools of one product. Sharing the JVM avoids a separate
+ * JVM start for each server or tool.
+ */
 
 import { delimiter } from 'node:path';
 import { compileJava, startJava, type ProductProcess } from './processes.ts';

@@ -9,7 +9,10 @@ import { promisify } from 'node:util';
 import { killChildOnExit, createTemporaryDirectory } from '../../support/process-guard.ts';
 
 const LOG_FOLDER = resolve('out/product-logs');
-/** JVM options that favor a fast start over peak speed, because these JVMs are short-lived and share few cores. */
+/**
+ * JVM options that favor a fast start over peak performance. The test JVMs run only briefly, and share a small number
+ * of CPU cores.
+ */
 export const FAST_START_JVM_OPTIONS = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData', '-Xmx512m'];
 
 export interface ProductProcess {

@@ -1,4 +1,7 @@
-/** Reads a running product through its lens as if time had passed, so that tests need not wait out grace periods. */
+/**
+ * Creates the report (lens) for a running product such as Kafka, as if some time had passed. Some findings appear only
+ * after a grace period, and this lets tests skip the wait.
+ */
 
 import type { LensFinding, LensReport } from '../../../src/features/lenses/contract.ts';
 import type { ZooKeeper } from '../../../src/hosts/library/client.ts';
@@ -8,7 +11,7 @@ import { readLensReport } from '../../../src/features/lenses/core/read-report.ts
 import { createCancelSource } from '../../../src/core/tasks/cancel.ts';
 
 export interface ReadLensOptions {
-  /** The lens reads the current znodes as if they had stayed unchanged for this long. */
+  /** The report is created as if the current znodes had stayed unchanged for this much longer. */
   readonly afterMs?: number;
   readonly owners?: LensSource['owners'];
 }

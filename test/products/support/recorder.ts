@@ -1,4 +1,7 @@
-/** Reads a running product through its lens, and saves its znodes as the fixtures that `npm test` replays. */
+/**
+ * Reads the znodes of a running product, such as Kafka, through its lens (the app's product-specific view). Saves these
+ * znodes as fixtures, which `npm test` replays.
+ */
 
 import { writeFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -28,7 +31,10 @@ export interface ProductRecorderOptions {
   readonly product: string;
   /** The prefix of the fixtures' file names. */
   readonly name: string;
-  /** The lens and the path at which it finds the product. Omit it for a product that has no lens. */
+  /**
+   * The id of the product's lens (its product-specific view), and the root path of the product's znodes. Omit this
+   * option if the product has no lens.
+   */
   readonly lens?: { readonly id: string; readonly root: string };
   /** The subtrees to record. The default is the lens's root. */
   readonly paths?: readonly string[];
@@ -71,7 +77,7 @@ export class ProductRecorder {
     await expect.poll(read, { timeout: timeoutMs, interval: POLL_INTERVAL_MS }).toEqual(codes.toSorted());
   }
 
-  /** Reads the lens repeatedly during `work`, and returns every warning and error that it reported. */
+  /** Polls the lens's report while `work` runs. Returns every warning and error that appeared in any of the reports. */
   async collectProblems(work: () => Promise<void>): Promise<{ problems: string[]; readings: number }> {
     const problems = new Set<string>();
     const progress = { isDone: false, readings: 0 };

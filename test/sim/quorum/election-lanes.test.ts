@@ -1,6 +1,6 @@
 /**
- * Checks the events of the Lab's election timeline under faults. The events must agree with the simulation's trace, the
- * servers' disks and the bytes that the servers sent.
+ * Simulates elections with faults, and checks the events that the Lab shows on its timeline. The events must match the
+ * simulation's trace, the servers' disks and the bytes that the servers sent.
  */
 
 import { expect, test } from 'vitest';
@@ -23,8 +23,8 @@ function runObservedElection(seed: number) {
       onCandidacy: ({ lastZxid, currentEpoch }) =>
         void candidates.add([sid, currentEpoch, formatHexId(lastZxid)].join()),
       onWrite(bytes) {
-        // Skip the initial message of a connection. It starts with a negative protocol version, whereas a notification
-        // starts with its length.
+        // Skip the initial message of a connection, which is not a vote. Its first byte is not 0, because it starts
+        // with a negative protocol version. A notification starts with its length, so its first byte is 0.
         if (bytes[0] !== 0) return;
         const { leader, zxid, peerEpoch, round, state } = decodeElectionNotification(bytes.subarray(4));
         sentVotes.push({
@@ -77,8 +77,8 @@ test('every vote on the wire has an event, and every vote event names a state th
     [vote.server, vote.round, toCandidateKey(vote)].join();
   for (const { seed, events, votes, written: sentVotes, stood: candidates, voters } of runs) {
     const reported = new Set(votes.map(toBallotKey));
-    // Skip runs with observers. A server replies to an observer with the last election result, and that message looks
-    // like a vote.
+    // Skip this check for runs with observers. A server replies to an observer with the last election result, and the
+    // check would mistake that reply for a vote.
     if (events.every(({ server }) => voters.has(server)))
       expect(
         sentVotes.filter((each) => !each.settled && !reported.has(toBallotKey(each))),

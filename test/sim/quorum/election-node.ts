@@ -19,8 +19,8 @@ import type { SimScheduler } from './scheduler.ts';
 import type { SimSocketHandler, SimNetwork, SimSocket } from './sim-network.ts';
 
 /**
- * Receives the Lab events that a server reports, and also its actual state and the bytes that it sends. A test compares
- * the events with the rest.
+ * Observes a simulated server. The listener receives the Lab events that the server reports, the server's actual state,
+ * and the bytes that it sends. A test checks that the reported events match the state and the bytes.
  */
 export interface ElectionActivityListener {
   readonly event: ServerEventSink;

@@ -92,8 +92,8 @@ export class ElectionSimulation {
     const limitMs = FAULT_PERIOD_MS + RECOVERY_TIMEOUT_MS;
     while (this.scheduler.run(limitMs, () => this.#hasConverged())) {
       const before = this.elections;
-      // Wait to see whether the leader is stable. A server may still notice a message or connection that was lost
-      // before the faults stopped.
+      // Keep running to check that the leader stays in place. A message or connection may have been lost before the
+      // faults stopped, and a server may notice that only now.
       this.scheduler.run(this.scheduler.nowMs + STABLE_PERIOD_MS);
       if (this.#hasConverged() && this.elections === before) return;
     }
@@ -223,8 +223,8 @@ export class ElectionSimulation {
     });
     for (const other of this.members) {
       if (!supporters.has(other.sid) || other.node?.peer.round !== vote.round) continue;
-      // Skip a server that is already serving. Its vote comes from an earlier election, and only confirms the leader
-      // that it already follows.
+      // Skip a supporter that is already serving clients. Its vote is left over from an earlier election and only names
+      // its current leader, so it need not be for the best candidate.
       if (other.part?.serving === true) continue;
       if (isBetterCandidate(candidate(other.sid, other.disk), candidate(sid, disk))) {
         this.violations.push(`${sid} was elected by ${other.sid}, which has more`);

@@ -39,7 +39,7 @@ function defineSeedTests(): void {
       elections += simulation.elections;
       expect(simulation.violations, `SIM_SEED=${seed}\n${simulation.trace.join('\n')}`).toEqual([]);
     }
-    // Without faults, each server would finish only one election.
+    // Check that the faults really caused new elections. Without faults, each server would finish only one.
     expect(elections).toBeGreaterThan(seeds * 6);
   });
 
@@ -47,8 +47,8 @@ function defineSeedTests(): void {
     for (const seed of [1, 2, 3]) expect(runSeed({ seed }).trace).toEqual(runSeed({ seed }).trace);
   });
 
-  // The number is the first seed to try. The bug `forgetsEpochs` rarely causes a violation, and seeds below 195 are
-  // known not to reveal it.
+  // Each row has a deliberate bug and the first seed to try. `forgetsEpochs` rarely causes a violation. No seed below
+  // 195 reveals it, so those seeds are skipped.
   test.each([
     ['losesTransactions', 1],
     ['forgetsEpochs', 195],

@@ -1,4 +1,4 @@
-/** A few seeds of the ensemble simulator for `npm test`. ensemble.test.ts runs many others. */
+/** Runs the ensemble simulator with a few random seeds as part of `npm test`. ensemble.test.ts runs many more seeds. */
 
 import { expect, test, vi } from 'vitest';
 import { runSimulator } from './run-simulator.ts';

@@ -1,7 +1,7 @@
 /**
- * Starts three empty servers at slightly different times, without faults. A server can be elected just as its voters
- * switch to a server that started later. It must then give up quickly, instead of waiting for initLimit (20 s with the
- * usual settings).
+ * Tests the first start of three empty servers at slightly different times, without faults. One server can win the
+ * election just before the others change their votes to a server that started later. The first winner then has no
+ * followers. It must give up quickly, instead of waiting for initLimit (20 s with the usual settings).
  */
 
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';

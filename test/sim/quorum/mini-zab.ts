@@ -30,7 +30,7 @@ type Message =
 export interface MiniZabEvents {
   /** Called when the server stops leading or following, and must start a new election. */
   onEnded(): void;
-  /** Called when the epoch is established. From then on, servers that join later are given this epoch. */
+  /** Called when a quorum has established the epoch. Servers that join later receive the same epoch. */
   onServing(epoch: number): void;
   /** Called on the leader when a quorum has acknowledged the transaction. */
   onCommitted(zxid: number): void;
@@ -224,7 +224,10 @@ export class MiniZabLeader {
   }
 }
 
-/** One term as a follower or observer. The elected server may or may not actually be leading. */
+/**
+ * Simulates one term as a follower or observer. The learner tries to follow the server that it saw win the election,
+ * although that server may not actually be leading.
+ */
 export class MiniZabLearner {
   readonly #scheduler: SimScheduler;
   readonly #network: SimNetwork;

@@ -11,9 +11,9 @@ export interface SourcePatch {
 export interface InjectedBug {
   readonly name: string;
   readonly changes: readonly SourcePatch[];
-  /** Matches the violations that reveal this bug. */
+  /** Matches the messages of the invariant violations that this bug is expected to cause. */
   readonly finds: RegExp;
-  /** The maximum number of seeds that the simulation may need to detect the bug. */
+  /** The number of seeds to try. The simulation must detect the bug within this many seeds. */
   readonly seeds: number;
   /** The first seed to try. The default is 1. A higher value skips seeds that are known not to reveal the bug. */
   readonly firstSeed?: number;
@@ -36,8 +36,8 @@ export const OLD_RELEASE_SOURCE_PATCHES: readonly SourcePatch[] = [
 
 export const INJECTED_BUGS: readonly InjectedBug[] = [
   {
-    // The first patch removes the leader's check that no learner is more recent. Elections normally prevent that case,
-    // so the second patch stops them from comparing zxids.
+    // The first patch removes the leader's check that no learner has a more recent history than the leader. A correct
+    // election never chooses such a leader, so the second patch makes the election ignore zxids.
     name: 'the check of epoch and history is skipped when a server promises',
     changes: [
       {
@@ -101,7 +101,8 @@ export const INJECTED_BUGS: readonly InjectedBug[] = [
         replace: 'this.#out.persist(txn); proposals.ack(this.#options.sid, txn.header.zxid);',
       },
     ],
-    // With a single server, the commit happens even before the simulation has recorded the proposal.
+    // "which nobody proposed" occurs in a one-server ensemble. There, the bug commits a transaction before the
+    // simulation has recorded its proposal.
     finds:
       /which nobody proposed|no quorum has it|without the committed|is lost|not part of the history|began at|after 0x/,
     seeds: 600,

@@ -1,7 +1,7 @@
 /**
- * A simulated TCP network. Each connection delivers in order, but different connections can overtake each other.
- * Connections can be dropped, and pairs of hosts can be partitioned, which the hosts notice only as silence. All
- * randomness must come from the given random sources.
+ * A simulated TCP network. Data on one connection arrives in order, but there is no order between connections. A test
+ * can drop connections, or partition two hosts. A partition causes no error: data just stops arriving. All random
+ * decisions must use the random generators passed to the constructor.
  */
 
 import { randomIntBelow, type Random } from '../../../src/core/base/random.ts';
@@ -31,11 +31,11 @@ type Delivery = (handler: SimSocketHandler | null) => void;
 interface Endpoint {
   readonly host: string;
   handler: SimSocketHandler | null;
-  /** Whether the host of this end crashed without closing its connections. */
+  /** Whether the machine at this endpoint has crashed without closing its connections. */
   dead: boolean;
   /** The deliveries that are in flight to this end, in order. */
   readonly coming: { readonly atMs: number; readonly what: Delivery }[];
-  /** Whether the next delivery from `coming` has been scheduled. */
+  /** Whether a timer is already set for the first delivery in the `coming` queue. */
   pumping: boolean;
 }
 
@@ -88,7 +88,8 @@ export class SimNetwork {
   }
 
   /**
-   * Opens a connection. `onOpen` returns its handler, and `onFail` is called if the connection times out or is refused.
+   * Opens a simulated connection. On success, `onOpen` is called and must return the handler for the socket's events.
+   * `onFail` is called if the attempt times out or is refused.
    */
   connect(
     from: string,
@@ -206,7 +207,10 @@ export class SimNetwork {
     this.#scheduler.after(atMs - this.#scheduler.nowMs, () => this.#pump(connection, to));
   }
 
-  /** Delivers data in order. A delivery that cannot arrive blocks all later ones, as in TCP during retransmission. */
+  /**
+   * Delivers the next queued data to one end of a connection. If that end is unreachable, the delivery is retried
+   * later, and all data behind it waits, as with TCP retransmission.
+   */
   #pump(connection: SimConnection, to: 0 | 1): void {
     const end = connection.ends[to];
     const isUp = !end.dead || this.#isUp(end.host);
@@ -219,7 +223,8 @@ export class SimNetwork {
     end.pumping = following !== undefined;
     if (following !== undefined)
       this.#scheduler.after(Math.max(0, following.atMs - this.#scheduler.nowMs), () => this.#pump(connection, to));
-    // A restarted host does not know the connection, and resets it.
+    // The receiving host has crashed and restarted since the connection was opened. It no longer knows the connection,
+    // so it resets it.
     if (end.dead) this.#end(connection, to === 0 ? 1 : 0);
     else next?.what(end.handler);
   }

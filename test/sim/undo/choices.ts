@@ -20,8 +20,11 @@ const PERMISSIVE_ACLS = [
   `${ALICE_DIGEST_ID}:cdrwa,world:anyone:cdrw`,
 ];
 /**
- * ACLs that restrict the app. The first hides the ACL's digests from it, and the second denies all access. The third
- * grants only WRITE and ADMIN, and the fourth only READ and ADMIN.
+ * ACLs that restrict the app, which is authenticated as Alice. In order, they have these effects:
+ * - The app lacks ADMIN, so the server hides the digest hashes from it.
+ * - The app has no permissions.
+ * - The app has only WRITE and ADMIN.
+ * - The app has only READ and ADMIN.
  */
 const RESTRICTIVE_ACLS = [
   `world:anyone:cdrw,${BOB_DIGEST_ID}:a`,
@@ -35,8 +38,8 @@ export const parseAclList = (text: string): Acl[] => text.split(',').map((entry)
 export class RandomScenarioGenerator {
   readonly #random: Random;
   /**
-   * Whether this scenario has ACLs that restrict the app. Most scenarios do not, because such ACLs make the model
-   * accept many failures.
+   * Whether this scenario uses ACLs that deny the app some permissions. Only one scenario in three does. With such
+   * ACLs, many operations are allowed to fail, so the scenario checks less.
    */
   readonly #restrictive: boolean;
   #serial = 0;
@@ -59,7 +62,7 @@ export class RandomScenarioGenerator {
     return `v${++this.#serial}`;
   }
 
-  /** Returns an ACL that has not been used before, or occasionally a common one. */
+  /** Returns a random ACL. Most results are unique, but 25% are one of a few fixed ACLs. */
   acl(): string {
     const base = this.pick(this.#restrictive && this.chance(25) ? RESTRICTIVE_ACLS : PERMISSIVE_ACLS);
     return this.chance(25) ? base : this.uniqueAcl(base);

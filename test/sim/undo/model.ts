@@ -1,6 +1,6 @@
 /**
- * The rules that writes and their undo must follow. The model shares no code with the app's journal. It learns what an
- * operation did from the changes that were observed on the server.
+ * Checks the rules that the app's writes and their undo must follow. This checker shares no code with the app's undo
+ * journal. It determines what an operation did from the changes that were observed on the server.
  */
 
 import { isInSubtree, parentPath } from '../../../src/core/model/znode-path.ts';
@@ -40,8 +40,8 @@ function check(condition: boolean, message: string): void {
 
 export class UndoModel {
   /**
-   * Links a znode that undo recreated to the original znode. The key is the new czxid and the path, and the value is
-   * the original czxid.
+   * For each znode that an undo has recreated, the czxid of the original znode. The key consists of the new czxid and
+   * the path.
    */
   readonly #origins = new Map<string, bigint>();
 
@@ -54,7 +54,8 @@ export class UndoModel {
     const writes = new Set<string>();
     for (const { author, path, before, after } of changes) {
       if (author === 'other' || contested.includes(path)) continue;
-      // Ignore the sequence number, so that a sequential create that ran twice is detected by its value.
+      // If a sequential create runs twice, it creates two znodes with different sequence numbers. Remove the number, so
+      // that the duplicate is detected.
       const name = before === undefined ? path.replace(/\d{10}$/, '#') : path;
       const write = `${name} ${after === undefined ? 'deleted' : `${after.data} ${after.acl}`}`;
       check(!writes.has(write), `a write was applied twice: ${write}`);
@@ -72,9 +73,11 @@ export class UndoModel {
   }
 
   /**
-   * Checks that the undo restored or reported every change of the operation, and destroyed nothing else.
+   * Checks that the undo either reverted each change of the operation or reported it as not restored. Also checks that
+   * the undo destroyed nothing else.
    *
-   * @param history Every change since the operation began. Such a change may justify that a znode was not restored.
+   * @param history All changes since the operation began. One of them may be a valid reason why a znode was not
+   *   restored.
    */
   checkUndo(operation: ObservedOperation, undo: ObservedUndo, history: readonly ZnodeChange[]): void {
     const effects = summarize(operation.changes);
@@ -93,8 +96,8 @@ export class UndoModel {
   }
 
   /**
-   * Checks one write of an undo. It may overwrite only a value that the operation wrote, and must restore the value
-   * from before the operation.
+   * Checks one write that an undo made. The write may overwrite only a value that the undone operation wrote. It must
+   * restore the value from before that operation.
    */
   #checkUndoWrite(
     change: ZnodeChange,
@@ -105,8 +108,8 @@ export class UndoModel {
     const { path, before, after } = change;
     const problem = `undo changed ${path} from ${formatZnodeState(before)} to ${formatZnodeState(after)}`;
     if (before === undefined && after !== undefined) {
-      // Suppose that the app's delete request is lost, and another client then deletes the znode. The app cannot know
-      // who deleted it, so undo may recreate it.
+      // Undo may recreate a znode that another client deleted, in one case. The app's delete request was lost, and the
+      // other client then deleted the znode. The app cannot tell that its own request had no effect.
       const lostDeletes = operation.hadFaults ? history.filter((each) => each.path === path && !each.after) : [];
       const originals = effect.deleted === undefined ? lostDeletes.map((each) => each.before) : [effect.deleted];
       const original = originals[0];
@@ -132,8 +135,8 @@ export class UndoModel {
   }
 
   /**
-   * Whether the undo reverted every change that the operation made to this path. Intermediate states count too, because
-   * another client may write afterwards.
+   * Whether the undo reverted every change that the operation made to this path. It is enough if the znode was restored
+   * at some point during the undo, because another client may have changed it again afterwards.
    */
   #wasRestored(path: string, effect: Effect, { changes, tree }: ObservedUndo): boolean {
     const states = [...changes.filter((change) => change.path === path).map(({ before }) => before), tree.get(path)];
@@ -167,7 +170,8 @@ function summarize(changes: readonly ZnodeChange[]): Map<string, Effect> {
       continue;
     }
     const field = before.version === after.version ? 'acl' : 'data';
-    // An operation can also overwrite another client's change to a znode that it has just created.
+    // The operation may create a znode, another client may change it, and the operation may then overwrite that change.
+    // That counts as a separate change, not as part of the creation.
     if (effect.created?.[field] !== before[field]) effect[field] = { before, after };
     else if (effect.created !== undefined) effect.created = { ...effect.created, [field]: after[field] };
   }
@@ -199,8 +203,8 @@ function isSkipJustified(path: string, reason: string, { operation, undo, histor
   ];
   if (reason === 'ephemeral') return statesAt(path).some((znode) => znode?.ephemeral === true);
   if ([...statesAt(path), ...statesAt(parentPath(path))].some(restrictsApp)) return true;
-  // A change by another client justifies skipping the path. Changes of later operations that were not fully undone
-  // count as such changes too.
+  // Undo may skip a path that another client has changed. If a later operation of the app was not fully undone, its
+  // changes also count as another client's changes.
   return history.some((change) => change.author === 'other' && change.path === path);
 }
 

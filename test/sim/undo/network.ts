@@ -1,4 +1,7 @@
-/** An in-memory network that delivers one write at a time, so that a test can attribute, delay or lose each write. */
+/**
+ * An in-memory network that delivers one write at a time. A test can therefore see which client sent each write, and
+ * can delay or drop it.
+ */
 
 import type { ConnectionEvents, Transport } from '../../../src/core/client/transport.ts';
 import type { SocketHandler } from '../../../src/server/clients/listener.ts';
@@ -19,7 +22,8 @@ const WRITE_OPCODES = new Map([
 ]);
 const MULTI_HEADER_BYTES = 9;
 /**
- * The maximum frame length. A larger length field means that the bytes are really the text of a four-letter command.
+ * The maximum frame length. If the first four bytes give a larger length, they are really the text of a four-letter
+ * command.
  */
 const MAX_FRAME_BYTES = 0x0100_0000;
 
@@ -72,7 +76,10 @@ export class InMemoryConnection {
     }
   }
 
-  /** Returns the next request if it is a write. The first frame of a connection is the handshake. */
+  /**
+   * Returns the next request without delivering it, or null if it is not a write. The first frame of a connection is
+   * the handshake, so it never counts as a write.
+   */
   peekWrite(): WriteRequest | null {
     const frame = this.frames[0];
     const type = frame === undefined || this.#delivered === 0 ? undefined : WRITE_OPCODES.get(frame.readInt32BE(8));
@@ -111,7 +118,10 @@ export class InMemoryNetwork {
     };
   }
 
-  /** Returns a link that has a request to deliver. */
+  /**
+   * Returns a connection that has an undelivered request. If `author` is given, only that client's connections are
+   * considered.
+   */
   findPending(author?: WriteAuthor): InMemoryConnection | undefined {
     return this.#links.find((link) => link.frames.length > 0 && (author ?? link.author) === link.author);
   }

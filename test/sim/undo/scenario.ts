@@ -1,4 +1,7 @@
-/** One seeded run: random operations with lost replies and a second client, each followed by its undo. */
+/**
+ * Runs one seeded undo scenario. The scenario performs random operations and undoes each of them. Meanwhile, replies
+ * are lost and a second client makes concurrent changes.
+ */
 
 import { encodeUtf8 } from '../../../src/core/base/utf8.ts';
 import type { HistoryOperation } from '../../../src/app/contract/history.ts';
@@ -30,8 +33,8 @@ interface UndoReport {
 }
 
 /**
- * Records why a path was not restored. If a path is reported twice, the first reason is kept, because it causes the
- * second.
+ * Records why a path was not restored. If a path is reported twice, the first reason is kept, because the second
+ * problem is a consequence of the first.
  */
 function addReason({ reported }: UndoReport, path: string, reason: string): void {
   if (!reported.has(path)) reported.set(path, reason);
@@ -81,7 +84,7 @@ class Scenario {
         performed.push(await this.#perform());
         if (choices.chance(30)) await this.#interfereWith(performed.at(-1) as PerformedOperation);
       }
-      // The changes that remain from operations that were not fully undone. They can block the undo of earlier
+      // Collects the znode changes that an incomplete undo leaves behind. These changes can block the undo of earlier
       // operations.
       const leftovers = new Set<ZnodeChange>();
       for (const operation of performed.toReversed()) await this.#undo(operation, leftovers);
@@ -155,7 +158,8 @@ class Scenario {
     }
     this.#log(`reported ${JSON.stringify([...report.reported])}`);
     for (const reason of report.reported.values()) this.#count(reason);
-    // A write that History cannot record at all is acceptable if the console warned about it beforehand.
+    // The undo history cannot record every write. A missing record is acceptable if the console printed a warning
+    // before the write.
     const warned = operation.recorded.length === 0 ? /(\S+) cannot be read, so this/.exec(operation.output) : null;
     if (warned?.[1] !== undefined) report.reported.set(warned[1], 'notRecorded');
     const history = simulation.changes
@@ -196,12 +200,15 @@ class Scenario {
     }
   }
 
-  /** Loses a write or its reply, or lets the other client write just before it. */
+  /**
+   * Randomly disturbs one write of the app. The second client may change the znode just before the write. The write
+   * request or its reply may also be lost.
+   */
   async #disturb({ type, path }: WriteRequest, faultPercent: number, racePercent: number): Promise<InjectedWriteFault> {
     const choices = this.#choices;
     if (path.startsWith('/t/') && choices.chance(racePercent)) {
-      // The other client never recreates the znode here, because no request can check a czxid. It changes the ACL only
-      // before a setAcl, because a delete cannot check the ACL version.
+      // Choose only races that the app can detect. The other client never recreates the znode, because no request can
+      // check a czxid. It changes the ACL only before a setAcl, because a delete request cannot check the ACL version.
       const kinds: Interference[] = type === 'setAcl' ? ['setAcl', 'setData'] : ['setData', 'createChild'];
       await this.#interfere(choices.pick(kinds), path);
     }

@@ -61,7 +61,7 @@ export class UndoSimulation {
   readonly clock = new FakeClock();
   readonly transfer = createMemoryTransferPorts();
   readonly changes: ZnodeChange[] = [];
-  /** Runs before each write of the app reaches the server, and decides what happens to it. */
+  /** Called for each write request of the app, before the request reaches the server. Returns the fault to inject. */
   beforeWrite: (request: WriteRequest) => InjectedWriteFault | Promise<InjectedWriteFault> = () => 'none';
   tree: ZnodeStatesByPath = new Map();
   connectionId = '';

@@ -30,15 +30,16 @@ for (let day = 1; day <= DAYS; day++) {
         nodes: server.nodes + 1,
       });
     }
-    // The month ends with a leader whose disk becomes slow, followed by an election.
+    // In the last two hours of the simulated month, the leader's disk becomes slower and slower. Then another server is
+    // elected.
     if (remainingMs < 2 * MS_PER_HOUR)
       Object.assign(servers.at(5), {
         fsyncMs: (2 * MS_PER_HOUR - remainingMs) / 25_000,
         latencyMs: (2 * MS_PER_HOUR - remainingMs) / 40_000,
       });
     if (remainingMs < MS_PER_HOUR / 2 && servers.leader === 5) servers.elect(2);
-    // Memory use depends only on the polling rate of the last day. That day is polled every 4 seconds, as when the
-    // Health view is open.
+    // Poll every 4 seconds during the last simulated day, as the app does while the Health view is open. Earlier days
+    // can be polled less often, because their polling rate does not affect the final memory use.
     const { evidence, events } = await read(remainingMs > MS_PER_DAY ? 2 * MS_PER_MINUTE : 4_000);
     await stored.add(evidence.sample, events);
   }

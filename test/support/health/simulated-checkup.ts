@@ -62,7 +62,8 @@ export async function simulateHealthCheck(servers: SimulatedHealthEnsemble, scen
   const clock: Clock = {
     monotonicMs: () => nowMs,
     wallMs: () => nowMs,
-    // Only the pause between the two samples elapses. Longer timers, which are timeouts, never fire.
+    // Short timers fire immediately, so the health check does not really pause between its two samples. Longer timers
+    // are timeouts, and never fire.
     after(delayMs, fn) {
       if (delayMs <= 1_000) {
         nowMs += delayMs;

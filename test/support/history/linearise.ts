@@ -3,10 +3,11 @@
  * between its call and its reply. A write with an unknown outcome may have taken effect at any time after its call, or
  * never.
  *
- * In general this check needs a search (Wing and Gong; Lowe). Here the versions determine the order, because every
- * successful write and read returns a version. The checker builds the order one operation at a time. It adds an
- * operation that changes nothing as early as possible. It adds a write with an unknown outcome only if no other write
- * can have created the next version.
+ * In general, this check must search through possible orders (Wing and Gong; Lowe). No search is needed here: every
+ * successful write and read returns a version, and the versions determine the order.
+ *
+ * The checker builds the order one operation at a time. An operation that changes nothing is placed as early as
+ * possible. A write with an unknown outcome is placed only if no other write can have created the next version.
  */
 
 export interface RegisterState {
@@ -68,7 +69,7 @@ class Linearizer {
   readonly #unknownWrites: UnknownWrite[] = [];
   /** The versions that successful writes created. */
   readonly #writtenVersions = new Set<number>();
-  /** The value of each version that a read returned. */
+  /** Maps each znode version that was read to the value that the read returned. */
   readonly #readValuesByVersion = new Map<number, string>();
   readonly #seenValues = new Set<string>();
   #state: RegisterState;
@@ -117,8 +118,8 @@ class Linearizer {
   }
 
   /**
-   * Appends one candidate to the linear order. Operations that change nothing are tried first, because their result may
-   * be impossible after a write.
+   * Appends the first possible candidate to the linear order, and returns false if there is none. Reads and failed
+   * writes are tried first, because a successful write could make their results impossible.
    */
   #placeCompleted(candidates: readonly RegisterOperation[]): boolean {
     const isWrite = ({ action }: RegisterOperation): boolean =>
@@ -135,10 +136,10 @@ class Linearizer {
   }
 
   /**
-   * Appends a write with an unknown outcome to the linear order, so that it creates the next version.
+   * Chooses a write with an unknown outcome to create the next version, and appends it to the linear order.
    *
-   * The first choice is the write whose value a client read at that version. The second is a conditional write, because
-   * it can succeed only at this version. The last is the earliest write.
+   * If a client read that version, the write with the value that it read is chosen. Otherwise a conditional write is
+   * preferred, because it can succeed only at this version. If there is none, the earliest write is chosen.
    */
   #placeUnknownWrite(deadlineMs: number): boolean {
     const version = this.#state.version + 1;

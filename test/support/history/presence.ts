@@ -1,6 +1,6 @@
 /**
- * Checks the ephemeral znodes that readers listed after a `sync`. An ephemeral znode must exist while its session is
- * alive, and must not reappear after it has been deleted.
+ * Checks the ephemeral znodes in child listings that clients read after a `sync`. An ephemeral znode must be listed
+ * while its session is alive, and must not reappear after it has been deleted.
  */
 
 export interface EphemeralNodeRecord {
@@ -21,7 +21,8 @@ export interface ChildListingRecord {
 }
 
 /**
- * Returns a message for each ephemeral znode that was missing too early or that reappeared.
+ * Returns an error message for each ephemeral znode that was missing while its session was alive, or that reappeared
+ * after its deletion.
  *
  * @param listings The child listings of one reader, in chronological order.
  */

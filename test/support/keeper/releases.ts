@@ -13,7 +13,7 @@ export interface KeeperRelease {
   readonly operations: ReadonlySet<number>;
   /** Whether `srvr` prints the zxid in hexadecimal. */
   readonly hexZxid: boolean;
-  /** Whether a world:anyone entry with limited permissions is stored. */
+  /** Whether this release stores an ACL entry that gives world:anyone only some of the permissions. */
   readonly storesRestrictedWorld: boolean;
 }
 

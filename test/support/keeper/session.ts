@@ -21,7 +21,7 @@ import {
 import type { KeeperRelease } from './releases.ts';
 import type { FakeKeeperStorage, KeeperTreeEvent } from './storage.ts';
 
-/** The combined fields of all request records. Each operation reads only its own fields. */
+/** The union of the fields of all request types. Each operation reads only the fields that its own request type has. */
 interface Request {
   readonly path: string;
   readonly data: Uint8Array | null;
@@ -161,7 +161,7 @@ export class FakeKeeperSession {
       case OpCode.auth:
         return this.#authenticate(request);
       case OpCode.addWatch:
-        // Before March 2026, Keeper sent the addWatch reply without a body.
+        // Reply without a body, as ClickHouse Keeper did for addWatch before March 2026.
         this.watches.add(`${request.mode === AddWatchMode.PERSISTENT ? 'persistent' : 'recursive'} ${path}`);
         return null;
       case OpCode.checkWatches:
@@ -197,7 +197,7 @@ export class FakeKeeperSession {
       };
       return this.#transact(() => [...operations.flatMap(runPart), MULTI_END]);
     } catch (error) {
-      // A missing permission fails the whole request, without results.
+      // NoAuth fails the whole multi request, so the reply has no results for the individual operations.
       if (!(error instanceof KeeperError) || error.code === 'NoAuth') throw error;
       const codes = operations.map((_, index) =>
         index < applied ? 0 : index === applied ? error.number : ErrorCode.RuntimeInconsistency,
@@ -210,7 +210,10 @@ export class FakeKeeperSession {
     }
   }
 
-  /** Runs a multiRead. The result of a failed operation keeps the operation's type and has no body. */
+  /**
+   * Runs a multiRead. If an operation fails, its result has a header with the operation's own opcode and the error
+   * code, and no body.
+   */
   #runMultiRead(operations: MultiOperations): FramePart[] {
     const results = operations.flatMap(({ type, request }) => {
       try {

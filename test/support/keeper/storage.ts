@@ -58,7 +58,10 @@ export class FakeKeeperStorage {
     this.#events = [];
   }
 
-  /** Applies all changes of `write` or none. A failed write also uses up a zxid. */
+  /**
+   * Runs `write` atomically, so that either all of its changes are applied or none. The zxid is incremented even if
+   * `write` fails.
+   */
   transact<T>(write: () => T): { readonly result: T; readonly events: readonly KeeperTreeEvent[] } {
     const before = new Map(this.znodes);
     this.zxid++;
@@ -165,7 +168,10 @@ export class FakeKeeperStorage {
     return stat;
   }
 
-  /** Returns the ACL entries that Keeper stores. It silently drops the others, and fails only if no entry is valid. */
+  /**
+   * Returns the ACL entries that ClickHouse Keeper would store. Keeper silently drops all other entries, and reports an
+   * error only if no entry is valid.
+   */
   #filterAcl(acl: readonly Acl[], { identities }: KeeperClientIdentity): Acl[] {
     const expanded = acl.flatMap((entry) =>
       entry.id.scheme === 'auth' ? identities.map((id) => ({ perms: entry.perms, id })) : [entry],

@@ -1,13 +1,15 @@
 /**
  * The expected result of each command in the manual, keyed by a prefix of the command. The longest matching prefix
- * applies. A command without an entry is never run, and fails the test. Before adding a command with a new host or
- * port, add a replacement for it to the manual's fixtures.
+ * applies. If a command has no entry, the test fails without running it.
+ *
+ * If you add a command with a new host or port, first add a test replacement for that host or port to the manual's
+ * fixtures.
  */
 
 export interface ManualCommandExpectation {
   /**
-   * A pattern that the combined output of the command and of `check` must match. It is omitted if the page itself shows
-   * the output.
+   * A pattern for the expected output. It is matched against the command's output together with the output of the
+   * `check` command. Omit it if the manual page shows the output.
    */
   readonly says?: RegExp;
   /** A command that runs first, to set up the state that the page assumes. */

@@ -1,7 +1,9 @@
 /**
- * Local replacements for the hosts, ports, files and points in time that the manual mentions. All servers are started
- * here, on the loopback interface. zk1 to zk3 map to one embedded server with the example tree. A second server
- * receives the commands that would disturb that tree.
+ * Provides local replacements for the hosts, ports, files and timestamps in the examples of the user manual. All
+ * servers are started by this module, on the loopback interface.
+ *
+ * The hosts zk1 to zk3 all map to one embedded server, which holds the example tree. Commands that would change that
+ * tree in unwanted ways go to a second server.
  */
 
 import { once } from 'node:events';

@@ -71,6 +71,6 @@ export function extractShellCommands({ language, text }: ManualCodeBlock): Docum
     .replace(/^- run: |(^| +)# .*/gm, '')
     .split('\n')
     .filter((line) => line !== '');
-  // Lines that share a variable must run in the same shell.
+  // If the block starts by setting a variable, keep its lines together, because they must run in the same shell.
   return (/^\w+=\$\(/.test(text) ? [lines.join('\n')] : lines).map((line) => ({ line, prints: [] }));
 }

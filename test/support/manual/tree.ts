@@ -48,7 +48,7 @@ const TREES_BY_CLIENT: readonly TreeFixture[] = [
 
 export interface ManualExampleTree {
   readonly clients: readonly ZooKeeper[];
-  /** The zxids from before and after the deletion of /catalogue and /app/old, in the form that a user types. */
+  /** The zxids before and after the deletion of /catalogue and /app/old, formatted as a user would type them. */
   readonly before: string;
   readonly after: string;
 }

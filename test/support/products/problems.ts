@@ -1,7 +1,8 @@
 import type { LensReport } from '../../../src/features/lenses/contract.ts';
 
 /**
- * Returns the sorted codes of a report's warnings and errors. A product that was not recognized counts as a problem.
+ * Returns the sorted codes of a lens report's warnings and errors. If the report is null because no product was
+ * recognized, returns `notRecognised`.
  */
 export function listLensProblemCodes(report: LensReport | null): string[] {
   if (report === null) return ['notRecognised'];

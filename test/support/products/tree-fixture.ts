@@ -1,6 +1,6 @@
 /**
- * Describes the znode trees of products as data. A lens can read such a tree in memory, or a test can create it on a
- * server.
+ * Test fixtures that describe the znode trees of products such as Kafka. A test can pass such a tree to the product's
+ * analyzer in memory, or create the tree on a server.
  */
 
 import { readFileSync } from 'node:fs';
@@ -15,7 +15,7 @@ export interface ZnodeFixture {
   readonly data: Uint8Array;
   readonly session?: bigint;
   readonly ageMs?: number;
-  /** The time since the last write. The default is the znode's age. */
+  /** The time since the znode's data was last written. Defaults to `ageMs`. */
   readonly unchangedMs?: number;
   readonly cversion?: number;
   readonly version?: number;
@@ -53,14 +53,15 @@ export interface ProductRecordingHeader<ToolOutput> {
   /** The product's name and version. */
   readonly product?: string;
   /**
-   * The lens to replay the recording with, and the sorted codes of the warnings and errors that the lens must report.
+   * The expected result of replaying the recording. `lens` is the id of the product analyzer to run. `findings` holds
+   * the sorted codes of the warnings and errors that it must report.
    */
   readonly expected?: { readonly lens: string; readonly root: string; readonly findings: readonly string[] };
 }
 
 /**
- * One znode of a recording, stored as one line. `value` has one character per byte. `session` numbers the owner from 1,
- * and is 0 for a persistent znode.
+ * One znode of a recording, stored as one line of the file. Each character of `value` represents one byte. `session`
+ * identifies the owner of an ephemeral znode with a number from 1 upward, and is 0 for a persistent znode.
  */
 export type RecordedZnode = [
   path: string,

@@ -166,8 +166,8 @@ const solr: TreeFixture = {
 };
 
 /**
- * Encodes a Protocol Buffers message with the fields 1, 2, …. It supports only short strings and numbers that take two
- * bytes.
+ * Encodes a Protocol Buffers message. The arguments become the fields 1, 2 and so on. Strings must be short, and
+ * numbers must have a two-byte varint encoding.
  */
 export const encodeProtobufMessage = (...fields: (string | number)[]): Uint8Array =>
   Uint8Array.from(

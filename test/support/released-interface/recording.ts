@@ -9,8 +9,8 @@ import { dirname, join } from 'node:path';
 const DIRECTORY = join(import.meta.dirname, '../../vectors/interface/30fd990d');
 
 /**
- * Returns the entries of the released interface that are missing from `entries`. test/vectors/README.md explains how to
- * record the interface.
+ * Checks backward compatibility. It compares `entries` with the recorded public interface of the released version, and
+ * returns the recorded entries that are now missing. test/vectors/README.md explains how to make the recording.
  */
 export function findMissingReleasedEntries(name: string, entries: readonly string[]): string[] {
   const file = join(DIRECTORY, `${name}.txt`);

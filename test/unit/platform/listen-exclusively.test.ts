@@ -57,7 +57,10 @@ async function occupyPort(host: string): Promise<number> {
   return port;
 }
 
-/** Lets a bind to an occupied port succeed. The listener really gets another port, but reports the requested one. */
+/**
+ * Mocks `listen` so that binding an occupied port succeeds. The listener actually binds another port, but reports the
+ * requested one.
+ */
 function allowOverlappingBinds(): void {
   vi.spyOn(Server.prototype, 'listen').mockImplementation(function (this: Server, options: ListenOptions) {
     const port = options.port === 0 ? (automaticPorts.shift() ?? 0) : (options.port ?? 0);

@@ -4,8 +4,8 @@ import { randomIntBelow, createSeededRandom } from '../../../src/core/base/rando
 import { SocketWriteBatcher } from '../../../src/platform/server/socket-write-batcher.ts';
 
 /**
- * Creates a fake connection that does not copy a buffer when it is written. Like the operating system, it reads the
- * bytes only when it processes the write.
+ * Creates a fake connection whose `write` keeps a reference to the buffer instead of copying it. Like the operating
+ * system, the fake reads the bytes only later, when it processes the write.
  */
 function createConnection(acceptsImmediately: () => boolean) {
   const arrived: Buffer[] = [];

@@ -1,6 +1,6 @@
 /**
- * Tests file renames on an emulated Windows. Windows rejects a rename while another program has the target file open.
- * It also does so if the source file is open without FILE_SHARE_DELETE.
+ * Tests file renames on an emulated Windows. Windows rejects a rename in two cases: another program has the target file
+ * open, or the source file is open without FILE_SHARE_DELETE.
  */
 
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,6 +1,7 @@
 /**
- * Defines and parses the options that configure how a command reaches an ensemble (TLS, SASL, Kerberos, SSH,
- * Kubernetes). An option applies to both ensembles of a command, or to one if it has the suffix -from or -to.
+ * Defines and parses the CLI options for connecting to an ensemble: TLS, SASL, Kerberos, SSH and Kubernetes. Some
+ * commands, such as copy, use two ensembles. An option then applies to both. With the suffix -from or -to, it applies
+ * only to the source or the target.
  */
 
 import { resolve } from 'node:path';
@@ -94,10 +95,10 @@ export const hasConnectionOption = (argv: readonly string[]): boolean =>
   argv.some((argument) => /^--connection(-from|-to)?(=|$)/.test(argument));
 
 /**
- * Parses the access options for one ensemble. An option for one side, such as `--ca-from`, overrides the shared option
- * `--ca`.
+ * Parses the connection options for one ensemble. An option for only the source or the target, such as `--ca-from`,
+ * overrides the shared option `--ca`.
  *
- * @returns null if no access option was given, which means plain TCP.
+ * @returns null if none of these options was given, which means plain TCP.
  * @throws InvalidArgumentError if the options are invalid or conflict.
  */
 export function parseAccessOptions(options: RawAccessOptions, suffix: AccessOptionSuffix): AccessArguments | null {
@@ -137,8 +138,8 @@ const toAbsolutePathOrNull = (value: string | true | undefined): string | null =
   typeof value === 'string' ? resolve(value) : null;
 
 /**
- * Whether any of the named options was given. Empty values are rejected, so that an unset variable in a script cannot
- * silently select the current Kubernetes cluster or another principal.
+ * Whether any of the named options was given. An empty value is rejected, because it may come from an unset variable in
+ * a script. The command would otherwise silently use the current Kubernetes cluster, or the wrong Kerberos principal.
  *
  * @throws InvalidArgumentError if a value is empty or contains a control character.
  */

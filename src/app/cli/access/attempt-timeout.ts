@@ -3,9 +3,9 @@
 import { getConnectTimeoutMs } from '../../../core/client/session-timing.ts';
 
 /**
- * Returns the time limit for one connection attempt. A paused server accepts connections but never replies. Without
- * this limit, it could use up all of `waitMs` before another server is tried. The limit is never longer than the
- * client's default.
+ * Returns the time limit for one connection attempt, which is never longer than the client's default. The limit is
+ * needed because a paused server accepts connections but never replies. Such a server could otherwise use up all of
+ * `waitMs` before the next server is tried.
  */
 export function computeAttemptTimeoutMs(servers: readonly unknown[], waitMs: number, sessionTimeoutMs: number): number {
   return getConnectTimeoutMs(

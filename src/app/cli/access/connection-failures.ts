@@ -3,7 +3,7 @@
 export interface ConnectionFailureTracker {
   /** Records that a connection has received its first data, and clears all recorded failures. */
   markResponding(): void;
-  /** Records that a connection that had received data is now closed. */
+  /** Records that a connection has closed after it had received data from the server. */
   markDisconnected(): void;
   /**
    * Records that a connection attempt has failed or has had no response yet.
@@ -30,7 +30,8 @@ export function createConnectionFailureTracker(): ConnectionFailureTracker {
     },
     markDisconnected: () => void respondingCount--,
     recordFailure(server, reason, includesAddress) {
-      // Ignore failures while a server is responding. They can come from a separate request such as `srvr`.
+      // While any server is responding, the ensemble is reachable, so do not record the failure. The failure may come
+      // from a separate connection, such as one for `srvr`.
       if (respondingCount === 0) reasons.set(server, { reason, named: includesAddress });
     },
     describe() {

@@ -41,8 +41,8 @@ export interface PasswordProvider {
 export const getPasswordVariableName = (name: AccessSecretName): string => PASSWORD_VARIABLES[name];
 
 /**
- * A password that is required but was not provided. `name` is null for an addAuth password, which comes from
- * ZOOSCOPE_AUTH.
+ * A password that is required but was not provided. `name` is null if the password is for addAuth credentials. The user
+ * supplies those in the environment variable ZOOSCOPE_AUTH.
  */
 export interface MissingPassword {
   readonly name: AccessSecretName | null;
@@ -72,8 +72,9 @@ export function createMissingPasswordsError(missing: readonly MissingPassword[])
 }
 
 /**
- * Returns a function that gives the password provider for each ensemble of a command. Variables that end in `_FROM` or
- * `_TO` override the shared ones. A password that both ensembles need is read or prompted for only once.
+ * Creates the password providers for the source and the target ensemble of a command. An environment variable that ends
+ * in `_FROM` or `_TO` applies to only one ensemble, and overrides the variable without that suffix. If both ensembles
+ * need the same password, it is read or prompted for only once.
  */
 export function createPasswordProviders(
   env: EnvironmentVariables,

@@ -20,7 +20,7 @@ export interface ProductionCheckTarget {
 }
 
 export interface ProductionCheckResult {
-  /** Whether another saved connection marks these servers as production. */
+  /** Whether a saved connection other than the one in use has the same servers and is marked as production. */
   readonly isProduction: boolean;
   /** Prints the warning, if there is one, on the first call only. */
   readonly warn: () => void;

@@ -1,6 +1,7 @@
 /**
- * Resolves the access settings and passwords for one ensemble of a command, from options or from a saved connection.
- * Nothing is saved. The result includes the saved connection, so that callers can refuse writes if it is read-only.
+ * Determines the connection settings and passwords for one ensemble that a CLI command uses. They come from
+ * command-line options or from a saved connection, and are never saved here. The result includes the saved connection,
+ * so that callers can refuse writes if it is read-only.
  */
 
 import { decodeUtf8 } from '../../../core/base/utf8.ts';
@@ -40,8 +41,8 @@ export interface ResolveAccessDeps {
   readonly secrets: SecretStore;
   readonly passwords: PasswordProvider;
   /**
-   * Whether the command line provides addAuth credentials for this ensemble. If it does, a saved credential without a
-   * stored password is skipped.
+   * Whether the command line provides addAuth credentials for this ensemble. If so, any credential of the saved
+   * connection whose password is not stored is skipped.
    */
   readonly hasAuth: boolean;
 }
@@ -182,16 +183,16 @@ function toMissingPassword({ kind, scheme, user }: RequiredSecret, { name }: Con
 const describeSaslPassword = (user: string): string => `the password of the SASL user ${user}`;
 
 /**
- * Throws one error that lists all missing passwords, if there are several. Without a terminal, the user would otherwise
- * discover them one run at a time. A single missing password is reported later, when it is needed.
+ * If several passwords are missing, throws one error that lists them all. Without a terminal to prompt on, each run
+ * would otherwise report only one of them. If just one is missing, it is reported later, when it is needed.
  */
 function rejectIfSeveralMissing(missingPasswords: readonly MissingPassword[]): void {
   if (missingPasswords.length > 1) throw createMissingPasswordsError(missingPasswords);
 }
 
 /**
- * Lists the TLS files that need a password that is neither saved nor set in the environment. Each file is listed once.
- * Other problems with a file are reported when the file is used.
+ * Lists each TLS file that needs a password which is neither saved nor set in the environment. No file is listed twice.
+ * Other problems with a file are ignored here, and are reported when the file is used.
  */
 async function findMissingFilePasswords(
   { tls }: AccessSettings,
@@ -254,7 +255,7 @@ async function completeSecrets(
   for (const _file of files) {
     const lockedError = await findLockedTlsFile(new TlsCredentialsLoader(tls, secrets));
     if (lockedError === null) break;
-    // A password that was provided but is wrong is reported as an error, without a prompt.
+    // If a password was provided but is wrong, report an error instead of prompting for another one.
     if (secrets[lockedError.file] !== undefined)
       throw new UsageError(
         'TlsFilePassword',

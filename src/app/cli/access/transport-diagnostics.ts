@@ -17,7 +17,8 @@ import { watchForPermanentFailures, requiresUserAction } from '../../service/con
 import { createConnectionFailureTracker, type ConnectionFailureTracker } from './connection-failures.ts';
 
 /**
- * A server that has sent nothing after this time is reported as unresponsive. Only an overloaded server takes longer.
+ * A server that has sent nothing within this time is reported as unresponsive. A healthy server replies sooner, unless
+ * it is overloaded.
  */
 const NO_RESPONSE_AFTER_MS = 1_000;
 
@@ -39,8 +40,8 @@ const ADVICE_BY_FAILURE_CODE: Readonly<Partial<Record<FailureCode, string>>> = {
 };
 
 /**
- * Describes a failure that retrying cannot fix. If the user passed options instead of a saved connection, the text also
- * names the option that helps. Returns null for a transient failure.
+ * Describes a failure that retrying cannot fix. Returns null for a transient failure. If the connection settings came
+ * from command-line options, the text also names the option that can fix the failure.
  */
 function describePermanentFailure(
   failure: ConnectAttemptFailure,
@@ -55,7 +56,7 @@ function describePermanentFailure(
 
 /** Reports why the connection attempts to an ensemble fail, mainly before any of its servers has responded. */
 export interface TransportDiagnostics {
-  /** The observing transport. Use it instead of the original transport. */
+  /** A wrapper around the original transport that records connection failures. Connect through this wrapper. */
   readonly transport: Transport;
   /**
    * Resolves with a description once every server has failed because of a wrong setting, or with null once a server
@@ -142,7 +143,8 @@ function connectAndTrack(
     ...events,
     onStep(step) {
       if (step.layer === 'tunnel') {
-        // Do not run the timer while the user may be answering a prompt.
+        // Restart the timer at each tunnel step. Leave the timer stopped if the step may wait for the user to answer a
+        // prompt.
         cancelTimer();
         cancelTimer = step.waits === true ? () => undefined : startTimer();
       }

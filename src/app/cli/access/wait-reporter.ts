@@ -1,4 +1,7 @@
-/** Prints status messages while a command that has no progress line waits for an ensemble. */
+/**
+ * Prints status messages while a CLI command waits for an ensemble. It is used by the commands that show no progress
+ * line.
+ */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
@@ -6,8 +9,8 @@ import { formatElapsedTime } from '../text-format.ts';
 
 const POLL_INTERVAL_MS = 1_000;
 /**
- * The number of polls without a server reply after which a "waiting" message is printed. The message repeats at the
- * same interval. A server that is only busy replies sooner.
+ * A "waiting" message is printed each time this many polls pass without a reply from the server. A server that is
+ * merely busy replies sooner.
  */
 const SILENT_POLLS_PER_REPORT = 10;
 

@@ -5,7 +5,8 @@ import type { Command } from 'commander';
 export interface ImportConnectionsTask {
   readonly verb: 'import';
   /**
-   * The file to import, or `-` for standard input. Null imports the files that other tools keep in the home directory.
+   * The file to import, or `-` for standard input. If null, the connection files that other ZooKeeper tools keep in the
+   * home directory are imported.
    */
   readonly file: string | null;
   readonly dryRun: boolean;

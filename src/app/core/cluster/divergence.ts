@@ -18,13 +18,14 @@ export type NodeCountComparison =
 
 /** Groups the servers by zxid. Servers in one group should have the same znode count. */
 function groupByZxid(servers: readonly ServerNodeCount[]): ServerNodeCount[][] {
-  // Two leaders may belong to different ensembles.
+  // If there are two leaders, the servers may belong to different ensembles, so their counts cannot be compared.
   if (servers.filter(({ role }) => role === 'leader').length > 1) return [];
   const groups = new Map<string, ServerNodeCount[]>();
   for (const status of servers) {
     const { product, role, zxid, nodeCount, version } = status;
     if (product === 'keeper' || role === null || role === 'standalone' || zxid === null || nodeCount === null) continue;
-    // 3.4 has no /zookeeper/config, so it counts one znode fewer during a rolling upgrade.
+    // Group 3.4 servers separately. They have no /zookeeper/config, so during a rolling upgrade they count one znode
+    // fewer than the other servers.
     const key = `${zxid} ${version?.startsWith('3.4.')}`;
     groups.set(key, [...(groups.get(key) ?? []), status]);
   }
@@ -40,9 +41,9 @@ function formatDifferences(group: readonly ServerNodeCount[]): string {
 }
 
 /**
- * Compares the znode counts of servers at the same zxid. `srvr` does not read the zxid and the count atomically, so a
- * difference is reported only if two consecutive polls show it. The difference is `confirmed` if nothing was written
- * between the polls.
+ * Compares the znode counts of servers that report the same zxid. `srvr` does not read the zxid and the count
+ * atomically, so one poll can show a false difference. A difference is therefore reported only if two consecutive polls
+ * show it. It is `confirmed` if the zxid is the same in both polls.
  */
 export function compareNodeCounts(
   now: readonly ServerNodeCount[],

@@ -35,7 +35,8 @@ export function deriveEnsembleStatus(poll: EnsemblePollResult): EnsembleStatus {
   const serving = poll.servers.filter(({ answer }) => answer === 'serves');
   return {
     health,
-    // A server that its leader counts as in sync is not down, even if it refuses our connections.
+    // A server may refuse this client's connections while the leader reports it as synchronized. Such a server is
+    // unreachable, but not down.
     states: new Map(
       poll.servers.map(({ server, answer }) => [
         server,

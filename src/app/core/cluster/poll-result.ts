@@ -1,4 +1,7 @@
-/** Converts a cluster status, or the state of a local ensemble, to the input for assessing an ensemble's health. */
+/**
+ * Builds the `EnsemblePollResult` from which an ensemble's health is assessed. The input is either a polled cluster
+ * status or the process states of a local ensemble.
+ */
 
 import type { ClusterStatus, ServerStatus } from '../../contract/cluster.ts';
 import type {
@@ -27,10 +30,10 @@ export interface LocalEnsembleInfo {
 }
 
 /**
- * Converts the result of one poll.
+ * Converts a polled cluster status to an `EnsemblePollResult`.
  *
- * @param localEnsemble The ensemble, if this app runs it. The app knows that a server has exited before the next poll
- *   shows it.
+ * @param localEnsemble The ensemble's process states, if this app runs the ensemble. They override the poll, because
+ *   they show a server's exit sooner.
  */
 export function toEnsemblePollResult(
   { servers, members, takesWrites }: ClusterStatus,
@@ -40,8 +43,8 @@ export function toEnsemblePollResult(
     const server = localEnsemble?.servers.find((each) => getLocalAddress(each) === address);
     return server === undefined || server.state === 'running' ? null : classifyLocalServer(server);
   };
-  // Detect servers that reject `srvr` by closing the connection. The server that holds our session is known to be up,
-  // so if it closes the connection, that is a rejection.
+  // Some servers reject `srvr` by closing the connection. Use the server that holds our session to detect this. That
+  // server is known to be up, so a closed `srvr` connection from it can only be a rejection.
   const rejectsByClosing = servers.some(({ current, silence }) => current && silence === 'closed');
   return {
     servers: servers.map((status): ServerProbeResult => {
@@ -51,8 +54,8 @@ export function toEnsemblePollResult(
       if (localOutcome !== null)
         return { server: status.server, answer: localOutcome, role: null, isObserver, inSync: null };
       const { syncedFollowers, role } = status;
-      // Ignore the leader's count of synced followers for a local ensemble. The count still includes a follower that
-      // was just paused.
+      // For a local ensemble, ignore the leader's count of synced followers. The user can pause a local follower, and
+      // the leader keeps counting that follower for a while.
       const hasReliableCount = role === 'leader' && syncedFollowers !== null && localEnsemble === undefined;
       return {
         server: status.server,
@@ -70,8 +73,8 @@ export function toEnsemblePollResult(
 }
 
 /**
- * Converts the process states of a local ensemble to a poll result, for use when no connection polls it. Returns null
- * if none of its servers is running.
+ * Builds a poll result from the process states of a local ensemble. It is used when no open connection is polling the
+ * ensemble. Returns null if none of the servers is running.
  */
 export function toLocalEnsemblePollResult({ servers }: LocalEnsembleInfo): EnsemblePollResult | null {
   if (!servers.some(({ state }) => state === 'running' || state === 'paused')) return null;
@@ -113,8 +116,8 @@ function classifyServerStatus(
     case 'up':
       return 'serves';
     case 'down':
-      // Only a refused connection shows that nothing is listening. Connections to a paused server time out once its
-      // backlog is full.
+      // Only a refused connection proves that no server is listening. A timeout can also mean that the server is paused
+      // and its listen backlog is full.
       return /refused/i.test(failure?.message ?? '') ? 'refuses' : 'unreachable';
     case 'silent':
       if (failure?.code === 'NotServing') return 'leaderless';

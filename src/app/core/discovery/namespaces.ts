@@ -7,7 +7,10 @@ import { HBASE_ROOT_NAMES, KAFKA_ROOT_NAMES, PRODUCT_MARKER_PATHS, WELL_KNOWN_NO
 
 /** The maximum number of top-level znodes that are searched. */
 const MAX_NAMESPACES = 12;
-/** A znode with more children than this is not treated as an application's namespace, and is not listed. */
+/**
+ * A top-level znode with more children than this limit does not count as an application's namespace. Its children are
+ * not searched.
+ */
 export const MAX_NAMESPACE_CHILDREN = 2_000;
 const WELL_KNOWN_NAMES: readonly string[] = Object.values(WELL_KNOWN_NODE_NAMES).flat();
 /**

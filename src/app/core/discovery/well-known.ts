@@ -22,8 +22,8 @@ export const KAFKA_ROOT_NAMES = ['kafka'] as const;
 export const HBASE_ROOT_NAMES = ['hbase', 'hbase-unsecure', 'hbase-secure'] as const;
 
 /**
- * The products that Zooscope detects but has no dedicated view for. Each is listed with a top-level znode that it
- * creates by default.
+ * The products that Zooscope detects, although it has no dedicated view for them. `path` is a top-level znode that the
+ * product creates by default.
  */
 export const PRODUCT_MARKER_PATHS: readonly { readonly product: string; readonly path: string }[] = [
   { product: 'Hive', path: '/hiveserver2' },

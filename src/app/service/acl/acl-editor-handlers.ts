@@ -46,7 +46,7 @@ async function scanSubtree(
     return await groupZnodesByAcl(path, batches, onProgress, { excludePaths });
   } finally {
     progress.stop();
-    // Cancel before closing, so that reads still in flight do not open another session.
+    // Cancel the scan before closing its session. Otherwise, reads that are still in flight would open a new session.
     scan.cancel();
     await endpoint.close();
   }

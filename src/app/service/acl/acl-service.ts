@@ -53,8 +53,8 @@ async function toAclValue(
     stat,
     rights,
     identities: identities.reported?.map(({ scheme, id }) => `${scheme}:${id}`) ?? null,
-    // The server does not mask ids for a session with ADMIN permission, so an id that looks masked is real in that
-    // case.
+    // The server hides digest hashes only from sessions without ADMIN permission. With ADMIN, an id that looks hidden
+    // is the real id.
     masked: rights.admin !== true && hasMaskedDigest(acl),
     read: toReadOrigin(reply),
   };
@@ -78,8 +78,8 @@ async function writeAcl(
   }
   const { client } = connection;
   try {
-    // Znodes that the server itself created have aversion -1. The server treats -1 in a request as "any version", so
-    // check the aversion here instead.
+    // A znode that the server itself created has aversion -1. In a setACL request, -1 means "any version", so the
+    // server would not detect a conflict. Compare the aversion here instead.
     if (aversion === -1 && (await client.getACL(path, { signal })).stat.aversion !== -1) {
       return { kind: 'conflict', current: await readAclWithRights(deps, connection, path, signal) };
     }

@@ -1,6 +1,6 @@
 /**
- * Determines the identities of a session. Digest ids are computed from its credentials, and the others come from whoAmI
- * if the server supports it.
+ * Determines the ACL identities of a session. Digest identities are computed from the session's credentials. All other
+ * identities are requested with whoAmI, if the server supports that operation.
  */
 
 import type { Id } from '../../../core/model/acl.ts';

@@ -14,7 +14,10 @@ import { toAbsolutePath } from '../../../core/transfer/relative-path.ts';
 import { isSkippedEntry, type NodeStreamEntry } from '../../../core/transfer/source.ts';
 
 export const MAX_PATHS_PER_ACL_GROUP = 200;
-/** After this many paths in total, each further group lists only its first path. */
+/**
+ * The limit on the paths that all ACL groups list together. After the limit is reached, each further group lists only
+ * its first path.
+ */
 const MAX_TOTAL_PATHS = 20_000;
 
 export interface AclScanLimits {
@@ -30,7 +33,8 @@ export interface AclScanOptions {
 const DEFAULT_LIMITS: AclScanLimits = { nodes: MAX_ACL_SCAN_NODES, groups: MAX_ACL_SCAN_GROUPS };
 
 /**
- * Classifies each znode as the `setAcl` job does, so that the preview and the job skip the same znodes.
+ * Groups the znodes of a subtree by ACL, for the preview of an ACL change. It uses the same rules as the `setAcl` job,
+ * so that the preview and the job skip the same znodes.
  *
  * @param batches The entries of the subtree at `root`, with their ACLs.
  * @throws KeeperError NoNode if the root does not exist.
@@ -56,7 +60,10 @@ export async function groupZnodesByAcl(
     return { scanned, groups: [...groups.values()], masked, unreadable, excluded, exceeded };
   };
 
-  /** Returns null if the entry needs a new group and the limit is reached. */
+  /**
+   * Returns the group for a znode's ACL, and creates the group if needed. Returns null if that would exceed the maximum
+   * number of groups.
+   */
   function findGroup(entry: NodeStreamEntry): PathSample | null {
     if (isSkippedEntry(entry)) return unreadable;
     if (entry.acl === null || entry.aclMasked) return masked;

@@ -28,7 +28,10 @@ interface SetAclResult {
   readonly reply: ReplyInfo;
 }
 
-/** The state of a znode. `acl` is null if the session may not read it. */
+/**
+ * The stat and ACL of a znode, as read after a lost reply. `acl` is null if the session lacks permission to read the
+ * ACL.
+ */
 interface ObservedAcl extends SetAclResult {
   readonly acl: readonly Acl[] | null;
 }
@@ -75,7 +78,10 @@ async function readAclOrStat(client: ZooKeeper, path: string, signal: CancelSign
   }
 }
 
-/** Whether the observed ACL is what the request produces. Returns null if that cannot be determined. */
+/**
+ * Returns whether the ACL that was read back is the one that the setACL request would have produced. Returns null if
+ * this cannot be determined.
+ */
 function matchesRequest(observed: readonly Acl[] | null, { acl, identities }: SetAclRequest): boolean | null {
   const expected = resolveAuthEntries(acl, identities);
   if (expected.some(({ id }) => id.scheme === 'auth')) return null;
@@ -88,7 +94,8 @@ function matchesRequest(observed: readonly Acl[] | null, { acl, identities }: Se
     toCanonicalAclKey(observed) === toCanonicalAclKey(hasMaskedDigest(observed) ? expected.map(maskDigest) : expected)
   )
     return true;
-  // A server with another digest algorithm expands `auth` to the same users with different hashes.
+  // The server replaces an `auth` entry with the session's digest ids. If it uses another digest algorithm than we
+  // assumed, only the hashes differ from the expected ACL. The outcome is then unknown.
   const differsOnlyInHashes =
     toCanonicalAclKey(observed.map(maskDigest)) === toCanonicalAclKey(expected.map(maskDigest));
   return differsOnlyInHashes && acl.some(({ id }) => id.scheme === 'auth') ? null : false;

@@ -34,7 +34,10 @@ export interface ClusterPollState {
   /** The id that each server reported in `conf`, or null if its reply had none. */
   readonly serverIds: Map<string, bigint | null>;
   isKeeper: boolean;
-  /** The connect string for which `members` was read. If it changes, the cached members belong to another ensemble. */
+  /**
+   * The connect string that was in use when `members` was read. If the connect string changes, `members` must be
+   * discarded, because it may describe another ensemble.
+   */
   connectString: string | null;
   /** The server statuses from the last poll. */
   servers: readonly ServerStatus[];
@@ -121,8 +124,8 @@ export async function pollAllServers(
 }
 
 /**
- * Finds out which ensemble member each server is, if its address matches no member. The server's ID is read with
- * `conf`, once and again after each restart.
+ * Matches servers to ensemble members if their addresses do not appear in the ensemble's configuration. Each such
+ * server is asked for its ID with `conf`. The ID is cached until the server restarts.
  */
 async function identifyServers(
   askServer: ServerCommandSender,
@@ -149,8 +152,8 @@ async function identifyServers(
 }
 
 /**
- * Whether some voting members were not reached in this poll. They may still be up, which the leader's follower count
- * can show.
+ * Returns whether this poll failed to reach some voting members. Such members may still be running. The leader's
+ * follower count shows whether they are.
  */
 function mayHaveUnseenMembers(servers: readonly ServerStatus[], members: ClusterStatus['members']): boolean {
   return (
@@ -176,8 +179,8 @@ export function updateAvailabilitySummary(
 }
 
 /**
- * Updates the members from the ensemble configuration. This sends no request, because the connection already watches
- * the configuration. The members are retained if the session is lost.
+ * Updates the list of ensemble members from the ensemble's configuration. No request is sent, because the connection
+ * already watches the configuration. If the session is lost, the previous list is kept.
  */
 async function readMembers(connection: ClusterPollTarget, pollState: ClusterPollState, clock: Clock): Promise<void> {
   const config = await withTimeout(

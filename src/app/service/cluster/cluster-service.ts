@@ -1,7 +1,7 @@
 /**
- * Polls the status of every server in a connection's connect string. Only one poll runs at a time, and polling repeats
- * only while the UI is subscribed or the connection is monitored. No session is needed, so polling continues while the
- * session is lost.
+ * Polls the status of every server in a connection's connect string. Only one poll runs at a time. Polling repeats only
+ * while the UI or the health monitor is subscribed. A poll needs no ZooKeeper session, so polling continues after a
+ * session loss.
  */
 
 import type { CancelTimer } from '../../../core/base/clock.ts';
@@ -27,7 +27,10 @@ import { findMemberAddresses } from './member-addresses.ts';
 const REPOLL_DELAY_MS = 50;
 /** The poll interval for subscribers that only need to know which servers are up. */
 const SLOW_POLL_INTERVAL_MS = 12_000;
-/** The delay after a poll that found a change. A leader needs a moment to notice that it has lost its quorum. */
+/**
+ * After a poll has found a change, the next poll follows after this short delay. More changes are likely, because a
+ * leader needs a moment to notice that it has lost its quorum.
+ */
 const FOLLOW_UP_POLL_MS = 2_000;
 
 type PollRate = 'often' | 'seldom';
@@ -38,8 +41,8 @@ interface Subscription {
 }
 
 /**
- * Receives the metrics of a connection. It reuses the polls that are made for the UI. Extra polls are made only if
- * those are too infrequent.
+ * Receives the server metrics of a connection. The metrics come from the polls that the UI already requests. The
+ * service polls more often only if this consumer needs a shorter interval.
  */
 export interface ClusterMetricsConsumer {
   /** Returns the longest acceptable interval between two sets of metrics, in milliseconds. */
@@ -59,7 +62,10 @@ interface PolledConnection extends ClusterPollState {
   needsRepoll: boolean;
   /** Whether the last poll found a change in reachability or roles. */
   hasChanged: boolean;
-  /** The last reported session state and server, used to detect a change. */
+  /**
+   * The session's last reported state and the server it was connected to, combined in one string. A different string
+   * means that the session has changed.
+   */
   session: string | null;
 }
 
@@ -68,14 +74,14 @@ export interface ClusterService {
   /**
    * Subscribes a caller to status updates, or unsubscribes it.
    *
-   * @param seldom Whether the caller only needs to know which servers are up, at a slower rate.
+   * @param seldom If true, slow polling is enough, because the caller only needs to know which servers are up.
    */
   watch(connectionId: string, on: boolean, seldom: boolean, caller: Caller): void;
   /** Sends the connection's metrics to a consumer until the connection is closed. */
   monitor(connectionId: string, consumer: ClusterMetricsConsumer): void;
   /**
-   * Polls the servers of a profile's connections immediately, if they have subscribers. Call this when a server is
-   * known to have changed.
+   * Immediately polls the servers of every open connection that uses this saved profile and has subscribers. Call this
+   * method after a server has changed, for example after it was stopped.
    */
   pollNow(profileId: string): void;
   /**
@@ -204,8 +210,8 @@ class ClusterPoller implements ClusterService {
   }
 
   /**
-   * Joins the running poll or starts a new one. If metrics are required and the running poll does not read them, a new
-   * poll starts after it ends.
+   * Returns the result of the running poll, or starts a new poll. If the caller needs metrics and the running poll does
+   * not read them, a new poll starts when the running one has ended.
    */
   #joinOrStartPoll(connection: OpenConnection, withMetrics: boolean): Promise<ClusterStatus> {
     const entry = this.#getOrCreateEntry(connection.id);
@@ -224,7 +230,8 @@ class ClusterPoller implements ClusterService {
       );
       entry.hasChanged = updateAvailabilitySummary(entry, status);
       if (withMetrics) entry.lastMetricsAtMs = clock.monotonicMs();
-      // Reschedule afterwards, because the result may shorten the consumer's interval.
+      // Schedule the next poll again after the consumer has processed this result, because the consumer may then want a
+      // shorter interval.
       if (withMetrics)
         void entry.reader
           ?.onStatus(status)
@@ -312,7 +319,7 @@ function getPollDelayMs(entry: PolledConnection, pollMs: number): number {
 const hasSubscribers = ({ callers, reader: consumer }: PolledConnection): boolean =>
   callers.size > 0 || consumer !== null;
 
-/** Returns the time until the consumer needs new metrics. */
+/** Returns the time in milliseconds until the connection's `ClusterMetricsConsumer` needs new metrics. */
 function getConsumerDelayMs(
   { reader: consumer, hasChanged, lastMetricsAtMs }: PolledConnection,
   nowMs: number,

@@ -1,13 +1,16 @@
 /**
- * Computes each server's replication lag and recent latency by comparing two consecutive polls. One poll cannot give
- * the lag, because servers reply at different times. It cannot give the recent latency, because servers report an
- * average over their whole uptime.
+ * Computes each server's replication lag and recent latency by comparing two consecutive polls. A single poll is not
+ * enough for the lag, because the servers reply at different times. A single poll is not enough for the recent latency
+ * either, because a server reports only the average over its whole uptime.
  */
 
 import type { ServerStatus } from '../../contract/cluster.ts';
 import { getZxidEpoch } from '../../../core/model/zxid.ts';
 
-/** The minimum number of requests for a meaningful average. The poll's own requests are included in the count. */
+/**
+ * The minimum number of requests between two polls that is needed to compute a meaningful average latency. The count
+ * includes the requests that the polls themselves send.
+ */
 const MIN_REQUESTS = 10;
 /** The largest acceptable error in the recent latency. The error arises because the server rounds its average. */
 const MAX_ROUNDING_ERROR_MS = 5;
@@ -25,7 +28,8 @@ export function addLagAndRecentLatency(
 ): ServerStatus[] {
   const last = new Map(previous.map((status) => [status.server, status]));
   const referenceZxid = getReferenceZxid(current, previous);
-  // A follower's lag is unknown if no other server reported a zxid. Compared only with itself, it would always be 0.
+  // A follower's lag can be computed only if another server also reported a zxid. Otherwise the follower would be
+  // compared with itself, and its lag would always be 0.
   const hasPeer = ({ server, role }: ServerStatus): boolean =>
     role === 'leader' ||
     role === 'standalone' ||
@@ -38,7 +42,8 @@ export function addLagAndRecentLatency(
 }
 
 /**
- * Whether a server may have restarted since the previous poll. If so, it may now allow commands that it refused before.
+ * Returns whether a server may have restarted since the previous poll. A restarted server may have a new configuration,
+ * so it may now allow four-letter commands that it refused before.
  */
 export function mayHaveRestarted(
   { server, reach, received }: ServerStatus,
@@ -49,8 +54,9 @@ export function mayHaveRestarted(
 }
 
 /**
- * Returns the zxid that all servers should have reached, which is the highest zxid of the previous poll. For the first
- * poll or a new epoch, returns the highest zxid of the current poll.
+ * Returns the zxid against which each server's lag is measured. Normally this is the highest zxid of the previous poll,
+ * which all servers should have reached by now. For the first poll, or after an epoch change, it is the highest zxid of
+ * the current poll.
  */
 function getReferenceZxid(current: readonly ServerStatus[], previous: readonly ServerStatus[]): bigint | null {
   const highest = findHighestZxid(current);
@@ -64,8 +70,8 @@ const findHighestZxid = (servers: readonly ServerStatus[]): bigint | null =>
   servers.reduce<bigint | null>((max, { zxid }) => (zxid !== null && (max === null || zxid > max) ? zxid : max), null);
 
 /**
- * Returns the number of transactions that a server is behind, or null if the epochs differ. A leader never lags: a
- * higher zxid on another server only means that it replied later.
+ * Returns the number of transactions by which a server is behind `referenceZxid`, or null if their epochs differ. The
+ * leader's lag is always 0. If another server reports a higher zxid than the leader, that server merely replied later.
  */
 function computeLag({ zxid, role }: ServerStatus, referenceZxid: bigint | null): number | null {
   if (zxid === null || referenceZxid === null || getZxidEpoch(zxid) !== getZxidEpoch(referenceZxid)) return null;

@@ -1,6 +1,6 @@
 /**
- * Finds addresses for members whose host names cannot be resolved on this machine, by asking the connection's servers
- * for their ids.
+ * Finds addresses for ensemble members whose host names cannot be resolved on this machine. It asks each server in the
+ * connect string for its server id, and matches the ids with the members in the ensemble's configuration.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -20,10 +20,10 @@ import { SERVER_QUERY_TIMEOUT_MS } from './server-status.ts';
 const MAX_CONCURRENT_SERVERS = 16;
 
 /**
- * Finds the address of each member whose host name cannot be resolved. Each server is asked for its ID with `conf`. If
- * no server reports an ID, members are matched by their client port, provided that it is unique.
+ * Finds the address of each member whose host name cannot be resolved. The function asks each server for its ID with
+ * `conf`. If no server reports an ID, it matches members to servers by client port, but only for ports that are unique.
  *
- * @returns One entry for each name. `address` is empty if the member could not be identified.
+ * @returns One entry for each unresolved name. `address` is empty if the member could not be identified.
  */
 export async function findMemberAddresses(
   connection: OpenConnection,

@@ -87,8 +87,9 @@ function servesClientsAt({ hosts }: Pick<EnsembleMember, 'hosts'>, client: HostP
 }
 
 /**
- * Whether a member is the server at the given address. Members and clients may use different names for a host, such as
- * an alias or an IP address. The port alone is therefore enough for a match if only one member and one server use it.
+ * Returns whether a member in the ensemble's configuration is the server that the client reaches at this address. The
+ * configuration and the connect string may name a host differently, for example by alias or by IP address. So a
+ * matching port is enough if only one member and one server use that port.
  */
 function isMemberAtAddress(
   member: EnsembleMember,

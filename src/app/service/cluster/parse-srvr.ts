@@ -39,7 +39,7 @@ export function parseSrvr(text: string): SrvrReport | null {
   const isKeeper = name === 'ClickHouse Keeper';
   const mode = /^Mode: (\S+)/m.exec(text)?.[1];
   const zxid = /^Zxid: (\S+)/m.exec(text)?.[1];
-  // Old Keeper releases print `Sent : 2`.
+  // Allow a space before the colon, because old ClickHouse Keeper releases print `Sent : 2`.
   const count = (label: string): number | null =>
     parseReportNumber(new RegExp(`^${label} ?: (\\d+)`, 'm').exec(text)?.[1]);
   return {

@@ -1,6 +1,7 @@
 /**
- * Matches servers with members by the id that `conf` reports. This works where addresses do not: for members whose
- * `server.` lines have no client port, and for servers behind aliases or forwarded ports.
+ * Matches servers to ensemble members by the server id that `conf` reports. This works in two cases in which matching
+ * by address fails: if the `server.N` lines have no client port, and if servers are reached through aliases or
+ * forwarded ports.
  */
 
 import type { ClusterMember } from '../../contract/cluster.ts';
@@ -12,15 +13,18 @@ export function parseServerId(conf: string): bigint | null {
 }
 
 /**
- * Whether a server must be asked for its ID. That is the case if it matches no member yet and some member is still
- * unmatched. A standalone server is never asked.
+ * Whether a server must be queried for its ID. That is needed if the server is not yet matched to an ensemble member,
+ * and some member has no server yet. A standalone server is never queried.
  */
 export function needsServerId(members: readonly ClusterMember[], server: string, role: string | null): boolean {
   if (role === null || role === 'standalone') return false;
   return members.some((member) => member.server === null) && members.every((member) => member.server !== server);
 }
 
-/** Assigns a server to each unmatched member by its server ID. An ID that several servers report is ignored. */
+/**
+ * For each ensemble member that has no known server address, finds the server that reports the member's ID. If several
+ * servers report the same ID, that member stays unmatched.
+ */
 export function matchByServerId(
   members: readonly ClusterMember[],
   ids: ReadonlyMap<string, bigint | null>,

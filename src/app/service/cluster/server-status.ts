@@ -37,7 +37,8 @@ export interface ServerQueryDeps {
   readonly clock: Clock;
   readonly askServer: ServerCommandSender;
   /**
-   * The commands that this server has refused, so that optional ones are not sent again. The query updates this set.
+   * The four-letter commands that this server has refused. An optional command in this set is not sent again.
+   * `queryServerStatus` updates the set.
    */
   readonly refused: Set<string>;
   readonly current: boolean;
@@ -96,9 +97,10 @@ async function queryZooKeeperDetails(
 }
 
 /**
- * Queries the details of a ClickHouse Keeper server, whose zxid has no epoch. Keeper's `synced_followers` is ignored.
- * It still counts a dead follower until that follower is `stale_log_gap` entries behind
- * (KeeperServer::getSyncedFollowerCount).
+ * Queries the details of a ClickHouse Keeper server. Keeper's zxid has no epoch.
+ *
+ * The `synced_followers` metric is ignored, because Keeper counts a dead follower as synced until that follower is
+ * `stale_log_gap` entries behind (KeeperServer::getSyncedFollowerCount).
  */
 async function queryKeeperDetails(
   server: ServerAddress,
@@ -110,7 +112,7 @@ async function queryKeeperDetails(
     const text = await sendCommand(server, command, deps).catch((error: unknown) =>
       ignoreZooErrorUnlessCancelled(error),
     );
-    // Keeper closes the connection without a reply if a command is disabled or unknown.
+    // ClickHouse Keeper closes the connection without a reply if a command is disabled or unknown.
     if (text === '') deps.refused.add(command);
     return text ?? '';
   };
@@ -119,8 +121,8 @@ async function queryKeeperDetails(
 }
 
 /**
- * Converts a query error to a status. A server counts as down only if it never accepted the connection, because hints
- * about ports and firewalls apply only in that case.
+ * Converts the error of a failed query to a server status. The server counts as `down` only if it did not accept the
+ * TCP connection. Only in that case are hints about ports and firewalls useful.
  */
 function describeError(error: unknown): Partial<ServerStatus> {
   const failure = toFailure(error);
@@ -152,8 +154,8 @@ export async function addSyncedFollowerCount(
 }
 
 /**
- * Returns the number of synced followers that vote. Releases before 3.5 have no non-voting followers and do not report
- * them.
+ * Returns the number of synced followers that are voters. Releases before 3.5 have no non-voting followers, so a
+ * missing `synced_non_voting_followers` counts as 0.
  */
 function countSyncedVoters(mntr: ReadonlyMap<string, string>): number | null {
   const synced = parseReportNumber(mntr.get('synced_followers'));
@@ -161,8 +163,8 @@ function countSyncedVoters(mntr: ReadonlyMap<string, string>): number | null {
 }
 
 /**
- * Sends a four-letter command and records whether the server refused it. A command that was refused before is sent
- * again, because even a refusal shows that the server is running.
+ * Sends a four-letter command, and records whether the server refused it. The command is sent even if the server
+ * refused it before, because a refusal still shows that the server is running.
  *
  * @returns The reply, or null if the server refuses the command.
  */

@@ -1,6 +1,7 @@
 /**
- * Checks whether clock skew is the reason why a server rejects Kerberos tickets. The server gives no reason, but `cons`
- * shows the start time of a connection by the server's clock.
+ * Checks whether a server rejects Kerberos tickets because its clock differs from this machine's clock. The server
+ * gives no reason for the rejection. Its time is therefore taken from the `cons` command, which shows when each
+ * connection was opened.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -20,7 +21,8 @@ const MAX_SKEW_MINUTES = 5;
 type ClockSkewDeps = Pick<PlatformPorts, 'transport' | 'clock' | 'random'>;
 
 /**
- * Returns why a client's login failed. If the SASL mechanism suspects the server's clock, the skew is measured first.
+ * Returns the reason why a client's login failed. If the SASL error names the server's clock as a possible cause, this
+ * function measures the clock skew. A skew that is too large is then returned as the reason.
  *
  * @throws CancelledError if the signal is aborted.
  */

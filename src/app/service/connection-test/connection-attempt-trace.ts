@@ -13,9 +13,15 @@ import type {
 
 export type ConnectionLayer = ConnectProgressStep['layer'];
 
-/** Whether a connection attempt passed one layer, or why it failed. */
+/**
+ * The result of one network layer (tunnel, name lookup, socket or TLS) in a connection attempt: success, or the reason
+ * for the failure.
+ */
 export type ConnectionLayerResult =
-  /** The attempt passed the layer. `step` holds the details, or null if the transport does not report this layer. */
+  /**
+   * This network layer succeeded. `step` holds the details, or null if the transport reports no progress for this
+   * layer.
+   */
   | { readonly ok: true; readonly step: ConnectProgressStep | null }
   | { readonly ok: false; readonly reason: string; readonly failure: ConnectAttemptFailure | undefined };
 
@@ -70,7 +76,8 @@ export class ConnectionAttemptTrace {
 
   #getLayerResult(layer: ConnectionLayer): ConnectionLayerResult | null {
     const ended = this.#outcome;
-    // A rejected TLS handshake is also reported as a step, so the failure takes precedence over the step.
+    // Check for a failure first. The transport reports a TLS step even if the handshake is rejected, so a reported step
+    // does not prove success.
     if (ended !== null && ended !== 'open' && (ended.failure?.layer === layer || !this.#hasPassed(layer)))
       return { ok: false, ...ended };
     if (ended === 'open' || this.#hasPassed(layer)) return { ok: true, step: this.#stepsByLayer.get(layer) ?? null };
@@ -78,8 +85,8 @@ export class ConnectionAttemptTrace {
   }
 
   /**
-   * Whether the attempt has passed a layer, judging by the steps reported so far. It is always false for TLS, because
-   * the TLS step is reported before the certificate is verified.
+   * Returns whether the steps reported so far show that the attempt got through this network layer. For TLS the result
+   * is always false, because the TLS step is reported before the certificate is verified.
    */
   #hasPassed(layer: ConnectionLayer): boolean {
     return (

@@ -1,6 +1,6 @@
 /**
- * Implements the steps of a connection test. Each function returns a failure as its result. Only cancellation and bugs
- * are thrown.
+ * Implements the steps of a connection test. If a step fails, its function returns the failure instead of throwing. A
+ * function throws only on cancellation or because of a bug.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -85,8 +85,8 @@ export async function checkSessionEstablished(
 }
 
 /**
- * Checks that the server accepts the credentials. A digest password is always accepted here, because servers only
- * compare it when an ACL requires it.
+ * Checks that the server accepts the credentials. This check cannot detect a wrong digest password. A server accepts
+ * any digest password in `addAuth`, and compares it only later, when it checks an ACL.
  */
 export async function checkCredentialsAccepted(
   client: ZooKeeper,
@@ -98,7 +98,8 @@ export async function checkCredentialsAccepted(
   for (const entry of credentials) {
     const { scheme, auth } = toAuthInfo(entry);
     try {
-      // A server that rejects credentials closes the connection. The session then cannot be closed and has to expire.
+      // If the server rejects the credentials, it closes the connection. The test then cannot close its session, which
+      // stays on the server until it expires.
       const outcome = await withTimeout(
         clock,
         timeoutMs,

@@ -1,6 +1,8 @@
 /**
- * Tests the unsaved settings of the connection dialog. It checks the name and socket of every server, then one session,
- * its credentials and the root znode. Each step is reported while it runs, and no session is left open.
+ * Tests the settings in the connection dialog before they are saved. First, each server's host name is resolved and a
+ * socket is opened. Then one session is opened, its credentials are checked, and the root znode is read.
+ *
+ * The progress of each step is reported as it runs. No session is left open afterwards.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';

@@ -71,7 +71,8 @@ async function testServer(
     'socket',
     ...(access.tls === null ? [] : ['tls' as const]),
   ];
-  // Skip the name lookup if the tunnel's remote end resolves the name, or if an address mapping replaces it.
+  // Skip the DNS lookup if the name is resolved at the remote end of a tunnel, or if the connection's settings map the
+  // name to another address.
   const isMapped = access.addresses.some(({ name }) => name === server.host || name === address);
   if (!isTunnelled(access) && !isMapped) {
     const name = await report.run('name', address, () => checkNameResolution(ports, server, timeoutMs, signal));
@@ -92,8 +93,8 @@ async function testServer(
           trace.close();
           return toStepResult(layer, (await detectPodRefusal(ports, server, timeoutMs, signal)) ?? end);
         }
-        // TLS files are read before anything is sent, so their errors must not be attributed to an earlier layer such
-        // as the tunnel.
+        // The TLS files are read before anything is sent. So a TLS file error can occur while an earlier layer, such as
+        // the tunnel, is being tested. Report that earlier layer as skipped, not as failed.
         const failedInLaterLayer =
           !end.ok && end.failure !== undefined && layers.slice(at + 1).includes(end.failure.layer as ConnectionLayer);
         return failedInLaterLayer

@@ -1,7 +1,9 @@
 /**
- * The live feed of one connection: watch events, session events, gap markers and the app's own writes, numbered
- * consecutively. An entry whose old and new values are still being read is briefly held back together with all later
- * entries, so that the UI receives complete entries in order.
+ * The live event feed of one connection. It contains watch events, session events, markers for missed events, and the
+ * app's own writes. The entries are numbered consecutively.
+ *
+ * While the old and new znode values for an entry are being read, that entry and all later ones are briefly withheld.
+ * The UI therefore receives complete entries in order.
  */
 
 import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
@@ -10,7 +12,7 @@ import { MAX_EVENT_FEED_ENTRIES, type EventFeedEntry } from '../../contract/watc
 import { SequencedRingBuffer } from '../util/ring-buffer.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 
-/** The longest time that an entry is held back while its values are read. */
+/** How long an event may be withheld from the UI while the znode's values for that event are being read. */
 const MAX_HOLD_MS = 1_000;
 
 export type NewFeedEntry = Pick<EventFeedEntry, 'kind' | 'type'> &
@@ -48,13 +50,16 @@ export class ActivityFeed {
       path,
       detail,
       ...(command === undefined ? {} : { command }),
-      // Do not use the reply's timestamp. An event may have been added since then, and times in the feed must not go
-      // backwards.
+      // Use the current time, not the reply's timestamp. Another entry may have been added since the reply arrived, and
+      // the times in the feed must not go backwards.
       ...(reply === null ? {} : { zxid: reply.zxid, server: formatServer(reply.server) }),
     });
   }
 
-  /** Adds an entry and holds it back until `complete` is called for it or `MAX_HOLD_MS` has passed. */
+  /**
+   * Adds an entry, but does not send it to the UI yet. It is sent when `complete` is called for it, or after
+   * `MAX_HOLD_MS`.
+   */
   addHeld(entry: NewFeedEntry): EventFeedEntry {
     const added = this.#push(entry);
     this.#held.set(
@@ -65,13 +70,18 @@ export class ActivityFeed {
     return added;
   }
 
-  /** Replaces a held entry with its completed version and releases it. */
+  /**
+   * Replaces an entry that was waiting for its znode values with the complete entry, which can then be sent to the UI.
+   */
   complete(entry: EventFeedEntry): void {
     this.#ring.replace(entry);
     this.#release(entry.seq);
   }
 
-  /** Returns the entries after `seq` that are ready to send, stopping before the first held entry. */
+  /**
+   * Returns the entries after the sequence number `seq` that can be sent to the UI. The list ends before the first
+   * entry that is still waiting for its znode values.
+   */
   after(seq: number): EventFeedEntry[] {
     const entries = this.#ring.after(seq);
     if (this.#held.size === 0) return entries;

@@ -1,6 +1,6 @@
 /**
- * Detects and creates a missing chroot. Detection uses the replies to ordinary requests and sends none of its own.
- * Creation uses a temporary session without the chroot, and creates only the missing znodes.
+ * Detects and creates a missing chroot znode. Detection only examines the replies to the connection's normal requests.
+ * To create the chroot, a temporary session without a chroot creates the missing znodes.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';

@@ -9,14 +9,17 @@ export interface CachedSessionIdentities {
   /** The full ids computed from the session's credentials, such as `digest user:hash`. */
   readonly own: readonly Id[];
   /**
-   * The ids that the server reports through whoAmI (3.7 and later), with digest ids lacking their hash. Null if the
-   * server cannot report them.
+   * The session's ids as the server reports them through whoAmI (3.7 and later). A digest id has only the user name,
+   * without the hash. Null if the server cannot report the ids.
    */
   readonly reported: readonly Id[] | null;
 }
 
 export interface CachedAccessDenial {
-  /** The `czxid` and `aversion` of the znode when it was checked. The entry is valid while both are unchanged. */
+  /**
+   * The `czxid` and `aversion` that the znode had when its permissions were checked. The cached result is valid as long
+   * as both are unchanged.
+   */
   readonly czxid: bigint;
   readonly aversion: number;
   readonly locked: boolean | null;
@@ -47,8 +50,8 @@ export function summarizeEphemeralPaths(paths: readonly string[]): SessionCloseI
 
 export class ConnectionCache {
   /**
-   * Whether the ACL denies this session access to each znode, keyed by path. The tree shows a lock icon for such a
-   * znode.
+   * For each path, whether the znode's ACL denies access to this session. The tree shows a lock icon for a znode that
+   * the session cannot access.
    */
   readonly locks = new LruMap<string, CachedAccessDenial>(MAX_PATHS);
   /**
@@ -58,13 +61,16 @@ export class ConnectionCache {
   readonly acls = new LruMap<string, CachedAcl>(MAX_PATHS);
   /** The child count from each tree row's latest stat, keyed by path. */
   readonly counts = new LruMap<string, CachedChildCount>(MAX_PATHS);
-  /** The last data read at watched paths, which the feed shows as the old value. Only short values are cached. */
+  /**
+   * The most recently read data of each watched znode. When the znode changes, the event feed shows this data as the
+   * old value. Only short values are cached.
+   */
   readonly values = new LruMap<string, { readonly data: Uint8Array | null; readonly mzxid: bigint }>(MAX_VALUES);
   identities: Promise<CachedSessionIdentities> | null = null;
   /** The ephemeral znodes that this app created. Used with servers that cannot list a session's ephemeral znodes. */
   readonly ephemerals = new LruMap<string, true>(MAX_EPHEMERALS);
 
-  /** Drops the cached value and the ephemeral record of a deleted znode. */
+  /** Removes a deleted znode from the cached values and from the list of ephemeral znodes that this app created. */
   onNodeDeleted(path: string): void {
     this.values.delete(path);
     this.ephemerals.delete(path);

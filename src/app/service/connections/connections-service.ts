@@ -26,9 +26,9 @@ export interface ConnectionsService {
   get(connectionId: string): OpenConnection;
   find(connectionId: string): OpenConnection | undefined;
   /**
-   * Opens a profile, or returns its open connection, with a new session if the old one has ended.
+   * Opens a saved connection. If it is already open, it is reused, and it gets a new session if its session has ended.
    *
-   * @throws UsageError SecretsMissing if a required secret is unavailable. `reopen` does the same.
+   * @throws UsageError SecretsMissing if a required secret is unavailable. `reopen` throws this too.
    */
   open(profileId: string): Promise<ConnectionState>;
   close(connectionId: string): Promise<void>;
@@ -101,7 +101,7 @@ export function createConnectionsService(deps: ConnectionsDeps): ConnectionsServ
 class Connections implements ConnectionsService {
   readonly #deps: ConnectionsDeps;
   readonly #open = new Map<string, OpenConnection>();
-  /** The pending open of each profile. Concurrent requests (two clicks, two windows) share one promise. */
+  /** The connections being opened, by profile id. Concurrent requests (two clicks, two windows) share one promise. */
   readonly #opening = new Map<string, Promise<ConnectionState>>();
   readonly #closedListeners: ((connectionId: string) => void)[] = [];
 
@@ -303,7 +303,7 @@ class Connections implements ConnectionsService {
     return { transport, close: () => route.close() };
   }
 
-  /** Rechecks which open connections use production servers. Any change to a saved connection can affect this. */
+  /** Updates whether each open connection counts as production. Call this after any saved connection has changed. */
   async #matchProduction(): Promise<void> {
     const saved = await this.#deps.profiles.list();
     for (const connection of this.#open.values()) connection.productionAlias.update(saved, connection.settings.profile);
@@ -335,7 +335,7 @@ class Connections implements ConnectionsService {
   async #prepare(profileId: string): Promise<{ settings: SessionSettings; leftOut: readonly string[] }> {
     const { profiles, needs, questions, beforeOpen } = this.#deps;
     const saved = await profiles.get(profileId);
-    // Check the secrets first, so that no server is started if one is missing.
+    // Check the secrets first, so that a missing secret does not leave a local server running.
     const { credentials, accessSecrets, leftOut: skippedCredentials } = await needs.secrets(saved);
     const profile = await beforeOpen(saved);
     const { id, name, access } = profile;
@@ -364,7 +364,7 @@ function reportSkippedCredentials(connection: OpenConnection, skippedCredentials
   }
 }
 
-/** Creates the `connections.*` handlers for sessions. The sources service handles listing and closing. */
+/** Creates the `connections.*` handlers that need a ZooKeeper session. Listing and closing are handled elsewhere. */
 export function createConnectionHandlers(
   connections: ConnectionsService,
 ): HandlersOf<

@@ -57,7 +57,10 @@ export class EnsembleConfigWatcher {
     return this.#reconciled.whole ? this.#reconciled.members : this.#servers;
   }
 
-  /** Whether a connect string has the session's chroot and lists either its current servers or the up-to-date ones. */
+  /**
+   * Whether a connect string describes this session. The string must have the session's chroot. Its servers must equal
+   * either the session's current server list or the ensemble's up-to-date list (`wanted`).
+   */
   matchesConnectString(connectString: string): boolean {
     const { servers, chroot } = parseConnectString(connectString);
     return (
@@ -85,8 +88,8 @@ export class EnsembleConfigWatcher {
     this.#servers = servers;
     this.#reconciled = null;
     this.#deps.client.updateServerList(servers);
-    // Read the configuration again, because no watch fires when zoo.cfg changes. Do not update the server list from it:
-    // a server that was not restarted may still list a removed observer.
+    // Read the configuration again, because no watch fires when zoo.cfg changes. Do not update the server list from the
+    // result, because a server that has not restarted may still list a removed observer.
     this.#read = this.#readConfig();
   }
 
@@ -95,7 +98,7 @@ export class EnsembleConfigWatcher {
     if (this.#read === null) this.#refresh();
   }
 
-  /** Whether an event was delivered to this object's own watch. */
+  /** Whether the event came from the watch that this class sets on the configuration znode. */
   isOwnEvent(event: WatchedEvent): boolean {
     return event === this.#ownEvent;
   }
@@ -110,15 +113,16 @@ export class EnsembleConfigWatcher {
   }
 
   /**
-   * Reads the configuration and sets a watch on it.
+   * Reads /zookeeper/config and sets a watch on that znode.
    *
-   * @returns Whether it can be used to update the server list.
+   * @returns Whether the configuration can be used to update the server list.
    */
   async #readConfig(): Promise<boolean> {
     try {
       const { data } = await this.#deps.client.getConfig({ watch: this.#onEvent });
       if (data !== null) this.#config = decodeUtf8(data);
-      // ClickHouse Keeper lists only the Raft ports of its members, so a client cannot follow that list.
+      // The configuration of ClickHouse Keeper lists only Raft ports, so it cannot be used to update the client's
+      // server list.
       return data !== null && this.#deps.client.capabilities.product === 'zookeeper';
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
@@ -138,7 +142,8 @@ export class EnsembleConfigWatcher {
     const config = this.#config;
     const members = parseConfigMembers(config);
     const unknownNames = await this.#findUnresolvableNames(listMemberHostNames(members, access));
-    // If a newer configuration has arrived in the meantime, its own call applies it.
+    // A newer configuration may have arrived during the DNS lookups. In that case, a later call of this method applies
+    // it.
     if (this.#stopped || config !== this.#config) return;
     const wereMembers = new Set(this.#reconciled?.members.map(formatServer));
     const reconciled = reconcileServerList(members, {
@@ -165,7 +170,7 @@ export class EnsembleConfigWatcher {
     const found = await Promise.all(
       names.slice(0, MAX_NAME_LOOKUPS).map(async (name) => ({ name, lookup: await this.#deps.resolver.lookup(name) })),
     );
-    // Only ENOTFOUND counts. Other lookup errors may be transient network failures.
+    // Only ENOTFOUND proves that a host name does not exist. Other lookup errors may be transient network failures.
     return found.flatMap(({ name, lookup }) => (!lookup.ok && lookup.code === 'ENOTFOUND' ? name : []));
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Updates a connection's server list from the ensemble's configuration. Clients and members may know a server by
- * different names and ports, so the list changes only when a match is certain. A server is removed only if its exact
- * address has disappeared from the configuration.
+ * Updates a connection's server list from the ensemble's configuration. Clients may reach a server under a different
+ * name or port than the configuration lists. The list is therefore changed only when its entries certainly match the
+ * members. A server is removed only if its exact address has disappeared from the configuration.
  */
 
 import { formatConnectString, formatServer, parseConnectString } from '../../../core/client/connect-string.ts';
@@ -24,7 +24,7 @@ export interface ServerListContext {
   readonly access: Pick<AccessSettings, 'tls' | 'addresses'>;
   /** The host names that cannot be resolved on this machine. */
   readonly unknownNames: ReadonlySet<string>;
-  /** The servers in the list that an earlier configuration named as members, as `host:port`. */
+  /** The entries of `servers` that were members in an earlier configuration of the ensemble, as `host:port`. */
   readonly wereMembers: ReadonlySet<string>;
 }
 
@@ -32,11 +32,13 @@ export interface ReconciledServerList {
   /** The members that are reachable from this machine, with the addresses that the server list uses for them. */
   readonly members: readonly ServerAddress[];
   /**
-   * Whether `members` includes every member of the ensemble. If not, the missing members may be in the server list
-   * under other names.
+   * Whether `members` lists every member of the ensemble. If false, the missing members may still be in the
+   * connection's server list under other names.
    */
   readonly whole: boolean;
-  /** The new server list: the members, plus every existing entry that could be a member under a different name. */
+  /**
+   * The new server list. It contains the members, and keeps every old entry that could be another name for a member.
+   */
   readonly servers: readonly ServerAddress[];
 }
 
@@ -46,8 +48,8 @@ export function parseConfigMembers(config: string): EnsembleMember[] {
 }
 
 /**
- * Returns the distinct host names that a client must resolve to reach the members. IP addresses, loopback names and
- * mapped names are excluded.
+ * Returns the distinct host names that a client must resolve to reach the members. It omits IP addresses, loopback
+ * names, and names for which the connection has an address override.
  */
 export function listMemberHostNames(
   members: readonly EnsembleMember[],
@@ -64,9 +66,9 @@ export function listMemberHostNames(
 }
 
 /**
- * Computes the new server list from the members of a configuration.
+ * Computes a connection's new server list from the members in the ensemble's configuration.
  *
- * @returns null if no member's address matches an entry of the list. The list should then stay unchanged.
+ * @returns null if none of the members is in the current list. The caller should then keep the current list.
  */
 export function reconcileServerList(
   members: readonly EnsembleMember[],
@@ -138,8 +140,8 @@ export function diffEnsembleAgainstProfile(
 }
 
 /**
- * Returns the address at which clients reach a member. If it listens on a wildcard address, its quorum host name is
- * used.
+ * Returns the address at which clients reach a member. If the member's client address is a wildcard such as 0.0.0.0,
+ * the host name of its quorum address is used instead.
  */
 function getClientAddress({ client, secure, hosts }: EnsembleMember, overTls: boolean): ServerAddress | null {
   const address = overTls ? secure : client;

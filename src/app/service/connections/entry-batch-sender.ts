@@ -1,6 +1,7 @@
 /**
- * Sends the entries of a ring buffer to the UI in at most five batches per second, with at most 500 entries each. If
- * more entries arrive, only the newest are sent. The UI sees the gap in `seq` and can fetch the rest from the history.
+ * Sends the entries of a ring buffer to the UI in batches. The limits are five batches per second and 500 entries per
+ * batch. If more entries arrive, only the newest are sent. The UI then sees a gap in the `seq` numbers, and can request
+ * the missing entries.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';

@@ -1,7 +1,7 @@
 /**
- * Represents one open connection: its session, UI state, feed, request log and watches. After the session ends, the
- * connection keeps its last state until it is reopened or closed. Watches and cached data never carry over to the next
- * session.
+ * Represents one open connection: its session, UI state, event feed, request log and watches. After the session ends,
+ * the connection keeps its last state until it is reopened or closed. A new session starts without watches or cached
+ * data.
  */
 
 import type { Unsubscribe } from '../../../core/base/emitter.ts';
@@ -67,7 +67,7 @@ export class OpenConnection {
   readonly #sessionFeed: SessionFeedRecorder;
   readonly #feedSender: EntryBatchSender<EventFeedEntry>;
   readonly #requestSender: EntryBatchSender<RequestLogEntry>;
-  /** The profile with which the session was opened, plus later changes that need no new session. */
+  /** The profile that opened the session, plus later edits that apply without a new session. */
   #profile: ConnectionProfile;
   /** The profile as it is currently saved. */
   #saved: ConnectionProfile;
@@ -144,7 +144,7 @@ export class OpenConnection {
     return this.#route.transport;
   }
 
-  /** The route settings. A job uses them to open its own route, which can outlive this connection. */
+  /** How to reach the servers. A job uses these settings for its own connection, which can outlive this one. */
   get routeSettings(): RouteSettings {
     return this.#routeSettings;
   }
@@ -160,8 +160,8 @@ export class OpenConnection {
   }
 
   /**
-   * The profile in effect. Its environment is production if another saved connection marks the same servers as
-   * production.
+   * The connection profile in use. It is marked as production if another saved connection to the same servers is marked
+   * as production.
    */
   get profile(): ConnectionProfile {
     return this.productionAlias.apply(this.#profile);
@@ -222,8 +222,8 @@ export class OpenConnection {
   }
 
   /**
-   * The settings with which the session was opened. Fields that need no new session, such as name and colour, have
-   * their saved values.
+   * The settings with which the session was opened. Fields that can change without a new session, such as name and
+   * colour, have their latest saved values.
    */
   get settings(): SessionSettings {
     return { profile: this.#profile, credentials: this.#credentials, way: this.#routeSettings };
@@ -240,12 +240,12 @@ export class OpenConnection {
     if (!this.ended) this.#ensemble.setServers(parseConnectString(connectString).servers);
   }
 
-  /** Applies the changes to a saved profile that need no new session: name, colour, environment and read-only. */
+  /** Applies the profile edits that work without a new session: name, colour, environment and read-only. */
   applyProfileChange(profile: ConnectionProfile): void {
     this.#saved = profile;
     const { name, colour, environment, readOnly } = profile;
     if (readOnly !== this.#profile.readOnly) this.writePermit.set(false);
-    // A connect string that was only updated to match the ensemble does not require a new session.
+    // If the new connect string lists the ensemble's current servers, the session can keep running.
     const connectString = this.#ensemble.matchesConnectString(profile.connectString)
       ? profile.connectString
       : this.#profile.connectString;
@@ -375,7 +375,7 @@ export class OpenConnection {
   #onWatchEvent(event: WatchedEvent): void {
     const { path } = event;
     if (event.type === EventType.None || path === null) return;
-    // The configuration znode is outside the chroot. Inside the chroot, the same path refers to a different znode.
+    // With a chroot, ignore events for the config znode: inside the chroot, its path means a different znode.
     if (this.#ensemble.isOwnEvent(event) && this.#client.chroot !== '') return;
     this.stale.onEvent(event);
     recordWatchEvent(this, event, path);

@@ -1,4 +1,7 @@
-/** Tracks whether another saved connection marks the servers of an open connection as production. */
+/**
+ * Tracks whether the servers of an open connection also appear in another saved connection that is marked as
+ * production.
+ */
 
 import type { ConnectionState, ConnectionProfile } from '../../contract/connections.ts';
 import { findProductionProfile } from '../profiles/production-match.ts';
@@ -16,9 +19,9 @@ export class ProductionAliasTracker {
   }
 
   /**
-   * Checks again whether a saved connection marks these servers as production.
+   * Checks again whether any saved connection to the same servers is marked as production.
    *
-   * @param profile The settings that the session uses, which may differ from the saved ones.
+   * @param profile The settings that the open session uses. They may differ from the saved settings.
    */
   update(saved: readonly ConnectionProfile[], profile: ConnectionProfile): void {
     const name = findProductionProfile(saved, { ...profile, profile })?.name;

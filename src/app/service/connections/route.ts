@@ -51,7 +51,10 @@ export function requiresUserAction({ layer, code }: ConnectAttemptFailure): bool
   return layer === 'tls' || code === 'SpeaksHttp' || (layer === 'tunnel' && !TRANSIENT_TUNNEL_CODES.includes(code));
 }
 
-/** The services that a route uses to prompt the user and to store a password that the user wants saved. */
+/**
+ * The services that are needed while a route such as an SSH tunnel opens. One prompts the user, and the other saves a
+ * password if the user asks for that.
+ */
 export interface RoutePromptDeps {
   readonly questions: RoutePromptService;
   readonly profiles: Pick<ProfilesService, 'saveAccessSecret'>;
@@ -76,7 +79,8 @@ export function createRoutePromptCallbacks(
 type RouteFailureCallback<Result> = (failure: ConnectAttemptFailure, reason: string, server: ServerAddress) => Result;
 
 /**
- * Wraps a transport and calls `onFailure` for each connection that ends with a classified route failure.
+ * Wraps a transport to observe its connections. `onFailure` is called when a connection closes with a known cause, such
+ * as a TLS or tunnel error.
  *
  * @param onServerData Called whenever a server sends data.
  */
@@ -103,12 +107,12 @@ export function observeTransport(
 }
 
 /**
- * Detects that every server of an ensemble has failed with an error that retrying cannot fix. The caller can then give
- * up without waiting for a timeout.
+ * Detects when every server of an ensemble has failed with a permanent error, which retrying cannot fix. The caller can
+ * then give up without waiting for a timeout.
  *
- * @param classify Describes a permanent failure, and returns null for a transient one.
- * @returns The transport to use, and a promise. The promise resolves with the descriptions once every server has
- *   failed, or with null once a server sends data.
+ * @param classify Returns a description of a permanent failure, or null for a transient failure.
+ * @returns The transport to use, and the promise `refusals`. If every server fails permanently, the promise resolves
+ *   with the descriptions. If any server sends data, it resolves with null.
  */
 export function watchForPermanentFailures<Refusal>(
   transport: Transport,
@@ -127,7 +131,8 @@ export function watchForPermanentFailures<Refusal>(
 }
 
 /**
- * Opens a route, or uses the default transport if the host does not support routes. The caller must close the result.
+ * Opens the route to a connection's servers. If `openRoute` is not available, the default transport is used. The caller
+ * must close the returned route.
  */
 export function openProfileRoute({ transport, openRoute: open }: RoutePorts, settings: RouteSettings): ConnectionRoute {
   return open === undefined ? { transport, close: () => undefined } : open(settings);

@@ -15,8 +15,8 @@ import type { OpenConnection } from './open-connection.ts';
 const TIMEOUT_MS = 2_000;
 
 /**
- * Summarizes a session's ephemeral znodes with getEphemerals. If the server does not support that or does not reply,
- * falls back to the ephemeral znodes that this app created.
+ * Summarizes the session's ephemeral znodes, which it lists with getEphemerals. If the server does not support that
+ * request or does not reply, the summary covers only the ephemeral znodes that this app is known to have created.
  */
 export async function summarizeSessionEphemerals(
   clock: Clock,
@@ -53,7 +53,8 @@ async function queryEphemerals(
   const found = await Promise.all(
     created.map(async (path) => ({ path, stat: await getStatIfReadable(client, path, { signal }) })),
   );
-  // If the stat is unreadable, the znode still exists. This app created it, so assume that this session owns it.
+  // An undefined stat means that the znode exists but cannot be read. This app created the znode, so assume that this
+  // session owns it.
   return found
     .filter(({ stat }) => stat === undefined || stat?.ephemeralOwner === client.sessionId)
     .map(({ path }) => path);

@@ -1,4 +1,7 @@
-/** Records a session's state changes in the feed, and the length of each outage when the session reconnects. */
+/**
+ * Records a session's state changes in the activity feed. When the session reconnects, the duration of the outage is
+ * also recorded.
+ */
 
 import type { StateChange } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';

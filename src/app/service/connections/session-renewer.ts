@@ -40,7 +40,7 @@ export class SessionRenewer {
     if (this.#running) return;
     this.#running = true;
     const sinceMs = this.#deps.clock.wallMs() - this.#lastMs;
-    // Do not wait if the wall clock was set back.
+    // Renew immediately if the minimum interval has passed, or if the wall clock was set back.
     if (sinceMs < 0 || sinceMs >= MIN_INTERVAL_MS) void this.#run();
     else this.#timer = this.#deps.clock.after(MIN_INTERVAL_MS - sinceMs, () => void this.#run());
   }

@@ -2,9 +2,11 @@
  * Notifies the UI when a znode that it displays has changed.
  *
  * A read for the UI normally sets a one-shot watch. Before 3.9, a server stores only one watch mode per session and
- * path (ZOOKEEPER-4466; seen on 3.8.0). A one-shot watch would therefore replace a persistent watch on the same path.
- * So a read sets no watch where the user has a persistent or recursive watch, and that watch's events are used instead.
- * When the user removes that watch, the UI is told to read again.
+ * path (ZOOKEEPER-4466; seen on 3.8.0). A one-shot watch would therefore replace the user's persistent watch on the
+ * same path.
+ *
+ * So if the user's persistent or recursive watch covers a path, a read sets no watch, and the events of the user's
+ * watch are used instead. When the user removes that watch, the UI is told to read the znode again.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -26,8 +28,8 @@ const CHANGE_KIND_BY_EVENT_TYPE: Partial<Record<number, ChangeKind>> = {
 };
 
 /**
- * The minimum interval between notifications that come from persistent watches. Unlike one-shot watches, they keep
- * firing before the UI has read the znode again.
+ * The minimum interval between UI notifications that are caused by persistent watches. A one-shot watch needs no such
+ * limit, because it cannot fire again until the UI has read the znode again.
  */
 const THROTTLE_INTERVAL_MS = 200;
 
@@ -54,8 +56,8 @@ export class StaleNodeNotifier {
   }
 
   /**
-   * Handles a watch event. If one of the user's watches covers the changed znode or its parent, that path is marked as
-   * stale.
+   * Handles a watch event. If a watch that the user has set covers the changed znode or its parent, the UI is told to
+   * read that path again.
    */
   onEvent(event: WatchedEvent): void {
     const { type, path } = event;
@@ -69,8 +71,8 @@ export class StaleNodeNotifier {
   }
 
   /**
-   * Marks a path as stale after the user's watch on it was removed, so that the UI reads it again and sets its own
-   * watch.
+   * Called after the user has removed a watch on the path. It tells the UI to read the path again, because that read
+   * sets the one-shot watch that the UI now needs.
    */
   onWatchRemoved(path: string): void {
     if (this.#watches.covers(path)) return;
@@ -88,7 +90,8 @@ export class StaleNodeNotifier {
   }
 
   /**
-   * All reads share this function, so reading a path twice before its watch fires does not register a second watcher.
+   * All reads use this one watcher function. If a path is read twice before its watch fires, the client therefore
+   * registers only one watcher.
    */
   readonly #watcher: Watcher = ({ type, path }) => {
     const what = CHANGE_KIND_BY_EVENT_TYPE[type];

@@ -37,7 +37,10 @@ export function recordWatchEvent(connection: WatchFeedDeps, event: WatchedEvent,
   if (event.type === EventType.NodeDeleted) connection.notes.onNodeDeleted(path);
 }
 
-/** Adds the entry now, and fills in the old and new values once the new one has been read. */
+/**
+ * Adds a data change to the event feed immediately. It then reads the znode's new value, and adds the old and new
+ * values to the feed entry.
+ */
 function addDataChange(connection: WatchFeedDeps, path: string, entry: Parameters<ActivityFeed['addHeld']>[0]): void {
   const read = connection.watches.readValue(connection.client, path);
   if (read === null) {

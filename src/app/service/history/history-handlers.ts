@@ -73,9 +73,10 @@ export function createHistoryHandlers(deps: HistoryDeps): HandlersOf<HistoryComm
 }
 
 /**
- * Whether an operation may have affected `path`. If `below` is true, the descendants of `path` count too. The index
- * stores only the topmost path of an operation on several znodes, so such an operation matches every path in that
- * subtree.
+ * Returns whether an operation may have affected `path`. If `below` is true, the descendants of `path` count too.
+ *
+ * For an operation on several znodes, the history index stores only their topmost path. Such an operation therefore
+ * matches every path in that subtree.
  */
 export function operationAffectsPath(operation: HistoryOperation, path: string | null, below: boolean): boolean {
   if (path === null || operation.path === path) return true;

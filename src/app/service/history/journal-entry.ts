@@ -51,9 +51,12 @@ const CHECKSUM_FIELD = ',"crc":';
 
 /** The state of one znode before a write, as recorded in the undo journal. */
 export interface JournalEntry extends BeforeImage {
-  /** The hash of the data or ACL that replaced this state, or null if it is unknown. */
+  /** The hash of the new data or ACL that the write stored, or null if it is unknown. */
   readonly after: string | null;
-  /** For a znode that an undo recreated: the czxid of the deleted znode, in decimal. */
+  /**
+   * Set only if an undo recreated this znode. The value is the czxid that the znode had before it was deleted, as a
+   * decimal string.
+   */
   readonly restores?: string | undefined;
 }
 

@@ -25,8 +25,8 @@ export type { OpenJournalOperation } from './operation-writer.ts';
 export const MAX_HISTORY_BYTES = 200 * 1024 * 1024;
 export const MAX_HISTORY_OPERATIONS = 5_000;
 /**
- * The number of create operations to retain when the journal is full. Older creates are evicted before other
- * operations, so that many creates cannot evict deleted data.
+ * If the journal is full, all creates but this many are evicted first. Otherwise, many creates could evict the records
+ * of deleted data.
  */
 const MAX_PROTECTED_CREATES = 1_000;
 export const HISTORY_INDEX_FILE = 'index.log';
@@ -191,8 +191,8 @@ export class UndoJournal {
   }
 
   /**
-   * Records the end of an operation. Only JournalOperationWriter calls this. A disk error is only logged, because the
-   * images are already durable.
+   * Records the end of an operation. Only JournalOperationWriter calls this. A disk error is only logged, as the saved
+   * znodes are already on disk.
    */
   async finish(log: AppendOnlyLog, operation: Operation, fileBytes: number): Promise<void> {
     const { operationId, nodes, bytes } = operation;
@@ -268,8 +268,7 @@ export class UndoJournal {
   }
 
   /**
-   * Counts the entries of an operation that was interrupted when the app exited. Whether its writes were applied is
-   * unknown.
+   * Counts the entries of an operation that the app's exit interrupted. Its writes may or may not have been applied.
    */
   async #recount(operationId: string, indexed: IndexedOperation): Promise<void> {
     const log = this.#log(operationId);
@@ -308,7 +307,8 @@ export class UndoJournal {
   }
 
   /**
-   * Appends a line to the index. Compaction rewrites the index from memory, so it runs only when no append is pending.
+   * Appends a line to the index. Compacts the index only if no append is pending, as compaction rewrites it from
+   * memory.
    */
   async #write(line: IndexLine): Promise<void> {
     this.#indexLines++;

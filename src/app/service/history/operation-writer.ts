@@ -1,4 +1,4 @@
-/** Writes the entries of one History operation to its file. */
+/** Writes the entries of one operation to that operation's file in the undo journal. */
 
 import type { HistoryOperation } from '../../contract/history.ts';
 import { ZooError } from '../../../core/model/errors.ts';
@@ -7,8 +7,8 @@ import type { AppendOnlyLog, Base64Codec } from '../../../core/transfer/ports.ts
 import { formatJournalEntry, parseJournalEntry } from './journal-entry.ts';
 
 /**
- * The maximum size of a journal file from which discarded entries are removed. Removing them loads the whole file into
- * memory.
+ * Discarded entries are removed from a journal file only if the file is at most this large. The removal loads the whole
+ * file into memory.
  */
 const MAX_REWRITE_BYTES = 32 * 1024 * 1024;
 
@@ -18,14 +18,14 @@ export interface OpenJournalOperation extends BeforeImageSink {
   /** The number of znodes recorded so far. */
   readonly nodes: number;
   /**
-   * Durably records before-images.
+   * Writes before-images (znode states before a write) durably to the journal.
    *
-   * @param after The hash of the new value (see JournalEntry). An image's own `after` takes precedence.
+   * @param after The hash of the new value (see JournalEntry). It applies to each image that has no `after` field.
    */
   save(images: readonly BeforeImage[], after?: string | null): Promise<void>;
   /**
-   * Marks an entry for removal when the operation ends. Use this if the write did not happen, so that History does not
-   * list the znode as changed.
+   * Marks a journal entry for removal. The entry is removed when the operation ends. Call this if the write did not
+   * happen, so that the History tab does not list the znode as changed.
    */
   discard(path: string, action: BeforeImage['action']): void;
   /**
@@ -35,7 +35,7 @@ export interface OpenJournalOperation extends BeforeImageSink {
   end(): Promise<void>;
 }
 
-/** The part of the journal that a writer uses. */
+/** The undo journal's methods that are needed to write one operation. */
 interface OperationStore {
   readonly base64: Base64Codec;
   start(operation: HistoryOperation): Promise<AppendOnlyLog>;
@@ -63,7 +63,8 @@ export class JournalOperationWriter implements OpenJournalOperation {
   }
 
   /**
-   * Adds the operation to the index and opens its file. `save` calls this automatically.
+   * Adds the operation to the undo journal's index, and opens the operation's file. `save` calls this method
+   * automatically.
    *
    * @throws UsageError FileFailed if the index cannot be written.
    */
@@ -75,7 +76,7 @@ export class JournalOperationWriter implements OpenJournalOperation {
     return this.#log;
   }
 
-  /** Corrects the operation's path, which for a sequential znode is known only after the write. */
+  /** Replaces the operation's path. The final path of a sequential znode is known only after the create. */
   setPath(path: string): void {
     this.#operation = { ...this.#operation, path };
   }
@@ -118,7 +119,7 @@ export class JournalOperationWriter implements OpenJournalOperation {
       }
       await log.replace(lines);
     } catch (error) {
-      // The file is unchanged, and its extra entries are harmless.
+      // If the rewrite fails, the file is unchanged. The discarded entries then remain in it, which is harmless.
       if (error instanceof ZooError) return;
       throw error;
     }

@@ -1,4 +1,7 @@
-/** Reads the current state of a znode as a before-image for the journal. */
+/**
+ * Reads the state of a znode just before a write. This "before-image" is saved in the undo journal, so that the write
+ * can be undone.
+ */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
@@ -8,10 +11,16 @@ import type { Stat } from '../../../core/model/stat.ts';
 import type { BeforeImage } from '../../../core/transfer/api.ts';
 import { readNodeWithDataAndAcl } from '../nodes/full-node.ts';
 
-/** The `after` value that marks a placeholder: an entry for a znode that could not be read. */
+/**
+ * Stored in the `after` field of an undo journal entry if the znode could not be read. Such an entry is only a
+ * placeholder, and undo cannot restore the znode from it.
+ */
 const UNREADABLE = 'unreadable';
 
-/** A placeholder for an unknown stat. No znode except the root has the czxid 0. */
+/**
+ * Used in place of a stat that could not be read. It cannot be mistaken for a real stat, because only the root znode
+ * has the czxid 0.
+ */
 export const UNKNOWN_STAT: Stat = {
   czxid: 0n,
   mzxid: 0n,
@@ -27,8 +36,8 @@ export const UNKNOWN_STAT: Stat = {
 };
 
 /**
- * Reads a znode's data and ACL before a write. An ACL change needs no data, so ADMIN permission without READ is enough
- * in that case.
+ * Reads a znode's data and ACL before a write, so that the write can be undone. Before a setACL, only the ACL is
+ * needed, so ADMIN permission without READ is enough.
  *
  * @returns null if the znode does not exist or cannot be read.
  * @throws KeeperError other than NoNode and NoAuth, a transient error, or CancelledError.
@@ -44,7 +53,8 @@ export async function readBeforeImage(
 }
 
 /**
- * Like `readBeforeImage`, but returns a placeholder for a znode that cannot be read, so that undo can report it.
+ * Reads the state of a znode before a write, like `readBeforeImage`. If the znode cannot be read, returns a
+ * placeholder, so that a later undo can report that it cannot restore the znode.
  *
  * @returns null if the znode does not exist.
  */
@@ -76,7 +86,10 @@ export function findUndoObstacle(image: BeforeImage): 'notRecorded' | 'ephemeral
   return image.acl === null || image.aclMasked ? 'aclMasked' : null;
 }
 
-/** Builds a placeholder entry. It records that a znode was changed, but does not hold enough to undo the change. */
+/**
+ * Builds an undo journal entry for a znode that could not be read. The entry records only that the znode was changed,
+ * so the change cannot be undone.
+ */
 export function toPlaceholderImage(path: string, action: BeforeImage['action'], stat: Stat): BeforeImage {
   return { ...toAclImage(path, null, stat), action, aclMasked: true, after: UNREADABLE };
 }

@@ -9,7 +9,10 @@ import { hashNodeData } from '../../../core/transfer/hashes.ts';
 import { toPlaceholderImage, UNKNOWN_STAT } from './read-before-image.ts';
 import type { UndoJournal, OpenJournalOperation, HistoryOperationInfo } from './journal.ts';
 
-/** Replaces the sequence number in the path of a sequential znode whose name is unknown. */
+/**
+ * A placeholder for the ten-digit sequence number of a znode. It is used when the create reply was lost, so that the
+ * real number is unknown.
+ */
 export const UNKNOWN_SEQUENCE_SUFFIX = '##########';
 
 /** A znode that this app created. */
@@ -83,7 +86,8 @@ export async function recordCreatesInJournal<T>(
   create: (recorder: CreateRecorder) => Promise<T>,
 ): Promise<T> {
   const operation = await journal.begin({ ...info, kind: 'create' });
-  // Open the file first, so that a disk failure prevents the create, as it does for every other write.
+  // Open the journal file before creating any znode. If the disk fails, nothing is created. All other writes follow the
+  // same rule.
   await operation.open();
   const images: BeforeImage[] = [];
   const add = (znode: CreatedZnode): void => void images.push(toCreateImage(tools, znode));

@@ -1,4 +1,4 @@
-/** Sends a transaction and records its net effect as one History operation. */
+/** Sends a multi, and records its overall effect as one operation in History, from where it can be undone. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { MultiOp, ZooKeeper } from '../../../core/client/api.ts';
@@ -32,9 +32,10 @@ export interface RecordedMultiDeps {
 }
 
 /**
- * Reads the znodes that a transaction will change, for the undo journal. Version -1 (any) in an operation is replaced
- * by the version that was read. Otherwise the transaction could overwrite another client's newer write, which History
- * would not have recorded.
+ * Reads the znodes that a multi will change, so that their current state can be saved in the undo journal.
+ *
+ * If an operation has version -1 (any version), it gets the version that was just read. Otherwise the multi could
+ * overwrite a value that another client writes after this read, and undo could not restore that value.
  */
 export async function prepareTransaction(
   { client, tools, signal }: Omit<RecordedMultiDeps, 'journal'>,
@@ -73,10 +74,12 @@ export async function prepareTransaction(
 }
 
 /**
- * Sends the transaction once its before-images are durable, and then records the znodes that it created. Errors from
- * `multi` propagate.
+ * Sends a multi so that it can be undone. First, the previous state of the affected znodes is written to the undo
+ * journal on disk. Then the multi is sent, and the znodes that it created are added to the journal. Errors from `multi`
+ * are rethrown.
  *
- * @param onRecorded Receives the operation's id if it remains in History, even if the reply was lost.
+ * @param onRecorded Called with the operation's id if the operation stays in History. This includes the case that the
+ *   reply was lost.
  * @throws UsageError FileFailed if the journal cannot be written. Nothing has been sent in that case.
  */
 export async function sendRecordedMulti(
@@ -111,8 +114,8 @@ type CreateOp = Extract<MultiOp, { request: { acl: unknown } }>;
 const isCreate = (op: MultiOp): op is CreateOp => 'acl' in op.request;
 
 /**
- * Whether an operation creates a sequential znode. Its path is then only a prefix, which may equal the path of another
- * znode.
+ * Whether an operation creates a sequential znode. The path in such a request is only a prefix of the real path, so it
+ * must not be confused with an existing znode at that path.
  */
 export const isSequentialCreate = (op: MultiOp): boolean =>
   isCreate(op) && isSequentialMode(op.request.flags as CreateMode);
@@ -145,7 +148,7 @@ function listCreated(
     } else if (op.type === 2) created.delete(op.request.path);
     else if (op.type === 5 && existing !== undefined) existing.data = op.request.data;
   }
-  // The reply to a write carries the zxid of its transaction, which is the czxid of every znode that it created.
+  // The reply contains the zxid of the multi. That zxid is also the czxid of every znode that the multi created.
   const stat = response === null ? null : { ...UNKNOWN_STAT, czxid: response.reply.zxid };
   return [...unnamed, ...[...created].map(([path, znode]) => toCreateImage(tools, { path, stat, ...znode }))];
 }

@@ -8,12 +8,15 @@ import { isInSubtree } from '../../../core/model/znode-path.ts';
 import type { UndoJournal } from './journal.ts';
 
 /**
- * Checks whether undo created the znode at `path` (czxid `current`) as the replacement for a deleted znode (czxid
- * `original`).
+ * Returns whether the znode at `path` was created by an undo, to replace a deleted znode. `current` is the czxid of the
+ * existing znode, and `original` is the czxid of the deleted one.
  */
 export type RestoredZnodeCheck = (path: string, current: bigint, original: bigint) => Promise<boolean>;
 
-/** Creates the `RestoredZnodeCheck` for one operation. The journal is read only when the check is first used. */
+/**
+ * Creates the function that recognizes restored znodes, for one operation in the undo journal. The journal is read only
+ * when that function is first called.
+ */
 export function createRestoredZnodeCheck(journal: UndoJournal, operationId: string, root: string): RestoredZnodeCheck {
   let loading: Promise<Map<string, string>> | null = null;
   return async (path, current, original) => {
@@ -30,8 +33,8 @@ export function createRestoredZnodeCheck(journal: UndoJournal, operationId: stri
 }
 
 /**
- * Finds the znodes that later undo operations recreated. The map goes from each znode's new czxid and path to its
- * original czxid.
+ * Finds the znodes that were recreated by undo operations after the given operation. Returns a map from
+ * `<new czxid> <path>` to the czxid that the znode had before it was deleted.
  */
 async function readOrigins(journal: UndoJournal, operationId: string, root: string): Promise<Map<string, string>> {
   const { profileId } = (await journal.get(operationId)).operation;
@@ -45,8 +48,8 @@ async function readOrigins(journal: UndoJournal, operationId: string, root: stri
         if (restores !== undefined) origins.set(`${stat.czxid} ${path}`, restores);
       }
     } catch (error) {
-      // If this operation is unreadable, its znodes are treated as created by another client, which is the safe
-      // assumption.
+      // Skip an undo whose journal entries cannot be read. The znodes that it recreated then look as if another client
+      // had created them, which is the safe assumption.
       if (!(error instanceof ZooError)) throw error;
     }
   }

@@ -31,12 +31,12 @@ import {
 export interface UndoJobRequest {
   readonly journal: UndoJournal;
   readonly operationId: string;
-  /** The topmost path of the operation. The paths of job items are relative to it. */
+  /** The root of the subtree that the operation changed. The undo reports each znode's path relative to this root. */
   readonly path: string;
   /** The indexes of the entries to undo, or null for all entries. */
   readonly indexes: ReadonlySet<number> | null;
   readonly conflicts: 'leave' | 'overwrite';
-  /** The journal operation that records what the undo itself overwrites. */
+  /** The undo is itself recorded in the journal. This journal operation stores the values that the undo overwrites. */
   readonly own: OpenJournalOperation;
   readonly source: JobSessionProvider;
 }
@@ -49,10 +49,16 @@ export interface UndoJobDeps {
   readonly observer?: UndoObserver;
 }
 
-/** Receives details of an undo that its job items do not include. */
+/**
+ * Receives extra information during an undo: the plan, and the outcome for each created znode. The job's normal results
+ * include neither.
+ */
 export interface UndoObserver {
   onPlan(plan: UndoPlan): void;
-  /** Called for each znode that the original operation created, in addition to the znode's job item. */
+  /**
+   * Receives the undo outcome of each znode that the original operation created. The znode is also reported through
+   * `onItems`.
+   */
   onCreatedZnode(outcome: UndoOutcome): void;
 }
 
@@ -60,7 +66,8 @@ const MAX_CONCURRENCY = 32;
 const PROGRESS_INTERVAL_MS = 250;
 
 /**
- * The reasons for a failed entry that may be caused by an ACL that has not been restored yet. Such entries are retried.
+ * An undo step can fail for one of these reasons because an ACL has not been restored yet. Such a step is retried after
+ * the ACLs are restored.
  */
 const ACL_DEPENDENT_REASONS = ['NoAuth', 'parentMissing', 'hasChildren', 'sourceNotRestored', 'exists'];
 
@@ -95,7 +102,10 @@ class UndoJob implements JobHandle {
    */
   #protectsCopies = false;
   readonly #missingOriginals = new Set<number>();
-  /** The ACL changes that are undone after data and children. The entries in `#retries` are tried again after that. */
+  /**
+   * The undo first restores data and children, and then reverts these ACL changes. Finally, it retries the failed
+   * entries in `#retries`.
+   */
   readonly #deferredAcls: PlannedUndoEntry[] = [];
   readonly #retries = new Set<PlannedUndoEntry>();
 
@@ -158,8 +168,8 @@ class UndoJob implements JobHandle {
     return {
       state: this.#ended,
       failure: failure instanceof CancelledError ? null : failure,
-      // Instead of resuming, the user runs the undo again from History. Entries that are already restored are then
-      // reported as unchanged.
+      // An undo job cannot be resumed. The user starts it again from the History view, and the znodes that are already
+      // restored are then reported as unchanged.
       resumable: false,
       progress: this.progress,
       zxidBefore: null,
@@ -220,7 +230,10 @@ class UndoJob implements JobHandle {
     );
   }
 
-  /** Undoes the entries in order. Entries with the same stage and depth run concurrently. */
+  /**
+   * Undoes the journal entries in the planned order. Consecutive entries with the same `stage` and the same depth in
+   * the tree run concurrently.
+   */
   async #undoEntries(context: UndoContext, entries: readonly PlannedUndoEntry[]): Promise<void> {
     const running = new Set<Promise<void>>();
     const failures: unknown[] = [];
@@ -286,7 +299,8 @@ class UndoJob implements JobHandle {
     const undone = new Set([...this.#undoneEarlier, ...this.#undone]);
     const isComplete = this.#plan?.damaged === 0 && this.#plan.required.every((index) => undone.has(index));
     try {
-      // Mark the entries first, because ending the undo's own journal operation may evict the original operation.
+      // First mark the original operation's entries as undone. Then end the journal operation that recorded this undo,
+      // because ending it may evict the original operation from the journal.
       if (this.#undone.length > 0 || isComplete) await journal.markUndone(operationId, this.#undone, isComplete);
     } finally {
       await this.#recorder.end();

@@ -1,6 +1,7 @@
 /**
- * Undoes one journal entry. Each write is recorded in the journal first and is conditional on the version that was
- * read. After a lost reply, the write is resent only if the znode is unchanged, so it is applied at most once.
+ * Undoes one journal entry. Before each write, the znode is read and its state is recorded in the journal. The write is
+ * conditional on the version that was read. If the reply is lost, the write is resent only if the znode is unchanged,
+ * so it is applied at most once.
  */
 
 import type { ZooKeeper } from '../../../core/client/api.ts';
@@ -40,9 +41,10 @@ const BACKOFF_MS = 200;
 const INVERSE_ACTIONS = { create: 'remove', delete: 'create', setData: 'change', setAcl: 'change' } as const;
 
 /**
- * Reverts the change that one entry recorded.
+ * Reverts the change that one journal entry records.
  *
- * @returns The outcome, or `defer` for an ACL that must wait until data and children are restored.
+ * @returns The outcome, or `defer` if the entry is an ACL change that can be reverted only after the znode's data and
+ *   children are restored.
  * @throws ZooError if the ensemble stays unreachable or the journal cannot be written.
  */
 export async function undoJournalEntry(context: UndoContext, entry: JournalEntry): Promise<UndoOutcome | 'defer'> {
@@ -65,7 +67,10 @@ export async function undoJournalEntry(context: UndoContext, entry: JournalEntry
 class NodeUndo {
   readonly #context: UndoContext;
   readonly #entry: JournalEntry;
-  /** The most recent journal entry that this undo recorded before its own write. */
+  /**
+   * An undo also records the znode's state in the journal before it writes. This is the most recent entry that it
+   * recorded.
+   */
   #recorded: JournalEntry | null = null;
   /** The state of the znode just before a write whose reply was lost. */
   #stateBeforeLostWrite: string | null = null;
@@ -81,8 +86,8 @@ class NodeUndo {
   async run(): Promise<UndoOutcome | 'defer'> {
     const entry = this.#entry;
     for (let attempt = 1; ; attempt++) {
-      // To restore a deleted znode, try the create without reading first. The znode is nearly always still absent, and
-      // the create fails safely otherwise.
+      // To restore a deleted znode, first try to create it without checking whether it exists. It is nearly always
+      // still absent. If it does exist, the create fails without changing anything.
       const assumeAbsent = attempt === 1 && entry.action === 'delete' && findUndoObstacle(entry) === null;
       const current = assumeAbsent ? null : await this.#readCurrent();
       const decision = decideUndo(this.#context, entry, current);
@@ -134,20 +139,22 @@ class NodeUndo {
     );
     if (image === null) return null;
     const { czxid } = image.stat;
-    // The czxid 0 means unknown, except for the znodes that a server starts with.
+    // In a placeholder image, the czxid 0 means "unknown". Otherwise 0 is a real czxid: the znodes that a new server
+    // starts with have it.
     const isKnown = czxid !== 0n || !isPlaceholderImage(image);
     if (isKnown && czxid === stat.czxid) return { image, identity: 'same' };
     return { image, identity: (await wasRestored(path, czxid, stat.czxid)) ? 'restored' : 'other' };
   }
 
   /**
-   * Returns the outcome for a znode that is already in the desired state. If an earlier reply was lost, the state is
-   * attributed to this undo's write.
+   * Returns the outcome for a znode that is already in the state that the undo would restore. If the reply to an
+   * earlier undo write was lost, that write counts as successful.
    */
   #confirm(current: UndoTargetZnode | null): UndoOutcome {
     if (this.#stateBeforeLostWrite === null) return createUndoSuccessOutcome('same');
     if (this.#entry.action === 'delete' && current !== null) {
-      // The first create is sent without a read. If the znode is older than this undo, the create did not make it.
+      // Undo sends its first create without checking whether the znode exists. If the znode's czxid is from before this
+      // undo started, that create did not succeed.
       if (current.image.stat.czxid <= this.#context.startZxid) return createUndoSuccessOutcome('same');
       this.#recordRecreation(current.image.stat);
     }
@@ -162,8 +169,8 @@ class NodeUndo {
     let after = current.after ?? null;
     if (entry.action === 'setData') after = hashNodeData(tools, entry.data);
     if (entry.action === 'setAcl') after = hashAcl(tools, entry.acl ?? []);
-    // The server does not reveal whether a znode is a container or has a TTL, so take that from the journal entry if it
-    // is the same znode.
+    // The server does not report whether a znode is a container or has a TTL. If the czxid shows that the znode has not
+    // been recreated, take the kind and TTL from the journal entry.
     const { kind, ttlMs } = current.stat.czxid === entry.stat.czxid ? entry : current;
     const data = entry.action === 'setAcl' ? null : current.data;
     this.#recorded = { ...current, data, kind, ttlMs, after, ...(this.#recorded !== null && { again: true }) };
@@ -192,8 +199,8 @@ class NodeUndo {
   }
 
   /**
-   * Restores a deleted znode whose path another client has reused, by overwriting its ACL and data. The two writes are
-   * ordered so that no data is exposed under the wrong ACL.
+   * Undoes a deletion after another client has created a new znode at the same path. It overwrites the new znode's ACL
+   * and data. The two writes are ordered so that no data is exposed under the wrong ACL.
    */
   async #replace(): Promise<UndoOutcome> {
     const restore = (action: 'setAcl' | 'setData', contentPending: boolean): Promise<UndoOutcome | 'defer'> =>
@@ -214,7 +221,10 @@ function sendInverse(client: ZooKeeper, { action, path, data, acl }: JournalEntr
   return client.setACL(path, acl ?? [], current.aversion);
 }
 
-/** Returns a key for the znode's identity and the version (data or ACL) that undoing `entry` would change. */
+/**
+ * Returns a string that changes if the znode is recreated or modified. It contains the czxid, and either the ACL
+ * version (for a setAcl entry) or the data version.
+ */
 function getStateKey(entry: JournalEntry, current: BeforeImage | undefined): string {
   if (current === undefined) return 'absent';
   const { czxid, version, aversion } = current.stat;

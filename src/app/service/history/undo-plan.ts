@@ -1,17 +1,22 @@
-/** Orders the entries of an operation for undo, and loads their images in that order within a memory limit. */
+/**
+ * Sorts the entries of a journal operation into the order in which they are undone. Then loads their before-images (the
+ * recorded znode states) in that order, within a memory limit.
+ */
 
 import { parentPath } from '../../../core/model/znode-path.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal } from './journal.ts';
 
-/** The limit on journal text that is held in memory. A larger operation is read in several passes. */
+/**
+ * The maximum amount of an operation's journal file that is held in memory. A larger file is read in several passes.
+ */
 const MAX_LOADED_BYTES = 64 * 1024 * 1024;
 
 /** The stages of an undo, in order. */
 const STAGES = ['removeReplacement', 'restoreAcl', 'restoreContent', 'removeCreated'] as const;
 export type UndoStage = (typeof STAGES)[number];
 
-/** An entry of the operation without its data. */
+/** Describes one journal entry that will be undone. The recorded znode data is not included. */
 export interface PlannedUndoEntry {
   /** The zero-based line number in the operation's file. */
   readonly index: number;
@@ -23,9 +28,11 @@ export interface PlannedUndoEntry {
 
 export interface UndoPlan {
   readonly entries: readonly PlannedUndoEntry[];
-  /** The indexes of all entries that a complete undo has to restore, whether they are selected or not. */
+  /**
+   * The indexes of all entries that a complete undo must restore, including the entries that the user did not select.
+   */
   readonly required: readonly number[];
-  /** The paths of the znodes that the operation created, whether they are selected or not. */
+  /** The paths of all znodes that the operation created, including those that the user did not select for the undo. */
   readonly createdPaths: readonly string[];
   /** The number of entries that are damaged or missing from the file. */
   readonly damaged: number;
@@ -47,7 +54,8 @@ export async function planUndo(
   selected: ReadonlySet<number> | null,
 ): Promise<UndoPlan> {
   const { operation } = await journal.get(operationId);
-  // A znode can have several entries, if another client changed it before the write. Only the last entry is used.
+  // A znode can have several journal entries if another client changed it just before this app's write. Only the last
+  // entry for the znode is used.
   const latest = new Map<string, ScannedEntry>();
   let lines = 0;
   let valid = 0;
@@ -71,8 +79,8 @@ export async function planUndo(
 }
 
 /**
- * Yields each planned entry with its recorded znode state (`image`), in the given order. `image` is null if its line
- * was damaged after the plan was made.
+ * Yields each planned entry in the given order, together with its recorded znode state (`image`). `image` is null if
+ * the entry's line in the journal file was damaged after the plan was made.
  */
 export async function* loadUndoImages(
   journal: UndoJournal,

@@ -3,13 +3,16 @@
 import type { JournalEntry } from './journal-entry.ts';
 import type { OpenJournalOperation } from './journal.ts';
 
-/** Recreated znodes are recorded after they are written, in batches of this size. */
+/** When an undo recreates znodes, it records them in the journal afterwards, in batches of this size. */
 const CREATED_BATCH_SIZE = 256;
 
 export class UndoRecorder {
   readonly #operation: OpenJournalOperation;
   readonly #created: JournalEntry[] = [];
-  /** The next batch of entries, which waits for the previous disk write to finish. A batch needs only one fsync. */
+  /**
+   * The journal entries that are collected while the previous disk write is running. They are then written together,
+   * with a single fsync.
+   */
   #next: { readonly images: JournalEntry[]; readonly written: Promise<void> } | null = null;
   #previous: Promise<unknown> = Promise.resolve();
 
@@ -36,7 +39,7 @@ export class UndoRecorder {
     return this.#next.written;
   }
 
-  /** Removes the journal entry of a write that certainly did not take place. */
+  /** Removes a journal entry. Call this only if it is certain that the entry's write was not applied. */
   discard({ path, action }: JournalEntry): void {
     this.#operation.discard(path, action);
   }

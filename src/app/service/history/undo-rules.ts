@@ -1,6 +1,7 @@
 /**
- * Decides what undo does with one journal entry, given the current state of its znode. Undo overwrites or deletes
- * another client's change only if the user chose `overwrite`, and never writes an ACL that it does not fully know.
+ * Decides how to undo one recorded change (a journal entry), given the current state of its znode. If another client
+ * has changed the znode since then, that change is lost only if the user chose `overwrite`. An ACL that is only partly
+ * known is never written.
  */
 
 import { widensAccess } from '../../../core/model/acl-comparison.ts';
@@ -53,8 +54,10 @@ export interface UndoTargetZnode {
   /** The znode's current state, or a placeholder if it cannot be read. */
   readonly image: BeforeImage;
   /**
-   * How this znode relates to the one in the journal entry. It is the `same` znode, a copy that an earlier undo
-   * `restored`, or any `other` znode.
+   * How the current znode relates to the znode in the journal entry:
+   * - `same`: it is the same znode.
+   * - `restored`: it is a copy that an earlier undo created.
+   * - `other`: it is a different znode at the same path.
    */
   readonly identity: 'same' | 'restored' | 'other';
 }
@@ -111,7 +114,8 @@ function hasCreatedData(
   entry: JournalEntry,
   { image, identity }: UndoTargetZnode,
 ): boolean {
-  // The server updates the usage statistics of a quota itself, so that change is not a conflict.
+  // The server itself updates the data of a quota's `zookeeper_stats` znode. Such an update does not count as a change
+  // by another client.
   const isQuotaUsage = isInSubtree(entry.path, QUOTA_ROOT) && nodeName(entry.path) === 'zookeeper_stats';
   if (image.stat.version === 0 && (identity === 'same' || isQuotaUsage)) return true;
   return !isPlaceholderImage(image) && entry.after === hashNodeData(tools, image.data);
@@ -122,7 +126,7 @@ function hasCreatedAcl(
   entry: JournalEntry,
   { image, identity }: UndoTargetZnode,
 ): boolean {
-  // Entries written by older releases do not include the ACL.
+  // Journal entries from older releases do not record the ACL. In that case, assume that the ACL is unchanged.
   if (entry.acl === null || (identity === 'same' && image.stat.aversion === 0)) return true;
   return image.acl !== null && matchesRequestedAcl(entry.acl, image.acl, identities);
 }
@@ -132,7 +136,7 @@ function decideRecreation(
   entry: JournalEntry,
   current: UndoTargetZnode | null,
 ): UndoDecision {
-  // The delete never took place, or it has been undone already.
+  // The original znode or a restored copy exists. So either the deletion never happened, or it has already been undone.
   if (current !== null && current.identity !== 'other') return createUndoSuccessOutcome('same');
   const obstacle = findUndoObstacle(entry);
   if (obstacle !== null) return createUndoSkippedOutcome(obstacle);
@@ -166,7 +170,7 @@ function decideData(rules: UndoDecisionContext, entry: JournalEntry, current: Un
 function decideAcl(rules: UndoDecisionContext, entry: JournalEntry, current: UndoTargetZnode): UndoDecision {
   const { acl, aclMasked, stat } = current.image;
   const original = entry.acl ?? [];
-  // The server masks an ACL only for a session that lacks ADMIN.
+  // If the ACL is unreadable or has masked digests, this session lacks the ADMIN permission and cannot set the ACL.
   if (acl === null || aclMasked) return NO_AUTH;
   if (areAclsEquivalent(acl, original)) return createUndoSuccessOutcome('same');
   const isOwnWrite =
@@ -174,8 +178,8 @@ function decideAcl(rules: UndoDecisionContext, entry: JournalEntry, current: Und
       ? current.identity === 'same' && stat.aversion === entry.stat.aversion + 1
       : current.identity !== 'other' && matchesAclHash(rules.tools, entry.after, acl, rules.identities);
   if (!isOwnWrite && rules.conflicts === 'leave') return createUndoSkippedOutcome('changed');
-  // A stricter ACL is restored before the data and a more permissive ACL after it, so that neither value is exposed in
-  // between.
+  // Restore a stricter ACL before the data, and a more permissive ACL after the data. This way, neither the current nor
+  // the restored data is ever exposed by the more permissive ACL.
   const mustWait = widensAccess(acl, original) || wouldAclBlockRestore(original, rules.identities);
   return rules.contentPending && mustWait ? 'defer' : 'write';
 }

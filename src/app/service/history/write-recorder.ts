@@ -23,8 +23,8 @@ export class OtherNode extends Error {}
 export interface JournaledWriter {
   readonly tools: TransferPlatformUtils;
   /**
-   * Records the znode in the journal, and then runs the write. A write that could not be undone is refused. Errors from
-   * `write` propagate.
+   * Saves the znode's current state in the undo journal, and then runs the write. If the state cannot be saved, the
+   * write is not run. Errors from `write` propagate.
    *
    * @throws OtherNode, KeeperError NoNode or NoAuth, or UsageError NotUndoable or FileFailed, before the write is sent.
    */
@@ -45,8 +45,8 @@ export const mayWriteHaveApplied = (error: unknown): boolean =>
   !(error instanceof KeeperError || (error instanceof ZooError && error.retrySafe));
 
 /**
- * Records the affected znodes in the journal, and then runs a write. The journal operation is deleted again if the
- * write certainly had no effect.
+ * Saves the current state of the affected znodes in the undo journal, and then runs a write. If the write fails and
+ * certainly changed nothing, the saved state is removed from the journal again.
  */
 export async function runJournaledWrite<T>(
   journal: UndoJournal,
@@ -77,7 +77,8 @@ export function createJournaledWriter(journal: UndoJournal, tools: TransferPlatf
       const image = await readBeforeImageOrPlaceholder(client, path, change.action, signal);
       if (image === null) throw new KeeperError(ErrorCode.NoNode, path);
       if (isPlaceholderImage(image)) {
-        // The ACL is unreadable, so the session lacks ADMIN permission. The server would therefore reject setACL too.
+        // If the session cannot read the ACL, it lacks ADMIN permission. The server would then reject setACL too, so
+        // throw the same NoAuth error.
         if (change.action === 'setAcl') throw new KeeperError(ErrorCode.NoAuth, path);
         throw new UsageError('NotUndoable', `${path} cannot be read, so History cannot record its value`);
       }

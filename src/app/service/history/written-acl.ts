@@ -1,4 +1,7 @@
-/** Recognizes an ACL that this app wrote, although the server may store or show it differently. */
+/**
+ * Checks whether a znode's ACL is the one that this app wrote. A plain comparison is not enough, because the server
+ * expands `auth` entries and may mask digest hashes.
+ */
 
 import * as v from 'valibot';
 import { equalIds, hasMaskedDigest, type Acl, type Id } from '../../../core/model/acl.ts';
@@ -6,16 +9,16 @@ import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
 import { hashAcl } from '../../../core/transfer/hashes.ts';
 
 /**
- * Marks a journaled ACL that is stored as a list of entries instead of a hash. An ACL with `auth` entries cannot be
- * compared by hash, because the server expands them.
+ * The prefix of an ACL that the journal stores as a list of entries instead of a hash. An ACL with `auth` entries
+ * cannot be compared by hash, because the server replaces those entries with the session's identities.
  */
 const AUTH_PREFIX = 'auth:';
 const ListedEntriesSchema = v.array(v.tuple([v.number(), v.string(), v.string()]));
 
 /**
- * Whether an ACL matches the one that this app wrote.
+ * Whether a znode's actual ACL matches the ACL that this app wrote.
  *
- * @param hash The hash, or the list of entries, that was recorded for the ACL that was sent.
+ * @param hash The journal's record of the written ACL: either a hash or a list of entries.
  */
 export function matchesAclHash(
   tools: TransferPlatformUtils,
@@ -31,8 +34,9 @@ export function matchesAclHash(
 }
 
 /**
- * Whether the server could have turned `requested` into `actual`. It replaces each `auth` entry with the session's
- * logins (PrepRequestProcessor.fixupACL), and masks digest hashes for a session without ADMIN permission.
+ * Whether the server could report the ACL `actual` after a client has set the ACL `requested`. The server replaces each
+ * `auth` entry with the session's identities (PrepRequestProcessor.fixupACL). It also masks digest hashes for a session
+ * without ADMIN permission.
  */
 export function matchesRequestedAcl(
   requested: readonly Acl[],
@@ -51,8 +55,9 @@ export function matchesRequestedAcl(
 }
 
 /**
- * Whether an id could be one of the session's logins. Only digest logins can be checked, and only by user name, because
- * the server's hash algorithm is configurable.
+ * Whether an ACL id could be one of the session's authenticated identities. A digest id is compared only by user name,
+ * because the server's hash algorithm is configurable. Ids of other schemes cannot be checked, and are assumed to match
+ * unless the scheme is `world` or `ip`.
  */
 function mayBeOwnLogin(id: Id, identities: readonly Id[]): boolean {
   if (id.scheme === 'digest') return identities.some((own) => isSameDigestUser(own, id));

@@ -21,7 +21,8 @@ export async function readExportFileInfo({ files, tools }: TransferPorts, file: 
   if (!files.isAbsolute(file)) throw new UsageError('BadFileName', `${file} is no absolute path`);
   const bytes = await files.bytes(file);
   const input = { ...files.input(file), edited: true };
-  // Allow an edited file here. Edits are reported when a job reads the file, where the user can confirm them.
+  // Accept a file that was modified after the export. The modification is reported later, when a job reads the file and
+  // the user can confirm it.
   const reader = new ExportReader(tools, true);
   try {
     for await (const chunk of normalizeTextStream(input.chunks())) {

@@ -1,4 +1,4 @@
-/** Builds the feed entries that report a finished job to its connections. */
+/** Builds the entries that report a finished job in the event feed of each connection that the job used. */
 
 import { getTransferJobKind, countWrittenNodes, type TransferJob } from '../../contract/jobs.ts';
 import type { NewFeedEntry } from '../connections/activity-feed.ts';

@@ -1,4 +1,4 @@
-/** Opens the History operation in which a job records what it overwrites or deletes. */
+/** Starts a job's operation in the undo journal. The job records there the znodes that it overwrites or deletes. */
 
 import { getTransferJobKind, type TransferJobSpec } from '../../contract/jobs.ts';
 import { findCommonAncestor } from '../../../core/model/znode-path.ts';
@@ -7,7 +7,7 @@ import type { UndoJournal, OpenJournalOperation } from '../history/journal.ts';
 import { mapJobConnectionsToProfiles } from './job-connections.ts';
 import { combineMoveOperations } from './split-operation.ts';
 
-/** Begins the History operation for a job. Returns null for a job that does not write to an ensemble. */
+/** Starts the job's operation in the undo journal. Returns null for a job that does not write to an ensemble. */
 export async function beginJournalOperation(
   { connections, journal }: { readonly connections: ConnectionsService; readonly journal: UndoJournal },
   work: TransferJobSpec,

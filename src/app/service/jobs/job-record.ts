@@ -88,7 +88,7 @@ export function withJobResult(record: TransferJob, end: JobResult, atMs: number)
   };
 }
 
-/** A job as it is stored on disk: its record and the profiles of its connections. */
+/** A job as it is stored on disk: the job record, and the ids of the saved connections that the job uses. */
 export interface StoredJob {
   readonly record: TransferJob;
   /** Maps the job's connection ids to profile ids, because connection ids are not valid after the app restarts. */

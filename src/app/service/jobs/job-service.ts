@@ -1,6 +1,6 @@
 /**
- * Runs jobs on many znodes and emits their records to all renderers. A job outlives the renderer that started it,
- * journals data before overwriting it, and is left resumable when the app exits.
+ * Runs background jobs, such as exports, and reports their state to all windows. A job continues if its window closes.
+ * It saves data for undo before overwriting it, and can be resumed after an app restart.
  */
 
 import type {
@@ -34,7 +34,7 @@ import { toEngineJobSpec, toJobOptions, type EngineJobSpecDeps } from './job-wor
 
 /** The maximum number of concurrent jobs. Each job has up to two sessions and adds load to the servers. */
 export const MAX_RUNNING_JOBS = 4;
-/** How many finished jobs are retained. Previews are held in memory only. */
+/** The maximum number of finished jobs in the job list. Previews are limited separately and not saved to disk. */
 const MAX_FINISHED_JOBS = 100;
 const MAX_PREVIEWS = 16;
 
@@ -53,7 +53,7 @@ interface JobEntry {
   /** Maps connection ids to profile ids. */
   profiles: Readonly<Record<string, string>>;
   readonly items: JobItemList;
-  /** Whether items from an earlier run of the app have yet to be loaded from disk. */
+  /** Whether the job ran before the app was restarted, and its per-znode results are not loaded from disk yet. */
   itemsOnDisk: boolean;
   job: JobHandle | null;
   /** Resolves when the job has ended and its result is saved. */
@@ -166,7 +166,7 @@ export class JobService {
     };
   }
 
-  /** Counts a starting job towards the limit while `begin` runs. @throws UsageError TooManyJobs or Closed. */
+  /** Runs `begin` and counts it as a running job meanwhile. @throws UsageError TooManyJobs or Closed. */
   async #withJobSlot(begin: () => Promise<void>): Promise<void> {
     if (this.#closed) throw appClosingError();
     const running = [...this.#entries.values()].filter(({ job }) => job !== null).length + this.#startingCount;
@@ -206,7 +206,7 @@ export class JobService {
 
   async #begin(entry: JobEntry, job: JobHandle): Promise<void> {
     if (isPersisted(entry.record)) await this.#store.save(entry);
-    // The service began closing during the save. Do not start the job; the next run shows it as interrupted.
+    // If the service closed during the save, do not start the job. The app's next run shows it as interrupted.
     if (this.#closed) throw appClosingError();
     this.#entries.set(entry.record.jobId, entry);
     entry.job = job;
@@ -243,7 +243,7 @@ export class JobService {
     if (!this.#closed) emit('jobs.changed', entry.record);
   }
 
-  /** Ends the job's journal operation and saves its result. */
+  /** Finishes the job's entry in the undo journal, and saves the job's result. */
   async #recordResult(entry: JobEntry): Promise<void> {
     const { operation } = entry;
     await operation?.end();
@@ -292,8 +292,8 @@ export class JobService {
     return {
       onItems: (items) => entry.items.add(items.map((item) => ({ ...item, differences: [...item.differences] }))),
       onProgress: (progress) => {
-        // Skip the last progress update. The final record reports the end, with the failure, warnings and History
-        // entry.
+        // Ignore the progress update for the job's end. The end is reported later, together with any failure, the
+        // warnings and the History entry.
         const hasEnded = ['done', 'stopped', 'cancelled'].includes(progress.state);
         if (entry.job !== null && !hasEnded) this.#update(entry, withJobProgress(entry.record, progress));
       },

@@ -20,14 +20,12 @@ export interface JobSessionDeps {
   readonly askServer: ServerCommandSender;
 }
 
-/**
- * The client's limit on outstanding requests. It is higher than the largest window that a job's own flow control uses.
- */
+/** The client's limit on outstanding requests. A job limits its own concurrency, and always stays below this value. */
 const MAX_IN_FLIGHT = 512;
 
 /**
- * Creates the session factory for the source or target ensemble of a job. It keeps working after the connection is
- * closed.
+ * Creates the object that opens a job's sessions to its source or destination ensemble. It can still open sessions
+ * after the user has closed `connection`.
  */
 export async function createJobSessionProvider(
   deps: JobSessionDeps,

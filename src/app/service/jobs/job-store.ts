@@ -41,8 +41,8 @@ export class JobStore {
   }
 
   /**
-   * Returns the log from which the engine resumes a job after a crash. The same instance is returned until it is
-   * closed.
+   * Returns the log that the transfer engine uses to resume a job after a crash. Repeated calls return the same log
+   * object until `closeEngineLog` is called.
    */
   engineLog(jobId: string): AppendOnlyLog {
     const log = this.#engineLogs.get(jobId) ?? this.#folder.log(jobId + LOG_SUFFIX);

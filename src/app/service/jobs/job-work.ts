@@ -74,7 +74,8 @@ export function toJobOptions(work: TransferJobSpec, dryRun: boolean, nodesPerSec
 }
 
 /**
- * Converts a job request for the engine. No session is opened until the job runs.
+ * Converts a job request from the UI into the specification that the transfer engine runs. No session is opened until
+ * the job starts.
  *
  * @param isResume Whether an interrupted job is being resumed. If so, its partial output file is continued instead of
  *   replaced.

@@ -21,7 +21,8 @@ export interface NodeDifferenceDeps {
 }
 
 /**
- * Returns the two sides of a job: `a` is the source and `b` is the target. For a comparison, they are its two sides.
+ * Returns the source of a job as `a` and its destination as `b`. For a comparison, `a` and `b` are the two compared
+ * subtrees.
  */
 function getJobSides({ work }: TransferJob): { readonly a: TransferSide | null; readonly b: TransferSide | null } {
   if (work.kind === 'compare') return { a: work.a, b: work.b };
@@ -79,7 +80,7 @@ async function readFromFile(
   path: string,
 ): Promise<TransferNode | null> {
   if (!files.isAbsolute(file)) throw new UsageError('BadFileName', `${file} is no absolute path`);
-  // Allow an edited file, because the job has already accepted it.
+  // Accept the export file even if it was edited after the export, because the job has already accepted this file.
   const checked = await validateExportFile({ ...files.input(file), edited: true }, tools, () => undefined);
   for await (const batch of checked.records()) {
     const found = batch.find((record) => record.path === path);

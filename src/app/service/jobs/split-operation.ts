@@ -1,11 +1,15 @@
-/** Journals a move between two ensembles, which needs one journal operation for each ensemble. */
+/**
+ * Records a move between two ensembles in the undo journal. The journal needs a separate operation for each ensemble.
+ */
 
 import type { OpenJournalOperation } from '../history/journal.ts';
 
 /**
- * Combines the source's and the target's journal operations into one. Deletes are recorded in the source's operation,
- * and all other changes in the target's. The combined operation has the source's ID, or the target's ID if the source
- * has no entries.
+ * A move between two ensembles is recorded for undo in two operations, one for each ensemble. This function returns an
+ * object that makes them look like one operation.
+ *
+ * Deletions are recorded in `source`, and all other changes in `target`. The combined operation has the ID of `source`,
+ * or the ID of `target` if `source` has no entries.
  */
 export function combineMoveOperations(
   source: OpenJournalOperation,

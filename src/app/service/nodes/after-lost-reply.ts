@@ -10,11 +10,11 @@ import { withTimeout } from '../../../core/tasks/cancel.ts';
 export const LOST_REPLY_TIMEOUT_MS = 15_000;
 
 /**
- * Reads znodes to find out whether a write with a lost reply was applied. It sends `sync` first, because the client may
- * have reconnected to a server that lags behind. It cannot be cancelled, because even a cancelled operation must report
- * what it did.
+ * Reads znodes to find out whether a write was applied after its reply was lost. It sends `sync` first, because the
+ * client may have reconnected to a server that lags behind. The read cannot be cancelled, because even a cancelled
+ * operation must report what it has written.
  *
- * @returns null if the server could not be read in time.
+ * @returns null if the read failed or timed out.
  */
 export async function readAfterLostReply<T>(
   client: Pick<ZooKeeper, 'sync'>,

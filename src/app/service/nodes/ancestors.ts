@@ -53,9 +53,10 @@ export async function readNearestAncestor(
 }
 
 /**
- * Returns the ACL that new znodes at or below `path` inherit, for callers that cannot ask the user.
+ * Returns the ACL that a new znode at or below `path` inherits from its nearest existing ancestor. Use it if the user
+ * cannot be prompted for an ACL.
  *
- * @throws UsageError MaskedAcl if that ACL is masked or unreadable.
+ * @throws UsageError MaskedAcl if that ACL is unreadable or the server has masked its digests.
  */
 export async function readInheritedAcl(
   client: Reader,

@@ -96,7 +96,7 @@ async function createNode(
 
   const connection = deps.connections.get(params.connectionId);
   const { client, feed, profile } = connection;
-  // A sequential path may end with a slash, because the server appends the name.
+  // The path of a sequential znode may end with a slash. Append a digit, as the server will, before taking the parent.
   const ancestor = await readNearestAncestor(client, parentPath(`${path}0`) ?? '/', signal);
   if (ancestor.missing.length > 0 && !params.parents) throw new KeeperError(ErrorCode.NoNode, path);
   const identities = needsIdentities(params, ancestor)

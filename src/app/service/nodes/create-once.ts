@@ -27,7 +27,7 @@ const MAX_CONCURRENCY = 16;
 export interface CreateSessionContext {
   readonly client: ZooKeeper;
   readonly clock: Clock;
-  /** The identities that the session certainly has. */
+  /** The ACL identities with which the session is known to be authenticated. */
   readonly identities: readonly Id[];
   readonly signal: CancelSignal;
 }
@@ -97,7 +97,7 @@ async function checkOutcome(
   const sequential = isSequentialMode(request.mode);
   const parent = parentPath(`${request.path}0`) ?? '/';
   await client.ready({ signal });
-  // The session may have moved to a server that has not applied the create yet.
+  // Sync first. After reconnecting, the session may be on a server that has not applied the create yet.
   await client.sync(parent, { signal });
   if (!sequential) {
     const found = await inspectCandidate(session, request, request.path, baseline);
@@ -111,8 +111,8 @@ async function checkOutcome(
   // No child was created under the parent, so the request was not applied. A missing znode alone would not prove that,
   // because another client may have deleted it.
   if (count === 0) return 'notApplied';
-  // Only an ephemeral znode records its creator. If several persistent znodes were created, a matching one could belong
-  // to another client.
+  // Only an ephemeral znode records which session created it. For a persistent znode, give up if several children were
+  // created, because a matching one could be another client's.
   if (!sequential || count < 0 || count > (isEphemeralMode(request.mode) ? MAX_CANDIDATES : 1)) return 'unknown';
   const paths = Array.from({ length: count }, (_, index) => request.path + formatSequenceSuffix(first + index));
   const inspect = (path: string) => inspectCandidate(session, request, path, baseline);

@@ -32,7 +32,7 @@ export interface CreateWithParentsContext extends CreateSessionContext {
    * ACL.
    */
   readonly chooseAcls: (ancestor: NearestAncestor) => NodeAndParentAcls | Promise<NodeAndParentAcls>;
-  /** Receives every znode that was created, or may have been. */
+  /** Records each created znode for undo. A znode is also recorded if it is uncertain whether its create succeeded. */
   readonly recorder?: Pick<CreateRecorder, 'add' | 'addUnnamed'>;
   /** The ACLs that the missing parents had before they were deleted. */
   readonly previousParents?: readonly ParentAcl[] | undefined;
@@ -40,9 +40,10 @@ export interface CreateWithParentsContext extends CreateSessionContext {
 }
 
 /**
- * Creates the znodes that are missing below `ancestor` as persistent znodes without data, and then creates `znode`.
+ * Creates the missing parents below `ancestor` as persistent znodes without data, and then creates `znode`.
  *
- * @throws ZooError whose `retrySafe` is false if a znode may have been created without being reported.
+ * @throws ZooError if a create fails. The error's `retrySafe` is false if a znode may have been created although no
+ *   reply confirmed it.
  */
 export async function createWithParents(
   context: CreateWithParentsContext,

@@ -15,14 +15,15 @@ export interface DeleteSelection {
 export interface DeletePlan {
   /** The znodes to delete, parents before children. */
   readonly nodes: readonly NodeToDelete[];
-  /** The znodes that cannot be deleted because the session may not list all of their descendants. */
+  /** The znodes that cannot be deleted, because the session lacks permission to list some of their descendants. */
   readonly undeletable: readonly string[];
   readonly summary: DeleteSelectionSummary;
 }
 
 /**
- * Plans the deletion of the scanned znodes. A znode is skipped if it has changed since the user saw it, or if one of
- * its descendants is not deleted. The unselected descendants of a skipped znode are skipped too.
+ * Decides which of the scanned znodes to delete. A znode is skipped if it has changed since the user saw it, or if one
+ * of its descendants will remain. The descendants of a skipped znode are skipped too, unless the user selected them
+ * directly.
  *
  * @param descended Whether the scan visited the descendants of the selected znodes.
  */

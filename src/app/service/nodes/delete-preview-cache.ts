@@ -1,4 +1,7 @@
-/** Holds the newest deletion previews in memory. Each can be taken once, by its token, within ten minutes. */
+/**
+ * Holds the newest deletion previews in memory. A preview is retrieved by its token. It can be retrieved only once, and
+ * expires after ten minutes.
+ */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import { UsageError } from '../../../core/model/errors.ts';

@@ -1,7 +1,9 @@
 /**
- * Deletes the znodes that a preview showed, children before parents. Each znode is recorded in the journal first and
- * deleted at the version that was seen. A znode that has changed or gained children since is skipped and reported. A
- * lost connection stops the run, after the outcome of the requests in flight has been determined.
+ * Deletes the znodes that the user saw in a preview, children before parents. Each znode is first saved in the undo
+ * journal, and is then deleted with the version from the preview. A znode that has changed or gained children since the
+ * preview is skipped and reported.
+ *
+ * If the connection is lost, the run finds out which of the outstanding deletes were applied, and then stops.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -22,7 +24,7 @@ import type { BeforeImage } from '../../../core/transfer/api.ts';
 import { readAfterLostReply } from './after-lost-reply.ts';
 import type { NodeToDelete } from './delete-scan.ts';
 
-/** The session that performs a deletion, and the cache to notify of each deleted znode. */
+/** The ZooKeeper session that deletes the znodes. `notes` is a cache that must be notified of each deleted znode. */
 export interface DeleteSession {
   readonly client: ZooKeeper;
   readonly ended: boolean;
@@ -35,7 +37,7 @@ const REQUESTS_PER_IMAGE = 2;
 /** The limits, in znodes and in bytes of data, for one batch that is written to the journal. */
 const MAX_BATCH_NODES = 256;
 const MAX_BATCH_BYTES = 4 * 1024 * 1024;
-/** The maximum number of skipped paths that the outcome lists in `left`. */
+/** The maximum number of znodes that `DeleteOutcome.left` lists as not deleted. */
 const MAX_REPORTED_SKIPS = 1_000;
 
 /** The reason why a planned znode is skipped. */
@@ -76,7 +78,9 @@ class DeleteRun {
   /** The ancestors of skipped znodes. They still have children, so deleting them would fail. */
   readonly #blocked = new Set<string>();
   readonly #skipped = new Map<string, SkipReason>();
-  /** The czxid of each znode that is in the journal and not yet known to be deleted. */
+  /**
+   * The znodes that are saved in the undo journal but whose deletion is not confirmed yet. Maps each path to its czxid.
+   */
   readonly #recorded = new Map<string, bigint>();
   readonly #lostReplies: { node: NodeToDelete; error: ZooError }[] = [];
   readonly #unconfirmed: string[] = [];
@@ -117,7 +121,7 @@ class DeleteRun {
       end = preferAtomic && isSingleBatch && (await this.#deleteAtomically()) ? 0 : await this.#deleteBatch(start, end);
     }
     await this.#resolveLostReplies();
-    // Do not report the run as stopped if every planned znode is known to be gone, even though the connection was lost.
+    // If every planned znode is known to be deleted, report the run as complete, even if the connection was lost.
     if (this.#deleted + this.#alreadyGone === this.#planned.length) this.#stopped = null;
     // Undo must not recreate a znode that this run did not delete.
     for (const path of this.#recorded.keys()) this.#journal.discard(path, 'delete');
@@ -143,9 +147,9 @@ class DeleteRun {
   }
 
   /**
-   * Records the current state of the znodes in the journal.
+   * Reads the znodes of a batch, and saves their current state in the undo journal.
    *
-   * @returns false if recording fails. The batch must not be deleted in that case.
+   * @returns false if that fails. The batch must not be deleted in that case.
    */
   async #recordBatch(nodes: readonly NodeToDelete[]): Promise<boolean> {
     const read = (node: NodeToDelete) => this.#readBeforeDelete(node);
@@ -245,9 +249,7 @@ class DeleteRun {
     this.#deleted++;
   }
 
-  /**
-   * Records a delete with an unknown outcome. Its journal entry is retained, because the znode may have been deleted.
-   */
+  /** Records a delete whose outcome is unknown. The znode may be gone, so its entry stays in the undo journal. */
   #countUnconfirmed(path: string): void {
     this.#recorded.delete(path);
     this.#unconfirmed.push(path);
@@ -305,7 +307,8 @@ function findSkipReason(node: NodeToDelete, image: BeforeImage | null): SkipReas
   if (image === null) return 'gone';
   const { stat } = image;
   if (isPlaceholderImage(image) && node.mustRecord === true) return 'unreadable';
-  // If the stat is unreadable, the placeholder has no czxid to compare.
+  // If not even the stat could be read, the czxid is unknown (0). Changes cannot be detected then, so do not skip the
+  // znode.
   if (isPlaceholderImage(image) && stat.czxid === 0n) return null;
   if (node.czxid !== null && stat.czxid !== node.czxid) return 'recreated';
   // Only a higher version counts as a change. A lower version comes from a server that lags behind.

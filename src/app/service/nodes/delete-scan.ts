@@ -19,7 +19,8 @@ const MAX_NODES = 500_000;
 export interface NodeToDelete {
   readonly path: string;
   /**
-   * The data version, or -1 if the stat is unreadable. Such a znode is deleted even if it has changed since the scan.
+   * The data version, or -1 if the stat is unreadable. With -1, the znode is deleted even if it has changed since the
+   * scan.
    */
   readonly version: number;
   /** The znode's czxid, or null if its stat is unreadable. */
@@ -30,8 +31,8 @@ export interface NodeToDelete {
   readonly aversion?: number;
   readonly numChildren?: number;
   /**
-   * Whether the znode may be deleted only after History has recorded it, because the preview said that undo is
-   * possible.
+   * Whether the znode must be saved in the undo journal before it is deleted. This is set if the preview told the user
+   * that the deletion can be undone.
    */
   readonly mustRecord?: boolean;
   /** Whether the session sees masked digest hashes in the ACL. Set only if `checkAcls` is true. */
@@ -41,12 +42,15 @@ export interface NodeToDelete {
 export interface DeleteScanOptions {
   /** If false, only the given znodes are visited, not their descendants. */
   readonly descend?: boolean;
-  /** If true, each ACL is also read, to find the ACLs that History cannot record. */
+  /** If true, the scan also reads each ACL, to find the ACLs that cannot be saved in the undo journal. */
   readonly checkAcls?: boolean;
 }
 
 export interface DeleteScanResult {
-  /** The deletable znodes, parents before children. The paths in `closed` are not included. */
+  /**
+   * The znodes that can be deleted, with parents before their children. Unreadable znodes that have children are listed
+   * in `closed` instead.
+   */
   readonly planned: readonly NodeToDelete[];
   /** The number of znodes found, including unreadable ones. */
   readonly found: number;
@@ -181,8 +185,8 @@ class DeleteScanner {
   }
 
   /**
-   * Inspects a znode that the session may not read. It can still be deleted, because that requires a permission on the
-   * parent only.
+   * Inspects a znode for which the session has no READ permission. Such a znode can still be deleted, because deletion
+   * needs only a permission on the parent.
    */
   async #inspectUnreadable(path: string, signal: CancelSignal): Promise<NodeInspection | null> {
     try {

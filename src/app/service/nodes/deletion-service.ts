@@ -32,7 +32,9 @@ export interface DeletionService {
   run(params: CommandParams<'node.delete'>, signal: CancelSignal): Promise<CommandResult<'node.delete'>>;
 }
 
-/** Creates the deletion service. It holds only the latest few previews, in memory. */
+/**
+ * Creates the service that previews and deletes subtrees. Previews are kept only in memory, and only the latest few.
+ */
 export function createDeletionService(
   ports: Pick<PlatformPorts, 'clock' | 'random'>,
   connections: ConnectionsService,
@@ -93,7 +95,8 @@ export function createDeletionService(
       const { deleted, leftCount = 0 } = outcome;
       const detail =
         deleted === 1 && leftCount === 0 && only === null ? null : `${deleted} nodes deleted, ${leftCount} left alone`;
-      // Offer no console command after a partial run, because it would also delete the skipped znodes.
+      // Record the equivalent console command only if every znode was deleted. Otherwise, that command would also
+      // delete the znodes that were skipped.
       const command = deleted === total ? toEquivalentCommand(plan) : undefined;
       if (deleted > 0) connection.feed.addWrite(only === null ? 'delete' : 'deleteBelow', path, null, detail, command);
       return outcome;
@@ -145,8 +148,8 @@ function findTopmostPaths(paths: ReadonlySet<string>): string[] {
 }
 
 /**
- * Returns the equivalent console command for the feed. It names only planned znodes, so that it cannot delete a skipped
- * one.
+ * Returns the console command that performs the same deletion, for display in the event feed. The command names only
+ * the znodes in the plan, so it cannot delete a znode that was skipped.
  */
 function toEquivalentCommand({ nodes }: DeletePlan): string {
   return consoleCommandFormatters.on(

@@ -33,8 +33,9 @@ export async function readNodeValue(
 }
 
 /**
- * Reads a znode after a `sync`, so the result is at least as new as the leader's state at that time. This holds even
- * after a reconnect, because a server never accepts a session that has seen a newer zxid than its own.
+ * Sends `sync` and then reads the znode. The result is at least as new as the leader's state at the time of the sync.
+ * This is true even if the client reconnects between the two requests, because a server rejects a client that has seen
+ * a newer zxid than the server has.
  *
  * @throws KeeperError NotReadOnly if the server has lost its quorum.
  */
@@ -59,11 +60,11 @@ export async function readNodeStat(
 }
 
 /**
- * Sets the data of a znode if it is still the same znode and version that the user saw. The old value is recorded in
- * the journal first, and nothing is written if that fails.
+ * Sets the data of a znode, but only if the znode has not been changed or recreated since the user saw it. The old
+ * value is first recorded in the undo journal. If recording fails, nothing is written.
  *
  * @throws KeeperError other than BadVersion and NoNode.
- * @throws ConnectionLostError. Unless its `retrySafe` is true, the data may have been set.
+ * @throws ConnectionLostError. If its `retrySafe` is false, the data may have been set.
  */
 export async function writeNodeValue(
   connection: OpenConnection,

@@ -18,7 +18,7 @@ export function refreshCachedNodeAcl(connection: OpenConnection, path: string, {
   if (known?.czxid === czxid && known.aversion === aversion && !hasMaskedDigest(known.acl)) return;
   connection.client.getACL(path).then(
     ({ acl, stat }) => cacheNodeAcl(connection, path, acl, stat),
-    // If the ACL stays unknown, the user chooses one when the znode is recreated.
+    // Ignore the error. Without a cached ACL, the user is asked to choose one if the znode is deleted and recreated.
     () => undefined,
   );
 }

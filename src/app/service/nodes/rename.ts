@@ -1,7 +1,8 @@
 /**
- * Renames a znode. ZooKeeper has no rename operation, so a small subtree is copied and deleted in one transaction, and
- * other clients see it under exactly one name. Each znode is journaled first and deleted at the version that was
- * copied.
+ * Renames a znode that has a small subtree. ZooKeeper has no rename operation, so one transaction creates the copies
+ * and deletes the originals. Other clients therefore always see the subtree under exactly one name.
+ *
+ * Each znode is first saved in the undo journal. Its delete expects the version that was copied.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -46,12 +47,12 @@ export async function previewRename(
 }
 
 /**
- * Renames a znode within its parent. Ephemeral descendants belong to their sessions, so they are deleted and not
- * recreated. Nothing is changed if one of these errors is thrown.
+ * Renames a znode within its parent. Ephemeral descendants are deleted and not recreated, because they belong to other
+ * sessions. If the function throws one of the errors below, nothing has changed.
  *
- * @throws UsageError BadPath, TooLargeAtOnce, NotCopied if a znode cannot be copied, or FileFailed if the journal
- *   fails.
- * @throws KeeperError NodeExists, or BadVersion or NotEmpty if the subtree changed in the meantime.
+ * @throws UsageError BadPath, TooLargeAtOnce, NotCopied if a znode cannot be copied, or FileFailed if the undo journal
+ *   cannot be written.
+ * @throws KeeperError NodeExists. Also BadVersion or NotEmpty if the subtree changed in the meantime.
  */
 export async function renameNode(
   connection: OpenConnection,
@@ -91,15 +92,16 @@ function scanSubtree(connection: OpenConnection, path: string, signal: CancelSig
 
 function fitsInOneTransaction({ planned, truncated }: DeleteScanResult): boolean {
   let bytes = 0;
-  // This estimate allows for each znode's old path, new path and ACL.
+  // Estimate the request size. For each znode, count its data, its old path, its new path and its ACL.
   for (const { path, dataLength } of planned) bytes += dataLength + 3 * path.length + 100;
   return !truncated && bytes <= MAX_TRANSACTION_BYTES;
 }
 
 /**
- * Creates the new znodes top-down, and then deletes the old ones bottom-up.
+ * Builds the multi operations for a rename. They create the new znodes top-down, and then delete the old znodes
+ * bottom-up.
  *
- * @param images The znodes, parents before children.
+ * @param images The current data, ACL and Stat of each znode, with parents before children.
  */
 function buildRenameOps(images: readonly BeforeImage[], from: string, to: string): MultiOp[] {
   const copied = images.filter(({ kind }) => kind !== 'ephemeral');

@@ -37,7 +37,7 @@ export async function readValueSummaries(
 
 function summarizeText(fullText: string): NodeRowSummary['value'] {
   const collapseToLine = (text: string): string => text.replace(/\s+/g, ' ').trim().slice(0, MAX_SUMMARY_LENGTH);
-  // Secrets must be masked before the lines are joined, because a secret extends to the end of its line.
+  // Mask secrets before joining the lines, because the masking treats the rest of a line as the secret's value.
   const head = fullText.slice(0, MAX_VALUE_BYTES);
   const text = collapseToLine(head);
   const masked = collapseToLine(maskSecretsInText(head));

@@ -35,12 +35,14 @@ export function toAccessSecretKey(profileId: string, name: AccessSecretName): st
  */
 export type ProvidedSecretLookup = (profileId: string, secretId: string) => string | null | undefined;
 
-/** Returns the id under which a password of the access settings is requested from the user. */
+/**
+ * Returns the id that identifies a connection password, such as a TLS key password, when the app asks the user for it.
+ */
 export const toRequiredSecretId = (name: AccessSecretName): string => `access/${name}`;
 
 /**
- * Returns the access passwords for an unsaved profile. A value entered in the dialog takes precedence over a stored or
- * previously provided one.
+ * Returns the passwords for the access settings (such as TLS and SASL) of an unsaved connection profile. A password
+ * from the dialog takes precedence over one that is stored or was entered earlier.
  */
 export async function resolveDraftAccessSecrets(
   secrets: SecretStore,
@@ -61,8 +63,8 @@ export async function resolveDraftAccessSecrets(
 }
 
 /**
- * Converts credentials to an auth packet. Its payload is `user:secret` for the digest scheme or if there is a user, and
- * otherwise only the secret.
+ * Converts credentials to an auth packet. If the scheme is `digest` or a user is set, the payload is `user:secret`.
+ * Otherwise, the payload is only the secret.
  */
 export function toAuthInfo(credentials: AuthCredentials): AuthInfo {
   const { scheme, user, secret } = credentials;
@@ -71,10 +73,10 @@ export function toAuthInfo(credentials: AuthCredentials): AuthInfo {
 }
 
 /**
- * Returns the credentials for an unsaved profile. A secret entered in the dialog takes precedence over a stored or
- * previously provided one.
+ * Returns the credentials for an unsaved connection profile. A secret from the dialog takes precedence over one that is
+ * stored or was entered earlier.
  *
- * @returns The usable credentials in `found`, and the names of digest users without a password in `unknown`.
+ * @returns `found` holds the usable credentials. `unknown` holds the names of the digest users that have no password.
  */
 export async function resolveDraftCredentials(
   secrets: SecretStore,

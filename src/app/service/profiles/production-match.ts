@@ -1,4 +1,7 @@
-/** Recognizes servers that a saved connection marks as production when they are opened under another name. */
+/**
+ * Detects that a connection leads to production servers even though it is not marked as production. This is the case if
+ * another saved connection marks the same servers as production.
+ */
 
 import { isTunnelled, type AccessSettings } from '../../contract/access.ts';
 import type { ConnectionProfile } from '../../contract/connections.ts';
@@ -14,8 +17,10 @@ export interface ProductionMatchTarget {
 }
 
 /**
- * Finds a saved production connection that shares a server with the target and has stricter safeguards than the target.
- * Server order and chroots are ignored. Host names are not resolved, so a name does not match its IP address.
+ * Finds a saved production connection that has a server in common with `target`, which is the connection being opened.
+ * A match counts only if it has stricter safeguards: it is marked as production or read-only, and `target` is not.
+ *
+ * Server order and chroots are ignored. Host names are not resolved, so a host name does not match its IP address.
  */
 export function findProductionProfile(
   saved: readonly ConnectionProfile[],
@@ -35,7 +40,10 @@ function sharesServer(a: ProductionMatchTarget, b: ProductionMatchTarget): boole
   return listServers(b).some((server) => keys.has(serverKey(server)) && isSameNetwork(a.access, b.access, server));
 }
 
-/** Lists each server under its own name and under the address that the connection maps it to. */
+/**
+ * Returns two addresses for each server: the one in the connect string, and the one after the connection's address
+ * overrides are applied.
+ */
 function listServers({ connectString, access }: ProductionMatchTarget): HostPort[] {
   const parsed = tryParseConnectString(connectString);
   return parsed.ok
@@ -51,8 +59,8 @@ function serverKey({ host, port }: HostPort): string {
 }
 
 /**
- * Whether a host name means the same server for both connections. It does not if they use different SSH hosts or
- * Kubernetes namespaces.
+ * Returns whether a host name refers to the same server in both connections. The same name can refer to different
+ * servers if the connections use different SSH hosts or Kubernetes namespaces.
  */
 function isSameNetwork(a: AccessSettings, b: AccessSettings, { host }: HostPort): boolean {
   if (a.kubernetes !== undefined && b.kubernetes !== undefined) {

@@ -21,9 +21,9 @@ import { toAccessSecretKey, toAuthSecretKey } from './credentials.ts';
 import type { RequiredSecretsService } from './required-secrets.ts';
 
 /**
- * Version 2 added `access`, and version 3 added Kerberos and Kubernetes to it. An older release must refuse a newer
- * document. If it ignored these settings, it could send passwords in plaintext or to a different server with the same
- * name.
+ * The version of the file format. Version 2 added `access`, and version 3 added Kerberos and Kubernetes settings to
+ * `access`. An older release must refuse a newer file. If that release ignored the new settings, it could send
+ * passwords in plaintext, or to a different server with the same name.
  */
 const PROFILES_VERSION = 3;
 const PROFILES_DOCUMENT: StoredDocumentSpec<{ profiles: ConnectionProfile[] }> = {
@@ -155,8 +155,8 @@ function draftToProfile(
   parseConnectString(draft.connectString);
   const known = new Map((before?.auth ?? []).map((entry) => [entry.id, entry]));
   const auth = draft.auth.map((entry) => {
-    // Never reuse an entry id that this profile does not already have, because it could refer to another profile's
-    // secret.
+    // Keep an entry's id only if the saved profile already has that id. Any other id could refer to another profile's
+    // password.
     const old = entry.id === null ? undefined : known.get(entry.id);
     return {
       id: old?.id ?? createRandomId(random),
@@ -179,8 +179,8 @@ function draftToProfile(
 }
 
 /**
- * Stores a draft's secrets. Call this before saving the profile, because a profile that refers to a missing secret is
- * worse than an unused secret.
+ * Stores the passwords of an edited profile. Call this before saving the profile. If a failure occurs between the two
+ * steps, an unused password is less harmful than a profile whose password is missing.
  */
 async function storeDraftSecrets(
   secrets: SecretStore,
@@ -192,9 +192,9 @@ async function storeDraftSecrets(
 }
 
 /**
- * Stores the secrets of a draft's auth entries.
+ * Stores the passwords of an edited profile's addAuth credentials.
  *
- * @returns The entries with `hasSecret` updated.
+ * @returns The credentials, with `hasSecret` updated.
  */
 async function storeAuthSecrets(
   secrets: SecretStore,
@@ -211,9 +211,9 @@ async function storeAuthSecrets(
 }
 
 /**
- * Stores the access passwords of a draft.
+ * Stores the TLS, SASL and SSH passwords of an edited profile.
  *
- * @returns The names of all access passwords that are now stored.
+ * @returns The names of all such passwords that are now stored for the profile.
  */
 async function storeAccessSecrets(
   secrets: SecretStore,

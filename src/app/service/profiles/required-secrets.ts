@@ -1,7 +1,9 @@
 /**
- * Tracks the secrets that a profile requires but that are not stored, and the values that the user has provided for
- * them. Provided values stay in memory, and are dropped when the connection closes unless the user chose to retain
- * them. A missing secret causes an error and is never sent as an empty string.
+ * Manages the secrets, such as passwords, that a connection profile needs but that are not stored. The user must enter
+ * these secrets.
+ *
+ * The entered values are held only in memory. They are forgotten when the connection closes, unless the user chose to
+ * keep them. If a secret is missing, an error is thrown. An empty string is never sent in its place.
  */
 
 import { ACCESS_SECRET_NAMES, type AccessSecretName } from '../../contract/access.ts';
@@ -28,8 +30,8 @@ export interface SessionSecrets {
 
 export interface RequiredSecretsService {
   /**
-   * Lists the secrets that a profile requires but that are not stored. Secrets that the user has provided during this
-   * run are included.
+   * Lists the secrets that a profile requires but that are not in the secret store. The list also includes secrets that
+   * the user has already entered since the app started.
    */
   missing(profile: ConnectionProfile): Promise<RequiredSecret[]>;
   /** Provides values for required secrets by id. Unknown ids are ignored. */
@@ -38,7 +40,10 @@ export interface RequiredSecretsService {
     secrets: readonly { readonly id: string; readonly secret: string | null }[],
     keep: boolean,
   ): Promise<void>;
-  /** Provides the access passwords that were passed when the app started. They are retained until it exits. */
+  /**
+   * Sets the passwords for reaching the servers (SSH, TLS or SASL) that were passed to the app at startup. They are
+   * kept until the app exits.
+   */
   provideStartupSecrets(profileId: string, secrets: AccessSecrets): void;
   /**
    * Returns the stored and provided secrets for a session.
@@ -48,13 +53,16 @@ export interface RequiredSecretsService {
   secrets(profile: ConnectionProfile): Promise<SessionSecrets>;
   readonly getProvided: ProvidedSecretLookup;
   /**
-   * Drops provided access passwords that were rejected, so that the user is prompted again when the connection is
-   * reopened.
+   * Forgets SSH, TLS or SASL passwords that the user entered and that were rejected. The user is then prompted again
+   * when the connection is reopened.
    */
   onSecretsRejected(profileId: string, names: readonly AccessSecretName[]): void;
-  /** Drops a profile's provided secrets, except those that the user chose to retain. */
+  /** Forgets the secrets that the user entered for a profile, except those that the user chose to keep. */
   onConnectionClosed(profileId: string): void;
-  /** Drops the provided secrets whose settings have changed, or all of them if the profile was removed. */
+  /**
+   * Forgets each secret that the user entered if the connection settings that it belongs to have changed. If the
+   * profile was removed, all of its secrets are forgotten.
+   */
   onProfileChanged(before: ConnectionProfile, current: ConnectionProfile | null): void;
 }
 
@@ -141,7 +149,8 @@ async function listMissingSecrets(
     if ((await stored.auth(profile, entry)) === null) needs.push({ id, kind: 'auth', scheme, user });
   }
   for (const kind of listRequiredAccessSecrets(profile)) {
-    // ssh prompts for its own password only when it needs one, because an agent may have the key.
+    // Do not ask for the SSH password in advance. ssh may not need it, for example if an agent has the key. If ssh does
+    // need the password, it prompts for it.
     if (kind === 'ssh') continue;
     const user = kind === 'sasl' ? (profile.access.sasl?.user ?? '') : '';
     if ((await stored.access(profile, kind)) === null)
@@ -157,8 +166,8 @@ async function listMissingSecrets(
 function createAuthSecretReader(store: SecretStore) {
   return async ({ id }: ConnectionProfile, entry: AuthEntry): Promise<string | null> => {
     if (entry.hasSecret) return store.get(toAuthSecretKey(id, entry.id));
-    // Schemes other than digest may need no secret, for example `ip` or a scheme that authenticates the connection
-    // itself.
+    // A digest entry always needs a secret. Other schemes may need none, for example `ip` or a scheme that identifies
+    // the client by its connection.
     return entry.scheme === 'digest' ? null : '';
   };
 }
@@ -168,7 +177,10 @@ function createAccessSecretReader(store: SecretStore) {
     store.get(toAccessSecretKey(id, name));
 }
 
-/** Lists the passwords that the access settings require: the SASL password, and any other that was saved before. */
+/**
+ * Lists the passwords that are needed to reach the servers. The SASL password is always needed if SASL is configured.
+ * An SSH or TLS password is needed only if the profile had saved one.
+ */
 function listRequiredAccessSecrets({
   access: { tls, sasl, ssh },
   keptSecrets,
@@ -179,7 +191,10 @@ function listRequiredAccessSecrets({
   });
 }
 
-/** Serializes the settings that a required secret belongs to, so that changes to them can be detected. */
+/**
+ * Returns, as JSON, the connection settings for which a secret is needed. Comparing two results shows whether those
+ * settings have changed.
+ */
 function serializeSecretOwner({ auth, access, keptSecrets }: ConnectionProfile, secretId: string): string {
   return JSON.stringify(auth.find(({ id }) => id === secretId) ?? [access, keptSecrets]);
 }

@@ -1,6 +1,6 @@
 /**
- * Manages the prompts that routes show to the user, such as for an SSH password. Each prompt is answered at most once,
- * is shown by one renderer at a time, and disappears when its route cancels it.
+ * Manages the prompts that are shown while connecting, such as for an SSH password. Each prompt is shown in one window
+ * at a time and is answered at most once. It disappears if the code that opened it cancels it.
  */
 
 import type { Random } from '../../../core/base/random.ts';

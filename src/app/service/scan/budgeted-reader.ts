@@ -20,7 +20,10 @@ const MAX_UNREADABLE_PATHS = 100;
 export interface NodeReadOperations {
   /** True for an export that has no ephemeral znodes. */
   readonly lacksEphemerals?: boolean;
-  /** Returns the server's traits, which are known after the first request. Undefined for a file. */
+  /**
+   * Returns how the server behaves, such as what its `cversion` counts. That is known only after the first request.
+   * This field is undefined for a file.
+   */
   readonly getTraits?: () => ServerTraits;
   stat(path: string): Promise<Stat | null>;
   names(path: string, watch: boolean): Promise<RawChildNameList>;
@@ -94,7 +97,10 @@ export class BudgetedNodeReader {
     return new BudgetedNodeReader(this.nodes, maxRequests, () => this.countRequest());
   }
 
-  /** Counts a request. A caller that uses `nodes` directly calls this for each of its requests. */
+  /**
+   * Counts one request against the budget. A caller that bypasses this reader and uses `nodes` directly must call this
+   * method for each request.
+   */
   countRequest(): void {
     this.requests++;
     this.#onRequest?.();

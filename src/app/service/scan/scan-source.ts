@@ -1,6 +1,6 @@
 /**
- * Provides the znodes that a search or a space measurement scans, from a live ensemble or from a file, at the rate that
- * the user sets.
+ * Provides the znodes for a search or for a space usage report. They come from a live ensemble or from a file. The user
+ * can limit the scan rate.
  */
 
 import type { ScanCounts } from '../../contract/scan.ts';

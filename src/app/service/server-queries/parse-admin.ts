@@ -63,8 +63,8 @@ function parseConnection(entry: Fields): ClientConnection[] {
 }
 
 /**
- * Parses each session's ephemeral znodes from the reply to `dump`. Its expiry times are ignored, because they use the
- * server's internal clock.
+ * Parses the reply to `dump` into the ephemeral paths of each session. The session expiry times in the reply are
+ * ignored, because they use the server's internal clock.
  */
 export const parseAdminEphemerals = (fields: Fields): Map<bigint, string[]> =>
   parsePathsBySession(fields['session_id_to_ephemeral_paths']);

@@ -68,7 +68,7 @@ function parseConnectionStats(inner: string): Omit<ClientConnection, 'address'> 
   };
   const session = parseHexId(values.get('sid') ?? '');
   return {
-    // Keeper prints -1 until the handshake has completed.
+    // ClickHouse Keeper prints the session id -1 until the handshake has completed.
     session: session === 0n || session === -1n ? null : session,
     lastOperation: values.get('lop') ?? null,
     sinceMs: readCount('est'),

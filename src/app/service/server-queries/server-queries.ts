@@ -1,7 +1,7 @@
 /**
- * Queries the servers of one ensemble with four-letter and AdminServer commands. A refused command is not sent again
- * until the refusal expires or the user refreshes. The AdminServer is never queried on the local machine, where any
- * program may be using its default port.
+ * Sends four-letter commands and AdminServer commands to the servers of one ensemble. If a server refuses a command,
+ * that command is not sent to it again for a while, unless the user refreshes. No AdminServer commands are sent to a
+ * server on the local machine, because any other program may be using the default port there.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -19,11 +19,14 @@ import { parseAdminServerReply } from './parse-admin.ts';
 
 /** The default port of Apache's AdminServer. */
 const ADMIN_PORT = 8080;
-/** How long a refused four-letter command is not sent again. The server may be restarted with another whitelist. */
+/**
+ * After a server refuses a four-letter command, the app waits this long before it sends that command again. The refusal
+ * is not permanent, because the server may be restarted with another whitelist.
+ */
 const REFUSAL_TTL_MS = 30_000;
 /**
- * How long an unavailable AdminServer is not queried again. The time is long because a query to a filtered port has to
- * time out.
+ * After an AdminServer was unavailable, the app waits this long before it tries again. The wait is long because a
+ * failed attempt can be slow: if a firewall drops the packets, it lasts until the timeout.
  */
 const NO_ADMIN_SERVER_TTL_MS = 600_000;
 
@@ -72,8 +75,8 @@ const rejectAdminQuery: ServerCommandSender = ({ host }) =>
   Promise.reject(new ConnectionLostError(`${host}: its AdminServer is not asked`, false));
 
 /**
- * Creates the query context for an open connection. Every query appears in the connection's request log. AdminServers
- * are queried only if `queryAdminServer` is passed.
+ * Creates the functions that query the servers of an open connection. Every query appears in the connection's request
+ * log. AdminServers are queried only if `sendAdminCommand` is passed.
  */
 export function createServerQueryContext(
   connection: OpenConnection,

@@ -1,6 +1,6 @@
 /**
- * Stores a versioned JSON document in a DocumentStore. A document that is damaged or was written by a newer release is
- * renamed, so that it is not overwritten, and the user is notified.
+ * Stores a versioned JSON document in a DocumentStore. If the stored file is damaged or was written by a newer release,
+ * the file is renamed to protect it from being overwritten. The user is then notified.
  */
 
 import * as v from 'valibot';
@@ -75,9 +75,10 @@ export function openStoredDocument<T>(
 }
 
 /**
- * Reads a document but leaves a damaged file in place, because only the running app may move it aside.
+ * Reads a document without changing anything on disk. Unlike `openStoredDocument`, it does not rename a damaged file,
+ * because only the running app may do that.
  *
- * @throws UsageError StoreFailed if the document is damaged or too new.
+ * @throws UsageError StoreFailed if the document is damaged or was written by a newer release.
  */
 export async function readStoredDocument<T>(
   store: Pick<DocumentStore, 'load' | 'name'>,

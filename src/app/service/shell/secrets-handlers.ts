@@ -15,8 +15,8 @@ const IN_MEMORY_STATE: SecretStorageState = {
 };
 
 /**
- * Creates the handlers for the `secrets.*` calls, and emits `secrets.changed` when the state changes or a passphrase is
- * needed.
+ * Creates the handlers for the `secrets.*` calls. Also emits `secrets.changed` when the state of the password storage
+ * changes or a passphrase is needed.
  */
 export function createSecretsHandlers(
   { keeping }: SecretStore,

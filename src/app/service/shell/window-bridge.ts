@@ -1,7 +1,7 @@
 /**
- * Connects a host's window with the renderer inside it. It forwards open requests (URLs and files), menu commands and
- * close requests. An unresponsive renderer never keeps the window open, and each open request is delivered exactly
- * once.
+ * Connects the app's native window with the renderer inside it. It forwards requests to open a URL or a file, menu
+ * commands, and requests to close the window. Each request to open something is delivered exactly once. An unresponsive
+ * renderer cannot keep the window open.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -18,20 +18,26 @@ export type WindowCloseDecision = 'leave' | 'stay' | 'silent';
 export interface WindowBridge {
   /** The number of unsaved edits that the renderer last reported. */
   readonly unsaved: number;
-  /** Queues a URL or file from the operating system until the renderer fetches it. */
+  /**
+   * Queues a request from the operating system to open a URL or a file. The request stays in the queue until the
+   * renderer fetches it.
+   */
   queueOpenRequest(request: OpenRequest): void;
   /**
-   * Asks the renderer whether the window may close. The renderer may ask the user. A second call repeats the request,
-   * and both calls get the same result.
+   * Asks the renderer whether the window may close. The renderer may ask the user. If this method is called again
+   * before the answer arrives, the request is sent again, and both calls get the same result.
    */
   requestClose(): Promise<WindowCloseDecision>;
-  /** Sets the one listener that is called whenever the renderer's menus change. */
+  /** Sets the listener that is called whenever the renderer's menus change. There can be only one listener. */
   onMenus(listener: (menus: readonly NativeMenuDefinition[]) => void): void;
   /** Tells the renderer to run the command that the user selected in a native menu. */
   runMenuCommand(command: string): void;
-  /** Sets the one listener for the page's requests to bring the window to the front. */
+  /**
+   * Sets the listener that is called when the renderer asks to bring the window to the front. There can be only one
+   * listener.
+   */
   onActivate(listener: () => void): void;
-  /** Records that the renderer is gone, together with its unsaved edits. */
+  /** Records that the renderer no longer exists, and that its unsaved edits are lost. */
   handleRendererLost(): void;
 }
 
@@ -45,9 +51,10 @@ type WindowHandlers = HandlersOf<
 >;
 
 /**
- * Creates the bridge between a host's window and its renderer.
+ * Creates the bridge between the app's native window and its renderer.
  *
- * @param host The native functions of the window. Omitted if the host has no window.
+ * @param host The functions of the native window. It is omitted if there is no such window, as when the UI runs in a
+ *   browser.
  */
 export function createWindowBridge(
   clock: Clock,

@@ -24,9 +24,9 @@ export interface ExportFileRef {
 }
 
 /**
- * Creates a read-only znode source for an indexed export file.
+ * Lets the UI read znodes from an export file that has been indexed. The result is read-only.
  *
- * @param read The origin, zxid and time of the export, which every result reports.
+ * @param read Where, at which zxid and when the export was made. It is attached to every read result.
  */
 export function createExportFileSource(name: ExportFileRef, indexed: IndexedExportFile, read: ReadOrigin): NodeSource {
   const find = (path: string): IndexedExportNode => {
@@ -54,7 +54,8 @@ export function createExportFileSource(name: ExportFileRef, indexed: IndexedExpo
         paths.map((path) => {
           const node = indexed.find(toRelativePath('/', path));
           if (node === null) return { stat: null, locked: null, error: 'NoNode' };
-          // Count only the children that are in the file, because the others cannot be opened in the tree.
+          // The exported stat may count children that were not exported. Report only the children in the file, because
+          // the tree can open only those.
           return { stat: { ...node.stat, numChildren: node.childCount }, locked: false, error: null };
         }),
       ),

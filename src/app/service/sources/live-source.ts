@@ -1,4 +1,4 @@
-/** Presents a live ensemble as a source of znodes, using the session of an open connection. */
+/** Reads znodes from a running ensemble through the session of an open connection. It implements `NodeSource`. */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import { readAclWithRights } from '../acl/acl-service.ts';

@@ -1,7 +1,7 @@
 /**
- * Defines a source of znodes: a live ensemble, an export file or a data directory. The UI reads through this interface
- * instead of a session, so that all of them work alike. Every source reports a missing path as KeeperError NoNode, and
- * no method loads all znodes in one call.
+ * Defines the interface through which the UI reads znodes. It has the same behaviour for a live ensemble, an export
+ * file and a data directory. Every implementation reports a missing path as KeeperError NoNode. No method loads all
+ * znodes in one call.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -11,7 +11,7 @@ import type { TransferSide } from '../../contract/jobs.ts';
 import type { ServerTraits } from '../../../core/model/capabilities.ts';
 
 export interface ListChildrenOptions {
-  /** If a znode has more children than this, they are counted but not listed. Null always lists them. */
+  /** If a znode has more children than this limit, the children are only counted, not listed. Null means no limit. */
   readonly wideAbove: number | null;
   /** Whether to notify the UI when the children change, if the source supports that. */
   readonly watch: boolean;
@@ -20,7 +20,10 @@ export interface ListChildrenOptions {
 export interface NodeSource {
   /** True if the source does not include ephemeral znodes, as in some export files. */
   readonly lacksEphemerals?: boolean;
-  /** Returns the traits of the connected server. Absent for a file. */
+  /**
+   * Returns the details in which the connected server's behaviour depends on its product, such as its system path. This
+   * function is undefined for a file.
+   */
   readonly getTraits?: () => ServerTraits;
   /**
    * Lists the children of a znode.
@@ -29,8 +32,8 @@ export interface NodeSource {
    */
   children(path: string, options: ListChildrenOptions, signal: CancelSignal): Promise<ChildListResult>;
   /**
-   * Returns one result for each path, in the same order. A znode that cannot be read has an error in its result and
-   * does not affect the others.
+   * Reads the stats of several znodes for their tree rows. Returns one result for each path, in the same order. If a
+   * znode cannot be read, its result contains the error, and the other results are not affected.
    */
   readRowStats(paths: readonly string[], signal: CancelSignal): Promise<TreeRowStat[]>;
   /**
@@ -48,6 +51,6 @@ export interface NodeSource {
    * @throws UsageError NotInFile if the source is a file that does not contain the ACL.
    */
   acl(path: string, signal: CancelSignal): Promise<CommandResult<'acl.read'>>;
-  /** Describes the subtree at a path as the source or target of a job. */
+  /** Returns a reference to the subtree at `path`, which a transfer job can use as its source or target. */
   toTransferSide(path: string): TransferSide;
 }

@@ -1,6 +1,6 @@
 /**
- * Tracks the open export files and data directories. Each is presented as a source of znodes, with a state like that of
- * a connection. A file is opened only once, even if two renderers request it at the same time.
+ * Tracks the open export files and data directories. The UI browses each of them like a connection to an ensemble. If
+ * two windows open the same file at the same time, it is opened only once.
  */
 
 import { invariant } from '../../../core/base/invariant.ts';
@@ -57,8 +57,8 @@ export class OpenFileRegistry {
   }
 
   /**
-   * Registers the provider that opens data directories. Only one is allowed, because a stored job does not record which
-   * provider it used.
+   * Registers the provider that opens data directories. Only one provider may be registered, because a saved job does
+   * not record which provider it needs when it is resumed.
    */
   registerProvider(provider: SourceProvider): void {
     invariant(this.#provider === undefined, 'a source provider is already registered');

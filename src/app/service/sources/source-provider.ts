@@ -15,15 +15,24 @@ export interface OpenFileOptions {
   readonly onNodes: (nodes: number) => void;
 }
 
-/** A feature adds its provider with `OpenFileRegistry.registerProvider`. */
+/**
+ * Opens a kind of offline znode source, such as a server's data directory. A feature adds its provider with
+ * `OpenFileRegistry.registerProvider`.
+ */
 export interface SourceProvider {
-  /** Whether this provider opens the path. Any other path is opened as an export. */
+  /**
+   * Returns whether this provider can open the file or directory. If no provider can, the path is opened as an export
+   * file.
+   */
   canOpen(file: string): Promise<boolean>;
   /** Whether the path is open already. Opening it again then does not count against the limit of open files. */
   isOpen(file: string): boolean;
-  /** Reads the path and publishes it with `OpenFileRegistry.publish`. */
+  /** Reads the file or directory, and registers it as an open file with `OpenFileRegistry.publish`. */
   open(file: string, options: OpenFileOptions): Promise<ConnectionState>;
-  /** Returns the tree at a zxid, or before a session's changes. The path does not have to be open. */
+  /**
+   * Returns the tree as it was at a zxid, or as it was before a given session made its changes. `file` does not have to
+   * be open.
+   */
   readTreeAt(file: string, at: bigint | SessionChangeSelector, signal: CancelSignal): Promise<HistoricalTree>;
 }
 
@@ -46,7 +55,7 @@ export interface HistoricalTree {
    * @throws UsageError if some znodes may be missing.
    */
   requireComplete(): void;
-  /** Returns the subtree at `path` in the form that the job engine reads. */
+  /** Returns the subtree at `path` as an input for a transfer job, such as an export or a comparison. */
   toJobSide(path: string): LiveSubtreeRef;
   toScanSource(): ScanSource;
 }

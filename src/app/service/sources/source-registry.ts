@@ -1,4 +1,7 @@
-/** Looks up open connections and files by the id that the UI uses, and handles all calls that read znodes from them. */
+/**
+ * Finds open connections and open files by the id that the UI uses. Also handles all API calls that read znodes from a
+ * connection or file.
+ */
 
 import type { TransferSide, TransferJobSpec } from '../../contract/jobs.ts';
 import type { IdentityDeps } from '../acl/identities.ts';

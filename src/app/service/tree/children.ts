@@ -1,6 +1,6 @@
 /**
- * Lists the children of a znode with a single getChildren2. If the caller sets a limit on the number of children, the
- * count is checked first, from a recently cached stat or with one `exists`.
+ * Lists the children of a znode with a single getChildren2 request. If the caller sets a maximum number of children,
+ * the child count is checked first. The count comes from a recently cached stat, or from one `exists` request.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -12,7 +12,7 @@ import { toReadOrigin } from '../connections/read-info.ts';
 import type { ListChildrenOptions } from '../sources/node-source.ts';
 import { asContractBytes } from '../util/plain-bytes.ts';
 
-/** A cached child count that is older than this is read again before a listing relies on it. */
+/** Before listing children, the cached child count is read again if it is older than this. */
 const COUNT_CACHE_TTL_MS = 30_000;
 
 /**

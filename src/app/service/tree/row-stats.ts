@@ -1,10 +1,11 @@
 /**
- * Reads the stats of the visible tree rows, and whether each row is locked (unreadable by this session). A row that
- * cannot be read reports its own error and does not affect the others.
+ * Reads the stat of each znode that is visible in the tree. It also determines whether the znode is locked, which means
+ * that this session may not read it. An error for one znode is reported in that znode's row and does not affect the
+ * other rows.
  *
- * Each row takes one `exists`, plus one `getACL` the first time. `exists` alone is not enough, because before 3.8.4 it
- * needs no permission and succeeds for every znode, while `getACL` needs READ or ADMIN. The lock state is cached until
- * the znode's aversion changes.
+ * Each row needs one `exists` request. Before ZooKeeper 3.8.4, `exists` requires no permission, so it cannot reveal a
+ * locked znode. The first read of a row therefore also sends `getACL`, which requires READ or ADMIN. That result is
+ * cached until the znode's aversion changes.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';

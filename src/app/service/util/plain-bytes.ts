@@ -1,4 +1,7 @@
-/** Casts byte arrays to the type that the contract requires, which excludes shared memory. */
+/**
+ * Casts byte arrays to `Uint8Array<ArrayBuffer>`. The API between the backend and the UI requires that type, which
+ * excludes shared memory.
+ */
 
 /**
  * Narrows the type of a byte array without copying it. This is safe because the app never creates a SharedArrayBuffer.

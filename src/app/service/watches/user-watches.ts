@@ -7,7 +7,7 @@ import type { WatchInfo } from '../../contract/watches.ts';
 import { EventType } from '../../../core/model/watch.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 
-/** The largest znode data that the event feed shows. */
+/** The event feed shows a znode's data only up to this size. */
 export const MAX_FEED_VALUE_BYTES = 4_096;
 const CHANGED_INTERVAL_MS = 250;
 /** The maximum number of concurrent data reads for the event feed. Further events are shown without their data. */
@@ -25,7 +25,7 @@ export interface UserWatch {
   events: number;
   ended: 'expired' | 'fired' | null;
   endedAtMs: number | null;
-  /** Whether the session may not read the znode, in which case the watch may receive no events. */
+  /** Whether the session lacks READ permission on the znode. The server may then send no events for this watch. */
   unread: boolean;
 }
 
@@ -47,7 +47,10 @@ export class UserWatchRegistry {
   /** The number of watch requests that are still waiting for the server's reply. */
   pendingCount = 0;
 
-  /** @param onUncovered Called with the path when the client has removed a persistent or recursive watch. */
+  /**
+   * @param onUncovered Called with a path when the ZooKeeper client has dropped the persistent or recursive watch on
+   *   that path.
+   */
   constructor(
     connectionId: string,
     clock: Clock,
@@ -83,14 +86,15 @@ export class UserWatchRegistry {
   }
 
   /**
-   * Records that a persistent or recursive watch is about to be set at this path. Call this before sending the request,
-   * because the server handles all later reads with that watch in place.
+   * Records that a persistent or recursive watch is about to be set at the watch's path. Call this before sending the
+   * addWatch request. The server handles requests in order, so the watch already exists for every read that is sent
+   * later.
    */
   beginCoverage(watch: UserWatch): void {
     if (!watch.oneShot) this.#persistentCounts.set(watch.path, (this.#persistentCounts.get(watch.path) ?? 0) + 1);
   }
 
-  /** Reverts `beginCoverage` after the watch could not be set or was removed. */
+  /** Undoes `beginCoverage`. Call this if setting the watch has failed, or after the watch has been removed. */
   endCoverage(watch: UserWatch): void {
     const count = this.#persistentCounts.get(watch.path);
     if (watch.oneShot || count === undefined) return;
@@ -138,7 +142,10 @@ export class UserWatchRegistry {
     return ended;
   }
 
-  /** Returns a watch to the list as ended, because it could not be set again. */
+  /**
+   * Puts back a watch that `takeEnded` removed, if setting it in the new session has failed. The watch is still listed
+   * as ended.
+   */
   restoreEnded(watch: UserWatch): void {
     this.#watches.set(watch.watchId, watch);
     this.#throttle.request();
@@ -153,7 +160,7 @@ export class UserWatchRegistry {
     return { ...info, connectionId: this.#connectionId };
   }
 
-  /** The number of watches that are active or were active when their session ended. */
+  /** The number of watches that have not fired. It includes the watches that were lost when their session ended. */
   get size(): number {
     return this.#watches.size - this.#fired().length;
   }
@@ -169,11 +176,11 @@ export class UserWatchRegistry {
   }
 
   /**
-   * Reads a znode's data for the feed. To limit the load, the read is skipped if too many are running or requests are
-   * queued.
+   * Reads a znode's data for the event feed. To limit the server's load, it skips the read if too many reads are
+   * running or if the client has queued requests.
    *
-   * @returns null if the read is skipped. Otherwise a promise, which resolves with null if the value is too long or
-   *   missing.
+   * @returns null if the read is skipped, and otherwise a promise. The promise resolves with null if the data is too
+   *   long or missing.
    */
   readValue(client: ZooKeeper, path: string): Promise<WatchedNodeValue | 'refused' | null> | null {
     if (this.#reads >= MAX_CONCURRENT_READS || client.load.queued > 0) return null;
@@ -207,8 +214,8 @@ export class UserWatchRegistry {
   }
 
   /**
-   * Handles a watch that the client removed itself, which happens when the session moves to a server without persistent
-   * watches.
+   * Marks a persistent watch as ended after the ZooKeeper client has dropped it. The client does that when the session
+   * moves to a server that does not support persistent watches.
    */
   #onRemoved(watch: UserWatch): void {
     if (watch.ended !== null || this.#watches.get(watch.watchId) !== watch) return;
@@ -223,7 +230,7 @@ export class UserWatchRegistry {
     // Ignore session events and the client's own events about removed watches.
     if (event.type < EventType.NodeCreated || event.type > EventType.NodeChildrenChanged) return;
     watch.events++;
-    // Several watches can receive the same event. The feed shows the first one.
+    // Several watches can receive the same event. The event feed attributes it to the first watch that receives it.
     if (!this.#owners.has(event)) this.#owners.set(event, watch);
     if (event.path === watch.path) watch.unread = false;
     if (watch.oneShot) {

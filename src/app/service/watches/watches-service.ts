@@ -54,7 +54,8 @@ async function addWatch(
 }
 
 /**
- * Sets the user's watches again on a new session, one at a time. A watch that cannot be set remains listed as ended.
+ * Sets the user's watches again after a new session has replaced the old one. The watches are set one at a time. If a
+ * watch cannot be set, it stays in the list with the state "ended".
  */
 export async function restoreUserWatches(connection: OpenConnection): Promise<void> {
   const { client } = connection;
@@ -130,8 +131,8 @@ async function setOnServer(connection: OpenConnection, watch: UserWatch, signal:
 }
 
 /**
- * Caches the current data, which the feed shows as the old value after a change. If the znode is unreadable, the watch
- * is marked `unread`, because it may receive no events.
+ * Caches the znode's current data, so that the activity feed can show the old value after a change. If the session may
+ * not read the znode, the watch is marked `unread`, because the server may send no events for it.
  */
 async function readOldValue(connection: OpenConnection, watch: UserWatch): Promise<void> {
   const { path } = watch;
@@ -168,8 +169,8 @@ async function removeFromServer(
   signal: CancelSignal,
 ): Promise<void> {
   try {
-    // With `local`, the client removes the watch even if the server is unreachable, so it is not set again on
-    // reconnect.
+    // With `local: true`, the client drops the watch even if the server is unreachable. The client then does not set
+    // the watch again when it reconnects.
     await client.removeWatches(path, watcher, WATCHER_TYPES[kind], { local: true, signal });
   } catch (error) {
     if (!isKeeperError(error, 'NoWatcher')) throw error;

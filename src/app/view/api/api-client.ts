@@ -64,7 +64,8 @@ export function createApi(link: HostLink): Api {
     try {
       listeners.get(name)?.emit(payload);
     } catch (error) {
-      // Rethrow outside birpc, which would swallow the error, so that the page's global error handler sees it.
+      // birpc would swallow an error that is thrown here. Rethrow the error in a microtask, so that it reaches the
+      // page's global error handler.
       queueMicrotask(() => {
         throw error;
       });
@@ -123,8 +124,8 @@ export function createApi(link: HostLink): Api {
 }
 
 /**
- * Resolves when the link is open. Only the first connection attempt is awaited: a lost or closed link rejects
- * immediately.
+ * Resolves when the link to the backend is open. The function waits only while the link is connecting for the first
+ * time. If the link has been lost or closed, the promise rejects immediately.
  */
 function waitUntilOpen(link: HostLink, signal: AbortSignal | undefined): Promise<void> {
   if (link.state.kind === 'open') return Promise.resolve();

@@ -1,12 +1,12 @@
 /**
- * The link to the host in Electron, built on the bridge that the preload script exposes. The link stays open until the
- * host closes it.
+ * The connection from the UI to the backend in Electron. It uses the API that the preload script exposes, and stays
+ * open until the main process closes it.
  */
 
 import type { PreloadBridge } from '../../contract/wire-api.ts';
 import { LinkSendError, ListenerSet, type HostLink, type HostLinkState } from './link.ts';
 
-/** Creates a link over the preload bridge. The link is open immediately. */
+/** Creates the UI's connection to the backend through Electron's preload script. The connection is open immediately. */
 export function createElectronLink(bridge: PreloadBridge): HostLink {
   const stateListeners = new ListenerSet<HostLinkState>();
   const frameListeners = new ListenerSet<unknown>();

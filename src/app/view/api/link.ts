@@ -1,4 +1,7 @@
-/** The link that carries frames between the UI and the host. A frame is a birpc message made of plain values. */
+/**
+ * The connection (link) between the UI and the backend process (the host). It carries frames. A frame is a message of
+ * the birpc library, and contains only plain values.
+ */
 
 /**
  * The state of the link to the host. `kind` is one of:
@@ -11,7 +14,10 @@ export interface HostLinkState {
   readonly kind: 'connecting' | 'open' | 'lost' | 'closed';
   /** A short English explanation for the user, or null if there is no problem. */
   readonly reason: string | null;
-  /** The number of times that the link has opened. Above 1, events may have been missed while the link was down. */
+  /**
+   * The number of times that the connection to the backend has been opened. A value above 1 means that it was
+   * interrupted, so the UI may have missed events.
+   */
   readonly opened: number;
   /** The time of the next connection attempt, in epoch milliseconds. */
   readonly retryAtMs: number | null;

@@ -1,10 +1,11 @@
 /**
- * An in-process link for tests. Frames are cloned as in Electron's IPC, and are delivered asynchronously and in order.
+ * Connects the UI to the backend within one process, for tests. As in Electron's IPC, messages are cloned, and are
+ * delivered asynchronously and in order.
  */
 
 import { LinkSendError, ListenerSet, type HostLink, type HostLinkState } from './link.ts';
 
-/** The host's end of an in-process link. It is compatible with `RendererChannel`. */
+/** The backend's end of an in-process connection to the UI. It can be used as a `RendererChannel`. */
 export interface MemoryLinkHostEnd {
   send(frame: unknown): void;
   onFrame(listener: (frame: unknown) => void): void;
@@ -17,7 +18,7 @@ export interface MemoryLinkPair {
   readonly host: MemoryLinkHostEnd;
 }
 
-/** Creates an open link together with the host's end of it. */
+/** Creates both ends of an open in-process connection: `link` for the UI, and `host` for the backend. */
 export function createMemoryLinkPair(): MemoryLinkPair {
   const toView = new ListenerSet<unknown>();
   const toHost = new ListenerSet<unknown>();

@@ -17,7 +17,8 @@ import { createWebSocketLink } from './websocket-link.ts';
 const PROBE_TIMEOUT_MS = 4_000;
 
 /**
- * Opens the link from this page to its host.
+ * Connects this page to the backend: through Electron's preload bridge in the desktop app, or through a WebSocket in a
+ * browser.
  *
  * @returns Null if the page has no access key. The browser is then redirected to a page that explains how to get
  *   access.

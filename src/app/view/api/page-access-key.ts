@@ -52,8 +52,8 @@ export class PageAccessKey {
   }
 
   /**
-   * Asks the host for the access key. Returns null if the one-time code was already used or the host does not respond.
-   * A stored key may still be valid in that case.
+   * Asks the web host for the access key. Returns null if the one-time code was already used or the host does not
+   * respond. A key that was stored earlier may still be valid then.
    */
   async #requestKey(code: string): Promise<string | null> {
     try {

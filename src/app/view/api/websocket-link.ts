@@ -13,7 +13,10 @@ const MAX_RETRY_DELAY_MS = 5_000;
 const MAX_ATTEMPTS = 64;
 const OPEN = 1;
 
-/** The reason shown to the user when the page has no access key, or has a key from an earlier run of the host. */
+/**
+ * Shown when the backend rejects this page. The page either has no access key, or has a key from before the backend was
+ * restarted.
+ */
 const UNAUTHORIZED_MESSAGE = 'Zooscope was started anew: open the address that it printed';
 
 /** The members of the browser's WebSocket that this module uses. */
@@ -39,8 +42,9 @@ export interface WebSocketLinkOptions {
   /** Opens a socket. Defaults to the browser's WebSocket. */
   readonly open?: (url: string, protocols: string[]) => WebSocketLike;
   /**
-   * Checks before each retry whether the host still accepts this page. A result of false closes the link permanently. A
-   * rejection means that the host is unreachable, so the retries continue.
+   * Called before each reconnect attempt, to check whether the backend still accepts this page's access key. If the
+   * promise resolves to false, the link closes permanently. If the promise rejects, the backend is unreachable, and the
+   * attempts continue.
    */
   readonly accepted?: () => Promise<boolean>;
 }
@@ -105,7 +109,8 @@ class WebSocketLink implements HostLink {
   async #attempt(): Promise<void> {
     this.#timer = null;
     this.#attempts++;
-    // The first attempt does not ask whether the host accepts this page, because the host has only just served it.
+    // Before reconnecting, check that the backend still accepts this page's access key. The first attempt skips the
+    // check, because the backend has only just served the page.
     const first = this.#attempts === 1 && this.#state.opened === 0;
     const isAccepted = first || (await isStillAccepted(this.#options.accepted));
     if (this.#state.kind === 'closed' || this.#socket !== null) return;
@@ -175,8 +180,8 @@ class WebSocketLink implements HostLink {
     socket.onopen = null;
     socket.onmessage = null;
     socket.onclose = null;
-    // Keep an error handler. An error may still arrive, and when a Node.js process acts as the browser, an unhandled
-    // error would crash it.
+    // Leave a handler that ignores errors, because an error may still arrive. When this code runs in Node.js instead of
+    // a browser, an unhandled error would crash the process.
     socket.onerror = () => undefined;
     return socket;
   }

@@ -1,7 +1,7 @@
 /**
- * The app's own commands. The name of each is `command.<id>` in the messages, and a component handles it with
- * `useCommandHandler`. Menus show the groups in the order of this table. Features add their commands through
- * commands.ts.
+ * Defines the app's built-in UI commands. The label of a command is the message `command.<id>`. A component implements
+ * a command by calling `useCommandHandler`. Menus show the command groups in the order of this table. Features register
+ * their own commands through commands.ts.
  */
 
 import {
@@ -41,7 +41,10 @@ export interface CommandOptions {
   readonly keys?: readonly string[];
   /** Shortcuts that apply while the tree has focus. They take priority over global shortcuts. */
   readonly treeKeys?: readonly string[];
-  /** Returns whether the command is enabled for a target. If omitted, the command is always enabled. */
+  /**
+   * Returns whether the command is enabled for the selected znode. Without this function, the command is always
+   * enabled.
+   */
   readonly when?: (target: CommandTarget) => boolean;
   /** Whether the command needs a live ensemble. Such a command is not offered for znodes in a file. */
   readonly live?: boolean;
@@ -57,8 +60,9 @@ export interface CommandOptions {
   /** Whether menus show the command in red. */
   readonly danger?: boolean;
   /**
-   * The command's position as `menu:group`. Separators are drawn between groups. The `node` menu is also the context
-   * menu of a znode. The menus appear in the desktop menu bar, or behind a single button in a browser.
+   * Where the command appears in the menus, in the form `menu:group`. A separator is drawn between groups. The `node`
+   * menu is also used as the context menu of a znode. The desktop app shows the menus in its menu bar, and a browser
+   * shows them behind a single button.
    */
   readonly menu?: `${MenuName}:${string}`;
   /**

@@ -47,7 +47,10 @@ const definitions = new Map<string, CommandDefinition & Partial<Pick<NodeCommand
   ]),
 );
 
-/** Adds a command. It is enabled while a mounted component handles it with `useCommandHandler`. */
+/**
+ * Registers a command. The command is enabled only while a mounted component provides a handler for it with
+ * `useCommandHandler`.
+ */
 export function registerCommand(id: keyof FeatureCommands, definition: CommandDefinition): void {
   definitions.set(id, definition);
 }
@@ -87,6 +90,6 @@ export const getMenuGroups = (menu: MenuName): readonly (readonly RegisteredComm
 export const getMenuGroup = (name: `${MenuName}:${string}`): readonly RegisteredCommandId[] =>
   groupCommands().flatMap(([menuGroup, ids]) => (menuGroup === name ? ids : []));
 
-/** The commands that act on one znode, in the order of menus. */
+/** Returns the ids of the commands that act on one znode, in the order in which menus show them. */
 export const listNodeCommands = (): readonly NodeCommandId[] =>
   getMenuGroups('node').flat() as readonly NodeCommandId[];

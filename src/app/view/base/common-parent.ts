@@ -1,4 +1,4 @@
-/** Expresses several znodes as their closest common ancestor plus the paths relative to it. */
+/** Converts a list of znode paths to their closest common ancestor and a list of paths relative to that ancestor. */
 
 import { isInSubtree, parentPath } from '../../../core/model/znode-path.ts';
 

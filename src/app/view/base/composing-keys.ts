@@ -1,10 +1,13 @@
 /**
- * While an input method (IME) composes text, such as Pinyin or Kana, it uses Enter, Escape and the arrow keys to
- * confirm, cancel or pick a candidate. Browsers still send these key events to the page. No field, dialog or command of
- * the app may receive them.
+ * While the user composes text with an input method (IME), such as Pinyin or Kana, Enter, Escape and the arrow keys
+ * control the IME. Browsers still send these key events to the page. This module keeps them from reaching the app's
+ * fields, dialogs and commands.
  */
 
-/** The keyCode of any key that an IME has handled. Safari reports the last such key after the composition has ended. */
+/**
+ * The keyCode of any key that an IME has handled. Checking `isComposing` is not enough, because Safari reports the last
+ * key of a composition after the composition has ended.
+ */
 const IME_KEY_CODE = 229;
 
 const isImeKey = (event: KeyboardEvent): boolean => event.isComposing || event.keyCode === IME_KEY_CODE;
@@ -20,7 +23,8 @@ export function blockImeKeyEvents(page: Window): void {
     },
     { capture: true },
   );
-  // Stop the events that Monaco lets bubble, before they reach the dialogs and commands that listen on the window.
+  // IME key events inside Monaco were let through above. Stop them when they bubble up to the document, so that they do
+  // not reach the dialogs and commands that listen on the window.
   page.document.addEventListener('keydown', (event) => {
     if (isImeKey(event)) event.stopPropagation();
   });

@@ -1,6 +1,6 @@
 /**
- * Connect string helpers for the connection dialog. A parse error is reported as the name of a message under
- * `connection.problem`.
+ * Validates and shortens connect strings for the connection dialog. A validation error is returned as a key. The UI
+ * finds its text under `connection.problem` in the translations.
  */
 
 import { tryParseConnectString as read, type ConnectStringProblem } from '../../../core/model/connect-string.ts';

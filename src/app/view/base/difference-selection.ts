@@ -3,8 +3,8 @@
 import type { DifferenceTreeItem } from './difference-tree.ts';
 
 /**
- * A difference with its action: `create` if the znode exists only on side B, `remove` if it exists only on side A, and
- * another value otherwise.
+ * A difference between two compared trees, A and B. `action` is `create` if the znode exists only in B, `remove` if it
+ * exists only in A, and another value if it exists in both.
  */
 export interface SelectableDifference extends DifferenceTreeItem {
   readonly action: string;
@@ -38,14 +38,14 @@ function getAncestorPaths(path: string): string[] {
 }
 
 /**
- * Returns the znodes to write to the target side. Ancestors that the target lacks are included, because a selected
- * znode cannot be created without them.
+ * Returns the znodes to write to the target side of a comparison. Ancestors that the target lacks are included, because
+ * a selected znode cannot be created without them.
  *
  * @param items The displayed differences.
- * @param checked The paths of the checked rows. A checked branch covers the differences below it.
- * @param missing The action that marks a znode as missing from the target side.
- * @param isComplete Whether `items` holds every difference. If not, a checked branch covers its whole subtree,
- *   displayed or not.
+ * @param checked The paths of the checked rows. Checking a row also selects the differences below it.
+ * @param missing The value of `action` which means that the target lacks a znode.
+ * @param isComplete Whether `items` holds every difference. If not, checking a row selects its whole subtree, including
+ *   znodes that are not displayed.
  */
 export function getDifferenceNodesToWrite(
   items: readonly SelectableDifference[],

@@ -1,6 +1,6 @@
 /** Arranges differences as a tree of collapsible branches, each with a count of the differences below it. */
 
-/** The fields of a difference that the tree needs. */
+/** The only field of a difference that is needed to place it in the tree. */
 export interface DifferenceTreeItem {
   /** The path relative to the root of the comparison. It is empty for the root itself. */
   readonly path: string;

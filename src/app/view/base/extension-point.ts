@@ -1,6 +1,9 @@
 /**
- * Extension points let features add to the app without the app importing them. The app defines a point next to the code
- * that reads it, and a feature adds to it in its view/register.ts.
+ * An extension point is a list to which features add items, such as tabs or buttons. The core app reads the list, so it
+ * does not need to import the features.
+ *
+ * The core app defines each extension point next to the code that reads it. A feature adds its items in its own
+ * view/register.ts.
  */
 
 export interface ExtensionPoint<Item> {
@@ -10,8 +13,8 @@ export interface ExtensionPoint<Item> {
    */
   add(item: Item, order?: number): void;
   /**
-   * The items in order. Features may still be registering while modules load, so read this inside a function, never at
-   * module level.
+   * The registered items, sorted by `order`. Read this property only inside a function, never at the top level of a
+   * module. While modules are loading, features may still be adding items.
    */
   readonly items: readonly Item[];
 }

@@ -45,7 +45,10 @@ const MAC_REPLACEMENTS: Readonly<Record<string, string>> = {
 /** On most Macs, the function keys and Delete need the Fn key. */
 const needsFn = (keys: string): boolean => /\b(F\d+|Delete)$/.test(keys);
 
-/** Adapts the shortcuts of a command to the platform. Menus show the first one. */
+/**
+ * On a Mac, replaces the shortcuts that cannot be used there. Shortcuts that need the Fn key are moved to the end,
+ * because menus show only the first shortcut.
+ */
 export function adaptShortcutsToPlatform(keys: readonly string[], mac: boolean): readonly string[] {
   if (!mac) return keys;
   return keys.map((key) => MAC_REPLACEMENTS[key] ?? key).toSorted((a, b) => Number(needsFn(a)) - Number(needsFn(b)));
@@ -72,8 +75,9 @@ export function keyPressToShortcut(press: KeyPress, mac: boolean): string {
 }
 
 /**
- * Returns whether a key press types a character with AltGr, which Windows reports as Ctrl+Alt. Examples are ń (Polish,
- * on N) and [ (Czech, on F). A non-Latin letter does not count, because it is the key's ordinary character.
+ * Returns whether a key press types a character with AltGr, such as ń (AltGr+N in Polish) or [ (AltGr+F in Czech).
+ * Windows reports AltGr as Ctrl+Alt, so such a key press looks like a shortcut. A non-Latin letter, such as a Cyrillic
+ * one, returns false, because its key types that letter without AltGr too.
  */
 function isAltGrText({ key, ctrlKey, altKey }: KeyPress, mac: boolean): boolean {
   if (mac || !ctrlKey || !altKey || /^[a-z]$/i.test(key)) return false;

@@ -1,6 +1,7 @@
 /**
- * A slot in a lazily loaded view. The slot's components load together with that view. This keeps them out of the
- * startup bundle, and they render at the same time as the view, unlike async components.
+ * A slot is a place in a view where features add components. In a lazy slot, the components are loaded together with
+ * the lazily loaded view, so they stay out of the startup bundle. Unlike Vue's async components, they render at the
+ * same time as the view.
  */
 
 import type { Component } from 'vue';
@@ -20,7 +21,10 @@ export interface LazySlot<Props> extends Slot<Props> {
 
 export function defineLazySlot<Props extends object>(): LazySlot<Props> {
   const slot = defineSlot<Props>();
-  /** Each loader resolves to a function that adds its component, so that the order does not depend on timing. */
+  /**
+   * Each loader imports a component and resolves to a function that adds it. The components are added later in a fixed
+   * order, regardless of which import finishes first.
+   */
   const loaders: (() => Promise<() => void>)[] = [];
   return {
     ...slot,

@@ -25,7 +25,10 @@ const PRIORITY_COMMANDS: readonly string[] = [
   'exportNode',
   'compareNode',
 ];
-/** Save writes to the ensemble without confirmation, so it is listed after the other non-destructive commands. */
+/**
+ * The Save command writes to the ensemble without asking for confirmation. It is therefore listed after the other
+ * non-destructive commands.
+ */
 const LAST_NON_DESTRUCTIVE_COMMAND = 'save';
 
 export interface PaletteEntry {

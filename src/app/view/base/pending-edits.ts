@@ -1,6 +1,7 @@
 /**
- * Flushes edits that are on screen but have not reached the stores yet. An editor that reports changes with a delay
- * registers a flush callback here. Code that saves, closes, replaces or checks for an edit must flush first.
+ * Some editors report changes to their store with a delay, so an edit can be on screen but not yet in the store. Each
+ * such editor registers a flush callback here. Call `flushPendingEdits` before saving, closing or replacing a value,
+ * and before checking for unsaved edits.
  */
 
 const flushCallbacks = new Set<() => void>();

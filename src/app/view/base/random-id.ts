@@ -1,4 +1,7 @@
-/** Generates IDs for operations whose events are broadcast to every window. */
+/**
+ * Generates IDs for long-running operations. The backend sends their events to every window, so each window uses the ID
+ * to recognize its own.
+ */
 
 /**
  * Returns an ID that is unique across windows. `randomUUID` is not used, because it is unavailable in a page served

@@ -1,9 +1,15 @@
-/** A slot is an extension point for components. `<SlotOutlet :of="slot" :props="{ … }" />` renders them. */
+/**
+ * A slot is a place in the UI to which features can add Vue components. `<SlotOutlet :of="slot" :props="{ … }" />`
+ * renders the added components.
+ */
 
 import type { Component } from 'vue';
 import { defineExtensionPoint } from './extension-point.ts';
 
-/** Resolves to `never` unless the component declares all of `Props` and requires nothing else. */
+/**
+ * Resolves to the component's type if the component declares all of `Props` and requires no other props. Otherwise it
+ * resolves to `never`.
+ */
 export type ComponentAcceptingProps<Candidate, Props> = Candidate extends new () => { $props: infer Declared }
   ? [Props, keyof Props] extends [Declared, keyof Declared]
     ? Candidate

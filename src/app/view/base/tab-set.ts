@@ -1,9 +1,12 @@
 /**
- * The open tabs and their navigation history. Each function is pure: it takes a state and returns the next one. A tab's
- * `path` is either a znode path or the name of a view, which never starts with a slash.
+ * Manages the open tabs and their navigation history. Each function is pure: it takes the current tabs and returns the
+ * updated tabs. A tab's `path` is either a znode path or the name of a view. A view name never starts with a slash.
  *
- * A path has at most one tab, and the active path always has one. At most one znode tab and one view tab are previews.
- * A tab with unsaved edits is never a preview and is never replaced.
+ * These rules always hold:
+ * - Each path has at most one tab, and the active path has a tab.
+ * - There is at most one preview tab for znodes and one for views. A preview tab is replaced by the next tab that is
+ *   opened.
+ * - A tab with unsaved edits is never a preview, and is never replaced.
  */
 
 export interface WorkbenchTab {

@@ -27,8 +27,9 @@ export function runSlicedTaskSync<Result>(steps: SlicedTask<Result>): Result {
 
 /** Runs a task in time slices, and yields to the event loop between them. */
 export async function runSlicedTask<Result>(steps: SlicedTask<Result>): Promise<Result> {
-  // The first slice is shorter, because the caller has already used time in this event loop turn. A task that had to
-  // yield delivers its result in a new turn, because the caller will need time to process the result.
+  // The first time slice is shorter, because the caller has already blocked the event loop for some time. If the task
+  // needs several slices, its result is delivered in a separate event loop task, so that processing the result does not
+  // lengthen the last slice.
   let deadlineMs = performance.now() + FIRST_SLICE_MS;
   for (let hasYielded = false; ;) {
     const step = steps.next();
@@ -40,7 +41,10 @@ export async function runSlicedTask<Result>(steps: SlicedTask<Result>): Promise<
   }
 }
 
-/** Runs tasks of which only the latest matters, such as filtering while the user types. */
+/**
+ * Runs one task at a time, and cancels it when a newer task starts. An example is filtering a list while the user
+ * types.
+ */
 export class LatestTaskRunner {
   #steps: SlicedTask<unknown> | null = null;
 

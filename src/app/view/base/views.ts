@@ -25,15 +25,15 @@ export interface ViewDefinition {
   readonly title: MessageKey;
   /** The name of the command that shows the view. */
   readonly commandTitle: MessageKey;
-  /** The position among all views, in the view list, the panel and the View menu. */
+  /** The sort position of this view. It applies to the view list, the bottom panel and the View menu. */
   readonly order: number;
   readonly icon: Component;
   /** Whether the view appears in the bottom panel or as a tab next to the znodes. */
   readonly place: 'panel' | 'tab';
   readonly component: Component;
   /**
-   * Set this for a view that opens a separate tab for each subject. `component` receives the subject in a `subject`
-   * prop, and `title` returns the tab's title.
+   * Set this if the view opens a separate tab for each item that it shows. `component` receives the item in its
+   * `subject` prop, and `title` returns the title of the item's tab.
    */
   readonly each?: { readonly component: Component; readonly title: (connectionId: string, subject: string) => string };
   /**
@@ -41,7 +41,8 @@ export interface ViewDefinition {
    */
   readonly keys?: readonly string[];
   /**
-   * Returns whether the view has content. If not, it is omitted from the list above the tree but can still be opened.
+   * Returns whether the view has anything to show. An empty view is omitted from the view list above the znode tree,
+   * but can still be opened.
    */
   readonly hasContent?: (connectionId: string) => boolean;
   /** Returns whether the view is available for a connection. By default, it is available for all. */
@@ -53,7 +54,7 @@ export interface RegisteredView extends ViewDefinition {
   readonly command: `show${Capitalize<ViewName>}`;
 }
 
-/** Returns whether a connection has servers. A file source has no session and no servers. */
+/** Returns whether a connection is to live servers. A connection that browses a file has no session and no servers. */
 export const hasLiveServers = ({ source }: ConnectionState): boolean => source?.can.servers !== false;
 
 export const isDataDirSource = ({ source }: ConnectionState): boolean => source?.dataDir !== undefined;

@@ -19,8 +19,8 @@ import { ScrollMap } from './tree/scroll-map.ts';
 /** The number of extra rows that are rendered above and below the viewport. */
 const OVERSCAN_ROWS = 8;
 /**
- * The delay after the last scroll event before the scroll bar's position is corrected. In a very long list, small
- * scroll steps move the bar away from its proportional position (see `ScrollMap`).
+ * In a very long list, small scroll steps move the scroll bar away from the position that matches the content (see
+ * `ScrollMap`). The position is corrected this long after the last scroll event.
  */
 const SCROLLBAR_SYNC_DELAY_MS = 200;
 
@@ -111,7 +111,10 @@ function useHeight(element: Readonly<Ref<HTMLElement | null>>): Readonly<Ref<num
   return height;
 }
 
-/** Keeps the content offset and the element's scroll position in sync. The two differ when `map` scales positions. */
+/**
+ * Keeps the offset into the list's content in sync with the element's `scrollTop`. The two values differ if the list is
+ * too tall for the browser, so that `map` has to scale it down.
+ */
 function useScrollPosition(scroller: Readonly<Ref<HTMLElement | null>>, map: ComputedRef<ScrollMap>) {
   const offset = shallowRef<number>(0);
   /** The element's `scrollTop`, in pixels. */
@@ -130,13 +133,14 @@ function useScrollPosition(scroller: Readonly<Ref<HTMLElement | null>>, map: Com
   function shift(by: number): void {
     offset.value = Math.max(0, offset.value + by);
     bar.value = map.value.barAt(offset.value);
-    // The new row count is known only after the next render.
+    // Scroll after the next render, because only then is the new number of rows known.
     void nextTick(() => scrollTo(offset.value));
   }
 
   function onScroll(): void {
     const now = scroller.value?.scrollTop ?? 0;
-    // Ignore the event caused by our own scrolling. The browser rounds the position.
+    // Ignore the scroll event that `scrollTo` caused. Allow a difference below one pixel, because the browser rounds
+    // the position.
     if (Math.abs(now - bar.value) < 1) return;
     offset.value = map.value.offsetAt(now, { bar: bar.value, offset: offset.value });
     bar.value = now;

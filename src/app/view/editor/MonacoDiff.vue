@@ -1,8 +1,10 @@
 <script setup lang="ts">
 /**
  * A side-by-side diff of two texts. `original` is read-only, and `v-model:modified` is editable unless `readOnly` is
- * set. Long lines wrap, and the first change is scrolled into view. The diff is computed in a worker with a time limit,
- * after which very large texts are shown without it.
+ * set. Long lines wrap, and the first change is scrolled into view.
+ *
+ * The diff is computed in a worker. If that exceeds the time limit, as it can for very large texts, the texts are shown
+ * without diff highlighting.
  */
 import { computed, onBeforeUnmount, shallowRef, useTemplateRef, watch } from 'vue';
 import type { editor } from 'monaco-editor/editor';
@@ -37,7 +39,10 @@ const instance = shallowRef<editor.IStandaloneDiffEditor | null>(null);
 let models: { original: editor.ITextModel; modified: editor.ITextModel } | null = null;
 let comparison: editor.IDiffEditorViewModel | null = null;
 let lastEmitted = '';
-/** True while the text is replaced from the props, which must not be reported as an edit. */
+/**
+ * True while the editor's text is being replaced because the props changed. Such a change must not be reported as a
+ * user edit.
+ */
 let isReplacing = false;
 const plainText = computed({
   get: () => modified.value.replaceAll('\r\n', '\n'),
@@ -93,13 +98,16 @@ function create(): void {
     ignoreTrimWhitespace: false,
     hideUnchangedRegions: { enabled: isSmallEnough },
     diffWordWrap: getWrapMode(),
-    // The left side always has a glyph margin. Enabling it on both sides makes them wrap at the same column.
+    // Monaco always shows a glyph margin in the left editor. Enable it in the right editor too, so that both wrap lines
+    // at the same column.
     glyphMargin: true,
     folding: false,
-    // This editor is used in dialogs, which Escape closes, so Tab must move the focus out.
+    // Make Tab move the focus out of the editor. Escape cannot be used for that, because it closes the dialog that
+    // contains the editor.
     tabFocusMode: true,
   });
-  // Monaco disables wrapping on the left side in one-column mode, and does not enable it again in two-column mode.
+  // Work around a Monaco problem. It disables line wrapping in the left editor in one-column mode, and does not enable
+  // it again in two-column mode.
   diffEditor.getOriginalEditor().onDidLayoutChange(() => {
     if (!inline && (host.value?.clientWidth ?? 0) > MAX_INLINE_WIDTH_PX)
       diffEditor.getOriginalEditor().updateOptions({ wordWrapOverride2: 'inherit' });
@@ -133,7 +141,8 @@ watch(
 onBeforeUnmount(() => {
   instance.value?.setModel(null);
   instance.value?.dispose();
-  // Disposing the editor does not cancel a running diff, which would report an error once its models are disposed.
+  // Dispose the diff computation explicitly, because disposing the editor does not cancel it. It would otherwise report
+  // an error when the text models are disposed.
   comparison?.dispose();
   models?.original.dispose();
   models?.modified.dispose();

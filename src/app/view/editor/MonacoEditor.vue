@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /**
  * A Monaco text editor. `v-model` holds the text with its original line endings, which must be all \n or all \r\n.
- * Monaco would change any other mix, so such text must be `readOnly`. Mounting, theme changes and language changes
- * never modify the text.
+ * Monaco would convert mixed line endings, so text with mixed endings must be `readOnly`. Mounting the editor and
+ * changing its theme or language never modify the text.
  *
- * Edits to a large text are emitted at most five times per second, so call `flush` or `flushPendingEdits` before using
- * the text.
+ * Edits to a large text are emitted at most five times per second. Call `flush` or `flushPendingEdits` before using the
+ * text.
  */
 import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
 import type { editor } from 'monaco-editor/editor';
@@ -91,7 +91,8 @@ function replaceText(next: string): void {
   const model = instance.value?.getModel();
   if (!monaco.value || !model) return;
   allowedFeatures.value = getAllowedEditorFeatures(next);
-  // The replacement must not be emitted as a user edit, because an empty text can also represent null data.
+  // Do not emit the replacement as a user edit. Null data is shown as empty text, so emitting that text would change
+  // the data from null to empty.
   isReplacing = true;
   const eol = next.includes('\r\n')
     ? monaco.value.editor.EndOfLineSequence.CRLF
@@ -242,8 +243,8 @@ defineExpose({
 }
 
 /*
- * Move the read-only message below the cursor's line. Above the first line, it would cover the toolbar buttons that it
- * mentions.
+ * Show the read-only message below the cursor's line. Monaco's default position is above that line, where the message
+ * can cover the toolbar buttons that it refers to.
  */
 .surface :deep(.monaco-editor-overlaymessage) {
   font-family: var(--font-ui);

@@ -25,7 +25,8 @@ export function getSharedEditorOptions(): editor.IEditorOptions & editor.IGlobal
     renderLineHighlightOnlyWhenFocus: true,
     renderWhitespace: 'selection',
     renderControlCharacters: true,
-    // Removing unusual line terminators, or offering to, would change data that the user did not edit.
+    // Do not let Monaco remove unusual line terminators, or offer to remove them. That would change data that the user
+    // did not edit.
     unusualLineTerminators: 'off',
     unicodeHighlight: { ambiguousCharacters: false, invisibleCharacters: true },
     trimAutoWhitespace: false,
@@ -40,7 +41,8 @@ export function getSharedEditorOptions(): editor.IEditorOptions & editor.IGlobal
     largeFileOptimizations: true,
     maxTokenizationLineLength: 20_000,
     stopRenderingLineAfter: 10_000,
-    // Widgets attached to the document body would appear behind dialogs.
+    // Keep Monaco's pop-up widgets inside the editor. If they were attached to the document body, they would appear
+    // behind dialogs.
     fixedOverflowWidgets: false,
   };
 }

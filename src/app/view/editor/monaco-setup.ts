@@ -1,7 +1,10 @@
 /**
- * Sets up Monaco with only the languages and features that znode data needs. This is the largest part of the UI bundle,
- * so it is loaded when the first editor is shown. The worker is served from the app's origin, as `worker-src 'self'`
- * requires. Import every feature here: a feature cannot register its services after the first editor has been created.
+ * Sets up the Monaco editor with only the languages and features that znode data needs. Monaco is the largest part of
+ * the UI bundle, so this module is loaded only when the first editor is shown. Monaco's worker is served from the app's
+ * origin, as the CSP rule `worker-src 'self'` requires.
+ *
+ * Every Monaco feature must be imported in this file, because a feature cannot register its services after the first
+ * editor has been created.
  */
 
 import * as monaco from 'monaco-editor/editor';

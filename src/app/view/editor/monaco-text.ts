@@ -1,4 +1,7 @@
-/** Compensates for the changes that editors make to a text when they load it. */
+/**
+ * Monaco and the browser's textarea silently change byte order marks and line endings when they load a text. These
+ * helpers preserve both.
+ */
 
 import { convertLineEndings } from './value/utf8-text.ts';
 

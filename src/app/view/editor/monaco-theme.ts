@@ -8,7 +8,7 @@ export const MONACO_THEME = 'zooscope';
 
 /** The design token for each Monaco colour. An optional suffix after a slash gives the opacity as two hex digits. */
 const EDITOR_COLOUR_TOKENS: Readonly<Record<string, string>> = {
-  // Colouring brackets by nesting level adds nothing when the data is already indented.
+  // Use one colour for brackets at all nesting levels, because the indentation already shows the level.
   'editorBracketHighlight.foreground1': '--text-muted',
   'editorBracketHighlight.foreground2': '--text-muted',
   'editorBracketHighlight.foreground3': '--text-muted',
@@ -66,8 +66,8 @@ interface SyntaxColours {
 }
 
 /**
- * The syntax colours. Each has a contrast of at least 4.5:1 with the editor background. Keys stand out most, because
- * users scan configuration by key.
+ * The syntax highlighting colours. Each has a contrast of at least 4.5:1 with the editor background. Property keys get
+ * the strongest colour, because users look for keys when they read a configuration.
  */
 const SYNTAX: Readonly<Record<ThemeName, SyntaxColours>> = {
   light: { key: '0b5394', string: '1a6b3c', number: '9a4b00', keyword: '8a2a86', quiet: '66707b' },
@@ -77,7 +77,8 @@ const SYNTAX: Readonly<Record<ThemeName, SyntaxColours>> = {
 /** Defines the Monaco theme, and redefines it whenever the app's theme changes. */
 export function syncMonacoTheme(monaco: Monaco): void {
   defineTheme(monaco, activeTheme.value);
-  // The design tokens get their new values only after the document's theme attribute has been updated.
+  // Wait for the next tick. The CSS colour variables get their new values only after the document's theme attribute has
+  // been updated.
   watch(activeTheme, (name) => void nextTick(() => defineTheme(monaco, name)));
 }
 
@@ -86,7 +87,8 @@ function defineTheme(monaco: Monaco, name: ThemeName): void {
   const resolver = createColourResolver();
   monaco.editor.defineTheme(MONACO_THEME, {
     base: name === 'dark' ? 'vs-dark' : 'vs',
-    // Some of Monaco's built-in rules are more specific than these and would override them.
+    // Do not inherit Monaco's built-in colour rules. Some of them are more specific than the rules below, and would
+    // override them.
     inherit: false,
     rules: [
       { token: '', foreground: resolver.hex('--text').slice(1, 7) },
@@ -118,8 +120,8 @@ function defineTheme(monaco: Monaco, name: ThemeName): void {
  */
 function createColourResolver(): { hex(token: string): string } {
   const probe = document.createElement('span');
-  // With `prefers-reduced-motion`, base.css gives every element a very short transition, so the colour would be read
-  // before it has changed.
+  // Disable transitions on the probe element. With `prefers-reduced-motion`, base.css gives every element a very short
+  // transition, and the code below would then read the old colour.
   probe.style.transitionProperty = 'none';
   document.body.append(probe);
   const canvas = document.createElement('canvas');

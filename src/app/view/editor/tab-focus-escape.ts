@@ -1,13 +1,16 @@
 /**
- * Lets keyboard users leave the editor, where Tab normally inserts a tab character. After Escape, Tab or Shift+Tab
- * moves the focus. Any other key, a click or a loss of focus restores the normal behaviour.
+ * Lets keyboard users leave the editor, in which Tab normally inserts a tab character. If the user presses Escape
+ * first, Tab and Shift+Tab move the focus instead. Any other key, a click or a loss of focus restores the normal
+ * behaviour.
  */
 
 import type { editor } from 'monaco-editor/editor';
 
 /**
- * The keyboard state of an editor. `away` means that the editor has lost focus, `typing` that it was focused with the
- * keyboard, and `leaving` that Escape was pressed, so Tab now moves the focus.
+ * The keyboard state of an editor.
+ * - `away`: The editor has lost the focus.
+ * - `typing`: The user has focused the editor with the keyboard.
+ * - `leaving`: The user has pressed Escape, so Tab now moves the focus.
  */
 export type EditorKeyboardState = 'away' | 'typing' | 'leaving';
 

@@ -21,26 +21,26 @@ const LOCATION_PREFIX = /^(SSH to \S+|\S+): (.+)$/s;
 /** Matches a message that ends with a detail or a system error code in parentheses. */
 const PARENTHESIZED_SUFFIX = /^(.+) \(([^()]+)\)$/s;
 /**
- * The placeholders whose values are messages that need translating too. Other placeholders hold names, which are left
- * unchanged.
+ * The names of the pattern placeholders, such as `{cause}`, that match a nested error message. The nested message is
+ * translated too. All other placeholders match names, such as host names, which are not translated.
  */
 const NESTED_MESSAGE_PARAMS: ReadonlySet<string> = new Set(['cause', 'why', 'whose', 'kind', 'state']);
 /** The placeholder that holds a comma-separated list of messages. */
 const MESSAGE_LIST_PARAM = 'causes';
 /**
- * The maximum nesting depth of messages that are translated. A message that exceeds the length or line limit below is
- * not translated either.
+ * Limits on the messages that are translated. A message can contain another message, up to MAX_DEPTH levels deep. A
+ * message that exceeds any of these three limits stays in English.
  */
 const MAX_DEPTH = 4;
 const MAX_MESSAGE_LENGTH = 2_000;
 const MAX_LINES = 50;
 
 /**
- * Registers a feature's translations of low-level error messages. The first matching pattern is used, and the app's
- * patterns are tried first by default.
+ * Registers a feature's translations of low-level error messages. A message is translated by the first pattern that
+ * matches it. By default, the app's own patterns are tried before the feature's patterns.
  *
- * @param beforeApp Tries the feature's patterns first. Use this for a message that wraps another message, which an app
- *   pattern could otherwise match as a whole.
+ * @param beforeApp If true, the feature's patterns are tried first. Use this if the feature's message contains another
+ *   message. Otherwise one of the app's patterns could match the whole text.
  */
 export function registerCauses(language: Language, causes: ErrorCauseTranslations, { beforeApp = false } = {}): void {
   TABLES[language] = beforeApp ? { ...causes, ...TABLES[language] } : { ...TABLES[language], ...causes };
@@ -89,12 +89,15 @@ function translate(message: string, table: ErrorCauseTranslations, depth = 0): s
   return translated.some((part) => part !== null) ? parts.map((part, at) => translated[at] ?? part).join('；') : null;
 }
 
-/** Translates an English error message. English, and text without a translation, are returned unchanged. */
+/**
+ * Translates an English error message into `language`. The message is returned unchanged if `language` is English or if
+ * no translation exists.
+ */
 export function translateErrorCause(language: Language, message: string): string {
   const table = TABLES[language];
   if (table === undefined) return message;
   const known = (text: string): string | null => (text.length > MAX_MESSAGE_LENGTH ? null : translate(text, table));
-  // A multi-line message may be a list with one message per line.
+  // A text with several lines may be a list of separate messages, so first try to translate each line on its own.
   const lines = message.split('\n');
   const each = lines.length > 1 && lines.length <= MAX_LINES ? lines.map(known) : [null];
   return each.includes(null) ? (known(message) ?? message) : each.join('\n');

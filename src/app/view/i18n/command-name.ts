@@ -10,10 +10,16 @@ export type { ViewName } from '../base/views.ts';
 /** The ID of any command: a registered command, or a generated command that opens a view. */
 export type CommandId = RegisteredCommandId | RegisteredView['command'];
 
-/** The ID of a view's tab. A view that opens one tab per subject uses the form `name:subject`. */
+/**
+ * The ID of a view's tab. It is normally the view's name. A view that can have several tabs, such as one per product,
+ * uses `name:subject`, where `subject` identifies what the tab shows.
+ */
 export type ViewTabId = ViewName | `${ViewName}:${string}`;
 
-/** Splits a tab ID into the view name and the subject. The subject is empty if the tab has none. */
+/**
+ * Splits a tab ID of the form `name:subject`. The subject identifies what the view shows in this tab, and is empty if
+ * the ID has only a name.
+ */
 export function parseViewTabId(tab: string): { readonly name: ViewName; readonly subject: string } {
   const [name, ...rest] = tab.split(':');
   return { name: name as ViewName, subject: rest.join(':') };

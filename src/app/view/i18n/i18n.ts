@@ -1,6 +1,8 @@
 /**
- * The supported languages and the active one. vue-i18n interprets messages instead of generating code, so that the
- * page's content security policy can forbid `eval`.
+ * Defines the supported languages and tracks the active one.
+ *
+ * vue-i18n interprets messages instead of compiling them to code. The page's content security policy can therefore
+ * forbid `eval`.
  */
 
 import { ref } from 'vue';

@@ -42,8 +42,9 @@ function addNamespace(catalog: MessageTree, namespace: string, { failures, ...me
 }
 
 /**
- * Registers the messages of a feature under its namespace. The `failures` entry is an exception: its `error`, `hint`
- * and `reason` sections are merged into the app's sections, because the backend sends these keys without a namespace.
+ * Registers the messages of a feature under the feature's namespace. The `failures` entry is handled differently,
+ * because the backend sends failure keys without a namespace. The `error`, `hint` and `reason` sections of that entry
+ * are merged into the app's sections of the same names.
  *
  * @param namespace The name of the feature in camelCase.
  */

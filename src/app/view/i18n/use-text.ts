@@ -23,8 +23,9 @@ const { global } = i18n;
 const language = computed<Language>(() => global.locale.value);
 
 /**
- * Escapes untrusted parameters, so that control and bidirectional characters cannot alter the surrounding message. A
- * `path` parameter is escaped like every other displayed path.
+ * Escapes the parameters of a message, which may be untrusted text. Otherwise control characters and bidirectional
+ * characters could alter the surrounding message. A parameter named `path` is escaped with `escapeForDisplay`, like all
+ * znode paths in the UI.
  */
 const sanitizeParams = (params: MessageParams): MessageParams =>
   Object.fromEntries(

@@ -38,7 +38,10 @@ const openIds = computed(() => new Set(connections.list.map(({ profileId }) => p
 const saved = computed(() => profilesStore.profiles.filter(({ labId }) => labId === null));
 const sectionRefs = startPageSections.items.map((useSection) => useSection());
 const sections = computed(() => sectionRefs.map(({ value }) => value));
-/** True when there are no connections and no local servers. The page then offers all the ways to start in one place. */
+/**
+ * True if there are no saved connections and no local servers. The page then shows all options for getting started
+ * together.
+ */
 const isEmpty = computed(
   () =>
     profilesStore.loaded &&

@@ -1,4 +1,7 @@
-/** Kerberos and kubectl queries that the connection dialog sends to the host. Every call throws ApiError on failure. */
+/**
+ * The Kerberos and kubectl queries that the connection dialog sends to the backend. Each call throws ApiError if it
+ * fails.
+ */
 
 import type { KerberosAccess, KubernetesAccess } from '../../contract/access.ts';
 import { getBackend } from './backend.ts';

@@ -1,15 +1,18 @@
-/** Detects ACL changes made by this app. ZooKeeper has no watch for ACLs, so open views must be refreshed this way. */
+/**
+ * Notifies views when this app has changed ACLs. ZooKeeper has no watch for ACL changes, so the views depend on this
+ * notification to refresh.
+ */
 
 import { onScopeDispose } from 'vue';
 import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { getBackend } from './backend.ts';
 
 /**
- * Calls `listener` after any save, console command, job or undo that may have changed ACLs. The subscription ends with
- * the calling scope.
+ * Calls `listener` after any save, console command, job or undo that may have changed ACLs. The subscription ends when
+ * the caller's Vue effect scope is disposed.
  *
- * The listener receives `mayAffect(path)`, which returns whether the subtree at `path` may be affected. The connection
- * is not compared, because two connections may reach the same ensemble.
+ * The listener receives a function `mayAffect(path)`, which returns whether ACLs in the subtree at `path` may have
+ * changed. Changes made through any connection count, because two connections may lead to the same ensemble.
  */
 export function onAclsChanged(listener: (mayAffect: (path: string) => boolean) => void): void {
   const notify = (changed: string): void =>
@@ -19,7 +22,7 @@ export function onAclsChanged(listener: (mayAffect: (path: string) => boolean) =
       if (state === 'done' && kind !== 'setData') notify(path);
     }),
   );
-  // A job can change ACLs without recording anything in History.
+  // Also listen for finished jobs, because a job can change ACLs without adding an operation to History.
   onScopeDispose(
     getBackend().on('jobs.changed', ({ work, dryRun, endedAtMs }) => {
       if (!dryRun && endedAtMs !== null && work.kind !== 'export' && work.kind !== 'compare') notify(work.path);

@@ -1,6 +1,6 @@
 /**
- * The state of one znode's ACL editor: the ACL as it was read, and the user's edit. The functions are pure. As with
- * data edits, a read never discards an unsaved edit.
+ * Defines the state of one znode's ACL editor, and pure functions that update it. The state holds the ACL as it was
+ * read, and the user's edit. Reading the ACL again never discards an unsaved edit, as in the data editor.
  */
 
 import type { CommandResult } from '../../contract/contract.ts';
@@ -19,7 +19,9 @@ export interface AclEditorState {
   readonly gone: boolean;
   /** The error of the last read, or null if it succeeded. */
   readonly failure: Failure | null;
-  /** The error of the last save. A background refresh does not clear it while the edit is unsaved. */
+  /**
+   * The error of the last save. While the edit is unsaved, reading the ACL in the background does not clear this error.
+   */
   readonly saveFailure: Failure | null;
   /** How the edited entries are applied to the subtree, or null if they are saved to this znode only. */
   readonly subtreeMode: AclChangeMode | null;
@@ -77,7 +79,8 @@ export function applyAclWriteOutcome(
     case 'gone':
       return { ...next, gone: true };
     case 'conflict':
-      // The server already has the edit if this save repeats one whose reply was lost.
+      // An earlier save may have succeeded although its reply was lost. If the server's ACL already equals the edit,
+      // this is not a real conflict.
       if (equalAcls(getCurrentAclEntries(doc), outcome.current.acl)) return applyAclRead(next, outcome.current);
       return { ...next, theirs: outcome.current };
     case 'written': {
@@ -94,8 +97,9 @@ export function revertAclEdit(doc: AclEditorState): AclEditorState {
 }
 
 /**
- * Sets how the edited entries apply to the subtree. In `add` or `remove` mode, the entries are only a partial list that
- * must never be saved as the whole ACL. Switching from these modes to a single-znode save therefore discards the edit.
+ * Sets how the edited ACL entries are applied to the subtree. In `add` or `remove` mode, the entries are only the ones
+ * to add or remove, and must never be saved as a whole ACL. The edit is therefore discarded when the user switches from
+ * these modes to saving a single znode.
  */
 export function setAclSubtreeMode(doc: AclEditorState, subtreeMode: AclChangeMode | null): AclEditorState {
   const isPartialList = doc.subtreeMode === 'add' || doc.subtreeMode === 'remove';

@@ -1,4 +1,7 @@
-/** Loads the identities of a session, which are needed to resolve `auth` entries and to predict a lockout. */
+/**
+ * Loads the identities with which a session is authenticated. The UI needs them to expand `auth` ACL entries, and to
+ * warn if a new ACL would lock the user out.
+ */
 
 import { shallowRef, watch, type ShallowRef } from 'vue';
 import type { SessionIdentities } from '../../../core/model/acl-rights.ts';

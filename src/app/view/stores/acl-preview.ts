@@ -1,6 +1,6 @@
 /**
- * Pure functions that compute the preview of a subtree ACL change, and the job that applies it, from a scan and the
- * edited entries.
+ * Pure functions for changing the ACLs of a subtree. Their inputs are a scan of the subtree and the ACL entries that
+ * the user edited. They compute a preview of the change, and build the job that applies it.
  */
 
 import type { AclScanResult, PathSample } from '../../contract/acl-editor.ts';
@@ -25,20 +25,24 @@ export interface AssessedAclChange extends PathSample {
 }
 
 export interface AclChangeGroup extends AssessedAclChange {
-  /** Identifies the group by its current ACL, so the key stays the same when the entries are edited. */
+  /**
+   * The id of the group, derived from the ACL that its znodes have now. It does not change while the user edits the new
+   * ACL entries.
+   */
   readonly key: string;
   readonly before: readonly Acl[];
   readonly after: readonly Acl[];
   /**
-   * Whether the session appears to lack ADMIN. The group can still be included, because a server may skip ACL checks.
+   * Whether the session appears to lack the ADMIN permission on these znodes. The user can still include the group in
+   * the change, because the server may be configured to skip ACL checks.
    */
   readonly denied: boolean;
 }
 
 export interface AclPreview {
   /**
-   * The groups that change. Those that widen access come first, then those that risk a lockout, each sorted by
-   * descending size.
+   * The groups of znodes whose ACL changes. Groups that get wider access come first, followed by groups that risk a
+   * lockout. Within each category, larger groups come first.
    */
   readonly groups: readonly AclChangeGroup[];
   readonly unchanged: PathSample;
@@ -59,7 +63,7 @@ const MAX_SAMPLE_PATHS = 200;
 export const sumZnodeCounts = (samples: readonly PathSample[]): number =>
   samples.reduce((sum, { count }) => sum + count, 0);
 
-/** Computes what the change does to each group of the scan. */
+/** Computes the effect of an ACL change on each group of scanned znodes. The znodes in a group have the same ACL. */
 export function buildAclPreview(scan: AclScanResult, { entries, mode, identities }: AclChange): AclPreview {
   const resolved = resolveAuthEntries(entries, identities);
   const groups: AclChangeGroup[] = [];
@@ -91,15 +95,18 @@ export function buildAclPreview(scan: AclScanResult, { entries, mode, identities
   };
 }
 
-/** Builds the job that changes the included groups. The job skips excluded paths and znodes that have any other ACL. */
+/**
+ * Builds the job that applies the ACL change. The job changes only znodes whose current ACL matches one of the
+ * `included` groups, and it skips `excludePaths`.
+ */
 export function buildSetAclJobSpec(
   target: { readonly connectionId: string; readonly path: string },
   { entries, mode, identities }: AclChange,
   included: readonly AclChangeGroup[],
   excludePaths: readonly string[] = [],
 ): Extract<TransferJobSpec, { kind: 'setAcl' }> {
-  // The server expands `auth` entries when it stores an ACL. A removal is computed by the client, so the entries must
-  // be expanded to concrete IDs here.
+  // When entries are added or replaced, the server expands `auth` entries to the session's identities. To remove
+  // entries, the client compares them with the stored ACL, so the client must expand them itself.
   const acl = mode === 'remove' ? resolveAuthEntries(entries, identities) : entries;
   const onlyIfAcl = included.map(({ before }) => [...before]);
   const exclusions = excludePaths.length > 0 ? { excludePaths: [...excludePaths] } : {};

@@ -116,7 +116,10 @@ function isIpPattern(text: string): boolean {
   return (v4 || v6) && (bits === undefined || Number(bits) <= (v4 ? 32 : 128));
 }
 
-/** Returns whether an `auth` entry expands to this identity, which is true for every scheme except `ip` and `world`. */
+/**
+ * Returns whether the server includes this identity when it expands an `auth` ACL entry. It includes the identities of
+ * all schemes except `ip` and `world`.
+ */
 function isAuthenticated(identity: string): boolean {
   return !identity.startsWith('ip:') && !identity.startsWith('world:');
 }

@@ -1,4 +1,4 @@
-/** Scans the ACLs of a subtree for as long as its preview is shown. */
+/** Scans the ACLs of a subtree for the preview of an ACL change. The scan is cancelled when the preview closes. */
 
 import { onScopeDispose, shallowReactive } from 'vue';
 import type { AclScanResult } from '../../contract/acl-editor.ts';
@@ -13,8 +13,8 @@ export interface AclScanState {
   running: boolean;
   scanned: number;
   /**
-   * The scan result, or null after the scan failed or was stopped. While a scan runs, this is null or the previous
-   * result.
+   * The result of the last scan, or null if that scan failed or was stopped. While a new scan runs, the value is null
+   * or the previous result.
    */
   result: AclScanResult | null;
   failure: Failure | null;
@@ -29,7 +29,7 @@ export interface AclScanner {
   readonly stop: () => void;
 }
 
-/** Creates a scanner whose running scan is cancelled when the calling scope ends. */
+/** Creates an ACL scanner. A running scan is cancelled when the caller's Vue effect scope is disposed. */
 export function useAclScan(connectionId: string, path: string): AclScanner {
   const initial: AclScanState = { running: false, scanned: 0, result: null, failure: null, outdated: false };
   const state = shallowReactive({ ...initial });

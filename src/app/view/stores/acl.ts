@@ -1,6 +1,6 @@
 /**
- * The store for the ACLs that are being viewed or edited. It makes the API calls, and leaves state changes and
- * validation to pure functions.
+ * The store for the ACLs that are being viewed or edited. The store makes the API calls. State changes and validation
+ * are implemented in separate pure functions.
  */
 
 import { defineStore } from 'pinia';
@@ -78,8 +78,8 @@ async function readAcl({ doc, put, change }: AclEditorStates, connectionId: stri
 }
 
 /**
- * Saves the edited ACL. The write expects the ACL version that the edit started from or, with `overwrite`, the
- * conflicting version.
+ * Saves the edited ACL. Normally the write expects the ACL version from which the edit started. After a conflict,
+ * `overwrite` makes the write expect the other client's version, so that it replaces that client's change.
  */
 async function saveAcl(
   { doc, put, change }: AclEditorStates,
@@ -124,7 +124,10 @@ async function computeDigestId(user: string, password: string): Promise<string> 
   return (await getBackend().call('acl.digest', { user, password })).id;
 }
 
-/** Drops the ACLs of closed tabs and connections, and reads again those that may have changed. */
+/**
+ * Keeps the loaded ACLs up to date. An ACL is discarded when its tab or connection closes, and is read again when it
+ * may have changed.
+ */
 function keepAclsCurrent(aclDocs: AclEditorStates): void {
   const { doc, put, list } = aclDocs;
   onConnectionClosed((closedId) => {
@@ -141,7 +144,10 @@ function keepAclsCurrent(aclDocs: AclEditorStates): void {
 export const useAclStore = defineStore('acl', () => {
   const aclDocs = createAclEditorStates();
   const { docs, doc, put, change } = aclDocs;
-  /** The znode whose view should switch to its ACL tab. That view clears the request. */
+  /**
+   * A request to show the ACL tab of this znode. The znode's view switches to that tab, and then resets this value to
+   * null.
+   */
   const tabRequest = shallowRef<{ readonly connectionId: string; readonly path: string } | null>(null);
 
   const isAclDirty = (connectionId: string, path: string): boolean => doc(connectionId, path)?.draft != null;

@@ -1,5 +1,3 @@
-/** Brings the app's window to the front. */
-
 import { getBackend } from './backend.ts';
 
 /**

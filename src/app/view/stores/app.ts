@@ -15,7 +15,7 @@ import { useToastsStore } from './toasts.ts';
 export type AppInfo = CommandResult<'app.info'>;
 
 /**
- * Reveals the desktop app's log file.
+ * Shows the desktop app's log file in the system's file manager.
  *
  * @throws ApiError if the call fails.
  */
@@ -62,7 +62,10 @@ async function copyDetails(): Promise<void> {
   if (text !== null) await navigator.clipboard.writeText(text);
 }
 
-/** The actions that the host window performs. They use no state of the store. */
+/**
+ * The actions that the host performs for this window. They are defined outside the store, because they do not use its
+ * state.
+ */
 const windowActions = { showLogs, readDetails, copyDetails, readManualPage, choosePath, saveFile };
 
 function showNotice({ message, level }: AppNotice): void {

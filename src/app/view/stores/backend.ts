@@ -1,6 +1,6 @@
 /**
- * Gives the stores access to the host API. The page provides the API client once, before any store is used. Components
- * never use the client directly.
+ * Gives the Pinia stores access to the backend's API client. The page sets the client once, before any store is used.
+ * Components never use the client directly.
  */
 
 import type { Failure } from '../../contract/shapes.ts';
@@ -28,7 +28,9 @@ export function getBackend(): Api {
   return current;
 }
 
-/** Calls `listener` each time the link to the host reopens, because events may have been missed while it was down. */
+/**
+ * Calls `listener` each time the UI reconnects to the backend. The UI may have missed events while it was disconnected.
+ */
 export function onHostReconnect(listener: () => void): void {
   const api = getBackend();
   let { opened } = api.linkState;

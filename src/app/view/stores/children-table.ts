@@ -28,8 +28,8 @@ export interface ChildrenSortOrder {
 /** The number of children whose details are requested in one call. */
 const BATCH_SIZE = 50;
 /**
- * The minimum interval between two listings, because a busy znode changes in bursts. The first change is not delayed by
- * this interval.
+ * The minimum time between two requests for the child list. It limits the requests when children change many times in a
+ * row. The first change is shown without this wait.
  */
 const MIN_RELIST_INTERVAL_MS = 1_000;
 const DEBOUNCE_MS = 40;
@@ -52,9 +52,9 @@ export interface ChildrenTable {
   /** Loads the details of the given children, unless they are cached. Call this whenever the visible rows change. */
   loadBriefs(names: ChildNames): void;
   /**
-   * Lists the children again.
+   * Reloads the list of children.
    *
-   * @param all Whether to list them even if there are very many.
+   * @param all If true, the children are listed even if there are too many to list automatically.
    */
   list(all?: boolean): Promise<void>;
 }
@@ -173,12 +173,17 @@ function createBriefCache(connectionId: string, path: string, onError: (error: u
   return {
     load,
     get: (name: string): NodeRowSummary | undefined => briefs.value.get(name),
-    /** Reloads one child after a watch on it has fired. Both the tree and the child's own tab set such watches. */
+    /**
+     * Reloads the stat and value preview of one child after a watch on it has fired. This table sets no such watch, but
+     * the tree and the child's own tab do.
+     */
     reload: (name: string): void => {
       if (requested.delete(name)) void load([name]);
     },
     invalidateAll: (): void => requested.clear(),
-    /** Invalidates the entries of children that are no longer in the sorted list. */
+    /**
+     * Marks the cached details of a child as outdated if the child is not in `sorted`, the current list of children.
+     */
     invalidateMissing: (sorted: ChildNames): void => {
       for (const name of requested) if (findNameIndex(sorted, name, NATURAL_NAME_ORDER) === -1) requested.delete(name);
     },

@@ -16,7 +16,10 @@ const MIN_LATENCY_MS = 20;
 const MIN_ROUND_TRIP_MS = 20;
 /** A metric is an outlier if it exceeds the median by this factor. */
 const MEDIAN_FACTOR = 4;
-/** The fraction by which a server's znode count may differ from the leader's while transactions are in flight. */
+/**
+ * A server's znode count may differ from the leader's by this fraction without being flagged, because some transactions
+ * may still be in flight.
+ */
 const NODE_COUNT_TOLERANCE = 0.01;
 const MIN_NODE_COUNT_DIFFERENCE = 20;
 
@@ -32,8 +35,8 @@ export function findServerOutliers(server: ServerStatus, all: readonly ServerSta
   if (leader?.epoch != null && server.epoch !== null && server.epoch !== leader.epoch && !isNewEpoch)
     found.add('epoch');
   if ((server.outstanding ?? 0) >= MIN_OUTSTANDING) found.add('outstanding');
-  // A server without recent traffic contributes its lifetime average to the median, but is never flagged as slow
-  // itself.
+  // If a server has no recent traffic, the median uses its average latency since startup. Such a server is never
+  // flagged as slow.
   if (
     isOutlier(
       server.recentLatencyMs,
@@ -63,7 +66,7 @@ type MetricValue = number | null | undefined;
 function isOutlier(value: MetricValue, all: readonly MetricValue[], min: number): boolean {
   if (value == null || value < min) return false;
   const others = all.filter((other): other is number => other != null).sort((a, b) => a - b);
-  // A median of fewer than three servers is meaningless.
+  // With values from fewer than three servers, the median is meaningless.
   if (others.length < 3) return false;
   return value > MEDIAN_FACTOR * (others[Math.floor((others.length - 1) / 2)] as number);
 }

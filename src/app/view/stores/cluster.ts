@@ -1,6 +1,6 @@
 /**
- * The status of each open connection's servers. While a view shows the status, all metrics are polled frequently.
- * Otherwise only liveness is polled, at a low rate. Polling stops while the window is hidden.
+ * Stores the status of each open connection's servers. While a view shows this status, the backend polls all metrics
+ * frequently. Otherwise it only checks, at a low rate, which servers are up. Polling stops while the window is hidden.
  */
 
 import { defineStore } from 'pinia';
@@ -18,7 +18,8 @@ export { findServerOutliers, type ServerOutlierKind } from './cluster-outliers.t
 export interface ClusterStatusState {
   readonly status: ClusterStatus | null;
   /**
-   * The time at which `status` was received. It uses this page's clock, because the host may run on another machine.
+   * The time at which `status` was received, by the browser's clock. The backend's clock is not used, because the
+   * backend may run on another machine.
    */
   readonly receivedAtMs: number;
   readonly busy: boolean;
@@ -30,16 +31,17 @@ const STALE_AFTER_MS = 15_000;
 const EMPTY_STATE: ClusterStatusState = { status: null, receivedAtMs: 0, busy: false, failure: null };
 
 /**
- * Tells the host how often to poll the servers of each open connection.
+ * Tells the backend how often to poll the servers of each open connection.
  *
- * @returns A function to call whenever a connection gains its first viewer or loses its last one.
+ * @returns A function that updates the poll rates. Call it when the first view subscribes to a connection's status, and
+ *   when the last view unsubscribes.
  */
 function createPollingControl(
   hasViewers: (connectionId: string) => boolean,
   onError: (connectionId: string, error: unknown) => void,
 ): () => void {
   const connections = useConnectionsStore();
-  /** The poll rate that was last sent to the host, by connection. */
+  /** For each connection, the poll rate that was last requested from the backend. */
   const pollRates = new Map<string, 'often' | 'seldom'>();
 
   function syncPolling(): void {
@@ -58,7 +60,7 @@ function createPollingControl(
     }
   }
 
-  // The host forgets the poll rates when the link is lost, so send them again.
+  // The backend forgets the poll rates when the UI disconnects from it. Send them again after a reconnect.
   getBackend().onLinkState((link) => {
     if (link.kind !== 'open') return;
     pollRates.clear();
@@ -95,7 +97,7 @@ export const useClusterStore = defineStore('cluster', () => {
     void refresh(connectionId);
   }
 
-  /** Ends one `subscribe` call. */
+  /** Cancels one subscription that `subscribe` made. */
   function unsubscribe(connectionId: string): void {
     const count = viewers.get(connectionId) ?? 0;
     if (count > 1) viewers.set(connectionId, count - 1);

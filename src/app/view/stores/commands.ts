@@ -1,6 +1,7 @@
 /**
- * The handlers that run when a shortcut, a menu or the palette invokes a command. Components register handlers with
- * `useCommandHandler`. The most recently registered enabled handler wins, so that the focused pane can override others.
+ * Holds the handlers that run when a shortcut, a menu or the command palette invokes a command. Components register
+ * handlers with `useCommandHandler`. If a command has several enabled handlers, the newest one runs. This lets the
+ * focused pane override the other panes.
  */
 
 import { defineStore } from 'pinia';
@@ -22,8 +23,8 @@ export type { CommandId } from '../i18n/command-name.ts';
 export interface UiCommandHandler {
   readonly run: () => void;
   /**
-   * Returns whether the handler is enabled. A disabled command is hidden from the palette, and its shortcuts are not
-   * consumed.
+   * Returns whether the handler is enabled. A disabled command is hidden from the command palette, and does not handle
+   * its keyboard shortcuts.
    */
   readonly enabled?: (() => boolean) | undefined;
   /** The shortcuts of a command that is not in the command registry, such as a command that opens a view. */

@@ -9,8 +9,9 @@ import type { ProfileDraft } from '../../contract/connections.ts';
 import { getBackend } from './backend.ts';
 
 /**
- * Builds an import source from a file's content, or from the name of an installed tool's file. At most one byte beyond
- * the size limit is read, which is enough for the host to reject the file.
+ * Describes the file from which connections are imported. `input` is the file's content, or the name of a file that
+ * belongs to another installed tool. Content is read only up to the size limit plus one byte, which is enough for the
+ * backend to reject an oversized file.
  */
 export async function toConnectionImportSource(input: Blob | string): Promise<ConnectionImportSource> {
   return typeof input === 'string'
@@ -18,7 +19,7 @@ export async function toConnectionImportSource(input: Blob | string): Promise<Co
     : { bytes: new Uint8Array(await input.slice(0, MAX_CONNECTION_FILE_BYTES + 1).arrayBuffer()) };
 }
 
-/** Returns a one-line summary of a connection's servers and route. */
+/** Returns a one-line summary of a connection: its connect string, and how it connects, such as through TLS or SSH. */
 export const summarizeProfileDraft = (draft: ProfileDraft): string =>
   [draft.connectString, ...summarizeConnectionAccess(draft)].join(' · ');
 

@@ -1,4 +1,7 @@
-/** The open connections and files, in the order in which they were opened. The state is mirrored from the host. */
+/**
+ * The store of open connections and files, in the order in which they were opened. It keeps a copy of the backend's
+ * state.
+ */
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch, type Ref } from 'vue';
@@ -22,17 +25,18 @@ export function getConnectionHealth({ state, sessionId }: ConnectionState): Conn
 }
 
 /**
- * Returns what a source supports besides reading. An unknown source is assumed to support everything, like a live
- * ensemble.
+ * Returns the operations other than reading that an open ensemble or file supports. If `state` describes no file
+ * source, all operations are assumed to be supported, as on a live ensemble.
  */
 export const getSourceCapabilities = (state: ConnectionState | undefined): SourceCapabilities =>
   state?.source?.can ?? LIVE_ENSEMBLE_CAPABILITIES;
 
 /**
- * Maps the ID of each connected connection to its session ID. The previous map is returned if no session has changed.
+ * Maps connection IDs to session IDs, for all connections that are currently connected. If no session has changed, the
+ * previous map object is returned.
  *
- * Connection states are republished every few requests. Without a stable map, a watcher that reads znodes would trigger
- * itself in a loop.
+ * Connection states are published again every few requests. If each update created a new map, a Vue watcher that reads
+ * znodes would trigger itself in a loop.
  */
 function collectLiveSessions(
   states: readonly ConnectionState[],
@@ -48,8 +52,8 @@ function collectLiveSessions(
 }
 
 /**
- * Tracks the connections that have been connected at least once since the page loaded. Data that was read from them can
- * still be shown.
+ * Tracks the connections that have been connected at least once since the page loaded. While such a connection is down,
+ * the UI can still show the data that was read earlier.
  */
 function useEverConnected(
   liveSessions: Readonly<Ref<ReadonlyMap<string, bigint>>>,
@@ -96,7 +100,7 @@ async function readFile(
 const getCloseImpact = (connectionId: string): Promise<SessionCloseImpact> =>
   getBackend().call('connections.ending', { connectionId });
 
-/** Mirrors the backend's list of open connections. */
+/** Creates a reactive copy of the backend's list of open connections, and keeps the copy up to date. */
 function createConnectionRegistry() {
   const byId = shallowRef<ReadonlyMap<string, ConnectionState>>(new Map());
   const closedListeners = new Set<(connectionId: string) => void>();
@@ -113,7 +117,8 @@ function createConnectionRegistry() {
   }
 
   /**
-   * Loads the open connections and keeps them up to date, reloading after the link to the host reopens.
+   * Loads the open connections and keeps them up to date. They are loaded again whenever the UI reconnects to the
+   * backend.
    *
    * @throws ApiError if the first load fails.
    */
@@ -153,7 +158,8 @@ export const useConnectionsStore = defineStore('connections', () => {
    */
   async function open(profileId: string): Promise<ConnectionState> {
     const state = await getBackend().call('connections.open', { profileId });
-    // An event may already have delivered a newer state, which must not be overwritten.
+    // Store the reply only if the store does not have this connection yet. An event may already have delivered a newer
+    // state.
     if (!byId.value.has(state.connectionId)) upsert(state);
     return byId.value.get(state.connectionId) ?? state;
   }

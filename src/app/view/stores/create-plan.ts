@@ -1,4 +1,7 @@
-/** Reads the information that determines the ACLs of a new znode and of its missing parents. */
+/**
+ * Reads the nearest existing ancestor's ACL before a znode is created. That ACL is needed to choose the ACLs of the new
+ * znode and of its missing parents.
+ */
 
 import type { CommandParams } from '../../contract/contract.ts';
 import type { NodeCreatePlan } from '../../contract/nodes.ts';
@@ -9,7 +12,8 @@ export type { NodeCreatePlan };
 export type NewNodeAcls = Pick<CommandParams<'node.create'>, 'acl' | 'acceptParentFallback' | 'previousParents'>;
 
 /**
- * Reads the existing ancestor's ACL and the missing parents for a znode that is about to be created.
+ * For a znode that is about to be created, finds the missing parents and reads the ACL of the nearest existing
+ * ancestor.
  *
  * @throws ApiError if the call fails.
  */

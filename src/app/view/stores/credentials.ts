@@ -46,8 +46,8 @@ export const useCredentialsStore = defineStore('credentials', () => {
   }
 
   /**
-   * Returns the digest users saved in the connection's profile. A server accepts digest credentials without checking
-   * the password, so a saved password may be wrong.
+   * Returns the user names of the digest credentials in the saved connection. Their passwords may be wrong, because a
+   * server accepts any digest credentials without checking them.
    */
   const digestUsersOf = (connectionId: string): string[] =>
     (profiles.byId(connections.byId.get(connectionId)?.profileId ?? '')?.auth ?? [])

@@ -18,20 +18,23 @@ export interface ValueSearchTerm {
   readonly expression: boolean;
 }
 
-/** Marks a selection as search results. Each result refers only to its own znode, not to its subtree. */
+/** Describes selected znodes that come from a search. Only these znodes are selected, not their descendants. */
 export interface SearchResultSelection {
   readonly sought: ValueSearchTerm | undefined;
   /** The state of each znode at the time of the search. */
   readonly nodes: readonly ExpectedNodeVersion[];
 }
 
-/** The lock that deleting a znode would break, and the lock's holder. */
+/** A lock that would be forcibly released if a znode were deleted, and the client that currently holds the lock. */
 export interface LockToBreak {
   readonly lock: string;
   readonly who: string;
 }
 
-/** A feature adds each of its dialogs here by declaration merging: the kind, and the fields of its request. */
+/**
+ * Features add their dialogs to this interface by declaration merging. Each key is a kind of dialog, and its type lists
+ * the fields of the request that opens the dialog.
+ */
 // eslint-disable-next-line @typescript-eslint/no-empty-object-type
 export interface FeatureDialogs {}
 
@@ -41,7 +44,10 @@ export type DialogRequest =
       readonly kind: 'connection';
       readonly draft: ProfileDraft;
       readonly savedAuth: readonly string[];
-      /** Opens the dialog at the server address mappings, so that the user can fill in the missing addresses. */
+      /**
+       * If true, the dialog opens at the section that maps server addresses, so that the user can fill in the missing
+       * addresses.
+       */
       readonly atAddresses?: boolean | undefined;
     }
   | { readonly kind: 'importConnections' | 'exportConnections' }
@@ -60,8 +66,8 @@ export type DialogRequest =
     }
   | { readonly kind: 'removeProfile'; readonly profileId: string }
   /**
-   * Starts a subtree job, such as an export or a copy. The app opens this dialog, but a feature registers its
-   * component.
+   * The dialog that starts a job on a subtree, such as an export or a copy. A feature registers the dialog's component,
+   * but the request is declared here because the core app also opens the dialog.
    */
   | {
       readonly kind: 'transfer';
@@ -70,7 +76,10 @@ export type DialogRequest =
       readonly path: string;
       /** Limits the job to these subtrees. The paths are relative to `path`. */
       readonly only?: readonly string[] | undefined;
-      /** True if `only` holds search results, whose descendants are excluded unless the user opts in. */
+      /**
+       * Whether the paths in `only` are search results. If so, the descendants of those znodes are left out by default.
+       * The user can choose to include them.
+       */
       readonly exact?: boolean | undefined;
       /** A fully specified job. The dialog skips the form and shows only the preview. */
       readonly ready?: Exclude<TransferJobSpec, { kind: 'export' | 'compare' }> | undefined;
@@ -97,7 +106,10 @@ export type DialogRequest =
       readonly found?: SearchResultSelection | undefined;
       readonly breaks?: LockToBreak;
     }
-  /** Changes the data of the given znodes. The data editor opens this dialog, but a feature registers its component. */
+  /**
+   * The dialog that changes the data of the given znodes. A feature registers the dialog's component, but the request
+   * is declared here because the data editor also opens the dialog.
+   */
   | {
       readonly kind: 'changeValues';
       readonly connectionId: string;

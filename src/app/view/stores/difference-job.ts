@@ -4,9 +4,10 @@ import type { TransferJobSpec } from '../../contract/jobs.ts';
 import type { SelectedDifferenceNode } from '../base/difference-selection.ts';
 
 /**
- * Builds the job that makes the given znodes on side `to` match the other side.
+ * Builds a job that resolves differences between two compared trees. The job changes the given znodes in the tree `to`
+ * so that they match the other tree.
  *
- * @returns Null if there is no comparison, or if side `to` is a file.
+ * @returns Null if there is no comparison, or if the tree `to` is a file.
  */
 export function buildDifferenceWriteJob(
   comparison: Extract<TransferJobSpec, { kind: 'compare' }> | null,

@@ -1,6 +1,7 @@
 /**
- * A bounded log of the newest entries in a numbered stream. Entries arrive in batches, and batches can be lost. Rows
- * are in ascending order of sequence number, and entries that could not be fetched appear as a gap row.
+ * Keeps the newest entries of a stream whose entries have sequence numbers. Entries arrive in batches, and a batch can
+ * be lost. The rows of the log are sorted by ascending sequence number. A range of entries that could not be fetched
+ * appears as one gap row.
  */
 
 export interface SequencedEntry {
@@ -24,7 +25,10 @@ export const EMPTY_ENTRY_LOG: EntryLog<never> = { rows: [], lastSeq: 0 };
 
 export const isEntryLogGap = (row: object): row is EntryLogGap => 'missing' in row;
 
-/** Returns the last sequence number before a gap between the log and a batch, or null if there is no gap. */
+/**
+ * Checks whether entries are missing between the end of the log and a new batch. If so, returns the last sequence
+ * number in the log. Otherwise returns null.
+ */
 export function findGapBeforeBatch<T extends SequencedEntry>(log: EntryLog<T>, batch: readonly T[]): number | null {
   const first = batch.find(({ seq }) => seq > log.lastSeq);
   return first !== undefined && first.seq > log.lastSeq + 1 ? log.lastSeq : null;
@@ -33,8 +37,8 @@ export function findGapBeforeBatch<T extends SequencedEntry>(log: EntryLog<T>, b
 /**
  * Adds entries to a log. The entries can be in any order, and duplicates are ignored.
  *
- * @param markInitialGap Whether to add a gap row if the very first entry is not number 1. Pass false if the host may
- *   have dropped its oldest entries before tracking began.
+ * @param markInitialGap Whether to add a row for missing entries if the first entry ever received does not have
+ *   sequence number 1. Pass false if the backend may have dropped its oldest entries before this log was created.
  */
 export function appendLogEntries<T extends SequencedEntry>(
   log: EntryLog<T>,

@@ -1,6 +1,7 @@
 /**
- * Keeps an EntryLog for each tracked connection. Events supply new entries, and a history call fills any gaps. Only one
- * history call runs per connection, and batches that arrive during it are held back until it ends.
+ * Keeps an EntryLog for each tracked connection. New entries arrive in events from the backend. If entries were missed,
+ * they are fetched with the `history` function. Only one fetch runs per connection, and entries that arrive during a
+ * fetch are added after it.
  */
 
 import { shallowRef, type ShallowRef } from 'vue';
@@ -36,7 +37,10 @@ export function createEntryLogTracker<T extends ConnectionLogEntry>(
   history: (connectionId: string, afterSeq: number) => Promise<readonly T[]>,
 ): EntryLogTracker<T> {
   const logs = shallowRef<ReadonlyMap<string, EntryLog<T>>>(new Map());
-  /** The entries that are held back while a history call runs, by connection. */
+  /**
+   * New entries that arrive while the `history` call of their connection is in flight, keyed by connection id. They are
+   * added to the log after that call ends.
+   */
   const pendingBatches = new Map<string, T[]>();
 
   function put(connectionId: string, log: EntryLog<T>): void {
@@ -69,7 +73,8 @@ export function createEntryLogTracker<T extends ConnectionLogEntry>(
     } else if (findGapBeforeBatch(log, entries) === null) {
       put(connectionId, appendLogEntries(log, entries, maxEntries));
     } else {
-      // Fetch the missing entries. If that fails, the gap remains visible as a gap row.
+      // Entries are missing before this batch, so fetch them. If the fetch fails, the UI shows a row that marks the
+      // gap.
       const fetching = fetchHistory(connectionId);
       pendingBatches.get(connectionId)?.push(...entries);
       void fetching.catch(() => undefined);

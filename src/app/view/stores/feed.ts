@@ -1,4 +1,7 @@
-/** The live feed of each connection: watch events, session events, the user's own writes, and gaps. */
+/**
+ * Stores the event feed of each connection. The feed lists watch events, session events and the user's own writes, and
+ * marks the places where events were missed.
+ */
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
@@ -22,9 +25,9 @@ export const useFeedStore = defineStore('feed', () => {
   onConnectionClosed(tracker.drop);
 
   /**
-   * Starts tracking a connection's feed, beginning with the entries that the host has retained.
+   * Starts receiving a connection's event feed. It first loads the earlier entries that the backend still has.
    *
-   * @throws ApiError if those entries cannot be loaded.
+   * @throws ApiError if the earlier entries cannot be loaded.
    */
   const track = (connectionId: string): Promise<void> => tracker.track(connectionId);
 

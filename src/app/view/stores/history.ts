@@ -14,10 +14,10 @@ export type HistoryPage = CommandResult<'history.list'>;
 export type HistoryEntriesPage = CommandResult<'history.entries'>;
 
 /**
- * Lists operations, newest first.
+ * Lists the operations in the history, newest first.
  *
  * @param path Limits the list to operations at or below this path. Null means all paths.
- * @param only Limits the list to one profile, and to the znode at `path` without its descendants.
+ * @param only If given, only operations of this saved connection are listed, and operations below `path` are excluded.
  * @throws ApiError if the call fails.
  */
 const list = (
@@ -77,7 +77,7 @@ export const useHistoryStore = defineStore('history', () => {
   const version = shallowRef<number>(0);
   /** The most recent operation that was reported since the UI started. */
   const newest = shallowRef<HistoryOperation | null>(null);
-  /** The number of partial undos of each operation since the UI started. */
+  /** For each operation, how many times it has been partly undone since the UI started. */
   const undoCounts = shallowReactive(new Map<string, number>());
 
   getBackend().on('history.operation', (operation) => {

@@ -1,6 +1,6 @@
 /**
- * The store for subtree jobs, such as export, import and copy. It mirrors the host's list of jobs, and starts and
- * controls them.
+ * The store for jobs that process a subtree, such as export, import and copy. It keeps a copy of the backend's job
+ * list, and has the actions that start and control jobs.
  */
 
 import { defineStore } from 'pinia';
@@ -35,7 +35,10 @@ export function isJobActive({ state }: TransferJob): boolean {
   return state === 'running' || state === 'paused' || state === 'waiting';
 }
 
-/** Returns whether a job can be resumed, because it is paused or it stopped early in a resumable state. */
+/**
+ * Returns whether a job can be resumed. This is true for a paused job, and for a job that stopped early and is marked
+ * as resumable.
+ */
 export function canResumeJob({ state, resumable }: TransferJob): boolean {
   return state === 'paused' || (resumable && !isJobActive({ state } as TransferJob));
 }
@@ -54,7 +57,7 @@ const items = (
   getBackend().call('jobs.items', { jobId, actions: actions === null ? null : [...actions], from, count });
 
 /**
- * Reads the current state of a znode on both sides of a job.
+ * Reads the current state of a znode in both trees of a job, such as the source and the target of a copy.
  *
  * @throws ApiError if the call fails.
  */
@@ -110,7 +113,7 @@ const chooseFile = (
 ): Promise<{ readonly file: string | null; readonly replace?: boolean | undefined }> =>
   getBackend().call('files.choose', { mode, suggested });
 
-/** Mirrors the backend's list of jobs. */
+/** Creates a reactive copy of the backend's job list, and keeps the copy up to date. */
 function createJobRegistry() {
   const byId = shallowRef<ReadonlyMap<string, TransferJob>>(new Map());
 
@@ -124,7 +127,7 @@ function createJobRegistry() {
   }
 
   /**
-   * Loads the jobs and keeps them up to date, reloading after the link to the host reopens.
+   * Loads the jobs and keeps them up to date. They are loaded again whenever the UI reconnects to the backend.
    *
    * @throws ApiError if the first load fails.
    */
@@ -157,8 +160,8 @@ function createJobRegistry() {
   }
 
   /**
-   * Returns the stored state of a job if there is one, because an event may have delivered a newer state than the
-   * call's reply.
+   * Takes a job from an API reply, and returns its latest known state. If the store already has the job, the stored
+   * state is returned, because an event may have delivered a newer state than the reply.
    */
   const getLatestState = (job: TransferJob): TransferJob => byId.value.get(job.jobId) ?? upsert(job);
 

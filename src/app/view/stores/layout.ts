@@ -16,7 +16,7 @@ export interface WorkbenchLayout {
   readonly panelOpen: boolean;
   readonly panel: ViewName;
   readonly expanded: readonly string[];
-  /** The paths that were opened directly and are shown as extra roots in the tree. */
+  /** The znodes that the user opened by entering their paths, and that the tree shows as additional top-level rows. */
   readonly roots: readonly string[];
   /** The sort order of the tree. */
   readonly order: NameOrder;
@@ -53,8 +53,8 @@ export const DEFAULT_WORKBENCH_LAYOUT: WorkbenchLayout = {
 /** The minimum and maximum width of the tree. */
 export const TREE_WIDTH_LIMITS_PX = { min: 180, max: 720 } as const;
 /**
- * The default of the legacy `treeShare` field, which stored the tree's width as a percentage of the window. This value
- * means that the user never moved the divider.
+ * The default value of the legacy `treeShare` field, which stored the tree's width as a percentage of the window's
+ * width. If a saved layout has this value, the user never resized the tree.
  */
 const LEGACY_DEFAULT_TREE_SHARE = 26;
 

@@ -1,4 +1,7 @@
-/** Gives the app read access to the local ensembles, which a feature runs and manages. */
+/**
+ * Lets the UI list the ensembles that the app runs on this machine. The local-ensemble feature manages them and
+ * registers the list here.
+ */
 
 import type { LocalEnsembleInfo } from '../../core/cluster/poll-result.ts';
 import { defineExtensionPoint } from '../base/extension-point.ts';

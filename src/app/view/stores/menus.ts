@@ -61,8 +61,8 @@ export const useMenusStore = defineStore('menus', () => {
   const toMenuEntry = (id: CommandId): NativeMenuItem => ({
     command: id,
     label: t(getCommandLabelKey(id)),
-    // Tree shortcuts are not shown on macOS. It registers every shortcut that a menu shows, which would make them
-    // global.
+    // On macOS, do not show the shortcuts that apply only to the tree. macOS registers every shortcut that a menu
+    // shows, so these shortcuts would then fire anywhere in the app.
     keys: isMac && getCommandDefinition(id)?.treeKeys !== undefined ? null : (commands.getShortcut(id) ?? null),
     enabled: isIdle.value && commands.available.includes(id),
     chosen: getCheckedState(id, app.settings),
@@ -96,7 +96,10 @@ export const useMenusStore = defineStore('menus', () => {
     else if (isIdle.value) commands.run(command as CommandId);
   }
 
-  /** Keeps the native menu bar up to date, once the host is known to be the desktop app. */
+  /**
+   * Starts keeping the native menu bar up to date. Menus are sent only after the backend has reported that it is the
+   * desktop app.
+   */
   function start(): void {
     getBackend().on('window.chosen', ({ command }) => run(command));
     const serializedMenus = computed(() => (app.info?.host === 'electron' ? JSON.stringify(menus.value) : null));

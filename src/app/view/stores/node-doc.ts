@@ -1,7 +1,7 @@
 /**
- * The state of one open znode: the value as it was read, the user's edit, and any newer value on the server. Pure
- * functions apply reads, edits and write outcomes to it. An edit ends only when the user saves or discards it. A read
- * never overwrites it.
+ * Holds the editor state of one open znode: the value as it was read, the user's edit, and any newer value on the
+ * server. Pure functions update this state after reads, edits and writes. An edit ends only when the user saves or
+ * discards it. A read never overwrites an edit.
  */
 
 import type { NodeReadResult, NodeWriteOutcome } from '../../contract/nodes.ts';
@@ -21,8 +21,8 @@ export interface NodeEditorState {
   /** The value on the server, if it has changed since the edit started. */
   readonly theirs: NodeReadResult | null;
   /**
-   * Whether the user has seen `theirs` and chosen to keep editing. This hides the banner, but a save still reports the
-   * conflict.
+   * Whether the user has seen the newer server value (`theirs`) and has chosen to keep editing. If so, the banner about
+   * the newer value is hidden, but a save still reports the conflict.
    */
   readonly theirsSeen: boolean;
   /** The server's value that made a save fail with a version conflict. */
@@ -98,7 +98,7 @@ export function applyNodeRead(doc: NodeEditorState, value: NodeReadResult): Node
   return { ...next, theirs: value, theirsSeen: isKnownChange && doc.theirsSeen };
 }
 
-/** Applies a failed read. NoNode for a znode that was read before marks the znode as deleted. */
+/** Applies a failed read. If the error is NoNode and an earlier read had succeeded, the znode is marked as deleted. */
 export function applyNodeReadFailure(doc: NodeEditorState, failure: Failure): NodeEditorState {
   const idle: NodeEditorState = { ...doc, busy: doc.busy === 'reading' ? 'idle' : doc.busy };
   if (failure.code === 'NoNode' && doc.base !== null) return markNodeDeleted(idle);
@@ -125,7 +125,8 @@ export function applyNodeEdit(doc: NodeEditorState, data: NodeData, within?: Lay
  */
 export function applyNodeStat(doc: NodeEditorState, stat: Stat, read: ReadOrigin): NodeEditorState {
   if (doc.base === null || !isSameWrite(doc.base.stat, stat)) return doc;
-  // Clear `newest`, because an ordinary read does not prove that the value is as recent as the leader's.
+  // Drop the `newest` flag, which says that the value is as recent as the leader's. An ordinary read cannot guarantee
+  // that.
   const { newest: _newest, ...base } = doc.base;
   return { ...doc, base: { ...base, stat, read } };
 }
@@ -162,15 +163,16 @@ export function applyNodeWriteOutcome(
 /** Discards the edit, and shows the server's newer value if there is one, otherwise the base value. */
 export function revertNodeEdit(doc: NodeEditorState): NodeEditorState {
   const value = doc.theirs ?? doc.base;
-  // Returning to the base value does not count as a refresh.
+  // `refreshes` counts how often a newer server value has replaced the displayed data. Returning to the base value does
+  // not count.
   return value === null
     ? doc
     : { ...resetToValue(doc, value), refreshes: doc.refreshes + (doc.theirs === null ? 0 : 1) };
 }
 
 /**
- * Makes the server's newer value the base of the edit, so that the next save expects its version. Call this after the
- * user has compared the edit with that value.
+ * Keeps the user's edit, but bases it on the server's newer value. The next save then expects the version of that newer
+ * value. Call this after the user has compared the edit with the newer value.
  */
 export function rebaseNodeEdit(doc: NodeEditorState, value: NodeReadResult): NodeEditorState {
   const mine = getCurrentNodeData(doc);

@@ -1,13 +1,13 @@
 /**
- * The registry of open znodes, keyed by connection and path. It holds each znode's editor state and the bookkeeping
- * that views do not display.
+ * Holds the znodes that are open in the UI, keyed by connection and path. For each znode, it stores the editor state
+ * and some internal data, such as the number of views that show it.
  */
 
 import { shallowRef, type ShallowRef } from 'vue';
 import { deleteMapRefEntry, setMapRefEntry } from './map-ref.ts';
 import type { NodeEditorState } from './node-doc.ts';
 
-/** The store's internal bookkeeping for one open znode. */
+/** Internal data about one open znode, which decides when the znode is read again or dropped. */
 export interface OpenNodeTracking {
   /** The number of views that have the znode open. A znode without views is dropped, unless it has unsaved edits. */
   viewCount: number;
@@ -25,10 +25,10 @@ export interface OpenNodeRegistry {
   readonly docs: ShallowRef<ReadonlyMap<string, NodeEditorState>>;
   readonly doc: (connectionId: string, path: string) => NodeEditorState | null;
   readonly getTracking: (connectionId: string, path: string) => OpenNodeTracking | undefined;
-  /** Returns the bookkeeping for a znode, creating it if necessary. */
+  /** Returns the view counts and the reread timer of a znode. Creates this record if the znode has none yet. */
   readonly ensureTracking: (connectionId: string, path: string) => OpenNodeTracking;
   readonly put: (doc: NodeEditorState) => void;
-  /** Updates a znode's editor state. Does nothing if the znode has been dropped in the meantime. */
+  /** Updates the editor state of a znode. Does nothing if the znode is no longer in this registry. */
   readonly change: (connectionId: string, path: string, step: (doc: NodeEditorState) => NodeEditorState) => void;
   readonly forget: (connectionId: string, path: string) => void;
   readonly of: (connectionId: string) => readonly NodeEditorState[];

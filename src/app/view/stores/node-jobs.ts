@@ -43,7 +43,7 @@ async function tryReadStat(connectionId: string, path: string): Promise<Stat | n
 }
 
 /**
- * Lists what renaming a znode would move along with it.
+ * Returns a preview of a rename, which lists the descendants that would move with the znode.
  *
  * @throws ApiError if the call fails.
  */
@@ -98,8 +98,8 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
   }
 
   /**
-   * Deletes the znodes of a preview. If it is cancelled, it resolves with a report of the work done so far, provided
-   * that the host has one.
+   * Deletes the znodes that a preview listed. `token` identifies that preview. If the call is cancelled and the backend
+   * can report what it has deleted so far, the promise resolves with that report.
    *
    * @throws ApiError if the call fails.
    */

@@ -17,7 +17,7 @@ import {
 } from './node-doc.ts';
 import type { OpenNodeRegistry } from './node-docs.ts';
 
-/** A znode whose watch fires constantly is reread at most this often. */
+/** The minimum time between two reads of a znode, even if its watch fires more often. */
 const REREAD_INTERVAL_MS = 250;
 
 export interface OpenNodeReader {
@@ -80,8 +80,8 @@ export function createOpenNodeReader(nodes: OpenNodeRegistry): OpenNodeReader {
     onStale({ connectionId, path, what }) {
       const doc = nodes.doc(connectionId, path);
       if (what === 'children') {
-        // A deleted child may have been recreated. The child's own watch cannot report that, because it already fired
-        // for the deletion.
+        // Reread the open children that were deleted, because they may have been created again. A child's own watch
+        // cannot report that, because the one-time watch already fired for the deletion.
         for (const entry of nodes.of(connectionId))
           if (entry.gone && parentPath(entry.path) === path) rereadSoon(entry);
       }
@@ -114,7 +114,8 @@ async function readNode(
       ...(newest ? { newest } : {}),
     });
     if (readId !== tracking.latestReadId) return value;
-    // Flush text that was just typed, so that it counts as an edit and is not overwritten by the read.
+    // First copy any text that was just typed from the editor to the store. The store then knows about the unsaved
+    // edit, and does not overwrite it with the data that was read.
     flushPendingEdits();
     nodes.change(connectionId, path, (before) => applyNodeRead(before, value));
     return value;
@@ -148,8 +149,8 @@ async function readStat(nodes: OpenNodeRegistry, connectionId: string, path: str
       found === null ? markNodeDeleted(before) : applyNodeStat(before, found.stat, found.read),
     );
   } catch (error) {
-    // Only bugs are reported here. After any other error, the old stat stays visible with its read time, and the
-    // connection status shows the problem.
+    // Show the error only if it is an internal bug. After any other error, the previous stat stays visible with the
+    // time at which it was read. The connection status already tells the user about the problem.
     const failure = toUiFailure(error);
     if (!isCancelledCall(error) && failure.kind === 'bug')
       nodes.change(connectionId, path, (before) => ({ ...before, failure }));

@@ -24,11 +24,14 @@ export interface OpenNodeWriter {
   /** Saves the edit, conditional on the version that it started from. Returns whether the data was written. */
   readonly save: (connectionId: string, path: string) => Promise<boolean>;
   /**
-   * Saves the edit over the conflicting value that the user compared it with, but never over a newer one. Returns
-   * whether the data was written.
+   * Saves the edit after a conflict, and replaces the server value that the user has reviewed. If the znode has changed
+   * again since, nothing is written. Returns whether the data was written.
    */
   readonly overwrite: (connectionId: string, path: string) => Promise<boolean>;
-  /** Discards the edit, and shows the server's newer value if there is one, otherwise the value as it was read. */
+  /**
+   * Discards the edit. If the server has a newer value, the editor shows that value. Otherwise it shows the value that
+   * was originally read.
+   */
   readonly revert: (connectionId: string, path: string) => void;
   /** Records that the user has seen the server's newer value and wants to keep editing. */
   readonly keepEditing: (connectionId: string, path: string) => void;
@@ -62,7 +65,7 @@ export function createOpenNodeWriter(nodes: OpenNodeRegistry, reader: Pick<OpenN
       return doc !== null && serverValue !== null ? write(nodes, doc, serverValue.stat) : Promise.resolve(false);
     },
     revert(connectionId, path) {
-      // Flush first, because a delayed change event would otherwise restore the edit.
+      // Apply any pending editor changes first. Otherwise a delayed change event would bring back the discarded edit.
       flushPendingEdits();
       nodes.change(connectionId, path, revertNodeEdit);
       dropIfUnused(nodes, connectionId, path);
@@ -110,7 +113,7 @@ async function runWrite(
   nodes.put({ ...doc, busy: 'saving', failure: null });
   try {
     const outcome = await send(sent);
-    // Invalidate reads that started before the write, so that they cannot restore the old value.
+    // Discard the results of reads that started before the write. They would put the old value back into the editor.
     const tracking = nodes.getTracking(connectionId, path);
     if (tracking !== undefined) tracking.latestReadId++;
     nodes.change(connectionId, path, (before) => applyNodeWriteOutcome(before, sent, outcome));

@@ -46,8 +46,8 @@ export const useNodeStore = defineStore('node', () => {
     (now, before) => {
       for (const [id, session] of now) {
         if (before.get(id) === session) continue;
-        // Reread edited znodes immediately, even if live refresh is off, because a new session may belong to a
-        // different ensemble.
+        // The new session may be connected to a different ensemble. Reread the znodes that have unsaved edits
+        // immediately, even if live refresh is off.
         for (const entry of nodes.of(id)) {
           if (hasUnsavedData(entry)) void reader.read(id, entry.path);
           else reader.onStale({ connectionId: id, path: entry.path, what: 'created' });

@@ -1,6 +1,4 @@
-/**
- * The store for the password storage: where passwords are saved, and whether anything is waiting for the passphrase.
- */
+/** Tracks where the app saves passwords, and whether the user needs to enter the passphrase that unlocks them. */
 
 import { defineStore } from 'pinia';
 import { ref, shallowRef } from 'vue';
@@ -9,9 +7,12 @@ import { getBackend } from './backend.ts';
 
 export const usePasswordStorageStore = defineStore('keeping', () => {
   const state = shallowRef<SecretStorageState | null>(null);
-  /** Whether the dialog for choosing the storage is open. That dialog can appear above another one. */
+  /**
+   * Whether the dialog is open in which the user chooses where passwords are stored. It can open on top of another
+   * dialog.
+   */
   const isChoosingStorage = ref<boolean>(false);
-  /** Whether the user has asked to enter the passphrase after postponing it earlier. */
+  /** Whether the user has chosen to unlock the saved passwords, after dismissing the passphrase prompt earlier. */
   const isUnlockRequested = ref<boolean>(false);
 
   function setState(next: SecretStorageState): void {

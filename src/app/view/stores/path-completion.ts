@@ -72,8 +72,8 @@ export const usePathCompletionStore = defineStore('paths', () => {
   }
 
   /**
-   * Yields the paths that are known without a request: favourites, recent znodes, search hits, and then the tree's
-   * listings, smallest first.
+   * Yields the paths that are known without asking the server. Favourites, recent znodes and search results come first.
+   * The child lists loaded in the tree follow, shortest list first.
    */
   function* listKnownPaths(connectionId: string): Generator<string> {
     const workspace = useWorkbenchStore().getWorkspace(connectionId);

@@ -1,4 +1,4 @@
-/** The request log of each connection, mirrored from the host. */
+/** The UI's copy of each connection's request log, which is kept by the backend. */
 
 import { defineStore } from 'pinia';
 import { MAX_REQUEST_LOG_ENTRIES, type RequestLogEntry } from '../../contract/watches.ts';
@@ -20,7 +20,7 @@ export interface RequestTotals {
   readonly slowestMs: number | null;
 }
 
-/** Computes the totals of the given rows, ignoring gap rows. */
+/** Computes the totals of the given rows of the request log. Rows that only mark missing entries are ignored. */
 export function computeRequestTotals(rows: readonly RequestLogRow[]): RequestTotals {
   let requests = 0;
   let failed = 0;

@@ -1,6 +1,6 @@
 /**
- * Prompts that arise while a route to a server is opened, such as an SSH password or a host key confirmation. A window
- * shows one prompt at a time, and only a prompt that no other window has claimed.
+ * Holds the prompts that appear while the app connects to a server, such as an SSH password or a host key confirmation.
+ * A window shows one prompt at a time. It claims each prompt first, so that two windows never show the same one.
  */
 
 import { defineStore } from 'pinia';
@@ -27,8 +27,8 @@ export const useRoutePromptsStore = defineStore('questions', () => {
     if (document.hidden) await new Promise((resolve) => setTimeout(resolve, HIDDEN_WINDOW_DELAY_MS));
     for (const { id } of prompts) {
       if (shown.value !== null) return;
-      // Always show a prompt once its claim succeeds, even if replies to concurrent claims arrive out of order.
-      // Otherwise nobody would answer it.
+      // Once this window has claimed a prompt, no other window will show it. So always show it here, even if the
+      // replies to concurrent claims arrive out of order.
       if (await getBackend().call('questions.take', { id })) {
         shownId.value = id;
         return;

@@ -1,7 +1,7 @@
 /**
  * Prompts the user for secrets that a connection needs but that are not stored, and then retries the call that failed.
- * The prompt is triggered by the host's SecretsMissing error rather than by a component, so it covers every call that
- * opens a session.
+ * The prompt opens whenever the backend responds with a SecretsMissing error. It therefore works for every call that
+ * opens a session, without help from the calling component.
  */
 
 import { defineStore } from 'pinia';
@@ -99,9 +99,9 @@ export const useSecretsStore = defineStore('secrets', () => {
   }
 
   /**
-   * Sends the entered secrets to the host.
+   * Sends the secrets that the user entered to the backend.
    *
-   * @param typed The secrets by ID. The connection is opened without any secret that is missing from the map.
+   * @param typed The secrets by ID. If a required secret is not in this map, the connection is opened without it.
    * @throws ApiError if the call fails.
    */
   async function submit(typed: ReadonlyMap<string, string>, keep: boolean): Promise<void> {

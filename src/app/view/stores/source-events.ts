@@ -10,8 +10,8 @@ import { defineExtensionPoint } from '../base/extension-point.ts';
 export const fileOpenedListeners = defineExtensionPoint<(opened: ConnectionState, from: ConnectionState) => void>();
 
 /**
- * Listeners that are called when an opened data directory moves to another point in time. They must reload or discard
- * any data that they read from it.
+ * Listeners that are called when the user views an opened data directory at a different point in time. Each listener
+ * must reload or discard the data that it has read from that directory.
  */
 export const pointInTimeChangedListeners = defineExtensionPoint<(connectionId: string) => void>();
 

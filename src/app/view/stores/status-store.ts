@@ -27,28 +27,40 @@ export type { ServerAvailability } from '../../core/cluster/ensemble-status.ts';
 export interface FiringHealthAlert {
   /** Whether the alert is critical. A critical alert turns the status red, and any other alert turns it yellow. */
   readonly isCritical: boolean;
-  /** Whether the quorum status already reports this problem. If so, the alert is left out of the alert count. */
+  /**
+   * Whether the ensemble's quorum status already shows the problem that this alert reports. If so, the alert is not
+   * included in the alert count.
+   */
   readonly isInVerdict: boolean;
-  /** Returns whether the ensemble's current status shows that the problem has ended. */
+  /** Returns whether the ensemble's current status shows that the cause of this alert is gone. */
   readonly hasRecovered: (status: EnsembleStatus) => boolean;
 }
 
-/** Functions that each list the firing alerts of a connection. */
+/**
+ * The extension point through which features report alerts. Each registered function returns the firing alerts of a
+ * connection.
+ */
 export const firingAlertProviders = defineExtensionPoint<(connectionId: string) => readonly FiringHealthAlert[]>();
 
 export interface EnsembleHealthSummary extends EnsembleStatus {
   /** The firing alerts, except those whose servers have already recovered. */
   readonly alarms: readonly FiringHealthAlert[];
-  /** The colour of the status, based on both the quorum and the alerts. `health.tone` is based only on the quorum. */
+  /**
+   * The severity that determines the status colour. It reflects both the quorum and the alerts, whereas `health.tone`
+   * reflects only the quorum.
+   */
   readonly tone: EnsembleHealth['tone'];
   /** The time of the last poll if the status is stale because polling has stopped, or null if it is current. */
   readonly oldSinceMs: number | null;
 }
 
-/** A status is stale after three slow poll intervals. */
+/** The age at which an ensemble's status is stale. It equals three intervals of slow polling. */
 const STALE_AFTER_MS = 60_000;
 
-/** Returns the tone that colours an ensemble's status. It is never green while an alert is firing. */
+/**
+ * Returns the severity that determines the colour of an ensemble's status. The status is never green while an alert is
+ * firing.
+ */
 function getStatusTone({ tone }: EnsembleHealth, active: readonly FiringHealthAlert[]): EnsembleHealth['tone'] {
   if (tone === 'bad' || active.length === 0) return tone;
   return active.some(({ isCritical }) => isCritical) ? 'bad' : 'warning';
@@ -96,8 +108,8 @@ export const useEnsembleStatusStore = defineStore('health', () => {
   }
 
   /**
-   * Returns the health of a local ensemble, whether or not a connection to it is open, or null if none of its servers
-   * is running.
+   * Returns the health of a local ensemble, or null if none of its servers is running. This also works without an open
+   * connection to the ensemble.
    */
   function ofLocalEnsemble(localEnsemble: LocalEnsembleInfo): EnsembleHealthSummary | null {
     const pollResult = app.link.kind === 'open' ? toLocalEnsemblePollResult(localEnsemble) : null;

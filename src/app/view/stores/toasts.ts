@@ -11,8 +11,8 @@ export interface Toast {
   readonly text: string;
   readonly failure?: Failure | undefined;
   /**
-   * The connection that the toast refers to. The toast names it when several are open, and is hidden while another
-   * connection is shown. Errors are always shown.
+   * The connection that the toast is about. If several connections are open, the toast shows this connection's name.
+   * While the user looks at another connection, the toast is hidden unless it reports an error.
    */
   readonly connectionId?: string | undefined;
   readonly action?: { readonly label: string; readonly run: () => void } | undefined;
@@ -21,7 +21,7 @@ export interface Toast {
 const MAX_TOASTS = 4;
 const DURATION_MS = 4_000;
 const DURATION_WITH_ACTION_MS = 20_000;
-/** How long automatic dismissal is postponed each time it finds the user interacting with the toasts. */
+/** A toast is not dismissed while the user interacts with the toasts. The dismissal is tried again after this delay. */
 const PAUSED_RECHECK_MS = 1_500;
 
 /**

@@ -63,7 +63,10 @@ function createTreeSession(connectionId: string): TreeSession {
   return tree;
 }
 
-/** Chooses the znodes to move to while the rows still exist, and returns the function that moves there. */
+/**
+ * Called before a deletion, while the tree still has the rows of the znodes to delete. It chooses the znodes that will
+ * be opened and selected instead. Returns a function that switches to those znodes after the deletion.
+ */
 function planCleanupAfterDelete(
   workbench: ReturnType<typeof useWorkbenchStore>,
   tree: TreeSession,
@@ -117,10 +120,10 @@ export const useTreeStore = defineStore('tree', () => {
   }
 
   /**
-   * Prepares for the deletion of subtrees. Call this before deleting them.
+   * Prepares the UI for the deletion of subtrees. Call this function before deleting them.
    *
-   * @returns A function to call after the deletion. It closes their tabs, except those with unsaved edits, and moves to
-   *   the next sibling of the znode that was open.
+   * @returns A function to call after the deletion. That function closes the tabs of the deleted znodes, except tabs
+   *   with unsaved edits. If the open znode was deleted, it selects the next sibling.
    */
   function prepareForDelete(connectionId: string, paths: readonly string[]): () => void {
     return planCleanupAfterDelete(workbench, of(connectionId), connectionId, paths);
@@ -135,7 +138,7 @@ export const useTreeStore = defineStore('tree', () => {
     let opened = api.linkState.opened;
     api.onLinkState((link) => {
       if (link.kind !== 'open') return;
-      // Events may have been missed while the link to the host was down.
+      // After a reconnect to the backend, refresh all trees, because events may have been missed in the meantime.
       if (opened > 0 && link.opened > opened) for (const { tree } of sessions.values()) void tree.refreshAll();
       ({ opened } = link);
     });

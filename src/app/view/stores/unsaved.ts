@@ -1,6 +1,6 @@
 /**
- * Reports which znodes have unsaved edits, including text that was only just typed. The confirmations before closing a
- * tab, connection or window use it.
+ * Reports which znodes have unsaved edits, including text that the user typed a moment ago. The app uses this store to
+ * ask for confirmation before it closes a tab, a connection or the window.
  */
 
 import { defineStore } from 'pinia';
@@ -18,7 +18,10 @@ export const viewsWithUnsavedEdits = defineExtensionPoint<{
   readonly listUnsavedPaths: (connectionId: string) => readonly string[];
 }>();
 
-/** Returns the paths with unsaved edits in a view's tab, or undefined if the tab is not a view that edits znodes. */
+/**
+ * Returns the paths of the znodes that have unsaved edits in the given tab. Returns undefined if the tab does not show
+ * one of the `viewsWithUnsavedEdits`.
+ */
 const listUnsavedInView = (connectionId: string, tab: string): readonly string[] | undefined =>
   viewsWithUnsavedEdits.items.find(({ view }) => view === tab)?.listUnsavedPaths(connectionId);
 
@@ -33,7 +36,8 @@ export const useUnsavedEditsStore = defineStore('unsaved', () => {
     const inView = listUnsavedInView(connectionId, path);
     if (inView !== undefined) return inView.length > 0;
     const dirty = nodes.isNodeDirty(connectionId, path) || acls.isAclDirty(connectionId, path);
-    // Update the tab's flag now. It would otherwise change on the next render, and may be checked before that.
+    // Update the tab's dirty flag now. Otherwise the flag would only change on the next render, and the caller could
+    // read a stale value.
     workbench.setDirty(connectionId, path, dirty);
     return dirty;
   }

@@ -11,10 +11,13 @@ import { VALUE_VIEW_MODES, type ValueViewMode } from '../editor/value/view-mode.
 export const VALUE_LAYOUTS = ['stored', 'formatted', 'table'] as const;
 export type ValueLayout = (typeof VALUE_LAYOUTS)[number];
 
-/** The user's choices for viewing a value. A field that is omitted is detected from the value. */
+/** How the user chose to display a znode's data. If a field is omitted, that setting is detected from the data. */
 export interface ValueViewPreference {
   readonly mode?: ValueViewMode | undefined;
-  /** The layout of the value. Version 1 of the stored format names this field `look`. */
+  /**
+   * Whether the value is shown as stored, formatted or as a table. The field is named `look` because version 1 of the
+   * stored format uses that name.
+   */
   readonly look?: ValueLayout | undefined;
   readonly layers?: readonly ValueLayerName[] | undefined;
   readonly reader?: BinaryFormatName | undefined;
@@ -28,8 +31,8 @@ const MAX_PATTERNS = 200;
 const ID_PATTERN = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{16,}|\d+/gi;
 
 /**
- * Reduces a path to a pattern. Paths share a pattern if they have the same first segment, the same depth, and the same
- * last segment apart from numbers and IDs.
+ * Converts a path to a wildcard pattern. Two paths get the same pattern if they have the same first segment, the same
+ * depth, and the same last segment apart from numbers and IDs.
  */
 export const toSimilarPathPattern = (path: string): string =>
   path
@@ -70,7 +73,10 @@ export const loadValueViewPreference = (
   storage: PreferenceStorage = localStorage,
 ): ValueViewPreference => parsePreference(load(profileId, storage).get(toSimilarPathPattern(path)));
 
-/** Saves a preference for a path's pattern. The oldest preferences are dropped when the limit is reached. */
+/**
+ * Saves a preference for all paths that have the same wildcard pattern as `path`. Only the newest MAX_PATTERNS
+ * preferences are kept.
+ */
 export function saveValueViewPreference(
   profileId: string,
   path: string,
@@ -86,6 +92,6 @@ export function saveValueViewPreference(
       JSON.stringify({ version: VERSION, kinds: Object.fromEntries([...kinds].slice(-MAX_PATTERNS)) }),
     );
   } catch {
-    // Without storage, the preference lasts only while the znode is open.
+    // Ignore the error. If localStorage is unavailable, the preference applies only while the znode is open.
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Handles a request to close the desktop window: works out what would be lost, and sends the user's decision to the
- * host. Browsers never send this request.
+ * Handles a request to close the desktop window. It determines which work would be lost, asks the user, and sends the
+ * decision to Electron's main process. In a browser, this request never occurs.
  */
 
 import { defineStore } from 'pinia';
@@ -32,13 +32,16 @@ export const useWindowCloseStore = defineStore('leaving', () => {
   const jobsStore = useJobsStore();
   const unsaved = useUnsavedEditsStore();
   /**
-   * The work that closing the window would lose, while the user is asked to confirm. It is null if no confirmation is
-   * open.
+   * The work that would be lost by closing the window. It is set while the confirmation dialog is open, and null
+   * otherwise.
    */
   const losses = shallowRef<WindowCloseLosses | null>(null);
   let isChecking = false;
 
-  /** Sends the response to the host. Errors are ignored, because a host that has exited is no longer waiting for it. */
+  /**
+   * Tells the desktop app's main process whether the window may close. Errors are ignored, because a main process that
+   * has exited no longer waits for the response.
+   */
   const respond = (response: WindowCloseResponse): Promise<unknown> =>
     getBackend()
       .call('window.leave', { answer: response })

@@ -140,7 +140,10 @@ function createTabActions(getWorkspace: (connectionId: string) => ConnectionWork
     tabsOf: (connectionId: string): readonly WorkbenchTab[] => getWorkspace(connectionId)?.set.tabs ?? [],
     /** Returns the znode path or view name of the active tab, or null if there is no tab. */
     activeTab: (connectionId: string): string | null => getWorkspace(connectionId)?.set.active ?? null,
-    /** Returns the path of the active tab's znode, or null if there is no tab or the tab shows a view. */
+    /**
+     * Returns the path of the znode in the active tab. Returns null if no tab is open, or if the active tab shows
+     * something other than a znode.
+     */
     activePath(connectionId: string): string | null {
       const active = getWorkspace(connectionId)?.set.active ?? null;
       return active === null || isViewTabPath(active) ? null : active;
@@ -161,7 +164,7 @@ export const useWorkbenchStore = defineStore('workbench', () => {
   function ensureWorkspace(state: ConnectionState): void {
     if (workspaces.has(state.connectionId)) return;
     workspaces.set(state.connectionId, loadWorkspace(state));
-    // The map returns the reactive proxy, which is the object that must be watched.
+    // Read the workspace back from the map. The map returns a reactive proxy, and Vue can watch only that proxy.
     autosave.start(workspaces.get(state.connectionId) as ConnectionWorkspace);
   }
 

@@ -1,7 +1,10 @@
 /**
- * A contender in a queue of ephemeral sequential znodes. The first contender holds the lock or leads the election. Each
- * contender watches only its predecessor, which avoids the herd effect. Two contenders with live sessions never both
- * believe that they are first. A leftover znode is deleted when its session ends, at the latest.
+ * Implements one contender for a lock or an election. Each contender creates an ephemeral sequential znode, and the
+ * contender with the lowest sequence number holds the lock or leads.
+ *
+ * Each contender watches only its predecessor, which avoids the herd effect. Among contenders with live sessions, at
+ * most one believes that it is first. If a contender fails to delete its znode, the znode disappears when the session
+ * ends.
  */
 
 import type { CancelSignal } from '../../base/signal.ts';
@@ -48,9 +51,9 @@ export interface LockOptions {
 export interface Lock {
   readonly path: string;
   /**
-   * A fencing token that increases with each new holder (the czxid of the holder's znode). A storage system can
-   * remember the largest token and reject smaller ones. That stops a client that wrongly believes it still holds the
-   * lock.
+   * A fencing token, which is the czxid of the holder's znode. It increases with each new holder. A storage system can
+   * remember the largest token that it has seen, and reject requests with a smaller one. This blocks a client that has
+   * lost the lock without noticing.
    */
   readonly fence: bigint;
   readonly hold: LockState;
@@ -65,8 +68,9 @@ export interface Lock {
 }
 
 /**
- * This client's entry in the wait queue of a lock or election, whether or not it is first. `zooscope/client` returns it
- * as the lock, so its public members are released and must keep their names.
+ * This client's position in the wait queue of a lock or election, whether it is first or still waiting. The
+ * `zooscope/client` library returns this object to its users as the lock. Its public members are therefore public API
+ * and must not be renamed.
  */
 export class LockContender implements Lock {
   readonly path: string;
@@ -77,7 +81,10 @@ export class LockContender implements Lock {
   readonly #listeners = new Set<(hold: LockState) => void>();
   readonly #unsubscribe: () => void;
   #state: LockState = 'held';
-  /** Counts connection state changes, so that a check from an earlier connection is ignored. */
+  /**
+   * Incremented on every change of the connection state. If it changes while the lock znode is being checked, the
+   * result of that check is outdated and is ignored.
+   */
   #generation = 0;
   #revalidation: Promise<void> = Promise.resolve();
 
@@ -214,8 +221,10 @@ export class LockContender implements Lock {
   }
 
   /**
-   * Returns whether a znode exists, and sets the given watch only if it does. It uses `getData`, because `exists` would
-   * also set a watch on a deleted sequential znode, and that watch would never fire.
+   * Returns whether a znode exists. The given watch is set only if the znode exists.
+   *
+   * The method uses `getData`, because `exists` also sets a watch on a missing znode. A deleted sequential znode is
+   * never recreated, so that watch would never fire.
    */
   async #exists(path: string, options: ReadOptions): Promise<boolean> {
     const { client } = this.#deps;
@@ -224,7 +233,7 @@ export class LockContender implements Lock {
       return true;
     } catch (error) {
       if (isKeeperError(error, 'NoNode')) return false;
-      // Older servers allow `exists` without READ permission.
+      // `getData` needs the READ permission. Fall back to `exists`, which older servers allow without that permission.
       if (isKeeperError(error, 'NoAuth')) return (await client.exists(path, options)).stat !== null;
       throw error;
     }
@@ -258,7 +267,7 @@ export class LockContender implements Lock {
       const exists = await this.#exists(this.path, {});
       if (generation === this.#generation && this.#state === 'unsure') this.#setState(exists ? 'held' : 'lost');
     } catch (error) {
-      // The connection was lost again. The check is repeated on the next connection.
+      // If the connection was lost again, ignore the error. The check is repeated after the next reconnect.
       if (generation !== this.#generation || error instanceof ConnectionLostError) return;
       this.#deps.logger?.log('warn', `could not check whether ${this.path} still exists`, { error });
     }

@@ -40,7 +40,10 @@ export interface ElectionCandidate extends Lock {
   ahead(options?: Pick<LockOptions, 'signal'>): Promise<number>;
 }
 
-/** Joins a leader election. On the result, `hold` is the state of the candidacy, and `release` withdraws it. */
+/**
+ * Joins a leader election and returns the candidate. Its `hold` property shows whether the candidacy is still valid,
+ * and `release()` withdraws from the election.
+ */
 export async function joinElection(
   deps: RecipeDeps,
   path: string,

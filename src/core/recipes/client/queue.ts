@@ -68,8 +68,9 @@ export function openQueue(deps: RecipeDeps, path: string): DistributedQueue {
       const create = Op.create(prefix, data, { mode: CreateMode.PERSISTENT_SEQUENTIAL, ...toRecipeAclOption(deps) });
       for (;;) {
         try {
-          // Use a receipt znode to detect success after a lost reply. Checking for the entry would not work, because a
-          // worker may already have processed and deleted it.
+          // `commitOnce` creates a second znode (a receipt) together with the entry. If the reply is lost, the receipt
+          // shows whether the entry was created. Looking for the entry itself would not work, because a worker may
+          // already have processed and deleted it.
           return await commitOnce(deps, create, { parent: path, suffix: 'put', signal });
         } catch (error) {
           if (!isKeeperError(error, 'NoNode')) throw error;
@@ -154,21 +155,21 @@ async function claim(
 }
 
 /**
- * Removes a marker that a cancelled request may have created. It would otherwise block other workers until the session
- * ends.
+ * Cleans up after a cancelled attempt to claim an entry. The server may still have created the marker znode. That
+ * marker would keep other workers from taking the entry until this session ends.
  */
 async function removeOrphanedMarker(deps: RecipeDeps, mark: string, id: string): Promise<void> {
   try {
     await retryOnConnectionLoss(deps, undefined, () => deps.client.sync(mark));
     await removeMarker(deps, mark, id);
   } catch {
-    // The session has ended, so the marker is gone too.
+    // The session has ended, so the server has deleted the ephemeral marker znode.
   }
 }
 
 /**
- * Deletes a marker if it still belongs to this claim. The owner is checked before each attempt, because another worker
- * may have created a marker at the same path in the meantime.
+ * Deletes the ephemeral znode that marks a queue entry as claimed, if the znode still contains this claim's `id`. The
+ * ID is checked before each attempt, because another worker may have created a marker at the same path in the meantime.
  */
 async function removeMarker(deps: RecipeDeps, mark: string, id: string): Promise<void> {
   try {

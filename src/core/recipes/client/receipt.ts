@@ -19,23 +19,26 @@ import {
 export interface WriteReceiptOptions {
   /** The znode under which the receipt is created. */
   readonly parent: string;
-  /** The end of the receipt's name, which identifies the recipe to anyone who browses the tree. */
+  /**
+   * The suffix for the name of the receipt znode. It tells a user who browses the tree which recipe created that znode.
+   */
   readonly suffix: string;
   readonly signal?: CancelSignal | undefined;
 }
 
 /**
- * For each session, the parent znodes under which it may not delete its receipts. No more receipts are created there,
- * because they would pile up.
+ * For each session, the parent znodes under which it lacks the permission to delete its receipt znodes. The session
+ * creates no more receipts under these parents, because they would accumulate.
  */
 const undeletableParents = new WeakMap<ZooKeeper, Set<string>>();
 
 /**
- * Commits an operation exactly once. If the parent's ACL does not allow a receipt, it commits the operation at most
+ * Commits an operation exactly once. The same multi creates a "receipt" znode, whose existence shows after a lost reply
+ * that the operation was committed. If the parent's ACL does not allow that znode, the operation is committed at most
  * once.
  *
  * @throws KeeperError if the operation fails.
- * @throws ConnectionLostError if a reply was lost and no receipt was allowed.
+ * @throws ConnectionLostError if a reply was lost and no receipt znode was allowed.
  */
 export async function commitOnce(deps: RecipeDeps, operation: MultiOp, options: WriteReceiptOptions): Promise<void> {
   if (undeletableParents.get(deps.client)?.has(options.parent) !== true) {
@@ -60,8 +63,8 @@ async function commitWithReceipt(deps: RecipeDeps, operation: MultiOp, options: 
     try {
       return (await client.exists(receipt, { signal })).stat === null ? null : true;
     } catch (error) {
-      // NoAuth proves that the receipt exists, because newer servers check the ACL in `exists` only for an existing
-      // znode.
+      // Newer servers require READ permission for `exists`, but check it only if the znode exists. NoAuth therefore
+      // proves that the receipt znode exists.
       if (isKeeperError(error, 'NoAuth')) return true;
       throw error;
     }
@@ -78,8 +81,8 @@ async function commitWithReceipt(deps: RecipeDeps, operation: MultiOp, options: 
 }
 
 /**
- * Deletes a receipt znode. It never rejects, because the write is already finished, and the server deletes the receipt
- * when the session ends.
+ * Deletes a receipt znode, and ignores any error. The write that the receipt confirmed is already finished. The receipt
+ * is ephemeral, so the server deletes it at the latest when the session ends.
  */
 async function deleteReceipt(deps: RecipeDeps, parent: string, receipt: string): Promise<void> {
   try {

@@ -34,15 +34,17 @@ export interface ServiceRegistration {
 }
 
 /**
- * For each session and path, the function that stops the current registration. A later registration calls it to take
- * over.
+ * Maps each client and znode path to the function that stops the current registration. If the client registers the same
+ * path again, the new registration calls that function first.
  */
 const ACTIVE_REGISTRATIONS = new WeakMap<ZooKeeper, Map<string, () => Promise<void>>>();
 
 /**
- * Registers an instance under `<base>/<service>`, and recreates its znode whenever it is deleted, for as long as the
- * session lives. An existing registration with the same id is replaced atomically. If another session owned it, that
- * session registers again when this registration ends.
+ * Registers a service instance under `<base>/<service>`. While the session lives, the instance's znode is recreated
+ * whenever it is deleted.
+ *
+ * An existing registration with the same id is replaced atomically. If it belonged to another session, that session
+ * registers again after the new registration ends.
  *
  * @param atMs The registration time, as Unix time in milliseconds.
  * @throws UsageError BadArguments if the service name or the instance is invalid.
@@ -156,8 +158,8 @@ async function tryCreate(deps: RecipeDeps, path: string, data: Uint8Array, signa
 }
 
 /**
- * Replaces an existing znode. This happens only on the first registration, because two instances would otherwise keep
- * replacing each other forever.
+ * Creates the instance's znode, and replaces any existing znode at that path. Use this only for the first registration.
+ * If re-registering did the same, two instances with the same id would replace each other forever.
  */
 async function takeOver(deps: RecipeDeps, path: string, data: Uint8Array, signal?: CancelSignal): Promise<void> {
   const { client } = deps;
@@ -173,7 +175,10 @@ async function takeOver(deps: RecipeDeps, path: string, data: Uint8Array, signal
   }
 }
 
-/** Deletes the znode if this session owns it and has not registered the same path again since. */
+/**
+ * Deletes a registration's znode if this session owns it. The znode is kept if a newer registration of this session
+ * uses the same path.
+ */
 async function deleteIfOwned(deps: RecipeDeps, path: string, isLatest: () => boolean): Promise<void> {
   const { client } = deps;
   try {

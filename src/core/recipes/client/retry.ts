@@ -1,7 +1,7 @@
 /**
- * Retries requests across connection losses until they succeed or the session ends. No write is applied twice: after a
- * lost reply, the code first checks whether the write took effect. It calls `sync` before that check, so that the
- * server has applied everything that was in flight.
+ * Retries requests after a connection loss, until they succeed or the session ends. A write is never applied twice. If
+ * its reply is lost, the code calls `sync`, so that the server has applied all earlier requests. It then checks whether
+ * the write took effect, and retries only if it did not.
  */
 
 import type { Logger } from '../../base/logger.ts';
@@ -88,8 +88,8 @@ export interface CreatedNodeInfo {
 }
 
 /**
- * Creates a znode whose name starts with a unique id, so that it can be found after a lost reply (Curator's protected
- * mode). Missing parents are created.
+ * Creates a znode whose name starts with a unique id (Curator's protected mode). If the reply is lost, the client can
+ * find the znode by this id. Missing parents are created.
  *
  * @param namePrefix The part of the name that follows the id.
  */
@@ -141,10 +141,12 @@ export async function findProtectedNode(
 }
 
 /**
- * Creates a recipe's parent znode and its missing ancestors. By default they are containers, which the server deletes
- * when they become empty. A missing chroot is created as a persistent znode, because other clients share it.
+ * Creates a recipe's parent znode and its missing ancestors. By default they are container znodes, which the server
+ * deletes when they become empty. A missing chroot znode is created as persistent, because other clients share the
+ * chroot.
  *
- * @throws UsageError BadConnectString if the parent of the chroot is missing, because this session cannot create it.
+ * @throws UsageError BadConnectString if the parent of the chroot is missing. A session cannot create znodes outside
+ *   its chroot.
  */
 export async function ensureRecipePath(
   deps: RecipeDeps,
@@ -164,7 +166,8 @@ export async function ensureRecipePath(
     );
   } catch (error) {
     if (isKeeperError(error, 'NodeExists')) return;
-    // Servers check the parent's ACL before they check whether the znode exists.
+    // The server checks the parent's ACL before it checks whether the znode exists. After NoAuth, the znode may
+    // therefore exist already, which counts as success.
     if (
       isKeeperError(error, 'NoAuth') &&
       (await retryOnConnectionLoss(deps, signal, () => client.exists(path, { signal }))).stat !== null
@@ -185,8 +188,8 @@ export async function ensureRecipePath(
 }
 
 /**
- * Deletes a znode, and succeeds if it is already gone. The delete is retried, so use this only for paths that no other
- * client recreates.
+ * Deletes a znode, and succeeds if the znode is already gone. Use this function only for paths that no other client
+ * recreates, because a retry could delete the recreated znode.
  */
 export async function deleteNodeWithRetry(deps: RecipeDeps, path: string, signal?: CancelSignal): Promise<void> {
   try {
@@ -197,8 +200,8 @@ export async function deleteNodeWithRetry(deps: RecipeDeps, path: string, signal
 }
 
 /**
- * Deletes the znode that a cancelled create may have left behind. Never rejects, because the znode disappears with the
- * session anyway.
+ * Deletes the ephemeral znode that a cancelled create request may have left behind. The promise never rejects. If the
+ * deletion fails, the server removes the znode when the session ends.
  */
 export async function deleteOrphanInBackground(deps: RecipeDeps, folder: string, id: string): Promise<void> {
   try {
@@ -208,6 +211,6 @@ export async function deleteOrphanInBackground(deps: RecipeDeps, folder: string,
     });
     if (orphan !== null) await deleteNodeWithRetry(deps, orphan.path);
   } catch {
-    // The session has ended, so the znode is gone too.
+    // The session has ended, so the server deletes the ephemeral znode.
   }
 }

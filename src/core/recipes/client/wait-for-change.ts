@@ -1,7 +1,7 @@
 /**
- * Waits for a znode to change, without leaking anything when waits are cancelled. Removing the watch would cost a
- * request, and could remove a watch that another caller has just set. Instead, all waits of a session share one
- * watcher, which the client registers only once per path.
+ * Waits for a znode to change. All waits of a session share one watcher, which the client registers only once per path,
+ * so a cancelled wait leaks nothing. A cancelled wait does not remove its watch. That would cost a request, and could
+ * remove a watch that another caller has just set.
  */
 
 import { Emitter } from '../../base/emitter.ts';
@@ -28,7 +28,7 @@ function getSharedWatcher(client: ZooKeeper): SharedWatcher {
 }
 
 /**
- * Waits until one of the paths changes or the client closes. In the latter case, the caller's next request fails.
+ * Waits until one of the znodes changes, or until the client is closed. After a close, the caller's next request fails.
  * Errors from `read` are rethrown.
  *
  * @param paths The paths on which `read` sets the watch.
@@ -48,7 +48,7 @@ export async function waitForNodeChange(
       cleanups.push(
         onCancel(signal, () => reject(new CancelledError())),
         events.on(({ path }) => (path === null || paths.includes(path)) && resolve()),
-        // Watchers receive no event when the client is closed.
+        // Also stop waiting when the client is closed, because watchers receive no event in that case.
         deps.client.stateChanges.on(({ state }) => state === 'closed' && resolve()),
       );
       retryOnConnectionLoss(deps, signal, () => read({ signal, watch })).then((waits) => waits || resolve(), reject);

@@ -9,8 +9,8 @@ import { decodeTextLeniently } from '../../values/charsets/unicode.ts';
 const HIGH_BYTES = Uint8Array.from({ length: 128 }, (_, index) => 0x80 + index);
 
 /**
- * For each single-byte code page, the characters of the bytes 0x80 to 0xFF. Some are listed here because TextDecoder
- * lacks 437 and 850, and some Node releases get 1252 wrong.
+ * For each single-byte code page, the characters that the bytes 0x80 to 0xFF encode. Three tables are written out here:
+ * TextDecoder does not support code pages 437 and 850, and some Node releases decode 1252 incorrectly.
  */
 const SINGLE_BYTE_CODE_PAGES: Readonly<Record<number, () => string>> = {
   437: () =>
@@ -30,8 +30,9 @@ const DOUBLE_BYTE_CODE_PAGES: Readonly<Record<number, string>> = {
 };
 
 /**
- * The fraction of the non-ASCII bytes that must form valid UTF-8 after re-encoding with a double-byte code page. It is
- * below 1 because such a code page loses the bytes that it cannot decode.
+ * To count as garbled by a double-byte code page, a text is encoded with that code page again. At least this fraction
+ * of the non-ASCII bytes must then form valid UTF-8. The value is below 1, because the wrong decoding has lost the
+ * bytes that were invalid in that code page.
  */
 const MIN_RESTORED_SHARE = 0.7;
 
@@ -59,8 +60,8 @@ function buildDoubleByteTable(label: string): ByteTable {
 }
 
 /**
- * Encodes the text with a code page, and decodes the bytes as UTF-8. Returns the valid non-ASCII characters, and the
- * fraction of the non-ASCII bytes that they cover.
+ * Tries to reverse a wrong decoding: encodes the text with a code page, and decodes the bytes as UTF-8. Returns the
+ * non-ASCII characters that were restored. `share` is the fraction of the non-ASCII bytes that formed valid characters.
  */
 function restoreUtf8(text: string, table: ByteTable): { readonly characters: string[]; readonly share: number } {
   const INVALID = [0xff];
@@ -74,8 +75,8 @@ function restoreUtf8(text: string, table: ByteTable): { readonly characters: str
 }
 
 /**
- * Returns the code page that garbled this text when it was used to decode UTF-8, or null if the text does not look
- * garbled.
+ * Detects UTF-8 text that was decoded with a legacy code page by mistake. Returns the number of that code page, or null
+ * if the text does not look garbled.
  */
 export function findWrongCodePage(text: string): number | null {
   for (const [page, listCharacters] of Object.entries(SINGLE_BYTE_CODE_PAGES)) {
@@ -90,8 +91,8 @@ export function findWrongCodePage(text: string): number | null {
         getTable(page, () => buildDoubleByteTable(label)),
       ),
     }))
-    // Require more than a few two-byte characters, because one in five ordinary Chinese characters is also valid UTF-8
-    // by chance.
+    // Require at least three restored characters, or one that takes three or more bytes in UTF-8. Less could be a
+    // coincidence, because the bytes of one in five ordinary Chinese characters are also valid UTF-8.
     .filter(({ characters }) => characters.length >= 3 || characters.some((char) => char >= '\u0800'))
     .filter(({ share }) => share >= MIN_RESTORED_SHARE);
   return candidates.sort((a, b) => b.share - a.share)[0]?.page ?? null;

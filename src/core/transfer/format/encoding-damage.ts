@@ -10,13 +10,13 @@ import { findWrongCodePage } from './code-pages.ts';
 
 const MAX_SAMPLE_LENGTH = 500;
 /**
- * Matches a question mark inside a word, where it may have replaced a non-ASCII letter. URL queries and regular
- * expression groups are excluded.
+ * Matches a question mark inside a word. An encoding error may have put that question mark in place of a non-ASCII
+ * letter. Question marks that start a URL query or a regular expression group are not matched.
  */
 const LOST_LETTER = /(?:[A-Za-z]\?|(?<!\()\?(?=[A-Za-z]))(?![\w.-]+=)/;
 /**
- * Matches a JSON string that has lost its closing quote. A double-byte code page can read the last byte of the string
- * and the quote as one invalid character.
+ * Matches a JSON string that has lost its closing quote. This happens when the file is decoded with a double-byte code
+ * page, which can combine the string's last byte and the quote into one invalid character.
  */
 const LOST_QUOTE = /(?:[^\0-\x7f]|":")[?\ufffd](?:,"\w+":|\}$)/;
 
@@ -61,8 +61,8 @@ export class EncodingDamageDetector {
   }
 
   /**
-   * Returns an error if the file has invalid UTF-8 or was garbled by a code page, and null otherwise. A deliberate edit
-   * causes neither.
+   * Returns an error if the file has invalid UTF-8 or was garbled by a wrong code page, and null otherwise. These two
+   * problems are never the result of a deliberate edit.
    */
   findCodePageDamage(): UsageError | null {
     if (this.#firstInvalidLine > 0) return createError('notUtf8', this.#firstInvalidLine);
@@ -83,7 +83,8 @@ export class EncodingDamageDetector {
    */
   explainMismatch(lostBytes: number | null): UsageError | null {
     if (this.#firstNonAsciiLine > 0 || this.#firstInvalidLine > 0) return this.findCodePageDamage();
-    // Each question mark replaces a character of up to three bytes, so it explains up to two lost bytes.
+    // An encoding error can replace a character of up to three bytes with a one-byte question mark. So each question
+    // mark accounts for at most two lost bytes.
     const isPlausible = lostBytes === null || (lostBytes >= 0 && lostBytes <= 2 * this.#questionMarks);
     const line = this.#firstDoubleMarkLine || ((lostBytes ?? 0) > 0 ? this.#firstLostLetterLine : 0);
     return isPlausible && line > 0 ? createError('questionMarks', line) : null;

@@ -1,7 +1,7 @@
 /**
- * Provides random access to the znodes of an export. The file is validated and indexed once, and each znode is then
- * read on demand. The data of a Zooscope export stays on disk. A read fails if the file was changed so that the znode
- * is no longer at its indexed position.
+ * Provides random access to the znodes of an export file. The file is validated and indexed once, and each znode is
+ * then read on demand. For Zooscope's own format, the znode data is not kept in memory. A read fails if the file has
+ * changed and the znode is no longer at its indexed position.
  */
 
 import { skipLeadingBytes } from '../../base/bytes.ts';
@@ -94,8 +94,8 @@ async function indexZooscopeExport(
     indexParts(reader.push(chunk));
   indexParts(reader.end());
   index.end();
-  // If an editor changed the encoding or the line endings, the indexed offsets differ from the file offsets. Reads must
-  // then scan from the start.
+  // The index holds offsets in the normalized text. If an editor changed the file's encoding or line endings, they
+  // differ from the offsets in the file. Each read must then normalize the file from its start.
   const offsetsMatchFile = reader.position === fileBytes;
   const chunksFrom: ChunksFrom = (position) =>
     offsetsMatchFile ? input.chunks(position) : skipLeadingBytes(position, normalizeTextStream(input.chunks()));

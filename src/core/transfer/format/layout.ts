@@ -24,8 +24,8 @@ export interface ExportHeaderOptions {
   /** Whether the export includes ACLs. */
   readonly acl: boolean;
   /**
-   * Where the znode kinds came from. With `protocol`, container and TTL znodes appear as persistent. With
-   * `data-directory`, the kinds are exact.
+   * How the export determined each znode's kind. `protocol` means the client protocol, which reports container and TTL
+   * znodes as persistent. `data-directory` means the server's files, which give the exact kind.
    */
   readonly kinds: 'protocol' | 'data-directory';
 }
@@ -48,7 +48,7 @@ export interface ExportHeader {
 /** The number of znodes that were not exported, for each reason. */
 export interface SkippedNodeCounts {
   readonly ephemeral: number;
-  /** The server's own `/zookeeper` subtree. */
+  /** The znodes in the server's own `/zookeeper` subtree. */
   readonly system: number;
   /** The znodes that the session may not read. Their descendants are skipped too. */
   readonly unreadable: number;
@@ -68,8 +68,8 @@ export interface ExportTrailer {
 }
 
 /**
- * The message key of the errors that report an edited export. The user can bypass them by confirming that the edit was
- * intended (ExportInput.edited).
+ * The translation key of the errors that report that an export file was edited. The user can suppress these errors by
+ * confirming that the edit was intended (ExportInput.edited).
  */
 export const EDITED_EXPORT_MESSAGE_KEY = 'reason.editedExport';
 

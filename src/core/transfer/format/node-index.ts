@@ -1,6 +1,7 @@
 /**
- * Indexes the file position and the Stat of each znode in an export, which is all that the tree view needs. Znodes must
- * be added in traversal order. Memory use depends on the number of znodes, and never on the size of their data.
+ * Indexes the znodes of an export file. The index holds each znode's position in the file and its Stat, because the
+ * tree view needs nothing else. Znodes must be added in traversal order. Memory use depends only on the number of
+ * znodes, not on the size of their data.
  */
 
 import type { Stat } from '../../model/stat.ts';
@@ -12,8 +13,8 @@ import { NODE_KINDS } from '../record.ts';
 const INT64_FIELDS = ['czxid', 'mzxid', 'ctime', 'mtime', 'ephemeralOwner', 'pzxid'] as const;
 const INT32_FIELDS = ['version', 'cversion', 'aversion', 'dataLength', 'numChildren'] as const;
 /**
- * Each 32-bit row has an extra flags column. Bit 0 is set if the file has a Stat, and the higher bits hold the index of
- * the znode's kind.
+ * Each row of 32-bit fields has one extra column for flags. Bit 0 is set if the export file contains a Stat for the
+ * znode. The higher bits encode the znode's kind, such as persistent or container.
  */
 const INT32_ROW_WIDTH = INT32_FIELDS.length + 1;
 
@@ -28,7 +29,10 @@ export interface IndexedExportNode {
   readonly stat: Stat;
   readonly hasStat: boolean;
   readonly kind: NodeKind;
-  /** The number of children in the file. `stat.numChildren` counts those that the znode had at export time. */
+  /**
+   * The number of children that the export file contains. In contrast, `stat.numChildren` is the number of children
+   * that the znode had on the server at export time.
+   */
   readonly childCount: number;
 }
 
@@ -36,12 +40,17 @@ export class ExportNodeIndex {
   readonly #names: string[] = [];
   #longs = new BigInt64Array(INITIAL_CAPACITY * INT64_FIELDS.length);
   #shorts = new Int32Array(INITIAL_CAPACITY * INT32_ROW_WIDTH);
-  /** For each znode, the index after its last descendant. */
+  /**
+   * Znodes are numbered in traversal order. For each znode, this is the number of the first znode after its subtree.
+   */
   #subtreeEnds = new Uint32Array(INITIAL_CAPACITY);
   #childCounts = new Uint32Array(INITIAL_CAPACITY);
   /** For each znode, its position in the file. */
   #positions = new Float64Array(INITIAL_CAPACITY);
-  /** The stack of znodes that may be ancestors of the next one, starting with the root. */
+  /**
+   * The most recently added znode and its ancestors, as a stack with the root at the bottom. The parent of the next
+   * znode is one of them.
+   */
   #openAncestors: { readonly place: number; readonly path: string }[] = [];
   /**
    * Caches the children of the most recently queried parent, because the tree view looks up siblings one after another.
@@ -134,7 +143,10 @@ export class ExportNodeIndex {
     INT32_FIELDS.forEach((field, i) => (this.#shorts[slot * INT32_ROW_WIDTH + i] = stat[field]));
   }
 
-  /** Closes the innermost open znode, because it has no more descendants. */
+  /**
+   * Pops the last znode from `#openAncestors` after all its descendants have been added, and records where its subtree
+   * ends.
+   */
   #close(end: number): void {
     const { place: slot } = this.#openAncestors.pop() as { place: number };
     this.#subtreeEnds[slot] = end;

@@ -10,7 +10,10 @@ import type { Base64Codec } from '../ports.ts';
 import { NODE_KINDS, type NodeKind, type NodeRecord } from '../record.ts';
 import { EXPORT_FORMAT_NAME, EXPORT_FORMAT_VERSION, type ExportHeader, type ExportTrailer } from './layout.ts';
 
-/** Describes why a line is invalid. It is thrown here, and caught by the code that knows the line number. */
+/**
+ * Describes why a line of an export is invalid. The parsers in this file throw it. Their caller catches it and adds the
+ * line number.
+ */
 export class ExportLineProblem {
   readonly reason: string;
 
@@ -139,7 +142,8 @@ function parseAclField(value: unknown): readonly Acl[] | null {
 }
 
 /**
- * Parses ACL permissions. Any 32-bit value is valid, because the server accepts it too (PrepRequestProcessor.fixupACL).
+ * Parses ACL permissions. Every 32-bit value is valid, because ZooKeeper servers accept any value too
+ * (PrepRequestProcessor.fixupACL).
  */
 function parsePermsField(value: unknown): number {
   return Number.isInteger(value) && ((value as number) | 0) === value
@@ -159,7 +163,7 @@ function parseStat(value: unknown, dataLength: number): Stat {
   const created = parseStatId(czxid);
   return {
     czxid: created,
-    // Skip parsing in the common case: most znodes were never modified, and have no children and no owner.
+    // For speed, avoid parsing ids again. For most znodes, mzxid and pzxid equal czxid, and ephemeralOwner is 0.
     mzxid: mzxid === czxid ? created : parseStatId(mzxid),
     ctime: parseTime(ctime),
     mtime: parseTime(mtime),

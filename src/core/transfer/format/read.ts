@@ -91,8 +91,9 @@ export class ExportReader {
   position = 0;
 
   /**
-   * @param edited See ExportInput.edited.
-   * @param collect For callers that sort the znodes themselves. If it is given, order and parents are not checked.
+   * @param edited Whether the user confirmed that the file was edited on purpose (see ExportInput.edited).
+   * @param collect Receives each znode, for callers that sort the znodes themselves. With this callback, the reader
+   *   does not check the order of the znodes or that their parents exist.
    */
   constructor(tools: TransferPlatformUtils, edited = false, collect: NodeCollector | null = null) {
     this.#collect = collect;
@@ -115,7 +116,7 @@ export class ExportReader {
     return this.#ended;
   }
 
-  /** The running checksum of the parsed lines. A resumed export continues it. */
+  /** The checksum of the lines that have been parsed so far. A resumed export adds its new lines to this checksum. */
   get sum(): Sha256Hasher {
     return this.#hash;
   }
@@ -146,7 +147,8 @@ export class ExportReader {
   }
 
   /**
-   * Signals the end of the input. Returns the trailer if an editor removed its line break.
+   * Signals the end of the input. If the trailer (the export's last line) has lost its final line break, for example in
+   * an editor, the trailer is parsed and returned now.
    *
    * @throws UsageError BadExport if the export is truncated.
    */
@@ -166,7 +168,8 @@ export class ExportReader {
 
   #consumeLine(line: Uint8Array): ExportStreamItem | { readonly kind: 'node'; readonly node: NodeRecord } {
     if (this.#ended) throw createBadExportError(this.#line, 'something stands behind the trailer');
-    // Decode an edited file strictly. Its checksum is not verified, so nothing else would detect a legacy code page.
+    // If the file was edited, reject invalid UTF-8 here. The checksum of an edited file is not verified, so no other
+    // check would notice that the file was saved in a legacy code page.
     const text = this.#edited
       ? decodeExportLine(line.subarray(0, -1), this.#line)
       : decodeUtf8(line, 0, line.length - 1);
@@ -178,8 +181,8 @@ export class ExportReader {
     } catch (error) {
       if (error instanceof ExportLineProblem)
         throw this.#damage.explainSyntaxError(text, this.#line) ?? createBadExportError(this.#line, error.reason);
-      // Encoding damage can make names look duplicated or out of order, so check for that cause. `#verifyTrailer` does
-      // its own check.
+      // Encoding damage can make znode names look duplicated or out of order. If such damage is found, report the
+      // damage instead of `error`. For errors in the trailer, `#verifyTrailer` has already made this check.
       if (error instanceof UsageError && !this.#ended && !this.#edited)
         throw this.#damage.explainMismatch(null) ?? error;
       throw error;
@@ -214,8 +217,8 @@ export class ExportReader {
     } else {
       if (last === path) throw createBadExportError(this.#line, `${path}: out of order, it is there twice`);
       if (compareInTraversalOrder(last, path) > 0) throw createEditedExportError(this.#line, `${path}: out of order`);
-      // In traversal order, the parent has been read exactly if the previous znode is the parent or one of its
-      // descendants.
+      // Znodes arrive in traversal order. So the parent has been read if and only if the previous znode is the parent
+      // or a descendant of the parent.
       if (!isInRelativeSubtree(last, getRelativeParent(path) ?? ''))
         throw createBadExportError(this.#line, `${path}: its parent is missing`);
     }
@@ -226,8 +229,8 @@ export class ExportReader {
     this.#ended = true;
     const { nodes, bytes, changed } = this;
     if (this.#edited) {
-      // Check for encoding damage only if the checksum is wrong. The user can accept text that looks garbled by
-      // removing the checksum.
+      // Check for encoding damage only if the trailer has a checksum and that checksum is wrong. So a user whose text
+      // only looks garbled can skip this check by removing the checksum.
       const damage =
         parseExportLineJson(text)['sha256'] === undefined || this.#hasValidChecksum(text)
           ? null
@@ -238,7 +241,8 @@ export class ExportReader {
     const { sha256, ...trailer } = parseExportTrailer(parseExportLineJson(text));
     const mismatch = this.#findMismatch(text, trailer, sha256);
     if (mismatch === null) return trailer;
-    // Encoding damage never changes the number of znodes. If that number differs, look only for code page damage.
+    // Encoding damage never changes the number of znodes. If the trailer states a different number, the file was
+    // edited, so lost bytes prove nothing. In that case, look only for code page damage.
     const damage =
       trailer.nodes === nodes ? this.#damage.explainMismatch(trailer.bytes - bytes) : this.#damage.findCodePageDamage();
     throw damage ?? createEditedExportError(this.#line, `edited: ${mismatch}`);
@@ -280,5 +284,8 @@ function isCompleteTrailer(text: string): boolean {
 const LINE_END = Uint8Array.of(0x0a);
 const OPENING_BRACE = 0x7b;
 
-/** Blank lines are ignored, because editors add them at the end and users add them between entries. */
+/**
+ * Returns whether a line is blank. The reader ignores blank lines, because editors add them at the end of a file and
+ * users add them between entries.
+ */
 const isBlank = (line: Uint8Array): boolean => line.length <= 64 && /^\s*$/.test(decodeUtf8(line));

@@ -1,6 +1,7 @@
 /**
- * Reads an export that is out of order because it was edited, for example by renaming znodes or appending a line. It is
- * sorted in memory, like exports from other tools. Missing parents and duplicate paths are rejected.
+ * Reads an export file whose znodes are out of order because the file was edited, for example by renaming znodes or
+ * appending a line. The znodes are sorted in memory, as is done for exports from other tools. A file with a missing
+ * parent or a duplicate path is rejected.
  */
 
 import { UsageError } from '../../model/errors.ts';
@@ -12,7 +13,10 @@ import { normalizeTextStream } from './normalize-text.ts';
 import { createBadExportError, EDITED_EXPORT_MESSAGE_KEY, type ExportHeader } from './layout.ts';
 import { ExportReader } from './read.ts';
 
-/** Whether reading an export that the user marked as edited failed only because its znodes are out of order. */
+/**
+ * Whether the error only means that the znodes in an export file are out of order. This can be true only if the user
+ * has confirmed that the file was edited.
+ */
 export function isExportOrderError(input: ExportInput, error: unknown): boolean {
   return input.edited === true && error instanceof UsageError && error.reason?.key === EDITED_EXPORT_MESSAGE_KEY;
 }
@@ -39,6 +43,6 @@ export async function readUnsortedExport(
   const records = await nodes.toSortedRecords();
   const missing = records.find(({ implied }) => implied === true);
   if (missing !== undefined) throw createBadExportError(0, `${missing.path} is missing, and there are nodes below it`);
-  // The file was read to its end without an error, so it has a header.
+  // The cast is safe. The whole file was read without an error, so it has a header.
   return { header: reader.header as ExportHeader, records };
 }

@@ -16,7 +16,10 @@ import {
 
 /** Data that starts with a lower byte than this is almost certainly binary. */
 const FIRST_PRINTABLE = 0x09;
-/** The number of bytes that JSON escapes may always add, so that a short text is never converted to base64. */
+/**
+ * Text is exported as base64 if JSON escaping makes it too long. Escaping may always add this many bytes, so that short
+ * text is never exported as base64.
+ */
 const ESCAPE_ALLOWANCE_BYTES = 64;
 
 export function formatExportHeaderLine({ version, source, server, root, atMs, zxid, options }: ExportHeader): string {
@@ -47,9 +50,10 @@ export function formatExportNodeLine(record: NodeRecord, base64: Base64Codec): s
 }
 
 /**
- * Formats the last line, including the checksum.
+ * Formats the trailer, which is the last line of an export and contains the checksum.
  *
- * @param hash The running hash of all previous lines. This function adds the start of the trailer to it.
+ * @param hash The running hash of all previous lines. This function also feeds it the part of the trailer that precedes
+ *   the checksum.
  */
 export function formatExportTrailerLine(
   { nodes, bytes, changed, left, zxid }: ExportTrailer,
@@ -64,15 +68,16 @@ export function formatExportTrailerLine(
 const formatNullableId = (id: bigint | null): string | null => (id === null ? null : formatHexId(id));
 
 /**
- * Writes the data as text if it is valid UTF-8 and escaping does not make it longer than base64. Otherwise it uses
- * base64.
+ * Formats znode data as a JSON field. The data is written as text if it is valid UTF-8 and the escaped text is not much
+ * longer than base64 would be. Otherwise it is written as base64.
  */
 function formatDataField(data: Uint8Array | null, base64: Base64Codec): string {
   if (data === null) return ',"data":null';
   const text = decodeIfText(data);
   if (text !== null) {
     const quoted = JSON.stringify(text);
-    // Only ASCII characters are escaped, so the added characters equal the added bytes. A control character takes six.
+    // Compute how many bytes JSON escaping adds. Only ASCII characters are escaped, so each added character is one
+    // byte. An escaped control character takes six bytes.
     const grownBytes = quoted.length - 2 - text.length;
     if (grownBytes <= data.length / 3 + ESCAPE_ALLOWANCE_BYTES) return `,"text":${quoted}`;
   }

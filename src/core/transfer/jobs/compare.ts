@@ -57,9 +57,9 @@ export class NodePairComparer {
   #skipBelow: string | null = null;
 
   /**
-   * @param kinds Whether both sides know their znode kinds.
+   * @param kinds Whether both compared trees include the kind of each znode, such as persistent or container.
    * @param acls Whether ACLs are compared.
-   * @param strict Whether null and empty data count as different even on a znode with children.
+   * @param strict Whether null data and empty data count as different, even on a znode that has children.
    */
   constructor(kinds: boolean, acls: boolean, strict = true) {
     this.#kinds = kinds;

@@ -62,9 +62,10 @@ async function finish({ meter }: JobRunContext, to: ExportOutput): Promise<void>
 }
 
 /**
- * Returns the zkui line for a znode, and adds its result to the report.
+ * Returns the line for a znode in a zkui export file, and adds the znode's result to the job's report.
  *
- * @param isParent Whether the znode has descendants in the file. If so, it needs its own line only when it has data.
+ * @param isParent Whether the export also contains descendants of the znode. Their lines imply that the znode exists,
+ *   so the znode gets its own line only if it has data.
  */
 function formatAndReportNode(
   run: JobRunContext,

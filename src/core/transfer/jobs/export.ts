@@ -19,8 +19,9 @@ import { isSkippedEntry, type NodeRecordSource, type NodeStreamEntry } from '../
 import { reportSkippedNode } from './report-skipped.ts';
 
 /**
- * A checkpoint is written once both the minimum number of znodes and the minimum interval have passed, or after the
- * maximum interval. This limits the work that a crash loses.
+ * An export writes a checkpoint when it has exported MIN_CHECKPOINT_NODES znodes and MIN_CHECKPOINT_INTERVAL_MS has
+ * passed. It also writes one after MAX_CHECKPOINT_INTERVAL_MS, however few znodes it has exported. Checkpoints limit
+ * the work that is lost in a crash.
  */
 const MIN_CHECKPOINT_NODES = 1_000;
 const MIN_CHECKPOINT_INTERVAL_MS = 500;
@@ -153,7 +154,8 @@ class ExportWriter {
 
   async nodes(root: string, batches: AsyncIterable<readonly NodeStreamEntry[]>): Promise<void> {
     for await (const batch of batches) {
-      // With a rate limit, each znode is written separately. Otherwise lines are combined into larger writes.
+      // If the job has a rate limit, each znode's line is written to the file immediately. Otherwise lines are
+      // collected and written in larger blocks.
       let text = '';
       for (const entry of batch) {
         if (!this.#run.canStepImmediately()) await this.#run.step();
@@ -206,7 +208,8 @@ class ExportWriter {
     const due =
       (this.#nodesSinceCheckpoint >= MIN_CHECKPOINT_NODES && sinceMs >= MIN_CHECKPOINT_INTERVAL_MS) ||
       sinceMs >= MAX_CHECKPOINT_INTERVAL_MS;
-    // Resuming compares the checkpoint with the last znode in the file, so a checkpoint cannot be at a skipped znode.
+    // Do not write a checkpoint if the batch ends with a skipped znode. A resumed export checks that the checkpoint's
+    // znode is the last one in the file, and a skipped znode is not in the file.
     if (!due || last === undefined || isSkippedEntry(last) || !this.#run.log.isEnabled) return;
     this.#nodesSinceCheckpoint = 0;
     this.#lastCheckpointMs = this.#run.deps.clock.monotonicMs();
@@ -216,8 +219,8 @@ class ExportWriter {
 }
 
 /**
- * Counts a znode in the report. It also emits a result if the znode was skipped, has changed or has a masked ACL, or if
- * this is a dry run.
+ * Counts an exported znode in the job's report. The report also lists the znode if it was skipped, if it changed during
+ * the export, or if the server hid the digest hashes in its ACL. In a dry run, every znode is listed.
  */
 function reportEntry(run: JobRunContext, entry: NodeStreamEntry): void {
   if (isSkippedEntry(entry)) return reportSkippedNode(run, entry);

@@ -115,8 +115,8 @@ function createMoveIncompleteError(
 }
 
 /**
- * Makes a resumed job start with the copy phase. Verifying again would not copy znodes that were added to the source in
- * the meantime.
+ * Resets the checkpoint, so that the job starts with the copy phase if it is resumed. A job that resumed with the
+ * verify phase would never copy the znodes that were added to the source in the meantime.
  */
 function resetCheckpointToCopy(run: JobRunContext): void {
   const { nodes, nodesTotal } = run.meter;
@@ -126,8 +126,9 @@ function resetCheckpointToCopy(run: JobRunContext): void {
 }
 
 /**
- * Whether a source znode has an exact copy at the target. Skipped and ephemeral znodes pass this check, because the
- * move leaves them at the source. A znode with a masked ACL fails it, because deleting the source would lose that ACL.
+ * Returns whether a source znode has an exact copy at the target. Returns true for skipped and ephemeral znodes,
+ * because the move does not delete them. Returns false if the server masked the digest hashes in the source ACL,
+ * because deleting the source znode would lose those hashes.
  */
 function wasCopied(comparer: NodePairComparer, pair: NodeEntryPair, acl: boolean): boolean {
   if (pair.a === null || isSkippedEntry(pair.a) || pair.a.kind === 'ephemeral') return true;
@@ -135,14 +136,17 @@ function wasCopied(comparer: NodePairComparer, pair: NodeEntryPair, acl: boolean
   return comparer.compare(pair)?.action === 'same';
 }
 
-/** Swaps the sides of each pair, because the removal phase writes to the source. */
+/**
+ * Swaps the source entry and the target entry of each pair. The last phase of a move deletes the source znodes, so the
+ * source becomes the target of the writes.
+ */
 async function* swapSides(batches: AsyncIterable<readonly NodeEntryPair[]>): AsyncGenerator<readonly NodeEntryPair[]> {
   for await (const batch of batches) yield batch.map(({ path, a, b }) => ({ path, a: b, b: a }));
 }
 
 /**
- * Creates the strategy that deletes a source znode only if it equals its copy. A znode that differs was created or
- * changed after the copy was made.
+ * Creates the strategy that deletes a source znode only if it equals its copy. If the two differ, the znode was created
+ * or changed after the copy was made, so it is skipped.
  */
 function createRemovalStrategy(run: JobRunContext): NodeWriteStrategy {
   const remove = createDeleteStrategy(false, true);

@@ -1,4 +1,7 @@
-/** Makes a target subtree match a source. Import, copy, restore and applying selected differences all use this job. */
+/**
+ * The job that makes a target subtree match a source subtree. It is used to import, to copy, to restore, and to apply
+ * selected differences.
+ */
 
 import { znodeExists } from '../../client/znode-existence.ts';
 import { hasMaskedDigest } from '../../model/acl.ts';
@@ -32,7 +35,10 @@ export async function runWriteJob(
   if (spec.from.kind === 'live') run.zxidAfter = await run.endpoint(spec.from).getSyncedZxid(spec.from.path);
 }
 
-/** The policies `skip` and `stop` promise to leave existing znodes alone, so they never delete anything. */
+/**
+ * Returns whether the conflict policy lets the job delete znodes in the target. `skip` and `stop` do not, because they
+ * promise not to change existing znodes.
+ */
 const policyAllowsRemoval = (policy: ConflictPolicy): boolean => policy === 'overwrite' || policy === 'unchanged';
 
 /**
@@ -67,8 +73,8 @@ async function assertNoOverlap(
     { endpoint: run.endpoint(to), side: to },
   ] as const;
   const target = { client: await run.prepare(to), path: to.path };
-  // Call this before anything else uses the source, because `isSameEnsemble` must observe the source's session being
-  // created.
+  // `isSameEnsemble` must observe the creation of the source's session. So call it before any other code connects to
+  // the source.
   const same = await isSameEnsemble(...ends);
   const source = { client: await run.prepare(from), path: from.path };
   const inOneNetwork = ends[0].endpoint.source.network === ends[1].endpoint.source.network;
@@ -84,8 +90,8 @@ async function assertNoOverlap(
 }
 
 /**
- * Returns the roots of the selected subtrees. Overlap is checked for each one, so a selection may be copied to another
- * path under the same root.
+ * Returns the roots of the selected subtrees. The job checks each of these subtrees for overlap with its own target. So
+ * the selected znodes may be copied to another path below the source root.
  */
 const listSelectedRoots = (only: readonly NodeSelection[] | null): readonly string[] =>
   only?.filter(({ ifMissing }) => ifMissing !== true).map(({ path }) => path) ?? [''];
@@ -124,9 +130,9 @@ export interface WriteSubtreeOptions {
 }
 
 /**
- * Writes the source to the target.
+ * Writes the source subtree to the target.
  *
- * @returns A summary of the znodes that would not reach the target, as found by a dry run.
+ * @returns For a dry run, a summary of the znodes that a real run would not copy to the target.
  */
 export async function writeSubtree(
   run: JobRunContext,
@@ -146,7 +152,10 @@ export async function writeSubtree(
   return executeWritePlan(run, pairs, { target: to, strategy: createCopyStrategy(rules), acls: acl, from });
 }
 
-/** Converts entries to the form in which the target would store them. The target's endpoint must be prepared. */
+/**
+ * Replaces null data with empty data if the target cannot store null. For a live target, call `run.prepare(target)`
+ * first.
+ */
 export function adaptEntriesToTarget(
   run: JobRunContext,
   target: SubtreeRef,
@@ -156,7 +165,10 @@ export function adaptEntriesToTarget(
   return storesNull ? batches : replaceNullData(batches);
 }
 
-/** Walks the whole target too, to find the znodes that exist only there and must be deleted. */
+/**
+ * Pairs the source entries with all znodes of the target subtree. This also finds the znodes that exist only in the
+ * target and must be deleted.
+ */
 function pairWithWholeTarget(
   run: JobRunContext,
   entries: AsyncIterable<readonly NodeStreamEntry[]>,
@@ -176,7 +188,10 @@ function pairWithWholeTarget(
   return mergeIntoNodePairs(entries, filterSelectedEntries(dropVanished(walk.read(from?.at ?? null)), only));
 }
 
-/** Drops target entries that do not exist, including a missing root, so that the job creates them. */
+/**
+ * Removes the entries of target znodes that turned out not to exist, including a missing root. Without an entry, the
+ * job treats such a znode as missing and creates it.
+ */
 async function* dropVanished(
   batches: AsyncIterable<readonly NodeStreamEntry[]>,
 ): AsyncGenerator<readonly NodeStreamEntry[]> {
@@ -197,8 +212,8 @@ async function* countChanged(
 }
 
 /**
- * Sets `aclMasked` if the ACL has a masked digest (`user:x`), because other programs export such digests without
- * marking them.
+ * Sets `aclMasked` if the ACL has a masked digest (`user:x`). Exports from other programs can contain masked digests,
+ * but never have this flag.
  */
 function markMasked(entry: NodeStreamEntry): NodeStreamEntry {
   if (isSkippedEntry(entry) || entry.acl === null || entry.aclMasked || !hasMaskedDigest(entry.acl)) return entry;

@@ -24,24 +24,23 @@ export interface LiveWalkOptions extends NodeRecordOptions {
   readonly ephemerals: boolean;
   readonly acl: boolean;
   /**
-   * Whether to read data, either for all znodes or decided per znode. If not, only the Stat and ACL are read, and the
-   * record's data is null.
+   * Whether to read znode data. A function decides per znode. If false, only the Stat and ACL are read, and the data is
+   * null.
    */
   readonly data: boolean | ((path: string, head: NodeMetadataResult) => boolean);
   /**
-   * Whether a znode or any of its descendants is needed. Other znodes are not read at all. Null means that all are
-   * needed.
+   * Returns whether a znode or any descendant is needed. If not, it is not read. Null means that all znodes are read.
    */
   readonly within: ((relative: string) => boolean) | null;
 }
 
 const READ_AHEAD_NODES = 1_024;
-/** The read-ahead limits for znode data and for child lists. The next znode to be emitted may exceed them. */
+/** The limits for reading data and child lists ahead. The next znode in order is read even if it exceeds them. */
 const READ_AHEAD_DATA_BYTES = 8 * 1024 * 1024;
 const READ_AHEAD_NAMES_BYTES = 8 * 1024 * 1024;
-/** The assumed size of a child's name before the list has been read. */
+/** The estimated size of a child's name, used until the names are read. */
 const ESTIMATED_NAME_BYTES = 40;
-/** When the read-ahead exceeds its limit by this factor, the furthest znodes are evicted and read again later. */
+/** If the read-ahead exceeds a limit by this factor, the znodes needed last are dropped and read again later. */
 const EVICTION_FACTOR = 2;
 const BATCH_NODES = 256;
 const BATCH_BYTES = 1024 * 1024;
@@ -78,7 +77,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   #wake: (() => void) | null = null;
 
   /**
-   * The endpoint must be prepared.
+   * Call `endpoint.prepare()` first.
    *
    * @param root The absolute path, without the chroot.
    */
@@ -156,7 +155,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     });
   }
 
-  /** Scans the list from the front and requests what is missing, within the read-ahead limits. */
+  /** Requests the unread parts of the queued znodes in order, within the read-ahead limits. */
   #plan(): void {
     if (this.#finished || this.#failure !== null) return;
     let nodes = 0;
@@ -183,16 +182,16 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     // While many requests are in flight, wait for the batch to fill up instead of sending it.
     if (this.#inFlight < FLUSH_BELOW_IN_FLIGHT) this.#batch.flush();
     this.#evict();
-    // Other readers on this session may fill the request window. This walk then has no reply to wake it, so wait for
-    // room.
+    // Other readers on this session may use up the limit of in-flight requests. No reply would then resume this walk,
+    // so wait until the limit allows a request.
     if (this.#inFlight === 0 && !this.#endpoint.pace.hasRoom)
       void this.#endpoint.pace.waitForRoom().then(() => this.#planSoon());
   }
 
   /**
-   * Creates slots for the next children of a listed znode.
+   * Adds the next children of a listed znode to the walk's list.
    *
-   * @returns The number of slots created.
+   * @returns The number of children added.
    */
   #expandChildren(cursor: ChildListCursor, maxCount: number): number {
     let created = 0;
@@ -362,8 +361,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   }
 
   /**
-   * Evicts the furthest znodes when the read-ahead is too large, as after descending into a subtree. They are read
-   * again later.
+   * If too much was read ahead, as after entering a subtree, drops the znodes needed last. They are read again later.
    */
   #evict(): void {
     const list = this.#list;
@@ -379,7 +377,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
       if (last === null || last === list.first || (last.isSlot && last.from !== cursor)) return;
       if (last.isSlot) {
         this.#drop(last);
-        // Rewind to the slot's own index instead of by one, because filtered names have no slots.
+        // Go back to this child's index, not back by one, as filtered children were skipped.
         cursor.nextIndex = last.index;
       } else {
         last.slot.namesPart = 'none';

@@ -15,7 +15,8 @@ export interface SortedChildNames {
 
 /** Sorts a short list of names that are already decoded. */
 export function sortChildNames(names: readonly string[]): SortedChildNames {
-  // Names contain no surrogates, so sorting by code units equals sorting by UTF-8 bytes.
+  // Valid znode names contain no UTF-16 surrogates, so JavaScript's string order is the same as the order of the UTF-8
+  // bytes.
   const sorted = [...names].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
   return {
     count: sorted.length,

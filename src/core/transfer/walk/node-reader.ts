@@ -1,6 +1,8 @@
 /**
- * Reads znodes in two steps: first the Stat and ACL, and then the data, once its length is known. Small reads are
- * batched in a multiRead. A server error for a znode is returned as a result, while all other errors of
+ * Reads znodes in two steps. The first step reads the Stat and ACL, which gives the data length. The second step reads
+ * the data. Small reads are batched in a multiRead.
+ *
+ * If the server returns an error for a znode, that error becomes the znode's result. All other errors of
  * `TransferEndpoint.read` are thrown.
  */
 
@@ -47,7 +49,10 @@ export interface NodeReadRequest {
   readonly part: 'data' | 'names';
 }
 
-/** The limits of one multiRead. The reply is limited because both server and client hold it in memory as a whole. */
+/**
+ * The limits of one multiRead. The reply size is limited because the server and the client both hold the whole reply in
+ * memory.
+ */
 const MAX_BATCH_OPS = 64;
 const MAX_BATCH_REPLY_BYTES = 256 * 1024;
 /** The maximum size of one multiRead operation, excluding its path. */
@@ -121,8 +126,8 @@ export class NodeReader {
       const { results } = await this.#endpoint.read('bulk', request);
       return requests.map(({ path }, i) => toReadResult(results[i], path));
     } catch (error) {
-      // Fall back to single reads. Something on the network path rejects replies of this size, or the server does not
-      // support multiRead.
+      // Fall back to one request per znode. Either the server does not support multiRead, or something in the network
+      // rejects replies of this size.
       if (!isConnectionFailure(error) && !(error instanceof KeeperError)) throw error;
       this.#multiReadFailed = true;
       return this.#readEach(requests);
@@ -149,7 +154,10 @@ function toReadResult(
   return err === ErrorCode.NoNode ? VANISHED : { absent: 'unreadable', message: `${describeErrorCode(err)}: ${path}` };
 }
 
-/** Returns the `head` field for a skipped znode, or an empty object if no metadata was read. */
+/**
+ * Returns an object whose `head` field holds the Stat and ACL of a skipped znode. The object is empty if those were not
+ * read.
+ */
 export function toSkippedNodeMetadata(head: NodeMetadataResult | null): { readonly head?: SkippedNodeMetadata } {
   return head === null ? {} : { head: { stat: head.stat, acl: head.acl, aclMasked: head.masked } };
 }

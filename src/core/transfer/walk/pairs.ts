@@ -3,7 +3,9 @@
 import { compareInTraversalOrder } from '../relative-path.ts';
 import { isSkippedEntry, type NodeStreamEntry } from '../source.ts';
 
-/** The entries for one path on both sides. A side that lacks the znode is null. */
+/**
+ * The znodes that two trees, `a` and `b`, have at the same path. A field is null if that tree has no znode at the path.
+ */
 export interface NodeEntryPair {
   readonly path: string;
   readonly a: NodeStreamEntry | null;
@@ -12,7 +14,7 @@ export interface NodeEntryPair {
 
 export type NodeEntryStream = AsyncIterable<readonly NodeStreamEntry[]>;
 
-/** Iterates over a stream one entry at a time. It is synchronous within a batch. */
+/** Reads a stream of batches one entry at a time. Only loading the next batch is asynchronous. */
 class Cursor {
   readonly #batches: AsyncIterator<readonly NodeStreamEntry[]>;
   #batch: readonly NodeStreamEntry[] = [];
@@ -47,7 +49,10 @@ class Cursor {
   }
 }
 
-/** Merges two complete streams. Closing the result closes both of them. */
+/**
+ * Merges two streams of znodes into pairs that have the same path. Closing the resulting stream closes both input
+ * streams.
+ */
 export async function* mergeIntoNodePairs(
   entriesA: NodeEntryStream,
   entriesB: NodeEntryStream,
@@ -56,7 +61,7 @@ export async function* mergeIntoNodePairs(
   const b = new Cursor(entriesB);
   try {
     for (;;) {
-      // Await both sides concurrently, so that each can read ahead in the meantime.
+      // Fetch the next batches of both streams concurrently, so that one stream does not wait for the other.
       const [moreA, moreB] = await Promise.all([a.fill(), b.fill()]);
       if (!moreA && !moreB) return;
       const batch: NodeEntryPair[] = [];
@@ -87,7 +92,10 @@ function takeNext(a: Cursor, b: Cursor): NodeEntryPair {
   };
 }
 
-/** Pairs each entry with null, as if the other side were empty. */
+/**
+ * Converts the entries of one tree to pairs in which the other member is null. The result is the same as a comparison
+ * with an empty tree.
+ */
 export async function* pairEntriesWithNull(
   entries: NodeEntryStream,
   side: 'a' | 'b',
@@ -99,7 +107,7 @@ export async function* pairEntriesWithNull(
   }
 }
 
-/** Returns the size of the data that an entry holds in memory. */
+/** Returns the length in bytes of the znode data in `entry`, or 0 if the entry has no data. */
 export function getEntryDataBytes(entry: NodeStreamEntry | null): number {
   return entry === null || isSkippedEntry(entry) ? 0 : (entry.data?.length ?? 0);
 }

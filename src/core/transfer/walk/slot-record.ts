@@ -10,8 +10,8 @@ import type { ReadAheadSlot } from './slots.ts';
 export interface NodeRecordOptions {
   readonly kinds: NodeKindResolver | null;
   /**
-   * Znodes modified after this zxid are marked as changed. If it is null, only znodes that changed between two replies
-   * are marked.
+   * Znodes that were modified after this zxid are marked as changed. If the zxid is null, a znode is marked only if it
+   * changed while it was being read, so that two replies about it disagree.
    */
   readonly since: bigint | null;
 }
@@ -19,8 +19,9 @@ export interface NodeRecordOptions {
 const PERSISTENT: NodeKindInfo = { kind: 'persistent', ttlMs: null };
 
 /**
- * Builds the record of a completely read znode. The znode counts as changed if its child list differs from
- * `stat.numChildren`, because the two come from separate replies.
+ * Builds the record of a znode after all its replies have arrived. The stat and the child list come from separate
+ * replies. If the number of listed children differs from `stat.numChildren`, the znode changed between these replies
+ * and is marked as changed.
  */
 export function toNodeRecord(slot: ReadAheadSlot, options: NodeRecordOptions, chroot: string): NodeRecord {
   const { stat, acl, masked } = slot.head as NodeMetadataResult;
@@ -38,8 +39,8 @@ export function toNodeRecord(slot: ReadAheadSlot, options: NodeRecordOptions, ch
 }
 
 /**
- * Determines a znode's kind. A Stat reveals only whether it is ephemeral (DataNode.copyStat), so container and TTL
- * znodes are looked up in `options.kinds`.
+ * Determines a znode's kind. A Stat shows whether a znode is ephemeral, but container and TTL znodes look like
+ * persistent ones (DataNode.copyStat). So these two kinds are looked up in `options.kinds`.
  */
 export function resolveNodeKind(options: NodeRecordOptions, chroot: string, path: string, stat: Stat): NodeKindInfo {
   if (stat.ephemeralOwner !== 0n) return { kind: 'ephemeral', ttlMs: null };

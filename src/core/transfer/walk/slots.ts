@@ -1,6 +1,7 @@
 /**
- * The read-ahead window of a walk, as a linked list in traversal order. A slot is a znode that is being read. A cursor
- * marks the position at which the remaining children of a listed znode are inserted.
+ * A linked list of the znodes that a tree walk reads in advance, in traversal order. It has two kinds of entries. A
+ * slot (`PrefetchedZnode`) is a znode that is being read. A `ChildListCursor` marks where the remaining children of a
+ * znode will be inserted.
  */
 
 import { isInRelativeSubtree } from '../relative-path.ts';
@@ -8,12 +9,15 @@ import type { SkippedNodeEntry } from '../source.ts';
 import type { NodeMetadataResult } from './node-reader.ts';
 import type { SortedChildNames } from './name-list.ts';
 
-/** Tracks the children of a listed znode. `nextIndex` is the first child that has no slot yet. */
+/**
+ * Iterates over the children of a znode. `nextIndex` is the index of the first child that has not been added to the
+ * prefetch list yet.
+ */
 export class ChildListCursor {
   readonly isSlot = false;
   readonly slot: ReadAheadSlot;
   readonly names: SortedChildNames;
-  /** The memory that the names occupy. */
+  /** The memory that the child names occupy, in bytes. */
   readonly bytes: number;
   nextIndex: number;
   prev: ReadAheadEntry | null = null;
@@ -29,7 +33,7 @@ export class ChildListCursor {
 
 export type SlotReadState = 'none' | 'asked' | 'have';
 
-/** A znode that the walk is reading. */
+/** A znode that the tree walk is reading in advance, with the replies that have arrived for it so far. */
 export class ReadAheadSlot {
   readonly isSlot = true;
   /** The path relative to the root of the walk. */
@@ -38,7 +42,10 @@ export class ReadAheadSlot {
   /** The child list that contains this znode, or null for the root. `index` is the znode's position in that list. */
   readonly from: ChildListCursor | null;
   readonly index: number;
-  /** Whether the znode precedes the resume point. It is then only traversed, and not emitted. */
+  /**
+   * Whether an earlier run already processed this znode. A resumed walk passes through such a znode but does not emit
+   * it.
+   */
   readonly silent: boolean;
   headPart: SlotReadState = 'none';
   dataPart: SlotReadState = 'none';
@@ -46,16 +53,19 @@ export class ReadAheadSlot {
   head: NodeMetadataResult | null = null;
   data: Uint8Array | null = null;
   left: SkippedNodeEntry | null = null;
-  /** Whether read-ahead memory is reserved for the znode's data. */
+  /** Whether the walk has reserved part of its memory budget for this znode's data. */
   wantsData = false;
   /** The number of children that the server listed. */
   listed = 0;
-  /** The cursor over this znode's children, which follows it in the list. Null until the children are listed. */
+  /**
+   * The cursor over this znode's children, or null until they are listed. In the linked list, the cursor comes after
+   * this znode.
+   */
   cursor: ChildListCursor | null = null;
   changed = false;
   /** How often the znode was read again because it changed between two replies. */
   retries = 0;
-  /** Whether the slot was removed from the list. Late replies for it are ignored. */
+  /** Whether this znode was removed from the list. Replies that arrive for it afterwards are ignored. */
   dropped = false;
   prev: ReadAheadEntry | null = null;
   next: ReadAheadEntry | null = null;
@@ -73,7 +83,7 @@ export class ReadAheadSlot {
     return this.left !== null || (this.headPart === 'have' && this.dataPart === 'have' && this.namesPart === 'have');
   }
 
-  /** The bytes of data that the slot holds or has reserved. */
+  /** The bytes of the walk's memory budget that this znode's data uses or has reserved. */
   get dataBytes(): number {
     return this.wantsData ? (this.head?.stat.dataLength ?? 0) : 0;
   }
@@ -92,7 +102,7 @@ export type ReadAheadEntry = ReadAheadSlot | ChildListCursor;
 export class ReadAheadList {
   #first: ReadAheadEntry | null = null;
   #last: ReadAheadEntry | null = null;
-  /** The number of slots in the list, excluding cursors. */
+  /** The number of znodes in the list. `ChildListCursor` entries are not counted. */
   count = 0;
 
   get first(): ReadAheadEntry | null {
@@ -103,7 +113,7 @@ export class ReadAheadList {
     return this.#last;
   }
 
-  /** Inserts an entry after `before`, or at the front if `before` is null. */
+  /** Inserts `entry` directly behind the entry `before`. If `before` is null, `entry` becomes the first in the list. */
   insertAfter(entry: ReadAheadEntry, before: ReadAheadEntry | null): void {
     const after = before === null ? this.#first : before.next;
     entry.prev = before;

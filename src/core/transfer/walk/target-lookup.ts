@@ -1,6 +1,8 @@
 /**
- * Looks up the target znode for each znode of a source stream, with read-ahead. Descendants of a missing znode are not
- * requested. The cost depends only on the size of the source, however large the target is.
+ * For each znode in a stream of source znodes, looks up the corresponding znode in the destination. Lookups are sent
+ * ahead of the consumer. If a znode is missing in the destination, its descendants are not requested.
+ *
+ * The number of requests depends only on the size of the source, not on the size of the destination.
  */
 
 import type { TransferEndpoint } from '../endpoint.ts';
@@ -29,7 +31,7 @@ interface NodeExistence {
   exists: 'unknown' | 'yes' | 'no';
 }
 
-/** The lookup of one znode. */
+/** The progress of looking up one source znode (`a`) in the destination, and the result (`b`). */
 interface Query {
   readonly a: NodeStreamEntry;
   readonly path: string;
@@ -66,9 +68,9 @@ export class TargetNodeLookup {
   #wake: (() => void) | null = null;
 
   /**
-   * The endpoint must be prepared.
+   * Creates the lookup. The caller must have awaited `endpoint.prepare()`.
    *
-   * @param root The absolute path of the target, without the chroot.
+   * @param root The absolute path of the destination subtree, without the chroot.
    */
   constructor(endpoint: TransferEndpoint, root: string, options: TargetLookupOptions) {
     this.#endpoint = endpoint;
@@ -180,7 +182,8 @@ export class TargetNodeLookup {
   }
 
   /**
-   * Starts a lookup. No request is needed if the source znode was skipped, or if the target's parent does not exist.
+   * Starts looking up one znode in the destination. No request is needed if the source znode was skipped, or if the
+   * parent znode does not exist in the destination.
    */
   #begin(query: Query, hasRoom: boolean): void {
     const { a, parent } = query;

@@ -1,6 +1,8 @@
 /**
- * Decides which ACLs a job writes. A masked ACL is never written. A temporary ACL entry grants access only to the job's
- * own identities, because the entry stays in place if the job is killed.
+ * Decides which ACLs a transfer job writes. An ACL whose digest hashes the server has masked is never written.
+ *
+ * A job may add a temporary ACL entry, which remains if the job is killed. Such an entry therefore grants access only
+ * to the job's own identities.
  */
 
 import { resolveAuthEntries } from '../../model/acl-change.ts';
@@ -26,7 +28,7 @@ export interface InitialAclPlan {
   readonly acl: readonly Acl[];
   /** The ACL that replaces `acl` once all descendants exist, or null if `acl` is already final. */
   readonly final: readonly Acl[] | null;
-  /** Whether the source's ACL is only partly known, so that `acl` is a substitute. */
+  /** True if the ACL of the source znode could not be read completely. `acl` is then a substitute for it. */
   readonly masked: boolean;
 }
 
@@ -51,7 +53,10 @@ export const WOULD_EXPOSE_DATA_REFUSAL: NodeWriteRefusal = {
   message: 'more clients can read it than the source, and its ACL could not be set, so its data was not written',
 };
 
-/** Chooses the ACL for a new znode from the ACL that it should have in the end. */
+/**
+ * Chooses the ACL with which a znode is created. It differs from the final ACL if that is only partly known, or if it
+ * would prevent the session from creating the znode's children.
+ */
 export function chooseInitialAcl(
   { acl, aclMasked }: Pick<NodeRecord, 'acl' | 'aclMasked'>,
   hasChildren: boolean,
@@ -66,8 +71,8 @@ export function chooseInitialAcl(
   if (mayCreate === true) return { acl, final: null, masked: false };
   const logins = listAuthenticatedIdentities(session);
   const ids = logins.length > 0 ? logins : listAddresses(session);
-  // A server before 3.7 does not report the session's IP address, so the ACL may still allow the create. In that case,
-  // try it.
+  // There is no identity to which temporary access could be granted. If it is unknown whether the ACL allows creating
+  // children, try anyway. That happens with servers before 3.7, which do not report the session's IP address.
   if (ids.length === 0) return mayCreate === null ? { acl, final: null, masked: false } : NEEDS_LOGIN;
   return { acl: [...acl, ...ids.map((id) => ({ perms: TEMPORARY_PERMS, id }))], final: acl, masked: false };
 }
@@ -78,8 +83,9 @@ export function getSessionPermissions(acl: readonly Acl[], session: SessionIdent
 }
 
 /**
- * Whether a znode still has a temporary ACL from an interrupted job: the wanted entries, followed by temporary entries.
- * In earlier releases, the temporary entry could also be `world:anyone`.
+ * Returns whether a znode still has a temporary ACL that an interrupted job left behind. Such an ACL consists of the
+ * `wanted` entries followed by temporary entries. Earlier Zooscope releases could also use `world:anyone` for a
+ * temporary entry.
  */
 export function hasTemporaryAcl(current: NodeRecord, wanted: readonly Acl[], session: SessionIdentities): boolean {
   if (current.acl === null || current.stat?.aversion !== 0 || current.acl.at(-1)?.perms !== TEMPORARY_PERMS)

@@ -19,8 +19,8 @@ export function findAclWarnings(
 ): JobWarningKind[] {
   const warnings: JobWarningKind[] = [];
   const { admin, read, write } = getSessionPermissions(after, session);
-  // The session is locked out only if it lacks ADMIN and also lacks READ or WRITE. With ADMIN, it could grant itself
-  // the others.
+  // The new ACL locks the session out only if it denies ADMIN, and also denies READ or WRITE. A session with ADMIN can
+  // grant itself the missing permissions.
   if (admin === false && (read === false || write === false)) warnings.push('lockout');
   else if (admin !== true && (read !== true || write !== true)) warnings.push('possibleLockout');
   if (before !== null && widensAccess(before, resolveAuthEntries(after, session))) warnings.push('widensAccess');

@@ -1,4 +1,7 @@
-/** Provides ACLs for new znodes that have no ACL in the source, and for parents that are created implicitly. */
+/**
+ * Determines the ACL for a new znode that has no ACL in the source, and for a parent znode that the job creates
+ * automatically.
+ */
 
 import { widensAccess } from '../../model/acl-comparison.ts';
 import { hasMaskedDigest, type Acl, type Id } from '../../model/acl.ts';
@@ -10,7 +13,10 @@ import type { NodeWriteRefusal } from './acl-rules.ts';
 
 interface Ancestor {
   readonly path: string;
-  /** The ancestor's ACL, which may contain masked digests. Null if the session may not read it. */
+  /**
+   * The ancestor's ACL, or null if the session may not read it. The server may have hidden the password hashes of its
+   * `digest` entries.
+   */
   readonly acl: readonly Acl[] | null;
 }
 
@@ -24,7 +30,7 @@ const DISJOINT_ACLS: NodeWriteRefusal = {
   message: "it is only needed as a parent, and its ACL shares no access with its own parent's; select it explicitly",
 };
 
-/** Tracks the ACLs on the path to the current znode of a depth-first walk. All paths are absolute. */
+/** During a depth-first tree walk, tracks the ACLs of the current znode's ancestors. All paths are absolute. */
 export class AncestorAclTracker {
   readonly #reader: NodeReader;
   readonly #identities: readonly Id[];
@@ -36,7 +42,7 @@ export class AncestorAclTracker {
     this.#identities = identities;
   }
 
-  /** Records the ACL that the job gives a znode, which the server may not have received yet. */
+  /** Records the ACL that the job sets on a znode. The write may not have reached the server yet. */
   set(path: string, acl: readonly Acl[]): void {
     this.#popTo(path);
     this.#stack.push({ path, acl });
@@ -62,10 +68,11 @@ export class AncestorAclTracker {
   }
 
   /**
-   * Returns the ACL that a new znode inherits. Call `hasParentOf` or `loadParentOf` for the znode first.
+   * Returns the ACL that a new znode inherits from its parent. Call `hasParentOf` or `loadParentOf` for the znode
+   * first.
    *
-   * @param limit The znode's ACL at the source. The result grants no more than this ACL, and no more than the parent's
-   *   ACL.
+   * @param limit The ACL that the znode has in the source. The result grants only access that both this ACL and the
+   *   parent's ACL grant.
    */
   inherit(limit: NodeRecord['acl']): { readonly acl: readonly Acl[] } | NodeWriteRefusal {
     const parent = this.#stack.at(-1)?.acl ?? null;

@@ -1,4 +1,7 @@
-/** Creates the before-images that let History undo a job's writes. */
+/**
+ * Creates before-images: journal entries that save a znode's state before a job changes it. The History view uses them
+ * to undo the job.
+ */
 
 import type { Stat } from '../../model/stat.ts';
 import { formatHexId } from '../../model/zxid.ts';
@@ -10,10 +13,11 @@ import type { WriteStep } from './plan.ts';
 import { buildCreatedStat, type NodeWriteOperation } from './perform-write.ts';
 
 /**
- * Returns the images to save before a write. A create needs none.
+ * Returns the undo entries (before-images) that save a znode's current state before a write. A create needs none.
  *
  * @param path The absolute path, without the chroot.
- * @param again See BeforeImage.again.
+ * @param again Whether these entries replace earlier ones, because another client changed the znode in between. See
+ *   BeforeImage.again.
  */
 export function createBeforeImages(
   tools: TransferPlatformUtils,
@@ -69,9 +73,10 @@ export function createUnreadableNodeImage(path: string, { kind, stat }: NodeReco
 }
 
 /**
- * Returns the before-images for a write that is retried after a conflict or a lost reply. If the version of the data or
- * the ACL is unchanged, no new image is made for it. The first image is still correct, whereas a new one could capture
- * the job's own partial write.
+ * Returns the undo entries (before-images) to save when a write is retried after a conflict or a lost reply.
+ *
+ * The data and the ACL each get a new entry only if their version has changed. Otherwise the entry from the first
+ * attempt is still correct, and a new one could record the job's own partial write.
  */
 export function createRetryBeforeImages(
   tools: TransferPlatformUtils,

@@ -1,7 +1,7 @@
 /**
- * Batches the creation of small znodes into multis, because the request overhead costs a server more than the create
- * itself. Each znode gets the same outcome as if it were created alone. A batch occupies slots in the request window in
- * proportion to its size.
+ * Combines the creates of small znodes into multi requests, because the overhead of a request costs a server more than
+ * the create itself. Each znode gets the same outcome as if it were created alone. A larger batch counts as more
+ * requests toward the limit on concurrent requests.
  */
 
 import { Op } from '../../client/op.ts';
@@ -20,8 +20,9 @@ import {
 export const MAX_CREATES_PER_MULTI = 32;
 const MAX_BATCH_BYTES = 16 * 1024;
 /**
- * The number of batched creates that count as one request in the concurrency limit. In a multi, two creates cost
- * Apache's server no more than a single one. A value of four raises the latency for other clients.
+ * The number of batched creates that count as one request in the concurrency limit. For Apache's server, two creates
+ * inside a multi cost no more than one separate create. Raising this number to four increases the latency for other
+ * clients.
  */
 const CREATES_PER_WINDOW_SLOT = 2;
 /**
@@ -33,7 +34,10 @@ export const SINGLE_CREATES_BEFORE_BATCHING = 1_000;
 interface BatchedCreate {
   readonly path: string;
   readonly act: Extract<NodeWriteOperation, { kind: 'create' }>;
-  /** The time at which this create took a slot in the request window. Null if it shares another create's slot. */
+  /**
+   * The time at which this create began to count toward the limit on concurrent requests. Null if it is counted
+   * together with another create.
+   */
   readonly startMs: number | null;
   readonly resolve: (outcome: JobWriteOutcome | Promise<JobWriteOutcome>) => void;
 }
@@ -52,8 +56,8 @@ export class CreateBatcher {
   }
 
   /**
-   * Executes a write step. A create that may be reordered (`free`) can be delayed until the next microtask and batched
-   * with others. Never rejects.
+   * Executes a write step. If the step is a create whose order does not matter (`free`), it may wait until the next
+   * microtask, so that it can be batched with other creates. The promise never rejects.
    */
   perform({ path, act, czxid, free }: WriteStep): Promise<JobWriteOutcome> {
     if (!free || act.kind !== 'create' || act.want.kind !== 'persistent')

@@ -1,4 +1,7 @@
-/** Records the znodes that a job creates in History, in the background, so that writes do not wait for the disk. */
+/**
+ * Adds the znodes that a job creates to the undo journal. The journal is written in the background, so the job's writes
+ * to ZooKeeper do not wait for the disk.
+ */
 
 import type { BeforeImage, BeforeImageSink } from '../api.ts';
 

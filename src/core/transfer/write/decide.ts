@@ -25,7 +25,7 @@ export interface WriteDecisionRules {
   readonly policy: ConflictPolicy;
   readonly acl: boolean;
   readonly removeExtra: boolean;
-  /** Whether both sides know their znode kinds. */
+  /** Whether both the source and the target can distinguish container and TTL znodes from persistent znodes. */
   readonly kinds: boolean;
   /** Whether the job itself had begun to change this znode before it was interrupted. */
   readonly isOwnChange: (path: string, current: NodeRecord, desired: NodeRecord) => boolean;
@@ -56,7 +56,8 @@ export function decideNodeAction(
   if (isSkippedEntry(current)) {
     if (current.left === 'ephemeral')
       return createSkipDecision('kindDiffers', 'the target has an ephemeral node there', true);
-    // A session that cannot read a znode may still be allowed to create its children.
+    // If the znode is unreadable, skip only the znode and not its descendants. The session may still be allowed to
+    // create its children.
     return createSkipDecision(current.left, current.message, current.left !== 'unreadable');
   }
   return decideForExisting(path, desired, current, rules);
@@ -75,14 +76,15 @@ function decideForExisting(
   current: NodeRecord,
   rules: WriteDecisionRules,
 ): NodeWriteDecision {
-  // The source contains only descendants of this znode, so there is nothing to compare.
+  // An implied znode has no record in the source. It is only the ancestor of znodes that the source contains, so there
+  // is nothing to compare.
   if (desired.implied === true)
     return { action: 'same', differences: [], reason: null, message: null, blocks: false, stops: false };
   if (isEphemeralKind(current))
     return createSkipDecision('kindDiffers', 'the target has an ephemeral node there', true);
   const carriesAcl = rules.acl && desired.defaultAcl !== true;
   const masked = carriesAcl && (desired.acl === null || desired.aclMasked || current.aclMasked);
-  // Ignore differences in a masked ACL, because it cannot be written.
+  // An ACL is masked if the server has hidden its digests. A masked ACL cannot be written, so ignore differences in it.
   const differences = findNodeDifferences(desired, current, rules.kinds).filter(
     (each) => each !== 'acl' || (carriesAcl && !masked),
   );
@@ -94,8 +96,8 @@ function decideForExisting(
   if (differences.every((each) => each === 'kind')) return { ...decision, action: 'leave' };
   const isUnchanged = rules.policy === 'unchanged' && isUnchangedSinceExport(desired, current);
   if (rules.policy === 'overwrite' || isUnchanged || rules.isOwnChange(path, current, desired)) {
-    // A masked ACL is not written, so the target keeps its own ACL. Fail if that would let more clients read the new
-    // data.
+    // An ACL with hidden digests (a masked ACL) cannot be copied, so the target znode keeps its own ACL. Fail if the
+    // target's ACL would let more clients read the new data than the source's ACL does.
     const exposes =
       masked &&
       desired.acl !== null &&
@@ -111,9 +113,9 @@ function decideForExisting(
 }
 
 /**
- * Decides for a znode that must not be overwritten.
+ * Decides what to do with a znode that exists in the target and must not be overwritten.
  *
- * @param differences The significant differences.
+ * @param differences The relevant differences between the source znode and the target znode.
  */
 function decideWithoutOverwrite(
   decision: Omit<NodeWriteDecision, 'action'>,
@@ -134,7 +136,7 @@ function decideWithoutOverwrite(
 }
 
 /**
- * Creates the error with which the policy `stop` ends a job.
+ * Creates the error that ends a job when a znode conflicts and the conflict policy is `stop`.
  *
  * @param path The absolute path of the conflicting znode.
  */

@@ -1,6 +1,6 @@
 /**
- * Holds the writes that must wait until a znode's descendants are complete. Every entry belongs to the current znode or
- * one of its ancestors.
+ * Holds the writes that must wait until all descendants of a znode have been processed. Every write on the stack is for
+ * the znode that the traversal is visiting, or for one of its ancestors.
  */
 
 import { formatHexId, parseHexId } from '../../model/zxid.ts';
@@ -19,9 +19,12 @@ export interface DeferredWrite {
   /** The znode's state when the write was planned. */
   readonly before: NodeRecord | null;
   readonly note: NodeWriteReport;
-  /** Whether an earlier step has already counted the znode. */
+  /**
+   * Whether an earlier step has already added the znode to the job's counts, so that this write must not count it
+   * again.
+   */
   readonly second: boolean;
-  /** Whether a descendant was skipped, so that the znode cannot be removed. */
+  /** Whether a descendant of this znode was skipped. If so, this znode cannot be deleted. */
   blocked: boolean;
 }
 
@@ -63,13 +66,16 @@ export class DeferredWriteStack {
     this.#entries.push(deferred);
   }
 
-  /** Marks all ancestors as not removable, because the current znode is not removed. */
+  /**
+   * Marks all ancestors of the current znode as not deletable. Call this when the current znode will not be deleted.
+   */
   blockAll(): void {
     for (const entry of this.#entries) entry.blocked = true;
   }
 
   /**
-   * Pops the entries whose subtrees are complete when the walk reaches `path`, deepest first. Null pops all entries.
+   * Pops the deferred writes of all znodes whose subtrees the traversal has finished, deepest first. `path` is the
+   * current position of the traversal. If it is null, all writes are popped.
    */
   popCompleted(path: string | null): DeferredWrite[] {
     const out: DeferredWrite[] = [];

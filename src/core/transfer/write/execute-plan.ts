@@ -29,10 +29,10 @@ export interface ExecuteWritePlanOptions {
 }
 
 /**
- * Plans and executes the writes for a stream of znode pairs. A dry run stops at the same znode and with the same error
- * as the real job would.
+ * Plans and executes the writes for a stream of source and target znode pairs. If the real job would stop with an
+ * error, a dry run stops at the same znode with the same error.
  *
- * @returns The znodes that would not reach the target, as found by a dry run.
+ * @returns For a dry run, a summary of the znodes that would not be copied to the target.
  * @throws UsageError Exists (for the policy `stop`), Unreachable or FileFailed; AuthFailedError; or CancelledError.
  */
 export async function executeWritePlan(
@@ -42,7 +42,8 @@ export async function executeWritePlan(
 ): Promise<UncopiedNodeSummary> {
   const { target, strategy, acls, from } = options;
   const endpoint = run.endpoint(target);
-  // Only jobs that create znodes or carry ACLs need to know who the session is.
+  // Only jobs that create znodes or copy ACLs need the session's ACL identities. The other jobs are the ones that
+  // process children first.
   const session = strategy.childrenFirst ? { own: [], reported: null } : await endpoint.readIdentities();
   const planner = new WritePlanner(
     {
@@ -75,7 +76,8 @@ export async function executeWritePlan(
     }
     await pipeline.drain();
   } catch (error) {
-    // A cancelled job finishes the writes that are in flight. If that fails too, `abandon` records them.
+    // If the job was cancelled, let the outstanding writes finish first. If that fails, `abandon` below records the
+    // unfinished writes.
     if (isJobCancellation(error, run.control)) await pipeline.drain().catch(() => undefined);
     await pipeline.waitForReplies();
     pipeline.abandon();
@@ -93,7 +95,8 @@ export async function executeWritePlan(
 async function pushAll(run: JobRunContext, pipeline: WritePipeline, steps: readonly WritePlanStep[]): Promise<void> {
   for (const step of steps) {
     if (step.kind !== 'mark' && !run.canStepImmediately()) await run.step();
-    // Avoid `await` where possible, so that requests from the same tick share one socket write.
+    // Try the synchronous `tryPush` first. Without an `await` in between, several requests can be sent in one socket
+    // write.
     if (!pipeline.tryPush(step)) await pipeline.push(step);
   }
 }
@@ -112,7 +115,8 @@ function createNodeRereader(run: JobRunContext, target: LiveSubtreeRef, strategy
     });
     if (head.absent === 'vanished') return null;
     if (head.absent !== null) {
-      // The stat can still show whether a write that locked this session out was applied.
+      // The znode is unreadable, possibly because the job's own write changed its ACL. Try to read at least the stat,
+      // which can show whether that write was applied.
       const visibleStat = await run.endpoint(target).read('read', (client) => getStatIfReadable(client, path));
       if (visibleStat === null) return null;
       return toUnreadableEntry(

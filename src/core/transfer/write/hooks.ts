@@ -1,4 +1,4 @@
-/** Passes the outcome of each write on to the job's report, its log and History. */
+/** Records the outcome of each write in the job's report, in the job's log and in the undo history. */
 
 import { toAbsolutePath } from '../relative-path.ts';
 import type { JobRunContext } from '../run.ts';
@@ -59,8 +59,8 @@ function trackTemporaryAcl(
 }
 
 /**
- * Whether the session was denied access to the znode. The temporary ACL grants it ADMIN, so this shows that the final
- * ACL is already in place.
+ * Whether the server denied the session access to the znode. The job's temporary ACL would grant the session ADMIN. So
+ * a denial shows that the final ACL has already replaced the temporary one.
  */
 function isLockedOut(outcome: JobWriteOutcome): boolean {
   return outcome.kind === 'refused' && (outcome.reason === 'unreadable' || outcome.reason === 'NoAuth');
@@ -80,14 +80,15 @@ function updateJournal(
   } else if (outcome.kind === 'refused' && !maybeApplied) {
     if (act.kind === 'remove') before?.discard?.(path, 'delete');
     if (act.kind === 'change' && act.data !== null) before?.discard?.(path, 'setData');
-    // Keep the before-image if this is a follow-up step, because the first step may have written a temporary ACL.
+    // An ACL may be written in two steps: first a temporary ACL, then the final one. If the second step is rejected,
+    // undo still needs the saved previous ACL.
     if (act.kind === 'change' && act.acl !== null && !step.second) before?.discard?.(path, 'setAcl');
   }
 }
 
 /**
- * Reports a failure to set a znode's final ACL. Success is not reported, because the znode was already counted with its
- * first write.
+ * Some znodes get their final ACL in a second write. This function reports that write only if it fails, because the
+ * znode was already counted at its first write.
  */
 function reportFinalAcl(run: JobRunContext, step: WriteStep, report: NodeWriteReport): void {
   const { action, differences, reason, message, kind, dataLength } = report;

@@ -16,8 +16,8 @@ export const DEFAULT_SKIP_REPORT: NodeWriteReport = {
 };
 
 /**
- * Whether the znode was skipped because it is ephemeral, a system znode, unreadable or deleted, and not because of a
- * conflict.
+ * Returns true if the znode was skipped because it is ephemeral, a system znode, unreadable or deleted. Returns false
+ * if it was skipped because of a conflict.
  */
 export function isSkippedByRule({ reason }: NodeWriteReport): boolean {
   return reason === 'ephemeral' || reason === 'system' || reason === 'unreadable' || reason === 'vanished';

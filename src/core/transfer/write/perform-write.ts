@@ -1,7 +1,7 @@
 /**
- * Performs one write to one znode and classifies its outcome. Every write is conditional on the version and the
- * identity of the znode that was read. After a lost reply, the znode must be read again before anything else is sent
- * for it.
+ * Performs one write to one znode and classifies the outcome. Every write first requires that the znode still has the
+ * version and the czxid that the job read. If a reply is lost, the job must read the znode again before it sends
+ * another write for that znode.
  */
 
 import { getStatIfReadable } from '../../client/znode-existence.ts';
@@ -30,7 +30,8 @@ export type NodeWriteOperation =
       readonly data: { readonly value: Uint8Array | null; readonly version: number } | null;
       readonly acl: VersionedAclWrite | null;
       /**
-       * Whether to send the data only after the ACL has been set, because the current ACL would expose the new data.
+       * Whether to set the ACL before the data. This is needed if the current ACL would let more clients read the new
+       * data than the new ACL allows.
        */
       readonly aclFirst?: boolean;
     }
@@ -56,8 +57,8 @@ export type JobWriteOutcome =
       readonly partial?: boolean;
     }
   /**
-   * The znode must be read again before a retry. `partial` is set if either setData or setACL has succeeded, but not
-   * both.
+   * The write must be retried after the znode has been read again. `partial` is set if exactly one of setData and
+   * setACL has succeeded.
    */
   | { readonly kind: 'again'; readonly error: ZooError; readonly partial?: boolean }
   | { readonly kind: 'ends'; readonly error: unknown };
@@ -78,11 +79,13 @@ export const toCreatedOutcome = (stat: Stat): JobWriteOutcome => ({
 });
 
 /**
- * Sends a write without waiting for a connection, so that requests keep their call order. Never rejects.
+ * Sends a write immediately, without waiting for a connection, so that requests are sent in the order of the calls. The
+ * returned promise never rejects.
  *
- * A version check cannot detect that a znode was deleted and recreated, because the version starts at 0 again
- * (PrepRequestProcessor.checkAndIncVersion). Minutes can pass between reading and writing a znode, for example while a
- * job is paused. So the czxid is also checked just before the write, if the session can read the stat.
+ * Minutes can pass between reading and writing a znode, for example while a job is paused. During that time, the znode
+ * may be deleted and recreated. A version check cannot detect that, because the version starts at 0 again
+ * (PrepRequestProcessor.checkAndIncVersion). So if the session can read the stat, the czxid is also checked just before
+ * the write.
  *
  * @param czxid The czxid that the znode must have. Null if the job created the znode or cannot read its stat.
  */
@@ -139,7 +142,7 @@ async function create(
       (await endpoint.sendImmediately('write', (client) => client.create(path, desired.data, options))).stat,
     );
   } catch (error) {
-    // Another client created the znode first, so decide again based on its state.
+    // Another client created the znode first. The job must read that znode and decide again what to write.
     if (hasErrorCode(error, ErrorCode.NodeExists)) return { kind: 'again', error };
     if (hasErrorCode(error, ErrorCode.NoNode)) return { ...refused('NoNode', 'its parent is not there'), blocks: true };
     const outcome = classifyWriteError(error);
@@ -192,13 +195,14 @@ async function change(
     [dataResult, aclResult].find(({ kind }) => kind === 'ends') ??
     [dataResult, aclResult].find(({ kind }) => kind === 'again');
   const isPartial = data !== null && acl !== null && (dataResult.kind === 'done' || aclResult.kind === 'done');
-  // If the reply to one request was lost, report that, even if the other request had a version conflict.
+  // setData and setACL are separate requests. If the reply to one of them was lost, report the lost reply, even if the
+  // other request had a version conflict.
   const lost = [dataResult, aclResult].find(
     (outcome) => outcome.kind === 'again' && isConnectionFailure(outcome.error),
   );
   if (worst?.kind === 'ends') return worst;
   if (worst !== undefined) return isPartial ? markPartial(lost ?? worst) : (lost ?? worst);
-  // The old ACL forbade setting the data, but the new one may allow it.
+  // The server refused setData under the old ACL. The new ACL has now been set and may allow the write, so try again.
   if (dataResult.kind === 'refused' && acl !== null && aclResult.kind === 'done') {
     return markPartial(await setData().catch(toChangeOutcome));
   }
@@ -233,7 +237,7 @@ const refused = (reason: JobNodeReason, message: string): Extract<JobWriteOutcom
   blocks: false,
 });
 
-/** Every later request would fail with these errors too, so they end the job. */
+/** The error codes that end the job, because every later request would fail in the same way. */
 const FATAL_CODES = new Set<string>(['AuthFailed', 'SessionClosedRequireSaslAuth']);
 
 /** Converts an error to the outcome of a write. */

@@ -1,7 +1,7 @@
 /**
- * Pipelines the writes of a plan. ZooKeeper executes a session's requests in order, so a child's create can directly
- * follow its parent's. Steps are settled in plan order. After a connection loss, every uncertain write is checked, and
- * repeated if necessary, before anything new is sent.
+ * Pipelines a plan's writes. ZooKeeper runs a session's requests in order, so a child's create can directly follow its
+ * parent's. Steps complete in plan order. After a connection loss, each write without a reply is checked and, if
+ * needed, resent before anything new is sent.
  */
 
 import { invariant } from '../../base/invariant.ts';
@@ -15,11 +15,11 @@ import { createConflictError } from './decide.ts';
 import type { WriteRecheckResult, NodeWriteReport, WritePlanStep, WriteStep } from './plan.ts';
 import { performNodeWrite, computeWriteRequestBytes, type JobWriteOutcome } from './perform-write.ts';
 
-/** The maximum number of unsettled steps, including finished ones that wait for earlier steps. */
+/** The maximum number of queued steps, including finished ones that wait for earlier steps. */
 const MAX_PENDING_STEPS = 2_048;
 const MAX_IN_FLIGHT_BYTES = 4 * 1024 * 1024;
 /**
- * The maximum number of recovery rounds without progress. Beyond it, one of the job's requests probably closes the
+ * The job fails after this many retry rounds without progress. One of its requests is then probably closing the
  * connection.
  */
 const MAX_RECOVERY_ROUNDS = 8;
@@ -27,12 +27,12 @@ const MAX_RECOVERY_ROUNDS = 8;
 const MAX_RECHECKS = 6;
 const RECHECK_CONCURRENCY = 32;
 /**
- * After a connection loss, the first unapplied request is the suspected cause. A request that is suspected this many
- * times is sent alone. If it still keeps losing the connection, it fails.
+ * Each connection loss is blamed on the first unapplied request. A request that is blamed this many times is sent
+ * alone. If the connection is still lost repeatedly, the request fails.
  */
 const MAX_TIMES_SUSPECTED = 3;
 const MAX_ISOLATED_LOSSES = 3;
-/** The delay after a server reports that it is busy. It grows with each round. */
+/** The delay after a server reports that it is busy. It grows with each retry. */
 const BUSY_BACKOFF_MS = 200;
 
 interface PendingStep {
@@ -45,8 +45,8 @@ interface PendingStep {
   /** Whether the step's data or its ACL has been written, but not both. */
   partial?: boolean;
   /**
-   * The number of recent connection losses while this step was in flight. `blamed` counts the losses that it is
-   * suspected of causing, and `lossesAlone` those where it was the only request.
+   * Counts connection losses: `losses` the recent ones while this step was in flight, `blamed` those that it may have
+   * caused, and `lossesAlone` those while it was the only request.
    */
   losses: number;
   blamed: number;
@@ -55,7 +55,7 @@ interface PendingStep {
 }
 
 export interface WritePipelineHooks {
-  /** Called when a znode is complete. */
+  /** Called with a znode's final result. */
   onSettled(step: WritePlanStep & { readonly kind: 'note' | 'write' }, note: NodeWriteReport): void;
   /**
    * Called with the final outcome of a write.
@@ -68,8 +68,8 @@ export interface WritePipelineHooks {
   /** Called when all steps before a checkpoint step are complete. */
   onCheckpoint(step: WritePlanStep & { readonly kind: 'mark' }): void;
   /**
-   * Called before retrying writes to znodes that have changed since planning. Resolves when their new state is durably
-   * recorded.
+   * Called before writes are retried on znodes that changed after planning. Resolves when the znodes' new state is on
+   * disk.
    */
   onBeforeRetry(rechecks: readonly { readonly step: WriteStep; readonly look: WriteRecheckResult }[]): Promise<void>;
 }
@@ -88,11 +88,11 @@ export class WritePipeline {
   /** The path of a failed znode whose subtree is being skipped. */
   #blockedPath: string | null = null;
   #wake: (() => void)[] = [];
-  /** The state of each step that has a follow-up step for the same znode, by relative path. */
+  /** For each znode with two steps, the state of the first step, by relative path. */
   readonly #firstSteps = new Map<string, 'open' | 'done' | 'refused'>();
   readonly #waitingFollowUps = new Map<string, PendingStep>();
 
-  /** @param batcher Null sends a separate request for each znode. */
+  /** @param batcher If null, each znode gets its own request. */
   constructor(endpoint: TransferEndpoint, hooks: WritePipelineHooks, batcher: CreateBatcher | null) {
     this.#endpoint = endpoint;
     this.#hooks = hooks;
@@ -139,7 +139,7 @@ export class WritePipeline {
     if (step.second && firstStepState !== 'open') this.#firstSteps.delete(step.relative);
   }
 
-  /** Sends a step's follow-up if the step succeeded, and drops the follow-up if it was refused. */
+  /** Sends a znode's second step if the first step succeeded, and otherwise drops it. */
   #resolveFollowUp(step: WriteStep, done: boolean): void {
     const followUp = this.#waitingFollowUps.get(step.relative);
     if (followUp === undefined) {
@@ -153,7 +153,7 @@ export class WritePipeline {
       followUp.sent = true;
       followUp.outcome = NOT_SENT;
     } else if (done) this.#send(followUp, followUp.step as WriteStep);
-    // If the first step was refused, the follow-up stays unsent and is suppressed when its turn comes.
+    // If the first step was refused, the second is never sent, and is later reported as skipped.
   }
 
   /** Waits until all steps are settled. Throws if the job cannot continue. */
@@ -167,7 +167,7 @@ export class WritePipeline {
     while (this.#inFlight > 0) await this.#waitForChange();
   }
 
-  /** Reports the writes that were sent but will never be settled, because the job ends. Call `waitForReplies` first. */
+  /** When the job ends early, reports the writes that were sent but not completed. Call `waitForReplies` first. */
   abandon(): void {
     for (const pending of this.#pending.splice(this.#first)) {
       const { step, outcome } = pending;
@@ -206,7 +206,7 @@ export class WritePipeline {
 
   #send(pending: PendingStep, step: WriteStep): void {
     this.#inFlight++;
-    // Retries are never batched, so that a request that closes the connection can be identified.
+    // Send retries singly, to identify a request that makes the server close the connection.
     const performed =
       pending.sent || this.#batcher === null
         ? performNodeWrite(this.#endpoint, step.path, step.act, step.czxid)
@@ -226,7 +226,7 @@ export class WritePipeline {
     });
   }
 
-  /** Settles the finished steps at the front of the queue, in order. */
+  /** Reports and removes the finished steps at the queue's front. */
   #advance(): void {
     while (this.#length > 0) {
       const pending = this.#pending[this.#first] as PendingStep;
@@ -239,7 +239,7 @@ export class WritePipeline {
     }
   }
 
-  /** @returns Whether the step was settled. */
+  /** @returns False if the step must wait. */
   #settleFirst(pending: PendingStep): boolean {
     const { step, sent, outcome } = pending;
     if (step.kind === 'mark') this.#hooks.onCheckpoint(step);
@@ -271,8 +271,7 @@ export class WritePipeline {
       this.#hooks.onSettled(step, { ...note, reason, message: outcome.message ?? note.message });
       return;
     }
-    // If the parent is missing, its other children would fail too. Skip its whole subtree, so that this is reported
-    // once.
+    // If the parent is missing, the siblings would fail too. Skip the parent's subtree to report the error only once.
     if (outcome.blocks)
       this.#blockedPath =
         step.act.kind === 'create' && outcome.reason === 'NoNode'

@@ -9,16 +9,17 @@ import type { VersionedAclWrite, NodeWriteOperation } from './perform-write.ts';
 export type NodeUpdateOperation = Extract<NodeWriteOperation, { kind: 'change' }>;
 
 export interface NodeUpdatePlan {
-  /** The write to send when the walk reaches the znode. */
+  /** The write to send first, before any descendant of the znode is written. */
   readonly first: NodeUpdateOperation | null;
-  /** The ACL to set when the walk has finished the znode's descendants. */
+  /** The ACL to set later, after all descendants of the znode have been written. */
   readonly postponed: VersionedAclWrite | null;
 }
 
 /**
  * Plans the order of the data and ACL writes for an existing znode.
  *
- * @param postponesAcl Whether the new ACL must be set last, because it would block the writes below the znode.
+ * @param postponesAcl True if the new ACL would block the job's writes to the znode's descendants. The ACL must then be
+ *   set last.
  */
 export function planNodeUpdate(
   update: NodeUpdateOperation,
@@ -34,7 +35,8 @@ export function planNodeUpdate(
   }
   const interim = buildInterimAcl(current, acl.value);
   const keepsWrite = getSessionPermissions(acl.value, session).write === true;
-  // Set the final ACL directly if it lets the job continue, or if a temporary ACL would not allow the write either.
+  // Skip the temporary ACL and set the final ACL first in two cases. Either the final ACL allows all of the job's
+  // remaining writes, or the temporary ACL would not allow the data write.
   if ((keepsWrite && !postponesAcl) || getSessionPermissions(interim, session).write === false) {
     return { first: { ...update, aclFirst: true }, postponed: null };
   }
@@ -44,7 +46,10 @@ export function planNodeUpdate(
   };
 }
 
-/** Returns the state in which a postponed write expects to find the znode. The data is dropped to save memory. */
+/**
+ * Predicts the znode's state after the first write. The postponed ACL write expects that state. The result omits the
+ * data, to save memory.
+ */
 export function predictRecordAfterUpdate(current: NodeRecord, first: NodeUpdateOperation | null): NodeRecord {
   if (first === null || current.stat === null) return { ...current, data: null };
   const version = current.stat.version + (first.data === null ? 0 : 1);

@@ -1,4 +1,7 @@
-/** Defines the steps of a write plan: reports, checkpoints and writes. They are settled in plan order. */
+/**
+ * Defines the steps of a write plan. A step reports a result, marks a checkpoint or writes a znode. Steps are completed
+ * in the order of the plan.
+ */
 
 import type { JobWarningKind } from '../../model/job-warnings.ts';
 import type { JobNodeAction, JobNodeReason } from '../api.ts';
@@ -26,7 +29,7 @@ export interface ReportOnlyStep {
   readonly note: NodeWriteReport;
   /** Whether the znode was skipped by a fixed rule, for example because it is ephemeral. */
   readonly leftOut: boolean;
-  /** Whether the znode is only counted, without emitting a result. */
+  /** If true, the znode is included in the job's counts, but no result is reported for it. */
   readonly silent: boolean;
 }
 
@@ -38,16 +41,18 @@ export interface CheckpointStep {
 }
 
 /**
- * The result of reading a znode again after a conflict or a lost reply. Either `outcome` settles the step, or `act`
- * must be sent.
+ * The result of reading a znode again after a conflict or a lost reply. Either `outcome` is the step's final result, or
+ * `act` is the write that must be sent next.
  */
 export interface WriteRecheckResult {
   readonly outcome: JobWriteOutcome | null;
   readonly act: NodeWriteOperation | null;
   readonly note: NodeWriteReport;
-  /** The znode's current state, if it is about to be changed. */
+  /** The znode's current state if a write will change the znode, or else null. */
   readonly now: NodeRecord | null;
-  /** The differences that end the whole job under the policy `stop`. Null if the job continues. */
+  /**
+   * The differences in the znode that abort the whole job if the conflict policy is `stop`. Null if the job continues.
+   */
   readonly stops: readonly NodeDifference[] | null;
 }
 
@@ -57,22 +62,28 @@ export interface WriteStep {
   readonly path: string;
   act: NodeWriteOperation;
   note: NodeWriteReport;
-  /** The czxid that the znode must have. Null if the job created the znode or cannot read its stat. */
+  /**
+   * The expected czxid, which proves that the znode has not been deleted and recreated. Null if the job created the
+   * znode or cannot read its stat.
+   */
   czxid: bigint | null;
   /** The size of the data that the step holds in memory. */
   readonly bytes: number;
-  /** Whether a follow-up step for the same znode exists. The follow-up runs only if this step succeeds. */
+  /** Whether the plan has a second step for the same znode. The second step runs only if this step succeeds. */
   readonly leads: boolean;
-  /** If this step writes a temporary ACL, the ACL that replaces it later. */
+  /** Set if this step writes a temporary ACL. It holds the final ACL, which a later step writes. */
   readonly finalAcl?: VersionedAclWrite | undefined;
-  /** Whether this is a follow-up step for a znode that an earlier step has already counted. */
+  /** Whether this is the second step for a znode. The first step has already added the znode to the job's counts. */
   readonly second: boolean;
   /**
-   * Whether this create may be delayed for batching. That is safe only if no later step needs the znode or revokes the
-   * permission to create it.
+   * Whether this create may be delayed, so that it can be batched with others. A delay is safe only if no later step
+   * needs the znode, and no later step revokes the permission to create it.
    */
   free: boolean;
-  /** The znode's state (see `getNodeStateKey`) when its before-image was saved, or null if none was saved. */
+  /**
+   * The znode's state key (see `getNodeStateKey`) at the time when the znode was saved in the undo journal. Null if it
+   * was not saved.
+   */
   imaged: string | null;
   /**
    * Reads the znode again after a conflicting write or an unknown outcome.

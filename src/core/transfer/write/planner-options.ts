@@ -1,4 +1,4 @@
-/** The settings and dependencies of the write planner. */
+/** The settings and dependencies of the write planner, which decides which writes an import or a copy needs. */
 
 import type { ZooKeeper } from '../../client/api.ts';
 import type { SessionIdentities } from '../../model/acl-rights.ts';
@@ -16,7 +16,7 @@ export interface WritePlannerOptions {
   readonly strategy: NodeWriteStrategy;
   /** Whether znodes are created with the source's ACLs. */
   readonly acls: boolean;
-  /** See JobOptions.openAcl. */
+  /** Whether new znodes get `world:anyone:cdrwa` instead of their parent's ACL (see JobOptions.openAcl). */
   readonly openAcl: boolean;
   readonly session: SessionIdentities;
   readonly ancestors: AncestorAclTracker;

@@ -1,7 +1,7 @@
 /**
- * Turns znode pairs into ordered write steps. Parents are created before their children. Removals, and ACLs that would
- * lock the session out, are deferred until the znode's subtree is complete. A znode is changed only after its
- * before-image and write intent are durable.
+ * Turns pairs of source and target znodes into ordered write steps. Parents are created before their children.
+ * Deletions, and ACLs that would lock the session out, wait until the znode's subtree is done. Before a znode is
+ * changed, its old state and the intent to write are saved to disk.
  */
 
 import { OPEN_ACL } from '../../model/acl.ts';
@@ -40,7 +40,7 @@ import { createWriteStep } from './write-step.ts';
 
 const CHECKPOINT_INTERVAL_NODES = 500;
 
-/** The number of znodes that do not reach the target, and the relative path of the first one. */
+/** The number of znodes that are not copied to the target, and the first such relative path. */
 export interface UncopiedNodeSummary {
   nodes: number;
   first: string | null;
@@ -57,18 +57,18 @@ export class WritePlanner {
   readonly #stack: DeferredWriteStack;
   #sinceCheckpoint = 0;
   #skipBelow: string | null = null;
-  /** Set when the policy `stop` ends the job. A dry run stops at the same znode. */
+  /** The error that ended the job under the conflict policy `stop`, also in a dry run. Null otherwise. */
   stopped: UsageError | null = null;
   /** In a dry run, the source znodes that would be missing or different at the target. */
   readonly missing: UncopiedNodeSummary = { nodes: 0, first: null };
 
-  /** `postponed` and `at` come from the checkpoint of an interrupted job. */
+  /** `postponed` (the deferred actions) and `at` (the position) resume a job from its checkpoint. */
   constructor(options: WritePlannerOptions, postponed: readonly DeferredNodeAction[], at: string | null) {
     this.#options = options;
     this.#stack = DeferredWriteStack.restore(postponed, at);
   }
 
-  /** Yields the steps in batches. A batch's before-images and write intents are durable before it is yielded. */
+  /** Yields the steps in batches. The data for undo and resume is saved to disk before each batch is yielded. */
   async *steps(pairs: AsyncIterable<readonly NodeEntryPair[]>): AsyncGenerator<readonly WritePlanStep[]> {
     let last: NodeEntryPair | null = null;
     for await (const batch of pairs) {
@@ -112,7 +112,7 @@ export class WritePlanner {
     return this.#options.ancestors.loadParentOf(toAbsolutePath(this.#options.root, path));
   }
 
-  /** Saves the before-images and write intents for retries that differ from the planned writes. */
+  /** Saves new before-images and write intents for znodes that changed before their write is retried. */
   async saveRetryImages(
     checks: readonly { readonly step: WriteStep; readonly look: WriteRecheckResult }[],
   ): Promise<void> {
@@ -150,7 +150,7 @@ export class WritePlanner {
       this.#decide(out, { path, a, b: this.#assumeOwn(pair) }, hasChildren);
     }
     if (this.#options.dryRun) this.#countUncopied(pair, out.steps.slice(before));
-    // Never checkpoint inside a skipped subtree: a resumed job would not know that it is skipped.
+    // Never checkpoint inside a skipped subtree, because a resumed job would not skip the rest of that subtree.
     if (++this.#sinceCheckpoint < CHECKPOINT_INTERVAL_NODES || this.stopped !== null || this.#skipBelow !== null)
       return;
     this.#sinceCheckpoint = 0;
@@ -187,7 +187,7 @@ export class WritePlanner {
     this.missing.first ??= path;
   }
 
-  /** Returns the target entry. If the job created it but cannot read it, assumes it holds the source's data. */
+  /** Returns the target znode. If this job created it and it is unreadable, the source's data is assumed. */
   #assumeOwn({ path, a, b }: NodeEntryPair): NodeStreamEntry | null {
     if (a === null || isSkippedEntry(a) || b === null || !isSkippedEntry(b)) return b;
     const assumed = toRecordWithAssumedData(b, a.data);
@@ -259,7 +259,7 @@ export class WritePlanner {
       return;
     }
     const acl = grant.final ?? grant.acl;
-    // If another client creates the znode first, an inherited or substitute ACL must not replace that client's ACL.
+    // Mark an inherited or substitute ACL as a default. If another client creates the znode first, its ACL then stays.
     const want: NodeRecord = inherits || grant.masked ? { ...source, acl, defaultAcl: true } : source;
     const act: NodeWriteOperation = { kind: 'create', want, acl: grant.acl };
     const warnings = findAclWarnings(null, acl, session);
@@ -341,7 +341,7 @@ export class WritePlanner {
     out.steps.push(createReportOnlyStep(relative, note, false, false));
   }
 
-  /** Plans the deferred actions of the znodes that the walk has left. `path` is null at the end of the walk. */
+  /** Plans the deferred actions of znodes whose subtrees are finished. `path` is null when the traversal ends. */
   #pop(out: Batch, path: string | null): void {
     for (const waiting of this.#stack.popCompleted(path)) this.#finish(out, waiting);
   }

@@ -19,9 +19,9 @@ export interface PlannedWrite {
   /** The znode's state when the write was planned. */
   readonly former: NodeRecord | null;
   /**
-   * Decides again what to write, given the znode's current state.
+   * Decides again what to write, after the znode has changed since the write was planned.
    *
-   * @param ours Whether the job's own request may have caused the change.
+   * @param ours Whether the job's own request may have caused that change.
    */
   readonly redecide: (
     current: NodeStreamEntry | null,
@@ -96,7 +96,7 @@ export function recheckWrite(
 
 const OVERWRITTEN = 'the reply was lost and another client has changed it since, so the write was not repeated';
 
-/** Whether the lost write may have been applied and then overwritten by another client. */
+/** Whether a write whose reply was lost may have been applied, and then overwritten by another client. */
 function mayBeOverwritten(
   operation: NodeWriteOperation,
   plannedRecord: NodeRecord | null,
@@ -109,7 +109,10 @@ function mayBeOverwritten(
   return version > (operation.data?.version ?? version) + 1 || aversion > (operation.acl?.aversion ?? aversion) + 1;
 }
 
-/** Reconstructs an unreadable znode from its stat. The ACL that the job wrote may be what made it unreadable. */
+/**
+ * Infers the state of a znode that the session cannot read, from its stat and from the job's write. The job's own write
+ * may have set the ACL that made the znode unreadable.
+ */
 function assumeOwnWrite(
   operation: NodeWriteOperation,
   plannedRecord: NodeRecord | null,
@@ -121,8 +124,8 @@ function assumeOwnWrite(
   if (operation.data === null)
     return stat.aversion === (operation.acl?.aversion ?? 0) + 1 ? toUnreadableNodeRecord(seen) : null;
   if (stat.version === operation.data.version + 1) return toRecordWithAssumedData(seen, operation.data.value);
-  // An unchanged version means that the data was not written. The old data is unreadable, so use any placeholder that
-  // differs from the new data.
+  // If the version is unchanged, the job's data was not written. The znode's actual data is unreadable, so the record
+  // gets a dummy value that differs from the job's data.
   const isUnwritten = stat.version === operation.data.version && stat.czxid === plannedRecord?.stat?.czxid;
   return isUnwritten
     ? { ...toUnreadableNodeRecord(seen), data: operation.data.value === null ? new Uint8Array(0) : null }
@@ -138,9 +141,10 @@ const toDoneOutcome = (
     : WRITE_SUCCEEDED;
 
 /**
- * Whether the znode may still be the one that was to be removed.
+ * Whether the znode may still be the same znode, at the same version, as when its deletion was planned.
  *
- * @param stat Null if the session cannot read the stat. The server's version check then decides.
+ * @param stat Null if the session cannot read the stat. The result is then true, and the server checks the version when
+ *   it deletes the znode.
  */
 function isSameNodeVersion(version: number, plannedRecord: NodeRecord | null, stat: Stat | null): boolean {
   if (version === ANY_VERSION || stat === null) return true;
@@ -162,8 +166,8 @@ export function toUnreadableNodeRecord({ path, kind, head }: SkippedNodeEntry): 
 }
 
 /**
- * Builds a record for an unreadable znode, assuming that it holds `data`. Returns null if its data length contradicts
- * that.
+ * Builds a record for an unreadable znode, assuming that the znode holds `data`. Returns null if the data length in the
+ * znode's stat differs from the length of `data`.
  */
 export function toRecordWithAssumedData(node: SkippedNodeEntry, data: Uint8Array | null): NodeRecord | null {
   if (node.head?.stat.dataLength !== (data?.length ?? 0)) return null;
@@ -200,14 +204,16 @@ function wasApplied(
   return dataSet && aclSet;
 }
 
-/** Whether a znode that the job created still has its temporary ACL. */
+/**
+ * Whether a znode that the job created still has the temporary ACL from its creation, and so still needs its final ACL.
+ */
 function hasInitialAcl(operation: NodeWriteOperation, { stat }: NodeRecord): boolean {
   return operation.kind === 'change' && stat?.aversion === 0;
 }
 
 /**
- * Whether the job's own request alone can explain the znode's current state. Any other change must come from another
- * client.
+ * Whether the job's own write accounts for every change to the znode since the write was planned. If not, another
+ * client has changed the znode.
  */
 function isExplainedByOwnWrite(operation: NodeWriteOperation, plannedRecord: NodeRecord, current: NodeRecord): boolean {
   if (

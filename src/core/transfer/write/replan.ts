@@ -14,9 +14,9 @@ export interface ReplannedWrite {
 }
 
 /**
- * Plans a step's write again for the znode's current state.
+ * Plans a write again after its target znode has changed, based on the znode's current state.
  *
- * @param ours Whether the job's own request may have caused the change.
+ * @param ours Whether a request from this job may have caused that change.
  */
 export function replanWrite(
   strategy: NodeWriteStrategy,
@@ -43,7 +43,7 @@ export function replanWrite(
   return { decision, act: { kind: 'change', data, acl: acl === null ? null : { value: acl, aversion }, aclFirst } };
 }
 
-/** Returns the record that the step's write would produce. */
+/** Returns the state that the znode would have after the write, or null if the write deletes the znode. */
 function buildWantedRecord({ act, relative: path, note }: WriteStep, now: NodeRecord | null): NodeRecord | null {
   if (act.kind === 'create') return { ...act.want, path };
   if (act.kind === 'remove') return null;

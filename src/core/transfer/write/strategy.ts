@@ -48,9 +48,9 @@ export function createCopyStrategy(rules: WriteDecisionRules): NodeWriteStrategy
 /**
  * Creates the strategy that deletes a subtree.
  *
- * An unreadable znode is deleted too, because deleting needs a permission only on the parent. It is skipped if it has
- * children. If even its stat is hidden, it might be ephemeral, so it is deleted only if `ephemerals` is set or it is
- * the job's root.
+ * A znode that the session cannot read is normally deleted too, because deleting needs a permission only on the parent.
+ * There are two exceptions. An unreadable znode with children is skipped. A znode whose stat is also hidden might be
+ * ephemeral, so it is deleted only if `ephemerals` is set or the znode is the job's root.
  *
  * @param isJournaled Whether deleted znodes are saved for undo, which requires reading their data and ACLs.
  */
@@ -92,8 +92,8 @@ function decideUnreadableRemoval(
 }
 
 /**
- * Creates the strategy that changes ACLs. A znode with a masked ACL is skipped, because writing that ACL back would
- * lock out the masked users.
+ * Creates the strategy that changes ACLs. A znode is skipped if the server masked the digest hashes in its ACL. Writing
+ * such an ACL back would lock out the users whose hashes were masked.
  */
 export function createSetAclStrategy(
   acl: readonly Acl[],
@@ -147,7 +147,10 @@ function createDecision(action: NodeWriteDecision['action']): NodeWriteDecision 
   return { action, differences: [], reason: null, message: null, blocks: false, stops: false };
 }
 
-/** Whether the `auth` entries of an ACL can be resolved exactly as the server will resolve them. */
+/**
+ * Returns whether the app knows every identity of the session, including each digest hash. Only then can it expand an
+ * ACL's `auth` entries exactly as the server will.
+ */
 function knowsAllLogins({ own, reported }: SessionIdentities): boolean {
   const hasHash = (user: string): boolean => own.some(({ id }) => id.startsWith(`${user}:`));
   return reported?.every(({ scheme, id }) => scheme !== 'digest' || hasHash(id)) ?? false;

@@ -1,4 +1,7 @@
-/** Tracks the znodes that have a temporary ACL, so that a job that ends early can replace it or report it. */
+/**
+ * Tracks the znodes that a job has created with a temporary ACL. If the job ends early, it uses this list to set the
+ * final ACLs, or to report the znodes that still have a temporary ACL.
+ */
 
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { ZooError } from '../../model/errors.ts';
@@ -10,7 +13,7 @@ import type { VersionedAclWrite } from './perform-write.ts';
 
 interface PendingAcl {
   readonly final: VersionedAclWrite;
-  /** The temporary ACL. Null if an earlier run wrote it. */
+  /** The temporary ACL that the job wrote. It is null (unknown) if an earlier, interrupted run of the job wrote it. */
   readonly written: readonly Acl[] | null;
 }
 
@@ -19,9 +22,9 @@ export class TemporaryAclTracker {
   readonly #pending = new Map<string, PendingAcl>();
 
   /**
-   * Takes over the temporary ACLs of an interrupted job.
+   * Resumes tracking the znodes that an interrupted job left with a temporary ACL.
    *
-   * @param at The relative path of that job's checkpoint.
+   * @param at The relative path at which the interrupted job wrote its last checkpoint.
    */
   restore(root: string, at: string | null, postponed: readonly DeferredNodeAction[]): void {
     for (const { act, acl, second, version, depth } of postponed) {
@@ -45,7 +48,10 @@ export class TemporaryAclTracker {
     return [...this.#pending.keys()];
   }
 
-  /** Tries once to set every final ACL. A znode for which that fails stays in `paths`. */
+  /**
+   * Replaces each temporary ACL with the final ACL, in a single attempt. If that fails for a znode, its path remains in
+   * `paths`.
+   */
   async finalize(endpoint: TransferEndpoint): Promise<void> {
     const writes = [...this.#pending].map(async ([path, pending]) => {
       if (await replaceTemporaryAcl(endpoint, path, pending)) this.#pending.delete(path);
@@ -54,21 +60,26 @@ export class TemporaryAclTracker {
   }
 }
 
-/** Sets a znode's final ACL. Returns whether the znode certainly no longer has a temporary ACL. */
+/**
+ * Replaces a znode's temporary ACL with its final ACL. Returns true if the temporary ACL is known to be gone, and false
+ * if it may still be in place.
+ */
 async function replaceTemporaryAcl(
   endpoint: TransferEndpoint,
   path: string,
   { final, written }: PendingAcl,
 ): Promise<boolean> {
   try {
-    // Check the current ACL first. If the reply to the create was lost, another client may have created this znode.
+    // Check that the znode still has the ACL that the job wrote. If the reply to the job's create was lost, this may be
+    // another client's znode, which must not be changed.
     const { acl } = await endpoint.sendImmediately('read', (client) => client.getACL(path));
     if (written !== null && !matchesWrittenAcl({ acl, aclMasked: hasMaskedDigest(acl) }, written)) return true;
     await endpoint.sendImmediately('write', (client) => client.setACL(path, final.value, final.aversion));
     return true;
   } catch (error) {
     if (!(error instanceof ZooError)) throw error;
-    // NoAuth also means that the temporary ACL is gone, because that ACL grants this session ADMIN.
+    // Each of these errors shows that the temporary ACL is gone. NoAuth does too, because the temporary ACL would have
+    // granted this session the ADMIN permission.
     return ['NoNode', 'BadVersion', 'NoAuth'].includes(error.code);
   }
 }

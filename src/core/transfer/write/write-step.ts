@@ -1,4 +1,7 @@
-/** Creates the plan step for one write, including the recheck that follows a conflict or a lost reply. */
+/**
+ * Creates the plan step for one write. The step includes a function that reads the znode again after a conflict or a
+ * lost reply.
+ */
 
 import type { NodeRecord } from '../record.ts';
 import { toAbsolutePath } from '../relative-path.ts';
@@ -21,7 +24,7 @@ export function createWriteStep(
   role: StepRole = {},
 ): WriteStep {
   const path = toAbsolutePath(options.root, relative);
-  // A recheck does not compare the old data, so drop it to save memory.
+  // If the znode is read again after a conflict, its old data is not compared. Drop that data to save memory.
   const seen = former === null ? null : { ...former, data: null };
   const bytes =
     act.kind === 'create' ? (act.want.data?.length ?? 0) : act.kind === 'change' ? (act.data?.value?.length ?? 0) : 0;

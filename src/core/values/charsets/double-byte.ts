@@ -1,6 +1,9 @@
 /**
- * Codecs for GBK, Big5 and Shift_JIS. The runtime can only decode them, so the encoding table is built by decoding
- * every code once. Some characters have two codes. An edit keeps the code that each character had in the original data.
+ * Codecs for GBK, Big5 and Shift_JIS. TextDecoder can decode these encodings, but the runtime cannot encode them. The
+ * encoding table is therefore built by decoding every byte code once.
+ *
+ * Some characters have two byte codes. When an edited value is saved, each character keeps the code that it had in the
+ * original data.
  */
 
 import { ByteOutput } from '../byte-streams.ts';
@@ -16,17 +19,20 @@ interface Charset {
   readonly decoder: string;
   /** Returns the byte length of a character, given its first two bytes. */
   readonly width: (lead: number, next: number) => number;
-  /** The code ranges used to encode new characters. If a character has two codes, the first is used. */
+  /**
+   * The ranges of byte codes that are used to encode characters that the user adds. If a character has two codes, the
+   * first one is used.
+   */
   readonly written: Ranges;
   /**
-   * The code ranges of punctuation and common characters, which are used to detect the encoding. `usualTrailMin` is the
-   * lowest second byte of these codes.
+   * The ranges of byte codes for punctuation and common characters. They are used to detect the encoding.
+   * `usualTrailMin` is the lowest value of the second byte in these codes.
    */
   readonly usual: Ranges;
   readonly usualTrailMin: number;
   /**
-   * Matches characters that are frequent in prose and settings. They break the tie when a short text is valid in two
-   * encodings.
+   * Matches characters that are frequent in ordinary text and in settings. If a short text is valid in two encodings,
+   * these characters decide which encoding is chosen.
    */
   readonly frequent: RegExp;
 }
@@ -64,7 +70,10 @@ function buildEncodingTable(codes: readonly number[], charset: Charset): Map<str
   );
 }
 
-/** Returns the codes that the original value used for each character, in order of occurrence. */
+/**
+ * Maps each non-ASCII character in the original bytes to the byte codes that encoded it, with one code for each
+ * occurrence, in order.
+ */
 function listOriginalCodes(outer: Uint8Array, charset: Charset): Map<string, number[]> {
   const codes = listNonAsciiCodes(outer, charset);
   const distinct = [...new Set(codes)];
@@ -80,8 +89,11 @@ function listOriginalCodes(outer: Uint8Array, charset: Charset): Map<string, num
 }
 
 /**
- * Returns a function that looks up the original code for each character of an edited text. It must be called in text
- * order. Characters in the unchanged end of the text are matched from the end, and all others from the start.
+ * Returns a function that finds, for a character of the edited text, the byte code that the original value used for it.
+ * Call that function for the characters in text order.
+ *
+ * A character can occur several times with different codes. In the unchanged tail of the text, its occurrences are
+ * counted from the end. Elsewhere they are counted from the start.
  */
 function matchOriginalCodes(originalCodes: ReadonlyMap<string, readonly number[]>, original: string, edited: string) {
   let suffix = 0;
@@ -160,8 +172,8 @@ const COMMON_HAN_CHARACTERS =
   '，。：的一是不了在人有我他中大上下到和地出也年生自用要以可方成主名文本日月分行定配置器接北京海台市你好世界新高正常信息理系支付商品';
 
 /**
- * The codec for GBK. It also decodes the four-byte characters of GB18030, and preserves those that a value already
- * contains.
+ * The codec for GBK. It also decodes the four-byte characters of GB18030. When encoding, it writes such a character
+ * only if the original value already contained it.
  */
 export const gbkCodec = createDoubleByteCodec({
   label: 'GBK',

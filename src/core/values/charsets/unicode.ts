@@ -1,12 +1,12 @@
-/** Helpers for UTF-8, to which all other encodings are converted, and the UTF-16 codecs. */
+/** Contains the UTF-8 helpers and the UTF-16 codecs. Text in any other encoding is converted to UTF-8. */
 
 import { equalBytes, toDataView } from '../../base/bytes.ts';
 import type { ValueLayerCodec } from '../codec.ts';
 import { ValueError, assertWellFormed } from '../value-error.ts';
 
-// Platform-independent code is compiled without the types of TextDecoder and TextEncoder, so they are declared here.
-// Both exist in Node and in the renderer. TextDecoder provides the East Asian encoding tables, which every bundle would
-// otherwise have to include.
+// Platform-independent code is compiled without the types of TextDecoder and TextEncoder, so the types are declared
+// here. Both classes exist in Node and in the renderer. The built-in TextDecoder already has the tables for East Asian
+// encodings, so the bundles do not need to include those tables.
 declare const TextDecoder: new (
   label: string,
   options: { fatal: boolean; ignoreBOM: boolean },
@@ -87,8 +87,8 @@ function createUtf16Codec(label: string, littleEndian: boolean): ValueLayerCodec
   return {
     label,
     kind: 'encoding',
-    // Detect UTF-16 by its byte order mark, or else by at least half of the characters being ASCII. A value of four
-    // bytes is more likely a number.
+    // A value looks like UTF-16 if it starts with a byte order mark, or if at least half of its characters are ASCII.
+    // Values of up to four bytes are excluded, because they are more likely to be numbers.
     scoreLikelihood(bytes) {
       if (bytes.length % 2 !== 0 || bytes.length <= 4) return 0;
       const view = toDataView(bytes.subarray(0, HEAD_BYTES));

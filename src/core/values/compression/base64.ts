@@ -19,8 +19,7 @@ const URL_SAFE = toMagicBytes(`${LETTERS}-_`);
 const DIGITS = Int8Array.from({ length: 256 }, (_, byte) => Math.max(STANDARD.indexOf(byte), URL_SAFE.indexOf(byte)));
 const PAD = 0x3d;
 /**
- * The minimum length at which a value is detected as base64. It is needed because ordinary words also consist of base64
- * characters.
+ * Shorter values without padding are not detected as base64, because ordinary words also consist of base64 characters.
  */
 const MIN_UNPADDED_LENGTH = 16;
 const MIN_PADDED_LENGTH = 8;

@@ -25,8 +25,9 @@ const GZIP_FLAG = { headerCrc: 2, extra: 4, name: 8, comment: 16 } as const;
 const ZLIB_DICTIONARY = 0x20;
 const WINDOW_BITS = 15;
 /**
- * The compression settings that may reproduce a stored value: classic zlib (Java, Python) and Node's variant, each at
- * the default, best and fastest level.
+ * The compression settings to try when looking for the setting that produced a stored value. There are two zlib
+ * variants, the classic one (Java, Python) and Node's. Each is tried at the default, best and fastest compression
+ * level.
  */
 const DEFAULT_SETTING = { level: 6, legacyHash: true };
 const SETTINGS = [true, false].flatMap((legacyHash) => [6, 9, 1].map((level) => ({ level, legacyHash })));
@@ -34,7 +35,7 @@ const MAX_SETTING_DETECTION_BYTES = 256 * 1024;
 
 const chunk = new Uint8Array(32 * 1024);
 
-/** Decompresses one deflate stream into `out`, and returns the compressed bytes that it consumed. */
+/** Decompresses one deflate stream from `input` into `out`. Returns the original compressed bytes of that stream. */
 function inflate(input: ByteInput, out: ByteOutput): Uint8Array {
   const stream = Object.assign(new ZStream(), {
     input: input.bytes,
@@ -56,8 +57,9 @@ function inflate(input: ByteInput, out: ByteOutput): Uint8Array {
 const compressWithDefaults: LayerEncodeFn = (inner) => zlibDeflate(inner, DEFAULT_SETTING);
 
 /**
- * Returns a compressor with the same settings as the program that wrote `compressed`. On first use, it tries each known
- * setting on `content`. If none gives the same bytes, it uses the default.
+ * Returns a compressor that uses the same settings as the program that wrote `compressed`. On its first call, the
+ * compressor tries each known setting on `content` and compares the output with `compressed`. If no setting matches,
+ * the default setting is used.
  */
 function createMatchingCompressor(
   compressed: Uint8Array,
@@ -96,8 +98,8 @@ const writeGzip = (header: Uint8Array, compress: LayerEncodeFn, inner: Uint8Arra
     .writeUintLE(inner.length, 4);
 
 /**
- * The codec for gzip. Several gzip members are written back as one. Bytes after the last member, which Java ignores,
- * are preserved.
+ * The codec for gzip. If a value consists of several concatenated gzip streams (members), it is written back as one
+ * stream. Any bytes after the last stream are preserved. Java ignores such bytes.
  */
 export const gzipCodec: ValueLayerCodec = {
   label: 'gzip',

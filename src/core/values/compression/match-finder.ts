@@ -19,7 +19,10 @@ const MAX_CANDIDATES = 8;
 const START_MARGIN = 12;
 const END_MARGIN = 5;
 
-/** Splits a block into sequences. `rest` holds the literals after the last match. */
+/**
+ * Splits a block into LZ77 sequences, each made of literal bytes and a back-reference (a match). `rest` holds the
+ * literal bytes after the last match.
+ */
 export function findLz77Sequences(
   block: Uint8Array,
   maxDistance: number,

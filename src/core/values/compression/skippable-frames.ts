@@ -13,8 +13,10 @@ export const isSkippableFrame = (bytes: Uint8Array, at = 0): boolean =>
   (bytes[at] ?? 0) >> 4 === 5 && hasMagicBytes(bytes, MAGIC_TAIL, at + 1);
 
 /**
- * Reads data frames and skippable frames. The data is written back as one frame, at the position of the first data
- * frame. Skippable frames are kept, except for indexes of the old data frames, which an edit would invalidate.
+ * Decodes a value that consists of compressed data frames and skippable frames.
+ *
+ * When the value is encoded again after an edit, all data goes into one frame, at the position of the first data frame.
+ * The skippable frames are kept, except those that index the old data frames, because the edit makes them invalid.
  *
  * @param readFrame Reads one data frame, and returns a function that writes a frame with the same options.
  */

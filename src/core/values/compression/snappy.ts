@@ -6,7 +6,7 @@ import type { ValueLayerCodec } from '../codec.ts';
 import { ValueError, assertWellFormed } from '../value-error.ts';
 import { maskedCrc32c } from './checksums.ts';
 
-/** The highest ratio that Snappy can reach, because a 3-byte copy instruction produces at most 64 bytes. */
+/** An upper bound on Snappy's compression ratio. In the best case, a 3-byte copy instruction produces 64 bytes. */
 const MAX_COMPRESSION_RATIO = 22;
 const STREAM_BLOCK_BYTES = 32 * 1024;
 
@@ -22,8 +22,8 @@ function decompressBlock(block: Uint8Array, out: ByteOutput): ByteOutput {
 }
 
 /**
- * Compresses input of any size. The result is the total length, followed by small compressed blocks without their own
- * length prefixes.
+ * Compresses input of any size into one raw Snappy block. The input is compressed in small pieces. The result starts
+ * with the total uncompressed length, and each compressed piece follows without its own length prefix.
  */
 function compressBlock(inner: Uint8Array): Uint8Array {
   const out = new ByteOutput();
@@ -74,8 +74,8 @@ export const snappyJavaCodec: ValueLayerCodec = {
 
 const FRAMED_MAGIC = toMagicBytes('\xff\x06\0\0sNaPpY');
 /**
- * The chunk types of the framing format. An edit preserves skippable chunks, except for padding and the S2 format's
- * index, which would be out of date.
+ * The chunk types of Snappy's framing format. When a value is edited, its skippable chunks are preserved. Two kinds are
+ * dropped, because they would be out of date: padding, and the index of the S2 format.
  */
 const CHUNK = { packed: 0, plain: 1, firstSkippable: 0x80, index: 0x99, padding: 0xfe } as const;
 

@@ -38,8 +38,8 @@ export function decodeJavaBlockData(block: Uint8Array): DecodedBinaryDatum {
 }
 
 /**
- * Returns the display form of a Java object. `members` is modified in place, because references may already point to
- * it.
+ * Returns the display form of a deserialized Java object. The `members` map is modified in place, because other objects
+ * in the stream may already refer to that map.
  *
  * @param objects The objects that the class wrote after its fields.
  */
@@ -58,7 +58,8 @@ export function simplifyJavaObject(
   if (className === 'java.util.Date' && Array.isArray(data) && data[0] instanceof Uint8Array && data[0].length === 8) {
     return replaceInternals('time', toDataView(data[0]).getBigInt64(0));
   }
-  // A serialized ConcurrentHashMap ends with two nulls, and a TreeSet starts with its comparator.
+  // Drop the entries that are not elements: the two nulls at the end of a ConcurrentHashMap, and the comparator at the
+  // start of a TreeSet.
   if (MAP.test(className) || (className === IMMUTABLE && members.get('tag') === IMMUTABLE_MAP_TAG)) {
     return replaceInternals(
       'entries',

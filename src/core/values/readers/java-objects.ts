@@ -37,7 +37,10 @@ interface JavaClass {
   readonly ancestors: readonly JavaClass[];
 }
 
-/** The target of a later back-reference in the stream. */
+/**
+ * An object or class description that has already been read. A later part of the stream can refer back to it by its
+ * handle number.
+ */
 interface Handle {
   datum: DecodedBinaryDatum;
   described?: JavaClass;
@@ -172,7 +175,8 @@ class ObjectStream {
     else if (tag === TC.array) handle.datum = this.#array(described.name[1] ?? '', depth);
     else handle.datum = this.#members(described, members, depth);
     const { datum } = handle;
-    // Do not expand later references to a nested array, because that could nest without limit.
+    // If this array contains objects or arrays, later references to it must not repeat its content. Such repetition
+    // could nest without limit.
     if (Array.isArray(datum) && datum.some((item) => item instanceof Map || Array.isArray(item)))
       handle.datum = members;
     return datum;

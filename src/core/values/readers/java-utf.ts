@@ -42,7 +42,7 @@ export function tryReadJavaUtfAt(bytes: Uint8Array, at = 0): { readonly text: st
   return nullOnValueError(() => ({ text: readJavaUtf(input), end: input.at }));
 }
 
-/** Decodes a value that consists of one or more consecutive strings. */
+/** Decodes znode data that consists of one or more strings, each written with Java's `DataOutput.writeUTF`. */
 export const javaUtfReader: BinaryFormatReader = {
   label: 'Java UTF',
   mayBe(bytes) {

@@ -16,8 +16,8 @@ function readInteger(bytes: Uint8Array, isLittleEndian: boolean): number | bigin
 }
 
 /**
- * The reader for big-endian integers. Any four or eight bytes are a valid integer, so the format is detected
- * automatically only if the top byte is zero or the number is a small negative one.
+ * The reader for big-endian integers. Any four or eight bytes form a valid integer, so automatic detection needs a
+ * stricter rule. A value is detected as an integer only if its first byte is zero, or if it is a small negative number.
  */
 export const bigEndianIntegerReader: BinaryFormatReader = {
   label: 'int/long',

@@ -51,8 +51,8 @@ export function parseProtobufFields(bytes: Uint8Array): ProtobufField[] | null {
 }
 
 /**
- * Returns the message that follows the `PBUF` marker, or null if there is no marker. HBase may precede the marker with
- * 0xFF, a length and the writer's name.
+ * Returns the protobuf message that follows HBase's `PBUF` marker, or null if there is no marker. HBase may put a
+ * header before the marker: the byte 0xFF, a length, and the name of the process that wrote the znode.
  */
 export function stripHbasePbufPrefix(bytes: Uint8Array): Uint8Array | null {
   const at = bytes[0] === 0xff && bytes.length > 5 ? 5 + toDataView(bytes).getUint32(1) : 0;
@@ -82,7 +82,8 @@ function decodeField(field: ProtobufField, depth: number): DecodedBinaryDatum {
   if (field.type === 'varint') return BigInt.asIntN(64, field.value);
   if (field.type !== 'bytes') return describeFixedField(field.type, field.value);
   const text = tryDecodePlainText(field.value);
-  // A leading line feed (0x0A) is also the tag of a length-delimited field 1, so such a value may be a nested message.
+  // Text that starts with a line feed (0x0A) may actually be a nested message, because 0x0A is also the tag of field 1
+  // with a length-delimited value.
   if (text !== null && !text.startsWith('\n')) return text;
   const fields = depth < MAX_DECODE_DEPTH ? parsePlausibleFields(field.value) : null;
   return fields === null ? (text ?? field.value) : decodeMessage(fields, depth + 1);

@@ -1,4 +1,4 @@
-/** Defines the interface of a binary format reader, and formats its result as JSON. */
+/** Defines the interface for decoders of binary formats, and a function that formats a decoded value as JSON. */
 
 import { toHex } from '../../base/bytes.ts';
 import { ValueError } from '../value-error.ts';
@@ -13,8 +13,8 @@ export interface BinaryFormatReader {
   /** Whether the bytes carry this format's magic number. */
   readonly hasMagic?: (bytes: Uint8Array) => boolean;
   /**
-   * Whether the bytes might be in this format. A reader that has neither `mayBe` nor `hasMagic` is used only if the
-   * user selects it.
+   * Whether the bytes might be in this format. If a reader defines neither `mayBe` nor `hasMagic`, it is never selected
+   * automatically, and the user must select it.
    */
   readonly mayBe?: (bytes: Uint8Array) => boolean;
   /** @throws ValueError unless the whole input is valid in this format. */
@@ -24,8 +24,8 @@ export interface BinaryFormatReader {
 /** The maximum nesting depth that readers decode. */
 export const MAX_DECODE_DEPTH = 100;
 /**
- * The maximum length of the JSON output. A small Java stream may refer to one long string many times, so limiting the
- * input is not enough.
+ * The maximum length of the JSON output. A limit on the input is not enough, because a small serialized Java object can
+ * refer to the same long string many times.
  */
 const MAX_JSON_LENGTH = 16 * 1024 * 1024;
 
@@ -43,7 +43,7 @@ function formatScalar(
 }
 
 /**
- * Formats a datum as JSON with an indent of two spaces. Bytes are written as `"0x…"`.
+ * Formats a decoded value as JSON with an indent of two spaces. Byte arrays are written as `"0x…"`.
  *
  * @throws ValueError if the output is too long.
  */

@@ -66,7 +66,7 @@ export const ustringCodec: JuteCodec<string> = {
   write: (w, v) => w.ustring(v),
 };
 
-/** A string for which null is read as the empty string, because kazoo writes every empty string as null. */
+/** A string codec that reads null as the empty string. The kazoo client writes every empty string as null. */
 export const lenientUstringCodec: JuteCodec<string> = {
   name: 'ustring',
   bytesMin: 4,

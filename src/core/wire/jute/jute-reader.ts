@@ -20,11 +20,14 @@ export class TruncatedError extends WireError {
 const longView = new DataView(new ArrayBuffer(8));
 
 /**
- * The maximum number of bytes that `shortUstrings` decodes in one call. Each resulting string may keep all of that text
- * in memory.
+ * The maximum number of bytes that `shortUstrings` decodes in one call. The resulting strings are slices of one decoded
+ * text, and a single slice can keep that whole text in memory.
  */
 const RUN_BYTES = 1_024;
-/** The maximum length of a short string. Up to this length, the four bytes of its length prefix are valid ASCII. */
+/**
+ * The maximum byte length of the strings that `shortUstrings` handles. Up to this length, the four bytes of a string's
+ * length prefix are valid ASCII, so they can be decoded together with the text.
+ */
 const MAX_ASCII = 0x7f;
 
 /** Reads a big-endian int without a DataView, because creating one costs more than decoding most records. */
@@ -110,7 +113,8 @@ export class JuteReader {
       end += 4 + length;
     }
     const run = decodeUtf8(bytes, start, end);
-    // Byte offsets are valid string offsets only if every byte was decoded to one character.
+    // All strings were decoded together as `run`. Byte offsets can be used to slice `run` only if each byte became
+    // exactly one character.
     const aligned = run.length === end - start;
     for (let i = from, at = start; i < nextIndex; i++) {
       const first = at + 4;

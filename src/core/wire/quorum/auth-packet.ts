@@ -1,6 +1,7 @@
 /**
- * QuorumAuthPacket {long magic, int status, buffer token} authenticates ensemble members (QuorumAuth, zookeeper.jute).
- * It has no length prefix. It comes first on the quorum port, and after the initial message on the election port.
+ * Encodes and decodes QuorumAuthPacket {long magic, int status, buffer token}, with which ensemble members authenticate
+ * each other (QuorumAuth, zookeeper.jute). The packet has no length prefix. On the quorum port, it is the first
+ * message. On the election port, it follows the initial message.
  */
 
 import { EMPTY_BYTES, concatBytes } from '../../base/bytes.ts';
@@ -17,13 +18,13 @@ export interface QuorumAuthPacket {
 }
 
 /**
- * QUORUM_AUTH_MAGIC_NUMBER. Apache's source writes it as -0xa0dbcafecafe1234, which is this positive value in 64 bits.
- * No quorum packet or election message starts with it.
+ * Apache's QUORUM_AUTH_MAGIC_NUMBER. The Java source writes it as -0xa0dbcafecafe1234, which overflows to this positive
+ * 64-bit value. No quorum packet or election message starts with these bytes.
  */
 const MAGIC = 0x5f24_3501_3501_edccn;
 const MAGIC_BYTES = 8;
 const HEAD_BYTES = 16;
-/** The maximum size of a SASL token, which is larger than any DIGEST-MD5 token. */
+/** The maximum accepted size of a SASL token. Every DIGEST-MD5 token is smaller than this limit. */
 const MAX_TOKEN_BYTES = 16 * 1024;
 
 export function encodeQuorumAuthPacket({ status, token }: QuorumAuthPacket): Uint8Array {
@@ -35,8 +36,8 @@ export function encodeQuorumAuthPacket({ status, token }: QuorumAuthPacket): Uin
 }
 
 /**
- * Reads auth packets from a byte stream one at a time, because the bytes after the last packet belong to another
- * protocol.
+ * Reads auth packets from a byte stream. It decodes only one packet per call, because the bytes after the last auth
+ * packet belong to the election or quorum protocol and must stay unread.
  */
 export class QuorumAuthPacketReader {
   #bytes: Uint8Array = EMPTY_BYTES;

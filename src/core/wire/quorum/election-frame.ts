@@ -1,6 +1,6 @@
 /**
- * The frames that follow the initial message on an election connection: a length from 1 to 524288, then a notification
- * (QuorumCnxManager).
+ * Encodes and decodes the frames that follow the initial message on an election connection (QuorumCnxManager). Each
+ * frame is a length from 1 to 524288, followed by an election notification.
  */
 
 import { FrameDecoder, encodeFrame, rawFramePart } from '../framing.ts';
@@ -24,7 +24,9 @@ export class ElectionFrameDecoder {
   }
 
   /**
-   * @returns Copies of the payloads that the chunk completes.
+   * Adds a chunk of received bytes.
+   *
+   * @returns A copy of the payload of each frame that is now complete.
    * @throws QuorumWireError (ElectionFrameLength) if a length is invalid. The connection must then be closed.
    */
   push(chunk: Uint8Array): Uint8Array[] {

@@ -12,8 +12,8 @@ import { QuorumWireError, TLS_RECORD_START, createUnexpectedTlsError } from './q
 
 export interface ElectionInitialMessage {
   /**
-   * Version 0 is a bare server id (before 3.5), version 1 has one address, and version 2 has several
-   * (multiAddress.enabled).
+   * The format of the message. Version 0 (before ZooKeeper 3.5) has only the server id. Version 1 adds one address, and
+   * version 2 allows several (multiAddress.enabled).
    */
   readonly version: 0 | 1 | 2;
   readonly sid: bigint;

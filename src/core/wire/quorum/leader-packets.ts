@@ -1,6 +1,6 @@
 /**
- * Converts the leader's messages to and from QuorumPacket records (Leader, LearnerHandler). Transactions stay encoded
- * at this level.
+ * Converts the leader's messages to and from QuorumPacket records (Leader, LearnerHandler). The transactions inside the
+ * messages are passed on as bytes, and are not decoded here.
  */
 
 import { EMPTY_BYTES } from '../../base/bytes.ts';
@@ -152,7 +152,10 @@ export function readLeaderPacket(packet: QuorumPacket): LeaderPacket | null {
   }
 }
 
-/** A payload of at most one byte means that there is no configuration (Learner.syncWithLeader). */
+/**
+ * Decodes the configuration in a packet's payload. A payload of zero or one byte contains no configuration
+ * (Learner.syncWithLeader).
+ */
 function decodeConfig(bytes: Uint8Array): string | null {
   return bytes.length > 1 ? decodeUtf8(bytes) : null;
 }

@@ -28,7 +28,7 @@ export type LearnerPacket =
       /** The learner's configuration version, or 0 if the learner omitted it. */
       readonly configVersion: bigint;
     }
-  /** `currentEpoch` is -1 if the learner had already accepted the offered epoch. */
+  /** An ACKEPOCH packet. Its `currentEpoch` is -1 if the learner had accepted the leader's epoch earlier. */
   | { readonly kind: 'ackEpoch'; readonly lastZxid: bigint; readonly currentEpoch: number }
   | { readonly kind: 'ack'; readonly zxid: bigint }
   | { readonly kind: 'ping'; readonly zxid: bigint; readonly sessions: readonly TouchedSessionEntry[] }

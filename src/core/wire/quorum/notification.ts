@@ -23,7 +23,8 @@ export interface ElectionNotification {
   /** The epoch of the proposed leader. */
   readonly peerEpoch: bigint;
   /**
-   * The format version, which is 2 since ZooKeeper 3.5. It is 0 if the field is missing or Apache's server ignores it.
+   * The format version, which is 2 since ZooKeeper 3.5. It is 0 for older formats, in which the version field is
+   * missing or is ignored by Apache's server.
    */
   readonly version: number;
   /** The sender's configuration text, or null before format version 2. */
@@ -32,7 +33,8 @@ export interface ElectionNotification {
 
 const OLDEST_BYTES = 28;
 /**
- * The length of a ZooKeeper 3.4 notification. Since 3.4.6 it contains a version field, but receivers ignore that field.
+ * The length of a ZooKeeper 3.4 notification. Since 3.4.6, such a notification contains a version field, but receivers
+ * ignore the field.
  */
 const UNVERSIONED_BYTES = 40;
 const VERSIONED_BYTES = 40;

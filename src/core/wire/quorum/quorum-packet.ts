@@ -79,7 +79,10 @@ export class QuorumPacketDecoder {
     return this.#bufferedBytes;
   }
 
-  /** Sends the following bytes to the sink until it reports their end. Call this from within `onPacket`. */
+  /**
+   * Passes all further bytes to the sink instead of decoding them, until the sink reports the end of the snapshot. Call
+   * this method only from inside `onPacket`.
+   */
   divert(sink: SnapshotByteSink): void {
     this.#sink = sink;
   }
@@ -104,9 +107,9 @@ export class QuorumPacketDecoder {
   }
 
   /**
-   * Reports the end of the connection.
+   * Call this method when the connection has ended.
    *
-   * @throws QuorumWireError (PacketTruncated) if it ended in the middle of a packet.
+   * @throws QuorumWireError (PacketTruncated) if the connection ended in the middle of a packet.
    */
   end(): void {
     if (this.#bufferedBytes === 0 && this.#sink === null) return;
@@ -140,7 +143,9 @@ export class QuorumPacketDecoder {
 /** Reads consecutive packets from a byte array until it runs out of data. */
 class PacketCursor {
   at = 0;
-  /** The minimum length that the array must have for the next attempt to make progress. */
+  /**
+   * After an incomplete packet, the minimum length that the byte array must reach before another read is worth trying.
+   */
   need = 0;
   readonly #bytes: Uint8Array;
   readonly #view: DataView;

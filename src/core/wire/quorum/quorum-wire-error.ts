@@ -3,7 +3,10 @@
 import { WireError } from '../../model/errors.ts';
 
 export type QuorumWireErrorCode =
-  /** The first long of an initial message is neither a server id nor a known version. */
+  /**
+   * The first 64-bit number on an election connection (Apache's InitialMessage) is neither a server ID nor a known
+   * protocol version.
+   */
   | 'GreetingVersion'
   /** The length of the address in an initial message is not between 1 and 2048. */
   | 'GreetingLength'

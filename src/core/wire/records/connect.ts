@@ -15,7 +15,7 @@ export interface ConnectRequest {
   /** The session to resume, or 0 for a new session. */
   readonly sessionId: bigint;
   readonly password: Uint8Array | null;
-  /** Whether the client accepts a read-only server, or null if the byte was omitted. */
+  /** Whether the client accepts a read-only server. Null if the request does not include this optional last byte. */
   readonly readOnly: boolean | null;
 }
 
@@ -25,7 +25,7 @@ export interface ConnectResponse {
   readonly timeoutMs: number;
   readonly sessionId: bigint;
   readonly password: Uint8Array | null;
-  /** Whether the server is read-only, or null if the byte was omitted. */
+  /** Whether the server is read-only. Null if the response does not include this optional last byte. */
   readonly readOnly: boolean | null;
 }
 

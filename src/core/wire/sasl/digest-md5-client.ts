@@ -1,6 +1,6 @@
 /**
- * The client side of SASL DIGEST-MD5 (RFC 2831), compatible with Java's implementation. It also verifies that the
- * server knows the password. An ensemble member acts as the client on its outgoing connections.
+ * The client side of SASL DIGEST-MD5 (RFC 2831), compatible with Java's implementation. The client also verifies that
+ * the server knows the password. Ensemble members use this code too, when they connect to other members.
  */
 
 import type { Random } from '../../base/random.ts';

@@ -30,7 +30,7 @@ export interface DigestMd5ServerOptions {
    * password of the previous login.)
    */
   readonly users: ReadonlyMap<string, string>;
-  /** The service that clients log in to. Defaults to the service of the client port. */
+  /** The SASL service that clients log in to. The default is the service that ZooKeeper uses on its client port. */
   readonly service?: DigestMd5Service;
 }
 
@@ -38,7 +38,10 @@ const MAX_RESPONSE_BYTES = 4096;
 
 const refused = (reason: string): DigestMd5ServerStep => ({ kind: 'refused', reason });
 
-/** One login: the server sends a challenge, verifies the client's response and returns its own proof. */
+/**
+ * The server side of one DIGEST-MD5 login. The server sends a challenge, verifies the client's response, and then
+ * proves that it also knows the password.
+ */
 export class DigestMd5ServerExchange {
   readonly #options: DigestMd5ServerOptions;
   readonly #service: DigestMd5Service;

@@ -6,7 +6,7 @@ import type { Random } from '../../base/random.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import type { MessageDigests } from '../../base/message-digests.ts';
 
-/** The service that a client logs in to. */
+/** The DIGEST-MD5 parameters of the service that a client authenticates to. */
 export interface DigestMd5Service {
   readonly realm: string;
   /** The digest-uri, made of the protocol and the server name. The server name is the same as the realm. */
@@ -15,13 +15,16 @@ export interface DigestMd5Service {
   readonly forOneself: boolean;
 }
 
-/** The service of the client port (SaslServerPrincipal, ZooKeeperSaslServer). */
+/**
+ * The SASL realm and digest-uri that clients use to authenticate on the client port (SaslServerPrincipal,
+ * ZooKeeperSaslServer).
+ */
 export const CLIENT_SASL_SERVICE: DigestMd5Service = {
   realm: 'zk-sasl-md5',
   uri: 'zookeeper/zk-sasl-md5',
   forOneself: false,
 };
-/** The service of the ports between ensemble members (QuorumAuth). */
+/** The SASL realm and digest-uri that ensemble members use to authenticate to each other (QuorumAuth). */
 export const QUORUM_SASL_SERVICE: DigestMd5Service = {
   realm: 'zk-quorum-sasl-md5',
   uri: 'zookeeper-quorum/zk-quorum-sasl-md5',
@@ -29,8 +32,8 @@ export const QUORUM_SASL_SERVICE: DigestMd5Service = {
 };
 
 /**
- * The nonce count, which is always 1 because each nonce is used only once. Java's server uses its own count and ignores
- * the client's.
+ * The DIGEST-MD5 nonce count. It is always 1, because each nonce is used only once. Java's SASL server computes the
+ * hash with its own count, and ignores the count that the client sends.
  */
 export const DIGEST_NONCE_COUNT = '00000001';
 const NONCE_WORDS = 8;
@@ -63,7 +66,8 @@ export function computeDigestMd5Secret(
 }
 
 /**
- * Computes the client's response-value if the method is AUTHENTICATE, or the server's rspauth if the method is empty.
+ * Computes the hash with which one side proves that it knows the password (RFC 2831). With the method AUTHENTICATE,
+ * this is the client's `response` value. With an empty method, it is the server's `rspauth` value.
  */
 export function computeDigestMd5Proof(
   digests: MessageDigests,
@@ -95,8 +99,8 @@ function md5(digests: MessageDigests, bytes: Uint8Array): Uint8Array {
 }
 
 /**
- * Encodes text for hashing. RFC 2831 requires ISO 8859-1 if it can represent the text, regardless of the negotiated
- * charset.
+ * Encodes text for hashing: as ISO 8859-1 if possible, and otherwise as UTF-8. RFC 2831 requires this regardless of the
+ * negotiated charset.
  */
 function latin1OrUtf8(text: string): Uint8Array {
   const units = Array.from({ length: text.length }, (_, at) => text.charCodeAt(at));

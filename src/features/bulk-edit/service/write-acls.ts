@@ -26,7 +26,10 @@ import type { UndoJournal, OpenJournalOperation } from '../../../app/service/his
 import { mayWriteHaveApplied } from '../../../app/service/history/write-recorder.ts';
 
 const MAX_CONCURRENCY = 16;
-/** The number of znodes that are saved in the undo journal at a time, including their data. */
+/**
+ * The number of znodes per batch. The previous state of each batch, including the znode data, is saved in the undo
+ * journal in one step.
+ */
 const BATCH_SIZE = 64;
 
 type AclTarget = CommandParams<'bulkEdit.writeAcl'>['nodes'][number];
@@ -51,11 +54,11 @@ interface WriteContext {
 }
 
 /**
- * Sets the same ACL on all given znodes. Even after an error, History lists exactly the znodes that were written or
- * whose outcome is unknown.
+ * Sets the same ACL on all given znodes. The undo history lists exactly the znodes that were written or may have been
+ * written, even if an error ends the operation.
  *
- * @throws UsageError (MaskedAcl, or FileFailed if the journal cannot be written), a connection or session error, or
- *   CancelledError.
+ * @throws UsageError MaskedAcl, or FileFailed if the undo journal cannot be written.
+ * @throws A connection error, a session error or CancelledError.
  */
 export async function writeAcls(
   connection: OpenConnection,
@@ -118,7 +121,8 @@ async function writeBatch(context: WriteContext, targets: readonly AclTarget[]):
     context.aclHash,
   );
 
-  // The tasks do not throw, so that every request has settled before the operation ends.
+  // The concurrent writes collect their errors here instead of throwing. That way, the operation ends only after every
+  // request has finished.
   const fatalErrors: unknown[] = [];
   await mapWithConcurrency(targets, MAX_CONCURRENCY, undefined, async (target, index) => {
     const { path } = target;

@@ -46,9 +46,10 @@ const MAX_TRANSACTION_BYTES = 400_000;
 const MAX_TRANSACTION_NODES = 500;
 
 /**
- * Writes the changes in order. After a lost reply it reads the znodes again to find out what happened.
+ * Writes the changes in order. If a reply is lost, it reads the znodes again to find out whether the write was applied.
  *
- * @throws UsageError (FileFailed, for the journal), KeeperError or a transient error, but only if nothing was written.
+ * @throws UsageError FileFailed if the undo journal cannot be written, KeeperError, or a transient error. These errors
+ *   are thrown only if no znode was written.
  */
 export async function writeValues(
   deps: WriteValuesDeps,

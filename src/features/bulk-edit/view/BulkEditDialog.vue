@@ -1,8 +1,10 @@
 <script setup lang="ts" generic="Node extends NodeChangePreview">
 /**
- * The dialog that all bulk edits share. The slot holds the form, and a diff of every change appears below it. Only the
- * changes in the preview are written. If another client modified a znode, its new diff is shown first. On a production
- * connection, the user must type the connection name.
+ * The dialog that all bulk edits share. The slot holds the form. Below the form, a preview shows the diff of every
+ * change, and only those changes are written.
+ *
+ * If another client modifies a znode after the preview, the user sees the new diff before that znode is written. On a
+ * production connection, the user must confirm by typing the connection name.
  */
 import { computed, ref, watch } from 'vue';
 import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/display-escape.ts';

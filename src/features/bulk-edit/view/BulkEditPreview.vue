@@ -22,15 +22,15 @@ const { t } = useText();
 const activeIndex = ref<number>(-1);
 
 /**
- * A row of the list. Line 0 of a znode shows its path. Each diff then takes two lines: the removed text and the added
- * text.
+ * A row of the preview list. Each znode takes several rows, which `line` numbers from 0. Row 0 shows the path. Each
+ * change in the data then takes two rows: the removed text and the added text.
  */
 interface PreviewRow {
   readonly node: NodeChangePreview | SkippedNodePreview;
   readonly line: number;
 }
 
-/** For each znode, the index just after its last row. */
+/** For each znode, the index of the first list row that follows the znode's own rows. */
 const rowEnds = computed(() => {
   let rows = 0;
   return nodes.map((node) => (rows += isNodeChangePreview(node) ? 1 + 2 * node.places : 1));

@@ -41,8 +41,8 @@ const forms = reactive({
 });
 const form = computed(() => forms[mode.value]);
 /**
- * An empty replacement would delete the searched text. So the edit is not applied until the user types a replacement or
- * presses Delete.
+ * When the dialog opens with a search text, the replacement field starts empty. Applying that edit would delete every
+ * match. The edit therefore waits until the user types a replacement or presses Delete.
  */
 const hasReplacement = ref<boolean>(sought === undefined);
 watch(

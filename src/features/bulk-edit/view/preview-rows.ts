@@ -16,8 +16,8 @@ import { applyTextSplices, type TextSplice, type ValueEditFn } from '../../../ap
 import type { HighlightedSnippet } from '../../../app/view/components/patterns/highlighted-snippet.ts';
 
 /**
- * The number of characters shown on each side of a change. The context must include the key of a secret value, so that
- * the value can be masked.
+ * The number of context characters on each side of a change. A secret value is recognized and masked by its key, so the
+ * context must be long enough to include that key.
  */
 const MAX_CONTEXT_CHARS = 160;
 /** The limit on the total decoded size of all values in one preview. */
@@ -26,7 +26,7 @@ export const MAX_PREVIEW_DECODED_BYTES = 32 * 1024 * 1024;
 export interface NodeChangePreview {
   readonly path: string;
   readonly stat: Stat;
-  /** The number of diffs in this znode. Each diff is computed only when it scrolls into view. */
+  /** The number of changed places in this znode. The diff for each place is computed only when it scrolls into view. */
   readonly places: number;
   readonly getDiff: (index: number) => { readonly goes: HighlightedSnippet; readonly comes: HighlightedSnippet };
 }
@@ -59,8 +59,8 @@ export const isNodeChangePreview = <C extends NodeChangePreview>(node: C | Skipp
 type ValueNode = Extract<BulkEditNode, { kind: 'value' }>;
 
 /**
- * Returns a function that decodes each value once and caches the result. Decoding stops when the total decoded size
- * reaches the limit.
+ * Returns a function that decodes each value once and caches the result. The function stops decoding once the total
+ * decoded size reaches MAX_PREVIEW_DECODED_BYTES.
  */
 export function createCachingValueDecoder(): (node: ValueNode) => DecodedValue {
   const cache = new WeakMap<ValueNode, DecodedValue>();
@@ -98,16 +98,19 @@ export function previewValueEdit(
   const [outermost] = decoded.layers;
   if (isNodeChangePreview(decodedPreview) || decodedPreview.stays !== 'notThere' || outermost?.name !== 'base64')
     return decodedPreview;
-  // A base64 token can also be replaced in its encoded form, but only as a whole. A match on part of the encoded text
-  // is meaningless.
+  // The decoded text has no match, so also try the edit on the base64 text itself. Accept that result only if the whole
+  // text matches, because replacing a part of base64 text would corrupt the value.
   const storedPreview = previewContentEdit(node, { layers: [], bytes: outermost.outer, stopped: null }, edit, bytesMax);
   const firstDiff = isNodeChangePreview(storedPreview) ? storedPreview.getDiff(0).goes : null;
   return firstDiff?.before === '' && /^=*$/.test(firstDiff.after) ? storedPreview : decodedPreview;
 }
 
 /**
- * Returns a function that encodes new content for storage, or the reason why it cannot be stored. The preview is
- * rebuilt on every keystroke, so compression is deferred unless the result might exceed the size limit.
+ * Returns a function that encodes edited content for storage. If the content cannot be stored, returns the reason
+ * instead.
+ *
+ * The preview is rebuilt on every keystroke, so compression normally runs only when the function is called. It runs
+ * immediately if the result might exceed the size limit.
  */
 function createLazyEncoder(
   { layers }: DecodedValue,
@@ -133,7 +136,8 @@ function previewContentEdit(
   bytesMax: number,
 ): ValueChangePreview | SkippedNodePreview {
   const form = decodeUtf8Text(decoded.bytes);
-  // Binary formats such as Protobuf are often valid UTF-8, but become corrupt when the length of a field changes.
+  // Skip text with control characters too. Binary formats such as Protobuf are often valid UTF-8, but an edit that
+  // changes the length of a field corrupts them.
   if (form === null || /[\u0000-\u0008\u000e-\u001f]/.test(form.text)) return { path, stays: 'binary' };
   const { text, bom } = form;
   const all = edit?.(text) ?? null;

@@ -24,8 +24,8 @@ export interface BulkEditState {
   /** The number of znodes for which the result of the last write is unknown. */
   unconfirmed: number;
   /**
-   * The paths of the znodes that may already contain the change. The reply to the write was lost, and another client
-   * has written them since.
+   * The paths of the znodes for which it is unknown whether our write was applied. The reply to our write was lost, and
+   * another client wrote the znode afterwards.
    */
   uncertain: readonly string[];
   failure: Failure | null;
@@ -33,8 +33,8 @@ export interface BulkEditState {
 }
 
 /**
- * The result of a bulk write. `path` is the path under which History lists the operation. `whole` is true if every
- * change was written.
+ * The result of a bulk write. `path` is the znode path that the History view shows for this operation. `whole` is true
+ * if every change was written.
  */
 export interface BulkWriteResult {
   readonly written: number;
@@ -80,8 +80,8 @@ async function writeValues(context: WriteContext, nodes: readonly NewValue[]): P
   state.refused = outcome.refused === undefined ? [] : [outcome.refused];
   state.failure = outcome.stopped ?? null;
   state.unconfirmed = unconfirmedPaths.size > 0 ? unconfirmedPaths.size : state.unconfirmed;
-  // After a failure, the preview is not reloaded. A retry then sends the old znode versions, so the server cannot apply
-  // a change twice.
+  // After a failure, do not read the znodes again. A retry then sends the same expected versions as before, so the
+  // server rejects any change that it has already applied.
   if (state.failure !== null) return { written: writtenPaths.size, path: outcome.path, whole: false };
 
   try {
@@ -178,8 +178,8 @@ export function useBulkEdit(connectionId: string, paths: readonly string[], part
             options,
           )
           .catch((thrown: unknown) => {
-            // Some ACLs may already be written. Read them again, or a retry would report them as changed by another
-            // client.
+            // Some ACLs may have been written before the failure, so read all ACLs again. Otherwise a retry would
+            // mistake those writes for changes by another client.
             void read(paths).catch(() => undefined);
             throw thrown;
           });

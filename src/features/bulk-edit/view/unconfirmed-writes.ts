@@ -1,6 +1,6 @@
 /**
- * Tracks bulk writes whose result is unknown. A text replacement is not idempotent, so it must not be applied again to
- * a value that already contains it.
+ * Tracks the writes of a bulk edit whose result is unknown. Such a write must not simply be retried, because a
+ * search-and-replace edit can change a value again if it is applied a second time.
  */
 
 import type { BulkEditNode } from '../contract.ts';
@@ -28,7 +28,8 @@ export class UnconfirmedWrites {
       const verdicts = (this.#attempts.get(node.path) ?? []).map((attempt) => determineWriteOutcome(attempt, node));
       if (verdicts.includes('applied')) resolved.applied.add(node.path);
       else if (verdicts.includes('unknown')) resolved.uncertain.add(node.path);
-      // The write to an unchanged znode may still be in flight, so keep tracking it.
+      // If the znode is still unchanged, our write may still be in flight. Keep the attempt, so that it is checked
+      // again later.
       if (!verdicts.includes('unchanged')) this.#attempts.delete(node.path);
     }
     return resolved;

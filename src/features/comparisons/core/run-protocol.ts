@@ -25,10 +25,10 @@ function verdictOf({ finally: decisions, blocked }: SimulationResult): ProtocolS
 }
 
 /**
- * Simulates a commit protocol in which the leader fails.
+ * Simulates a run of a commit protocol during which the leader fails.
  *
- * @param requestedMoment The number of leader actions before the fault. If null, the number that gives the worst
- *   outcome is used.
+ * @param requestedMoment The number of actions that the leader completes before it fails. If null, the leader fails at
+ *   the point that gives the worst outcome.
  */
 export function simulateProtocolUnderFault(
   protocol: CommitProtocolName,

@@ -1,7 +1,7 @@
 /**
- * Simulates three machines, a network and a clock. Machine 3 receives one write, and is killed or isolated after a
- * given number of its actions. The simulator knows nothing about the protocol, and the machines know nothing about the
- * fault.
+ * Simulates three machines, a network and a clock. Machine 3 is the leader and receives one write. After it has
+ * performed a given number of actions, it is killed or cut off from the network. The simulator works with any commit
+ * protocol, and the machines are not told about the fault.
  */
 
 import { invariant } from '../../../core/base/invariant.ts';
@@ -13,7 +13,10 @@ import type {
   ProtocolStep,
 } from '../contract.ts';
 
-/** The leader has the highest id, because ZooKeeper elects that server when the logs are equal. */
+/**
+ * The leader has the highest id. When all servers have the same last zxid, ZooKeeper elects the one with the highest
+ * id.
+ */
 export const LEADER_MACHINE_ID = 3;
 export const MACHINE_IDS = [1, 2, 3] as const;
 /** How long a machine waits for a reply from another machine. */
@@ -31,8 +34,8 @@ export interface SimulatedMachineEnvironment<Message> {
   /**
    * Sends a message to another machine.
    *
-   * @param label The text in the diagram. If null, as for a heartbeat, the message is not shown and does not count as
-   *   an action.
+   * @param label The message's label in the sequence diagram. Pass null for a message that the diagram should omit,
+   *   such as a heartbeat. Such a message is not counted among the actions after which the leader fails.
    */
   send(to: number, label: string | null, message: Message): void;
   note(what: ProtocolEventKind): void;
@@ -48,8 +51,8 @@ export interface SimulatedMachine<Message> {
   request(): void;
   receive(from: number, message: Message): void;
   /**
-   * Called once on a blocked machine after the leader recovers. A real machine would retry continuously, but only this
-   * retry can succeed.
+   * Called once on each blocked machine after the leader has recovered. A real machine would retry all the time. The
+   * simulation omits the earlier retries, because they would all fail.
    */
   retry?(): void;
   /** Whether the machine is blocked. It is blocked while it has an undecided write or cannot serve clients. */
@@ -137,8 +140,8 @@ class Simulation<Message> {
   }
 
   /**
-   * Sends a message over the simulated network. When the leader fails, its earlier messages still arrive, but messages
-   * in flight to it are lost.
+   * Sends a message over the simulated network. Messages that the leader sent before it failed still arrive. Messages
+   * that are in flight to the leader when it fails are lost.
    */
   #send(from: number, to: number, label: string | null, message: Message): void {
     const step = {
@@ -186,9 +189,9 @@ class Simulation<Message> {
 }
 
 /**
- * Runs a deterministic simulation.
+ * Runs a deterministic simulation of one write with one leader fault.
  *
- * @param moment The number of leader actions before the fault, starting at 1.
+ * @param moment The fault occurs after the leader has performed this many actions. The minimum is 1.
  */
 export const runSimulation = <Message>(
   protocol: SimulatedProtocol<Message>,
@@ -197,8 +200,8 @@ export const runSimulation = <Message>(
 ): SimulationResult => new Simulation(protocol, fault, moment).run();
 
 /**
- * Calls `callback` if the machine is still undecided after its timeout. Machines with lower ids wait longer, so that
- * only one reacts at a time.
+ * Sets a timer that calls `callback` if the machine has not decided on commit or abort by then. Machines with lower ids
+ * wait longer, so that only one machine reacts at a time.
  */
 export function setUndecidedTimeout<Message>(env: SimulatedMachineEnvironment<Message>, callback: () => void): void {
   env.setTimer(MACHINE_TIMEOUT_MS * (LEADER_MACHINE_ID + 1 - env.id), () => {

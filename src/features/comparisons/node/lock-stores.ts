@@ -14,7 +14,10 @@ import type { DatabaseLockStore, DatabaseLockStoreFactory } from '../service/loc
 const COMMAND_TIMEOUT_MS = 5_000;
 const MAX_START_ATTEMPTS = 100;
 const START_POLL_INTERVAL_MS = 30;
-/** A shell command that stops Redis when its standard input closes, so Redis also stops if this process is killed. */
+/**
+ * A shell command that starts Redis, and stops it when the shell's standard input closes. As a result, Redis also stops
+ * if the app's process is killed.
+ */
 const REDIS_UNTIL_EOF = 'redis-server --port 0 --unixsocket redis.sock --save "" & read -r _; kill $!';
 const DELETE_IF_OWNER_SCRIPT = 'if redis.call("GET", KEYS[1]) == ARGV[1] then redis.call("DEL", KEYS[1]) end';
 

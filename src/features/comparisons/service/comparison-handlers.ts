@@ -38,8 +38,9 @@ interface ComparisonDeps extends JobSessionDeps {
 }
 
 /**
- * Deletes the lock's znode and all its children, because the holder's session may not have expired yet. Errors are
- * ignored: the lock's znode is a container, which the server eventually removes.
+ * Deletes the lock's znode and all its children. Children can still exist because the session of the lock holder may
+ * not have expired yet. ZooKeeper errors are ignored, because the lock's znode is a container, which the server
+ * eventually removes.
  */
 async function removeLock({ client }: OpenConnection, clock: Clock, path: string): Promise<void> {
   await withTimeout(

@@ -18,8 +18,9 @@ import type { DatabaseLockStore, DatabaseLockStoreKind } from './lock-store.ts';
 
 const POLL_INTERVAL_MS = 250;
 /**
- * How long the holder keeps working, as a multiple of the lease. The value allows for late session expiry: servers
- * expire sessions only at tick boundaries, and the shortest session lasts two ticks.
+ * How long the lock holder keeps working, as a multiple of the lease time. Servers expire sessions only at tick
+ * boundaries, and the shortest session timeout is two ticks. A session can therefore expire half a lease late, and this
+ * value allows for that.
  */
 const HOLD_TIME_IN_LEASES = 1.75;
 const RACE_TIME_IN_LEASES = 2;
@@ -104,7 +105,8 @@ async function raceInZooKeeper(
 }
 
 /**
- * Runs the race for all three locks concurrently and returns the measurements.
+ * Lets a holder and a waiter compete for three locks at the same time: one in ZooKeeper, one in Redis and one in a
+ * database table. Returns the measurements for each lock.
  *
  * @throws CancelledError, or KeeperError if the servers reject a request.
  */
@@ -121,7 +123,8 @@ export async function runLockComparison(
   ]);
   const leaseMs = holder.sessionTimeoutMs;
   await stores.table.tryAcquire('A', leaseMs);
-  // The lease and the session timeout both start counting here.
+  // Start the clock now. The next two requests start the Redis lease and reset the ZooKeeper session's timeout, so all
+  // locks expire at about the same time.
   const startMs = clock.monotonicMs();
   await Promise.all([stores.redis.tryAcquire('A', leaseMs), holder.exists(path, { signal })]);
 

@@ -1,6 +1,6 @@
 /**
- * Stores in which a lock is a single entry that only one client can create: a table row with a primary key, or a Redis
- * key set with `SET NX PX`.
+ * Defines database-backed locks for the comparison with ZooKeeper. Such a lock is a single entry that only one client
+ * can create. The entry is either a table row with a primary key, or a Redis key that is set with `SET NX PX`.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -10,7 +10,7 @@ export interface DatabaseLockStore {
   /** The name and version of the database program, or null for the in-memory model. */
   readonly program: string | null;
   /**
-   * Tries to acquire the lock. A table row ignores `leaseMs`, because it never expires.
+   * Tries to acquire the lock. The SQLite lock ignores `leaseMs`, because it is a table row that never expires.
    *
    * @returns Whether `owner` now holds the lock.
    */
@@ -23,13 +23,13 @@ export interface DatabaseLockStore {
 export type DatabaseLockStoreKind = Exclude<LockBackend, 'zookeeper'>;
 
 /**
- * Starts the real database program with its own temporary data.
+ * Starts a real SQLite or Redis process with its own temporary data, and returns a lock store that uses the process.
  *
  * @returns Null if the program is not installed or fails to start.
  */
 export type DatabaseLockStoreFactory = (kind: DatabaseLockStoreKind) => Promise<DatabaseLockStore | null>;
 
-/** Creates an in-memory store that behaves like the real database program. */
+/** Creates an in-memory lock store that imitates SQLite or Redis. */
 export function createInMemoryLockStore(kind: DatabaseLockStoreKind, clock: Clock): DatabaseLockStore {
   let entry: { readonly owner: string; readonly untilMs: number } | null = null;
   return {

@@ -1,4 +1,7 @@
-/** Runs the simulations of the Comparisons view. Their state lives as long as the component that started them. */
+/**
+ * Runs the simulations of the Comparisons view. The results of a simulation are discarded when the component that
+ * started it is unmounted.
+ */
 
 import { onScopeDispose, shallowReactive, watch } from 'vue';
 import {

@@ -23,8 +23,9 @@ type SettingsScanResult = Pick<ConfigEntriesReport, 'settings' | 'nodes' | 'requ
 /**
  * Reads the settings below `root`, breadth first.
  *
- * @param systemPath The server's own subtree, which holds no settings.
- * @throws KeeperError (NoNode) if `root` does not exist, a transient error, or CancelledError.
+ * @param systemPath The path of the server's own subtree, such as /zookeeper. That subtree holds no settings.
+ * @throws KeeperError (NoNode) if `root` does not exist.
+ * @throws A transient error, such as a lost connection, or CancelledError.
  */
 export async function readConfigEntries(
   nodes: NodeReadOperations,
@@ -61,7 +62,7 @@ class SettingsCollector {
   requests = 0;
   /** The number of znodes that did not exist, or were deleted after their parent was listed. */
   gone = 0;
-  /** Whether the children of any znode were skipped because there were more than the limit allows. */
+  /** Whether some znode had more children than the limit allows, so that its children were skipped. */
   tooWide = false;
 
   constructor(nodes: NodeReadOperations) {
@@ -69,9 +70,9 @@ class SettingsCollector {
   }
 
   /**
-   * Records the znode as a setting if it is one.
+   * Reads a znode, and records it as a setting if it has a value or has no children.
    *
-   * @returns The paths of its children.
+   * @returns The paths of the znode's children.
    */
   async visit(path: string, maxChildren: number): Promise<string[]> {
     const stat = await this.#sendRequest(() => this.#nodes.stat(path));

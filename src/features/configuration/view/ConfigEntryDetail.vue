@@ -49,7 +49,10 @@ const edit = computed(() => store.of(connectionId).edits.get(path.value));
 const stored = computed(() => (row.here?.value.kind === 'read' ? row.here.value.data : null));
 const data = computed(() => (edit.value === undefined ? stored.value : edit.value.data));
 const before = computed(() => detectValueKind(edit.value?.before.data ?? stored.value));
-/** The text of the pending value. The value may come from another ensemble, with its own BOM and line endings. */
+/**
+ * The znode's data, including any pending edit, decoded as text. An edit can be a value copied from another ensemble,
+ * so its byte order mark and line endings may differ from those of the stored data.
+ */
 const form = computed(() => (data.value === null ? null : decodeUtf8Text(data.value)));
 const language = computed(() =>
   toMonacoLanguage(resolveViewMode('auto', detectValueKind(data.value), data.value?.length ?? 0).mode),

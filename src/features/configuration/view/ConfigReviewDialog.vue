@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /**
- * Shows every pending edit as a diff before the edits are written together. Only the edits shown here are written. The
- * user must first resolve any conflict with another client's change, and must type the znode name on a production
- * connection.
+ * Shows all pending edits as diffs, and then writes them together. Only the edits shown here are written. If another
+ * client has changed one of the znodes, the user must resolve that conflict first. On a production connection, the user
+ * must also confirm by typing the znode's name.
  */
 import { computed, ref } from 'vue';
 import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/display-escape.ts';

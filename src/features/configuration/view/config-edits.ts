@@ -89,8 +89,8 @@ export function reconcileConfigEdits(
 }
 
 /**
- * Resolves a conflict in favour of the user's edit. The edit will overwrite the version that the user has seen, but not
- * a newer one.
+ * Resolves a conflict by keeping the user's edit. The edit will overwrite the other client's version that was shown to
+ * the user. If the znode changes again, that is a new conflict.
  */
 export function resolveConflictWithOwnEdit(edits: PendingConfigEdits, path: string): PendingConfigEdits {
   const edit = edits.get(path);

@@ -1,4 +1,7 @@
-/** Loads a limited number of settings on demand, for either the main subtree or the compared subtree. */
+/**
+ * Loads settings for the Configuration view on demand, up to a limit. It loads either the view's main subtree, or the
+ * subtree that is compared with it.
+ */
 
 import type { ConfigEntriesReport } from '../contract.ts';
 import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
@@ -13,9 +16,9 @@ type Side = 'here' | 'beside';
 
 export interface ConfigLoader {
   /**
-   * Reloads one side of the comparison.
+   * Reloads one of the two configuration subtrees that the view can compare.
    *
-   * @param nodesMax The maximum number of znodes to read. It defaults to the previous limit.
+   * @param nodesMax The maximum number of znodes to read. The default is the limit of the previous read.
    */
   readonly read: (connectionId: string, side: Side, nodesMax?: number) => Promise<void>;
   readonly stop: (connectionId: string, side: Side) => void;

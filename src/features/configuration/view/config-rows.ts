@@ -13,8 +13,8 @@ export interface ConfigTableRow {
   readonly here: ConfigEntry | null;
   readonly there: ConfigEntry | null;
   /**
-   * Whether the two values differ. It is null if no subtree is being compared, or if the result is unknown because a
-   * value was not read.
+   * Whether the values in `here` and `there` differ. Null if no second subtree is being compared, or if one of the
+   * values was not read.
    */
   readonly differs: boolean | null;
 }

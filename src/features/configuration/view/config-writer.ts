@@ -21,7 +21,10 @@ const MAX_CONCURRENT_READS = 8;
 export interface ConfigWriter {
   readonly edit: (connectionId: string, path: string, data: ConfigEntryData) => void;
   readonly discardEdits: (connectionId: string, paths: Iterable<string>) => void;
-  /** Resolves a conflict so that the edit overwrites the other client's version, but not a newer one. */
+  /**
+   * Resolves a conflict in favour of the user's edit. The edit will overwrite the version that caused the conflict. If
+   * the znode changes again before the write, there is a new conflict.
+   */
   readonly keepMine: (connectionId: string, path: string) => void;
   /**
    * Reads the edited znodes again, so that the user reviews the values that will really be overwritten.
@@ -101,8 +104,8 @@ function send(connectionId: string, edits: readonly PendingConfigEdit[]): Promis
 }
 
 /**
- * Removes the written edits from the pending edits, and corrects the outcome. An edit also counts as written if the
- * server already has the new value. This happens when the user retries after a lost reply.
+ * Removes the written edits from the pending edits, and returns the outcome with corrected counts. An edit also counts
+ * as written if the server already had the new value, which happens when the user retries after a lost reply.
  */
 function removeWrittenEdits(
   { of, update }: ConfigViewStateRegistry,

@@ -35,7 +35,7 @@ export interface ConfigViewStateRegistry {
 }
 
 /**
- * Creates the registry.
+ * Creates the registry that holds the configuration view's state for each connection.
  *
  * @param onEdited Called whenever the pending edits of a connection change.
  */

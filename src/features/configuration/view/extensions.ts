@@ -3,7 +3,7 @@
 import { defineExtensionPoint } from '../../../app/view/base/extension-point.ts';
 
 /**
- * Lets other features register a function that lists the paths of configuration subtrees on a connection. The
- * Configuration view offers these paths to the user.
+ * Lets other features tell the Configuration view where configuration data is stored. Each registered function returns
+ * the root paths of such data for a connection, and the view offers these paths to the user.
  */
 export const configRootPathProviders = defineExtensionPoint<(connectionId: string) => readonly string[]>();

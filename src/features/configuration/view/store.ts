@@ -1,6 +1,7 @@
 /**
- * Holds, for each connection, the settings below a znode, the pending edits and the compared subtree. The settings are
- * loaded on demand, and reloaded after this app writes to that subtree.
+ * Holds the state of the Configuration view for each connection: the values in one subtree, the unsaved edits, and the
+ * subtree that they are compared with. The values are loaded on demand, and reloaded after this app writes to the
+ * subtree.
  */
 
 import { defineStore } from 'pinia';
@@ -34,7 +35,7 @@ export const useConfigurationStore = defineStore('configuration', () => {
     for (const side of ['here', 'beside'] as const) stop(connectionId, side);
     state.remove(connectionId);
   });
-  // The workbench has already asked the user to confirm discarding the edits.
+  // Discard the edits when the tab closes. The user has already confirmed this.
   onTabClosed((connectionId, path) => {
     if (path === 'configuration') update(connectionId, { edits: new Map() });
   });

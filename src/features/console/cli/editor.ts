@@ -14,7 +14,7 @@ const NOT_UTF8_MESSAGE =
 /**
  * Returns a function that opens text in the user's editor and saves the result.
  *
- * @param print Reports the path of the temporary file that still holds the edited text if saving fails.
+ * @param print Called if saving fails, to tell the user which temporary file still holds the edited text.
  */
 export const createExternalEditor =
   (print: (text: string) => void) =>

@@ -40,7 +40,10 @@ const EXIT_CODES: Readonly<Record<CommandOutcome, number>> = {
   cancelled: signalExitCode('SIGINT'),
 };
 
-/** The exit code that shells report for SIGPIPE. It is not 0 because the rest of the script was not run. */
+/**
+ * The exit code if standard output is closed early. It is the code that shells report for SIGPIPE. It must not be 0,
+ * because the rest of the script was not run.
+ */
 const EXIT_BROKEN_PIPE = 141;
 
 export interface RunShOptions extends Omit<OpenEnsembleDeps, 'signal'> {
@@ -64,7 +67,8 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
           maxBytes,
         ));
   const journal = new UndoJournal({
-    // The console has its own history directory, because only one process may write to the app's history.
+    // The command-line console has its own directory for the undo history, because only one process may write to the
+    // app's undo history.
     folder: createMultiProcessLogFolder(
       join(dataDirectory, 'console', 'history'),
       (name) => name === HISTORY_INDEX_FILE,
@@ -86,8 +90,8 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
     machine: {
       ...machine,
       readFile: (name, maxBytes) => (name === '-' ? readInput(maxBytes) : machine.readFile(name, maxBytes)),
-      // Write to the existing standard output stream. Opening /dev/stdout as a file would truncate a redirected file,
-      // and fails for a socket.
+      // For /dev/stdout, write to the existing standard output stream instead of opening the path. If the output is
+      // redirected to a file, opening the path would truncate that file. If it is a socket, opening would fail.
       writeFile: async (name, data) => (name === '/dev/stdout' ? output.bytes(data) : machine.writeFile(name, data)),
     },
     open: createConsoleSessionOpener(command, options),

@@ -35,14 +35,14 @@ export function createConsoleSessionOpener(
   deps: Omit<OpenEnsembleDeps, 'signal'>,
 ): ConsoleHost['open'] {
   const { at, readOnly, texts, words, file } = command;
-  // Only interactive sessions ask the user to confirm writes to a production ensemble. Scripts only get a warning, so
-  // their exit codes do not change.
+  // Only an interactive console asks the user to confirm writes to a production ensemble. A script gets a warning
+  // instead, so that its exit code is not affected.
   const isInteractive = texts.length + words.length === 0 && file === null && deps.terminal.isTty;
   let first: CliEnsembleConnection | undefined;
 
   /**
-   * Connects to an ensemble. Ctrl+C cancels the attempt, but after the session is established it cancels only the
-   * running command.
+   * Connects to an ensemble. While it is connecting, Ctrl+C cancels the attempt. Later, Ctrl+C cancels only the running
+   * command and the session stays open.
    */
   async function open(text: EnsembleTargetArguments, signal: CancelSignal): Promise<EnsembleOrDataDir> {
     const opening = createCancelSource(signal);
@@ -50,7 +50,8 @@ export function createConsoleSessionOpener(
   }
 
   return async (hosts, signal) => {
-    // A saved connection must be opened to find out which servers it has and whether it is read-only.
+    // The console was started with a saved connection. Open it briefly, because only then are its servers and its
+    // read-only setting known.
     if (hosts !== null && first === undefined && at.connect === SAVED_CONNECTION_PLACEHOLDER)
       await (first = await open(at, signal)).close();
     const parsed = tryParseConnectString(first?.connect ?? at.connect);

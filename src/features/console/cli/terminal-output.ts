@@ -1,6 +1,6 @@
 /**
- * Writes console output to the process's standard streams. Standard output carries only results. If a single value is
- * the only result, its bytes are written unchanged, without an added newline.
+ * Writes console output to the process's standard streams. Only results go to standard output. If the only result is
+ * one znode's data, those bytes are written unchanged, without an added newline.
  */
 
 import { styleText } from 'node:util';
@@ -27,7 +27,9 @@ export class TerminalOutput implements ConsoleOutput {
   /** Redraws the prompt after an event has been printed over it. Null when no prompt is shown. */
   redrawPrompt: (() => void) | null = null;
   readonly #terminal: Terminal;
-  /** True if the last value did not end with a newline. A newline is added only if more output follows. */
+  /**
+   * Whether the last printed value had no final newline. The missing newline is printed only if more output follows.
+   */
   #lineOpen = false;
   #showsProgress = false;
 

@@ -1,6 +1,6 @@
 /**
- * Splits command lines exactly as Apache's zkCli does (ZooKeeperMain.MyCommandOptions.parseCommand, 3.8.0).
- * Each line is one command. A quote counts only at the start of an argument, and nothing is escaped.
+ * Splits command lines exactly as Apache's zkCli does (ZooKeeperMain.MyCommandOptions.parseCommand, 3.8.0). Each line
+ * is one command. A quote character is special only at the start of an argument. There are no escape sequences.
  */
 
 import type { CommandToken, TokenizedCommands } from '../../../core/model/command-tokenizer.ts';
@@ -9,8 +9,8 @@ import type { CommandToken, TokenizedCommands } from '../../../core/model/comman
 const isSpace = (char: string): boolean => char !== '' && ' \t\n\v\f\r'.includes(char);
 
 /**
- * zkCli strips quotes with a regular expression whose `.` does not match these characters. An argument that contains
- * one keeps its quotes.
+ * zkCli removes quotes with a Java regular expression, in which `.` does not match these line terminators. So zkCli
+ * keeps the quotes of an argument that contains one of these characters.
  */
 const JAVA_LINE_TERMINATOR = /[\u0085\u2028\u2029]/;
 
@@ -24,8 +24,8 @@ export function splitZkCliLine(line: string, offset = 0): CommandToken[] {
     const isQuote = first === '"' || first === "'";
     const closing = isQuote ? line.indexOf(first, start + 1) : -1;
     if (closing < 0 && (isQuote || first === '')) {
-      // This is an unclosed quote or the end of the line. If no whitespace was just skipped, zkCli drops the quote.
-      // Otherwise zkCli starts the argument at the last whitespace character.
+      // The parser is at an unclosed quote or at the end of the line. If no whitespace precedes this position, zkCli
+      // drops the quote. If whitespace does precede it, zkCli starts the argument at the last whitespace character.
       if (start === at) {
         at++;
         continue;
@@ -59,8 +59,8 @@ export function toZkCliToken(text: string): CommandToken {
 }
 
 /**
- * Returns whether an argument may have a special meaning, such as a flag. In zkCli even a quoted `-x` is a flag, while
- * `@file` and redirection operators are ordinary text.
+ * Returns whether the console may give an argument a special meaning, such as that of a flag. This follows zkCli. An
+ * argument such as `-x` is a flag even if it is quoted. `@file` and redirection operators are always ordinary text.
  */
 function isPlain(text: string, isUnquoted: boolean): boolean {
   return text.startsWith('-') || (isUnquoted && !/^[@|<>&]/.test(text));

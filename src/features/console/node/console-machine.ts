@@ -22,8 +22,8 @@ interface ConsoleEnvironmentOptions {
    */
   readonly confined?: boolean;
   /**
-   * Allows output to pipes and devices. The desktop app disables this, because writing to a pipe without a reader
-   * blocks a shared thread.
+   * Whether console output may be written to pipes and device files. The desktop app disables this. A write to a pipe
+   * that has no reader would block a thread that other file operations also need.
    */
   readonly writesToDevices?: boolean;
 }

@@ -51,8 +51,8 @@ class SharedLog implements AppendOnlyLog {
   }
 
   /**
-   * Replaces the content of the log. Does nothing if another process has written to the log, because those lines would
-   * be lost.
+   * Replaces the content of the log. If another process has written to the log, this method does nothing, because the
+   * replacement would delete that process's lines.
    */
   async replace(lines: readonly string[]): Promise<void> {
     // Another process may append to the old file just before it is replaced. Keep a hard link to the old file, so that
@@ -115,7 +115,8 @@ export function createMultiProcessLogFolder(
   return {
     ...singleWriterFolder,
     log(name) {
-      // This call also validates the log name, so it is made for shared logs too.
+      // `singleWriterFolder.log` validates the log name. Call it for a shared log too, although its result is then
+      // unused.
       const singleWriterLog = singleWriterFolder.log(name);
       return isShared(name) ? new SharedLog(join(folder, name)) : singleWriterLog;
     },

@@ -34,7 +34,10 @@ export interface CommandSyntax {
 
 /** The flags that every command accepts. */
 const COMMON_FLAGS = '[--json] [--yes] [-y] [--dry-run]';
-/** These parameters hold arbitrary user text, so `version=3` is a literal value there and not a named argument. */
+/**
+ * These parameters hold arbitrary user text. For them, an argument such as `version=3` is taken literally, and is not
+ * parsed as a named argument.
+ */
 const FREE_TEXT_PARAMETERS = new Set(['data', 'value', 'content']);
 const BOOLEAN_LITERALS = new Map([
   ['true', true],
@@ -151,7 +154,7 @@ export class CommandArguments {
   /**
    * Records a flag, or a group of one-letter flags such as `-se`.
    *
-   * @returns The number of following arguments that were consumed as its value.
+   * @returns 1 if the next argument was consumed as the flag's value, and otherwise 0.
    */
   #addFlag(flags: CommandSyntax['flags'], token: CommandToken, following: CommandToken | undefined): number {
     const [, flag = '', value] = /^([^=]+)(?:=([^]*))?$/.exec(token.text) ?? [];

@@ -55,7 +55,8 @@ export class ConsoleCompleter {
         (timeoutSignal) => this.#findCandidates(before, typed, timeoutSignal),
         [],
       );
-      // Keep the last candidate, so that the truncated list has the same common prefix as the full sorted list.
+      // If there are too many completions, truncate the list but keep its last entry. The list is sorted, so its common
+      // prefix then stays the same.
       const offered =
         matching.length > MAX_COMPLETIONS
           ? [...matching.slice(0, MAX_COMPLETIONS - 1), ...matching.slice(-1)]
@@ -91,8 +92,8 @@ export class ConsoleCompleter {
   }
 
   /**
-   * Returns a name in its escaped display form. A prefix that the user typed literally stays unescaped if it still
-   * parses to the same name.
+   * Escapes a child name for use as a completion. The prefix that the user has already typed is kept as typed, provided
+   * that the completion still parses to the same name.
    */
   #formatName(name: string, typed: string): string {
     if (this.#state.quoting === 'zkcli') return name;

@@ -12,7 +12,10 @@ export interface PartlyTypedArgument {
   readonly quoting: QuotingMode;
 }
 
-/** Extends a partial argument so that it parses as `candidate`. Returns null if no extension does. */
+/**
+ * Completes a partly typed argument, adding quotes or escapes so that the result parses as `candidate`. Returns null if
+ * that is impossible without changing the text that was already typed.
+ */
 export function quoteCompletion(argument: PartlyTypedArgument, candidate: string): string | null {
   const spellings = quoteSuffix(argument, candidate.slice(argument.text.length)).map((rest) => argument.source + rest);
   return spellings.find((spelling) => parsesAs(spelling, candidate, argument.quoting)) ?? null;
@@ -21,7 +24,8 @@ export function quoteCompletion(argument: PartlyTypedArgument, candidate: string
 function quoteSuffix({ text, open, quoting }: PartlyTypedArgument, rest: string): string[] {
   if (quoting === 'zkcli') return text === '' ? [rest, `"${rest}"`, `'${rest}'`] : [rest];
   if (open === '"') return [`${rest.replace(/["\\]/g, '\\$&')}"`];
-  // The open quote is either '…' or $'…'.
+  // An open single quote belongs to either '…' or $'…'. The two forms escape characters differently, so return one
+  // candidate for each form.
   if (open === "'") return [`${rest.replaceAll("'", "'\\''")}'`, `${rest.replace(/['\\]/g, '\\$&')}'`];
   const escaped = rest.replace(/[ '";#{[]|\\(?!u[\da-f]{4})/g, '\\$&');
   return [text === '' ? escaped.replace(/^[-@|<>&]/, '\\$&') : escaped];

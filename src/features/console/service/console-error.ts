@@ -29,8 +29,8 @@ export class ConsoleError extends Error {
     super(key);
     this.outcome = outcome;
     this.key = key;
-    // Mask credentials in `word`, the argument that the message quotes. A misplaced or malformed ACL may contain a
-    // password.
+    // `word` is the command argument that the error message quotes. Mask any credentials in it, because a misplaced or
+    // malformed ACL may contain a password.
     const { word } = params;
     this.params = typeof word === 'string' ? { ...params, word: maskCredentials(word) } : params;
   }
@@ -85,8 +85,8 @@ export function describeCommandError(
 }
 
 /**
- * Translates an UnsupportedError, whose own message is in English. A feature without a translation is shown by the name
- * of its operation.
+ * Returns the message of an UnsupportedError in the console's language. If the name of the unsupported feature has no
+ * translation, the name of its operation is shown.
  */
 function describeUnsupported({ feature, message, reason }: UnsupportedError, language: ConsoleLanguage): string {
   if (language === 'en') return message;

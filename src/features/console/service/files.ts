@@ -5,8 +5,8 @@ import { createCommandError } from './console-error.ts';
 import type { CommandInvocation } from './invocation.ts';
 
 /**
- * Writes a value to a file. An invalid file name is a usage error, but a full or failing disk is reported as a failed
- * command.
+ * Writes a znode value to a file. An invalid file name causes a usage error. A full or failing disk is not the user's
+ * mistake, so it causes a command error instead.
  */
 export async function saveValueToFile(call: CommandInvocation, file: string, data: Uint8Array): Promise<void> {
   try {

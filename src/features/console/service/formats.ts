@@ -10,7 +10,7 @@ import { formatHexId } from '../../../core/model/zxid.ts';
 import type { ConsoleEnvironment } from './ports.ts';
 import type { JsonResultFields } from './ports.ts';
 
-/** Creates an output segment that refers to a znode. It shows `text`, which defaults to the path. */
+/** Creates a piece of console output that is linked to a znode path. The displayed `text` defaults to the path. */
 export const toPathSegment = (path: string, text = path): ConsoleLineSegment => ({
   text: escapeForDisplay(text),
   path,

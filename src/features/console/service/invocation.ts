@@ -28,7 +28,10 @@ export interface ConsoleCommand extends CommandUsage {
   readonly run: (call: CommandInvocation) => Promise<void> | void;
 }
 
-/** Console commands by name. The type allows only names that have a `help.*` text. */
+/**
+ * Console commands by name. The type accepts a name only if the console's messages have a help text with the key
+ * `help.<name>`.
+ */
 export type ConsoleCommandGroup = {
   readonly [Key in ConsoleTextKey as Key extends `help.${infer Name}` ? Name : never]?: ConsoleCommand;
 };
@@ -126,7 +129,10 @@ export class CommandInvocation {
     return resolveConsolePath(this.state.directory, this.#escapeForZkCli(typed));
   }
 
-  /** Resolves the path of a znode to write. Unlike `path`, it rejects empty path segments. */
+  /**
+   * Resolves the path of a znode that the command will write to. Unlike the `path` method, this method rejects empty
+   * path segments, as in `/a//b`.
+   */
   targetPath(typed = this.args.text('path')): string {
     return resolveConsoleWritePath(this.state.directory, this.#escapeForZkCli(typed));
   }
@@ -137,7 +143,10 @@ export class CommandInvocation {
     return word === undefined ? '' : tokenToLocalFileName(word, this.host.machine.platform);
   }
 
-  /** In zkCli quoting mode, escapes the path so that `\uXXXX` stays literal text. zkCli has no such escapes. */
+  /**
+   * In zkCli quoting mode, escapes the path so that `\uXXXX` is not decoded later. zkCli treats that sequence as
+   * literal text.
+   */
   #escapeForZkCli(typed: string): string {
     return this.state.quoting === 'zkcli' ? escapeForDisplay(typed) : typed;
   }
@@ -147,7 +156,8 @@ export class CommandInvocation {
   }
 
   /**
-   * Prints one result: `fields` with `--json`, otherwise `textForm`. Nothing is printed if the selected form is null.
+   * Prints one result. With `--json` it prints `fields`, and otherwise `textForm`. If that argument is null, nothing is
+   * printed.
    */
   printResult(textForm: PrintableLine | null, fields: JsonResultFields | null, kind: 'data' | 'event' = 'data'): void {
     const line = this.scope.flags.json ? fields && formatJsonLine(fields) : textForm;

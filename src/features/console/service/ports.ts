@@ -44,8 +44,8 @@ export interface ConsoleHost {
    */
   open(hosts: string | null, signal: CancelSignal): Promise<ConsoleSession>;
   /**
-   * Opens a text in the user's editor, and preserves the edited text if `save` fails. Undefined if the host has no
-   * editor.
+   * Opens a text in the user's editor, and passes the result to `save`. If `save` fails, the edited text is not lost.
+   * This field is undefined if no editor is available.
    */
   readonly edit?: ((text: string, save: (edited: string) => Promise<void>) => Promise<void>) | undefined;
 }

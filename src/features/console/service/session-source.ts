@@ -1,6 +1,6 @@
 /**
- * Makes the console's jobs run on the console's own session. They then use the credentials that the user added there,
- * and end with that session.
+ * Makes the console's jobs run on the console's own session. So a job uses the credentials that the user added in the
+ * console, and the job ends when that session ends.
  */
 
 import type { ZooKeeper } from '../../../core/client/api.ts';
@@ -20,7 +20,8 @@ export const createBorrowedSessionProvider = (client: ZooKeeper, source: JobSess
 });
 
 /**
- * Returns whether all given hosts are servers of the ensemble, so that its credentials may be sent to them.
+ * Returns whether all given hosts are servers of the ensemble. Only then may the ensemble's credentials be sent to
+ * these hosts.
  *
  * @throws UsageError (BadConnectString) if `hosts` is invalid.
  */

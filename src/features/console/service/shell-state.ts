@@ -29,7 +29,10 @@ export interface NodeCreatedByConsole extends NodeToDelete {
 export interface ConsoleWriteRecord {
   readonly profileId: string;
   readonly command: string;
-  /** The id of the History operation that holds the before-images, or null if the write was not recorded. */
+  /**
+   * The id of the undo journal operation that holds the previous state of the znodes, or null if the write was not
+   * recorded.
+   */
   readonly operationId: string | null;
   /** The znodes that the command created, parents before children. */
   readonly created: readonly NodeCreatedByConsole[];
@@ -46,7 +49,10 @@ export class ConsoleShellState {
   readonly output: ConsoleOutput;
   readonly history: CommandHistory;
   language: ConsoleLanguage = 'en';
-  /** The flags that apply to all commands. A single command can also enable them for itself. */
+  /**
+   * The flags that are enabled for all commands of this console. A command line can also enable a flag for just that
+   * command.
+   */
   flags = { json: false, yes: false, dryRun: false };
   quoting: QuotingMode = 'default';
   /**
@@ -87,8 +93,8 @@ export class ConsoleShellState {
   };
 
   /**
-   * Returns the session, and opens it on first use. It may be disconnected, because four-letter commands work without a
-   * connected session.
+   * Returns the session, and opens it on first use. The method does not wait until the session is connected, because
+   * four-letter commands need no connected session.
    */
   session(signal: CancelSignal): Promise<ConsoleSession> {
     if (this.#session === 'closed') return Promise.reject(new ConsoleError('unreached', 'notConnected'));

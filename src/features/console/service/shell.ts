@@ -77,8 +77,8 @@ export class ConsoleShell implements CommandInterpreter {
     const warns = quoting === 'default' && scope.depth === 0;
     const differences = warns ? findZkCliParsingDifferences(text, scriptLine !== null) : [];
     const firstLine = scriptLine ?? (text.includes('\n') ? 1 : null);
-    // Reject an unclosed quote, unless the text starts with a `quoting` command. That command may switch to rules under
-    // which the quote is valid.
+    // Reject an unclosed quote, unless the text starts with the console's `quoting` command. That command changes the
+    // quoting rules, and the rest of the text may be valid under the new rules.
     if (open !== null && commands[0]?.[0]?.text !== 'quoting') {
       for (const difference of differences) this.#warnOfDifference(difference, firstLine);
       throw createUsageError('unclosed', { quote: open });
@@ -145,8 +145,8 @@ export class ConsoleShell implements CommandInterpreter {
   }
 
   /**
-   * Prints the usage line. For an unknown flag it also prints the help text, because the user may know the flag from
-   * another tool and need the equivalent.
+   * Prints the command's usage line. After an unknown flag, it also prints the command's help text. The user may know
+   * that flag from another tool, and the help text shows the equivalent.
    */
   #showUsage(errorKey: ConsoleTextKey): void {
     const { output, language } = this.state;

@@ -83,7 +83,8 @@ function findEncodingLayers(data: Uint8Array | null): DetectedValueLayer[] {
 }
 
 /**
- * Describes the layers, such as gzip, that are lost when plain text replaces a value. Returns null if none are lost.
+ * Names the compression or encoding layers, such as gzip, that the value `before` has and that are lost if the plain
+ * text `after` replaces it. Returns null if none are lost.
  */
 export function describeLostLayers(before: Uint8Array | null, after: Uint8Array | null): string | null {
   if (before === null || after === null || isPlainText(before) || !isPlainText(after)) return null;

@@ -1,4 +1,7 @@
-/** Traverses many znodes for console commands, with limited concurrency and no faster than the output is consumed. */
+/**
+ * Traverses subtrees for console commands. The number of concurrent reads is limited, and the traversal pauses while
+ * the command's output has not been consumed.
+ */
 
 import { onCancel } from '../../../core/base/signal.ts';
 import { createEmptyScanCounts, type ScanCounts } from '../../../app/contract/scan.ts';
@@ -22,7 +25,8 @@ import type { CommandInvocation } from './invocation.ts';
 export const MAX_CONCURRENT_READS = 32;
 
 /**
- * Runs `work` with a scan context on the console's session, as the search feature does.
+ * Prepares a subtree scan that uses the console's session, and passes its `ScanContext` to `work`. The search feature
+ * uses the same kind of scan.
  *
  * @throws ConsoleError after the scan if some znodes were unreadable.
  */
@@ -46,7 +50,8 @@ export async function runConsoleScan(
       onStep,
     });
   } catch (error) {
-    // If the command was not cancelled, `work` stopped the scan itself, for example at its result limit.
+    // Ignore a CancelledError unless the user cancelled the command. `work` may cancel the scan on purpose, for example
+    // when it has found enough results.
     if (!(error instanceof CancelledError) || call.signal.aborted) throw error;
   } finally {
     stop();
@@ -108,14 +113,15 @@ export interface NodeWithChildNames {
   /** The sorted child names, or null if they could not be listed. */
   readonly children: readonly string[] | null;
   /**
-   * For each path segment below the root, whether it is the last child of its parent. `tree` uses this to draw its
-   * branches.
+   * One flag for each level from below the root down to this znode. A flag is true if the znode at that level is the
+   * last child of its parent. The console's `tree` command uses the flags to draw its branch lines.
    */
   readonly lasts: readonly boolean[];
 }
 
 /**
- * Lists a subtree depth first, including `/zookeeper`. With `-w`, it sets a watch on each znode.
+ * Visits each znode of a subtree depth first, including `/zookeeper`. If the console command has the option `-w`, a
+ * watch is set on each znode.
  *
  * @param levels The maximum depth, or 0 for no limit.
  */

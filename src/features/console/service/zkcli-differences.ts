@@ -31,10 +31,11 @@ interface LineGroup {
 }
 
 /**
- * Compares how zkCli and the console parse a text. Lines that zkCli would reject are ignored, because it writes nothing
- * for them.
+ * Returns the places where zkCli and this console would parse a text differently. Lines that zkCli would reject are
+ * ignored, because zkCli changes no data for such a line.
  *
- * @param isScript False for `-c` and interactive input, where `@file` and `a; b` are assumed to be deliberate.
+ * @param isScript False for `-c` and interactive input. There, the user is assumed to mean the console's own syntax,
+ *   such as `@file` and `a; b`.
  */
 export function findZkCliParsingDifferences(text: string, isScript: boolean): ZkCliParsingDifference[] {
   const differences: ZkCliParsingDifference[] = [];
@@ -83,7 +84,10 @@ function compareGroup(source: string, commands: readonly Command[], isScript: bo
   return compareWrite(tokens, theirs, { isScript, isUnclosed: tokenizeCommands(source).open !== null });
 }
 
-/** Compares each command of `a; b` as if it had its own line. */
+/**
+ * For a line with several commands, such as `a; b`, compares how zkCli and the console would parse each command on its
+ * own line. Returns the first difference.
+ */
 function compareEach(source: string, commands: readonly Command[]): Finding | null {
   const offset = commands[0]?.[0]?.start ?? 0;
   for (const tokens of commands) {

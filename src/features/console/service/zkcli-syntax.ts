@@ -23,8 +23,8 @@ const WRITE_SYNTAX = new Map<string, WriteSyntax>([
   ['setAcl', { switches: 'sR', valued: 'v', operands: ['path', 'acl'], required: 2 }],
   ['setquota', { switches: '', valued: 'nbNB', operands: ['path'], required: 1 }],
   ['delquota', { switches: 'nbNB', valued: '', operands: ['path'], required: 1 }],
-  // `addauth` counts as a write command, because its credentials determine the digest that a later `auth:` ACL entry
-  // stores.
+  // `addauth` is treated as a write command, because it affects later writes. An `auth:` ACL entry stores the digest of
+  // the credentials that `addauth` added.
   ['addauth', { switches: '', valued: '', operands: ['scheme', 'auth'], required: 2 }],
 ]);
 
@@ -37,9 +37,7 @@ export interface ZkCliWriteArguments {
   readonly valid: boolean;
 }
 
-/**
- * Sorts the arguments of a command into flags and operands. Returns null unless it is one of zkCli's write commands.
- */
+/** Splits the arguments of a zkCli write command into flags and operands. Returns null for any other command. */
 export function parseZkCliWriteArguments([name, ...tokens]: readonly CommandToken[]): ZkCliWriteArguments | null {
   const command = name?.text ?? '';
   const syntax = WRITE_SYNTAX.get(command);
@@ -74,8 +72,8 @@ export function parseZkCliWriteArguments([name, ...tokens]: readonly CommandToke
 }
 
 /**
- * Returns the arguments that zkCli would ignore. A trailing version, as in zkCli 3.4's `set /a x 3`, is not ignored, so
- * the console still checks it.
+ * Returns the extra arguments that zkCli would silently ignore. A version number at the end, as in `set /a x 3` in
+ * zkCli 3.4, is not included. The console still checks that version.
  */
 export function findArgumentsIgnoredByZkCli(tokens: readonly CommandToken[]): readonly CommandToken[] {
   const write = parseZkCliWriteArguments(tokens);

@@ -171,7 +171,10 @@ onMounted(() => {
   margin-top: var(--s-2);
 }
 
-/* The mirror element sets the height of the field, and shows the inline completion after the typed text. */
+/*
+ * The `.mirror` element holds a copy of the typed text, in the same grid cell as the textarea. It gives the field its
+ * height, and shows the suggested completion after the text.
+ */
 .field {
   display: grid;
   flex: 1 1 20ch;

@@ -47,7 +47,8 @@ function applyOutputEvent(
   state: ConsoleState,
   { cleared, dropped, lines, progress, question }: EventPayload<'console.output'>,
 ): void {
-  // If the backend dropped lines, drop all earlier lines too, so that the visible output has no gap.
+  // The backend may have discarded some output lines. In that case, also remove the lines that are already shown, so
+  // that the visible output has no gap.
   if (cleared || dropped > 0)
     Object.assign(state, { lines: [], dropped: dropped + (cleared ? 0 : state.dropped + state.lines.length) });
   if (lines.length > 0) print(state, lines);
@@ -119,7 +120,8 @@ export const useConsoleStore = defineStore('console', () => {
     for (const state of consoles.values()) if (state.consoleId === output.consoleId) applyOutputEvent(state, output);
   });
   getBackend().on('connections.closed', ({ connectionId }) => void consoles.delete(connectionId));
-  // The backend closes the consoles when it loses its link to the renderer, so each console restarts at the root znode.
+  // When the UI's connection to the backend is lost, the backend closes all consoles. Give each console a new id, and
+  // reset its current directory to `/`.
   getBackend().onLinkState(() => {
     for (const state of consoles.values()) Object.assign(state, { consoleId: randomId(), directory: '/' });
   });
@@ -145,7 +147,8 @@ export const useConsoleStore = defineStore('console', () => {
     const { draft, question, running } = state;
     if (question === null && (running !== null || draft.trim() === '')) return;
     state.draft = '';
-    // If the reply cannot be sent, the running command fails too and reports the error.
+    // Ignore a failure to send the user's answer. The command that asked the question then fails too, and reports the
+    // error.
     void (question === null
       ? run(connectionId, draft)
       : getBackend()

@@ -25,7 +25,9 @@ function useCompletions(connectionId: string) {
   const current = computed(() =>
     completions.value?.text === state.draft && state.running === null ? completions.value : null,
   );
-  /** The text that all completions have in common after the typed text. */
+  /**
+   * The text to suggest after the caret: the common prefix of all completions, without the part that is already typed.
+   */
   const inlineCompletion = computed(() =>
     current.value === null ? '' : findCommonPrefix(current.value.words).slice(state.draft.length - current.value.start),
   );
@@ -59,7 +61,10 @@ export function useConsoleInput(connectionId: string) {
   const store = useConsoleStore();
   const state = store.of(connectionId);
   const { inlineCompletion, listedCompletions, acceptCompletion } = useCompletions(connectionId);
-  /** How far the user has gone back in the history, and the text that was in the field before that. */
+  /**
+   * `historyOffset` is the number of steps that the user has gone back in the command history. `originalDraft` is the
+   * text that the field held before the first step.
+   */
   let historyOffset = 0;
   let originalDraft = '';
 
@@ -76,8 +81,8 @@ export function useConsoleInput(connectionId: string) {
   }
 
   /**
-   * Returns the action for a key, or null to leave the key to the browser. For example, Tab moves the focus out of an
-   * empty field.
+   * Returns the action for a key, or null if the browser should handle the key. For example, Tab in an empty field
+   * returns null, so the browser moves the focus.
    */
   function getKeyAction({ key, ctrlKey, shiftKey, altKey, metaKey, target }: KeyboardEvent): (() => void) | null {
     const { selectionStart, selectionEnd, value } = target as HTMLTextAreaElement;

@@ -26,7 +26,7 @@ const KIND_LABELS: Readonly<Record<DetectedRecipe['kind'], string>> = {
   nameTable: 'name table',
   sequence: 'sequence',
 };
-/** The label for a holder in each recipe kind that is not a lock, such as "leads" in an election. */
+/** The label of a holder for each recipe kind other than a lock. For example, the holder of an election "leads". */
 const HOLDER_ROLE_LABELS: Readonly<Partial<Record<DetectedRecipe['kind'], string>>> = {
   election: 'leads',
   barrier: 'inside',
@@ -115,7 +115,7 @@ export function formatLocksTable({ found, atMs }: Pick<RecipeReport, 'found' | '
     found.map((item) => {
       const { path, kind, holders, holdersTotal, waiting, waitingTotal } = item;
       const [first] = holders;
-      // The consumers of a service are listed in `waiting`, but they do not wait for anything.
+      // Show no waiters for a service. Its `waiting` list holds its consumers, which do not wait for anything.
       const [next] = kind === 'service' ? [] : waiting;
       const others = holdersTotal > 1 ? ` and ${formatCount(holdersTotal - 1)} more` : '';
       return [
@@ -202,7 +202,7 @@ const FINDING_FORMATTERS: Readonly<Record<string, (facts: FindingValues, finding
     noServingInstance: (facts) => `${formatValue(facts, 'path')}: all instances are out of service`,
   };
 
-/** Describes what a report on the whole tree may have missed. */
+/** Returns the warnings to print if a search of the whole tree could not visit every znode. */
 function describeCoverage({ coverage, places: capacityText }: RecipeReport): string[] {
   if (coverage === null || coverage === 'tree') return [];
   const searched = [
@@ -215,7 +215,10 @@ function describeCoverage({ coverage, places: capacityText }: RecipeReport): str
   ];
 }
 
-/** Formats the findings, and notes on what could not be examined, for standard error. */
+/**
+ * Formats the text that `zooscope locks` prints on standard error: the detected problems, and notes about what could
+ * not be examined.
+ */
 export function formatLocksNotes(report: RecipeReport): string {
   const { found, findings, unreadable, unreadableTotal, more, coverage, gap, setting, atMs } = report;
   const omitted = unreadableTotal - unreadable.length;

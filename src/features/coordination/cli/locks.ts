@@ -32,8 +32,8 @@ const PROGRESS_INTERVAL_MS = 5_000;
 
 interface ListLocksOptions {
   /**
-   * The path to search. If null, the command searches the well-known paths and as much of the tree as the request
-   * budget allows.
+   * The path to search. If null, the command searches common lock paths such as /locks, and then the rest of the tree
+   * up to a limit on the number of requests.
    */
   readonly path: string | null;
   /** The maximum number of znodes to read per second. */
@@ -63,7 +63,7 @@ export function runLocksCommand(options: QueryCommandDeps & { readonly command: 
   });
 }
 
-/** Finds and prints the locks, and returns the exit code. Throws the same errors as an export. */
+/** Finds and prints the locks, and returns the exit code. Throws the same errors as the `export` command. */
 async function listLocks(ensemble: EnsembleOrDataDir, options: ListLocksOptions): Promise<number> {
   const { path, json, stdout, stderr, signal } = options;
   const endpoint = toTransferEndpoint(ensemble, signal);

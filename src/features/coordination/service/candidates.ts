@@ -1,14 +1,23 @@
-/** Decides from a znode's path and stat which znodes are worth inspecting as recipes. It reads nothing. */
+/**
+ * Finds paths that may be the root of a recipe, such as a lock or a queue. It uses only a znode's path and whether the
+ * znode is ephemeral, and sends no requests.
+ */
 
 import { nodeName, parentPath } from '../../../core/model/znode-path.ts';
 import { LEADER_NODE_PATTERNS, parseRecipeNodeName } from '../../../core/recipes/recipe-node-names.ts';
 import { isUnderNamingServicePath } from '../../../core/recipes/recognize-naming.ts';
 import { isServiceParentPath } from './well-known-paths.ts';
 
-/** Curator's semaphore, kazoo's queue and Dubbo keep their participants in children with these names. */
+/**
+ * Curator's semaphore, kazoo's queue and Dubbo put their participant znodes one level deeper, below an intermediate
+ * znode with one of these names.
+ */
 const NESTED_PARENT = /\/(?:leases|locks|entries|taken|providers|consumers)$/;
 
-/** Returns the paths of the recipes that this znode may belong to, outermost first. */
+/**
+ * A znode can be part of a recipe, such as a lock or a queue. Returns the possible root paths of that recipe, with the
+ * path nearest to `/` first.
+ */
 export function listCandidateRecipePaths(path: string, isEphemeral: boolean): string[] {
   const parent = parentPath(path);
   if (parent === null || !(isEphemeral || hasRecipeName(path, parent))) return [];

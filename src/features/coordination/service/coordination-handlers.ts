@@ -54,7 +54,8 @@ export function createCoordinationHandlers(deps: CoordinationDeps): HandlersOf<C
       signal,
       lenses: (await loadLenses(lensFolder)).lenses,
       nowMs: sources.files.find(connectionId)?.pointInTime?.atMs ?? clock.wallMs(),
-      // An opened file has no servers, so the sessions' addresses cannot be looked up.
+      // `connection` is undefined if the znodes come from a file. There are then no servers to ask for the client
+      // address of a session.
       findSessionLocations: (sessions, lookupSignal) =>
         connection === undefined
           ? Promise.resolve({ at: new Map(), setting: null })

@@ -1,6 +1,6 @@
 /**
- * Corrects the recipes that generic pattern matching detected, if a lens identifies their znodes as belonging to a
- * product such as Kafka.
+ * Corrects the recipes, such as locks and elections, that were detected from general znode patterns. If the znodes
+ * belong to a known product such as Kafka, the analyzer for that product (its lens) takes precedence.
  */
 
 import type { DetectedRecipe } from '../contract.ts';
@@ -8,13 +8,17 @@ import type { DetectedProduct } from '../../lenses/contract.ts';
 import type { ProductOwnershipResolver } from '../../lenses/core/ownership.ts';
 import type { RecipeMatch } from './inspect-recipe.ts';
 
-/** Marks the recipes that a product owns, and corrects or removes those that were only guessed. */
+/**
+ * Finds the product, such as Kafka, that owns the znodes of each detected recipe, and records it in the recipe. If a
+ * product owns a recipe that was only guessed, the guess is corrected or removed.
+ */
 export async function assignRecipesToProducts(
   found: readonly RecipeMatch[],
   ownership: ProductOwnershipResolver,
 ): Promise<RecipeMatch[]> {
   const results: RecipeMatch[] = [];
-  // The request budget may run out, so the recipes that a lens is most likely to correct come first.
+  // Finding the owning product takes requests, and the number of requests is limited. Check the uncertain recipes
+  // first, because their classification is most likely to change.
   for (const match of found.toSorted((a, b) => Number(isDoubtful(b)) - Number(isDoubtful(a)))) {
     const { path, holders, waiting } = match.coordination;
     const participants = [...holders.slice(0, 1), ...waiting.slice(0, 1)].map(({ node }) => node);
@@ -30,8 +34,8 @@ const isDoubtful = ({ coordination: { confidence, holders, waiting } }: RecipeMa
   confidence !== 'confirmed' || [...holders, ...waiting].some(({ lasting }) => lasting === true);
 
 /**
- * Lowers the confidence of a doubtful recipe whose owner could not be determined. A product may need its persistent
- * znodes, so the UI must not offer to delete them.
+ * Handles an uncertain recipe when it is unknown whether a product, such as Kafka, owns its znodes. Such a product may
+ * need the persistent znodes. Lower the confidence to `inferred`, so that the UI does not offer to delete them.
  */
 const markUnverified = (found: RecipeMatch): RecipeMatch =>
   isDoubtful(found) && found.recipe.ephemeral && found.coordination.kind !== 'service'
@@ -45,8 +49,8 @@ function assignProduct(found: RecipeMatch, { lens, name, root, certain }: Detect
   const confidence = certain ? 'confirmed' : 'inferred';
   if (kind === 'election' && holders[0]?.node === path)
     return { ...found, coordination: { ...coordination, confidence } };
-  // Kafka's brokers look like service instances because they have a host and a port. Report such znodes as group
-  // members instead.
+  // A product's own processes, such as Kafka's brokers, look like service instances because their znodes hold a host
+  // and a port. Report them as the members of a group instead.
   const isGroup = (kind === 'group' || kind === 'service') && holders.some(({ lasting }) => lasting === false);
   if (!isGroup) return null;
   return {

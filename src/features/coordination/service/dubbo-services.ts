@@ -23,7 +23,10 @@ const MAX_CONCURRENCY = 4;
 export const isDubboInterface = ({ coordination }: RecipeMatch): boolean =>
   coordination.kind === 'service' && coordination.madeBy === 'Dubbo';
 
-/** Returns the znode names of all providers and consumers, including those that the report omits. */
+/**
+ * Returns the znode names of all providers and consumers of a Dubbo interface, even if the report shows only some of
+ * them.
+ */
 const toListing = ({ recipe }: RecipeMatch) =>
   ({
     providers: recipe.holders.map(({ node }) => nodeName(node)),
@@ -39,13 +42,14 @@ function hasUnmatchedConsumer(found: RecipeMatch): boolean {
 }
 
 /**
- * Returns `found` in the same order, with the Dubbo details added. An interface stays incomplete if the reader's
- * request budget runs out.
+ * Returns the recipes in `found` in the same order, with details added to each Dubbo interface. `reader` may send only
+ * a limited number of requests. If it reaches that limit, the remaining interfaces are incomplete.
  */
 export async function resolveDubboServices(found: readonly RecipeMatch[], reader: LensReader): Promise<RecipeMatch[]> {
   const registries = new Map<string, DubboRegistryReader>();
   const interfaces = found.filter(isDubboInterface);
-  // Read the interfaces that may have a problem first, because the request budget may run out.
+  // The number of requests is limited. So start with the interfaces that may have a problem: those with a consumer that
+  // matches no provider.
   const ordered = new Set([...interfaces.filter(hasUnmatchedConsumer), ...interfaces]);
   const resolved = await mapWithConcurrency([...ordered], MAX_CONCURRENCY, reader.source.signal, async (match) => {
     const path = match.coordination.path.replace(/(?<=.)\/providers$/, '');
@@ -80,8 +84,9 @@ function describe(coordination: DetectedRecipe, service: DubboService, ruleFiles
 }
 
 /**
- * Returns whether the provider URLs alone determine how calls are routed. A routing rule file applies if it is named
- * after the interface (`NAME:VERSION:GROUP.TYPE`) or an application (`NAME.TYPE`).
+ * Returns whether the provider URLs alone determine how Dubbo routes calls. This is false if, for example, a routing
+ * rule file applies. A rule file applies if it is named after the interface (`NAME:VERSION:GROUP.TYPE`) or after an
+ * application (`NAME.TYPE`).
  */
 function hasPlainRouting(
   { name, providers, consumers, instances, rules }: DubboService,
@@ -94,8 +99,8 @@ function hasPlainRouting(
     rules.length === 0 &&
     !ruleFiles.some((path) => subjects.has(nodeName(path).replace(/:.*|\.[\w-]+$/, ''))) &&
     new Set(providers.map(({ protocol }) => protocol)).size <= 1 &&
-    // A consumer uses either the provider URLs or the application instances, so both lists must contain the same
-    // providers.
+    // A Dubbo consumer finds providers either through provider URLs or through application instances. Routing is
+    // predictable only if both lists contain the same providers.
     (instances.length === 0 ||
       (withInstance === providers.length && instances.every(({ address }) => addresses.has(address))))
   );

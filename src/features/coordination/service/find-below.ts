@@ -1,7 +1,9 @@
 /**
- * Finds locks and other recipes below several roots, breadth first and within the reader's request budget. It does not
- * descend into the participants of a recipe. The roots are scanned in turns, so that a thousand locks under one root
- * cannot hide the services under another.
+ * Finds locks and other recipes below several root paths. The scan is breadth first, and stops at the reader's limit on
+ * requests. It does not look inside the znodes of a recipe's participants.
+ *
+ * The scan alternates between the roots. Otherwise a thousand locks under one root could use up the limit before the
+ * services under another root are found.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -15,7 +17,10 @@ const MAX_CONCURRENCY = 16;
 
 export interface RecipeScanResult {
   readonly found: readonly RecipeMatch[];
-  /** The paths of empty parent znodes, which recipes may have left behind. */
+  /**
+   * The paths of the znodes that have no children. Such a znode may be the parent of a lock or another recipe that is
+   * no longer in use.
+   */
   readonly empty: readonly string[];
   /** Whether a limit stopped the scan before it had covered everything. */
   readonly more: boolean;

@@ -1,6 +1,7 @@
 /**
- * Derives findings about locks, elections and groups, sorted by severity. Missing data produces no finding, and a
- * finding never has a higher confidence than its recipe.
+ * Finds problems in locks, elections and groups, and sorts them by severity. If the data for a check is missing, the
+ * check reports nothing. A finding's confidence is never higher than the confidence with which its recipe was
+ * recognized.
  */
 
 import type { DetectedRecipe, RecipeParticipantInfo } from '../contract.ts';
@@ -19,11 +20,11 @@ import { collectServiceFindings } from './service-findings.ts';
 const LONG_HOLD_FACTOR = 5;
 const MIN_LONG_HOLD_MS = 60_000;
 /**
- * The minimum age at which a wait cycle is reported as an error instead of as information. Threads that share a session
- * often form short-lived cycles.
+ * A cycle of sessions that wait for each other's locks is reported as an error once it is this old. A younger cycle is
+ * only reported as information, because threads that share a session often form short-lived cycles.
  */
 const MIN_DEADLOCK_AGE_MS = 10_000;
-/** The minimum number of empty sibling znodes that are reported as probably left over from locks. */
+/** If at least this many sibling znodes are empty, they are reported as probable leftovers from locks. */
 const MIN_EMPTY_SIBLINGS = 20;
 const MAX_PATHS = 100;
 
@@ -54,14 +55,14 @@ const createFinding = (
   ...overrides,
 });
 
-/** The recipe kinds in which other participants must wait for the holder. */
+/** The recipe kinds in which participants wait until the current holder releases the lock, lease or leadership. */
 const EXCLUSIVE_KINDS: readonly DetectedRecipe['kind'][] = ['lock', 'readWriteLock', 'semaphore', 'election'];
 
 const SEVERITY_ORDER = { wrong: 0, risky: 1, note: 2 } as const;
 
 export function collectRecipeFindings({ found, empty, nowMs }: RecipeFindingsInput): Finding[] {
-  // Apply the generic checks only to recipes that no known product owns. The check for disconnected holders is the
-  // exception, because it is valid for every product.
+  // If a recipe belongs to a known product, such as Kafka, the general checks do not apply to it. The check for
+  // disconnected holders is valid for every product, so it runs on all recipes.
   const generic = found.filter(({ coordination }) => coordination.product === null);
   const all = [
     ...found.flatMap(({ coordination }) => findDisconnectedHolders(coordination)),
@@ -132,8 +133,8 @@ function findPersistentParticipants({ recipe, coordination }: RecipeMatch): Find
 }
 
 /**
- * Finds two holders that use different libraries at the same path. Each library sees only its own znodes, so both
- * clients believe that they hold the lock.
+ * Finds a lock that is held by two clients with different client libraries. Each library recognizes only its own lock
+ * znodes, so both clients believe that they hold the lock.
  */
 function findRivalHolders({ recipe, coordination: { path, holders } }: RecipeMatch): Finding[] {
   const [match, other] = holders;
@@ -150,8 +151,8 @@ function findRivalHolders({ recipe, coordination: { path, holders } }: RecipeMat
 }
 
 /**
- * Finds several members that each claim to be the leader. This is only a warning, because members of different shards
- * may all be leaders.
+ * Finds a group in which several members claim to be the leader. This is only a warning, because each of them may lead
+ * a different shard.
  */
 function findTwoLeaders({ recipe, coordination: { path, kind, holders } }: RecipeMatch): Finding[] {
   if (kind !== 'group' && kind !== 'service') return [];
@@ -167,8 +168,8 @@ function findLongHolds({ path, holders, waiting, waitingTotal, usualMs }: Detect
   const [next] = waiting;
   if (usualMs === null || holder?.sinceMs == null || next === undefined) return [];
   const heldMs = nowMs - holder.sinceMs;
-  // The age of the holder's znode includes the time it spent waiting. Estimate that time from the current number of
-  // waiters.
+  // The age of the holder's znode includes the time that the holder waited for the lock. Allow for that wait by adding
+  // one average hold time for each current waiter.
   if (heldMs < Math.max(MIN_LONG_HOLD_MS, usualMs * (LONG_HOLD_FACTOR + waitingTotal))) return [];
   return [
     createFinding('heldLong', 'risky', path, {
@@ -182,13 +183,14 @@ function findLongHolds({ path, holders, waiting, waitingTotal, usualMs }: Detect
 }
 
 /**
- * Reports cycles of sessions that wait for each other. A cycle is only inferred, because threads may share a session
- * and a waiter may time out.
+ * Reports deadlocks, which are cycles of sessions that wait for each other's locks. The confidence is only `inferred`,
+ * because several threads may share one session, and a waiter may time out.
  */
 function reportDeadlocks(all: readonly DetectedRecipe[], nowMs: number): Finding[] {
   const sessions = (participants: readonly RecipeParticipantInfo[]): bigint[] =>
     participants.flatMap(({ session }) => session ?? []);
-  // A semaphore with several holders is left out, because a waiter can proceed when any one of them releases its lease.
+  // Ignore a semaphore that has several holders. Its waiters do not depend on one particular holder, because any holder
+  // can release a lease.
   const locks = all.filter(
     ({ kind, holders }) =>
       kind === 'lock' || kind === 'readWriteLock' || (kind === 'semaphore' && holders.length === 1),
@@ -223,8 +225,8 @@ function reportDeadlocks(all: readonly DetectedRecipe[], nowMs: number): Finding
 }
 
 /**
- * Finds many empty sibling znodes. Empty znodes are common, so they are reported only next to a lock or below a path
- * that suggests locks.
+ * Finds large groups of empty sibling znodes, which may be left over from locks. Empty znodes are common, so a group is
+ * reported only if a sibling is a lock, or if the parent's path looks like a place for locks.
  */
 function findEmptyLockParents(empty: readonly string[], found: readonly RecipeMatch[]): Finding[] {
   const lockParents = new Set(

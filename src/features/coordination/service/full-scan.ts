@@ -1,6 +1,6 @@
 /**
- * Visits every znode below a path, and inspects more closely wherever a znode is ephemeral or has a recipe's name.
- * Memory use does not grow with the tree: only the current candidates and the results are held.
+ * Visits every znode below a path. If a znode is ephemeral or has a name that a recipe uses, the scan checks for a
+ * recipe there. Memory use does not grow with the tree, because only the current candidates and the results are kept.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -85,13 +85,13 @@ export async function scanSubtreeForRecipes(
 }
 
 /**
- * Removes duplicate candidates. A candidate is remembered only while the walk is inside the subtree that could produce
- * it again.
+ * Tracks the paths that may hold a recipe, so that each is inspected only once. A path is forgotten when the walk
+ * leaves the subtree in which it could be found again.
  */
 class CandidateTracker {
   #open: { readonly folder: string; readonly scope: string }[] = [];
 
-  /** Returns the candidates for this znode that have not been returned before. */
+  /** Returns the paths at which this znode suggests a recipe. Paths that an earlier call returned are omitted. */
   takeNewCandidates(path: string, entry: NodeStreamEntry): string[] {
     this.#open = this.#open.filter(({ scope }) => isInSubtree(path, scope));
     const isEphemeral = !isSkippedEntry(entry) && entry.stat !== null && entry.stat.ephemeralOwner !== 0n;

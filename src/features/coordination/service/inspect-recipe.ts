@@ -32,7 +32,10 @@ export interface RecipeInspectOptions {
 }
 
 export type RecipeInspectResult =
-  /** The znode is a recipe. `names` lists the children that are not participants, which may be separate locks. */
+  /**
+   * The znode is the parent of a recipe. `names` lists its children that do not take part in that recipe. Each of them
+   * may be a separate lock.
+   */
   | { readonly kind: 'found'; readonly found: RecipeMatch; readonly names: readonly string[] }
   /** The znode is not a recipe. `names` lists its children, or is null if there are too many to list. */
   | { readonly kind: 'folder'; readonly stat: Stat; readonly names: readonly string[] | null };
@@ -47,15 +50,18 @@ export interface RecipeMatch {
 }
 
 const MAX_CONCURRENCY = 16;
-/** The minimum number of lock znodes ever created under a parent before the average hold time is estimated. */
+/**
+ * The average time for which a lock is held is estimated only after at least this many lock znodes have been created
+ * under its parent.
+ */
 const MIN_SAMPLES_FOR_HOLD_TIME = 10;
 /** The maximum number of znodes shown for an ID sequence. The newest ones are shown. */
 const MAX_SEQUENCE_NODES_SHOWN = 5;
 
 /**
- * Inspects a znode and its children for a recipe.
+ * Checks whether a znode and its children form a recipe, such as a lock or a queue.
  *
- * @returns Null if the znode does not exist or is unreadable, or the request budget is spent.
+ * @returns Null if the znode does not exist or is unreadable, or if the reader has reached its limit on requests.
  */
 export async function inspectRecipeNode(
   reader: BudgetedNodeReader,
@@ -138,20 +144,22 @@ async function readParentNode(
   const missing: string[] = [];
   for (const suffix of guess.wants) {
     const below = (await reader.list(appendToPath(path, suffix), watch))?.names;
-    // The child exists but could not be listed, so it must not be treated as empty.
+    // If a child that the recipe needs exists but its children cannot be listed, give up. Treating that child as empty
+    // would give a wrong result.
     if (below == null && names.includes(suffix.slice(1))) return null;
     if (below == null) missing.push(suffix);
     related[suffix] = (below ?? []).map((name) => ({ name }));
   }
-  // A kazoo semaphore stores its limit as the value of its parent znode. Curator's parent znodes have no meaningful
-  // value.
+  // Read the parent's data only for a kazoo semaphore, which stores its maximum number of holders there. Curator stores
+  // nothing useful in a parent znode.
   const value = guess.wants.includes('-__lock__') ? (await reader.read(path))?.data : undefined;
   return { ...folder, beside: related, missing, value };
 }
 
 /**
- * Classifies a parent by reading its first child and assuming that the others are alike. Group members and service
- * instances cannot be recognized by name alone.
+ * Determines which recipe a parent znode belongs to by reading the stat and data of its first child. The other children
+ * are assumed to be of the same kind. This is needed for group members and service instances, whose names follow no
+ * pattern.
  */
 async function classifyByFirstChild(
   reader: BudgetedNodeReader,
@@ -244,8 +252,8 @@ const createParticipantMapper =
   (pathPrefix: string, read: NodeValues, kind: RecognizedRecipe['kind']) =>
   (entry: RecognizedParticipant): RecipeParticipantInfo => {
     const { node, mode, who } = entry;
-    // In a group, all members were classified with the stat of the first one, so use a stat only if this znode was
-    // actually read.
+    // Use a stat only if it was read from this znode. For a group, `entry.stat` may be a copy of the first member's
+    // stat, which `classifyByFirstChild` assigns to all members.
     const stat = node === '' ? entry.stat : (read.get(node)?.stat ?? null);
     return {
       node: pathPrefix + node,

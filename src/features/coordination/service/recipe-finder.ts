@@ -22,11 +22,11 @@ import { buildRecipeReport, REQUESTS_RESERVED_FOR_REPORT, type SessionLocator } 
 import { scanSubtreeForRecipes } from './full-scan.ts';
 import { scanSmallTreeForRecipes } from './small-tree.ts';
 
-/** The request budget of the automatic search, which runs without the user's confirmation. */
+/** The maximum number of requests for the automatic recipe search, which runs without the user's confirmation. */
 export const MAX_RECIPE_FIND_REQUESTS = 1_000;
 /**
- * The number of requests that the tree scan must leave unused, so that the candidate znodes can be inspected
- * afterwards.
+ * The number of requests that the tree scan must leave unused. They are needed afterwards to inspect the znodes that
+ * may hold a recipe.
  */
 const MIN_CANDIDATE_REQUESTS = 200;
 const MAX_CONCURRENCY = 16;
@@ -38,7 +38,10 @@ const MAX_LISTED_WAITERS = 20;
 
 export interface RecipeSearchContext {
   readonly findSessionLocations: SessionLocator;
-  /** The lenses that identify the znodes of known products. The default is the built-in lenses. */
+  /**
+   * The lenses to use. A lens recognizes the znodes of one known product, such as Kafka. The default is the built-in
+   * lenses.
+   */
   readonly lenses?: readonly Lens[];
   /** The current wall-clock time, in milliseconds since the epoch. */
   readonly nowMs: number;
@@ -52,7 +55,7 @@ const createInspectOptions = (nowMs: number): RecipeInspectOptions => ({
   nowMs,
 });
 
-/** Where to search besides the well-known paths. */
+/** Additional places to search for recipes, besides the paths that recipes commonly use. */
 export interface RecipeSearchHints {
   /** The paths at which an earlier search found recipes. */
   readonly also?: readonly string[];
@@ -64,8 +67,8 @@ export interface RecipeSearchHints {
 }
 
 /**
- * Searches below `path`. If it is null, searches the well-known paths and then the rest of the tree. At most
- * MAX_RECIPE_FIND_REQUESTS requests are sent.
+ * Searches for recipes below `path`. If `path` is null, it searches the paths that recipes commonly use, and then the
+ * rest of the tree. It sends at most MAX_RECIPE_SEARCH_REQUESTS requests.
  */
 export async function findRecipesWithinBudget(
   nodes: NodeReadOperations,
@@ -91,8 +94,8 @@ export async function findRecipesWithinBudget(
 }
 
 /**
- * Searches the tree outside `roots`. Unreadable znodes only lower the reported coverage, which does not affect the exit
- * code.
+ * Searches the tree outside `roots` for recipes. If a znode is unreadable, the report only says that the search was
+ * partial. The command's exit code does not change.
  */
 async function findElsewhere(
   reader: BudgetedNodeReader,

@@ -1,4 +1,7 @@
-/** Builds the report from the recipes that a search found, adding the client of each session and the findings. */
+/**
+ * Builds the report on the recipes that a search found. It adds the client address of each session, and lists the
+ * problems that it detects.
+ */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { DetectedRecipe, RecipeReport, RecipeParticipantInfo } from '../contract.ts';
@@ -18,18 +21,21 @@ import type { BudgetedNodeReader } from '../../../app/service/scan/budgeted-read
 import { isServiceParentPath } from './well-known-paths.ts';
 import { openLensReader } from '../../lenses/service/lens-reads.ts';
 
-/** Looks up the client address and server of each session. For a file, the result is always empty. */
+/**
+ * Looks up each session's client address and the server that the session is connected to. The result is empty if the
+ * tree comes from a file.
+ */
 export type SessionLocator = (sessions: readonly bigint[], signal: CancelSignal) => Promise<SessionLookupResult>;
 
 /**
- * The maximum number of requests that the lenses may send to recognize products. It applies if the search has a request
- * budget.
+ * The maximum number of requests for detecting known products, such as Kafka. This limit applies only if the recipe
+ * search itself has a request limit.
  */
 const MAX_LENS_REQUESTS = 100;
 const MAX_LENS_REQUESTS_UNBOUNDED = 2_000;
-/** The request budget for checking that the znodes of disconnected sessions still exist. */
+/** The maximum number of requests for checking that the znodes of disconnected sessions still exist. */
 const MAX_RECHECK_REQUESTS = 50;
-/** The number of requests that `buildRecipeReport` may add to a search that has a budget. */
+/** The number of requests that a search with a request limit must reserve for `buildRecipeReport`. */
 export const REQUESTS_RESERVED_FOR_REPORT = MAX_LENS_REQUESTS + MAX_RECHECK_REQUESTS;
 const REQUESTS_PER_DUBBO_INTERFACE = 50;
 const MAX_CONCURRENCY = 16;
@@ -63,7 +69,8 @@ export async function buildRecipeReport(
     [...outermost, ...services],
     new ProductOwnershipResolver(lensReader, lenses),
   );
-  // Dubbo interfaces get the requests that the search and the lenses have left over.
+  // Compute the request limit for resolving Dubbo interfaces. It consists of the requests that the recipe search and
+  // the product detection did not use.
   const dubboRequests =
     Math.min(unspent, owned.filter(isDubboInterface).length * REQUESTS_PER_DUBBO_INTERFACE) +
     (lensRequests - lensReader.requests);
@@ -92,14 +99,14 @@ export async function buildRecipeReport(
 }
 
 /**
- * Looks up the sessions of all participants. If a session has no connection, its znode is read again. The session
- * counts as disconnected only if the znode still exists, because the client may just have shut down cleanly.
+ * Looks up the sessions of all holders and waiters. If a session has no connection, its client may simply have shut
+ * down cleanly, so its znode is read again. The session counts as disconnected only if the znode still exists.
  */
 async function locateSessions(
   found: readonly RecipeMatch[],
   { reader, findSessionLocations, signal }: RecipeReportDeps,
 ): Promise<SessionLookupResult> {
-  // Put holders first, because the request budget may not allow every znode to be read again.
+  // List holders before waiters, because the request limit may stop the check below before it has read every znode.
   const participants = [
     ...found.flatMap(({ coordination }) => coordination.holders),
     ...found.flatMap(({ coordination }) => coordination.waiting),
@@ -137,8 +144,8 @@ function withSessionLocations(
 }
 
 /**
- * Reports an empty znode as a service without instances if it is a sibling of Curator services or lies at a usual
- * service path.
+ * Finds services that have no instances. A znode without children counts as such a service if its siblings are Curator
+ * services, or if its path is typical for a service.
  */
 function findEmptyServices(found: readonly RecipeMatch[], empty: readonly string[]): RecipeMatch[] {
   const bases = new Set(

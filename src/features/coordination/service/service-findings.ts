@@ -12,8 +12,8 @@ import type { RecipeMatch } from './inspect-recipe.ts';
 const MAX_PATHS = 100;
 
 /**
- * Creates a finding about a service. The finding never offers to delete a znode, because znodes cannot prove that an
- * instance is dead.
+ * Creates a finding (a reported problem) about a service. The finding never offers to delete a znode, because the
+ * znodes alone cannot prove that a service instance is dead.
  */
 const createFinding = (
   code: string,
@@ -31,7 +31,7 @@ const createFinding = (
   repair: 'open',
 });
 
-/** Returns the findings for the services in `found`. Other recipes are ignored. */
+/** Returns the problems of the service registries in `found`. Other recipes in `found`, such as locks, are ignored. */
 export function collectServiceFindings(found: readonly RecipeMatch[], nowMs: number): Finding[] {
   const services = found.filter(({ coordination }) => coordination.kind === 'service');
   const isDubboApplication = identifyDubboApplications(services);
@@ -61,8 +61,8 @@ function findPersistentInstances(service: DetectedRecipe): Finding[] {
 }
 
 /**
- * Returns a predicate for Dubbo applications. An application counts as one if a Dubbo interface is mapped to it, or if
- * its siblings have Dubbo instances.
+ * Returns a function that tests whether a service path is a Dubbo application. The test passes if a Dubbo interface is
+ * mapped to the service's name, or if a service under the same parent has Dubbo instances.
  */
 function identifyDubboApplications(services: readonly RecipeMatch[]): (path: string) => boolean {
   const names = new Set(services.flatMap(({ dubbo }) => dubbo?.applications ?? []));
@@ -76,8 +76,8 @@ function identifyDubboApplications(services: readonly RecipeMatch[]): (path: str
 
 function checkAvailability(service: DetectedRecipe, isDubboApplication: (path: string) => boolean): Finding[] {
   const { path, holders, holdersTotal } = service;
-  // An empty Dubbo application is only reported as information, because consumers also watch retired applications.
-  // Missing providers are detected for each interface instead.
+  // A Dubbo application without instances is not necessarily a problem, because consumers also watch retired
+  // applications. Report it only as information. A separate check on each Dubbo interface detects missing providers.
   if (holdersTotal === 0) return [createFinding('noInstance', isDubboApplication(path) ? 'note' : 'wrong', service)];
   const isOutOfService =
     holders.length === holdersTotal && holders.every(({ instance }) => instance?.enabled === false);
@@ -85,8 +85,8 @@ function checkAvailability(service: DetectedRecipe, isDubboApplication: (path: s
 }
 
 /**
- * Finds instances that are registered twice at the same address. After a crash and restart, the older ephemeral znode
- * is normal until its session expires.
+ * Finds instances that are registered twice at the same address. A duplicate is normal for a short time after an
+ * instance has crashed and restarted, because the old ephemeral znode remains until its session expires.
  */
 function findDuplicates(service: DetectedRecipe, nowMs: number): Finding[] {
   const serving = service.holders
@@ -112,7 +112,8 @@ const describeDuplicate = (service: DetectedRecipe, address: string, paths: stri
 
 function checkDubboInterface(service: DetectedRecipe, dubbo: DubboService): Finding[] {
   const { unserved, duplicates, providers, consumers, instances, isComplete } = dubbo;
-  // Dubbo keeps the znodes of an interface after its last provider and consumer have gone.
+  // Dubbo does not delete the znodes of an interface when its last provider and consumer have gone. An empty interface
+  // is therefore only unused, not broken.
   const isUnused = isComplete && providers.length + consumers.length + instances.length === 0;
   const failures = [...groupByKeys(unserved, ({ reason }) => reason)].map(([reason, same]) => {
     const [who = ''] = same.map(({ consumer }) =>
@@ -141,8 +142,8 @@ function checkDubboInterface(service: DetectedRecipe, dubbo: DubboService): Find
 }
 
 /**
- * Returns one combined finding for all Dubbo interfaces whose providers could not be verified. With application-level
- * registration, separate findings would appear for every interface.
+ * Returns a single finding that covers all Dubbo interfaces whose providers could not be verified. The findings are
+ * combined, because with Dubbo's application-level registration, every interface would get its own finding.
  */
 function findUnverifiedInterfaces(services: readonly RecipeMatch[]): Finding[] {
   const paths = services

@@ -1,4 +1,7 @@
-/** Scans a whole tree for recipes if it fits into the request budget. It reads no values. */
+/**
+ * Scans a whole tree for recipes, if the tree is small enough for the allowed number of requests. The scan reads no
+ * znode values.
+ */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { joinPath } from '../../../core/model/znode-path.ts';
@@ -9,15 +12,16 @@ import type { BudgetedNodeReader } from '../../../app/service/scan/budgeted-read
 const MAX_CONCURRENCY = 16;
 
 export interface SmallTreeScanResult {
-  /** The paths that may be recipes. */
+  /** The paths of the znodes that may be the root of a recipe, such as a lock or a queue. */
   readonly candidates: readonly string[];
-  /** Whether every znode was seen. */
+  /** Whether the scan visited every znode of the tree. */
   readonly isComplete: boolean;
 }
 
 /**
- * Scans breadth first. Each znode costs at least one request, so the scan stops as soon as more znodes are known than
- * requests remain. A large tree therefore usually costs far less than the budget.
+ * Scans the tree breadth first. Each znode costs at least one request. So the scan stops as soon as the known unvisited
+ * znodes outnumber the remaining requests. For a large tree, it therefore usually stops long before the request budget
+ * is used up.
  *
  * @param reader A reader that is used only by this scan.
  * @param skipped The roots of subtrees that have already been inspected.

@@ -1,6 +1,6 @@
 /**
- * The paths at which locks, elections, groups and services are commonly stored. They are inspected first, however large
- * the tree is.
+ * Lists the paths at which locks, elections, groups and services are commonly stored. These paths are inspected first,
+ * regardless of the size of the tree.
  */
 
 import type { Stat } from '../../../core/model/stat.ts';
@@ -32,7 +32,10 @@ const PRODUCT_PATHS = [
   'party',
 ] as const;
 
-/** The names that applications commonly use, either at the root or below their own top-level znode. */
+/**
+ * The znode names that applications commonly use for recipes. They appear either directly below the root or below the
+ * application's own top-level znode.
+ */
 const APPLICATION_PATHS = [
   ...WELL_KNOWN_NODE_NAMES.locks,
   ...WELL_KNOWN_NODE_NAMES.election,
@@ -52,7 +55,10 @@ const ALL_PATHS: readonly string[] = [
   ...ID_SEQUENCE_PARENT_NAMES,
 ];
 
-/** Returns the well-known paths that are worth inspecting in this tree, judged by its top-level znodes. */
+/**
+ * Returns the well-known recipe paths that may exist in this tree. The names of the top-level znodes determine which
+ * paths are candidates.
+ */
 export async function findWellKnownRecipePaths(reader: BudgetedNodeReader): Promise<string[]> {
   const names = (await reader.list('/'))?.names ?? [];
   const listChildren = async (path: string): Promise<readonly string[] | null | undefined> =>
@@ -75,8 +81,8 @@ const SERVICE_PARENT_PATTERN = new RegExp(`^/(?:${WELL_KNOWN_NODE_NAMES.services
 export const isServiceParentPath = (path: string): boolean => SERVICE_PARENT_PATTERN.test(path);
 
 /**
- * Returns whether a znode is an empty parent: it once had children, or it belongs to a service that has never had an
- * instance.
+ * Returns whether a persistent znode without children looks like the parent znode of a recipe. This is true if it once
+ * had children. It is also true if it has no data and its path is that of a service, such as `/services/NAME`.
  */
 export const isEmptyRecipeParent = (
   path: string,

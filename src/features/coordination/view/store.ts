@@ -1,7 +1,7 @@
 /**
- * Holds the detected recipes of each connection, and polls them while the Locks or Services view is visible. The paths
- * that a subtree search finds are polled too. If the search finds too many paths, polling pauses until the user clears
- * the search.
+ * Holds the recipes, such as locks and service registrations, that were detected for each connection. While the Locks
+ * or Services view is visible, it polls the usual recipe paths and any paths that the user's searches have found. If a
+ * search finds too many paths, polling pauses until the user clears the search.
  */
 
 import { defineStore } from 'pinia';
@@ -22,7 +22,10 @@ export interface RecipeScanState {
   /** The latest report, or null before the first read. */
   readonly report: RecipeReport | null;
   readonly failure: Failure | null;
-  /** The root of the subtree search whose result is shown, or null while the well-known paths are polled. */
+  /**
+   * The path below which the user searched, if that search result is shown. Null if the view shows the result of
+   * polling the usual recipe paths instead.
+   */
   readonly searched: string | null;
   /** The paths that earlier searches found. They are polled together with the well-known paths. */
   readonly also: string[];
@@ -35,7 +38,10 @@ const MAX_EXTRA_PATHS = 50;
 /** The poll interval for local ensembles. It is shorter than for other servers, which may carry a real workload. */
 const LOCAL_POLL_INTERVAL_MS = 3_000;
 const POLL_INTERVAL_MS = 15_000;
-/** The minimum poll interval per request that the last poll sent. Large trees are therefore polled less often. */
+/**
+ * The poll interval is at least this value multiplied by the number of requests that the last poll sent. Large trees
+ * are therefore polled less often.
+ */
 const POLL_DELAY_PER_REQUEST_MS = 100;
 const LOCAL_POLL_DELAY_PER_REQUEST_MS = 20;
 
@@ -140,7 +146,10 @@ function createSubtreeSearches(
   return { search, stopSearch };
 }
 
-/** Selects the message for an empty list. `none` is used only if every znode in the scope was examined. */
+/**
+ * Chooses the message for an empty list of locks or services. Returns `reading` during a search. Returns `none` if the
+ * whole tree or the searched subtree was examined, and `noneUsual` if only the usual paths were examined.
+ */
 export function getEmptyRecipeListReason({
   search,
   searched,
@@ -158,8 +167,8 @@ function mergeSearchResult(before: RecipeScanState, path: string, report: Recipe
 }
 
 /**
- * Updates a lock's table row as soon as its holder changes. Otherwise the row would show the old holder, and the user
- * might break the lock again.
+ * Updates a lock's row in the table as soon as the lock has a new holder. If the row still showed the old holder, the
+ * user might force-release the lock a second time.
  */
 function updateTableRow(connectionId: string, current: DetectedRecipe): void {
   const store = useCoordinationStore();
@@ -219,8 +228,8 @@ function createPoller(
 }
 
 /**
- * A busy lock changes in bursts, so reloads are throttled. The delay grows with the number of requests that the last
- * read needed.
+ * The minimum delay before a watched lock is read again. A busy lock changes many times in quick succession, so the
+ * reads are throttled. The delay is longer if the previous read needed many requests.
  */
 const MIN_RELOAD_DELAY_MS = 250;
 const RELOAD_DELAY_PER_REQUEST_MS = 10;
@@ -228,8 +237,8 @@ const RELOAD_DELAY_PER_REQUEST_MS = 10;
 /**
  * Returns one lock with all its waiters. Watches keep the result up to date while the calling component is mounted.
  *
- * @param getListedLock Returns the lock's row in the table. Its path must not change. The row is used to detect client
- *   disconnects, which fire no watch.
+ * @param getListedLock Returns the lock's row in the table of locks. The row must always have the same path. It is
+ *   needed to detect that a client has disconnected, because a disconnect triggers no watch.
  */
 export function useLiveLock(
   connectionId: string,
@@ -257,7 +266,7 @@ export function useLiveLock(
       if (recipe.value.holders[0]?.node !== getListedLock().holders[0]?.node)
         updateTableRow(connectionId, recipe.value);
     } catch {
-      // The main view reports the failure. This panel keeps the last result.
+      // Ignore the error, because the main view already reports it. Keep showing the last result for this lock.
     }
     busy = false;
     if (stale) scheduleRead();
@@ -269,7 +278,8 @@ export function useLiveLock(
     timer = setTimeout(() => void read(), Math.max(MIN_RELOAD_DELAY_MS, requests * RELOAD_DELAY_PER_REQUEST_MS));
   }
   const unsubscribe = getBackend().on('tree.stale', (change) => {
-    // Semaphores and queues store their znodes below their own path or in a sibling of it.
+    // Reload if a znode of this recipe has changed. Semaphores and queues can keep their znodes anywhere below the
+    // recipe's path, or in the sibling znode `<path>-__lock__`.
     if (change.connectionId === connectionId && (isInSubtree(change.path, path) || change.path === `${path}-__lock__`))
       scheduleRead();
   });

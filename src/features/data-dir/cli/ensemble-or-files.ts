@@ -1,4 +1,7 @@
-/** Opens an ensemble for a command that also accepts a server's data directory in place of the connect string. */
+/**
+ * Some commands accept either a connect string or the path of a server's data directory. This module opens both kinds
+ * of argument.
+ */
 
 import { UsageError } from '../../../core/model/errors.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
@@ -16,20 +19,26 @@ import type { OpenDataDirDeps } from './open-data-dir.ts';
 
 export interface EnsembleOrDataDir extends CliEnsembleConnection {
   /**
-   * The replayed tree, if the command reads a server's data files instead of a live ensemble. In that case there are no
-   * servers, and writes fail with NotReadOnly.
+   * The tree that was rebuilt from a server's snapshot and transaction logs. It is set only if the command reads those
+   * files instead of a live ensemble. There are then no servers, and writes fail with NotReadOnly.
    */
   readonly past?: ReplayedTree;
 }
 
-/** Like `openEnsemble`, but also opens a data directory. */
+/**
+ * Calls `openEnsemble`. If the argument is the path of a data directory instead of a connect string, it opens that
+ * directory.
+ */
 export const openEnsembleOrDataDir = (
   at: EnsembleTargetArguments,
   deps: OpenEnsembleDeps,
 ): Promise<EnsembleOrDataDir> =>
   isDataDirSource(at.connect) ? openDataDirAsEnsemble(at, deps) : openEnsemble(at, deps);
 
-/** Like `connectEnsemble`, but also opens a data directory. */
+/**
+ * Calls `connectEnsemble`. If the argument is the path of a data directory instead of a connect string, it opens that
+ * directory.
+ */
 export const connectEnsembleOrDataDir = (
   at: EnsembleTargetArguments,
   deps: OpenEnsembleDeps,

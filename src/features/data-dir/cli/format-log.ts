@@ -54,7 +54,8 @@ export const formatSessionChangeCounts = (session: bigint, { kinds, more }: Sess
 /**
  * Formats a hint with the command that restores the deleted znodes.
  *
- * @param mayOverwrite Whether to also suggest the command that can overwrite later changes.
+ * @param mayOverwrite Whether to also suggest a second command, which undoes all of the session's changes. That command
+ *   may overwrite later changes by other clients.
  */
 export function formatRestoreHint(
   files: string,

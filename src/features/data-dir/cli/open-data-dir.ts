@@ -21,7 +21,7 @@ import type { PointInTimeArgument } from '../../../app/cli/server-files/data-dir
 const PROGRESS_INTERVAL_MS = 5_000;
 
 export interface OpenDataDirDeps {
-  /** The app's own data directory, not the server's. */
+  /** The directory in which Zooscope stores its own data. This is not the ZooKeeper server's data directory. */
   readonly dataDirectory: string;
   readonly stderr: (text: string) => void;
   readonly signal: CancelSignal;
@@ -98,7 +98,10 @@ export function readTreeFromDataDir(
   });
 }
 
-/** Wraps a subtree of a replayed tree so that transfer jobs can read it like a live ensemble. */
+/**
+ * Wraps a subtree of a tree that was rebuilt from a server's data files, so that export and copy jobs can read it like
+ * a live ensemble.
+ */
 export const toReplayedSubtreeRef = (name: string, tree: ReplayedTree, path: string): LiveSubtreeRef =>
   exposeReplayedTreeAsLiveSubtree(name, tree, path, {
     clock: nodeClock,

@@ -1,6 +1,6 @@
 /**
- * Runs `zooscope log` or `zooscope inspect`. Standard output carries only results. The search stops when the reader
- * closes standard output.
+ * Runs `zooscope log` or `zooscope inspect`. Only results are written to standard output. If the program that reads the
+ * output closes the pipe, the search stops.
  */
 
 import { isUtf8 } from 'node:buffer';
@@ -51,7 +51,8 @@ const EXIT_DOES_NOT_START = 1;
 const FLUSH_LENGTH = 32 * 1024;
 const DEFAULT_DELETIONS_SHOWN = 20;
 /**
- * The maximum number of sessions whose clients are identified after a listing. With more sessions, none is identified.
+ * After listing transactions, the command looks up the client of each listed session. If there are more sessions than
+ * this, it looks up none of them.
  */
 const MAX_IDENTIFIED_SESSIONS = 10;
 
@@ -131,8 +132,8 @@ export async function runDataDirCommand(options: RunDataDirOptions): Promise<num
 }
 
 /**
- * Returns the fields about skipped and suspect files, which are added to the first JSON object of a listing. A separate
- * line would break scripts that expect one kind of object.
+ * Returns the JSON fields that list skipped files and logs that may belong to another server. They are added to the
+ * first JSON object in the output, because a separate object would break scripts that expect only one kind of object.
  */
 const describeFiles = ({ skipped, suspectLogs }: DataDir): object => ({
   ...(skipped.length > 0 && { skipped }),
@@ -140,8 +141,8 @@ const describeFiles = ({ skipped, suspectLogs }: DataDir): object => ({
 });
 
 /**
- * Returns a `suspectLog` field if the zxid range comes from a transaction log that may belong to another server or
- * ensemble.
+ * Returns an object whose `suspectLog` field names a transaction log, if the zxid range comes from a log that may
+ * belong to another server or ensemble. Otherwise returns an empty object.
  */
 function describeOrigin({ suspectLogs }: DataDir, firstZxid: bigint, lastZxid = firstZxid): { suspectLog?: string } {
   const log = findSuspectLog(suspectLogs, firstZxid, lastZxid);

@@ -22,8 +22,8 @@ import { parseCompressionSuffix, parseZxidFromFileName } from './data-file-names
 export interface SnapshotFile {
   readonly file: DataDirFile;
   /**
-   * The zxid at which the snapshot began, taken from the file name. For a renamed file, it is the zxid at which the
-   * snapshot ended.
+   * The zxid at which the server began to write the snapshot, taken from the file name. If the file was renamed, the
+   * zxid at which the snapshot ended is used instead.
    */
   readonly zxid: bigint;
 }
@@ -33,7 +33,10 @@ export interface DataDirCatalog {
   readonly snapshots: readonly SnapshotFile[];
   /** The transaction logs, oldest first. */
   readonly logs: readonly IndexedTxnLog[];
-  /** Files that are named like logs, so a server reads them, but that are not in `logs`. */
+  /**
+   * Files that have the name of a transaction log, but are not included in `logs`. They still matter, because a server
+   * reads every file with such a name.
+   */
   readonly unusedLogs: readonly IndexedTxnLog[];
   readonly skipped: readonly SkippedFile[];
   /** The entries of `logs` that may be from another server or ensemble. */
@@ -94,15 +97,18 @@ async function identifySnapshots(files: DataDirFileSet, candidates: readonly Dat
     if (zxid === null) renamed.push(file);
     else snapshots.push({ file, zxid });
   }
-  // If the server's own snapshots are present, skip renamed ones. Their origin is unknown, so they must not replace the
-  // server's tree.
+  // Use renamed snapshot files only if no snapshot has a standard file name. The origin of a renamed file is unknown,
+  // so it must not take the place of the server's own snapshots.
   const skipped = snapshots.length === 0 ? [] : renamed.map((file) => describeSkipped(file, 'extraSnapshot'));
   if (snapshots.length === 0)
     for (const file of renamed) snapshots.push({ file, zxid: await readSnapshotZxid(files, file, signal) });
   return { snapshots: snapshots.sort(byZxid), skipped };
 }
 
-/** Ignores an error from reading a log. The log stays in the catalog, so only the commands that need it fail. */
+/**
+ * Ignores an error from reading a transaction log. The log is still listed, so the error appears later, and only in
+ * commands that need this log.
+ */
 function ignoreFileFailure(error: unknown): null {
   if (error instanceof UsageError) return null;
   throw error;

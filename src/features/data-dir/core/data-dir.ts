@@ -44,7 +44,7 @@ export class DataDir implements DataDirCatalog {
   }
 
   /**
-   * Identifies the files by their content, and closes them if that fails.
+   * Opens a data directory, and determines the type of each file from its content. If that fails, all files are closed.
    *
    * @throws UsageError FileFailed if a file cannot be read.
    * @throws CancelledError if the signal is cancelled.
@@ -58,7 +58,10 @@ export class DataDir implements DataDirCatalog {
     }
   }
 
-  /** Returns a copy that reads every log again instead of trusting its stored index. */
+  /**
+   * Returns a new `DataDir` for the same files, but without the existing indexes of the logs. Each log is then read
+   * again.
+   */
   withoutIndexes(): DataDir {
     const { snapshots, skipped, suspectLogs } = this;
     const logs = this.logs.map((log) => log.withoutIndex());
@@ -67,8 +70,8 @@ export class DataDir implements DataDirCatalog {
   }
 
   /**
-   * Returns the logs that may contain `zxid` or later transactions. The list never starts at an empty log, because the
-   * log before it may still contain `zxid`.
+   * Returns the logs that may contain the transaction `zxid` or later ones. Empty logs are ignored when the first log
+   * is chosen, because `zxid` may be in the log before an empty one.
    */
   logsFrom(zxid: bigint): IndexedTxnLog[] {
     return this.logs.slice(
@@ -100,8 +103,9 @@ export class DataDir implements DataDirCatalog {
   }
 
   /**
-   * Returns whether no transaction is missing between two zxids. Across an epoch change, the zxids alone cannot show a
-   * gap. A snapshot with a zxid between the two then proves that there is one.
+   * Returns whether the transaction `after` directly follows the transaction `before`. If the epoch changes between
+   * them, the zxids do not show whether the end of the old epoch is missing. In that case, a gap is reported if a
+   * snapshot has a zxid between the two.
    */
   hasNoGapBetween(before: bigint, after: bigint): boolean {
     if (after <= before + 1n) return true;
@@ -112,7 +116,7 @@ export class DataDir implements DataDirCatalog {
   }
 
   /**
-   * Streams a snapshot into a target.
+   * Reads a snapshot file and passes its contents to the callbacks in `target`, piece by piece.
    *
    * @returns A description of the damage, or null if the snapshot is valid.
    * @throws UsageError FileFailed if the file cannot be read.

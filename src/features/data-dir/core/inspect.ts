@@ -19,9 +19,9 @@ import type { DataDirReadOptions } from './ports.ts';
 import { listContiguousTxnRanges } from './summary.ts';
 
 /**
- * Checks every snapshot and log, and predicts whether a server would start from them.
+ * Checks every snapshot and log, and predicts whether a server would start from these files.
  *
- * @param dir The result of `withoutIndexes`, so that every byte is checked.
+ * @param dir The data directory. Pass the result of `withoutIndexes`, so that every byte is read and checked.
  * @param maxBuffer The server's jute.maxbuffer, if it is known.
  * @throws UsageError FileFailed if a file cannot be read.
  * @throws CancelledError if the signal is cancelled.
@@ -68,8 +68,8 @@ export async function inspectDataDir(
 }
 
 /**
- * Reports the logs that may be from another ensemble. Such a log lowers the confidence of the result only if a server
- * would replay it.
+ * Reports the transaction logs that may be from another ensemble. Such a log makes the startup prediction less certain,
+ * but only if a server would replay that log at startup.
  */
 function checkSuspectLogs({ dir, baseZxid }: DataDirCheckContext): DataDirCheckProblem[] {
   return dir.suspectLogs.map(({ name, other, lastZxid, confidence }) =>
@@ -97,8 +97,8 @@ function checkTree(context: DataDirCheckContext): DataDirCheckProblem[] {
   const problems: DataDirCheckProblem[] = [];
   if (past?.snapshot == null) {
     const hasFullLog = past !== null && past.precision !== 'partial';
-    // If the logs are complete, ZooKeeper 3.4 starts without a snapshot. Later releases do so only with
-    // snapshot.trust.empty. The files show neither the release nor that setting, so the problem is only inferred.
+    // If the logs are complete, ZooKeeper 3.4 can start without a snapshot. Later releases also need the setting
+    // snapshot.trust.empty. The files do not show the release or this setting, so the confidence is only "inferred".
     const confidence = hasFullLog ? 'inferred' : 'confirmed';
     if (dir.snapshots.length > 0 || !(isIncomplete || hasFullLog))
       problems.push(createDataDirProblem('noSnapshot', { fatal: true, confidence }));
@@ -134,7 +134,7 @@ export async function countTransactionsAfter(
     if (damage !== undefined && (blocks.at(-1)?.lastZxid ?? log.zxid) >= zxid)
       lost += damage.entriesAfter + (damage.torn ? 0 : 1);
   }
-  // A log with a corrupt header must have contained at least one transaction, so count it too.
+  // Also count the logs that have a corrupt header. Each of these logs must have contained at least one transaction.
   for (const log of dir.unusedLogs)
     if (log.zxid > zxid && log.file.content.kind === 'other') lost += (await log.index(signal)).damages.length;
   return lost;

@@ -1,6 +1,6 @@
 /**
- * Searches the transaction logs. Only one block is in memory at a time, and blocks that the index rules out are not
- * read.
+ * Searches the transaction logs block by block. Only one block is in memory at a time. A block is not read if the log's
+ * index shows that the block contains no match.
  */
 
 import { TXN_CHANGE_KINDS, type TxnSearchFilter, type LoggedTransaction } from '../contract.ts';
@@ -99,7 +99,8 @@ function createBlockFilter({
   introductions,
 }: TxnLogSearchOptions): (block: TxnLogBlock) => boolean {
   const bits = kinds.reduce((all, kind) => all | getChangeKindBit(kind), 0);
-  // A block can match only if its Bloom filter contains at least one key from each list.
+  // Each list in `needed` holds alternative Bloom filter keys. A log block can match the query only if its Bloom filter
+  // contains at least one key from every list.
   const needed: number[][] = [];
   if (session !== undefined)
     needed.push([toSessionBloomKey(session, introductions === true ? BloomKeyRole.introduced : BloomKeyRole.acted)]);

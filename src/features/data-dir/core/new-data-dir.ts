@@ -14,17 +14,19 @@ import type { ReplayedTree } from './replayed-tree.ts';
 import type { NewDataDirFiles } from './ports.ts';
 
 /**
- * Returns the files of a new data directory that contains the tree. The caller must not use the tree afterwards.
+ * Returns the files of a new data directory whose snapshot contains the tree in `replayed`. The caller must not use
+ * `replayed` afterwards.
  *
  * @throws UsageError NoSuchMoment if the tree is incomplete.
  */
 export function createDataDirFiles(replayed: ReplayedTree): Map<string, ByteChunks> {
   throwIfPartialTree(replayed);
-  // The server must not reuse a zxid that a znode already has.
+  // A fuzzy snapshot can contain znodes with zxids above the last replayed transaction. Raise `lastZxid`, so that a
+  // server started from these files does not assign those zxids again.
   if (replayed.horizon > replayed.zxid) replayed.tree.lastZxid = replayed.horizon;
   const source = replayed.database.snapshot();
-  // Omit the digest if the original files had none. With digests switched off, ZooKeeper 3.9 mistakes a digest for the
-  // last zxid and rejects the snapshot.
+  // Omit the digest if the original files had none, because the server may have digests disabled. Such a ZooKeeper 3.9
+  // server would misread the digest as the last zxid, and reject the snapshot.
   const chunks = serializeSnapshotFile(replayed.hasDigests ? source : { ...source, digest: () => null });
   return new Map([[`version-2/${formatSnapshotFileName(replayed.zxid)}`, chunks]]);
 }
@@ -37,7 +39,8 @@ export async function createRepairedDataDirFiles(dir: DataDir, replayed: Replaye
   );
   if (myid != null) files.set('myid', [encodeUtf8(`${myid}\n`)]);
   if (current == null && accepted == null) return files;
-  // If currentEpoch were newer than the data, this server would win elections against members that have more data.
+  // Set currentEpoch to the epoch of the rebuilt tree. With a higher value, this server would win elections against
+  // members that have newer data.
   const epoch = getZxidEpoch(replayed.zxid);
   files.set('version-2/currentEpoch', [encodeUtf8(String(epoch))]);
   files.set('version-2/acceptedEpoch', [

@@ -62,7 +62,8 @@ export async function* searchNodeChanges(
 /**
  * Returns one page of a znode's history.
  *
- * @param deletions Used to mark a delete that was part of a larger deletion, such as `deleteall`.
+ * @param deletions Groups of related deletes, such as those from one `deleteall`. A delete that belongs to such a group
+ *   is marked in the result.
  */
 export async function readNodeHistoryPage(
   changes: AsyncIterable<MatchedTransaction>,
@@ -161,8 +162,8 @@ export async function readNodeAtZxid(
 }
 
 /**
- * Reads a znode from the oldest valid snapshot in a zxid range. Snapshots are fuzzy, and the oldest is the least likely
- * to contain later changes.
+ * Reads a znode from the oldest valid snapshot in a zxid range. A fuzzy snapshot can contain changes made after its
+ * zxid. The oldest snapshot is the least likely to contain changes made after the range.
  */
 async function readNodeFromSnapshot(
   dir: DataDir,

@@ -70,7 +70,7 @@ export async function rebuildTreeAtZxid(
   const zxid = await findZxidAtOrBefore(dir, wanted, readOptions);
   if (zxid === null && getZxidCounter(wanted) === 0 && dir.logs[0]?.zxid === wanted + 1n)
     return ReplayedTree.createEmptyBefore(wanted + 1n);
-  // A zxid with counter 0 is not a transaction. It represents the state at the start of its epoch.
+  // No transaction has a zxid whose counter is 0. Such a zxid stands for the state at the start of its epoch.
   const beginsEpoch =
     getZxidCounter(wanted) === 0 && (await findZxidAtOrBefore(dir, wanted + 1n, readOptions)) === wanted + 1n;
   if (zxid === null || (zxid !== wanted && !beginsEpoch)) throw createZxidNotFoundError(wanted, zxid);
@@ -81,8 +81,8 @@ export async function rebuildTreeAtZxid(
     await replayed.advance(dir, zxid, readOptions);
     if (replayed.zxid !== zxid) break;
     if (replayed.precision === 'exact') return replayed;
-    // Two snapshots have given an inexact tree. The older one was complete before the target zxid, so even older
-    // snapshots would give the same result.
+    // Stop if this is the second snapshot that gives an inexact tree. This snapshot was completely written before the
+    // target zxid, so older snapshots would give the same result.
     if (inexact !== null) return inexact;
     inexact = replayed;
   }
@@ -102,7 +102,7 @@ function createZxidNotFoundError(wanted: bigint, nearest: bigint | null): UsageE
 }
 
 /**
- * Rejects a tree that lacks values and ACLs, before it is written anywhere.
+ * Throws if the tree lacks znode values and ACLs. Call this before the tree is written to a file or an ensemble.
  *
  * @throws UsageError NoSuchMoment if the tree was built without a snapshot and is incomplete.
  */

@@ -34,7 +34,10 @@ export interface DataDirFile {
 export interface DataDirFileSet {
   /** The absolute path of the directory, file or archive that was opened. */
   readonly path: string;
-  /** What `path` refers to. Only a zoo.cfg (`config`) is certain to cover both dataDir and dataLogDir. */
+  /**
+   * Whether `path` is a single file, a folder or a zoo.cfg (`config`). Only with a zoo.cfg is it certain that the files
+   * of both dataDir and dataLogDir are included.
+   */
   readonly scope: 'file' | 'folder' | 'config';
   /** All files in the snapshot and log directories of one server, plus its `myid`. */
   readonly files: readonly DataDirFile[];
@@ -78,6 +81,9 @@ export interface DataDirFileSystem {
    * @throws UsageError FileExists, BadFileName or FileFailed.
    */
   write(folder: string, files: NewDataDirFiles, original: string): Promise<void>;
-  /** Like `write`, but initializes the only server of a local ensemble that has never been started. */
+  /**
+   * Writes the initial data files of a local ensemble, in the same way as `write`. The ensemble must have exactly one
+   * server, and must never have been started.
+   */
   seed(ensembleDirectory: string, files: NewDataDirFiles): Promise<void>;
 }

@@ -17,8 +17,9 @@ import type { DataDirReadOptions } from './ports.ts';
 import { parseZxidFromFileName } from './data-file-names.ts';
 
 /**
- * The longest time that writing a snapshot is assumed to take. Before 3.6, a snapshot does not record when it was
- * finished, so it may reflect any delete made within this time.
+ * The assumed upper limit on the time that a server needs to write a snapshot. Before 3.6, a snapshot does not record
+ * when it was finished. It may therefore include the effect of any delete that happened within this time after it was
+ * started.
  */
 const MAX_SNAPSHOT_DURATION_MS = 10 * 60_000;
 
@@ -35,11 +36,11 @@ export class ReplayedTree {
   /** The zxid from which the logs are replayed. */
   #baseZxid = 0n;
   #partial = false;
-  /** Whether the snapshot certainly contains no changes after `horizon`. */
+  /** True if it is certain that the snapshot contains no change with a zxid above `horizon`. */
   #bounded = true;
   /**
-   * Whether changes may be missing from the tree. This can happen with a renamed snapshot, because the original name
-   * held the zxid at which replay must start.
+   * Whether the tree may lack some changes. A snapshot's file name contains the zxid from which the logs must be
+   * replayed. If the file was renamed, that zxid is lost, and the replay may start too late.
    */
   #mayLackChanges = false;
   #snapshotHasDigest = false;
@@ -72,7 +73,8 @@ export class ReplayedTree {
         finish(zxid, digest) {
           database.finish(zxid, null);
           replayed.horizon = maxBigInt(newest, digest?.zxid ?? 0n);
-          // A snapshot named after the start of an epoch was taken while no writes were in progress.
+          // Check whether it is known where the snapshot's changes end. A digest records the last zxid. A snapshot
+          // whose zxid has the counter 0 was taken at the start of an epoch, when no writes were in progress.
           replayed.#bounded = digest !== null || getZxidCounter(zxid) === 0;
           replayed.#snapshotHasDigest = digest !== null;
           const isRenamed = parseZxidFromFileName(snapshot.file.name, 'snapshot') === null;
@@ -89,8 +91,8 @@ export class ReplayedTree {
   }
 
   /**
-   * Creates an empty tree for logs without a snapshot. The tree is complete only if the logs start at the very first
-   * transaction, as they can in 3.4.
+   * Creates an empty tree, for replaying logs when there is no snapshot. The result is complete only if the logs start
+   * at the ensemble's first transaction. That can be the case with ZooKeeper 3.4, which may run without a snapshot.
    */
   static createEmptyBefore(firstZxid: bigint): ReplayedTree {
     const replayed = new ReplayedTree();
@@ -112,7 +114,7 @@ export class ReplayedTree {
     return this.tree.allChildrenNumber('/') + 1;
   }
 
-  /** Whether the server that wrote the files had digests: 3.6 or later, unless they are switched off. */
+  /** Whether the files contain tree digests. Servers write digests since 3.6, unless digests are disabled. */
   get hasDigests(): boolean {
     return this.#last === null ? this.#snapshotHasDigest : this.#last.digest !== null;
   }
@@ -122,8 +124,8 @@ export class ReplayedTree {
   }
 
   /**
-   * How exact the tree is. Since 3.6, each transaction carries the digest of the resulting tree, so the tree can be
-   * verified.
+   * Whether this tree is an exact, approximate or partial copy of the server's tree. Since 3.6, each transaction
+   * contains the digest of the resulting tree, which allows an exact check.
    */
   get precision(): ReconstructionPrecision {
     if (this.#partial) return 'partial';
@@ -133,7 +135,10 @@ export class ReplayedTree {
     return this.#bounded || this.atMs - (this.#firstMs ?? this.atMs) > MAX_SNAPSHOT_DURATION_MS ? 'exact' : 'about';
   }
 
-  /** Returns the first replayed log that may be from another server or ensemble. */
+  /**
+   * Checks whether any log that was replayed into this tree may come from another server or ensemble. Returns the first
+   * such log.
+   */
   findSuspectSource({ suspectLogs }: DataDir): SuspectTxnLog | undefined {
     return findSuspectLog(suspectLogs, this.#baseZxid + 1n, this.zxid);
   }
@@ -163,8 +168,9 @@ export class ReplayedTree {
         this.#firstMs ??= this.atMs;
       }
     }
-    // Check whether the replay has passed every change that the fuzzy snapshot could contain. That is true at the next
-    // snapshot, because a server writes one at a time, and at the end of the logs.
+    // Check whether the replay has passed every change that the fuzzy snapshot could contain. This is certain in two
+    // cases. In the first, the replay has reached the zxid of a later snapshot, and a server writes only one snapshot
+    // at a time. In the second, the replay has reached the end of the logs.
     const base = this.snapshot?.zxid ?? 0n;
     this.#bounded ||=
       dir.snapshots.some((next) => next.zxid > base && next.zxid <= this.zxid) ||

@@ -1,4 +1,7 @@
-/** Summarizes all logs from their indexes: the zxid ranges that they cover, large deletions, and activity over time. */
+/**
+ * Uses the indexes of all transaction logs to summarize the logs: the zxid ranges that they cover, mass deletions, and
+ * the activity over time.
+ */
 
 import type {
   TxnSearchFilter,
@@ -60,8 +63,8 @@ export async function summarizeTxnLogs(dir: DataDir, readOptions: DataDirReadOpt
     for (const { firstZxid, firstMs } of blocks)
       if (getZxidCounter(firstZxid) === 1 && getZxidEpoch(firstZxid) > 1) electionsMs.push(firstMs);
   }
-  // Omit single deletes of znodes that are named like locks. If such a znode was created in an earlier log, the index
-  // does not know that it was ephemeral.
+  // Ignore the deletion of a single znode whose name looks like a lock znode. Such a znode is probably ephemeral, but
+  // the index cannot know that if it was created in an earlier log file.
   const deletions = bursts
     .getLargestBursts()
     .filter(({ nodes, path }) => nodes > 1 || parseRecipeNodeName(nodeName(path))?.row == null);
@@ -69,8 +72,8 @@ export async function summarizeTxnLogs(dir: DataDir, readOptions: DataDirReadOpt
 }
 
 /**
- * Returns the largest deletion bursts that match a query. It reads the logs themselves, because the indexes omit small
- * bursts.
+ * Returns the largest deletion bursts that match a query. A burst is a series of deletes in a short time. This function
+ * reads the log files directly, because their indexes omit small bursts.
  */
 export async function findLargestDeletionBursts(
   dir: DataDir,
@@ -94,7 +97,10 @@ export async function findLargestDeletionBursts(
   return bursts.getLargestBursts();
 }
 
-/** Counts a session's changes by kind, so that a single overwritten value stands out among thousands of deletes. */
+/**
+ * Counts a session's changes separately for each kind of operation. That way, the user notices a single setData even
+ * among thousands of deletes.
+ */
 export async function summarizeSessionChanges(
   dir: DataDir,
   session: bigint,
@@ -118,8 +124,8 @@ export async function summarizeSessionChanges(
 }
 
 /**
- * Counts the transactions of a time range in buckets of equal width. Only blocks that span a bucket boundary are read;
- * the index covers the rest.
+ * Counts the transactions of a time range in histogram buckets of equal duration. If a block of the log lies within one
+ * bucket, its counts come from the index. Only blocks that cross a bucket boundary are read from the log.
  */
 export async function buildActivityHistogram(
   dir: DataDir,

@@ -1,4 +1,7 @@
-/** Describes transaction logs that are still read although they contradict the other logs in their directory. */
+/**
+ * Defines suspect transaction logs. A suspect log contradicts the other logs in its directory, so it may come from
+ * another server or ensemble. It is still read.
+ */
 
 import type { Confidence } from '../../../core/model/confidence.ts';
 
@@ -19,7 +22,9 @@ export const findSuspectLog = (
 ): SuspectTxnLog | undefined =>
   firstZxid > lastZxid ? undefined : logs.find((log) => log.firstZxid <= lastZxid && log.lastZxid >= firstZxid);
 
-/** English messages about suspect logs, shared by the UI and the CLI. */
+/**
+ * English messages about transaction logs that may come from another server or ensemble. The UI and the CLI share them.
+ */
 export const SUSPECT_LOG_TEXTS = {
   reason:
     "{name} ({first} to {last}) may be from another server or ensemble: the root znode's cversion goes back between it and {other}. It is still read; to leave it out, open a copy of the folder without it",

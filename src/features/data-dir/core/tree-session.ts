@@ -31,7 +31,10 @@ export interface ReplayedTreeSessionDeps {
   readonly yieldToEventLoop: () => Promise<void>;
 }
 
-/** Exposes the subtree at `path` as a source for jobs and searches. The tree must not change while they run. */
+/**
+ * Lets transfer jobs and searches read the subtree at `path` as if it were on a live server. The tree must not change
+ * while a job or search is running.
+ */
 export function exposeReplayedTreeAsLiveSubtree(
   name: string,
   { tree, atMs }: ReplayedTree,
@@ -112,7 +115,7 @@ function handleRequest(tree: DataTree, request: Uint8Array): Uint8Array {
 
 const childrenOf = (tree: DataTree, path: string): object => ({ children: tree.children(path) });
 
-/** The fields that each single-znode read returns in addition to the Stat. */
+/** For each opcode that reads one znode, a function that returns the reply's fields other than the Stat. */
 const NODE_READS: Readonly<Record<number, (tree: DataTree, path: string) => object>> = {
   [OpCode.exists]: () => ({}),
   [OpCode.getData]: (tree, path) => ({ data: tree.node(path)?.data }),

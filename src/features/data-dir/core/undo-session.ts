@@ -17,11 +17,11 @@ import { throwIfPartialTree, rebuildTreeAtZxid } from './point-in-time.ts';
 import { ReplayedTree } from './replayed-tree.ts';
 import type { DataDirReadOptions } from './ports.ts';
 
-/** The maximum number of znodes that one restore job can list individually. */
+/** The maximum number of znodes in a restore job that names each of its znodes explicitly. */
 export const MAX_SESSION_UNDO_NODES = 100_000;
 
 export interface StateBeforeSessionChanges {
-  /** The znodes that existed before the session changed them, and their ancestors. */
+  /** The znodes that the session changed, in their state before the change, and the ancestors of these znodes. */
   readonly past: ReplayedTree;
   /** The paths that the session changed or created, excluding ephemeral znodes. */
   readonly touched: ReadonlySet<string>;
@@ -69,7 +69,8 @@ export async function rebuildStateBeforeSession(
         (running.tree.stat(path)?.ephemeralOwner ?? 0n) !== 0n
       )
         continue;
-      // Znodes that the session itself created are not copied, and neither are their descendants.
+      // Copy the current state of the znode and its ancestors into `past`. Znodes that the session itself created, and
+      // their descendants, are not copied.
       for (const each of listPathsFromRoot(path))
         if (!touched.has(each) && (each === path || !past.tree.has(each))) copyNode(running.tree, past.tree, each);
       touched.add(path);
@@ -98,8 +99,8 @@ function copyNode(from: DataTree, to: DataTree, path: string): void {
 }
 
 /**
- * Converts paths to the selection for a job that is rooted at `root`. Their ancestors are created if they are missing,
- * and are otherwise left unchanged.
+ * Converts paths to the list of znodes that a restore job handles, relative to the job's `root`. The list also includes
+ * the ancestors of the paths. The job creates an ancestor if it is missing, and otherwise leaves it unchanged.
  */
 export function toRestoreSelections(root: string, paths: ReadonlySet<string>, below: boolean): NodeSelection[] {
   const all = new Set([...paths].flatMap((path) => listPathsFromRoot(path)));

@@ -30,7 +30,8 @@ const MIN_FREE_DISK_BYTES = 256 * 1024 * 1024;
 interface Unpacker {
   shouldUnpack(name: string): boolean;
   /**
-   * Unpacks the entry if it is a server's file. Any other entry is only listed, and its stream is not read to the end.
+   * Unpacks an archive entry if it is one of a ZooKeeper server's files. For any other entry, the method only records
+   * the entry in the file list, and does not read its stream to the end.
    */
   unpack(name: string, bytes: number, content: Readable): Promise<void>;
 }
@@ -145,7 +146,8 @@ async function unzip(archive: string, unpacker: Unpacker): Promise<void> {
   const open = promisify<yauzl.Entry, Readable>(zip.openReadStream.bind(zip));
   const unpackEntry = async (entry: yauzl.Entry): Promise<void> => {
     const { fileName: name, uncompressedSize } = entry;
-    // Unrelated files may be encrypted, or compressed with a method that yauzl does not support.
+    // Skip an entry that is encrypted or uses a compression method that yauzl does not support. If its name shows that
+    // it is a server's file, try it anyway, so that the error is reported.
     const isReadable = !entry.isEncrypted() && [0, 8].includes(entry.compressionMethod);
     if (unpacker.shouldUnpack(name) && !name.endsWith('/') && (isReadable || isServerFileName(basename(name)))) {
       const stream = await open(entry);

@@ -67,7 +67,7 @@ export function createNodeDataDirFileSystem(
     if (!isConfigFileName(path)) return { scope: 'file', found: await examineDataDirFile(path), configured: [] };
     const configured = await readConfiguredFolders(path);
     const all = (await Promise.all(configured.map(findServerFiles))).flat();
-    // dataLogDir may be inside dataDir, and is then listed twice.
+    // Remove duplicates. If dataLogDir is inside dataDir, its files were found twice.
     return { scope: 'config', found: [...new Map(all.map((file) => [file.displayPath, file])).values()], configured };
   }
   return {

@@ -35,15 +35,15 @@ export const MAX_UNRECOGNIZED_FILES_TO_EXAMINE = 10_000;
 export const isConfigFileName = (path: string): boolean => /\.(?:cfg|properties)$/i.test(path);
 
 /**
- * Returns whether the name identifies a snapshot, transaction log, myid file, epoch file or text log, regardless of the
- * content.
+ * Returns whether a file name is that of a snapshot, a transaction log, a myid file, an epoch file or a text log. The
+ * file's content is not checked.
  */
 export const isServerFileName = (name: string): boolean =>
   SNAPSHOT_OR_LOG_NAME_PATTERN.test(name) || MYID_OR_EPOCH_NAME_PATTERN.test(name) || TEXT_LOG_NAME_PATTERN.test(name);
 
 /**
- * Returns an array with the file's entry, or an empty array if the path is not a regular file or the file has been
- * purged.
+ * Returns an array with one entry for the file. The array is empty if the path is not a regular file, or if the file no
+ * longer exists, for example after the server's autopurge.
  */
 export async function statDataDirFile(file: string): Promise<DataDirFileEntry[]> {
   const found = await stat(file).catch((error: unknown) => {
@@ -58,7 +58,7 @@ export const examineDataDirFile = async (file: string): Promise<DataDirFileEntry
   (await statDataDirFile(file)).map((found) => ({ ...found, content: toNonArchiveFileType(detectFileType(file)) }));
 
 /**
- * Finds the files that may belong to a server in a directory and up to `MAX_DEPTH` levels below it.
+ * Searches a directory, down to `MAX_DEPTH` levels, for files that may belong to a ZooKeeper server.
  *
  * @throws UsageError with code FileFailed if the directory cannot be read.
  */
@@ -80,8 +80,8 @@ export async function findServerFiles(root: string): Promise<DataDirFileEntry[]>
         folders.push({ folder: path, depth: depth + 1 });
     }
   }
-  // If both snapshots and logs were found under their usual names, examine only the other files in the same
-  // directories.
+  // Now examine the files with unrecognized names. If both snapshots and logs were already found by name, examine only
+  // the files in the directories that contain them.
   const named = found.filter(({ displayPath }) => SNAPSHOT_OR_LOG_NAME_PATTERN.test(basename(displayPath)));
   const dataFolders = new Set(named.map(({ displayPath }) => dirname(displayPath)));
   const hasBothKinds = new Set(named.map(({ displayPath }) => basename(displayPath).split('.')[0])).size > 1;

@@ -10,12 +10,18 @@ import {
 } from './find-files.ts';
 
 export interface SelectedServerFiles {
-  /** The `myid` file and all files in the selected directories, except the text logs in `texts`. */
+  /**
+   * The `myid` file and all files in the selected directories. The server's human-readable log files are in `texts`
+   * instead.
+   */
   readonly files: DataDirFileEntry[];
   readonly texts: DataDirFileEntry[];
   /** Snapshots and transaction logs in directories that were not selected. */
   readonly elsewhere: DataDirFileEntry[];
-  /** Transaction logs in dataDir and snapshots in dataLogDir, if zoo.cfg sets both. */
+  /**
+   * Files in the wrong directory: transaction logs in dataDir, and snapshots in dataLogDir. This applies only if
+   * zoo.cfg sets both directories.
+   */
   readonly misplaced: DataDirFileEntry[];
 }
 
@@ -47,7 +53,8 @@ function selectFolder(path: string, kind: Kind, found: readonly DataDirFileEntry
 }
 
 /**
- * Selects the snapshot and log directories of one server, and sorts the found files accordingly.
+ * Selects the snapshot directory and the log directory of one server. Then groups the files in `found` by their kind
+ * and location.
  *
  * @param configured The dataDir and, if it differs, the dataLogDir. Empty unless `path` is a zoo.cfg.
  * @throws UsageError with code BadDataDirectory if the files belong to no server or to several servers.

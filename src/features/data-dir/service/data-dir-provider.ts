@@ -1,4 +1,4 @@
-/** Opens data directories as sources of the app, and keeps track of the open ones. */
+/** Opens ZooKeeper data directories so that the app can browse their znodes, and tracks which directories are open. */
 
 import type { ConnectionState } from '../../../app/contract/connections.ts';
 import type { SessionChangeSelector } from '../../../app/contract/jobs.ts';
@@ -39,9 +39,9 @@ export class DataDirProvider implements SourceProvider {
   }
 
   /**
-   * The adapter that reads and writes data directories.
+   * The file system adapter that reads and writes ZooKeeper data directories.
    *
-   * @throws UsageError BadDataDirectory if this host cannot read data directories.
+   * @throws UsageError BadDataDirectory if the app runs without such an adapter.
    */
   get dataDisk(): DataDirFileSystem {
     if (this.#ports.dataDisk === undefined)
@@ -84,7 +84,10 @@ export class DataDirProvider implements SourceProvider {
     );
   }
 
-  /** Registers a data directory at its selected point in time, and emits the new state to all renderers. */
+  /**
+   * Records an opened data directory as a connection that shows the tree at the selected point in time. Sends the new
+   * connection state to all renderers.
+   */
   showDataDir(connectionId: string, dataDir: OpenedDataDir): ConnectionState {
     this.#open.set(connectionId, dataDir);
     return this.#files.publish(connectionId, {
@@ -99,7 +102,7 @@ export class DataDirProvider implements SourceProvider {
     });
   }
 
-  /** @throws as loadTreeForJob */
+  /** Returns the tree of a data directory at a past point in time. Throws the same errors as `loadTreeForJob`. */
   async readTreeAt(file: string, at: bigint | SessionChangeSelector, signal: CancelSignal): Promise<HistoricalTree> {
     return toHistoricalTree(file, await this.#readPastTree(file, at, signal), this.#ports);
   }
@@ -117,8 +120,8 @@ export class DataDirProvider implements SourceProvider {
 }
 
 /**
- * Returns a live view of the data directory's selected point in time. The properties are getters, because the user can
- * select another time.
+ * Returns an object that always describes the point in time that is currently selected in a data directory. Its
+ * properties are getters, because the user can select another time later.
  */
 function trackPointInTime(dataDir: OpenedDataDir): DisplayedPointInTime {
   return {

@@ -1,4 +1,4 @@
-/** Adapts a data directory's tree to the interface that jobs and scans read. */
+/** Wraps a tree that was rebuilt from a data directory, so that transfer jobs and tree scans can read it. */
 
 import { toTransferNode } from '../../../app/service/jobs/node-difference.ts';
 import type { PlatformPorts } from '../../../app/service/ports.ts';

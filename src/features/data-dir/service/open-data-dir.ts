@@ -1,6 +1,6 @@
 /**
- * A data directory that is open in the app and shows its tree at one point in time. Only one seek runs at a time, and a
- * tree that a job has borrowed is never modified.
+ * A data directory that is open in the app. It shows the znode tree at one point in time. A seek moves the tree to
+ * another point in time, and only one seek runs at a time. A tree that a job is reading is never modified.
  */
 
 import type { PointInTimeRequest } from '../contract.ts';
@@ -15,8 +15,9 @@ import { createCancelSource, throwIfCancelled } from '../../../core/tasks/cancel
 import type { PastSessionResolver } from './past-sessions.ts';
 
 /**
- * The maximum number of transactions that a seek replays onto the current tree. Replaying more is slower than loading a
- * snapshot, and cannot be cancelled.
+ * When the user moves forward in time, up to this many transactions are replayed onto the current tree. For a longer
+ * distance, the tree is rebuilt from a snapshot. That is faster than a long replay, and a replay onto the current tree
+ * cannot be cancelled.
  */
 const MAX_IN_PLACE_REPLAY_TXNS = 100_000n;
 
@@ -28,8 +29,8 @@ export class OpenedDataDir {
   #isTreeShared = false;
   #queue: Promise<unknown> = Promise.resolve();
   /**
-   * The tree that was last loaded for a job. It is cached because the preview, its diffs and the job itself all read
-   * the same tree.
+   * The tree that was last loaded for a restore job. It is cached because the job's preview, the diffs in the preview,
+   * and the job itself all read the same tree.
    */
   #cachedTree: { readonly key: string; readonly found: StateBeforeSessionChanges } | null = null;
 
@@ -40,12 +41,18 @@ export class OpenedDataDir {
     this.openedMs = openedMs;
   }
 
-  /** The current tree. A seek may be modifying it, so read znodes through `runExclusive`. */
+  /**
+   * The tree at the selected point in time. A running `seek` may be modifying the tree, so read znodes only inside
+   * `runExclusive`.
+   */
   get shown(): ReplayedTree {
     return this.#shown;
   }
 
-  /** Runs `work` on the current tree after all earlier seeks and reads have finished. */
+  /**
+   * Runs `work` on the current tree, after all earlier calls of this method have finished. This includes the calls that
+   * `seek` makes.
+   */
   runExclusive<T>(work: (shown: ReplayedTree) => T | Promise<T>): Promise<T> {
     const result = this.#queue.then(() => work(this.#shown));
     this.#queue = result.catch(() => undefined);
@@ -75,9 +82,10 @@ export class OpenedDataDir {
   }
 
   /**
-   * Returns a tree for a job. Later seeks do not modify it.
+   * Returns a past state of the tree for a job to read. The returned tree does not change when the user later selects
+   * another point in time.
    *
-   * @throws The same errors as `loadTreeForJob`.
+   * @throws The same errors as `loadHistoricalTreeForJob`.
    */
   borrowTree(at: bigint | SessionChangeSelector, readOptions: DataDirReadOptions): Promise<StateBeforeSessionChanges> {
     return this.runExclusive(async (shown) => {
@@ -116,7 +124,8 @@ export class OpenedDataDir {
 }
 
 /**
- * Loads the tree at a zxid, or the tree as it was before the given changes of a session.
+ * Loads the tree that a restore job reads. If `at` is a zxid, this is the tree at that zxid. If `at` selects a
+ * session's changes, it is the tree before those changes.
  *
  * @throws UsageError if that state cannot be reconstructed, or CancelledError.
  */

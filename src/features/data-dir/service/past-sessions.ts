@@ -1,6 +1,7 @@
 /**
- * Identifies the client behind a session in the transaction logs. Transactions contain no address, so it is taken from
- * the server's text logs, from sessions that the app has seen, or from the session's own znodes.
+ * Identifies the client that owned a session found in the transaction logs. Transactions do not contain the client's
+ * address. The address comes from the server's text logs, from sessions that the app has seen, or from znodes that the
+ * session created.
  */
 
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';
@@ -18,17 +19,17 @@ type SessionIdentity = Pick<PastSessionInfo, 'address' | 'who' | 'toldBy'>;
 const MAX_SESSIONS = 500_000;
 const MAX_LINE_LENGTH = 4_096;
 /**
- * Patterns for the server log lines that name both a session and its client. ZooKeeper 3.4 logs every session at INFO
- * level. At that level, later releases log only clients that add credentials or disconnect without closing their
- * session.
+ * Patterns for the server log lines that contain both a session id and its client. At INFO level, ZooKeeper 3.4 logs
+ * such a line for every session. Later releases log one only if the client adds credentials, or disconnects without
+ * closing its session.
  */
 const SESSION_LOG_PATTERNS = [
-  // Written by Apache's AuditEvent.
+  // Apache's AuditEvent logs this line.
   /\bsession=(?<id>0x[0-9a-f]+)\s+(?:user=(?<user>[^\t]{1,200}?)\s+)?ip=(?<address>\S+)/,
-  // Written by ZooKeeperServer.finishSessionInit and processPacket.
+  // Apache's ZooKeeperServer logs these lines, in finishSessionInit and processPacket.
   /Established session (?<id>0x[0-9a-f]+) with negotiated timeout \d+ for client \/?(?<address>\S+)/,
   /Session (?<id>0x[0-9a-f]+): auth success for scheme \S+ and address \/?(?<address>\S+)/,
-  // Written by NIOServerCnxn.
+  // Apache's NIOServerCnxn logs these lines.
   /closed the socket: address = \/?(?<address>[^\s,]+), session = (?<id>0x[0-9a-f]+)/,
   /Closed socket connection for client \/?(?<address>\S+) which had sessionid (?<id>0x[0-9a-f]+)/,
 ];
@@ -66,7 +67,8 @@ export class PastSessionResolver {
   }
 
   /**
-   * Returns the session's client, from the first source that knows it.
+   * Identifies the client of a session. It tries the server's text logs first, then the sessions that this app has
+   * seen, and finally a znode that the session created.
    *
    * @throws UsageError (FileFailed) or CancelledError.
    */
@@ -100,7 +102,8 @@ async function readServerLogs(files: readonly DataDirFile[]): Promise<ReadonlyMa
     // A connection that never had a session is logged as 0x0.
     if (session === null || session === 0n || address === 'null') return;
     if (known.size >= MAX_SESSIONS || known.get(session)?.who) return;
-    // Copy the text, because a substring would keep the whole chunk in memory.
+    // Make a real copy of the string. In V8, a substring keeps its parent string in memory, which here is a whole chunk
+    // of the log file.
     const copy = (text: string): string => decodeUtf8(encodeUtf8(text));
     known.set(session, {
       address: copy(address),

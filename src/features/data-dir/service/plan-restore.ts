@@ -42,8 +42,9 @@ export async function planRestoreFromDataDir(
       'BadPath',
       `${sharedAncestor} does not lie within ${chroot}, the chroot of that connection: use one without a chroot`,
     );
-  // Choose the deepest root whose parent exists on the target ensemble. A job requires that parent, and any ancestor
-  // may have been deleted.
+  // A job requires that the parent of its root exists on the target ensemble, but ancestors of the restored znodes may
+  // have been deleted. So walk down toward `sharedAncestor`, and use the first missing znode as the root. If none is
+  // missing, use `sharedAncestor`.
   let root = chroot;
   for (const path of listPathsFromRoot(sharedAncestor).filter(
     (each) => each.length > chroot.length && past.tree.has(each),
@@ -71,8 +72,8 @@ export async function planRestoreFromDataDir(
       only: toRestoreSelections(root, paths, request.below),
     };
   const only = toRestoreSelections(root, paths, false);
-  // This tree contains only the deleted znodes and their ancestors. A znode that has been recreated since is newer, so
-  // it is skipped.
+  // When only deletions are undone, the rebuilt tree contains just the deleted znodes and their ancestors. Skip znodes
+  // that exist again on the ensemble, because they are newer than the deleted ones.
   if (request.deeds.onlyDeletions)
     return {
       ...jobSpec,

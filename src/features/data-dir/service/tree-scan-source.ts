@@ -13,8 +13,8 @@ import type { ScanSource } from '../../../app/service/scan/scan-source.ts';
 const BATCH_SIZE = 512;
 
 /**
- * Returns a source from which a search reads the znodes of a replayed tree. The tree must not be modified while the
- * scan is running.
+ * Lets a search scan a tree that was rebuilt from a snapshot and transaction logs. The tree must not be modified while
+ * the scan is running.
  */
 export function createReplayedTreeScanSource(
   { tree }: ReplayedTree,

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The toolbar above the tree of a data directory. It shows the current point in time and the controls to move to
- * another one.
+ * The toolbar above the tree of an opened data directory. It shows the point in time that the tree represents, and has
+ * controls for moving to another point in time.
  */
 import { ChevronLast, ChevronLeft, ChevronRight } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
@@ -52,7 +52,8 @@ async function step(back: boolean): Promise<void> {
       to: 'time',
       atMs: Math.max(atMs.value + (back ? -MINUTE_MS : MINUTE_MS), state.summary.value?.spans[0]?.firstMs ?? 0),
     });
-  // Step by one transaction. This is also the fallback when there was no transaction in that minute.
+  // If the position has not changed yet, step by one transaction. This happens if the step unit is not a minute, or if
+  // that minute contained no transaction.
   if (source.zxid === zxid) await dataDirs.seek(connectionId, { to: 'step', back });
 }
 

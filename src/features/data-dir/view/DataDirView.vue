@@ -50,12 +50,12 @@ const deletions = computed(() => state.summary.value?.deletions ?? []);
 const showsAll = ref<boolean>(false);
 const selected = ref<string | null>(null);
 const selectedDeletion = computed(() => deletions.value.find(({ firstZxid }) => String(firstZxid) === selected.value));
-/** The total number of changes by the session that made the selected deletion. */
+/** The total number of changes made by the session that deleted the selected group of znodes. */
 const sessionChangeCount = ref<number>(0);
 watch(selected, () => (sessionChangeCount.value = 0));
 /**
- * Undoing a whole session overwrites and deletes znodes, so it is not offered if a log may come from another server or
- * ensemble.
+ * Whether to offer to undo all changes of the session that made a deletion. Such an undo overwrites and deletes znodes.
+ * It is therefore not offered if any log may come from another server or ensemble.
  */
 const canOfferSessionUndo = ({ session, nodes }: DeletionBurst): boolean =>
   source.dataDir?.suspectLogs.length === 0 && session !== 0n && sessionChangeCount.value > nodes;
@@ -70,7 +70,10 @@ const verdict = computed(() => {
   if (health.value.confidence === 'unknown') return 'unknown';
   return health.value.starts ? 'starts' : 'fails';
 });
-/** Only a confirmed failure becomes the page title, because the title has no room for a confidence badge. */
+/**
+ * Whether the page title says that a server cannot start from these files. The title says so only if the failure is
+ * confirmed, because it has no room for a badge that shows uncertainty.
+ */
 const isFailureInTitle = computed(() => verdict.value === 'fails' && health.value?.confidence === 'confirmed');
 const title = computed(() => {
   if (isFailureInTitle.value) return t('dataDir.health.fails');

@@ -38,8 +38,8 @@ const diff = useDataDirQuery('dataDir.difference', () =>
 );
 const isDeletion = ({ kind }: NodeHistoryEvent): boolean => kind === 'delete' || kind === 'closeSession';
 /**
- * The zxid at which the znode had the state after the selected change. For a deletion, it is the last zxid at which the
- * znode existed.
+ * The zxid to restore the znode from. This is the zxid of the selected change or, if that change is a deletion, the
+ * last zxid at which the znode existed.
  */
 const restoreZxid = computed(() =>
   selectedEvent.value === undefined

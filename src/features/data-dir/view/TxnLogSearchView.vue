@@ -47,7 +47,9 @@ const searchResult = useDataDirQuery('dataDir.changes', () => ({
 }));
 const rows = computed(() => searchResult.value?.changes ?? []);
 const selectedChange = computed(() => rows.value.find(({ zxid }) => String(zxid) === selected.value));
-/** The path that the selected transaction changed, or null unless it has exactly one operation. */
+/**
+ * The path that the selected transaction changed. It is null if the transaction does not have exactly one operation.
+ */
 const changedPath = computed(() =>
   selectedChange.value?.partsTotal === 1 ? (selectedChange.value.parts[0]?.path ?? null) : null,
 );

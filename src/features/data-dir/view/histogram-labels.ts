@@ -15,7 +15,10 @@ export interface TxnHistogramMarker {
 
 const MAX_TICKS = 7;
 const TICK_STEPS_S = [1, 2, 5, 15, 30, 60, 120, 300, 900, 1_800, 3_600, 10_800, 21_600, 43_200, 86_400];
-/** The minimum distance between two markers, so that their labels do not overlap. */
+/**
+ * The minimum distance between two markers, as a fraction of the histogram's width. It keeps their labels from
+ * overlapping.
+ */
 const MIN_MARKER_DISTANCE = 0.16;
 /** A bar is marked as a peak when its count is at least this many times the mean. */
 const PEAK_FACTOR = 5;
@@ -39,8 +42,8 @@ export function computeHistogramTicks({ sinceMs, untilMs }: TimeRange, zoneMs: n
 }
 
 /**
- * Returns the markers to draw. Deletions go below the axis, and all others above it. Of two markers that are too close,
- * the more important one is used.
+ * Returns the markers to draw on the histogram. Markers for deletions are drawn below the axis, and all other markers
+ * above it. If two markers are too close together, only the more important one is kept.
  */
 export function computeHistogramMarkers(
   { deletions, electionsMs }: TxnLogSummary,

@@ -4,7 +4,7 @@ import type { PointInTimeRequest } from '../contract.ts';
 import { parseTimeInput } from '../../../core/filter/parse-time.ts';
 import { parseHexId } from '../../../core/model/zxid.ts';
 
-/** Returns null if the text is neither a hexadecimal zxid nor a time. */
+/** Parses a hexadecimal zxid or a time. Returns null if the text is neither. */
 export function parsePointInTime(text: string): Extract<PointInTimeRequest, { to: 'zxid' | 'time' }> | null {
   const zxid = /^\s*0x/i.test(text) ? parseHexId(text.trim().toLowerCase()) : null;
   if (zxid !== null) return { to: 'zxid', zxid };

@@ -28,7 +28,8 @@ nodeViewTabExtensions.add({
 treeDecorators.add(useLiveStatusTreeDecorations);
 
 fileOpenedListeners.add(({ connectionId, source }, from) => {
-  // By default, znodes from a data directory are restored to the connection that the user was viewing before.
+  // The user has opened a data directory while viewing a live connection. Make that connection the default target for
+  // restoring znodes from the directory.
   if (source?.dataDir && !from.source) useDataDirStore().of(connectionId).targetProfileId ??= from.profileId;
 });
 

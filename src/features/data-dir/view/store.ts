@@ -38,8 +38,9 @@ export interface DataDirQueryState<T> {
 }
 
 /**
- * Runs a query, and runs it again whenever its parameters change or the directory is reopened. If the parameters are
- * null, the query is cancelled. It stops when the current effect scope ends.
+ * Runs a query on an open data directory. The query runs again whenever its parameters change or the directory is
+ * reopened. If `getParams` returns null, the query is cancelled. The updates stop when the current Vue effect scope
+ * ends.
  */
 export function useDataDirQuery<N extends DataDirCallName>(
   name: N,
@@ -202,8 +203,9 @@ export const useDataDirStore = defineStore('dataDir', () => {
   }
 
   /**
-   * Returns the restore target that the user selected. The default is the only open ensemble, or the only saved
-   * connection if none is open.
+   * Returns the id of the saved connection to restore into. The user's selection comes first. Otherwise, if exactly one
+   * ensemble is open, that ensemble is used. If none is open and exactly one connection is saved, that connection is
+   * used.
    */
   function targetProfileId(connectionId: string): string | null {
     const open = connections.list.filter(({ source }) => source === undefined).map(({ profileId }) => profileId);

@@ -1,6 +1,6 @@
 /**
- * Determines whether the znodes of a past tree have since been changed or deleted in the live ensemble. Only visible
- * rows are queried, once for each point in time.
+ * Compares the tree of an opened data directory with the live ensemble, to find the znodes that have since been changed
+ * or deleted. Only the visible rows are checked. They are checked again when the user selects another point in time.
  */
 
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
@@ -19,8 +19,9 @@ const BATCH_DELAY_MS = 150;
 const BATCH_SIZE = 100;
 
 /**
- * Returns a reactive lookup that works until the current effect scope ends. The lookup returns null if the znode is
- * unchanged or its status is not known yet.
+ * Returns a reactive function that tells whether a znode in the data directory has since been changed or deleted in the
+ * live ensemble. That function returns null if the znode is unchanged or has not been checked yet. It stops updating
+ * when the current Vue effect scope ends.
  */
 function useNodeChangesSinceSnapshot(connectionId: string): (path: string) => NodeChangeSinceSnapshot {
   const connections = useConnectionsStore();
@@ -43,7 +44,8 @@ function useNodeChangesSinceSnapshot(connectionId: string): (path: string) => No
     const paths = [...pendingPaths].slice(-BATCH_SIZE);
     const before = statusByPath.value;
     pendingPaths.clear();
-    // Errors are ignored. A missing marker is not misleading, and the connection's own tab reports the failure.
+    // Errors are ignored. The rows then just have no "changed" or "deleted" badge, and the tab of the affected
+    // connection already shows the failure.
     const [pastStats, liveStats] = await Promise.all(
       [connectionId, liveId].map((id) =>
         getBackend()
@@ -73,7 +75,7 @@ function useNodeChangesSinceSnapshot(connectionId: string): (path: string) => No
       pendingPaths.add(path);
       timer ??= setTimeout(() => void fetchStatuses(liveId), BATCH_DELAY_MS);
     }
-    // In a deleted subtree, only the root is marked.
+    // If the parent was deleted too, report no status. Only the top znode of a deleted subtree gets a badge.
     return statusByPath.value.get(parentPath(path) ?? '') === 'gone' ? null : (statusByPath.value.get(path) ?? null);
   };
 }

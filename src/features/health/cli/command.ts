@@ -111,9 +111,10 @@ const createExportOptions = (): Option[] => [
 ];
 
 /**
- * Registers the `check`, `watch` and `rules` commands with the commander program.
+ * Adds the `check`, `watch` and `rules` commands to the Commander program.
  *
- * @param argv The command-line arguments. If they name a saved connection, the commands take no connect string.
+ * @param argv The command-line arguments. If they select a saved connection, the commands do not expect a connect
+ *   string.
  */
 export function addHealthCommands(
   program: Command,

@@ -1,4 +1,7 @@
-/** Runs `zooscope watch`, which polls the servers until it is stopped, even while they are down. */
+/**
+ * Runs `zooscope watch`. The command polls the servers until the user stops it, and keeps polling while the servers are
+ * down.
+ */
 
 import { createServer, type Server } from 'node:http';
 import type { Logger } from '../../../core/base/logger.ts';
@@ -117,8 +120,8 @@ export async function runHealthMonitor(ensemble: MonitoredEnsemble, deps: Health
 }
 
 /**
- * Returns the problems that prevent alerts from firing, such as a server that reports no metrics. The user should see
- * these problems immediately.
+ * Returns the problems that prevent alerts from firing, such as a server that reports no metrics. No alert would reveal
+ * these problems, so they must be shown to the user immediately.
  */
 function findMonitoringGaps(
   { serversWithoutMetrics, alarms }: HealthMonitor,

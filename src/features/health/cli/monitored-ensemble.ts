@@ -76,8 +76,9 @@ export class MonitoredEnsemble implements HealthMonitorTarget {
     const { clock, ask: query, servers, config } = this.asking;
     const { connect } = this.#ensemble;
     if (isClientConnected(this.client)) this.#connectedMs = clock.monotonicMs();
-    // The session is also replaced after a minute without a connection. Servers that were rebuilt from scratch reject a
-    // client that has seen a higher zxid, and they never report its session as expired.
+    // Open a new session if the old one has expired, or has had no connection for a minute. The time limit is needed
+    // for servers that were rebuilt from scratch. They reject a client that has seen a higher zxid, but never report
+    // its session as expired.
     else if (
       this.client.state === 'expired' ||
       (this.client.state !== 'authFailed' &&

@@ -1,4 +1,7 @@
-/** Combines the status of an ensemble with its alerts. */
+/**
+ * Compares health alerts with the current status of the ensemble, to decide which alerts affect the status that is
+ * shown.
+ */
 
 import { isEnsembleLeaderless, type EnsembleStatus } from '../../../app/core/cluster/ensemble-status.ts';
 import type { HealthAlert } from '../contract.ts';
@@ -20,13 +23,14 @@ export function hasAlertRecovered({ rule, code, servers }: HealthAlert, { health
 
 /** Returns whether an alert turns the status indicator of its ensemble red. */
 export function isCriticalAlert({ tone, rule }: HealthAlert): boolean {
-  // The `down` rule is excluded, because the quorum status already shows how serious a stopped server is.
+  // An alert from the `down` rule is never critical by itself. How serious a stopped server is depends on the quorum,
+  // and the indicator already shows the quorum's status.
   return tone === 'wrong' && rule !== 'down';
 }
 
 /**
- * Returns whether the ensemble's health verdict already reports an alert's problem, so that the alert need not be
- * counted again. This is true of every availability alert except the one about two leaders.
+ * Returns whether the ensemble's overall health status already shows the problem that an alert reports. Such an alert
+ * does not need to be counted separately. This applies to all availability alerts except `twoLeaders`.
  */
 export const isAlertCoveredByVerdict = ({ rule, code }: HealthAlert): boolean =>
   code !== 'twoLeaders' && AVAILABILITY_RULE_NAMES.includes(rule);

@@ -4,13 +4,16 @@ import type { MetricUnit } from './units.ts';
 
 export interface HealthMetricDefinition {
   readonly unit: MetricUnit;
-  /** How samples are aggregated when downsampling. Metrics that indicate trouble keep their maximum. */
+  /**
+   * How the values are combined when several samples are merged into one. Metrics that indicate a problem use `max`, so
+   * that peaks stay visible.
+   */
   readonly thin: 'max' | 'mean' | 'sum';
   /** How the servers' values are combined into one value for the ensemble. */
   readonly overall: 'leader' | 'total' | 'max';
   /**
-   * Whether the metric is normally missing while a server is idle. A missing value then does not indicate a gap in the
-   * samples.
+   * True if it is normal for this metric to have no value while a server is idle. A missing value of such a metric does
+   * not mean that monitoring was interrupted.
    */
   readonly sparse?: true;
 }
@@ -45,7 +48,7 @@ export const HEALTH_METRIC_NAMES = Object.keys(METRIC_TABLE) as readonly HealthM
 /** The metrics of all servers at one time, or an aggregate of several such samples. */
 export interface HealthSample {
   readonly atMs: number;
-  /** Whether this sample follows the previous one without a gap. */
+  /** Whether monitoring ran without interruption between the previous sample and this one. */
   readonly joined: boolean;
   /**
    * The leader's address. Null if there is no leader, and empty if it is unknown. A standalone server counts as the

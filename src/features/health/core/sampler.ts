@@ -30,7 +30,9 @@ export const getMntrMetric = (status: ServerStatus | undefined, name: string): n
 
 export type ServerMetricValues = Partial<Record<HealthMetricName, number>>;
 
-/** The result of one poll, together with the values that were measured separately. */
+/**
+ * The status of the servers from one poll, plus the memory, disk and write probe values, which are measured separately.
+ */
 export interface HealthSamplerInput extends Pick<EnsembleStatus, 'health' | 'states'> {
   readonly status: ClusterStatus;
   /** The servers' jute.maxbuffer, in bytes. */
@@ -57,8 +59,8 @@ function computeMetricValues(
 ): ServerMetricValues {
   const getMetric = (name: string): number => getMntrMetric(now, name);
   const getIncrease = (name: string): number => getCounterIncrease(getMetric(name), getMntrMetric(before, name));
-  // Count a packet size only if it has changed since the previous poll. A server keeps reporting its maximum size until
-  // it restarts, and its last size while it is idle.
+  // A server keeps reporting the same maximum packet size until it restarts, and the same last packet size while it is
+  // idle. So use a size only if it has changed since the previous poll.
   const packets = MNTR_SIZE_METRIC_NAMES.flatMap((name) => [`max_${name}`, `last_${name}`])
     .filter((name) => before !== undefined && getMetric(name) !== getMntrMetric(before, name))
     .map(getMetric);
@@ -168,8 +170,9 @@ export class HealthSampler {
   }
 
   /**
-   * Detects an election. The time without a leader comes from the new leader's metrics if possible. Otherwise it is
-   * estimated from the polls, and is only as precise as their interval.
+   * Detects an election. The event includes how long the ensemble had no leader. If possible, that duration is taken
+   * from the new leader's metrics. Otherwise it is estimated from the polls, and is only as precise as the polling
+   * interval.
    */
   #detectElection(
     atMs: number,
@@ -181,7 +184,8 @@ export class HealthSampler {
     if (leaderless || referenceServer?.epoch == null || referenceServer.role === 'standalone') return null;
     const epoch = this.#epoch;
     const sinceMs = this.#leaderlessSinceMs;
-    // A follower reports the previous epoch until the first transaction of the new epoch.
+    // A follower reports the previous epoch until the new epoch has its first transaction. So never lower the known
+    // epoch because of a follower's report.
     this.#epoch =
       referenceServer.role === 'leader' ? referenceServer.epoch : Math.max(epoch ?? 0, referenceServer.epoch);
     this.#leaderlessSinceMs = null;
@@ -190,7 +194,8 @@ export class HealthSampler {
       getMntrMetric(referenceServer, 'sum_leader_unavailable_time'),
       getMntrMetric(this.#lastServingStatus.get(referenceServer.server), 'sum_leader_unavailable_time'),
     );
-    // A leader that has just started has seen only the end of the leaderless period, so its value can be too low.
+    // The time without a leader that the server reports can be too low, because a server that has just started saw only
+    // the end of that period. So compute a lower bound from the sampler's own polls.
     const atLeastMs = sinceMs === null ? 0 : (this.#previousStatus?.atMs ?? atMs) - sinceMs;
     const leaderlessMs =
       reportedMs > atLeastMs ? reportedMs : sinceMs !== null && atLeastMs > 0 ? atMs - sinceMs : null;
@@ -214,7 +219,10 @@ export class HealthSampler {
     return previous === null || previous === server ? null : { kind: 'election', atMs, server, leaderlessMs: null };
   }
 
-  /** Reports the loss of the majority once, and not again until a leader has been elected. */
+  /**
+   * Returns an event when the ensemble loses its quorum. No further event is returned until a leader has been elected
+   * again.
+   */
   #detectMajorityLoss(atMs: number, health: EnsembleHealth): HealthEvent[] {
     const before = this.#lacksMajority;
     this.#lacksMajority = health.verdict === 'stopped' || (before && isEnsembleLeaderless(health));
@@ -234,8 +242,8 @@ export class HealthSampler {
     if (before === undefined) return [];
     const gone = isServerUnavailable(states.get(server));
     if (isServerUnavailable(this.#states.get(server)) !== gone) return [{ kind: gone ? 'down' : 'back', atMs, server }];
-    // Apache's server resets its uptime whenever its role changes, so after an election a lower uptime does not
-    // indicate a rejoin.
+    // A lower uptime normally means that the server has rejoined. But Apache's server also resets its uptime whenever
+    // its role changes, so ignore a lower uptime after an election.
     return !elected && getMntrMetric(now, 'uptime') < getMntrMetric(before, 'uptime')
       ? [{ kind: 'rejoined', atMs, server }]
       : [];

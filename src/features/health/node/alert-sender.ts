@@ -80,8 +80,8 @@ export function runProgramWithStdin(
 }
 
 /**
- * Creates the sender for alerts. Rules can run only programs from the `alarm-commands` directory, so neither a shared
- * rules file nor a browser client can run arbitrary programs.
+ * Creates the object that sends alerts. An alert rule can run only programs from the `alarm-commands` directory. This
+ * prevents a shared rules file or a browser client from running arbitrary programs.
  */
 export function createNodeAlertSender(dataDirectory: string): AlertSender {
   return {

@@ -35,7 +35,8 @@ export function toAlertMessage(ensemble: string, { state, atMs, alarm: alert }: 
     state === 'resolved'
       ? `over after ${duration}: ${title}`
       : `${title}${formatConfidenceLabel(confidence)}${atMs > sinceMs ? ` (for ${duration})` : ''}. ${why} ${next}`;
-  // Chat services treat <...> as a mention or link, and znode names are untrusted input.
+  // Replace `<` with a similar character. Chat services treat <...> as a mention or link, and the text may contain
+  // znode names, which are untrusted input.
   const text = toSingleLine(`${ensemble}: ${summary}`).replace(/<(?=[^\s=])/g, '‹');
   return {
     version: 1,

@@ -25,7 +25,10 @@ const FAILED: WriteProbeResult = { kind: 'failed' };
 const ACL = [{ perms: Perms.READ | Perms.WRITE, id: WORLD_ANYONE_ID }];
 const EMPTY = new Uint8Array(0);
 
-/** Runs the probe, and keeps one session per server open between runs. */
+/**
+ * Measures how long servers take to deliver a watch notification. It keeps one session per server open between
+ * measurements.
+ */
 export class WatchDeliveryProbe {
   readonly #target: () => HealthMonitorTarget;
   readonly #sessions = new Map<string, Promise<ZooKeeper>>();

@@ -65,8 +65,8 @@ export class HealthMonitor {
   }
 
   /**
-   * Replaces the rules. The new rules apply from the next poll. The write probe's znodes are deleted before the promise
-   * resolves.
+   * Replaces the alert rules. The new rules apply from the next poll. Before the promise resolves, the znodes that were
+   * created to test writes (the write probe) are deleted.
    */
   async setRules(rules: AlertRulesConfig): Promise<void> {
     this.#rules = rules;

@@ -162,8 +162,8 @@ export class HealthService {
   }
 
   /**
-   * Deletes the rules of a deleted profile, because they may contain a webhook's secret. Its metrics are removed later,
-   * when they expire.
+   * Deletes the alert rules of a deleted profile immediately, because the rules may contain a webhook's secret. The
+   * profile's stored metrics are deleted later, when they expire.
    */
   #deleteRules(profileId: string): void {
     const { monitoring: healthPorts } = this.#deps;

@@ -14,8 +14,8 @@ export interface HealthMonitorTarget {
   /** Whether the servers are already known to require a login that the session does not have. */
   readonly lacksLogin?: boolean;
   /**
-   * Whether the ensemble runs in the Lab, where faults are deliberate. In the Lab, elections and expired sessions are
-   * not added up over time to raise an alert.
+   * Whether the ensemble runs in the Lab, where the user causes faults on purpose. In the Lab, repeated elections and
+   * session expiries do not raise an alert.
    */
   readonly inLab?: boolean;
   /** Whether this is a local ensemble that the user has stopped. A stopped ensemble raises no alerts. */

@@ -1,6 +1,6 @@
 /**
- * Combines the health monitor of an open connection with its stored metrics, its rules and its alert outbox. A disk
- * failure never prevents an alert.
+ * Combines the health monitor of an open connection with the stored metrics, the alert rules and the queue of outgoing
+ * alerts. Alerts are sent even if the disk fails.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -20,14 +20,20 @@ import { toAlertMessage, AlertOutbox, createAlertReceivers } from './alert-outbo
 import { StoredHealthTimeline } from './stored-timeline.ts';
 import type { HealthMonitorTarget } from './monitor-target.ts';
 
-/** A poll that arrives sooner than this after the last one is ignored, which limits the number of samples per day. */
+/**
+ * The minimum time between two stored samples. A poll result that arrives sooner is ignored. This limits the number of
+ * samples per day.
+ */
 const MIN_SAMPLE_INTERVAL_MS = 4 * MS_PER_SECOND;
-/** The poll interval while a rule is violated but its alert has not fired yet, so that the alert fires on time. */
+/**
+ * The poll interval while a rule is violated but its alert has not fired yet. The interval is short, so that the alert
+ * fires on time.
+ */
 const PENDING_ALERT_POLL_MS = 10 * MS_PER_SECOND;
 
 export interface MonitoredConnectionDeps extends HealthPorts {
   readonly connectionId: string;
-  /** The prefix of this connection's file names. */
+  /** The prefix of the names of the files that store this connection's alert rules and metrics. */
   readonly key: string;
   readonly target: () => HealthMonitorTarget;
   readonly clock: Clock;
@@ -47,7 +53,10 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
   readonly #problems = new Map<string, MonitorProblem>();
   #busy = false;
 
-  /** @param previousClosed Resolves when earlier monitors have closed. They may still be writing to the same files. */
+  /**
+   * @param previousClosed Resolves when the earlier health monitors have closed. Until then, they may still write to
+   *   the files that this monitor loads.
+   */
   constructor(deps: MonitoredConnectionDeps, previousClosed: Promise<unknown>) {
     this.#deps = deps;
     this.monitor = new HealthMonitor(deps.target, DEFAULT_ALERT_RULES, deps.logger);
@@ -128,7 +137,8 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
    */
   async saveRules(rules: AlertRulesConfig): Promise<void> {
     const { folder, key, clock } = this.#deps;
-    // Back up a rules file that failed to parse, because its lines may come from a newer release.
+    // If the existing rules file could not be parsed, back it up before overwriting it. A newer release of the app may
+    // have written it.
     if (this.#problems.has('rules'))
       await folder.log(`${key}.rules-${clock.wallMs()}.bad`).replace(await this.#readRuleLines());
     await folder.log(`${key}.rules`).replace(formatAlertRules(rules, false).trimEnd().split('\n'));

@@ -1,6 +1,6 @@
 /**
- * Checks a path rule by scanning its subtree as a search does. The number of znodes and the scan rate are limited, and
- * the result says so if the scan was incomplete.
+ * Checks an alert rule about a path by scanning the subtree at that path, in the same way as a search. The scan has
+ * limits on its number of znodes and on its rate. The result reports whether the scan was incomplete.
  */
 
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
@@ -29,9 +29,9 @@ const RECONNECT_TIMEOUT_MS = 5_000;
 export type PathRuleCheckResult = PathRuleResult & { readonly nodes: number };
 
 /**
- * Checks one path rule.
+ * Checks an alert rule about the znodes below a path.
  *
- * @param probe The parent path of the probe's znodes.
+ * @param probe The path under which the health monitor's write probe creates its test znodes.
  * @returns Null while the ensemble is unreachable.
  * @throws CancelledError if `signal` aborts.
  */
@@ -45,10 +45,10 @@ export async function checkPathRule(
   const result = { found: 0, paths: [] as string[], unchecked: null as string | null, nodes: 1 };
   try {
     const { stat } = await target.client.exists(rule.path, { signal });
-    // Report a missing path, or else a mistyped path would look healthy.
+    // Report a missing znode as a problem. Otherwise a rule with a mistyped path would always pass.
     if (stat === null) return { ...result, missing: true };
-    // Use `numChildren` instead of a scan if every child counts. A scan is needed to exclude /zookeeper and the write
-    // probe's znodes.
+    // If the rule counts all direct children, `numChildren` gives the result without a scan. The root and the write
+    // probe's parent still need a scan, because /zookeeper and the probe's znodes must not be counted.
     const countsAll =
       !rule.deep && rule.path !== '/' && rule.path !== probe && listFilterConditions(rule.filter).length === 0;
     if (countsAll) return { ...result, found: stat.numChildren };
@@ -70,8 +70,8 @@ async function scanForRule(
   const { client, asking, name, packetBytesMax } = target;
   const control = new JobController(asking.clock, NODES_PER_SECOND, () => undefined);
   const release = onCancel(signal, () => control.cancel());
-  // Do not batch reads. A batched reply is large, and the packet size metric would mistake it for a znode that is close
-  // to jute.maxbuffer.
+  // Read znodes one at a time. A batched read has one large reply, which would raise the server's packet size metric.
+  // That would look like a znode whose size is close to jute.maxbuffer.
   const source = {
     name,
     requestBytesMax: packetBytesMax,
@@ -104,7 +104,8 @@ async function scanForRule(
     await findMatchingNodes({ source: scanSource, control, counts, onStep }, filter, filterContext, ({ path }) => {
       if (path !== rule.path && result.found++ < MAX_REPORTED_PATHS) result.paths.push(path);
     }).catch((error: unknown) => {
-      // The filter may name a deeper path, which does not have to exist.
+      // The filter may restrict the scan to a path below the rule's path. If that path does not exist, there are simply
+      // no matches.
       if (!isKeeperError(error, 'NoNode')) throw error;
     });
     if (counts.ownerUnknown) result.unchecked = `no server lists the owner of ${counts.ownerUnknown.path}`;
@@ -116,7 +117,10 @@ async function scanForRule(
   }
 }
 
-/** Limits a scan source to the rule's depth, and makes it skip the probe's znodes. */
+/**
+ * Restricts a scan to the znodes that the alert rule covers: only direct children, unless the rule is `deep`. The test
+ * znodes of the write probe are always skipped.
+ */
 function restrictToRule(scanSource: ScanSource, { path, deep }: PathAlertRule): ScanSource {
   const counts = (node: string): boolean =>
     (deep || !node.includes('/', path.length + 1)) && !nodeName(node).startsWith(PROBE_NODE_PREFIX);

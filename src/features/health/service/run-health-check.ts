@@ -1,6 +1,6 @@
 /**
- * Collects the data for a health check of an ensemble. It writes nothing, and apart from path rules and quotas it reads
- * only the top level of the tree.
+ * Collects the data for a health check of an ensemble. Nothing is written. Only the top level of the tree is read, plus
+ * the znodes that quotas and path-based alert rules refer to.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -29,7 +29,7 @@ import { queryServingServers, addAdminServerMetrics, type ServerDetailsQuery } f
 import { isClientConnected, type HealthMonitorTarget } from './monitor-target.ts';
 
 export const MAX_CHECKED_ACLS = 100;
-/** The largest number of children for which the root znode is still listed. */
+/** The health check lists the children of the root znode only if there are at most this many. */
 const MAX_ROOT_CHILDREN = 10_000;
 const MAX_CONCURRENCY = 8;
 const POLL_GAP_MS = 1_000;
@@ -117,7 +117,8 @@ function fillMissingValues(
   status: ClusterStatus,
   packetBytesMax: HealthMonitorTarget['packetBytesMax'],
 ): number[] {
-  // A server may have been idle during the one-second interval, so fall back to its values since startup.
+  // The recent values cover only one second, and a server that was idle in that second has none. In that case, use the
+  // server's values since its startup.
   return status.servers.flatMap((each) =>
     HEALTH_METRIC_NAMES.map((metric) => {
       const value = metric === 'packet' ? NaN : getSampleValue(recent, each.server, metric);

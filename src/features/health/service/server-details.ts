@@ -29,8 +29,8 @@ const MAX_CONCURRENT_SERVERS = 16;
 /** Queries one server. Every method may throw CancelledError. */
 export class ServerDetailsQuery {
   /**
-   * The ZooKeeper servers whose AdminServer is known to be their own. Each server is represented by its set of refused
-   * commands, so the verification is repeated when that set is discarded.
+   * The servers for which it has been verified that the AdminServer on their host belongs to them. The key for a server
+   * is the `Set` that caches the commands it refused. When that cache is discarded, the server is verified again.
    */
   static readonly #confirmed = new WeakSet<Set<string>>();
   readonly address: ServerAddress;
@@ -56,12 +56,13 @@ export class ServerDetailsQuery {
     // 3.10 renamed os.memory.* to jvm.memory.* (ZOOKEEPER-4792).
     const memory = (part: string): number =>
       parseFloat(environment?.get(`jvm.memory.${part}`) ?? environment?.get(`os.memory.${part}`) ?? '');
-    // The embedded server has no JVM heap. It reports the memory of its process as the total, and that of the machine
-    // as the maximum.
+    // The embedded server runs on Node and has no JVM heap. Its `total` is the memory that its process uses, and its
+    // `max` is the memory of the machine.
     const used = memory('total') - (environment?.has('node.version') === true ? 0 : memory('free'));
     const data = Number(dirs?.get('datadir_size'));
     const log = Number(dirs?.get('logdir_size'));
-    // If data and logs share a directory, its size is reported twice and may have grown slightly in between.
+    // If dataDir and dataLogDir are the same directory, `dirs` reports its size twice. The directory may grow between
+    // the two measurements, so count nearly equal sizes only once.
     return { memory: (100 * used) / memory('max'), disk: Math.abs(data - log) <= data / 1000 ? data : data + log };
   }
 
@@ -136,7 +137,8 @@ export class ServerDetailsQuery {
       else ServerDetailsQuery.#confirmed.add(refused);
     }
     const fields = await queryAdminServer(this.#queryContext, this.address, adminCommand, this.#signal);
-    // An AdminServer that has replied before was only busy, so do not mark it as unavailable.
+    // A failed query marks the AdminServer as unavailable. If it has replied before, it was probably just busy, so
+    // remove that mark.
     if (ServerDetailsQuery.#confirmed.has(refused)) refused.delete('admin');
     return fields;
   }

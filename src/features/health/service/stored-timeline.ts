@@ -100,7 +100,7 @@ export class StoredHealthTimeline {
     for (const event of events) this.addEvent(event);
     if (events.length === 0 && Math.abs(sample.atMs - this.#flushedMs) < FLUSH_INTERVAL_MS) return false;
     this.#flushedMs = sample.atMs;
-    // Prune even if the flush fails, because the disk may be full.
+    // Delete old files even if the flush fails. The cause of the failure may be a full disk.
     await this.flush().finally(() => this.#prune(sample.atMs));
     return true;
   }
@@ -141,7 +141,10 @@ export class StoredHealthTimeline {
     if (this.#pendingLines.get(name)?.push(line) === undefined) this.#pendingLines.set(name, [line]);
   }
 
-  /** Deletes expired files once a day, including those of connections that are no longer opened. */
+  /**
+   * Deletes expired timeline files, at most once a day. The files of all connections are checked, so that those of
+   * unused connections are deleted too.
+   */
   async #prune(nowMs: number): Promise<void> {
     if (this.#day === Math.floor(nowMs / MS_PER_DAY)) return;
     this.#day = Math.floor(nowMs / MS_PER_DAY);

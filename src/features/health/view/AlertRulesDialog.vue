@@ -106,7 +106,8 @@ async function load(): Promise<void> {
   errorMessages.value = read?.problems.slice(0, 3).map(localizeRuleProblem) ?? [t('health.rules.tooLarge')];
   if (read === null || read.problems.length > 0) return;
   Object.assign(form, toAlertRulesForm(read.rules));
-  // The probe writes to the ensemble, so show its tab before the user saves an imported file that enables it.
+  // The imported rules may enable the write probe, which writes to the ensemble. Switch to the tab with that setting,
+  // so that the user sees it before saving.
   if (form.probe) activeTab.value = 'paths';
 }
 

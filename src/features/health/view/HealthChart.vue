@@ -98,7 +98,7 @@ const ticks = computed(() => {
   }));
 });
 
-/** Merges nearby events into one marker. Its label is drawn to the left if there is room. */
+/** Merges nearby events into one marker. The label goes left of the marker if it fits. */
 const marks = computed(() => {
   const spots: { x: number; room: number; events: HealthTimeSeries['events'] }[] = [];
   for (const event of span.events) {
@@ -127,7 +127,7 @@ const at = computed(() =>
 );
 const atMs = computed(() => times.value[at.value] ?? span.toMs);
 
-/** Returns a row's overall value and a note: the value of the hovered or worst server, or of yesterday. */
+/** Returns a row's overall value, plus a note with one server's value or yesterday's value. */
 function readOut({ metric, top, limit }: HealthChartRow, index: number): { value: string; note: string; bad: boolean } {
   const text = (value = NaN): string =>
     Number.isNaN(value) ? '–' : formatMetricValue(value, HEALTH_METRICS[metric].unit);

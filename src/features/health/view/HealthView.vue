@@ -41,7 +41,10 @@ import { HEALTH_TIME_RANGES_MS, useHealthTimeSeries } from './use-health-time-se
 
 const RulesDialog = defineAsyncComponent(() => import('./AlertRulesDialog.vue'));
 const MAX_EVENTS_SHOWN = 12;
-/** The point limit for an export. It exceeds the number of retained samples, so an export contains all of them. */
+/**
+ * The maximum number of data points in an export. This limit is higher than the number of retained samples, so an
+ * export contains every sample.
+ */
 const MAX_EXPORT_POINTS = 100_000;
 
 const { connectionId } = defineProps<{ connectionId: string }>();

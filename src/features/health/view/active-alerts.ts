@@ -15,8 +15,8 @@ export const listStatusIndicatorAlerts = (connectionId: string): FiringHealthAle
   }));
 
 /**
- * Lists the firing alerts that add information to the ensemble's status. An alert is left out if the status already
- * reports its problem, or shows that the problem is over.
+ * Lists the firing alerts that must be shown in addition to the ensemble's status. An alert is omitted if the status
+ * already reports the same problem, or if the status shows that the problem has ended.
  */
 export function listAlertsNotShownInStatus(connectionId: string): HealthAlert[] {
   const status = useEnsembleStatusStore().of(connectionId);

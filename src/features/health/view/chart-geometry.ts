@@ -40,8 +40,8 @@ export interface HealthChartRow {
 }
 
 /**
- * The value that a metric must exceed to get a row in the chart. Elections never get a row, because the leader band and
- * the events already show them.
+ * The chart shows a row for one of these metrics only if the metric exceeds this value. The election metrics are never
+ * shown as rows, because the chart already shows leader changes and election events.
  */
 const VISIBILITY_THRESHOLDS: Partial<Record<HealthMetricName, number>> = {
   packet: 10,
@@ -130,8 +130,9 @@ export function buildHealthChartRows(
 }
 
 /**
- * Returns each server's value at a sample index, and the overall value. For an idle server, the latest value within the
- * previous minute is used. Missing values are NaN.
+ * Returns a metric's value for each server, and for the whole ensemble, at the sample with index `at`. If a server has
+ * no value because it was idle, its latest value from the preceding minute is used. Values that are still missing are
+ * NaN.
  */
 export function getMetricValuesAt(
   series: HealthTimeSeries,

@@ -35,8 +35,8 @@ export function localizeHealthFinding(
 }
 
 /**
- * Returns the confidence label to append to a plain-text statement, with a leading space. It is empty for a confirmed
- * statement.
+ * Returns a label that says how certain a finding is, with a leading space, to be appended to the finding's text.
+ * Returns an empty string for a confirmed finding.
  */
 export function formatConfidenceSuffix(confidence: Confidence): string {
   return confidence === 'confirmed' ? '' : ` [${t(`common.confidence.${confidence}`)}]`;

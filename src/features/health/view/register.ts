@@ -29,7 +29,8 @@ registerView('health', {
   component: defineAsyncComponent(() => import('./HealthView.vue')),
 });
 
-// The store shows notifications for new alerts, so it must exist before the view is opened.
+// Create the health store when the app starts. The store shows notifications for new alerts, even if the Health view
+// has never been opened.
 appStartHooks.add(() => void useHealthStore());
 
 viewListBadgeProviders.add((connection) =>

@@ -70,7 +70,8 @@ export function parseAlertRulesForm(form: AlertRulesForm): ParsedAlertRulesForm 
   const paths = parseAlertRules(form.paths);
   const webhooks = parseWithKeyword('webhook', form.webhooks);
   const commands = parseWithKeyword('command', form.commands);
-  // Reject lines that are not path rules. Otherwise they would be parsed and then silently dropped.
+  // The `paths` field may contain only path rules, which start with `in` or `below`. The parser also accepts other
+  // kinds of rule, but they would be silently dropped, so reject them here.
   const invalidLineIndex = form.paths.split('\n').findIndex((line) => !/^\s*(?:$|#|(?:in|below)\b)/i.test(line));
   const problems = {
     paths: invalidLineIndex < 0 ? paths.problems[0] : { line: invalidLineIndex + 1, expected: 'demand' as const },

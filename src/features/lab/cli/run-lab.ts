@@ -104,8 +104,8 @@ async function writeJunitError(
   )
     return;
   try {
-    // If the user swapped the two file arguments, the report would overwrite the real script. So only an empty file or
-    // an XML file is replaced.
+    // Replace an existing file only if it is empty or XML. If the user swapped the script and report arguments, the
+    // report would otherwise overwrite the script.
     const hasText = await stat(junit).then(
       (stats) => stats.isFile() && stats.size > 0,
       () => false,
@@ -163,8 +163,8 @@ async function runAndReport(
   const crashed = events.some(({ kind }) => kind === 'crashed');
   const shown = command.story === true || crashed ? timeline : ok ? [] : selectFailureTimeline(timeline);
   const heading = shown === timeline ? 'What happened' : 'What happened last (--story tells all)';
-  // Escape everything outside printable ASCII. Otherwise the filter that sanitizes terminal output would change the
-  // values.
+  // Escape everything outside printable ASCII. Terminal output passes through a filter for control characters, which
+  // would otherwise change values in the JSON.
   const json = JSON.stringify(report).replace(
     /[^ -~]/g,
     (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,

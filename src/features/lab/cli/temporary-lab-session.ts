@@ -34,8 +34,8 @@ export interface TemporaryLabSessionOptions extends LabScriptEnsembleConfig {
 }
 
 /**
- * The start-up limit and the maximum session timeout for the usual tickTime of 2 s. They also apply with a shorter
- * tick, which should only speed up fault detection.
+ * The values that initLimit and maxSessionTimeout have with the usual tickTime of 2 s. They are kept when a script
+ * selects a shorter tickTime, because its only purpose is to detect faults faster.
  */
 const INIT_LIMIT_MS = 20_000;
 const MAX_SESSION_TIMEOUT_MS = 40_000;

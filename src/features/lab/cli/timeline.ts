@@ -8,8 +8,8 @@ import type { LabReport } from './report.ts';
 
 const TAIL_LINES = 40;
 /**
- * The number of lines that are kept from the start of a long failure timeline. The last `TAIL_LINES` lines are kept
- * too.
+ * If the timeline of a failure is too long, only this many lines from its start and `TAIL_LINES` lines from its end are
+ * shown.
  */
 const HEAD_LINES = 60;
 /** A series of similar lines is collapsed only if it has at least this many lines. */
@@ -38,9 +38,11 @@ export function buildLabTimeline(
 }
 
 /**
- * Collapses a series of output lines from one program that differ only in their numbers. The first and last lines
- * remain, so the timeline still shows whether two programs were active at the same time. A Lab action or a different
- * line from that program ends the series.
+ * Shortens each series of output lines from one program that differ only in their numbers. The first and last lines of
+ * a series are kept, so the timeline still shows whether two programs were active at the same time.
+ *
+ * A series ends when the program prints a different kind of line, or when the Lab performs an action such as injecting
+ * a fault.
  */
 function collapseRepeatedLines(timeline: readonly LabTimelineEntry[]): LabTimelineEntry[] {
   const runs: LabTimelineEntry[][] = [];

@@ -50,8 +50,9 @@ export function countTransactionsBehind({ servers }: LabClusterState, { zxid }: 
 }
 
 /**
- * Returns whether a server is up to date although its zxid is lower than the leader's. After an election, only the
- * leader's zxid has the new epoch until the first write.
+ * Returns whether a server is up to date although its zxid is lower than the leader's. This happens between an election
+ * and the first write. During that time the leader reports a zxid of the new epoch, while the other servers still
+ * report their old zxid.
  */
 export function awaitsFirstWriteOfEpoch({ servers }: LabClusterState, { zxid, epoch }: Server): boolean {
   const leaderZxid = findCurrentLeader(servers)?.zxid ?? null;

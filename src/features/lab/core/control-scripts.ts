@@ -1,6 +1,6 @@
 /**
- * Builds the scripts that the Lab's buttons run. A write never waits for its reply, so the next button works
- * immediately even when the ensemble is broken.
+ * Builds the scripts that the Lab's buttons run. The scripts send writes without waiting for the reply. The user can
+ * therefore click the next button immediately, even if the ensemble does not respond.
  */
 
 import type { LabEvent } from '../../../core/model/server-events.ts';
@@ -18,15 +18,15 @@ const WRITES_PATH_REPLY = new RegExp(`^create ${LAB_ROOT_ZNODE_PATH}(: (OK|NodeE
 const getWriterName = (id: number): string => `writer${id}`;
 
 /**
- * Returns whether a server already has a writer client. A client that is waiting for a reply counts too, because
- * replacing it would abort its write.
+ * Returns whether the Lab already has a client for writing through server `id`. That client counts if it is connected
+ * to the server. It also counts while it waits for a reply, because replacing it would abort its write.
  */
 const hasWriter = ({ clients }: LabStateWithClients, id: number): boolean =>
   clients.some(({ name, server, waits }) => name === getWriterName(id) && (server === id || waits));
 
 /**
- * Returns whether `/lab` exists, according to the replies in the event log. An earlier create request may have been
- * lost, or the znode may have been deleted since.
+ * Returns whether `/lab` exists, according to the latest relevant reply in the event log. Having sent a create request
+ * is not enough: the request may have been lost, or the znode deleted later.
  */
 function writesPathExists(events: readonly LabEvent[]): boolean {
   const last = events.findLast((event) => event.kind === 'said' && WRITES_PATH_REPLY.test(event.text));
@@ -47,8 +47,9 @@ export function buildLabWriteScript(labState: LabStateWithClients, id: number, e
 }
 
 /**
- * Builds the script for a button's command. Before a link is cut, the script connects a writer client to the leader,
- * because a session cannot be created without a quorum. That client can then send writes to the isolated leader.
+ * Builds the script that a Lab button runs for the command `line`. If the command cuts network links, the script first
+ * connects a client to the leader, because no session can be created once the quorum is lost. That client can later
+ * send writes to the isolated leader.
  */
 export function buildLabControlScript(labState: LabStateWithClients, line: string): string {
   const id = findCurrentLeader(labState.servers)?.id;

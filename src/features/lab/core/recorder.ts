@@ -22,9 +22,15 @@ function formatScriptHeader({ servers }: LabClusterState): string {
 
 export class LabScriptRecorder {
   readonly #names = new Map<number, string>();
-  /** For each server, the id of the leader when the script last checked that server's role. */
+  /**
+   * Maps a server's id to the id of the server that was the leader when the script last verified the first server's
+   * role.
+   */
   readonly #leaderAtLastCheck = new Map<number, number | undefined>();
-  /** Maps each client that a button created to its name in the script. */
+  /**
+   * The Lab's buttons create clients that write znodes. This maps the name of each such client to its name in the
+   * recorded script.
+   */
   readonly #writers = new Map<string, string>();
   #assignedNames: string[] = [];
 
@@ -41,7 +47,8 @@ export class LabScriptRecorder {
     [before, after]: readonly [LabClusterState, LabClusterState],
     seconds = 0,
   ): string {
-    // The user has cleared the script or opened another one.
+    // Start again if the script is empty or lacks a name that this recorder assigned. The user has then cleared the
+    // script or opened another one.
     if (script.trim() === '' || !this.#assignedNames.every((name) => script.includes(` as ${name}`))) this.#reset();
     const output = [
       script.trimEnd() || formatScriptHeader(before),
@@ -67,8 +74,8 @@ export class LabScriptRecorder {
   }
 
   /**
-   * Returns the `name` lines for all running servers that have no name yet. The servers are named together and in id
-   * order. Ids break ties in elections, so a replay must keep their order.
+   * Returns script lines that assign a name to each running server that has none yet. All such servers are named
+   * together, in id order. A replay must keep that order, because the server id breaks ties in elections.
    */
   #nameServers(labState: LabClusterState): string[] {
     const leader = findCurrentLeader(labState.servers);
@@ -79,8 +86,9 @@ export class LabScriptRecorder {
   }
 
   /**
-   * Returns the `expect` line that verifies a server's role after an election, because a replay may elect a different
-   * leader. A new leader also gets a new name.
+   * Returns an `expect` script line that checks a server's role, if the leader has changed since the last check. The
+   * check is needed because a replay may elect a different leader. If the server is the new leader, the line also gives
+   * it a new name.
    */
   #assertRole(id: number, labState: LabClusterState): string[] {
     const leader = findCurrentLeader(labState.servers)?.id;

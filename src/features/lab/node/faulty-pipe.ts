@@ -1,6 +1,7 @@
 /**
- * Forwards one direction of a connection through the Lab's proxy and injects faults. As with TCP, bytes may be delayed
- * but arrive in order and without gaps. A cut link delivers nothing, not even the close of the other end.
+ * Forwards one direction of a connection through the Lab's proxy, and injects network faults. As with real TCP, bytes
+ * may be delayed, but they arrive in order and without gaps. While the link is cut, the receiver gets no data and does
+ * not learn if the sender closes the connection.
  */
 
 import type { Socket } from 'node:net';
@@ -30,7 +31,8 @@ export function pipeWithFaults(from: Socket, to: Socket, fault: () => LinkFault,
   const flush = (): void => {
     clearTimeout(timer);
     const { cut, delayMs, lossPercent } = fault();
-    // A sender that closed its socket while the link was cut never retransmits, so its queued bytes are dropped.
+    // Drop the queued bytes if the receiver is gone, or if the sender closed its socket while the link was cut. On a
+    // real network, such a sender would never retransmit them.
     if (to.destroyed || (cut && from.destroyed)) {
       queue = [];
       queuedBytes = 0;

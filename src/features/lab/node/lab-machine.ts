@@ -1,6 +1,6 @@
 /**
- * Gives a lab session access to this machine. It opens the proxy network, and adds or removes a server in the files of
- * an ensemble.
+ * Implements the operations that a Lab session needs on the local machine. It creates the proxies between the servers,
+ * and edits an ensemble's configuration files to add or remove a server.
  */
 
 import { mkdir, rm, writeFile } from 'node:fs/promises';
@@ -73,9 +73,10 @@ export const nodeLabHostSystem: LabHostSystem = {
 };
 
 /**
- * Changes every zoo.cfg and then calls `finish`. If any step fails, the original files are restored.
+ * Applies `change` to the zoo.cfg of every server, and then calls `finish`. If a write or `finish` fails, the original
+ * files are restored.
  *
- * @param finish Receives the original text of the first zoo.cfg.
+ * @param finish Receives the first server's zoo.cfg as it was before the change.
  */
 async function updateAllConfigs(
   servers: readonly ConfiguredLocalServer[],

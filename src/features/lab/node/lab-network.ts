@@ -1,6 +1,7 @@
 /**
- * Manages the Lab's sockets: the proxy between its processes, and the port to which servers send their events. It
- * listens only on 127.0.0.1, and connects only to the ports on that address that the lab session specifies.
+ * Manages the Lab's sockets: the proxy between the Lab's processes, and the port to which servers send their events.
+ * All sockets listen only on 127.0.0.1. Outgoing connections go only to 127.0.0.1, and only to ports that the lab
+ * session specifies.
  */
 
 import { connect, createServer, type Server, type Socket } from 'node:net';
@@ -69,7 +70,7 @@ export class NodeLabNetwork implements LabNetwork {
     const server = createServer({ noDelay: true }, (socket) => accept(this.#track(socket)));
     this.#servers.add(server);
     const port = await listenExclusively(server, { host: LOOPBACK_ADDRESS, port: 0 });
-    // close() may have been called while the address was being probed.
+    // The network may have been closed while `listenExclusively` was running. In that case, close the new server too.
     if (!this.#servers.has(server)) server.close();
     server.once('close', () => this.#servers.delete(server));
     return { port, close: () => void server.close() };

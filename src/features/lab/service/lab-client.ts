@@ -15,7 +15,10 @@ import { joinPath } from '../../../core/model/znode-path.ts';
 import { acquireLock } from '../../../core/recipes/client/lock.ts';
 import type { Lock } from '../../../core/recipes/client/lock-contender.ts';
 
-/** Converts znode data to the text that a script compares with its expected value. */
+/**
+ * Decodes znode data as UTF-8, so that a Lab script can compare the data with an expected value. Null becomes an empty
+ * string.
+ */
 export const decodeZnodeDataForScript = (data: Uint8Array | null): string => (data === null ? '' : decodeUtf8(data));
 
 /** A catch handler that returns null for NoNode and rethrows any other error. */
@@ -109,8 +112,8 @@ export class LabScriptClient {
   }
 
   /**
-   * Takes the first entry from a queue, as in ZooKeeper's queue recipe. An entry belongs to the client that succeeds in
-   * deleting its znode.
+   * Takes the first entry from a queue, as in ZooKeeper's queue recipe. If several clients compete for an entry, the
+   * client whose delete succeeds gets it.
    */
   async #dequeue(path: string, signal: CancelSignal | undefined): Promise<string> {
     for (const name of [...(await this.session.getChildren(path, { signal })).children].sort()) {

@@ -7,7 +7,10 @@ export interface LinkFault {
   readonly lossPercent: number;
 }
 
-/** The port on 127.0.0.1 that a proxied connection goes to, and a function that returns the link's current fault. */
+/**
+ * The destination of a proxied connection. `port` is a port on 127.0.0.1, and `fault` returns the fault that is
+ * currently injected into this link.
+ */
 export interface LabProxyTarget {
   readonly port: number;
   readonly fault: () => LinkFault;
@@ -52,12 +55,12 @@ export interface LabHostSystem {
   /** Maps each quorum and election port to the id of its server. */
   readPeerPorts(dir: string): Promise<ReadonlyMap<number, number>>;
   /**
-   * Adds a server to the ensemble's files.
+   * Adds a server to the configuration files of the local ensemble in `dir`.
    *
    * @returns The id of the new server.
    */
   addServer(dir: string, observer: boolean): Promise<number>;
-  /** Removes a server from the ensemble's files, and deletes its data. */
+  /** Removes a server from the configuration files of the local ensemble in `dir`, and deletes the server's data. */
   removeServer(dir: string, id: number): Promise<void>;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Manages the lab sessions of local ensembles and handles the `lab.*` calls. Operations on one lab session run one at a
- * time, and no server keeps running after its proxy has closed.
+ * Manages the lab sessions of local ensembles, and handles the `lab.*` calls. Operations on one lab session run one at
+ * a time. The servers of a lab session depend on the Lab's proxy, so they never keep running after that proxy has
+ * closed.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -28,8 +29,9 @@ export interface LabEnsembleProvider {
 }
 
 /**
- * Forgets the server names that earlier scripts defined and this script does not use. This is needed before a `name`
- * step, because `name follower` prefers a server that has no name.
+ * Forgets the server names that earlier scripts defined and that this script does not use. This happens only if the
+ * script has a `name` step, which gives a name to a server. A step such as `name follower` prefers a server without a
+ * name, so leftover names would change its choice.
  */
 function releaseUnusedNames({ names }: LabSession, steps: readonly LabScriptStep[]): void {
   if (!steps.some(({ form }) => form === 'name')) return;
@@ -125,7 +127,8 @@ export class LabService implements LocalEnsembleController {
       }
     } finally {
       this.#steps.delete(labId);
-      // The observer that a walkthrough adds is temporary, so do not update the saved connection during a walkthrough.
+      // Report possible membership changes, so that the saved connection is updated. Skip this during a walkthrough,
+      // because the observer that a walkthrough adds is only temporary.
       if (lab.beforeWalkthrough === null) await this.#provider.changed(labId);
     }
   }

@@ -51,11 +51,16 @@ export interface LabSessionDeps extends LocalClientDeps {
   readonly engine: () => LocalServerEngineName;
   readonly machine: LabHostSystem;
   readonly askServer: ServerCommandSender;
-  /** Starts a program for a script. If this is undefined, scripts cannot start programs. */
+  /**
+   * Starts an external program that a lab script requests. If this field is undefined, scripts cannot start programs.
+   */
   readonly startProgram?: LabProgramLauncher;
 }
 
-/** A client or program started by a script. It has its own network link to each server. */
+/**
+ * A client or program that a lab script has started. It reaches each server through a separate proxy port, so that
+ * faults can be injected into each link.
+ */
 export interface LabActor {
   readonly transcript: LabOutputTranscript;
   readonly ports: ReadonlyMap<number, LabForwardedPort>;
@@ -136,7 +141,11 @@ export class LabSession {
       .join(', ');
   }
 
-  /** Returns the proxy port and event port for a server that is about to start, and opens them if necessary. */
+  /**
+   * Returns the two ports that a server needs before it starts, and opens them if necessary. `proxy` is the SOCKS proxy
+   * for the server's connections to its peers. `events` is the port to which the server sends its events for the
+   * timeline.
+   */
   async openServerPorts(id: number): Promise<{ readonly proxy: number; readonly events: number }> {
     this.observer.resetServer(id);
     this.#peerPorts = await this.deps.machine.readPeerPorts(this.deps.dir);
@@ -183,8 +192,9 @@ export class LabSession {
   }
 
   /**
-   * Resolves a script's reference to a server: an id, a name, a role, or the server of a client. It waits for the role
-   * or connection to exist. If several servers have the role, the first unnamed one is chosen.
+   * Returns the server that a script refers to by id, by name, by role, or as the server of a client. For a role or a
+   * client, the method waits until such a server exists. If several servers have the role, it prefers the first one
+   * that the script has not named yet.
    */
   async resolveServer(
     reference: string,
@@ -238,7 +248,7 @@ export class LabSession {
     }
   }
 
-  /** Closes a session, or abandons it to expire if no server replies in time. */
+  /** Closes a session. If no server replies in time, the client disconnects and lets the session expire. */
   async closeSession(session: ZooKeeper): Promise<void> {
     await withTimeout(this.deps.ports.clock, SESSION_CLOSE_TIMEOUT_MS, undefined, () => session.close(), undefined);
     session.abandon();
@@ -288,8 +298,8 @@ export class LabSession {
   }
 
   /**
-   * Finds the server that a client or program is connected to. The information comes from the proxy, so this works for
-   * any program and for both server engines.
+   * Finds the server that a client or program is connected to. The lab's TCP proxy supplies this information, so the
+   * method works for any program, and for both the embedded and the Apache server.
    */
   async #findConnectedServer(name: string, signal: CancelSignal): Promise<LabServerState> {
     const actor = this.actors.get(name);

@@ -10,7 +10,8 @@ import { ignoreNoNodeError, decodeZnodeDataForScript } from './lab-client.ts';
 import { createLabStepError, type LabSession } from './lab-session.ts';
 
 /**
- * The data of the walkthroughs' root znode. It shows that the Lab created the znode, which is therefore safe to delete.
+ * The data that the Lab writes to the root znode of its walkthroughs. A znode with this data was created by the Lab, so
+ * it is safe to delete.
  */
 const WALKTHROUGH_MARKER = 'Made by a walkthrough of the lab, and deleted with all below it when that ends.';
 

@@ -16,7 +16,10 @@ export interface LabStepResult {
   readonly text: string;
   readonly ok: boolean;
   readonly ms: number;
-  /** Extra detail for the report: the server that a role resolved to, a reply, or the reason for a failure. */
+  /**
+   * Extra text for the report. It is the reply to the step, the reason for a failure, or the server that a role such as
+   * `leader` referred to.
+   */
   readonly note: string;
 }
 

@@ -19,7 +19,10 @@ const REPLY_TIMEOUT_MS = 2_000;
 
 export interface LabServerObserverDeps {
   readonly servers: () => readonly LocalServerInfo[];
-  /** Returns whether the servers stream their events, which only the embedded server does. */
+  /**
+   * Returns whether the servers provide a stream of their events. The embedded server does, and Apache's server does
+   * not.
+   */
   readonly hasEventStream: () => boolean;
   readonly askServer: ServerCommandSender;
   readonly links: LinkFaultTable;

@@ -1,6 +1,6 @@
 /**
- * Records the output of a lab client or program, so that scripts can check it. Each injected fault or repair starts a
- * new section.
+ * Records the output of a client or program in the Lab, so that lab scripts can check it. The output is divided into
+ * sections. A new section starts whenever a fault is injected or repaired.
  */
 
 const RETAINED_LINES = 50_000;
@@ -17,16 +17,22 @@ export class LabOutputTranscript {
   /** The index of the first line of the current section. */
   #sectionStart = 0;
   #since: { readonly atMs: number; readonly isSwitch: boolean };
-  /** For each text that the script will check, the number of discarded lines that contained it. */
+  /**
+   * Old lines are discarded to limit memory. For each text that the script will search for, this map counts the
+   * discarded lines that contained the text.
+   */
   readonly #discardedCounts = new Map<string, number>();
   /**
-   * For each text that the script will check, the first and last discarded lines of the current section that contained
-   * the text.
+   * Remembers matches among the old lines that were discarded from the current section. For each text that the script
+   * will search for, it holds the first and the last discarded line that contained the text.
    */
   readonly #discardedMatches = new Map<string, readonly LabOutputLine[]>();
 
   /**
-   * @param expectedTexts The texts in the script's `never said`, `once said` and `does not say` steps.
+   * Creates an empty transcript.
+   *
+   * @param expectedTexts The texts that the lab script will search for with its `never said`, `once said` and
+   *   `does not say` steps. Matches of these texts are remembered even after old lines are discarded.
    * @param now A monotonic clock, in milliseconds.
    */
   constructor(expectedTexts: readonly string[], now: () => number) {
@@ -40,8 +46,8 @@ export class LabOutputTranscript {
   }
 
   /**
-   * The start of the current section. `isSwitch` is false if no fault or repair has happened since the transcript
-   * began.
+   * The time of the latest injected fault or repair. If there has been none, this is the time when the transcript
+   * began, and `isSwitch` is false.
    */
   get since(): { readonly atMs: number; readonly isSwitch: boolean } {
     return this.#since;
@@ -60,7 +66,10 @@ export class LabOutputTranscript {
     this.#sectionStart = Math.max(0, this.#sectionStart - RETAINED_LINES);
   }
 
-  /** Looks for the text in the lines after the previous match, and moves the cursor past the line if it is found. */
+  /**
+   * Returns whether the text occurs in a line after the previously matched line. If it does, the next call searches
+   * only the lines after this new match.
+   */
   matchNext(text: string): boolean {
     const at = this.#lines.findIndex((line, index) => index >= this.#matchCursor && line.text.includes(text));
     if (at >= 0) this.#matchCursor = at + 1;
@@ -68,8 +77,8 @@ export class LabOutputTranscript {
   }
 
   /**
-   * Returns the first line of the current section that contains the text and is not older than `fromMs`. It ignores the
-   * cursor of `matchNext`.
+   * Searches the lines since the last injected fault or repair. Returns the first line that contains the text and was
+   * printed at or after `fromMs`. Earlier calls to `matchNext` do not affect this search.
    */
   find(text: string, fromMs = -Infinity): LabOutputLine | undefined {
     const matches = (entry: LabOutputLine): boolean => entry.atMs >= fromMs && entry.text.includes(text);
@@ -79,7 +88,10 @@ export class LabOutputTranscript {
     );
   }
 
-  /** Starts a new section. Earlier lines no longer match, because they cannot be a reaction to the next action. */
+  /**
+   * Starts a new section of the transcript, just before a fault is injected or repaired. Later searches ignore the
+   * earlier lines, because those lines cannot be a reaction to that action.
+   */
   startSection(): void {
     this.#matchCursor = this.#lines.length;
     this.#sectionStart = this.#lines.length;

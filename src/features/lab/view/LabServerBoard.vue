@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Shows the servers as cards with their controls and clients, and the network links between them. Each control emits
- * one line of a Lab script.
+ * Shows each server as a card with its buttons and its clients, and draws the network links between the servers. Each
+ * button emits the Lab script line that performs its action.
  */
 import { Scissors } from '@lucide/vue';
 import { computed, ref } from 'vue';
@@ -83,8 +83,9 @@ function getAvailableActions(server: LabServerState): ('kill' | 'pause' | 'resum
 }
 
 /**
- * Returns a server's last applied and last logged zxids if its log is ahead. Only isolated servers and servers in an
- * election are considered, because on other servers the difference lasts only milliseconds.
+ * If a server has logged transactions that it has not applied, returns its last applied and last logged zxids. This is
+ * checked only for isolated servers and servers in an election. On other servers, the two zxids differ for only
+ * milliseconds.
  */
 function getUnappliedZxids({
   id,

@@ -55,7 +55,8 @@ onUnmounted(() => clearInterval(timer));
 const openRecording = (): Promise<void> => pickLocalFile().then(labSession.openRecording);
 
 async function close(): Promise<void> {
-  // Leave the walkthrough first, because deleting its znodes requires running servers.
+  // Leave the walkthrough before closing the lab session. Leaving deletes the walkthrough's znodes, which requires
+  // running servers.
   if (viewState.walk !== null) await labSession.leaveWalkthrough();
   await labSession.close();
 }

@@ -21,10 +21,10 @@ const { layout, lanes, chosen, deciding, servers } = defineProps<{
   layout: TimelineLayout;
   lanes: readonly string[];
   chosen: TimelineMark | undefined;
-  /** The mark to scroll to while no mark is selected. */
+  /** The event on the timeline that the chart scrolls to while the user has not selected one. */
   deciding: TimelineMark | undefined;
   legend: boolean;
-  /** The server states at the selected mark, or the current states if no mark is selected. */
+  /** The states of the servers at the time of the selected event. If no event is selected, their current states. */
   servers: readonly Pick<LabServerState, 'id' | 'state' | 'role'>[];
 }>();
 const emit = defineEmits<{ choose: [mark: TimelineMark] }>();
@@ -44,7 +44,10 @@ const scrollOffset = ref(0);
 /** Labels that are partly scrolled out of view are hidden, because a truncated word could be misread. */
 const isFullyVisible = (x: number): boolean => x >= scrollOffset.value + FADE_WIDTH_PX;
 
-/** Places a label on the side of its lane that the mark's arrow does not cross. */
+/**
+ * Returns the y position of an event's label. The label is placed above or below the lane, on the side where the
+ * event's arrow does not cross it.
+ */
 function getLabelY({ mark: { event, to = '' }, labelLane: lane }: PositionedTimelineMark): number {
   if (lane === '') return 12;
   return getLaneY(lane) + (isServerLane(lane) && !(event.kind === 'sent' && getLaneY(to) < getLaneY(lane)) ? -8 : 14);

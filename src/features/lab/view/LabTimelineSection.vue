@@ -44,7 +44,7 @@ const {
         'sceneAfter' | 'tried'
       >)
     | undefined;
-  /** Whether the servers are observed only from outside, because they emit no protocol events. */
+  /** Whether the servers emit no protocol events, so that the Lab can only poll their state. */
   outside: boolean;
 }>();
 const { t, language } = useText();
@@ -53,7 +53,8 @@ const showReads = ref(false);
 const paused = shallowRef<{ readonly events: readonly LabEvent[]; readonly seq: number } | null>(null);
 
 const visibleEvents = computed(() => paused.value?.events ?? events);
-// Every poll returns a new object, but sessions are only ever added. Reuse the old object while the count is unchanged.
+// `names` is a new object after every poll, but sessions are only ever added to it. So an unchanged session count means
+// unchanged content, and the old object can be reused.
 const labSessions = computed<LabEventRecording['sessions']>((old) =>
   old !== undefined && Object.keys(old).length === Object.keys(names).length ? old : names,
 );
@@ -80,8 +81,8 @@ const index = computed(() => {
 const selectedMark = computed(() => marks.value[index.value]);
 const sceneAfter = computed(() => live?.sceneAfter ?? 0);
 /**
- * Returns whether a mark is drawn. Marks from before the last walkthrough started or ended are hidden, unless the user
- * has moved back to them.
+ * Returns whether an event's mark is drawn on the timeline. When a walkthrough starts or ends, all earlier marks are
+ * hidden. They are shown again if the user moves back to one of them.
  */
 const isInVisibleScene = ({ event }: TimelineMark): boolean =>
   event.seq > sceneAfter.value || (paused.value?.seq ?? Infinity) <= sceneAfter.value;
@@ -123,7 +124,7 @@ const logEntries = computed(() => {
 function selectMark(mark: TimelineMark | undefined): void {
   if (mark !== undefined) paused.value = { events: visibleEvents.value, seq: mark.event.seq };
 }
-// Open a saved recording at its last key event, not at the program output that follows it.
+// When a saved recording opens, select its last important event, and not the program output that follows that event.
 onBeforeMount(() => selectMark(live === undefined ? keyMarks.value.at(-1) : undefined));
 const list = useTemplateRef<HTMLElement>('list');
 onMounted(() => list.value?.scrollTo({ top: list.value.querySelector<HTMLElement>('.chosen')?.offsetTop ?? 0 }));

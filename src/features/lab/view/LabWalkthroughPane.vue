@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /**
- * Shows the list of walkthroughs, or the active one. Each step waits for the user to predict the result, and then runs.
+ * Shows the list of guided walkthroughs, or the active walkthrough. Each step runs only after the user has predicted
+ * its result.
  */
 import { computed, ref, useTemplateRef, watch } from 'vue';
 import {
@@ -29,7 +30,7 @@ const answerOf = (step: WalkthroughStep, at = 0): { answer: string } => ({
 });
 const steps = useTemplateRef<HTMLElement>('steps');
 
-// Scroll to the latest answer, and to as much of the next question as fits.
+// After each answer, scroll so that the answer is visible, together with as much of the next question as fits.
 watch(
   () => viewState.walk?.guesses.length,
   (done = 0) => {

@@ -27,8 +27,8 @@ export interface LabViewState {
   state: LabSessionState | null;
   events: readonly LabEvent[];
   /**
-   * The sequence number of the last event before a walkthrough started or ended. The live timeline starts after this
-   * event.
+   * The live timeline shows only the events after this sequence number. It is updated when a walkthrough starts or
+   * ends.
    */
   sceneAfter: number;
   /** A saved recording that is shown instead of the live session. */
@@ -40,9 +40,9 @@ export interface LabViewState {
   played: 'running' | 'done' | 'cancelled' | 'failed' | null;
   busy: number;
   failure: Failure | null;
-  /** The walkthrough step that ran last, and the sequence number of the last event before it. */
+  /** The walkthrough step that ran last. `after` is the sequence number of the last event before that step started. */
   tried: { readonly after: number; readonly step: WalkthroughStep } | null;
-  /** The active walkthrough. `guesses` has one entry for each completed step. */
+  /** The active walkthrough (a guided lesson). `guesses` holds the user's prediction for each completed step. */
   walk: {
     readonly index: number;
     readonly guesses: readonly number[];
@@ -79,10 +79,10 @@ async function read(ensembleId: string, viewState: LabViewState): Promise<void> 
 }
 
 /**
- * Loads a file into the state. It reads at most one byte more than the limit, which is enough to detect an oversized
- * file.
+ * Reads and parses a file that the user selected, and stores the result in `viewState`. At most `bytesMax + 1` bytes
+ * are read, which is enough for `parse` to detect an oversized file.
  *
- * @param failureField The state field in which a failure is stored.
+ * @param failureField The field of `viewState` in which a failure is stored.
  */
 async function loadFile(
   viewState: LabViewState,
@@ -100,7 +100,7 @@ async function loadFile(
     const failure = { ...toUiFailure(thrown), path: file.name };
     if (thrown instanceof DOMException)
       viewState[failureField] = { ...failure, kind: 'usage', code: 'FileFailed', hint: null };
-    // The file was read successfully, so the error is about its content.
+    // A DOMException means that the file could not be read. Any other error is about the file's content.
     else
       viewState[failureField] =
         thrown instanceof UsageError && thrown.code === 'FileFailed'
@@ -122,7 +122,10 @@ async function runUserScript(viewState: LabViewState, run: (script: string) => P
         : 'failed';
 }
 
-/** Runs the user's manual actions one at a time and records them in the script. */
+/**
+ * Runs the actions that the user triggers in the UI, such as killing a server. The actions run one at a time, and each
+ * is appended to the recorded script.
+ */
 function createManualActions(viewState: LabViewState, run: (script: string) => Promise<boolean>) {
   const recorder = new LabScriptRecorder();
   let lastActionMs: number | null = null;
@@ -130,8 +133,9 @@ function createManualActions(viewState: LabViewState, run: (script: string) => P
   let lastAction = Promise.resolve();
 
   /**
-   * Queues an action. When the previous action has finished, the script lines are computed from the current state and
-   * run. They are then recorded, together with the time since the previous action.
+   * Queues a manual action, which waits for the previous action to finish. `getLines` then builds the action's script
+   * lines from the current state, and the lines are run. Finally, the lines are added to the recorded script, with the
+   * time since the previous action.
    */
   function enqueue(getLines: (state: LabSessionState) => string, signal: AbortSignal): Promise<void> {
     lastAction = lastAction.then(async () => {
@@ -148,9 +152,13 @@ function createManualActions(viewState: LabViewState, run: (script: string) => P
     return lastAction;
   }
 
-  /** Records the lines that undo the manual faults. Call it before the lab session is reset. */
+  /**
+   * Appends lines to the recorded script that undo the faults that the user injected by hand. Call this function before
+   * the lab session is reset.
+   */
   function recordRepair(): void {
-    // Without the repair lines, a replay of the script would try to kill a server that is already dead.
+    // The repair lines restore the ensemble. Without them, a replay of the recorded script could try to kill a server
+    // that is already dead.
     const repairScript = viewState.state === null || !hasManualFaults ? '' : buildLabRepairScript(viewState.state);
     if (viewState.state !== null && repairScript !== '')
       viewState.script = recorder.add(viewState.script, repairScript, [viewState.state, viewState.state]);

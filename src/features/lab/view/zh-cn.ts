@@ -1,4 +1,6 @@
-/** Messages for the Lab view. The Lab's core code has the messages for the timeline and the walkthroughs. */
+/**
+ * Messages for the Lab view. The messages for its timeline and its walkthroughs are in src/features/lab/core instead.
+ */
 
 import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 import type { labMessages as en } from './en.ts';

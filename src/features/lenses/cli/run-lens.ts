@@ -90,7 +90,8 @@ async function withSource(run: LensCommandRunOptions, work: (source: LensSource)
     at,
     options: { file, edited = false },
   } = run.command;
-  // Dozens of concurrent requests listen to the signal, which makes a native AbortSignal warn about a leak.
+  // Wrap the native AbortSignal in our own signal. Dozens of concurrent requests add listeners, and Node would warn
+  // about a listener leak on the native one.
   const { signal } = createCancelSource(run.signal);
   if (file !== undefined) {
     const indexed = await indexExportFile(
@@ -128,8 +129,8 @@ async function withSource(run: LensCommandRunOptions, work: (source: LensSource)
 }
 
 /**
- * Prints what a znode means to its product. A znode that does not exist is explained too, if its path is known to a
- * lens.
+ * Prints the purpose of a znode in the product that uses it, such as Kafka. A missing znode is explained too, if a lens
+ * (a product-specific viewer) recognizes its path.
  */
 async function printNodeExplanation(
   source: LensSource,
@@ -147,7 +148,8 @@ async function printNodeExplanation(
 }
 
 /**
- * Returns the products at or below the path, or otherwise the product that contains the path.
+ * Returns the products, such as Kafka, whose znodes are at or below the path. If there are none, returns the product
+ * whose subtree contains the path.
  *
  * @throws UsageError if no product is recognized.
  */

@@ -7,7 +7,10 @@ import { expandPathPattern } from './kit/patterns.ts';
 import { compareNamesNaturally, type LensReader } from './kit/reader.ts';
 import { LensTree } from './kit/tree.ts';
 
-/** The maximum number of znodes that are examined for each of a lens's default path patterns. */
+/**
+ * A lens lists path patterns at which its product is usually installed. This is the maximum number of znodes that are
+ * examined for each pattern.
+ */
 const MAX_MATCHES_PER_PATTERN = 12;
 const SIBLINGS_PER_ROUND = 12;
 
@@ -37,7 +40,8 @@ export async function findProductsAtDefaultPaths(
   reader: LensReader,
   lenses: readonly Lens[],
 ): Promise<DetectedProduct[]> {
-  // A chroot or an export hides the name of the root znode, which some lenses rely on.
+  // Detect whether `/` is really a chroot or the root of an export, in which case it has no `zookeeper` child. The real
+  // name of that znode is then unknown, although some lenses use it to recognize their product.
   const isChroot = (await reader.listChildren('/'))?.includes('zookeeper') === false;
   const found = await Promise.all(
     lenses.map(async (lens) => {
@@ -57,13 +61,16 @@ export async function findProductsAtDefaultPaths(
 }
 
 /**
- * Returns whether a product at `root` includes `path`. A product at `/` does not include the paths below it, because
- * other installations may have their chroots there.
+ * Returns whether `path` belongs to the product that was detected at `root`. A product at `/` does not own the paths
+ * below it, because they may be the chroots of other installations.
  */
 const coversPath = (lens: Lens, root: string, path: string): boolean =>
   root === '/' && lens.mergesSubtrees !== true ? path === root : isInSubtree(path, root);
 
-/** Finds the products at or below a path until the request budget runs out. It does not search inside a product. */
+/**
+ * Finds the known products, such as Kafka, at or below a path. The search stops at the request limit, and skips the
+ * subtree of each product that it has found.
+ */
 export async function findProductsBelow(
   reader: LensReader,
   lenses: readonly Lens[],
@@ -96,8 +103,8 @@ export async function findProductsBelow(
 }
 
 /**
- * Moves a product's root up to its highest ancestor within `top`, so that neighbouring subtrees count as one product.
- * This applies only to a lens that sets `mergesSubtrees`.
+ * Moves the root of a detected product up to its highest ancestor within `top`. Neighbouring subtrees then count as one
+ * product. The root is moved only if the lens (the product's detector) sets `mergesSubtrees`.
  */
 async function widenProductRoot(
   reader: LensReader,
@@ -110,7 +117,9 @@ async function widenProductRoot(
   return (await detectProductAt(reader, lens, root, true)) ?? product;
 }
 
-/** Finds the products that contain a znode, nearest first. */
+/**
+ * Finds the products, such as Kafka, whose subtree contains the znode. The product with the deepest root comes first.
+ */
 export async function findEnclosingProducts(
   reader: LensReader,
   lenses: readonly Lens[],

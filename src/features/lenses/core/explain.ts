@@ -9,8 +9,8 @@ import type { LensReader } from './kit/reader.ts';
 import { LensTree } from './kit/tree.ts';
 
 /**
- * Explains a znode using the nearest enclosing product whose lens describes it. The znode's data is read only if it
- * must be decoded, and never if it is marked as secret.
+ * Explains what a znode is for. It uses the nearest enclosing product (such as Kafka) whose lens has a description for
+ * the path. The znode's data is read only if the lens decodes it, and never if the lens marks it as secret.
  */
 export async function explainNode(
   reader: LensReader,

@@ -1,6 +1,6 @@
 /**
- * Determines which product a znode belongs to, so that other features can leave its interpretation to that product's
- * lens.
+ * Determines which product, such as Kafka, a znode belongs to. Other features use this to avoid interpreting a znode
+ * that the product's own lens explains.
  */
 
 import type { DetectedProduct } from '../contract.ts';
@@ -11,8 +11,8 @@ import { matchPathPattern, splitPathSegments } from './kit/patterns.ts';
 import type { LensReader, ZnodeLookupResult } from './kit/reader.ts';
 
 /**
- * Finds the product that owns a znode. A product owns the znodes below its root that its lens describes in `nodes`. The
- * result for each root is cached.
+ * Finds the product, such as Kafka, that owns a znode. A product owns a znode if the znode is below the product's root
+ * and matches a pattern in the `nodes` list of the product's lens. The product found at each root is cached.
  */
 export class ProductOwnershipResolver {
   readonly #reader: LensReader;
@@ -34,7 +34,8 @@ export class ProductOwnershipResolver {
     const names = splitPathSegments(path);
     for (const root of roots) {
       for (const lens of this.#lenses) {
-        // Some lenses rely on the name of their root, which a chroot or a custom path hides.
+        // Some lenses recognize a product by the name of its root znode, but a chroot or a custom path changes that
+        // name. So also expect the product if the path contains one of its typical znode names.
         const isExpected = lens.mergesSubtrees !== true && names.some((name) => lens.markerNames.includes(name));
         const product = await this.#recognise(lens, root, isExpected);
         if (product !== null && [path, ...descendants].some((each) => describesPath(lens, root, each))) return product;

@@ -1,4 +1,7 @@
-/** Runs a lens on one product, and adds findings about the znodes that could not be read. */
+/**
+ * Builds the report on one product, such as Kafka, by running that product's analyzer (its lens). Znodes that could not
+ * be read are added to the report as findings.
+ */
 
 import type { LensReport } from '../contract.ts';
 import { detectProductAt } from './detect-products.ts';
@@ -89,7 +92,8 @@ export async function readLensReport(reader: LensReader, lens: Lens, root: strin
       ...reportPaths('noEphemerals', reader.missedEphemerals ? [root] : []),
       ...reportPaths('partial', isPartial ? [root] : []),
       ...reportPaths('denied', reader.denied),
-      // If the product was not recognised with certainty, its findings are at most `inferred`.
+      // If it is not certain which product wrote these znodes, lower the confidence of each finding to at most
+      // `inferred`.
       ...findings.map((each) => capFindingConfidence(each, product.certain ? 'confirmed' : 'inferred')),
       ...reportPaths('malformed', reader.malformed),
     ].sort((a, b) => SEVERITY_ORDER.indexOf(a.tone) - SEVERITY_ORDER.indexOf(b.tone)),

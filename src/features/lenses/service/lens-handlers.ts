@@ -1,5 +1,6 @@
 /**
- * The handlers of `lenses.*`. They detect the products in a source, report their state, and explain individual znodes.
+ * Handles the `lenses.*` calls. These calls detect products such as Kafka in a znode tree, report the state of each
+ * product, and explain individual znodes.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -39,7 +40,10 @@ export function createLensHandlers(
   deps: LensHandlerDeps,
 ): HandlersOf<'lenses.find' | 'lenses.read' | 'lenses.explain'> {
   const { ports, lensFolder, emit } = deps;
-  /** The lenses that were loaded last. They are cached so that opening a znode does not read the lens folder. */
+  /**
+   * The result of the most recent load of the lens folder. This cache avoids reading the folder each time the user
+   * opens a znode.
+   */
   let registry: Promise<LensRegistry> | undefined;
   const reload = (): Promise<LensRegistry> => (registry = loadLenses(lensFolder));
 

@@ -1,4 +1,4 @@
-/** Lets lenses read through the app's znode readers. */
+/** Connects the lenses (product-specific viewers) to the app's code for reading znodes. */
 
 import type { BudgetedNodeReader, NodeReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -17,8 +17,8 @@ export const toLensReadOperations = (
 });
 
 /**
- * Creates a lens reader that has its own request budget. Its requests also count against the budget of `parent`. It
- * cannot look up the owners of sessions.
+ * Creates a lens reader that may send at most `requestsMax` requests. These requests also count toward the request
+ * limit of `parent`. The reader cannot look up which client owns a session.
  */
 export function openLensReader(
   parent: BudgetedNodeReader,

@@ -1,4 +1,4 @@
-/** Adapts a live ensemble or a file to the interface that lenses read from. */
+/** Creates the `LensSource` objects that supply znodes to a lens, from a live ensemble, a data directory or a file. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { LensSource } from '../core/kit/reader.ts';
@@ -12,7 +12,10 @@ import type { ServerQueryContext } from '../../../app/service/server-queries/ser
 import { lookUpSessions } from '../../sessions/service/find-sessions.ts';
 import type { NodeSource } from '../../../app/service/sources/node-source.ts';
 
-/** Creates a source for a live ensemble. It queries the servers to find the owners of sessions. */
+/**
+ * Creates the object that supplies a lens with the znodes of a live ensemble. It queries the servers to identify the
+ * client behind a session.
+ */
 export const createEnsembleLensSource = (
   nodes: NodeReadOperations,
   queryContext: ServerQueryContext,
@@ -26,7 +29,7 @@ export const createEnsembleLensSource = (
   owners: async (sessions) => (await lookUpSessions(queryContext, sessions, signal)).at,
 });
 
-/** Creates a source for a data directory at one point in time. */
+/** Creates the object that supplies a lens with the znodes of a data directory, as they were at one point in time. */
 export const createDataDirLensSource = ({ tree, atMs, precision }: ReplayedTree, signal: CancelSignal): LensSource => ({
   signal,
   atMs,
@@ -43,7 +46,10 @@ export const createDataDirLensSource = ({ tree, atMs, precision }: ReplayedTree,
   },
 });
 
-/** Creates a source for an opened file. Ages are measured from the point in time that the file shows. */
+/**
+ * Creates the object that supplies a lens with the znodes of an opened file. The ages of znodes are measured from the
+ * time of the tree in the file, not from now.
+ */
 export const createFileLensSource = async (source: NodeSource, signal: CancelSignal): Promise<LensSource> => ({
   ...toLensReadOperations(createNodeSourceReadOperations(source, signal)),
   signal,

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Scans the whole tree for known products such as Kafka, and then checks them one at a time. */
+/**
+ * A button that scans the whole tree for the znodes of known products, such as Kafka. It then checks each product that
+ * it found, one at a time.
+ */
 import { shallowRef } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useLensesStore } from './store.ts';

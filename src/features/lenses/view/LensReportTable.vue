@@ -131,8 +131,8 @@ const columns = computed<TableColumn<LensRow>[]>(() => [
 ]);
 
 /**
- * Returns a path relative to the product's root. An encoded URL is replaced by an ellipsis, because its parameters may
- * contain secrets.
+ * Returns a znode path relative to the root znode of the inspected product, such as Dubbo. If the path contains an
+ * encoded URL, the URL is replaced by an ellipsis, because its parameters may contain secrets.
  */
 const formatRelativePath = (path: string): string =>
   escapeForDisplay(

@@ -57,7 +57,10 @@ const cells = computed(() =>
     }))
     .filter(({ text }) => text !== ''),
 );
-/** A title such as `Broker 1`. If the first cell is long, the table's title is used instead. */
+/**
+ * The title of the selected row, built from its first cell, such as `Broker 1`. If that cell is long, the table's title
+ * is used instead.
+ */
 const rowTitle = computed(() => {
   const [first] = cells.value;
   return first !== undefined && first.text.length <= 40

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Links to the znodes that a table row or a finding is based on, and to the session that owns the first of them. */
+/**
+ * Shows links to the znodes that a lens's table row or finding is based on. If a session owns the first of these
+ * znodes, a link to that session is also shown.
+ */
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { decodeUrlEncodedName } from '../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';

@@ -36,7 +36,7 @@ registerView('products', {
   order: 110,
   icon: Share2,
   place: 'tab',
-  // This view is not listed above the tree, because each detected product has its own row there.
+  // Hide this view from the list of views above the tree. That list already has a row for each detected product.
   hasContent: () => false,
   each: {
     component: defineAsyncComponent(() => import('./LensReportView.vue')),

@@ -26,7 +26,7 @@ export interface LensReportState {
   /** The latest report. It is undefined before the first read, and null if the product no longer exists. */
   readonly report: LensReport | null | undefined;
   readonly failure: Failure | null;
-  /** Whether the report was read with the higher request limit. */
+  /** Whether the user asked to read this report in full, which raises the limit on requests. */
   readonly all: boolean;
   /** Aborts the running read. It is null if no read is running. */
   readonly running: AbortController | null;
@@ -34,7 +34,8 @@ export interface LensReportState {
 }
 
 /**
- * A report older than this is reloaded when the user returns to it, unless it was read with the higher request limit.
+ * When the user returns to a report that is older than this, the report is reloaded. A report that the user asked to
+ * read in full is not reloaded automatically.
  */
 export const LENS_REPORT_STALE_AFTER_MS = 60_000;
 
@@ -47,14 +48,20 @@ const EMPTY_REPORT_STATE: LensReportState = {
   requests: 0,
 };
 
-/** Encodes a product as a tab ID. For example, `kafka/prod/kafka` means the lens `kafka` at the path `/prod/kafka`. */
+/**
+ * Builds a tab ID from the name of a lens and the root path of the product. For example, the `kafka` lens with the root
+ * path `/prod/kafka` gives `kafka/prod/kafka`.
+ */
 export const toProductTabId = ({ lens, root }: ProductRef): string => lens + root;
 export const parseProductTabId = (subject: string): ProductRef => ({
   lens: subject.slice(0, subject.indexOf('/')),
   root: subject.slice(subject.indexOf('/')),
 });
 
-/** Removes duplicates, and products that are nested inside another product of the same lens. */
+/**
+ * Removes duplicates from a list of detected products. It also removes a product whose root path is below the root of
+ * another product of the same kind.
+ */
 const dedupeProducts = (products: readonly DetectedProduct[]): DetectedProduct[] =>
   [...new Map(products.map((product) => [toProductTabId(product), product])).values()].filter(
     ({ lens, root }) =>
@@ -71,8 +78,8 @@ function createProductRegistry() {
   /** The display name of each lens. It is cached so that a tab keeps its title after its product disappears. */
   const names = new Map<string, string>();
   /**
-   * The time at which each product's summary was read. Every search or read returns new product objects, which get new
-   * entries.
+   * The time at which each detected product was last read. Every read creates a new `DetectedProduct` object, so the
+   * time of an existing entry never needs updating.
    */
   const seenTimes = new WeakMap<DetectedProduct, number>();
   const seenAtMs = (product: DetectedProduct): number => seenTimes.get(product) ?? 0;
@@ -86,15 +93,18 @@ function createProductRegistry() {
       products: of(connectionId).products.filter((each) => !removed.map(toProductTabId).includes(toProductTabId(each))),
     });
 
-  /** Searches the default paths, or the subtree at `below`, for products. Results of other searches are retained. */
+  /**
+   * Searches for products such as Kafka. It searches the subtree at `below`, or the products' default paths if `below`
+   * is null. Products that were found by searching other paths stay in the list.
+   */
   async function find(connectionId: string, below: string | null = null): Promise<void> {
     const { busy, search: before } = of(connectionId);
     if (busy && below === null) return;
     update(connectionId, { busy: true });
     try {
       const search = await getBackend().call('lenses.find', { connectionId, below });
-      // Remove missing products only after a complete search. An incomplete search does not prove that a product is
-      // gone.
+      // Remove the products that the previous search found but this one did not. Skip this if the search stopped at its
+      // limit, because a missing product may then still exist.
       if (before?.below === below && !search.more)
         drop(
           connectionId,
@@ -115,8 +125,8 @@ function createProductRegistry() {
 }
 
 /**
- * Holds the latest report of each product. Reading a report also adds the product to the list, or removes it if it is
- * gone.
+ * Caches the latest report for each detected product, such as Kafka. Loading a report also updates the list of
+ * products: the product is added, or removed if it no longer exists.
  */
 function createReportCache({ add, drop }: Pick<ReturnType<typeof createProductRegistry>, 'add' | 'drop'>) {
   const reportStates = shallowReactive(new Map<string, LensReportState>());
@@ -174,13 +184,16 @@ export const useLensesStore = defineStore('lenses', () => {
     byConnection.delete(connectionId);
   });
 
-  /** The opened znodes that their lens has marked as secret. */
+  /**
+   * The znodes whose data is secret, according to the lens of their product. Each key is a connection id followed by a
+   * path. A znode is added when the user opens it.
+   */
   const secrets = shallowReactive(new Set<string>());
   const isSecret = (connectionId: string, path: string): boolean => secrets.has(connectionId + path);
 
   /**
-   * Returns the lens's explanation of a znode, or null if there is none. Errors also give null, because the znode view
-   * reports them.
+   * Returns an explanation of what a znode means to its product, such as Kafka. Returns null if no lens recognizes the
+   * znode. It also returns null on an error, because the znode's tab already shows that error.
    */
   async function explain(connectionId: string, path: string): Promise<NodeExplanation | null> {
     const known = of(connectionId).products.filter(({ root }) => isInSubtree(path, root));
@@ -201,7 +214,10 @@ export const useLensesStore = defineStore('lenses', () => {
         .map((finding) => ({ ...finding, product })),
     );
 
-  /** Returns the product's name, followed by its path if the same lens has matched more than once. */
+  /**
+   * Returns the name of a detected product, such as Kafka. If the ensemble holds several installations of that product,
+   * the root path is appended to tell them apart.
+   */
   function getProductTitle(connectionId: string, { lens, root }: ProductRef): string {
     const same = of(connectionId).products.filter((each) => each.lens === lens);
     return `${names.get(lens) ?? lens}${same.length > 1 ? ` ${root}` : ''}`;

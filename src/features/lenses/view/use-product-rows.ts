@@ -19,8 +19,8 @@ export interface ProductSidebarRow {
   /** The result and time of the product's last check. */
   readonly note: string;
   /**
-   * The number that the row shows. It counts the product's problems. In the "More products" row, it counts the products
-   * that are not listed.
+   * The number shown in the row. For a product, it is the number of problems. For the "More products" row, it is the
+   * number of products that have no row of their own.
    */
   readonly figure: number;
   readonly troubled: boolean;

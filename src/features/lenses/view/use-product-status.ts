@@ -1,6 +1,6 @@
 /**
- * Formats the one-line status of a detected product. Lenses do not poll, so every result includes the time at which it
- * was read.
+ * Formats the one-line status of a product, such as Kafka, that was detected in the tree. The status is not refreshed
+ * automatically, so it includes the time at which it was read.
  */
 
 import type { DetectedProduct } from '../contract.ts';
@@ -14,7 +14,7 @@ import { localizeLensText } from './lens-text.ts';
 export interface DetectedProductStatus {
   /** The result of the last check, with its time. */
   readonly verdict: string;
-  /** A summary such as `1 broker, 1 topic`. Its time is appended once it is stale. */
+  /** A summary such as `1 broker, 1 topic`. If the last check is stale, the time of that check is appended. */
   readonly summary: string;
   /** The number of warnings and errors in the last check. */
   readonly problems: number;

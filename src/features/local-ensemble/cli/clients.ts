@@ -1,6 +1,6 @@
 /**
- * Lets `zooscope ensemble` connect to the servers that it started, to verify that they work and to create the sample
- * tree.
+ * The clients with which `zooscope ensemble` connects to the servers that it started. They verify that the servers
+ * work, and create the sample tree.
  */
 
 import { connectZooKeeper } from '../../../core/client/connect-zookeeper.ts';
@@ -24,8 +24,8 @@ const deps: LocalClientDeps = {
 };
 
 /**
- * Waits until the ensemble accepts a test write, which does not change the tree. It then waits briefly for the
- * remaining servers, so that clients can connect to any server.
+ * Waits until the ensemble accepts a test write that does not change the tree. Then waits briefly for any servers that
+ * are not serving yet, so that clients can connect to any server.
  *
  * @throws UsageError with code NoQuorum if no write succeeds in time.
  * @throws CancelledError if the signal is aborted.

@@ -17,15 +17,17 @@ export interface EnsembleLauncherOutput {
   readonly stderr: (line: string) => void;
 }
 
-/** The environment variable that marks the background process. */
+/**
+ * This environment variable is set in the background process, so that the process knows it was started by `--detach`.
+ */
 const DETACHED_ENV_VARIABLE = 'ZOOSCOPE_ENSEMBLE_DETACHED';
 const LOG_NAME = 'launcher.log';
 
 /**
- * Creates the output of the background launcher. It goes to the foreground command at first, and later to launcher.log
- * in the ensemble's directory.
+ * Creates the stdout and stderr writers of the background process that runs the servers. Lines are sent to the
+ * foreground command until it exits. Later lines are appended to launcher.log in the ensemble's directory.
  *
- * @returns Null if this process is not the background launcher.
+ * @returns Null if the current process is not that background process.
  */
 export function createDetachedLauncherOutput(directory: string): EnsembleLauncherOutput | null {
   if (process.env[DETACHED_ENV_VARIABLE] === undefined || process.send === undefined) return null;
@@ -35,7 +37,8 @@ export function createDetachedLauncherOutput(directory: string): EnsembleLaunche
   return {
     stdout(line) {
       send({ out: line });
-      // A line on standard output means that the ensemble is ready, so the foreground command can exit.
+      // The launcher prints to standard output only when the ensemble is ready. Disconnect now, so that the foreground
+      // command can exit.
       process.disconnect?.();
     },
     stderr(line) {
@@ -51,7 +54,8 @@ export function createDetachedLauncherOutput(directory: string): EnsembleLaunche
 /**
  * Runs the current command line again in a background process.
  *
- * @returns 0 once the ensemble is ready. Otherwise the exit code of the launcher, which has already printed the reason.
+ * @returns 0 once the ensemble is ready. If the background process fails, it prints the reason, and its exit code is
+ *   returned.
  */
 export function spawnDetachedLauncher(
   { stdout, stderr }: EnsembleLauncherOutput,

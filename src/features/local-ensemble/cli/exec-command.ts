@@ -24,8 +24,8 @@ export function execWithConnectString(commandLine: string, connectString: string
       stdio: 'inherit',
       env: { ...process.env, [CONNECT_VARIABLE]: connectString },
     });
-    // The terminal sends SIGINT to the command as well. SIGTERM and SIGHUP reach only this process, so they are
-    // forwarded.
+    // Forward SIGTERM and SIGHUP to the child process, because they are sent only to this process. SIGINT needs no
+    // forwarding, because the terminal sends it to both.
     const forwarders = (['SIGTERM', 'SIGHUP'] as const).map(
       (name) => [name, (): void => killChildProcess(child, name)] as const,
     );

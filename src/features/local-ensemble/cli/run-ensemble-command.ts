@@ -36,8 +36,8 @@ export async function runEnsembleCommand(options: RunEnsembleCommandOptions): Pr
 }
 
 /**
- * Runs an ensemble for a single `--exec` command. It gets a new directory and, by default, free ports. The directory is
- * deleted afterwards.
+ * Runs a temporary ensemble for a single `--exec` command. The ensemble gets a new directory and, by default, free
+ * ports. The directory is deleted afterwards.
  */
 async function runInTemporaryDirectory(options: RunEnsembleCommandOptions): Promise<number> {
   const directory = await mkdtemp(join(tmpdir(), 'zooscope-ensemble-'));

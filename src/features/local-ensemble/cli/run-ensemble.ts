@@ -1,6 +1,7 @@
 /**
  * Runs the servers of `zooscope ensemble` in the foreground, and prints the connect string after the first successful
- * write. No server outlives this process, however it exits. Nothing is started if the directory or a port is in use.
+ * write. The servers stop when this process exits, even if it is killed. No server is started if the directory or a
+ * port is in use.
  */
 
 import { realpath } from 'node:fs/promises';

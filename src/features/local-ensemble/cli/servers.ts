@@ -1,6 +1,6 @@
 /**
- * Starts, monitors and stops the server processes of an ensemble. Before a server may run, it is registered with the
- * guard process, which stops it if this process dies.
+ * Starts, monitors and stops the server processes of an ensemble. Each server is registered with a separate guard
+ * process before the server may run. If the CLI process dies, the guard process stops the servers.
  */
 
 import {

@@ -54,8 +54,8 @@ export async function stopLocalEnsemble(directory: string, stderr: (line: string
 }
 
 /**
- * Returns the servers configured in the directory, or an empty list if it has no valid ensemble. No server can be
- * running from such a directory.
+ * Returns the servers that are configured in the directory. Returns an empty list if the directory contains no valid
+ * ensemble, because no server can be running there.
  */
 async function readServers(directory: string): Promise<readonly LocalServerLayout[]> {
   try {

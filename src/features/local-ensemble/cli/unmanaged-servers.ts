@@ -47,8 +47,9 @@ export async function checkForUnmanagedServers(
 }
 
 /**
- * Returns the servers that are running, regardless of how they were started. A server without a quorum does not report
- * its data directory, so it is assumed to belong to this ensemble.
+ * Returns the ensemble's servers that are running, regardless of how they were started. A server is recognized by its
+ * client port and its data directory. Without a quorum it does not report the directory, and then the port alone
+ * decides.
  */
 export async function findRunningServers(servers: readonly LocalServerLayout[]): Promise<readonly LocalServerLayout[]> {
   const found = await Promise.all(servers.map(({ clientPort }) => probeServer(clientPort)));

@@ -47,8 +47,8 @@ export function adoptRunningServer(
     onExit({ code: null, signal: null, logTail: readLogTail(logFile) });
   };
   const checkExited = async (): Promise<boolean> => {
-    // Outside Linux, only check that the process id exists. Verifying that it is the same server would start a program
-    // on every poll.
+    // On Linux, verify that the process id still belongs to this server. Other systems would need to start a helper
+    // program on every poll for that, so there only check that the id exists.
     if (
       !hasExited &&
       !(platform === 'linux' ? await isRecordedServerRunning(configFile, identity, platform) : processExists(pid))
@@ -97,10 +97,13 @@ export function adoptRunningServer(
   };
 }
 
-/** Asks an embedded server to stop through the lock on its data directory, which works without a process id. */
+/**
+ * Asks an embedded server to stop. The request is sent to whichever process holds the lock on the server's data
+ * directory, so no process id is needed.
+ */
 function requestStop(configFile: string): Promise<boolean> {
   return new Promise((resolve) => {
-    // A server that hangs never replies.
+    // Give up after a timeout, in case the server hangs and never replies.
     setTimeout(() => resolve(false), SERVER_STOP_TIMEOUT_MS).unref();
     requestLockHolderStop(join(dirname(configFile), 'data')).then(
       (result) => resolve(result !== 'free'),
@@ -113,6 +116,6 @@ function sendSignal(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal);
   } catch {
-    // The process has just exited.
+    // Ignore the error, which means that the process has already exited.
   }
 }

@@ -20,11 +20,11 @@ export interface AppProcessGuard {
 }
 
 /**
- * Creates the app's guard, which stops the local servers if the app dies. The guard process is started when it is first
- * needed.
+ * Creates a guard that stops the local servers if the app crashes or is killed. The guard is a separate process, which
+ * is started when it is first needed.
  *
- * @param directory The directory that holds the guard's lock. There is one for each app data directory.
- * @param onLost Called if the guard process was killed too often to be restarted.
+ * @param directory The directory for the guard's lock. Each app data directory has its own.
+ * @param onLost Called if the guard process has been killed so often that it is no longer restarted.
  */
 export function createAppProcessGuard(
   command: GuardProcessCommand,

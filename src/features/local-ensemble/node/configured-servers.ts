@@ -1,6 +1,7 @@
 /**
- * Reads the servers of an ensemble directory that the app created, and checks their ports. A directory from an earlier
- * release holds a single server without a subdirectory.
+ * Reads the configuration of each server in the directory of a local ensemble, and checks whether the servers' ports
+ * are free. Each server has its own subdirectory. The exception is a directory from an earlier release of the app,
+ * which directly contains the files of a single server.
  */
 
 import { existsSync } from 'node:fs';
@@ -37,8 +38,8 @@ export function createLocalServerError(message: string, reason: TranslatableMess
 }
 
 /**
- * Creates a UsageError with code PortTaken. It is separate from LocalServerFailed, because the server's log has no
- * details about this problem.
+ * Creates a UsageError with code PortTaken. The general code LocalServerFailed is not used, because the server's log
+ * contains nothing about a port that is in use.
  */
 function createPortTakenError(message: string, reason: TranslatableMessage): UsageError {
   return new UsageError('PortTaken', message, reason);

@@ -1,6 +1,6 @@
 /**
- * Holds one lock for each ensemble directory while any of its servers is known to be running. `zooscope ensemble` uses
- * the same lock.
+ * Locks a local ensemble's directory for as long as any server of that ensemble is known to be running. The
+ * `zooscope ensemble` command takes the same lock, so it cannot use the directory at the same time.
  */
 
 import { join } from 'node:path';

@@ -40,8 +40,8 @@ export interface OpenEnsembleDirectoryOptions {
   /** The absolute path of the ensemble's directory. */
   readonly directory: string;
   /**
-   * The number of voting servers. Null means the number that the directory already has, or the default for a new
-   * directory. The same applies to `observers`.
+   * The number of voting servers. If this is null, an existing directory keeps its number, and a new directory gets the
+   * default. Null has the same meaning for `observers`.
    */
   readonly servers: number | null;
   readonly observers: number | null;
@@ -144,7 +144,10 @@ async function wasCreationInterrupted(directory: string, ids: readonly number[])
   return !isComplete || !ids.includes(1);
 }
 
-/** @param leftovers The ids of servers left by an interrupted creation. Their directories are deleted. */
+/**
+ * @param leftovers The ids of the servers whose directories remain from an interrupted attempt to create the ensemble.
+ *   These directories are deleted.
+ */
 async function planNewEnsemble(
   { directory, servers, observers, clientPort }: OpenEnsembleDirectoryOptions,
   leftovers: readonly number[] = [],
@@ -173,7 +176,7 @@ async function planNewEnsemble(
 }
 
 async function writeServerFiles(serverLayouts: readonly LocalServerLayout[]): Promise<void> {
-  // The first server's zoo.cfg is written last, so its absence shows that the ensemble is incomplete.
+  // Write the first server's zoo.cfg last. If that file is missing later, the creation of the ensemble did not finish.
   for (const server of [...serverLayouts].reverse()) {
     await makeDirectoryRecursive(server.dataDir, 0o700);
     if (server.peers !== null) await writeFile(join(server.dataDir, 'myid'), `${server.id}\n`);
@@ -225,7 +228,7 @@ async function readServerLayout(
   const paths = getLocalServerPaths(directory, id);
   const { dataDir, clientPort, members } = await readConfig(paths.configFile);
   const createConfigError = (problem: string): UsageError => createDirectoryError(`${paths.configFile}: ${problem}`);
-  // A relative dataDir is rejected, because a server would resolve it against its working directory.
+  // Reject a relative dataDir, because its meaning would depend on the server's working directory.
   if (!isAbsolute(dataDir) || resolve(dataDir) !== paths.dataDir) {
     throw createConfigError(
       `dataDir is ${dataDir}, not ${paths.dataDir}: was the directory moved or copied? Correct the line`,
@@ -234,7 +237,8 @@ async function readServerLayout(
   const memberIds = [...members.keys()].sort((a, b) => a - b);
   const isStandalone = ids.length === 1 && memberIds.length === 0;
   if (!isStandalone && memberIds.join() !== ids.join()) {
-    // A server that was removed by `reconfig` leaves its files behind.
+    // When `reconfig` removes a server from the ensemble, that server's directory remains. List such directories in the
+    // error message.
     const removedServers = ids.filter((one) => !members.has(one)).map((one) => `server-${one}`);
     const advice =
       memberIds.length > 0 && memberIds.every((one) => ids.includes(one))
@@ -255,8 +259,8 @@ async function readServerLayout(
 }
 
 /**
- * Checks that the myid file of each server holds the expected id. Two servers with the same id would displace each
- * other.
+ * Checks that the myid file of each server holds the expected id. If two servers had the same id, each would keep
+ * replacing the other in the ensemble.
  *
  * @throws UsageError with code EnsembleDirectory for the first myid file that is wrong or missing.
  */

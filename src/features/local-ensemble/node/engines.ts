@@ -15,8 +15,8 @@ export interface ServerLaunchSpec {
   /** @param configFile The absolute path of zoo.cfg. */
   buildArgs(configFile: string): readonly string[];
   /**
-   * True if the process starts the server only after it reads a line on standard input. The caller can then first
-   * register it with the guard process, which stops servers after a crash.
+   * True if the spawned process waits for a line on standard input before it starts the server. That gives the caller
+   * time to register the process id with the guard process, which stops the servers if the app crashes.
    */
   readonly waitsForLine: boolean;
   /** Warnings about environment variables that were ignored. Each one says what was used instead. */
@@ -41,8 +41,8 @@ export function createEmbeddedLaunchSpec(command: string, entry: string): Server
     command,
     env: getRunAsNodeEnv(),
     buildArgs: (configFile) => [entry, '--exit-with-parent', configFile],
-    // The server detects by itself that its parent has exited, so it can start before it is registered with the guard
-    // process.
+    // With --exit-with-parent, the server stops by itself when the app exits. It therefore need not wait until it is
+    // registered with the guard process, which stops orphaned servers.
     waitsForLine: false,
   };
 }
@@ -117,8 +117,8 @@ export async function createApacheLaunchSpec(
 }
 
 /**
- * Returns a warning if the variable is set but does not point to a usable installation, because the user expects it to
- * be used.
+ * Returns a warning if the environment variable `name` is set but does not point to a usable installation. Without the
+ * warning, the user would assume that this installation is in use.
  */
 function warnAboutIgnoredVariable(
   hostEnv: ProcessEnvAndPlatform,

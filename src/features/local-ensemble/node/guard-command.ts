@@ -1,4 +1,7 @@
-/** Builds the command that starts the guard process for local servers. It is a hidden subcommand of `zooscope`. */
+/**
+ * Builds the command that starts the guard process, which stops the local servers if the app dies. The guard process
+ * runs as a hidden subcommand of `zooscope`.
+ */
 
 import type { GuardProcessCommand } from './guard.ts';
 import { getRunAsNodeEnv } from '../../../platform/processes/run-as-node.ts';

@@ -1,7 +1,7 @@
 /**
- * The guard process, which stops local servers after the process that started them has died. It reads the lines
- * `add PID` and `remove PID` from standard input. The end of the input means that the parent is gone. It prints one
- * line that says whether it acquired the directory's lock.
+ * The guard is a cleanup process that stops local servers after the process that started them has died. It reads the
+ * lines `add PID` and `remove PID` from standard input. The end of that input means that the parent has exited. At
+ * startup, the guard prints one line that says whether it acquired the lock on the ensemble's directory.
  */
 
 import { join } from 'node:path';
@@ -17,8 +17,8 @@ const STOP_TIMEOUT_MS = 4_000;
 const KILL_TIMEOUT_MS = 2_000;
 const POLL_INTERVAL_MS = 20;
 /**
- * How long to wait for the directory's lock. It gives an earlier guard process enough time to stop its servers and
- * release the lock.
+ * How long to wait for the lock on the ensemble's directory. An earlier guard process may still hold the lock, and
+ * needs this much time to stop its servers.
  */
 const LOCK_TIMEOUT_MS = STOP_TIMEOUT_MS + KILL_TIMEOUT_MS + 2_000;
 
@@ -75,7 +75,8 @@ async function acquireLock(directory: string, inputClosed: Promise<void>): Promi
 }
 
 async function terminateAll(pids: Set<number>): Promise<void> {
-  // On Windows, SIGTERM kills the servers immediately. They do not lose any acknowledged write.
+  // On Windows, SIGTERM kills the servers immediately, without a clean shutdown. Even so, no acknowledged write is
+  // lost.
   signalAll(pids, 'SIGTERM');
   // A paused process handles SIGTERM only after it resumes.
   if (process.platform !== 'win32') signalAll(pids, 'SIGCONT');

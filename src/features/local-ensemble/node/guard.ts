@@ -10,28 +10,32 @@ import { GUARD_READY_MESSAGE } from './guard-main.ts';
 export interface GuardProcessCommand {
   /** The executable that runs JavaScript, normally `process.execPath`. */
   readonly command: string;
-  /** The arguments that start `runGuardProcess`. The directory and the ids of the running processes are appended. */
+  /**
+   * The arguments that make `command` call `runGuardProcess`. The servers' directory and the process ids of the running
+   * servers are appended to them.
+   */
   readonly args: readonly string[];
-  /** The variables that make `command` run as plain Node if it is Electron. */
+  /** Additional environment variables. If `command` is Electron, they make it run as plain Node.js. */
   readonly env?: Readonly<Record<string, string>>;
 }
 
 export interface ProcessGuard {
   /**
-   * Resolves to true if no other process runs servers in the directory. It first waits for servers of an earlier run
-   * that are still stopping.
+   * Resolves to true if no other process runs servers in the directory. If servers from an earlier run are still
+   * stopping, the promise waits for them to exit first.
    */
   readonly alone: Promise<boolean>;
   add(pid: number): void;
   /** Unregisters a process. Call this when the process has exited, because its id may be reused by another program. */
   remove(pid: number): void;
   /**
-   * Tells the guard to finish and waits for it to exit. The guard first stops any processes that are still registered.
+   * Tells the guard process to exit, and waits until it has exited. Before it exits, the guard process stops all
+   * servers that are still registered.
    */
   release(): Promise<void>;
 }
 
-/** A guard process that was killed is restarted, up to this total number of starts. */
+/** The maximum number of times that the guard process is started. It is started again whenever it has been killed. */
 const MAX_GUARD_STARTS = 5;
 
 /**
@@ -68,8 +72,9 @@ class Guard implements ProcessGuard {
   start(): void {
     this.#starts++;
     const { command, args, env } = this.#command;
-    // Detach the guard process, so that it survives a signal to this process group and, on Windows, the exit of this
-    // process. Pass the running servers as arguments, so that a restarted guard knows them immediately.
+    // The guard process is detached so that it outlives this process. Otherwise a signal to this process group would
+    // end it too, and on Windows so would the exit of this process. The process ids of the running servers are passed
+    // as arguments, so that a restarted guard knows them immediately.
     const child = spawn(command, [...args, this.#directory, ...[...this.#pids].map(String)], {
       env: { ...process.env, ...env },
       stdio: ['pipe', 'pipe', 'ignore'],

@@ -92,7 +92,7 @@ export function formatLocalZooCfg(server: LocalServerLayout, all: readonly Local
   return `${lines.join('\n')}\n`;
 }
 
-/** Returns the `server.N` line for zoo.cfg as an array, which is empty for a standalone server. */
+/** Returns an array with this server's `server.N` line for zoo.cfg. For a standalone server, the array is empty. */
 export function formatServerConfigLine({ id, observer, peers }: LocalServerLayout): string[] {
   return peers === null
     ? []

@@ -1,9 +1,10 @@
 /**
- * Runs local servers, embedded or Apache's, as separate processes. The app and `zooscope ensemble` use the same
- * directory layout, so each can open the other's ensembles. Only one process at a time runs the servers of a directory.
+ * Runs local servers as separate processes. A server is either Zooscope's embedded server or Apache's. The desktop app
+ * and the `zooscope ensemble` command use the same directory layout, so both can open the same ensembles. Only one of
+ * them at a time can run the servers of a directory.
  *
- * Before a server may run, its process id is recorded on disk. Unless the server should outlive the app, it is also
- * registered with the guard process, which stops it if the app dies.
+ * Before a server is allowed to run, its process ID is recorded on disk. The server is also registered with the guard
+ * process, which stops the server if the app dies. A server that should outlive the app is not stopped.
  */
 
 import { existsSync } from 'node:fs';
@@ -54,17 +55,20 @@ export interface LocalServerManagerOptions {
   readonly command: string;
   /** The path of the built server script. */
   readonly entry: string;
-  /** The variables that make `command` run as plain Node if it is Electron. */
+  /** The environment variables that make the `command` executable behave like plain Node.js if it is Electron. */
   readonly env?: Readonly<Record<string, string>>;
   readonly guard: GuardProcessCommand;
-  /** The directory that holds the guard's lock. */
+  /** The directory for the lock of the guard process. That process stops the local servers if the app is killed. */
   readonly guardDirectory: string;
   /**
    * The environment variables and the platform. They default to `process.env` and `process.platform`, and tests can
    * override them.
    */
   readonly surroundings?: ProcessEnvAndPlatform;
-  /** Called if the guard process is lost, which means that servers would keep running if the app were killed. */
+  /**
+   * Called if the guard process is lost. That process stops the local servers when the app is killed, so without it
+   * they would keep running.
+   */
   readonly onGuardLost?: () => void;
 }
 
@@ -86,7 +90,10 @@ class NodeLocalServerManager implements LocalServerManager {
   readonly #hostEnv: ProcessEnvAndPlatform;
   readonly #locks = createEnsembleDirectoryLocks();
   readonly #guard: AppProcessGuard;
-  /** The deletions of process record files that are still in progress, by the path of the server's zoo.cfg. */
+  /**
+   * Each running server has a file that records its process ID, and the file is deleted when the server exits. This map
+   * holds the deletions that are still in progress, keyed by the path of the server's zoo.cfg.
+   */
   readonly #pendingRecordRemovals = new Map<string, Promise<void>>();
 
   constructor(options: LocalServerManagerOptions) {
@@ -173,8 +180,8 @@ class NodeLocalServerManager implements LocalServerManager {
   ): ReturnType<LocalServerManager['find']> {
     const { configFile, logFile } = await readLocalServer(dir, id);
     if ((await findRunningServer(configFile)) === null) return null;
-    // If the previous app instance was killed, its guard process may still be stopping this server. Wait, then check
-    // again.
+    // When an app instance is killed, its guard process stops its servers. The guard of a previous instance may still
+    // be stopping this server. Wait for that guard to finish, and then check again.
     await this.#guard.waitForPreviousGuard();
     const found = await findRunningServer(configFile);
     if (found === null) return null;
@@ -185,8 +192,8 @@ class NodeLocalServerManager implements LocalServerManager {
       onExit(exit);
     });
     const handle = { ...this.#toProcessHandle(server, found.clientPort), paused: found.paused };
-    // Do not register an unverified process with the guard process. The guard kills by process id, and this id may now
-    // belong to another program.
+    // If the process could not be verified to be the server, do not register it with the guard process. The guard kills
+    // registered processes by ID, and this ID may now belong to another program.
     if (found.unverified === true) return { ...handle, setStays: () => undefined };
     this.#guard.add(found.pid, outlivesApp);
     return handle;
@@ -209,7 +216,8 @@ class NodeLocalServerManager implements LocalServerManager {
 
   async remove(dir: string): Promise<void> {
     const resolvedDir = resolve(dir);
-    // The path comes from a stored document that may have been modified, so validate it before deleting anything.
+    // `dir` comes from a saved file that may have been edited. Before deleting anything, check that it is an ensemble
+    // directory that the app manages.
     if (dirname(resolvedDir) !== resolve(this.#options.directory) || !ENSEMBLE_ID_PATTERN.test(basename(resolvedDir)))
       throw createLocalServerError(`${dir} is not a directory that was made here`);
     if (!existsSync(resolvedDir)) return;
@@ -238,7 +246,8 @@ class NodeLocalServerManager implements LocalServerManager {
         ports === undefined ? [] : ['--events', `tcp:${ports.events}`, '--lab-proxy', String(ports.proxy)];
       return createDetachedEmbeddedLaunchSpec(this.#hostEnv.platform, command, entry, options);
     }
-    // Without an empty `socksNonProxyHosts`, Java bypasses the proxy for 127.0.0.1.
+    // By default, Java does not use the SOCKS proxy for 127.0.0.1. An empty `socksNonProxyHosts` turns off that
+    // exception.
     const flags =
       ports === undefined
         ? []
@@ -247,8 +256,8 @@ class NodeLocalServerManager implements LocalServerManager {
   }
 
   /**
-   * Starts the server process. It may run the server only after it is registered with the guard process and its id is
-   * recorded on disk.
+   * Starts a server process. The new process waits before it runs the server. It is allowed to continue after it has
+   * been registered with the guard process and its process ID has been recorded on disk.
    */
   async #launch(
     serverLayout: ConfiguredLocalServer,
@@ -258,8 +267,8 @@ class NodeLocalServerManager implements LocalServerManager {
   ): Promise<SpawnedServerProcess> {
     const { configFile, directory, logFile, clientPort } = serverLayout;
     const { env = {} } = this.#options;
-    // Log at the `info` level by default. It adds only a few lines, such as elections, which help a user who injects
-    // faults.
+    // Use the log level `info` by default. This level adds only a few lines, for example about elections. Those lines
+    // help a user to see the effect of injected faults.
     const logging = { ZOOSCOPE_LOG: this.#hostEnv.env['ZOOSCOPE_LOG'] ?? 'info' };
     const command = {
       command: engine.command,
@@ -291,7 +300,8 @@ class NodeLocalServerManager implements LocalServerManager {
 
   #onProcessExit(configFile: string, pid: number): void {
     this.#guard.remove(pid);
-    // Errors are ignored. A stale record is harmless, because it is checked against the process before it is used.
+    // Ignore a failure to delete the record of the process. A stale record is harmless, because the app compares a
+    // record with the running process before it trusts the record.
     const done = removeServerProcessRecord(configFile, pid)
       .catch(() => undefined)
       .finally(() => this.#pendingRecordRemovals.delete(configFile));

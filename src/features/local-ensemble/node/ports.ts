@@ -6,8 +6,8 @@ import { checkCanListen } from '../../../platform/network/listen-exclusively.ts'
 import { LOOPBACK_ADDRESS, type LocalServerLayout } from './layout.ts';
 
 /**
- * The range from which free ports are selected. It is below the ports that operating systems assign to outgoing
- * connections, so a port is likely to be free at the next start too.
+ * The range from which free ports are selected. Operating systems use higher ports for outgoing connections. So a port
+ * in this range is likely to still be free when the server is started again.
  */
 const MIN_PORT = 20_000;
 const MAX_PORT = 31_999;

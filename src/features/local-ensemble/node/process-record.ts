@@ -1,8 +1,10 @@
 /**
- * Records a running server's process in a file next to its zoo.cfg, so that a later run of the app can find it.
+ * Writes the process id and start time of a running server to a file next to its zoo.cfg. A later run of the app uses
+ * this record to find the server.
  *
- * A process matches the record if it has the same id and start time, and its command line contains the configuration
- * file. An exiting process has no command line any more. It still matches, because it still holds its ports.
+ * A process is the recorded server if it has the same id and start time, and if its command line names the same
+ * zoo.cfg. A process that is exiting has no command line any more. It counts as the server anyway, because it still
+ * holds the server's ports.
  */
 
 import { readFile, rm } from 'node:fs/promises';
@@ -26,8 +28,8 @@ export interface ServerProcessRecord {
 export interface RunningServerInfo extends ServerProcessRecord {
   readonly paused: boolean;
   /**
-   * Set if the operating system could not confirm that this process is the server, although the server's port is open.
-   * Never send such a process a signal.
+   * Set if the server's port is open, but the operating system could not confirm that this process is the server. The
+   * process may be another program, so never send it a signal.
    */
   readonly unverified?: true;
 }
@@ -63,12 +65,13 @@ export async function writeServerProcessRecord(
 }
 
 /**
- * Returns the start time of a process, or undefined if it has exited. An empty string means that the time is unknown,
- * and the command line alone then identifies the server.
+ * Returns the start time of a process. Returns undefined if the process has exited, and an empty string if the time
+ * cannot be determined. Without a start time, the server is later recognized by its command line alone.
  */
 async function readStartTime(pid: number, platform: string): Promise<string | undefined> {
-  // On Windows, record the current time, because querying PowerShell would delay every start by seconds. Another
-  // process that reuses the id must start after this time, so it can still be told apart.
+  // On Windows, return the current time instead. The real start time would need a PowerShell query, which delays every
+  // server start by seconds. The current time is good enough: any process that later reuses the process id has a later
+  // start time.
   if (platform === 'win32') return String((BigInt(Date.now()) + MS_FROM_1601_TO_1970) * TICKS_PER_MS);
   try {
     return (await queryProcessInfo(pid, platform))?.started;
@@ -102,7 +105,8 @@ export async function findRunningServer(
 }
 
 /**
- * Returns whether the recorded process still exists and is still that server.
+ * Returns whether the process in `record` still exists and is the server for `configFile`. Another program may have
+ * reused the process id.
  *
  * @throws ProcessQueryError if the operating system cannot be queried.
  */

@@ -42,7 +42,8 @@ export async function readLocalServerConfig(file: string): Promise<ParsedZooCfg>
 function parseMembers(config: ReadonlyMap<string, string>, dynamic: string | null): ParsedZooCfg['members'] {
   const entries = dynamic === null ? config : parseJavaProperties(dynamic);
   if (![...entries.keys()].some(isMembershipKey)) return new Map();
-  // Accept a single voting server with observers here. The server itself decides whether that configuration is valid.
+  // `standaloneEnabled: false` makes the parser accept one voting server plus observers. The server checks later
+  // whether that configuration is valid.
   const { members } =
     (dynamic === null ? null : parsePartialDynamicConfigFile(dynamic, 1n)) ??
     parseMembership(entries, { standaloneEnabled: false });

@@ -1,6 +1,6 @@
 /**
- * Runs the demo clients for a sample tree in a `zooscope demo` child process, which exits when its standard input
- * closes.
+ * Runs the demo clients that use a local ensemble's sample znodes. They run in a `zooscope demo` child process, which
+ * exits when its standard input closes.
  */
 
 import { spawn } from 'node:child_process';

@@ -72,7 +72,7 @@ export class LocalEnsembleRunner {
   }
 
   /**
-   * Reads the files again after a server was added, or was stopped and removed.
+   * Rereads the ensemble's configuration files. Call this after a server was added or removed.
    *
    * @throws UsageError (LocalServerFailed) if the files are unreadable.
    */
@@ -109,7 +109,7 @@ export class LocalEnsembleRunner {
     return this.#phase !== null || this.#count('running') + this.#count('starting') + this.#count('paused') > 0;
   }
 
-  /** Whether a running server has no role yet, or a majority is running without a leader. */
+  /** Whether a running server has no role yet, or a quorum of servers is running but has no leader. */
   get isUnsettled(): boolean {
     const running = [...this.#members.values()].filter(({ state }) => state === 'running');
     if (running.some(({ role }) => role === null)) return true;
@@ -140,8 +140,8 @@ export class LocalEnsembleRunner {
     this.#stopping = true;
     this.#cancel?.cancel();
     await Promise.all([...this.#members.values()].map((member) => member.terminate('stopped')));
-    // Wait for the cancelled start to finish before clearing `#stopping`. The start uses that flag to tell a requested
-    // stop from a failure.
+    // Clear `#stopping` only after a cancelled start has finished. The start reads this flag to distinguish a stop by
+    // the user from a failure.
     await this.#starting?.catch(() => undefined);
     this.#stopping = false;
     this.#failure = null;
@@ -263,7 +263,8 @@ export class LocalEnsembleRunner {
 
   #onMemberChanged({ state }: LocalEnsembleMember, previousRole: LocalServerInfo['role']): void {
     if (state !== 'running' && state !== 'starting') {
-      // Without the leader or without a quorum, the known roles of all servers are out of date.
+      // A server has stopped. If it was the leader, or if the quorum is lost, the other servers start an election.
+      // Their last known roles are then out of date.
       const leaderStays = this.#hasMajority && (previousRole === 'follower' || previousRole === 'observer');
       if (!leaderStays) for (const member of this.#members.values()) member.clearRole();
       if (this.#phase === 'write' && !this.#hasMajority) this.#cancel?.cancel();
@@ -344,7 +345,7 @@ export class LocalEnsembleRunner {
   async #cleanUpFailedStart(started: readonly LocalEnsembleMember[], error: unknown): Promise<unknown> {
     if (this.#detaching) return error;
     const wasStopped = this.#stopping;
-    // If a server exited during the wait, its own failure is more informative than the cancellation of the wait.
+    // When a server exits, the wait for startup is cancelled. Report the server's own failure, which says more.
     const serverFailure =
       error instanceof CancelledError ? started.find(({ failure }) => failure !== null)?.failure : undefined;
     await Promise.all(

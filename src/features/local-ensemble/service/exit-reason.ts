@@ -14,7 +14,7 @@ export function describeServerExit(
   const exitStatus = signal === null ? `exit code ${code ?? ''}` : `signal ${signal}`;
   const statusText = signal === null && code === null ? 'how is not known' : exitStatus;
   const text = `${started ? 'the server ended' : `server ${id} did not start: it ended`} (${statusText}). The end of its log:\n${logTail}`;
-  // A process that was killed by a signal has not logged the cause.
+  // If a signal killed the process, its log does not contain the cause, so do not search the log.
   if (signal !== null)
     return { text, reason: createFailureReason(started ? 'endedSignal' : 'startSignal', { id, signal }) };
   const cause = findExitCauseInLog(logTail) ?? '';

@@ -23,8 +23,8 @@ export interface FirstWriteOptions {
   readonly withinMs: number;
   readonly signal: CancelSignal;
   /**
-   * After the write, wait briefly until this many servers are serving, so that a client can reach all of them. Defaults
-   * to 0.
+   * The number of servers that should be serving before the call returns, so that a client can connect to any of them.
+   * After the first write, the call waits briefly for that. Defaults to 0.
    */
   readonly servers?: number;
 }
@@ -97,7 +97,8 @@ async function tryCommit(
     );
   } catch (error) {
     throwIfCancelled(signal);
-    // A rejected multi is committed too, so it also proves that writes work. The root's ACL may deny the check.
+    // The server may reject the multi, for example because the root's ACL denies the check. A rejected multi is still
+    // committed as a transaction, so it also proves that writes work.
     if (error instanceof KeeperError) return true;
     // The next attempt may succeed, possibly on another server.
     if (error instanceof ZooError) return false;

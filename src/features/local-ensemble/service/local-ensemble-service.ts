@@ -66,7 +66,7 @@ export interface LocalEnsembleService {
   readonly moved: Event<string>;
   setController(controller: LocalEnsembleController): void;
   getRuntime(labId: string): Promise<LocalEnsembleRuntime>;
-  /** Updates the profile and its open connections after a controller has added or removed servers. */
+  /** Updates the profile and its open connections after a LocalEnsembleController has added or removed servers. */
   syncMembers(labId: string): Promise<void>;
   /** Returns whether the ensemble has an open lab session. */
   readonly isInLab: (labId: string) => boolean;
@@ -84,7 +84,7 @@ export interface LocalEnsembleDeps extends LocalClientDeps {
   readonly emit: EmitEvent;
   /** Called before the profile of an ensemble is removed. */
   readonly closeConnections: (profileId: string) => Promise<void>;
-  /** Called when the Lab may have changed an ensemble's members, before its profile is updated. */
+  /** Called before an ensemble's profile is updated, if the Lab may have added or removed servers. */
   readonly membersChanged: (profileId: string, connectString: string) => void;
 }
 
@@ -103,7 +103,7 @@ class EnsembleManager implements LocalEnsembleService {
   readonly #deps: LocalEnsembleDeps;
   readonly #document: LocalEnsembleListDocument;
   readonly #entries = new Map<string, Promise<EnsembleEntry>>();
-  /** The entries that have finished loading. */
+  /** The ensembles from `#entries` that have finished loading. */
   readonly #loaded = new Set<EnsembleEntry>();
   readonly #poll: RolePoller;
   readonly moved = new Emitter<string>();
@@ -239,7 +239,7 @@ class EnsembleManager implements LocalEnsembleService {
 
   async stopAll(): Promise<void> {
     this.#poll.stop();
-    // End any lab sessions. Servers that should outlive the app restart without the Lab's proxy, which exits with it.
+    // End all lab sessions. The Lab's proxy exits with the app, so restart servers that must keep running without it.
     await Promise.allSettled(
       [...this.#loaded].map(async ({ stored, run }) => {
         const wasActive = run.isActive;
@@ -254,7 +254,7 @@ class EnsembleManager implements LocalEnsembleService {
     await localServers.close();
   }
 
-  /** Stops the sample clients, then the servers. In reverse order, the clients' ephemeral znodes would remain. */
+  /** Stops the sample clients first. If the servers stopped first, the clients' ephemeral znodes would remain. */
   async #stop({ run, clients }: EnsembleEntry): Promise<void> {
     await clients.stop();
     await run.stop();
@@ -331,7 +331,7 @@ class EnsembleManager implements LocalEnsembleService {
     this.moved.emit(profileId);
   }
 
-  /** Writes the current client ports to the saved connection. A server changes its port if that port is in use. */
+  /** Saves the current client ports in the profile. A server moves to a new port if its old port is taken. */
   async #syncProfile(entry: EnsembleEntry): Promise<void> {
     const {
       stored,
@@ -375,7 +375,7 @@ class EnsembleManager implements LocalEnsembleService {
     const { ports } = this.#deps;
     const text = await ports.readResource('sample-tree.json');
     const client = openLocalClient(this.#deps, await run.pollRoles());
-    // Close the client on cancel, or it would wait for the stopping servers until its session times out.
+    // On cancel, the servers stop. Close the client, or it would wait for them until its session times out.
     const unsubscribe = onCancel(signal, () => void client.close());
     try {
       await installSampleTree(client, text, ports.hash);

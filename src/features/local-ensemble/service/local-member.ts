@@ -84,7 +84,7 @@ export class LocalEnsembleMember {
     };
   }
 
-  /** Takes the port from zoo.cfg, unless the server is running or starting. */
+  /** Sets the client port to the value from zoo.cfg. Does nothing while the server is running or starting. */
   setClientPort(clientPort: number): void {
     if (this.#process === null && this.#starting === null) this.#clientPort = clientPort;
   }
@@ -144,7 +144,7 @@ export class LocalEnsembleMember {
    * @param how `stopped` for a clean shutdown, or `killed` for SIGKILL.
    */
   async terminate(how: 'stopped' | 'killed'): Promise<void> {
-    // Wait for a start in progress, because its process cannot be terminated yet.
+    // If the server is starting, wait until the start has finished. Its process cannot be terminated before that.
     await this.#starting?.catch(() => undefined);
     const process = this.#process;
     if (process !== null) {
@@ -155,7 +155,9 @@ export class LocalEnsembleMember {
     }
   }
 
-  /** Discards the last reported role, because the leader may be gone. */
+  /**
+   * Discards the role that the server last reported. The role may be out of date if the ensemble has lost its leader.
+   */
   clearRole(): void {
     this.#reported = NO_REPORT;
   }
@@ -198,7 +200,7 @@ export class LocalEnsembleMember {
         earlyExit = exit;
         this.#onExit(exit);
       });
-      // The process may have exited after it started listening.
+      // The server may have started listening and then exited before `start` returned.
       if (earlyExit !== null) throw this.#createStartError(earlyExit);
       this.#process = process;
       this.#clientPort = process.clientPort;
@@ -206,7 +208,7 @@ export class LocalEnsembleMember {
       process.setStays(getStartOptions().stays);
       this.#setState('running', null);
     } catch (error) {
-      // If the server exited during the start, keep the failure that its exit has already recorded.
+      // If the server exited during the start, the exit handler has already recorded a failure. Keep that failure.
       this.#setState('failed', this.#failure ?? toFailure(error));
       throw error;
     }

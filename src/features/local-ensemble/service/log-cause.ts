@@ -21,7 +21,7 @@ export function findExitCauseInLog(logTail: string): string | null {
     findLastLine(/^Caused by: /) ??
     findLastLine(/^([\w$]+\.)+[\w$]*(Exception|Error)\b/) ??
     findLastLine(/ ERROR |\bError\b/);
-  // A JVM that rejects an option names it just before its generic startup error.
+  // If the JVM rejects an option, it prints the name of the option just before its generic startup error.
   const option = GENERIC_JVM_ERROR.test(logTail) ? lines.at(-1) : undefined;
   const cause = (embedded ?? option ?? java)?.replace(/\.$/, '');
   if (cause === undefined) return null;

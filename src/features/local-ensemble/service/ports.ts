@@ -56,7 +56,8 @@ export interface LocalServerStartOptions {
   /** Whether to choose another client port if the one in zoo.cfg is in use. */
   readonly movesPort: boolean;
   /**
-   * Returns the ports of the Lab's network proxy and event listener for a server. It is set only during a lab session.
+   * Set only during a Lab (fault injection) session. For a server id, it returns the port of the Lab's network proxy
+   * and the port on which the Lab receives that server's events.
    */
   readonly staged?: (id: number) => Promise<{ readonly proxy: number; readonly events: number }>;
 }
@@ -85,9 +86,11 @@ export interface LocalServerManager {
    * Starts one server, and resolves when its client port accepts connections. If that port is in use and `movesPort` is
    * set, another port is chosen and written to zoo.cfg.
    *
-   * @param onExit Called once when the process exits, also after `stop()`.
-   * @throws UsageError `LocalServerFailed` with the end of the log if the server exits before it listens, `PortTaken`,
-   *   or `NoZooKeeper` or `NoJava` with the locations that were searched.
+   * @param onExit Called once when the process exits, even after `stop()`.
+   * @throws UsageError `LocalServerFailed` if the server exits before it listens. The error includes the end of the
+   *   log.
+   * @throws UsageError `PortTaken` if the port is in use.
+   * @throws UsageError `NoZooKeeper` or `NoJava`. The error lists the locations that were searched.
    */
   start(
     dir: string,
@@ -96,10 +99,10 @@ export interface LocalServerManager {
     onExit: (exit: LocalServerExit) => void,
   ): Promise<LocalServerProcess>;
   /**
-   * Takes control of a running server that this run of the app did not start. An unrelated process that has reused the
-   * server's pid is ignored.
+   * Takes control of a server that is already running, and that this app process did not start. If an unrelated process
+   * has reused the server's pid, the server counts as not running.
    *
-   * @param onExit Called once when the process exits, also after `stop()`. Its code and signal are unknown.
+   * @param onExit Called once when the process exits, even after `stop()`. The exit code and signal are not available.
    * @returns null if the server is not running.
    */
   find(

@@ -1,6 +1,7 @@
 /**
- * Schedules the polling of local servers for their roles. After a change, it polls quickly until there is a leader or a
- * time limit is reached. Otherwise it polls slowly, and only while a view shows the servers. Polls never overlap.
+ * Schedules the polling of local servers for their roles, such as leader or follower. After a server starts, exits or
+ * changes its role, polling is fast until a leader is elected or a time limit is reached. At other times, polling is
+ * slow, and runs only while a view shows the servers. Polls never overlap.
  */
 
 import type { CancelTimer, Clock } from '../../../core/base/clock.ts';

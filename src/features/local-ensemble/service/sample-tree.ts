@@ -97,10 +97,10 @@ export async function installSampleTree(client: ZooKeeper, text: string, hash: S
 }
 
 /**
- * Creates the znodes in order, with pipelined requests. Existing znodes are left unchanged, and TTL znodes are skipped
- * if the server lacks extendedTypesEnabled.
+ * Creates the znodes in order, with pipelined requests. Existing znodes are left unchanged. TTL znodes are skipped if
+ * extendedTypesEnabled is off on the server.
  *
- * @throws Any other error of the client.
+ * @throws The client's error if a create fails for any other reason.
  */
 export async function writeSampleTree(client: ZooKeeper, nodes: readonly SampleTreeNode[]): Promise<void> {
   // A session's requests are executed in the order sent, so there is no need to wait for a parent before creating its

@@ -1,4 +1,7 @@
-/** The saved list of local ensembles: its format, its limit, and how an ensemble is added to it. */
+/**
+ * Stores the list of local ensembles. This file defines the stored format and the maximum number of ensembles, and
+ * saves new ensembles.
+ */
 
 import * as v from 'valibot';
 import { LOCAL_SERVER_ENGINES } from '../contract.ts';
@@ -24,7 +27,9 @@ const StoredEnsembleSchema = v.object({
   stays: v.optional(v.boolean(), false),
   /** Whether the user chose the client ports, in which case they are never changed automatically. */
   ownPorts: v.optional(v.boolean(), false),
-  /** Whether the ensemble was created with the sample tree, and so runs the sample clients. */
+  /**
+   * Whether the app runs demo clients on this ensemble. It does so if the ensemble was created with the sample tree.
+   */
   clients: v.optional(v.boolean(), false),
 });
 const DocumentSchema = v.object({ servers: v.array(StoredEnsembleSchema) });

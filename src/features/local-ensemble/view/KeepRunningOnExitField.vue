@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Selects whether the servers keep running after the app exits, and explains the consequences. */
+/**
+ * A form field in which the user chooses whether the servers keep running after the app exits. It also explains the
+ * consequences of the choice.
+ */
 import { computed } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import SegmentedField from '../../../app/view/components/base/SegmentedField.vue';

@@ -33,7 +33,10 @@ const app = useAppStore();
 const ensembleStatus = useEnsembleStatusStore();
 
 const starting = computed(() => lab.state === 'starting');
-/** The user can cancel a start only while the whole ensemble is starting. */
+/**
+ * Whether the user can cancel the start. This is possible when the whole ensemble is starting, but not when a single
+ * server is.
+ */
 const cancellable = computed(() => starting.value && lab.phase !== null);
 const hasLiveServer = computed(() =>
   lab.servers.some(({ state }) => state === 'running' || state === 'paused' || state === 'starting'),

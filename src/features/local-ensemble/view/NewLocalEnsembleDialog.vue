@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Prompts for the options of a new local ensemble. The one-click buttons use the same defaults. */
+/**
+ * Asks for the options of a new local ensemble. The buttons that create an ensemble with one click use the same default
+ * values as this dialog.
+ */
 import { computed, ref, useTemplateRef, watch } from 'vue';
 import type { LocalServerEngineName, LocalEnsembleOptions } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Selects the embedded server or Apache ZooKeeper. For Apache ZooKeeper, it shows the detected installation and Java
- * runtime, or the paths that were searched without success.
+ * Lets the user choose between the embedded server and Apache ZooKeeper. For Apache ZooKeeper, the component shows the
+ * detected installation and Java runtime. If they were not found, it shows the paths that were searched.
  */
 import { CircleCheck, CircleX } from '@lucide/vue';
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';

@@ -135,7 +135,9 @@ export const localEnsembleMessages = {
   stopFailed: 'The stop did not succeed',
   killFailed: 'The server could not be killed',
   deleteFailed: 'It could not be deleted',
-  /** Shown above the tree instead of the socket error when the local servers are unavailable. */
+  /**
+   * The banner above the tree when the connection's local servers are unavailable. It replaces the raw socket error.
+   */
   banner: {
     stopped: 'Its local servers are stopped. What is shown is as it was last read.',
     starting: 'Its local servers are being started.',

@@ -7,8 +7,8 @@ import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useLocalEnsemblesStore } from './store.ts';
 
 /**
- * Starts the local ensemble. A failure is shown in a toast, because the user cannot see the start page's error message
- * from here.
+ * Starts the local ensemble, and shows any failure in a toast. The start page also shows the error, but that page is
+ * not visible while a connection is displayed.
  */
 async function startServers(ensembleId: string): Promise<void> {
   try {

@@ -16,7 +16,7 @@ import { DEFAULT_WORKBENCH_LAYOUT, loadWorkbenchLayout, saveWorkbenchLayout } fr
 import { deleteMapRefEntry, setMapRefEntry } from '../../../app/view/stores/map-ref.ts';
 import { useRolePolling } from './use-role-polling.ts';
 
-/** The options that the one-click buttons use. */
+/** The default options, used by the buttons that create a local ensemble with one click. */
 export const DEFAULT_LOCAL_ENSEMBLE_OPTIONS: LocalEnsembleOptions = {
   name: null,
   servers: 3,
@@ -39,7 +39,7 @@ export function isErrorShownInServerList(thrown: unknown): boolean {
 export type LocalServerAction =
   'startServer' | 'stopServer' | 'killServer' | 'restartServer' | 'pauseServer' | 'resumeServer';
 
-/** The backend calls that only read, and so leave the store unchanged. */
+/** The read-only backend calls. They do not change the store. */
 const ensembleQueries = {
   /**
    * Searches for Apache ZooKeeper and Java.
@@ -122,8 +122,8 @@ function createEnsembleActions(
 }
 
 /**
- * Adds a `/readme` tab next to the Overview for an ensemble with the sample tree. It does nothing if the user already
- * has a saved tab layout.
+ * For an ensemble with the sample znodes, opens the `/readme` znode in a tab next to the Overview. Does nothing if the
+ * user already has a saved tab layout.
  */
 function addReadmeTab({ clients, profileId }: LocalEnsembleInfo): void {
   if (clients !== true || profileId === '' || loadWorkbenchLayout(profileId) !== DEFAULT_WORKBENCH_LAYOUT) return;

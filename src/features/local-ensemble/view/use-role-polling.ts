@@ -5,7 +5,7 @@ import { isWindowVisible } from '../../../app/view/base/window-visibility.ts';
 import { getBackend } from '../../../app/view/stores/backend.ts';
 
 function setRolePolling(on: boolean): void {
-  // Errors are ignored, because the only effect is that the displayed roles are less current.
+  // Ignore errors. If the call fails, the displayed server roles are merely updated less often.
   void getBackend()
     .call('localEnsemble.watch', { on })
     .catch(() => undefined);

@@ -28,13 +28,13 @@ export function useLocalEnsembleStartPageSection(): ComputedRef<StartPageSection
     section = instance as SectionInstance | null;
   };
   /**
-   * Whether the user clicked "Start with options" on the welcome page. The list of local servers then replaces that
-   * page and opens the options dialog.
+   * Whether the user clicked "Start with options" on the welcome page. If so, the list of local servers is shown
+   * instead of the welcome page, with its options dialog open.
    */
   const opensOptionsDialog = ref<boolean>(false);
   /**
-   * The local ensemble that is starting. An ensemble that is opened at launch counts as starting until its connection
-   * is open.
+   * The local ensemble that is currently starting. If the app opens an ensemble at startup, that ensemble counts as
+   * starting until the app has connected to it.
    */
   const starting = computed(() =>
     store.ensembles.find(

@@ -1,6 +1,7 @@
 /**
- * Detects what an ensemble is used for: products, locks, elections, services, queues and configuration, in order of
- * importance. It reads only well-known paths, with at most MAX_READS requests, and omits what is unreadable.
+ * Detects what an ensemble is used for. In order of importance, it looks for known products, locks, elections,
+ * services, queues and configuration. It reads only commonly used paths, sends at most MAX_READS requests, and skips
+ * unreadable znodes.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -17,8 +18,8 @@ import { findPathsInNamespaces } from '../../../app/core/discovery/namespaces.ts
 import { PRODUCT_MARKER_PATHS, WELL_KNOWN_NODE_NAMES } from '../../../app/core/discovery/well-known.ts';
 
 /**
- * The maximum number of requests for one detection. It is enough for an ensemble that has every kind of usage, and a
- * typical ensemble needs about a third.
+ * The maximum number of requests for detecting what an ensemble is used for. It is enough to detect every supported
+ * use. A typical ensemble needs about a third of this number.
  */
 const MAX_READS = 52;
 /** If a znode has more children than this, only their number is reported. */
@@ -50,7 +51,7 @@ class BoundedReader {
     this.#signal = signal;
   }
 
-  /** Lists a znode's children. Returns null if the znode is unreadable or the budget is spent. */
+  /** Lists a znode's children. Returns null if the znode is unreadable or the request limit has been reached. */
   async list(path: string): Promise<ChildListing | null> {
     const children = await this.#try(path, () =>
       this.#source.children(path, { wideAbove: MAX_LISTED_CHILDREN, watch: false }, this.#signal),
@@ -127,8 +128,8 @@ const DETECTORS: Readonly<Record<keyof typeof WELL_KNOWN_NODE_NAMES, UsageDetect
 };
 
 /**
- * Returns the child names that take part in a lock or election, holder first. The list is empty if the znode is
- * neither.
+ * Returns the names of the contenders of a lock or election, with the holder first. The list is empty if the znode is
+ * not a lock or an election.
  */
 function listContenders(path: string, names: readonly string[]): readonly string[] {
   const recipe = recognizeRecipe({ path, children: names.map((name) => ({ name })) });
@@ -140,18 +141,18 @@ function listContenders(path: string, names: readonly string[]): readonly string
 type Holder = Extract<DetectedUsage, { kind: 'election' }>['leader'];
 
 /**
- * Reads the znode of the first contender, and rates how certain it is that the path is a lock or election. Returns null
- * if it is neither.
+ * Reads the znode of the first contender, and returns that contender as the holder. The result also says how certain it
+ * is that `path` is a lock or an election. Returns null if `path` is neither.
  */
 async function readHolder(reader: BoundedReader, path: string, contenders: readonly string[]): Promise<Holder | null> {
   const [name = ''] = contenders;
   const node = await reader.read(joinPath(path, name));
-  // If the znode was just deleted or is unreadable, assume that it is ephemeral. Recipes create ephemeral znodes, and a
-  // persistent one would cause a warning.
+  // If the znode was just deleted or is unreadable, assume that it is ephemeral, as recipes normally create it.
+  // Assuming a persistent znode could cause a false warning.
   const ephemeral = node?.stat.ephemeralOwner !== 0n;
   if (!ephemeral && (await reader.isOwnedByProduct(path, joinPath(path, name)))) return null;
-  // If the holder is persistent, also read the last contender. If that znode is ephemeral, real clients are using the
-  // lock.
+  // A persistent holder makes it doubtful that this is a lock, so also read the last contender. If that znode is
+  // ephemeral, real clients are using the lock.
   const last = ephemeral || contenders.length === 1 ? null : await reader.read(joinPath(path, contenders.at(-1) ?? ''));
   const statAt = (at: number): Stat | undefined =>
     at === 0 ? node?.stat : at === contenders.length - 1 ? last?.stat : undefined;
@@ -163,7 +164,7 @@ async function detectLocks(reader: BoundedReader, path: string): Promise<Detecte
   const listed = await reader.list(path);
   if (listed === null) return null;
   const names = listed.names ?? [];
-  // The path may be a lock itself, and not a parent of several locks.
+  // First check whether the path itself is a lock. Otherwise treat each of its children as a possible lock.
   const directContenders = listContenders(path, names);
   const inspected = directContenders.length > 0 ? [''] : names.slice(0, MAX_INSPECTED_LOCKS);
   const queues: { readonly name: string; readonly at: string; readonly line: readonly string[] }[] = [];
@@ -173,8 +174,8 @@ async function detectLocks(reader: BoundedReader, path: string): Promise<Detecte
     const children = name === '' ? listed : await reader.list(at);
     const contenders = listContenders(at, children?.names ?? []);
     if (contenders.length > 0) queues.push({ name, at, line: contenders });
-    // The count is incomplete, because this child may still contain held locks. It could be unreadable, a semaphore, or
-    // a parent of further locks.
+    // This child has no contenders, but may still contain held locks: it could be unreadable, a semaphore, or the
+    // parent of further locks. So the number of held locks is unknown.
     else if (children?.count !== 0) isComplete = false;
   }
   const shown = queues.toSorted((a, b) => b.line.length - a.line.length).slice(0, MAX_LOCKS_SHOWN);

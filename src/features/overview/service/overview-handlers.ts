@@ -1,4 +1,7 @@
-/** The handler that reports what an open connection or file is used for. */
+/**
+ * Handles the call that detects what an ensemble or an opened file is used for, for example which products store their
+ * znodes in it.
+ */
 
 import { LENS_READ_BUDGETS, LensReader } from '../../lenses/core/kit/reader.ts';
 import { ProductOwnershipResolver } from '../../lenses/core/ownership.ts';
@@ -16,8 +19,8 @@ export const createOverviewHandlers = (
     const source = sources.get(connectionId);
     let ownership: ProductOwnershipResolver | undefined;
     return detectEnsembleUsage(source, signal, async (path, holder) => {
-      // The lens source for files also works for a live connection here, because recognizing a product needs no session
-      // information.
+      // `createFileLensSource` is meant for files, and provides no session information. It is sufficient for a live
+      // connection here, because recognizing a product does not need sessions.
       ownership ??= new ProductOwnershipResolver(
         new LensReader(await createFileLensSource(source, signal), LENS_READ_BUDGETS.glance),
         (await loadLenses(lensFolder)).lenses,

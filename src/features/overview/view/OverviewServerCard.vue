@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Shows one server with its role and round-trip time. A local server also gets its actions. */
+/**
+ * Shows one server with its role and round-trip time. For a server that this app runs, the card also offers the actions
+ * that control the server.
+ */
 import { Ellipsis } from '@lucide/vue';
 import { computed } from 'vue';
 import type { ServerStatus } from '../../../app/contract/cluster.ts';
@@ -48,7 +51,10 @@ const failureText = computed(() =>
   isUp.value || isStoppedByUser.value || server.failure === null ? null : explainFailure(serverState.value, server),
 );
 
-/** Runs an item of the server's menu. The user can stop the leader to see an election, and then start it again. */
+/**
+ * Starts or stops this local server through its menu action. For example, the user can stop the leader to watch an
+ * election.
+ */
 function runMenuAction(actionId: 'start' | 'stop'): void {
   if (local.value === null) return;
   const action = buildServerMenu(local.value.ensemble, local.value.server).find(({ id }) => id === actionId);

@@ -70,8 +70,8 @@ const healthSummary = computed(() => ensembleStatus.of(connectionId));
 const state = computed(() => overview.of(connectionId));
 const products = computed(() => lenses.of(connectionId).products.filter(({ ordinary }) => !ordinary));
 /**
- * The detected usages, except those that belong to a detected product. For example, Patroni's `/service` is not a
- * service registry.
+ * The detected locks, services and other uses of the ensemble. Those inside a detected product are left out, such as
+ * Patroni's `/service`, which is no service registry.
  */
 const usages = computed(() =>
   (state.value.inhabitants ?? []).filter(
@@ -118,7 +118,7 @@ const changes = computed(() => {
     path: usage.path,
     what: describeUsage(usage),
   }));
-  // Iterate from the end and stop early, because the feed can be long and this runs after every change.
+  // Read only the newest change events. The event feed can be long, and this code runs after every change.
   const { rows } = feed.log(connectionId);
   for (let at = rows.length - 1, told = 0; at >= 0 && told < MAX_CHANGES_SHOWN; at--) {
     const entry = rows[at];
@@ -141,7 +141,7 @@ function describeProduct(product: DetectedProduct): string {
 }
 
 const open = (path: string): void => workbench.openNode(connectionId, path);
-/** Opens the dedicated view for locks, elections, services or configuration. Other usages open their znode. */
+/** Opens the Locks, Services or Configuration view if one fits. Otherwise, opens the znode. */
 function openUsage({ kind, path }: DetectedUsage): void {
   if (kind === 'locks' || kind === 'election') workbench.openView(connectionId, 'locks');
   else if (kind === 'services') workbench.openView(connectionId, 'services');

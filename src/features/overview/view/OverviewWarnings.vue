@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Lists the warnings that follow from data the Overview has already loaded. Renders nothing if there are none. */
+/**
+ * Lists warnings about the ensemble. They are derived from data that the Overview page has already loaded. Renders
+ * nothing if there are no warnings.
+ */
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { listAlertsNotShownInStatus } from '../../health/view/active-alerts.ts';
@@ -37,7 +40,10 @@ const alerts = computed(() =>
     ...localizeHealthFinding(alert, connections.byId.get(connectionId)?.servers ?? []),
   })),
 );
-/** The most severe problem of each application whose report has been loaded. */
+/**
+ * The most severe problem of each detected product, such as Kafka. Only products whose report has been loaded are
+ * included.
+ */
 const productProblems = computed(() =>
   lenses.getProblems(connectionId).filter(({ product }, at, all) => all[at - 1]?.product !== product),
 );

@@ -1,4 +1,7 @@
-/** Holds the detected usages of each connection, and polls them while the Overview is visible. */
+/**
+ * Holds the usages, such as locks and queues, that were detected in the tree of each connection. The store refreshes
+ * these usages periodically while the Overview is visible.
+ */
 
 import { defineStore } from 'pinia';
 import type { DetectedUsage } from '../contract.ts';
@@ -16,7 +19,7 @@ export interface OverviewState {
   /** The wall-clock time of the last read in milliseconds, or 0 before the first read. */
   readonly atMs: number;
   readonly failure: Failure | null;
-  /** The usages that changed between two polls, newest first. */
+  /** The detected usages (products or recipes found in the tree) that changed between two polls, newest first. */
   readonly news: readonly DetectedUsageChange[];
 }
 
@@ -55,8 +58,8 @@ export function countConnectedSessions(
 }
 
 /**
- * Adds the usages that differ from the previous poll to the list of changes. Each path appears only once, so that a
- * path that changes often cannot displace the other entries.
+ * Adds each detected usage (a product or recipe found in the tree) that changed since the previous poll to the list of
+ * changes. The list holds only one entry per path, so that a path that changes often cannot displace the other entries.
  */
 export function mergeUsageChanges(
   { inhabitants: before, news }: OverviewState,

@@ -1,4 +1,7 @@
-/** Rates how certain the detection of a usage on the Overview is. */
+/**
+ * The Overview lists the usages, such as locks and queues, that it detects in the tree. This module rates how certain
+ * each detection is.
+ */
 
 import { weakestConfidence, type Confidence } from '../../../core/model/confidence.ts';
 import type { DetectedUsage } from './store.ts';
@@ -6,6 +9,6 @@ import type { DetectedUsage } from './store.ts';
 export function getDetectedUsageConfidence(usage: DetectedUsage): Confidence {
   if (usage.kind === 'locks') return weakestConfidence(usage.locks.map(({ holder }) => holder.confidence));
   if (usage.kind === 'election') return usage.leader.confidence;
-  // A queue is recognised only by the name of its parent.
+  // The confidence for a queue is only "inferred", because a queue is recognised only by the name of its parent znode.
   return usage.kind === 'queue' ? 'inferred' : 'confirmed';
 }

@@ -1,4 +1,7 @@
-/** Formats each detected usage of an ensemble as one line of text. */
+/**
+ * The Overview detects what an ensemble is used for, such as locks, elections or Kafka. This module formats each
+ * detected use as one line of text.
+ */
 
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import type { DetectedUsage } from './store.ts';

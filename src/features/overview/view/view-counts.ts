@@ -24,8 +24,9 @@ function countRecipes(found: RecipeReport['found']): ViewBadgeCounts {
 }
 
 /**
- * Computes the lock and service counts. They come from the Locks view's report if it is complete and at least as recent
- * as the Overview's data. Otherwise they come from the Overview's data. An incomplete count is reported as 0.
+ * Computes the numbers of held locks, waiting clients and services. The Locks view's report is used if it is complete
+ * and at least as recent as the Overview's data. Otherwise the Overview's data is used. A count that cannot be
+ * determined completely is reported as 0.
  */
 export function computeViewBadgeCounts(
   { inhabitants, atMs }: OverviewState,
@@ -34,8 +35,8 @@ export function computeViewBadgeCounts(
   if (report !== null && !report.more && report.atMs >= atMs) return countRecipes(report.found);
   const usages = inhabitants ?? [];
   const lockFolders = usages.filter((item) => item.kind === 'locks');
-  // The Overview scans fewer paths than the Locks view. For the other paths, use the counts from the Locks view's
-  // report.
+  // The Overview scans fewer paths than the Locks view. For paths that the Overview did not scan, take the counts from
+  // the Locks view's report.
   const elsewhere = countRecipes(
     (report?.more === false ? report.found : []).filter(
       ({ path }) => !usages.some((item) => isInSubtree(path, item.path)),

@@ -90,7 +90,8 @@ async function acquireLockOrLeadership(
   const { deps, path, name, signal, onDeleted } = request;
   const contender = await joinWaitQueue(deps, path, kind, { signal, data: encodeUtf8(name) });
   let isFirst = false;
-  // Call `onDeleted` only if this client holds the lock. While it is still waiting, `first` throws instead.
+  // Call `onDeleted` only if this client already holds the lock. If the znode is deleted while the client still waits,
+  // `contender.first()` throws instead.
   contender.onChange((state) => state === 'lost' && isFirst && onDeleted());
   void reportQueuePosition(request, contender).catch(() => undefined);
   await contender.first(signal);

@@ -1,6 +1,7 @@
 /**
- * One client in the playground. It performs the user's actions and reports every change of its state. It has a session
- * only while it waits for or holds something, such as a lock. It does not reacquire a lock that it has lost.
+ * One of the demo clients in the playground. It runs the actions that the user selects, and reports every change of its
+ * own state. It keeps a session open only while it holds or waits for a recipe, such as a lock. If it loses a lock, it
+ * does not try to acquire the lock again.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -31,7 +32,10 @@ export interface PlaygroundParticipantDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly openSession: () => Promise<PlaygroundSession>;
-  /** Returns the connection's own session. It is used to watch this participant's znodes after a simulated crash. */
+  /**
+   * Returns the app's main session, which is separate from this participant's session. After a simulated crash, the
+   * main session watches for the participant's ephemeral znode to disappear.
+   */
   readonly observer: () => ZooKeeper;
   readonly onChange: () => void;
 }
@@ -51,7 +55,7 @@ export class PlaygroundParticipant {
   #attempt: Attempt | null = null;
   #pendingTasks = 0;
   readonly #closing = createCancelSource();
-  /** Cancels the wait for an abandoned session to expire. */
+  /** After a simulated crash, this participant waits for its old session to expire. This cancels that wait. */
   #expiryWatch: CancelSource | null = null;
 
   constructor(
@@ -83,7 +87,10 @@ export class PlaygroundParticipant {
     return this.#pendingTasks + (this.#attempt === null ? 0 : 1);
   }
 
-  /** Starts to acquire the recipe. It does nothing if the participant is already waiting or holding. */
+  /**
+   * Starts to acquire a lock or a similar recipe. Does nothing if this participant already holds the recipe or is
+   * waiting for it.
+   */
   begin(recipe: AcquirableRecipe, path: string, name: string): void {
     if (this.#attempt !== null) return;
     this.#expiryWatch?.cancel();
@@ -94,9 +101,10 @@ export class PlaygroundParticipant {
   }
 
   /**
-   * Releases the recipe, or stops waiting for it.
+   * Releases the lock or other recipe that this participant holds. If the participant is still waiting for it, the wait
+   * is cancelled.
    *
-   * @throws The error of a failed release. The session is closed even then.
+   * @throws The error from the release, if it fails. The session is closed in any case.
    */
   async end(): Promise<void> {
     this.#expiryWatch?.cancel();
@@ -104,7 +112,8 @@ export class PlaygroundParticipant {
     if (attempt === null) return;
     this.#attempt = null;
     try {
-      // While disconnected, a release would block. Closing the session has the same effect.
+      // Release the recipe only while connected, because the call would block otherwise. Closing the session below
+      // releases the recipe too.
       if (attempt.session?.client.state === 'connected') await attempt.acquired?.release();
     } catch (error) {
       if (!(error instanceof SessionExpiredError)) throw error;
@@ -140,8 +149,8 @@ export class PlaygroundParticipant {
   }
 
   /**
-   * Runs a short task in the current session, or in a temporary one. A failure is reported in the status and not
-   * thrown.
+   * Runs a short task in this participant's session. If there is no session, a temporary one is opened. An error is
+   * stored in the participant's status instead of being thrown.
    */
   async runTask(
     path: string,
@@ -165,8 +174,8 @@ export class PlaygroundParticipant {
   }
 
   /**
-   * Returns the recipe's dependencies, with the ACL for its new znodes. They inherit the parent's ACL, like all znodes
-   * that the app creates, instead of the recipes' default open ACL.
+   * Returns the dependencies of a recipe, including the ACL for the znodes that it creates. By default, recipes use the
+   * open ACL. Here the new znodes get their parent's ACL instead, like all znodes that the app creates.
    */
   async #prepareRecipe(
     { client, identities }: PlaygroundSession,
@@ -243,9 +252,9 @@ export class PlaygroundParticipant {
   }
 
   /**
-   * Waits until an abandoned session expires.
+   * Waits until the session that was left open by a simulated crash has expired.
    *
-   * @param node An ephemeral znode of that session, which disappears when it expires.
+   * @param node An ephemeral znode of that session. Its deletion shows that the session has expired.
    */
   async #waitForExpiry(node: string, signal: CancelSignal): Promise<void> {
     const { clock, random, observer } = this.#deps;
@@ -258,7 +267,7 @@ export class PlaygroundParticipant {
         });
       } catch (error) {
         if (signal.aborted) throw error;
-        // The connection may have replaced its session, so wait and retry with the current one.
+        // The app's main session may have ended and been replaced. Wait, and then retry with the current session.
         await cancellableSleep(clock, RETRY_DELAY_MS, signal);
       }
     }

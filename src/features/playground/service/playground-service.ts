@@ -15,8 +15,8 @@ import { createJobSessionProvider, type JobSessionDeps } from '../../../app/serv
 import { PlaygroundParticipant, type PlaygroundSession } from './participant.ts';
 
 /**
- * The session timeout of playground clients. It is long enough to watch the other client wait after a crash, and short
- * enough to see the takeover soon.
+ * The session timeout of playground clients. After one client crashes, the user should have time to see the other
+ * client wait, but should soon see it take over.
  */
 const SESSION_TIMEOUT_MS = 10_000;
 
@@ -54,7 +54,7 @@ export function createPlaygroundService(deps: PlaygroundDeps): PlaygroundService
     groups.get(connectionId)?.get(`${recipe} ${who}`);
 
   /**
-   * Returns the participant for a new action, and creates it if necessary.
+   * Returns the playground client that will perform an action, and creates that client if it does not exist yet.
    *
    * @throws UsageError (NotLocal, TooManyParticipants, UnknownConnection).
    */
@@ -100,7 +100,7 @@ export function createPlaygroundService(deps: PlaygroundDeps): PlaygroundService
   };
 }
 
-/** The participants of all connections, as the handlers use them. */
+/** Gives the call handlers access to the playground clients of all connections. */
 interface ParticipantRegistry {
   readonly list: (connectionId: string) => PlaygroundClientInfo[];
   readonly find: (connectionId: string, who: ParticipantKey) => PlaygroundParticipant | undefined;

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Opens the playground with the recipe that the current view shows. The button appears only for local ensembles. */
+/**
+ * A button that opens the playground, where the user can try out the lock or service recipe of the current view. The
+ * button appears only for local ensembles.
+ */
 import { computed } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';

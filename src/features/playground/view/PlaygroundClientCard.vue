@@ -62,8 +62,8 @@ const fencingToken = computed(() =>
   client.value?.fence == null || recipe !== 'lock' ? null : formatHex(client.value.fence),
 );
 /**
- * The znode name without its protected-mode GUID prefix. Only the sequence number at the end determines the queue
- * order.
+ * The znode name, without the GUID prefix of Curator's protected mode. The prefix is hidden because it does not affect
+ * the queue order, which depends only on the sequence number at the end.
  */
 const nodeName = computed(() => {
   const path = client.value?.node;

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /**
- * Lets two clients try a lock, an election, a queue, a counter or a service side by side. It is a bottom panel, so that
- * the tree and the views above it show the effects.
+ * A panel in which the user controls two clients side by side, to try a lock, an election, a queue, a counter or
+ * service discovery. The panel is at the bottom of the window, so that the user can watch the effects in the tree and
+ * the views above it.
  */
 import { computed, onMounted } from 'vue';
 import { unescapeDisplayText, escapeForDisplay } from '../../../core/model/display-escape.ts';

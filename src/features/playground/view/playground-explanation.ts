@@ -22,6 +22,9 @@ export function getPlaygroundExplanationKey(
   return anyClientIs('has', 'unsure') ? `playground.explain.${recipe}.alone` : `playground.explain.${recipe}.idle`;
 }
 
-/** Whether a client is taking part in a recipe. The path cannot be changed while any client is active. */
+/**
+ * Whether a playground client is currently taking part in a recipe. The user cannot change the recipe's znode path
+ * while any client is active.
+ */
 export const isPlaygroundClientActive = ({ state }: PlaygroundClientInfo): boolean =>
   state !== 'idle' && state !== 'over' && state !== 'deleted';

@@ -19,8 +19,8 @@ export type { PlaygroundClientInfo, PlaygroundRecipe, PlaygroundClientId } from 
 export type LongRunningPlaygroundRecipe = Exclude<PlaygroundRecipe, 'counter'>;
 
 /**
- * The default path of each recipe. They are below the well-known paths that the Locks and Services views scan by
- * default.
+ * The default znode path of each recipe. The Locks and Services views scan the parents of these paths by default, so
+ * the recipes appear there.
  */
 const DEFAULT_PATHS: Readonly<Record<PlaygroundRecipe, string>> = {
   lock: '/locks/try',

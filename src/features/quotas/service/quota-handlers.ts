@@ -84,7 +84,9 @@ async function readQuota(client: ZooKeeper, path: string, signal: CancelSignal):
   };
 }
 
-/** Lists the quotas on a path, its ancestors and its descendants. The session must have no chroot. */
+/**
+ * Lists the quotas on a path, on its ancestors and on its descendants. The client must be connected without a chroot.
+ */
 export async function listQuotas(
   client: ZooKeeper,
   path: string,
@@ -180,8 +182,8 @@ export async function assertQuotaLimitsSupported(
 }
 
 /**
- * Returns the znodes to delete with a quota, children first: its limits, its stats, and any ancestors that would be
- * left empty (DelQuotaCommand).
+ * Returns the znodes that must be deleted to remove a quota, children first. They are the limits znode, the stats
+ * znode, and any ancestors that would be left empty (DelQuotaCommand).
  */
 export async function listQuotaNodesToDelete(client: ZooKeeper, path: string, signal: CancelSignal): Promise<string[]> {
   const nodes = [getQuotaLimitsPath(path), getQuotaStatsPath(path)];
@@ -194,8 +196,8 @@ export async function listQuotaNodesToDelete(client: ZooKeeper, path: string, si
 }
 
 /**
- * Builds the operations that create a quota. The stats znode comes last, because servers count the subtree when it is
- * created (DataTree.createNode).
+ * Builds the operations that create a quota. The stats znode is created last, because its creation makes the server
+ * count the usage of the subtree (DataTree.createNode).
  */
 export async function buildQuotaCreateOps(
   client: ZooKeeper,

@@ -11,7 +11,10 @@ const writeCount = ref(0);
 
 export function useQuotas(connectionId: string, path: () => string) {
   const connection = useConnectionsStore().byId.get(connectionId);
-  /** Whether quotas can be read. They are not available for an opened file, and are not visible inside a chroot. */
+  /**
+   * Whether quotas can be read. That is impossible if the connection shows a file, or if a chroot hides
+   * /zookeeper/quota.
+   */
   const reachable = getSourceCapabilities(connection).servers && (connection?.chroot.length ?? 0) <= 1;
   const state = shallowReactive<{ quotas: readonly Quota[] | null; more: boolean; failure: Failure | null }>({
     quotas: null,

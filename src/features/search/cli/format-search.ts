@@ -58,8 +58,8 @@ export function formatSpaceReport(
 }
 
 /**
- * Formats the notes below the `du` table. They say what the table omits, and name the largest value and the largest
- * child list. Any other value or child list above half of jute.maxbuffer is named too.
+ * Formats the notes below the `du` table. The notes say what the table omits. They also name the largest znode value,
+ * the largest child list, and any other value or child list that exceeds half of jute.maxbuffer.
  */
 export function formatSpaceNotes(
   { subtrees, values, lists, estimated, counts }: SpaceUsageReport,

@@ -1,6 +1,6 @@
 /**
- * Runs `zooscope find` or `zooscope du`. Standard output carries only results. The scan stops when the reader closes
- * standard output.
+ * Runs `zooscope find` or `zooscope du`. Only results are written to standard output. The scan stops if the program
+ * that reads the output, such as `head`, closes the pipe.
  */
 
 import { onCancel } from '../../../core/base/signal.ts';
@@ -48,8 +48,8 @@ import {
 const EXIT_INCOMPLETE = 1;
 const PROGRESS_INTERVAL_MS = 5_000;
 /**
- * The minimum scan size for which a notice about the load is printed. A smaller scan finishes before the user could
- * read it.
+ * A scan of at least this many znodes prints a notice about the load on the servers. A smaller scan would finish before
+ * the user could read the notice.
  */
 const MIN_NODES_FOR_COST_NOTICE = 10_000;
 
@@ -115,7 +115,8 @@ export async function runSearchCommand(options: RunSearchOptions): Promise<numbe
   } catch (error) {
     if (!(error instanceof ZooError)) throw error;
     if (signal.aborted) return signalExitCode('SIGINT');
-    // The scan was cancelled because it reached `--limit` or the reader closed standard output.
+    // This cancellation is not an error. The scan has reached `--limit`, or the program that reads the output has
+    // closed the pipe.
     if (error instanceof CancelledError) return 0;
     stderr(
       `zooscope: ${isKeeperError(error, 'NoNode') ? `${escapeForDisplay(getFilterRootPath(filter))} does not exist` : toSingleLine(error.message)}\n`,
@@ -196,9 +197,9 @@ async function scanAndPrint(
 }
 
 /**
- * Prints a notice if the scan is large.
+ * Counts the znodes to scan, and prints a notice about the cost if there are many.
  *
- * @returns A function that prints the progress at most once per interval.
+ * @returns A function that prints the progress, at most once every `PROGRESS_INTERVAL_MS`.
  */
 async function createProgressReporter(
   { endpoint }: ScanSource,

@@ -1,6 +1,6 @@
 /**
- * Finds the znodes that match a filter, and reports each as soon as it is found. A value is read only if the name, stat
- * and ACL do not decide the match.
+ * Finds the znodes that match a filter, and reports each znode as soon as it is found. The filter is first evaluated on
+ * the name, stat and ACL. The znode's data is read only if the result still depends on it.
  */
 
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';

@@ -14,10 +14,11 @@ import type { ServerQueryContext } from '../../../app/service/server-queries/ser
 import { indexConnectionsBySession } from '../../sessions/service/find-sessions.ts';
 
 /**
- * Returns the session ids of each client host that a filter names. If the filter names no host, no server is queried.
+ * For each client host that the filter mentions, returns the ids of that host's sessions. If the filter mentions no
+ * host, no server is queried.
  *
  * @param queryContext Null when searching a file.
- * @throws UsageError (ClientsUnknown) if a serving server does not list its clients, or CancelledError.
+ * @throws UsageError (ClientsUnknown) if a running server does not list its clients, or CancelledError.
  */
 export async function findSessionsOfHostsInFilter(
   filter: NodeFilter,

@@ -20,8 +20,8 @@ const EMPTY_LIST_BYTES = 20;
 const getListEntrySize = (path: string): number => 4 + encodeUtf8(nodeName(path)).length;
 
 /**
- * Keeps the largest items among those added. On a tie the shorter path wins, so that a znode's ancestors are always
- * kept with it.
+ * Keeps only the largest of the added items. If two sizes are equal, the item with the shorter path is preferred. A
+ * znode is therefore never kept without its ancestors.
  */
 class TopItems<T extends { readonly path: string }> {
   readonly #limit: number;
@@ -46,7 +46,7 @@ class TopItems<T extends { readonly path: string }> {
   }
 }
 
-/** The size of a znode's subtree, which is complete once all its children have been added. */
+/** The size of a znode's subtree. The totals are final only after the sizes of all children have been added. */
 export interface MeasuredSubtree extends SubtreeSize {
   readonly depth: number;
   readonly ownBytes: number;
@@ -65,8 +65,9 @@ const toSubtreeSize = ({ path, bytes, nodes, ephemerals }: SubtreeSize): Subtree
 export class SpaceReportBuilder {
   readonly #maxDepth: number;
   /**
-   * The largest subtrees, by bytes and by znode count. The root's children have a second pair of lists, so that the
-   * descendants of one large child cannot displace its smaller siblings.
+   * Two pairs of lists. Each pair holds the largest subtrees by bytes and by znode count. The first pair covers all
+   * depths, and the second only the root's children. Without the second pair, the descendants of one large child could
+   * push the other children out of the report.
    */
   readonly #subtrees = [0, 1].map(() => [
     new TopItems<SubtreeSize>(MAX_SUBTREES, ({ bytes }) => bytes),

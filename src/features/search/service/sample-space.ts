@@ -24,8 +24,8 @@ import {
 export const MAX_SPACE_SAMPLE_NODES = 10_000;
 const MAX_NODES_PER_LEVEL = 1_000;
 /**
- * The maximum number of child names to list per level for each width class, which is a group of parents with a similar
- * number of children.
+ * Parents with a similar number of children form a width class. This is the maximum number of child names to list for
+ * one width class on one tree level.
  */
 const MAX_NAMES_PER_WIDTH_CLASS = 20_000;
 /**
@@ -36,15 +36,16 @@ const MAX_TOTAL_NAMES = 1_000_000;
 const MAX_CONCURRENCY = 16;
 
 /**
- * Returns the width class of a parent. The parents in one class have child counts within a factor of four of each
- * other.
+ * Returns the number of the group (width class) that a parent belongs to, based on its child count. The child counts in
+ * one group differ by less than a factor of four.
  */
 const getWidthClass = ({ children }: MeasuredSubtree): number => Math.floor(Math.log2(children) / 2);
 
 /**
- * Estimates space usage from a sample. A file is measured exactly instead, because that puts no load on a server.
+ * Estimates space usage from a sample of znodes. If the source is a file, all znodes are measured instead, because
+ * reading a file puts no load on a server.
  *
- * @throws KeeperError (NoNode) if `root` does not exist, or any read error of the endpoint.
+ * @throws KeeperError (NoNode) if `root` does not exist, or any error from reading the znodes.
  */
 export async function estimateSpaceUsage(
   context: ScanContext,
@@ -68,7 +69,10 @@ class SpaceSampler {
   readonly #reader: NodeReader;
   readonly #random: Random;
   readonly #isExcluded: (path: string) => boolean;
-  /** For each listed parent, the children that were sampled and the number of children that each represents. */
+  /**
+   * For each parent whose children were listed, the sampled children. `weight` is the number of real children that one
+   * sampled child represents.
+   */
   readonly #samples = new Map<MeasuredSubtree, { readonly children: MeasuredSubtree[]; readonly weight: number }>();
   #names = 0;
 
@@ -99,9 +103,9 @@ class SpaceSampler {
   }
 
   /**
-   * Estimates the size of a parent's subtree from its sampled children. If its children were not sampled, it uses those
-   * of parents at the same level with a similar child count. If there are no such samples either, its children count as
-   * empty.
+   * Estimates the size of a parent's subtree from its sampled children. If none of its children were sampled, the
+   * estimate uses the samples of other parents at the same level with a similar child count. If those parents have no
+   * samples either, the children are assumed to be empty.
    */
   #estimate(parent: MeasuredSubtree, level: readonly MeasuredSubtree[]): void {
     const own = this.#samples.get(parent);
@@ -141,8 +145,8 @@ class SpaceSampler {
       counts,
     } = this.#context;
     let budget = Math.min(MAX_NODES_PER_LEVEL, Math.ceil((MAX_SPACE_SAMPLE_NODES - counts.nodes) / 4));
-    // Divide the sample budget among the parents. Those with few children come first, so that their unused share goes
-    // to the larger ones.
+    // Divide the number of znodes to sample among the parents. Start with the parents that have the fewest children. If
+    // such a parent cannot use its whole share, the rest goes to the larger parents.
     const parents = this.#selectParents(level, budget).sort((a, b) => a.children - b.children);
     const shares = parents.map(({ children }, index) => {
       const share = Math.min(children, Math.floor(budget / (parents.length - index)));

@@ -1,6 +1,6 @@
 /**
- * Runs searches and space measurements on open sources. Each scan uses its own session, so that browsing is not slowed
- * down, and stops when its view closes.
+ * Scans the tree of an open connection or file, either to search it or to measure the size of its subtrees. Each scan
+ * uses its own session, so that it does not slow down browsing. A scan stops when the view that started it is closed.
  */
 
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';

@@ -59,7 +59,10 @@ function syncCaretAndScroll(): void {
   scrollOffset.value = input.value?.scrollLeft ?? 0;
 }
 
-/** Updates the model during IME composition too, because the visible text is rendered from the model. */
+/**
+ * Updates the model on every input event. Unlike `v-model`, it also does so during IME composition, because the visible
+ * text is rendered from the model.
+ */
 function onInput(): void {
   filterText.value = input.value?.value ?? '';
   showCompletions.value = true;

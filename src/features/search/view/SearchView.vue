@@ -57,7 +57,10 @@ const { state } = walk;
 const field = useTemplateRef<{ focus: () => void }>('field');
 const layout = ref<'parents' | 'list'>('parents');
 const selection = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);
-/** The newest operation in History when the search started. A later write makes the results outdated. */
+/**
+ * The newest operation in History at the time when the search started. If a newer operation appears, the search results
+ * are outdated.
+ */
 const lastWriteBeforeSearch = shallowRef<HistoryOperation | null>(history.newest);
 const outdated = computed(
   () =>
@@ -66,7 +69,10 @@ const outdated = computed(
 );
 
 const parsedInput = computed(() => parseFilter(search.typed));
-/** The inputs of the cost estimate. They come from the last valid filter. */
+/**
+ * The root path of the search and whether it reads znode data, for estimating its cost. While the typed filter is
+ * invalid, the values of the last valid filter are kept.
+ */
 const cost = computed<{ root: string; values: boolean }>((before) => {
   const { filter } = parsedInput.value;
   return filter === null
@@ -127,8 +133,8 @@ function fill(filter: string): void {
 }
 
 /**
- * Handles another view's request to focus the input or run the search. On a production connection the search does not
- * start automatically, so that the user sees the cost first.
+ * Handles another view's request to focus the input or run the search. On a production connection the user must start
+ * the search manually, after seeing how much load it will cause.
  */
 function handlePendingRequest(): void {
   if (search.wish === 'run' && !access.value.production) start();

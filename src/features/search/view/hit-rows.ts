@@ -15,7 +15,10 @@ import {
 export const SEARCH_HIT_COLUMNS = ['path', 'dataLength', 'numChildren', 'mtime', 'version'] as const;
 export type SearchHitRow = SearchHit | TableRowGroup<SearchHit>;
 
-/** Sorts the hits. They already arrive in path order. The other columns sort with the largest or newest value first. */
+/**
+ * Sorts search hits by a column. Sorting by path needs no work, because the hits arrive in path order. For the other
+ * columns, the largest or newest value comes first.
+ */
 export function sortSearchHits(hits: readonly SearchHit[], { key, reversed }: TableSortOrder): readonly SearchHit[] {
   const field = SEARCH_HIT_COLUMNS.find((column) => column === key) ?? 'path';
   const sorted =
@@ -38,8 +41,9 @@ export const groupSearchHitsByParent = (
   );
 
 /**
- * Returns the znode versions and the search text for a bulk edit of the hits. If some hits matched the text in a
- * different letter case, the returned search text is a case-insensitive regular expression.
+ * Prepares a bulk edit of the search hits. Returns the versions of their znodes, and the text that was searched for. If
+ * some hits contain that text in a different letter case, the text is returned as a case-insensitive regular
+ * expression.
  */
 export function toBulkEditSelection(filter: NodeFilter | null, hits: readonly SearchHit[]): SearchResultSelection {
   const [pattern] = (filter === null ? [] : listFilterConditions(filter, true)).flatMap((each) =>

@@ -66,8 +66,8 @@ export class ScanController {
   }
 
   /**
-   * Returns the number of znodes in a subtree. The result is cached, because the server iterates over all its paths to
-   * compute it.
+   * Returns the number of znodes in a subtree. The result is cached, because counting is expensive: the server iterates
+   * over every znode that it stores.
    *
    * @throws ApiError
    */
@@ -109,7 +109,8 @@ export class ScanController {
       this.#applyProgress(progress);
       if (progress.hits.length > 0) onHits?.(progress.hits);
     });
-    // Ignore an error while counting the znodes. The scan fails with the same error and reports it.
+    // Count the znodes for the progress display. An error is ignored here, because the scan will fail with the same
+    // error and report it.
     if (root !== null)
       this.countNodes(root).then(
         (total) => update({ total }),

@@ -105,9 +105,9 @@ export const useSearchStore = defineStore('search', () => {
   });
 
   /**
-   * Runs the search with the filter in the input.
+   * Runs a search with the filter that the user has typed.
    *
-   * @param root The root path of that filter.
+   * @param root The path of the subtree to search, as given in the filter.
    */
   async function run(connectionId: string, root: string): Promise<void> {
     const { search } = of(connectionId);

@@ -59,8 +59,8 @@ const formatClientName = ({ who, whoFromPath }: Pick<ClientSession, 'who' | 'who
   who === null ? '' : `${escapeForDisplay(who)}${whoFromPath ? formatConfidenceLabel('inferred') : ''}`;
 
 /**
- * Formats where and when a session was last seen. The client's name is always labelled as inferred, because the history
- * does not record how it was determined.
+ * Formats where and when a session was last seen. The client's name is always labelled "inferred", because the saved
+ * record does not say how the name was determined.
  */
 export const formatSessionLastSeen = ({ address, who, server, atMs }: SessionLastSeen): string =>
   `${address}${who === null ? '' : ` (${formatClientName({ who, whoFromPath: true })})`} on ${server} until ${new Date(atMs).toISOString()}`;
@@ -76,8 +76,8 @@ const GAP_REASONS: Readonly<Record<IncompleteConnectionListReason, string>> = {
 };
 
 /**
- * Returns a note that explains why the connection state of some sessions is unknown. The array is empty if `gap` is
- * null.
+ * Returns an array with one note, which explains why it is unknown whether some sessions are connected. The array is
+ * empty if `gap` is null, which means that the servers listed all their connections.
  */
 export const describeConnectionListGap = (gap: IncompleteConnectionListReason | null): string[] =>
   gap === null ? [] : [`unlisted sessions may still be connected: ${GAP_REASONS[gap]}`];

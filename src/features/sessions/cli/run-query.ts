@@ -78,8 +78,8 @@ function queryAndPrint(
 }
 
 /**
- * Returns whether no session could be opened and no server replied to a four-letter command. Those commands can work
- * without a session.
+ * Returns whether the ensemble is unreachable: no session could be opened, and no server replied to a four-letter
+ * command. Both are checked, because four-letter commands work without a session.
  */
 const isUnreachable = ({ isSessionEstablished }: CliEnsembleConnection, { servers }: Report): boolean =>
   !isSessionEstablished && servers.every(({ connections }) => connections === null);

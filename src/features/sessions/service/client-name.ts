@@ -19,7 +19,7 @@ const ADDRESS = new RegExp(`^(${IP})(?::\\d{1,5})?$`);
 /** Matches the JSON host field that Kafka, Curator's service discovery and many others write. */
 const HOST_FIELD = /"(?:host|address|hostname|ip)"\s*:\s*"([^"\\]{1,253})"/;
 
-/** Extracts the name or host that a znode's value reveals about its owner. */
+/** Extracts a client name or a host from the data of an ephemeral znode, to identify the client that owns the znode. */
 export function parseClientIdentityHint(data: Uint8Array | null): ClientIdentityHint {
   const text = data === null || data.length > MAX_PARSED_BYTES ? '' : decodeUtf8(data).trim();
   const address = ADDRESS.exec(text)?.[1];

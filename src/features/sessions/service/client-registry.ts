@@ -1,7 +1,7 @@
 /**
- * Builds the table of an ensemble's clients, and caches what was read about them. The number of queries does not grow
- * with the number of clients. Expensive queries run only at the user's request. All paths are relative to the session's
- * chroot.
+ * Builds the list of an ensemble's client sessions, and caches the data that was read about them. The number of queries
+ * does not grow with the number of clients. Expensive queries run only when the user requests them. All paths are
+ * relative to the chroot of the app's session.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -29,7 +29,7 @@ import { parseClientIdentityHint, type ClientIdentityHint } from './client-name.
 /** The maximum number of znodes that are read per refresh to find the names of clients. */
 const MAX_NAME_READS = 50;
 const MAX_CONCURRENT_READS = 8;
-/** Limits the list of a session's ephemeral znodes, and the list of its watches. */
+/** The maximum number of ephemeral znodes that are listed for one session. The same limit applies to its watches. */
 const MAX_PATHS_PER_SESSION = 1_000;
 
 export type ClientRegistryZooKeeper = Pick<ZooKeeper, 'getData' | 'getChildren' | 'chroot' | 'sessionId' | 'state'>;
@@ -74,7 +74,8 @@ export class ClientRegistry {
   ): Promise<Omit<SessionsReport, 'connectionId'>> {
     const context = this.#deps.asking();
     if (refresh === true) context.refused.clear();
-    // Retry the unnamed sessions, because newly added credentials may make their znodes readable.
+    // On a refresh, look up the missing client names again. The user may have added credentials that make those
+    // sessions' znodes readable.
     if (refresh === true) for (const [session, { name }] of this.#hints) if (name === null) this.#hints.delete(session);
     const snapshot = await queryEnsembleClients(context, forceDump === true, signal);
     const owned = await this.#findOwners(snapshot, refresh === true || deepScan === true, deepScan === true, signal);
@@ -91,7 +92,7 @@ export class ClientRegistry {
     return { ...report, sessions: await this.#addLastSeen(report.sessions) };
   }
 
-  /** Returns where a session was last seen. The session may have ended since. */
+  /** Returns the record of when and where a session was last seen connected. The session may have ended since then. */
   findLastSeen(session: bigint): Promise<SessionLastSeen | null> {
     return this.#deps.memory.find(session, listServerNames(this.#deps.asking()));
   }
@@ -99,7 +100,7 @@ export class ClientRegistry {
   /**
    * Fetches and caches the watches of all sessions.
    *
-   * @returns The time and the number of watches, or null if no server lists them.
+   * @returns The time of the query and the total number of watches, or null if no server lists its watches.
    * @throws CancelledError if `signal` aborts.
    */
   async listWatches(signal?: CancelSignal): Promise<{ atMs: number; watches: number } | null> {
@@ -149,7 +150,8 @@ export class ClientRegistry {
     return {
       path,
       stat,
-      // Without `dump`, the owner may have more ephemeral znodes than this one, so the count is unknown.
+      // Without the output of `dump`, the owner's other ephemeral znodes are unknown. Report their number as null
+      // instead of 1.
       owner: ownerSession === null ? null : { ...ownerSession, ...(known === null ? { ephemerals: null } : {}) },
       watchers: ids?.found.map(describe) ?? null,
       listsAllWatchers: ids?.servers.size === context.servers.length && snapshot.listsAllMembers,
@@ -242,7 +244,8 @@ function toClientPaths(paths: readonly string[], chroot: string): string[] {
 }
 
 /**
- * Lists all ephemeral znodes inside a chroot. Returns null if `dump` is unavailable or would be large.
+ * Lists all ephemeral znodes inside a chroot, with the four-letter command `dump`. Returns null if that command is
+ * unavailable, or if its output would be large.
  *
  * @throws CancelledError if `signal` aborts.
  */
@@ -255,7 +258,10 @@ export async function listEphemeralPaths(
   return dump && toClientPaths([...dump.ephemerals.values()].flat(), chroot);
 }
 
-/** Returns each session's ephemeral znodes relative to the chroot, or null if there is no `dump`. */
+/**
+ * Returns the paths of each session's ephemeral znodes, relative to the chroot. Returns null if the output of `dump` is
+ * not available.
+ */
 function getOwnersFromDump({ dump }: EnsembleClientsSnapshot, chroot: string): EphemeralOwnership | null {
   if (dump === null) return null;
   return {

@@ -1,6 +1,7 @@
 /**
- * Looks up sessions by id, such as the owner of a lock: the client's address, whether it is connected, and when it
- * expires. The number of queries does not depend on the number of sessions. Anything that no server reports is null.
+ * Looks up sessions by id, for example the session that owns a lock. For each session, it finds the client's address,
+ * whether the client is connected, and when the session expires. A value is null if no server reports it. The number of
+ * server queries is the same for any number of sessions.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -22,15 +23,18 @@ export interface SessionLocation {
    */
   readonly connected: boolean | null;
   /**
-   * The local wall-clock time in milliseconds at which the session expires if it sends nothing more, or null if
-   * unknown. An active session keeps extending it.
+   * When the session will expire if its client sends nothing more, in milliseconds by this machine's wall clock. Each
+   * message from the client postpones the expiry. Null if the time is unknown.
    */
   readonly expiresAtMs: number | null;
 }
 
 export interface SessionLookupResult {
   readonly at: ReadonlyMap<bigint, SessionLocation>;
-  /** The zoo.cfg line that would make the servers report the missing details, or null if nothing is missing. */
+  /**
+   * A line for zoo.cfg that enables the four-letter commands needed to look up sessions. Null if they are enabled
+   * already.
+   */
   readonly setting: string | null;
   /** The reason why the connection state of some of these sessions is unknown. */
   readonly gap?: IncompleteConnectionListReason | null;

@@ -19,7 +19,7 @@ import {
 export interface ClientConnectionList {
   readonly toldBy: ServerConnectionSummary['toldBy'];
   readonly clients: readonly ClientConnection[];
-  /** Why the server may have more connections than `clients`. Null if the list is complete. */
+  /** The reason why `clients` may be missing some of the server's connections. Null if the list is complete. */
   readonly gap: IncompleteConnectionListReason | null;
 }
 
@@ -67,11 +67,11 @@ async function listWithCons(
 }
 
 /**
- * Returns whether `cons` has listed as many connections as `srvr` counts. `srvr` counts the connections on both client
- * ports, including the one that sent `srvr` (ZooKeeperServer.getNumAliveConnections).
+ * Returns whether the `cons` reply lists as many connections as `srvr` counts. `srvr` counts the connections on both
+ * client ports, including the connection that sent `srvr` (ZooKeeperServer.getNumAliveConnections).
  *
- * Only connections with a session are counted from `cons`. Otherwise a connection without a session could make up for a
- * missing client on the other port.
+ * From `cons`, only connections with a session are counted. Otherwise a connection without a session could make the
+ * counts match although a client on the other port is missing.
  */
 function accountsForAllConnections(clients: readonly ClientConnection[], report: SrvrReport | null): boolean {
   const sessions = clients.filter(({ session }) => session !== null).length;

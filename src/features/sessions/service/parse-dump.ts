@@ -14,8 +14,8 @@ export interface SessionDump {
    */
   readonly sessions: ReadonlySet<bigint> | null;
   /**
-   * When each session expires if it sends nothing more, in milliseconds by the local wall clock. Empty if this server
-   * does not track expiry.
+   * The time at which each session expires if its client sends nothing more. The times are in milliseconds on this
+   * machine's wall clock. Empty if the queried server does not track session expiry.
    */
   readonly expiresAtMs: ReadonlyMap<bigint, number>;
   /** The negotiated timeout of each session, in milliseconds. Empty if the server reports expiry times instead. */
@@ -27,8 +27,8 @@ const EPHEMERALS_HEADING = /^Sessions with Ephemerals \((\d+)\):/;
 const DEADLINE = /^\d+ expire at \w{3} \w{3} \d+ \d+:(\d{2}):(\d{2}) /;
 const QUARTER_HOUR_MS = 15 * 60_000;
 /**
- * How far in the past a session's expiry time may be. Clocks differ, and a session is removed shortly after its expiry
- * time.
+ * The maximum time by which a session's expiry time in `dump` can be in the past. This margin is needed because clocks
+ * differ, and because the server removes a session only shortly after its expiry time.
  */
 const MAX_DEADLINE_AGE_MS = 60_000;
 
@@ -76,7 +76,8 @@ function parseEphemerals(lines: readonly string[]): Map<bigint, string[]> {
     const owner = /^(0x[0-9a-f]+):?\r?$/.exec(line)?.[1];
     const session = owner === undefined ? null : parseHexId(owner);
     if (session !== null) ephemerals.set(session, (paths = []));
-    // A server on Windows ends its lines with CRLF. A path cannot contain a carriage return.
+    // Remove a trailing carriage return, because a server on Windows ends its lines with CRLF. This is safe, because a
+    // znode path cannot contain a carriage return.
     else if (/^\s\//.test(line)) paths?.push(line.slice(1).replace(/\r$/, ''));
   }
   return ephemerals;
@@ -84,8 +85,8 @@ function parseEphemerals(lines: readonly string[]): Map<bigint, string[]> {
 
 /**
  * Converts an expiry time in the `dump` reply to a timestamp near `nowMs`. The reply's time zone name is ambiguous, so
- * only the minutes and seconds are used. That is enough, because time zones differ by multiples of 15 minutes, and a
- * session expires less than 15 minutes from now.
+ * only the minutes and seconds are used. These are enough for two reasons: time zones differ by multiples of 15
+ * minutes, and every session expires less than 15 minutes from now.
  */
 function resolveDeadline(minutes: number, seconds: number, nowMs: number): number {
   const offsetMs = ((minutes % 15) * 60 + seconds) * 1_000;

@@ -33,7 +33,10 @@ export function parseWatchesByPath(text: string): Map<string, bigint[]> {
   return found;
 }
 
-/** Whether every line is one that `wchc` or `wchp` prints. A server without watches sends only blank lines. */
+/**
+ * Returns whether the text looks like a reply to `wchc` or `wchp`. Each line must be a path, a session id or blank. A
+ * server without watches sends only blank lines.
+ */
 export const isWatchListReply = (text: string): boolean =>
   text.split('\n').every((line) => /^\s*(?:$|\/|0x[0-9a-f]+\s*$)/.test(line));
 

@@ -1,7 +1,8 @@
 /**
- * Queries every server for its connections, and the leader for sessions and ephemeral znodes. A large `dump` is
- * requested only on demand. A session that no server lists counts as disconnected only if all connection lists are
- * complete.
+ * Queries every server for its client connections. Also sends `dump` to the leader to get the sessions and ephemeral
+ * znodes. If that reply would be large, `dump` is sent only when the caller forces it.
+ *
+ * A session that is missing from all connection lists counts as disconnected only if all these lists are complete.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -38,11 +39,17 @@ export interface EnsembleClientsSnapshot {
   readonly dump: SessionDump | null;
   /** Whether `dump` was skipped because its reply would be large. */
   readonly dumpLeft: boolean;
-  /** Why a session that no server lists may still be connected. Null if every connection of the ensemble is listed. */
+  /**
+   * The reason why the connection lists are incomplete, or null if they are complete. If they are incomplete, a session
+   * that is missing from them may still be connected.
+   */
   readonly gap: IncompleteConnectionListReason | null;
   /** Whether the queried servers are known to be the whole ensemble. */
   readonly listsAllMembers: boolean;
-  /** The server for each value of a session id's top byte. Empty if session ids do not contain a server id. */
+  /**
+   * Maps each server id, which is the top byte of a session id, to its server. Empty if session ids do not contain a
+   * server id.
+   */
   readonly members: ReadonlyMap<number, string>;
 }
 
@@ -145,7 +152,7 @@ function mapServerIds(servers: readonly ServerReply[], members: readonly Cluster
   if (servers.some(({ report }) => report !== null && !SERVER_TRAITS[report.product].sessionIdHasServerId))
     return new Map();
   const [only, ...others] = servers;
-  // A standalone server uses the id 1 (ZooKeeperServer.createSessionTracker).
+  // A standalone server puts the server id 1 into its session ids (ZooKeeperServer.createSessionTracker).
   if (only !== undefined && others.length === 0 && areStandalone(servers)) return new Map([[1, only.server]]);
   return new Map((members ?? []).flatMap(({ id, server }) => (server === null ? [] : [[Number(id), server] as const])));
 }
@@ -156,8 +163,8 @@ function hasUnlistedSession(servers: readonly ServerReply[], dump: SessionDump |
 }
 
 /**
- * Lists the connections a second time. A session may have connected or changed servers after the first query. It then
- * appears in `dump` but in no connection list.
+ * Lists the connections a second time. This is needed if a session appears in `dump` but in no connection list. Such a
+ * session may have connected, or moved to another server, after the first query.
  */
 function listAgain(
   context: ServerQueryContext,
@@ -184,8 +191,8 @@ async function queryServerClients(
   const server = formatServer(address);
   const startMs = context.clock.monotonicMs();
   const srvr = await queryFourLetterCommand(context, address, 'srvr', signal);
-  // Stop querying a server that hangs. Each further command would wait just as long and delay the result, such as a
-  // lock's current holder.
+  // If the server did not reply to `srvr` in time, send it no more commands. Each command would wait just as long, and
+  // would delay the view that needs the result, such as the list of lock holders.
   if (srvr === null && context.clock.monotonicMs() - startMs > SERVER_QUERY_TIMEOUT_MS / 2)
     return {
       ...UNAVAILABLE_CONNECTION_LIST,
@@ -233,8 +240,8 @@ async function queryDump(
 }
 
 /**
- * Returns whether the reply to `dump` would be large. A small tree cannot have many ephemeral znodes, so `mntr` is
- * queried only for a large tree.
+ * Returns whether the reply to `dump` would be large. A small tree cannot have many ephemeral znodes, so the result is
+ * then false. For a large tree, the numbers of ephemeral znodes and sessions are read with `mntr`.
  */
 async function isDumpLarge(
   context: ServerQueryContext,

@@ -18,7 +18,7 @@ import { isWatchListReply, parseWatchesByPath, parseWatchesBySession } from './p
 
 export interface WatchQueryResult<T> {
   readonly found: T;
-  /** The servers that listed their watches. Nothing is known about the clients of the others. */
+  /** The servers that reported their watches. The watches of clients on any other server are unknown. */
   readonly servers: ReadonlySet<string>;
 }
 

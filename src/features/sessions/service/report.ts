@@ -12,7 +12,10 @@ const MAX_NODES_SHOWN = 5;
 
 export interface EphemeralOwnership {
   readonly ephemerals: ReadonlyMap<bigint, readonly string[]>;
-  /** The subtrees that were scanned for ephemeral znodes, or null if the servers listed all of them. */
+  /**
+   * The subtrees that were scanned to find the ephemeral znodes. Null if no scan was needed, because the servers listed
+   * all ephemeral znodes.
+   */
   readonly looked: readonly string[] | null;
 }
 
@@ -50,8 +53,8 @@ export function buildSessionsReport(inputs: SessionReportInputs): Omit<SessionsR
     looked: [...(owned?.looked ?? [])],
     dumpLeft: round.dumpLeft,
     gap: round.gap,
-    // A complete list needs both sources: only `dump` lists disconnected sessions, and only `cons` lists local
-    // sessions.
+    // The session list is complete only if both `dump` and `cons` replied in full. Only `dump` lists disconnected
+    // sessions, and only `cons` lists local sessions.
     listsAllSessions: round.gap === null && round.dump?.sessions != null && sessions.length <= MAX_REPORTED_SESSIONS,
     watchesAtMs: watches?.atMs ?? null,
     setting: suggestWhitelistSetting(round, false),
@@ -88,7 +91,8 @@ export function buildClientSession(
     requests: connection?.received ?? null,
     perSecond: computeRequestRate(before?.get(session), connection, previousSnapshot?.atMs ?? 0, round.atMs),
     timeoutMs: connection?.timeoutMs ?? round.dump?.timeoutMs.get(session) ?? null,
-    // If only part of the tree was scanned and none of this session's znodes was found, the count is unknown and not 0.
+    // If only part of the tree was scanned, finding no ephemeral znode of this session proves nothing. The count is
+    // then unknown (null), and not 0.
     ephemerals: owned === null || (owned.looked !== null && nodes.length === 0) ? null : nodes.length,
     countsAllEphemerals: owned?.looked === null,
     nodes: nodes.slice(0, MAX_NODES_SHOWN),
@@ -98,7 +102,10 @@ export function buildClientSession(
   };
 }
 
-/** Returns the paths that a session watches, or null if the session's server has not listed its watches. */
+/**
+ * Returns the paths that a session watches. Returns null if no watch list is available from the server that the session
+ * is connected to.
+ */
 export function findWatchedPaths(
   session: bigint,
   connection: ServerClientConnection | undefined,

@@ -23,8 +23,8 @@ export const SESSION_HISTORY_DAYS = 7;
 /** The maximum number of lines that one process writes per day. Further sessions are not written. */
 const MAX_LINES_PER_LOG = 50_000;
 /**
- * A session that stays connected is written again at this interval, so that its last-seen time is nearly current after
- * a crash.
+ * The record of a connected session is written again at this interval. If the app crashes, the session's stored
+ * last-seen time is then only slightly out of date.
  */
 const REWRITE_INTERVAL_MS = 5 * 60_000;
 const DAY_MS = 86_400_000;
@@ -96,7 +96,10 @@ export class SessionHistory {
     return this.#writing;
   }
 
-  /** Returns where a session was last seen on one of these servers. It never rejects. */
+  /**
+   * Returns the most recent record of a session on any of the given servers, or null if there is none. The promise
+   * never rejects.
+   */
   async find(session: bigint, servers: readonly string[]): Promise<SessionLastSeen | null> {
     await (this.#loading ??= this.#load());
     return (
@@ -108,8 +111,8 @@ export class SessionHistory {
   }
 
   /**
-   * Returns where a session was last seen on any server in the history. A session id contains its server's start time,
-   * so two ensembles are unlikely to use the same id.
+   * Returns the most recent record of a session on any server in the history, including servers of other ensembles. A
+   * wrong match is unlikely, because a session id contains the start time of the server that issued it.
    */
   async findAnywhere(session: bigint): Promise<SessionLastSeen | null> {
     await (this.#loading ??= this.#load());

@@ -1,6 +1,6 @@
 /**
- * Provides information about the clients of open connections. Each connection has its own client registry, which is
- * discarded when it closes.
+ * Provides information about the ZooKeeper clients of each ensemble that the app is connected to. Each open connection
+ * has its own registry of those clients. The registry is discarded when the connection closes.
  */
 
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';

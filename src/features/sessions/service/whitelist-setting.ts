@@ -6,10 +6,11 @@ import type { EnsembleClientsSnapshot } from './query-clients.ts';
 const WATCH_COMMANDS = ['wchc', 'wchp'];
 
 /**
- * Returns the `4lw.commands.whitelist` line for zoo.cfg that enables the missing commands, or null if none is missing.
- * The line also has the commands that health monitoring needs, because it replaces the user's existing line.
+ * Returns a `4lw.commands.whitelist` line for zoo.cfg that enables the four-letter commands that the servers refused.
+ * Returns null if no command needs to be enabled. The user replaces the existing line with this one, so it also lists
+ * the commands that health monitoring needs.
  *
- * @param watches Whether the watch lists were needed but unavailable.
+ * @param watches Whether to also enable `wchc` and `wchp`, because the watches could not be listed.
  */
 export function suggestWhitelistSetting({ servers }: EnsembleClientsSnapshot, watches: boolean): string | null {
   const isIncomplete = servers.some(

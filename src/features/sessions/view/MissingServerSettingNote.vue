@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Explains which information the servers do not report, and shows the zoo.cfg line that enables it. The user can
- * dismiss the note. The missing setting then appears only in the connection's health checks.
+ * A note that explains which information the servers do not report, and shows the zoo.cfg line that would make them
+ * report it. If the user dismisses the note, the missing setting is mentioned only in the connection's health checks.
  */
 import { X } from '@lucide/vue';
 import { computed, ref } from 'vue';

@@ -35,8 +35,8 @@ const title = computed(() => {
   return client.who ?? t(client.own ? 'sessions.thisWindow' : 'sessions.unknownWho');
 });
 /**
- * Whether the client's name is a guess. A name from the session history always counts as one, because the history does
- * not record how it was determined.
+ * Whether the client's name is a guess. A name from the session history is always treated as a guess, because the
+ * history does not record where the name came from.
  */
 const isNameInferred = computed(() => (client === null ? lastSeen.value?.who != null : client.whoFromPath));
 const rows = computed(() => {

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Explains why a session that no server lists may still be connected. */
+/**
+ * A note for a session that appears in no server's connection list. It explains why the lists may be incomplete, in
+ * which case the session may still be connected.
+ */
 import type { IncompleteConnectionListReason } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';

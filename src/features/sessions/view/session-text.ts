@@ -4,8 +4,8 @@ import type { ClientSession } from '../contract.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 
 /**
- * Returns the client's address without the port. It falls back to the host named in one of the session's znodes, and
- * then to the last known address.
+ * Returns the client's address without the port. If the address is unknown, returns the host that is named in one of
+ * the session's znodes. If there is no such host either, returns the session's last known address.
  */
 export const getSessionHost = ({ address, says, last }: ClientSession): string | null =>
   stripPort(address) ?? says ?? stripPort(last?.address ?? null);

@@ -23,7 +23,10 @@ export interface SessionsViewState {
   readonly selected: bigint | null;
   /** The ephemeral znodes and the watches of the selected session. */
   readonly belongings: CommandResult<'sessions.belongings'> | null;
-  /** Where the selected session was last seen, if it is no longer listed. */
+  /**
+   * The server and time at which the selected session was last seen. It is set only if the session is no longer in the
+   * session list.
+   */
   readonly last: CommandResult<'sessions.remembered'>;
 }
 

@@ -10,8 +10,8 @@ import { looksLikeDataDirPath } from '../../../app/cli/server-files/data-dir-arg
 import type { ExportFileArgument, EnsembleSubtreeArgument, TransferSideArgument } from './parsed-command.ts';
 
 /**
- * Parses the connect string and path that identify a subtree of an ensemble. The connect string may be the placeholder
- * for a saved connection.
+ * Parses the connect string and path that identify a subtree of an ensemble. If the user named a saved connection,
+ * `connect` is a placeholder and not a real connect string.
  *
  * @throws InvalidArgumentError if the connect string or the path is invalid.
  */
@@ -42,7 +42,7 @@ export function parseConflictPolicy(text: string): ConflictPolicy {
 }
 
 /**
- * Creates the argument that names an export file as the source of an import or as one side of a diff.
+ * Describes an export file that is the source of an import, or an operand of a diff.
  *
  * @param edited Whether the user has deliberately edited the file.
  */
@@ -54,11 +54,13 @@ export const toFileSideArgument = (file: string, part: string, edited: boolean):
 });
 
 /**
- * Parses the two sides of `diff`. A file takes one argument, and a subtree takes two (connect string and path). If
- * there are three arguments and the second starts with a slash, the subtree normally comes first, because a connect
- * string never starts with a slash.
+ * Parses the two operands of `diff`. An operand is either a file (one argument) or a subtree (two arguments: a connect
+ * string and a path).
  *
- * @throws InvalidArgumentError if the arguments do not form two valid sides.
+ * With three arguments, the second one shows the order. If it starts with a slash, it cannot be a connect string. It is
+ * then normally a path, so the subtree is the first operand.
+ *
+ * @throws InvalidArgumentError if the arguments do not form two valid operands.
  */
 export function parseDiffSides(
   args: readonly string[],

@@ -284,7 +284,7 @@ function parseConflictOptions({ policy = 'stop', removeExtra }: RawTransferOptio
 }
 
 function createSharedOptions({ hasTwoEnsembles, isResumable }: CommandSpec): Option[] {
-  // Validate the value later. Commander's error message would print it, and it may contain a password.
+  // Do not validate credentials here. Commander would print an invalid value, including its password.
   const auth = (flags: string, what: string): Option =>
     new Option(flags, what).argParser((text: string, previous: readonly string[] = []) => [...previous, text]);
   return [

@@ -1,6 +1,6 @@
 /**
- * Normalizes the arguments of a command in which `--connection` replaces a connect string, so that they can be parsed
- * like those of any other command.
+ * With `--connection`, the user omits the connect string from a command's arguments. This module inserts a placeholder
+ * for it, so that the arguments can be parsed in the usual way.
  */
 
 import { statSync } from 'node:fs';
@@ -11,12 +11,13 @@ import type { TransferCommandSettings } from './parsed-command.ts';
 type SideAccessSettings = Pick<TransferCommandSettings, 'accessFrom' | 'accessTo'>;
 
 /**
- * Inserts a placeholder wherever `--connection` replaces a connect string. An omitted connect string can be detected,
- * because the path that follows it starts with a slash and a connect string never does.
+ * Inserts a placeholder argument for each connect string that the user omitted because `--connection` names a saved
+ * connection. If a connect string is omitted, a znode path takes its position. The two are easy to distinguish, because
+ * only a path starts with a slash.
  *
  * @param usage The command's name followed by the names of its arguments.
- * @throws InvalidArgumentError if there are too few or too many arguments, or if a side has both a connect string and a
- *   saved connection.
+ * @throws InvalidArgumentError if there are too few or too many arguments, or if the source or the target has both a
+ *   connect string and a saved connection.
  */
 export function insertConnectionPlaceholders(
   usage: string,
@@ -53,8 +54,8 @@ function insertDiffPlaceholders(args: string[], saved: readonly boolean[]): read
   const [from = false, to = false] = saved;
   const isPath = (at: number): boolean => startsWithSlash(args[at]) && !isExportFile(args[at] ?? '');
   if (from && isPath(0)) args.splice(0, 0, SAVED_CONNECTION_PLACEHOLDER);
-  // Find the index at which the second side starts. The first side takes two arguments if it is a connect string and a
-  // path.
+  // Find the index at which the second side of the diff starts. The first side is either two arguments (a connect
+  // string and a path) or one argument (a file).
   const second = startsWithSlash(args[1]) && args.length > 2 ? 2 : 1;
   if (to && isPath(second) && args.length === second + 1) args.splice(second, 0, SAVED_CONNECTION_PLACEHOLDER);
   const isLive = [

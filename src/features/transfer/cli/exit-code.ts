@@ -6,7 +6,8 @@ import { EXIT_USAGE } from '../../../app/node/exit-codes.ts';
 
 const EXIT_DONE = 0;
 /**
- * The exit code if `diff` found differences, or if another command had znodes that failed or were unexpectedly skipped.
+ * The exit code of `diff` if it found differences. Other commands use it if some znodes failed or were skipped
+ * unexpectedly.
  */
 export const EXIT_TRANSFER_INCOMPLETE = 1;
 /** The exit code of a job that stopped early and can be continued with `--resume`. */
@@ -14,7 +15,7 @@ const EXIT_STOPPED = 3;
 /** The exit code of a job that stopped early and cannot be resumed. */
 export const EXIT_TRANSFER_FAILED = 4;
 
-/** Znodes skipped for these reasons follow a documented rule and do not count as errors. */
+/** The reasons for which skipping a znode is documented behavior. Such skips do not count as errors. */
 const EXPECTED_SKIP_REASONS = ['ephemeral', 'system', 'vanished'];
 
 /** The error codes that indicate invalid usage, provided that the job has not written anything. */
@@ -35,8 +36,8 @@ const USAGE_CODES = [
 ];
 
 /**
- * The error codes of a job that stops because znodes in the target differ. In a dry run they are not a failure, and
- * only show that the real job would be incomplete.
+ * The error codes with which a job stops because existing znodes in the target differ from the source. In a dry run,
+ * these codes are not a failure. They only show that the real job would be incomplete.
  */
 const CONFLICT_CODES = ['Exists', 'MoveIncomplete'];
 
@@ -45,8 +46,8 @@ export const hasStoppedOnConflict = ({ failure }: JobResult): boolean =>
   failure !== null && CONFLICT_CODES.includes(failure.code);
 
 /**
- * Returns whether the path was a pipe, a device or a directory instead of a file. That is a usage error, and a retry
- * cannot help.
+ * Returns whether the job failed because the path was a pipe, a device or a directory instead of a file. That is a
+ * usage error, so a retry cannot help.
  */
 const isNotRegularFile = (failure: ZooError): boolean =>
   failure instanceof UsageError &&
@@ -77,8 +78,8 @@ export function getTransferExitCode({
   const { counts, leftOut } = progress;
   if (dryRun && hasStoppedOnConflict(end)) return EXIT_TRANSFER_INCOMPLETE;
   if (state === 'stopped' || state === 'cancelled') {
-    // An error counts as a usage error only if nothing was written. For example, an import fails midway if its file
-    // changes.
+    // Return the exit code for a usage error only if the job wrote nothing. The same errors can also occur after some
+    // writes, for example if the file changes during an import.
     const hasWritten = counts.create + counts.change + counts.remove > 0;
     const isUsageError =
       failure !== null &&

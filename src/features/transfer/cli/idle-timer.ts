@@ -1,13 +1,13 @@
 /**
- * Measures how long a job has made no progress. The session timeout cannot detect this, because a server may reply to
- * pings and to nothing else.
+ * Measures how long a job has gone without progress. The session timeout cannot detect a stalled job, because a server
+ * may keep replying to pings while it ignores all other requests.
  */
 
 import type { JobProgress } from '../../../core/transfer/api.ts';
 
 export interface JobIdleTimer {
   update(progress: JobProgress): void;
-  /** Returns the time since the job last made progress, started or resumed. */
+  /** Returns the milliseconds since the job's last progress. Starting or resuming the job counts as progress. */
   getIdleMs(): number;
 }
 

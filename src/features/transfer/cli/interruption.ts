@@ -1,14 +1,14 @@
 /**
- * Handles a termination signal during a transfer. The transfer waits for the requests in flight, but only while replies
- * keep arriving.
+ * Handles a termination signal during a transfer. After the signal, the transfer waits for its outstanding requests. It
+ * gives up if the server stops replying.
  */
 
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import type { JobIdleTimer } from './idle-timer.ts';
 
 /**
- * How long to wait without any reply before giving up. A busy server may need several seconds for its outstanding
- * requests.
+ * After a termination signal, the transfer gives up if no reply arrives for this long. A busy server may need several
+ * seconds to answer the outstanding requests.
  */
 const MAX_SILENCE_MS = 5_000;
 
@@ -24,7 +24,10 @@ export interface ProcessSignalHooks {
 export interface TransferInterruption {
   /** Returns the exit code for the received signal, or null if no signal has arrived. */
   readonly exitCode: () => number | null;
-  /** Resolves when a signal has arrived and the servers have stopped replying. */
+  /**
+   * Resolves when the transfer should stop waiting for its outstanding requests: a termination signal has arrived, and
+   * the servers have stopped replying.
+   */
   readonly drainTimedOut: Promise<null>;
   /** Stops listening for signals. */
   stop(): void;

@@ -1,6 +1,7 @@
 /**
- * Manages the folder that lets an interrupted transfer be resumed. It is in the app's data directory and is named after
- * the command. Only one process at a time can run the same command, and a completed run removes its folder.
+ * Manages the folder in which a transfer command records its progress, so that it can be resumed after an interruption.
+ * The folder is in the app's data directory, and its name is derived from the command. A lock on the folder stops two
+ * processes from running the same command concurrently. The folder is removed when the command completes.
  */
 
 import { createHash } from 'node:crypto';

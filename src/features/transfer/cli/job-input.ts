@@ -38,10 +38,10 @@ export function toTransferJobOptions({
 }
 
 /**
- * Opens the sources and targets of a command and returns the description of the job.
+ * Opens the sources and targets of a CLI command, and returns the specification of its transfer job.
  *
- * @param isResuming Whether an interrupted run is resumed. Its partial export file is then continued instead of
- *   discarded.
+ * @param isResuming Whether an interrupted run is being resumed. If so, the job continues the partial export file
+ *   instead of discarding it.
  */
 export async function prepareTransferJobSpec(
   sides: OpenedTransferSides,
@@ -101,7 +101,10 @@ export async function prepareTransferJobSpec(
   }
 }
 
-/** Creates the functions that open a side that is an ensemble or a server's data directory. */
+/**
+ * Creates the functions that open the source or the target of a transfer, if it is an ensemble or a server's data
+ * directory.
+ */
 async function createLiveSideOpeners(sides: OpenedTransferSides, deps: OpenDataDirDeps) {
   const { task, settings } = sides.command;
   const kinds = settings.dataDir === null ? null : await readNodeKindsFromDataDir(settings.dataDir);

@@ -131,7 +131,8 @@ class KindCollector implements SnapshotTarget, NodeKindResolver {
   }
 
   addSession(): void {
-    // Sessions are not needed, because the client protocol already identifies ephemeral znodes.
+    // Ignore sessions. They would only help to identify ephemeral znodes, and the live server's Stat already shows
+    // those.
   }
 
   addAcl(): void {
@@ -139,7 +140,8 @@ class KindCollector implements SnapshotTarget, NodeKindResolver {
   }
 
   finish(): void {
-    // The snapshot's digest cannot be verified, because it covers all znodes and this collector keeps only some.
+    // Do not verify the snapshot's digest. The digest covers all znodes, but this collector keeps only containers and
+    // TTL znodes.
   }
 
   clear(): void {

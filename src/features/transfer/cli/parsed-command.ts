@@ -6,10 +6,15 @@ import type { AccessArguments } from '../../../app/cli/access/access-options.ts'
 import type { PointInTimeArgument } from '../../../app/cli/server-files/data-dir-arguments.ts';
 import type { AuthArgument } from '../../../app/cli/arguments.ts';
 
-/** Selects which state of the tree to read when a server's files are given instead of a connect string. */
+/**
+ * Selects a past version of the tree. It applies when the user gives a server's data files instead of a connect string.
+ */
 export interface PastStateSelection {
   readonly moment?: PointInTimeArgument | undefined;
-  /** Selects only the znodes that this session changed after `moment`, each in its state before the change. */
+  /**
+   * A session id. If it is set, only the znodes that this session changed after `moment` are selected. Each znode is
+   * read as it was before that change.
+   */
   readonly undoSession?: bigint | undefined;
 }
 
@@ -95,8 +100,8 @@ export interface TransferCommand {
   readonly task: TransferTask;
   readonly settings: TransferCommandSettings;
   /**
-   * For each side, the network in which its server names are resolved (`JobSessionProvider.network`). It is set after
-   * the sides are opened.
+   * For the source and the target, an identifier of the network in which their server names are resolved
+   * (`JobSessionProvider.network`). This field is set after both have been opened.
    */
   readonly networks?: readonly (string | undefined)[];
 }

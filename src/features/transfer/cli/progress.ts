@@ -11,12 +11,12 @@ import { formatByteSize, formatCount, formatNodeCount, formatElapsedTime } from 
 const LOG_INTERVAL_MS = 10_000;
 
 /**
- * How long after the start "waiting for a connection" is not reported, because every job begins that way. The second,
- * shorter delay applies if a connection attempt has already failed.
+ * Every job starts by waiting for a connection, so that wait is not reported during the first INITIAL_QUIET_MS. If a
+ * connection attempt has already failed, INITIAL_QUIET_AFTER_FAILURE_MS applies instead.
  */
 const INITIAL_QUIET_MS = 2_000;
 const INITIAL_QUIET_AFTER_FAILURE_MS = 1_000;
-/** How long a server may send no reply before that is reported. A server that is only busy replies sooner. */
+/** If a server sends no reply for this long, the progress line says so. A server that is merely busy replies sooner. */
 const REPORT_SILENCE_AFTER_MS = 5_000;
 
 export interface TransferProgressLine {
@@ -61,8 +61,8 @@ export function createTransferProgressLine({
         write(`\r${shown}\u001b[K`);
         return;
       }
-      // The job has stopped waiting for a connection. Print nothing if there is no progress yet, or if the final report
-      // follows.
+      // Handle the end of a wait for a connection. Print no line if no znode has been processed yet, or if the job has
+      // finished and its final report comes next.
       if (state === 'waiting' && !isWaiting && (progress.nodes === 0 || progress.phase === 'finished')) {
         state = progress.state;
         shownAtMs = nowMs();
@@ -99,8 +99,9 @@ const PHASE_LABELS: Readonly<Record<JobProgress['phase'], string>> = {
 };
 
 /**
- * Formats the progress as one line without a line ending. A connection failure is placed first because a narrow
- * terminal cuts off the end. Rates are omitted in that case, since the job is stalled.
+ * Formats the progress as one line without a line ending. If the connection has failed, the failure comes first,
+ * because a narrow terminal cuts off the end of the line. The transfer rates are then omitted, because the job is not
+ * making progress.
  */
 function formatProgress(progress: JobProgress, failure: string | null, silentMs = 0): string {
   const { state, phase, nodes, nodesTotal, bytes, nodesPerSecond, remainingMs, counts } = progress;

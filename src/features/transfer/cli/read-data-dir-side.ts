@@ -21,7 +21,7 @@ export interface DataDirTransferSide {
 }
 
 /**
- * Rebuilds the requested tree from a server's files and returns it as the side of a job.
+ * Rebuilds a tree from a server's snapshots and logs, for use as the source of a transfer or as one operand of a diff.
  *
  * @param requireCompleteTree True if the data will be written somewhere. The tree must then be complete and contain the
  *   path.

@@ -14,8 +14,8 @@ export const transferCli: CliRegistration<TransferCommand> = {
   define: addTransferCommands,
   async run(command, { deps, env }) {
     const { runTransferCommand } = await import('./run-transfer-command.ts');
-    // Mask any secrets from the command line in the JSON report, whose error messages may quote them. Exported data is
-    // written separately and is not masked.
+    // Error messages in the JSON report may quote the command line, so mask the command line's secrets in the report.
+    // Exported data is written separately and is not masked.
     const mask = createPasswordMasker(process.argv.slice(2));
     const report = { ...rawOutputWriters, stdout: (text: string) => rawOutputWriters.stdout(mask(text)) };
     return runTransferCommand({ ...deps, ...report, command, env });

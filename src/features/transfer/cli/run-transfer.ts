@@ -1,6 +1,7 @@
 /**
- * Runs one transfer from the command line. A signal leaves the job in a known state from which it can be resumed. An
- * interrupted run is resumed or discarded only if the user asks for that.
+ * Runs one transfer job, such as an export or a copy, from the command line. After a signal such as SIGINT, the job
+ * stops in a state from which it can be resumed. A later run resumes or discards the interrupted job only if the user
+ * asks for that.
  */
 
 import type { Logger } from '../../../core/base/logger.ts';
@@ -176,7 +177,7 @@ async function addMissingChrootHint(jobResult: JobResult, sides: OpenedTransferS
     : { ...jobResult, failure: new UsageError('NoNode', `the chroot ${chroot} does not exist: ${failure.message}`) };
 }
 
-/** Appends a hint to a failure's message that names the command-line option that fixes it. */
+/** If a command-line option can fix the job's failure, appends a hint about that option to the error message. */
 function addOptionHint(jobResult: JobResult, isExport: boolean): JobResult {
   const { failure } = jobResult;
   if (failure?.code === 'BadExport' && failure.message === 'empty')
@@ -214,8 +215,8 @@ async function addFailureHints(
 function printWarningsAndFailure(jobResult: JobResult, { command: { settings }, stderr }: RunTransferOptions): void {
   const { state, failure, cautions = [] } = jobResult;
   for (const warning of listPrintableJobWarnings(jobResult)) {
-    // Print the warning about a remaining temporary ACL even with --quiet, because the znode is more accessible than
-    // requested.
+    // A znode that still has its temporary ACL grants more access than the user requested. Print that warning even with
+    // --quiet.
     if (!settings.quiet || warning.kind === 'temporaryAcl') stderr(`zooscope: ${formatCliJobWarning(warning)}\n`);
   }
   if (!settings.quiet)
@@ -236,7 +237,11 @@ function countIncompleteNodes(count: IncompleteNodeCounts, task: TransferTask, i
   count.withoutAcl += items.filter(isWithoutAcl).length;
 }
 
-/** @param interrupted The exit code of the signal that interrupted the job, or null if there was none. */
+/**
+ * Returns the exit code of the process for a job that has ended.
+ *
+ * @param interrupted The exit code for the signal that interrupted the job, or null if the job was not interrupted.
+ */
 function chooseExitCode(
   { task, settings }: TransferCommand,
   jobResult: JobResult,
@@ -267,7 +272,8 @@ async function runJob(
   const { command, createJob, stdout, stderr, writeRawStderr, columns } = options;
   const { task, settings } = command;
   const isResuming = folder !== null && folder.interrupted && settings.resume === 'go-on';
-  // No request is in flight while the files are read, so a signal may simply end the process.
+  // This step reads the input files and has no request in flight. A signal can therefore end the process directly, so
+  // pass an abort signal that never fires.
   const jobSpec = await prepareTransferJobSpec(sides, isResuming, { ...options, signal: new AbortController().signal });
   if (!settings.quiet) for (const notice of listTransferNotices(command)) stderr(`zooscope: ${notice}\n`);
   const progressDisplay = createTransferProgressLine({ columns, write: writeRawStderr, nowMs });
@@ -307,8 +313,8 @@ async function runJob(
       return { exitCode: interrupted ?? EXIT_USAGE, keep: folder !== null && (await folder.hasProgress()) };
     }
     const jobResult = await addFailureHints(ended, sides, task);
-    // If the log holds only the job's description, there is nothing to resume and the user can simply run the command
-    // again.
+    // Keep the job's folder for --resume only if the job has recorded some progress. Otherwise there is nothing to
+    // resume, and the user can simply run the command again.
     const keep = jobResult.state !== 'done' && jobResult.resumable && folder !== null && (await folder.hasProgress());
     progressDisplay.clear();
     const exitCode = chooseExitCode(command, jobResult, interrupted, count);

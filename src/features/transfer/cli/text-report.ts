@@ -78,8 +78,8 @@ function listItemWarnings({ warnings = [] }: JobNodeResult): string[] {
 }
 
 /**
- * Returns the path to which item paths are relative: the target of a write, the source of an export, or `/` for a diff,
- * which has two roots.
+ * Returns the base path for the relative paths in the report. The base is the target of a write, or the source of an
+ * export. A diff has two roots, so its base is `/`.
  */
 function getReportRoot(task: TransferTask): string {
   if (task.verb === 'diff') return '/';

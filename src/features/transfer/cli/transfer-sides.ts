@@ -1,6 +1,7 @@
 /**
- * Prepares the source and target ensembles of a transfer command. It substitutes the connect strings of saved
- * connections and creates the session factories for the job. All passwords are prompted for before any work starts.
+ * Prepares the source and target ensembles of a transfer command. If the command names a saved connection, that name is
+ * replaced with its connect string. The module also creates the functions with which the job opens its sessions. The
+ * user is prompted for all passwords before the job starts.
  */
 
 import { join } from 'node:path';
@@ -41,18 +42,21 @@ import { SAVED_CONNECTION_PLACEHOLDER } from '../../../app/cli/arguments.ts';
 
 export interface OpenedTransferSides {
   readonly command: TransferCommand;
-  /** Creates the session factory for one side of the command. */
+  /** Creates the provider that opens the job's sessions on the source (`FROM`) or target (`TO`) ensemble. */
   createSource(side: EnsembleSubtreeArgument, which: TransferSideName): Promise<JobSessionProvider>;
   /**
    * Returns why an ensemble is currently unreachable, or null if no reason is known. If the command uses two ensembles,
    * the text names the affected one.
    */
   describeFailure(): string | null;
-  /** Returns the first chroot of the command's ensembles that does not exist, or null if none is missing. */
+  /**
+   * Checks that the chroots of the source and target ensembles exist. Returns the first missing chroot, or null if none
+   * is missing.
+   */
   findMissingChroot(): Promise<string | null>;
   /** Cancels any open SSH prompt so that the command can exit. */
   cancelPrompts(): void;
-  /** Closes the routes and their tunnels. */
+  /** Closes any SSH or kubectl tunnels to the source and target ensembles. */
   close(): void;
 }
 
@@ -207,8 +211,9 @@ function createAccessResolver({
 }
 
 /**
- * Returns the ensemble subtrees that the task reads and writes, in that order. For `diff`, these are its first and
- * second side. A side that is a file or absent is null.
+ * Returns `[source, target]`: the subtree that the task reads from an ensemble, and the subtree that it writes. For
+ * `diff`, they are the two subtrees that are compared. An element is null if the task uses a file instead, or has no
+ * such subtree.
  */
 function getLiveSides(task: TransferTask): readonly [EnsembleSubtreeArgument | null, EnsembleSubtreeArgument | null] {
   const live = (side: TransferSideArgument): EnsembleSubtreeArgument | null => (side.kind === 'live' ? side : null);

@@ -44,7 +44,8 @@ function retryWithPolicy(policy: 'skip' | 'overwrite'): void {
 <template>
   <template v-if="retryableSpec !== null">
     <!--
-      A move cannot skip conflicts. It deletes only what it has copied, so skipped znodes would make it fail again.
+      Do not offer to skip conflicts in a move. A move deletes only the znodes that it has copied, so skipped znodes
+      would make the move fail again.
     -->
     <Button v-if="retryableSpec.kind === 'write'" size="small" @click="retryWithPolicy('skip')">{{
       t('jobs.job.leaveOthers')

@@ -48,8 +48,8 @@ const {
   /** Limits an export or a copy to these znodes. The paths are relative to `path`. */
   only?: readonly string[] | undefined;
   /**
-   * Whether `only` holds search results. If so, the descendants of those znodes are excluded unless the user includes
-   * them.
+   * Whether the paths in `only` are search results. If so, the descendants of those znodes are left out by default. The
+   * user can choose to include them.
    */
   exact?: boolean | undefined;
   /** A complete job specification. If it is given, the form is skipped and the preview starts immediately. */
@@ -113,8 +113,9 @@ const canWrite = computed(
     target.value?.readOnly === false,
 );
 /**
- * The action named on the submit button. If the dialog was opened with a complete job, the action can also be to
- * delete, to restore, or to apply changes from a comparison.
+ * The action that the submit button is labelled with. It is usually `copy`, `move` or `import`. If the dialog was
+ * opened with a fully specified job (`ready`), the action can also be `delete`, `putBack` (restore) or `apply` (apply
+ * the differences from a comparison).
  */
 const submitAction = computed(() => {
   if (kind === 'import' || kind === 'move' || kind === 'delete') return kind;

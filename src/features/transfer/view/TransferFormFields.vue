@@ -40,11 +40,11 @@ const {
   kind: TransferKind;
   /** The path of the selected znode. */
   path: string;
-  /** Whether several znodes below `path` are transferred, each under its own name. */
+  /** Whether the transfer covers several selected znodes below `path`. Each of them keeps its name. */
   many?: boolean | undefined;
 }>();
 const form = defineModel<TransferForm>({ required: true });
-/** The `refused` event reports whether the specified file was rejected. */
+/** The `refused` event tells the parent component whether the file that the user specified was rejected. */
 const emit = defineEmits<{ refused: [is: boolean] }>();
 const { t } = useText();
 const { bytes, dateTime } = useFormat();
@@ -104,8 +104,8 @@ watch(
 
 const workbench = useWorkbenchStore();
 /**
- * Suggested target paths for a copy or move. A user who enters a parent path usually wants the znode to keep its name
- * below that parent.
+ * Suggested target paths for a copy or move. If the user enters a parent path, the usual intention is to put the znode
+ * below that parent with its current name, so that path is suggested.
  */
 const suggestedPaths = computed(() => {
   if (many || (kind !== 'copy' && kind !== 'move')) return [];

@@ -19,9 +19,7 @@ export interface TransferForm {
   file: string;
   /** The ID of the second connection: the target of an import, copy or move, or the other side of a comparison. */
   otherId: string;
-  /**
-   * The parsed path on the second connection. It is not trimmed, because trailing whitespace is part of the znode name.
-   */
+  /** The path on the second connection (`otherId`). It is not trimmed, because a znode name can end with whitespace. */
   otherPath: string;
   against: 'live' | 'file';
   format: (typeof EXPORT_FORMATS)[number];
@@ -37,16 +35,22 @@ export interface TransferForm {
 /** The information from which the default target path is derived. */
 export interface TransferTargetContext {
   readonly isSameEnsemble: boolean;
-  /** The parent path of the last transfer to the target connection, or null if there was none. */
+  /**
+   * The target parent path that the previous transfer to this connection used, or null if there was no such transfer.
+   */
   readonly lastFolder: string | null;
-  /** Whether several znodes go below the target path, each under its own name. */
+  /**
+   * Whether several znodes are transferred. The target path is then their new parent, and each znode keeps its name.
+   */
   readonly many: boolean;
 }
 
 /**
- * Returns the default target path of a transfer. In another ensemble, it is the source path. In the same ensemble, it
- * is below the parent of the previous transfer's target. If there is no such parent, a copy gets a `-copy` suffix, and
- * a move gets the source path for the user to edit.
+ * Returns the default target path of a transfer.
+ *
+ * For a transfer to another ensemble, the default is the source path. Within one ensemble, the znode goes under the
+ * same parent as in the previous transfer. If there was no previous transfer, a copy gets the source path with the
+ * suffix `-copy`, and a move gets the source path for the user to edit.
  */
 export function getDefaultTransferTargetPath(
   kind: TransferKind,
@@ -60,8 +64,8 @@ export function getDefaultTransferTargetPath(
 }
 
 /**
- * Suggests other target paths for a copy or a move. They keep the znode's name, and put it below the entered path or
- * below the parent of the previous transfer's target.
+ * Suggests other target paths for a copy or a move. Each suggestion keeps the znode's name. Its parent is either the
+ * path that the user entered or the parent that the previous transfer used.
  */
 export function suggestTransferTargetPaths(
   path: string,
@@ -98,12 +102,14 @@ export function suggestImportPaths(
   here: string,
   chroot: string,
 ): ImportPathSuggestions {
-  // A ZooNavigator export does not record its original location, and ZooNavigator imports it below the selected znode.
+  // A ZooNavigator export does not record its original path. Import it below the selected znode, as ZooNavigator itself
+  // does.
   if (format === 'zoonavigator') return { original: here, below: here };
-  // The other third-party formats store absolute paths, so importing at `/` restores the original locations.
+  // Third-party formats other than ZooNavigator's store absolute paths. Importing such a file at `/` restores the
+  // original locations.
   if (source === null || root === null) return { original: '/', below: here };
-  // Extract the source's chroot, if any. An export from the CLI records a connect string as its source, while the app
-  // records the connection name.
+  // Extract the chroot from the export's `source` field, if there is one. The CLI stores a connect string in that
+  // field, but the app stores only the connection name.
   const [, sourceChroot = ''] = /^[^/\s]+:\d+(\/.*)$/.exec(source) ?? [];
   const serverPath = `${sourceChroot}${root === '/' ? '' : root}` || '/';
   const isInsideChroot = chroot !== '' && (serverPath === chroot || serverPath.startsWith(`${chroot}/`));
@@ -151,8 +157,8 @@ export function setCompressionExtension(file: string, compression: TransferForm[
 }
 
 /**
- * Changes a default file extension to match the format, and leaves custom extensions unchanged. A zkui file is not
- * compressed, because users edit it.
+ * Returns the file name with the default extension of the given export format. A custom extension is left unchanged.
+ * The zkui format gets `.txt` and no compression, because users edit such files by hand.
  */
 export function setExportFormatExtension(file: string, format: TransferForm['format']): string {
   return format === 'zkui' ? file.replace(/\.jsonl(\.gz|\.zst)?$/i, '.txt') : file.replace(/\.txt$/i, '.jsonl.gz');

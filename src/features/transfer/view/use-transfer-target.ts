@@ -15,9 +15,10 @@ export interface TransferTargetDefaults {
 }
 
 /**
- * Provides the default target connection and path for the transfer dialog.
+ * Provides the default destination (connection and path) for the transfer dialog.
  *
- * @param many Whether several znodes go below the target path, each under its own name.
+ * @param many Whether several znodes are transferred. The destination path is then their common parent, and each znode
+ *   keeps its name.
  */
 export function useTransferTargetDefaults({
   kind,
@@ -38,8 +39,8 @@ export function useTransferTargetDefaults({
     (state) => state.connectionId !== connectionId && getSourceCapabilities(state).write,
   );
   /**
-   * The default target connection, if it is not the source. For an opened file it is the first writable connection. For
-   * a comparison it is another ensemble.
+   * The connection to suggest as the destination, or undefined to suggest the source connection. If the source is an
+   * opened file, the first writable connection is suggested. For a comparison, another open ensemble is suggested.
    */
   const preferredId = isFile
     ? (connections.list.find((state) => !state.readOnly)?.connectionId ?? '')
@@ -50,7 +51,7 @@ export function useTransferTargetDefaults({
   return {
     id: preferredId ?? connectionId,
     getDefaultPath(id) {
-      // Data from a file defaults to its original path.
+      // If the source is a file, the default destination is the path from which the data was exported.
       if (isFile) return `${sourceConnection.chroot}${path === '/' ? '' : path}` || '/';
       return getDefaultTransferTargetPath(kind, path, {
         isSameEnsemble: id === connectionId,

@@ -14,8 +14,9 @@ const cache = join(
   'code-cache',
 );
 const program = new CodeCachedScript(join(import.meta.dirname, 'sh.cjs'), cache);
-// The cache is saved at exit, because V8 compiles a function only when it is first called.
+// V8 compiles a function only when it is first called. Save the cache at exit, so that it includes all functions that
+// ran.
 if (!program.wasCached && !process.argv.includes('--help'))
   process.once('exit', (code) => code === 0 && program.saveCache(cache));
-// This file is built as CommonJS in the same directory as the bundle, so the bundle can use this `require`.
+// Pass this file's `require` to `sh.cjs`. That works because this file is built as CommonJS into the same directory.
 program.run(require);

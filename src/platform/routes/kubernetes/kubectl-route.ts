@@ -15,8 +15,8 @@ import { resolveKubernetesContext, type PinnedKubernetesAccess } from './lookups
 import { KubectlPortForward } from './port-forward.ts';
 
 /**
- * The maximum number of kubectl processes per server. kubectl closes all its connections when one fails, so the session
- * and the four-letter commands use separate processes.
+ * The maximum number of `kubectl port-forward` processes per server. When one forwarded connection fails, kubectl
+ * closes all the others. The session therefore uses one process, and the four-letter commands use another.
  */
 const FORWARDS_PER_SERVER = 2;
 /** After a failure, new attempts fail immediately for this long, so that retries do not overload the cluster's API. */
@@ -83,7 +83,8 @@ export function createKubectlRoute(access: KubernetesAccess): ClosableDialer {
 function recordFailure(destination: ServerForwardState, cause: Error): Error {
   if (!(cause instanceof DialError))
     return createKubernetesError('PodUnreachable', `the pod cannot be reached; ${cause.message}`);
-  // A pod that was reachable before may be missing briefly while it is replaced, so treat that as a transient error.
+  // If the pod was reachable before, treat "not found" as a transient error. A pod is missing for a short time while
+  // Kubernetes replaces it.
   const error =
     destination.wasReached && cause.failure.code === 'KubeNotFound'
       ? createKubernetesError('PodUnreachable', cause.message)
@@ -114,8 +115,8 @@ async function attach(
 }
 
 /**
- * Wraps a socket. If the socket closes without receiving any data, the end is delayed so that kubectl's error message
- * can be checked first.
+ * Wraps a socket to kubectl. If the socket closes before it has received any data, the wrapper waits briefly before it
+ * ends the stream. In that time, kubectl's error message can arrive and be reported as the cause.
  */
 function withDelayedEnd(socket: Socket, checkForRefusal: () => void): Duplex {
   const readable = new PassThrough();

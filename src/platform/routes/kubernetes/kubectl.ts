@@ -1,6 +1,6 @@
 /**
- * Runs the installed kubectl, or the program named by ZOOSCOPE_KUBECTL. No kubectl process outlives this process,
- * however it exits.
+ * Runs the installed kubectl, or the program named by ZOOSCOPE_KUBECTL. All kubectl processes end when the app's
+ * process ends, even if the app crashes.
  */
 
 import { spawn } from 'node:child_process';
@@ -21,8 +21,8 @@ const MAX_STDERR_LENGTH = 8_192;
 /** The exit codes with which a shell reports that it cannot execute or find a program. */
 const CANNOT_EXECUTE_EXIT_CODES: readonly (number | null)[] = [126, 127];
 /**
- * kubectl does not notice when its parent exits. This shell script kills kubectl and its plugins when standard input
- * closes. Windows kills child processes by itself.
+ * A wrapper script that kills kubectl and its plugins when standard input closes. It is needed because kubectl does not
+ * notice when its parent exits. Windows needs no wrapper, because it kills the child processes automatically.
  */
 const EXIT_WITH_PARENT_SCRIPT = 'exec 3<&0; (read -r line <&3; kill 0) >/dev/null 2>&1 & exec "$@" </dev/null 3<&-';
 
@@ -86,7 +86,8 @@ export function startKubectl(
     getStderrTail: () => stderrTail,
     stop(reason) {
       stopReason = reason;
-      // The whole process tree must be killed only if kubectl was started through a batch file.
+      // If kubectl was started directly, killing it is enough. If it was started through a batch file, kill the whole
+      // process tree.
       if (plan.command === program) child.kill();
       else killChildProcess(child, 'SIGTERM');
     },

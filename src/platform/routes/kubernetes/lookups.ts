@@ -58,8 +58,8 @@ async function listContexts({ kubeconfig }: KubernetesAccess, signal: CancelSign
 }
 
 /**
- * Fixes the context and the namespace, so that a later `kubectl config use-context` cannot move a session to another
- * cluster.
+ * Returns the settings with an explicit context and namespace, so that a later `kubectl config use-context` cannot move
+ * a session to another cluster.
  *
  * @throws DialError if kubectl fails or the context does not exist.
  * @throws CancelledError if the signal is aborted.
@@ -111,7 +111,10 @@ async function discoverServers(access: KubernetesAccess, signal: CancelSignal): 
   return [...found.values()];
 }
 
-/** Rethrows an error, converting a DialError to a UsageError. Use it for failures that occur outside a stream. */
+/**
+ * Rethrows an error, and converts a DialError to a UsageError. Use this where kubectl runs as a one-off query, and not
+ * to open a connection to a server.
+ */
 export function rethrowDialErrorAsUsageError(error: unknown): never {
   throw error instanceof DialError ? new UsageError(error.failure.code, error.message) : error;
 }

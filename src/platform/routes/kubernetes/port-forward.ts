@@ -19,7 +19,9 @@ export interface PortForwardEndpoint {
   readonly detail: string;
 }
 
-/** A port forward that starts immediately and is never restarted. */
+/**
+ * One `kubectl port-forward` to a server. It starts when this object is created, and is not restarted after it ends.
+ */
 export class KubectlPortForward {
   /** Resolves when the local port is listening. Rejects with a DialError. */
   readonly listening: Promise<PortForwardEndpoint>;
@@ -47,7 +49,7 @@ export class KubectlPortForward {
   }
 
   /**
-   * Registers a stream that uses this forward.
+   * Registers a stream that uses this port forward. The port forward does not time out while a stream is registered.
    *
    * @returns A function to call when the stream has closed.
    */
@@ -61,8 +63,8 @@ export class KubectlPortForward {
   }
 
   /**
-   * Returns an error if the pod refused a connection. kubectl accepts every local connection and reports the refusal
-   * only afterwards.
+   * Returns an error if the pod refused a connection. Connecting to the local port cannot reveal this, because kubectl
+   * accepts every local connection. It reports the refusal later, on standard error.
    */
   findRefusalError(): DialError | null {
     return findPodRefusalError(this.#kubectl?.getStderrTail() ?? '');

@@ -1,6 +1,6 @@
 /**
- * Chooses how ssh starts the askpass program. A prompt can contain text from the server, so no shell may parse it. That
- * rules out a batch file on Windows, because cmd.exe interprets a batch file's arguments.
+ * Chooses how ssh starts the askpass program. A prompt can contain text from the SSH server, so it must never be parsed
+ * by a shell. A batch file therefore cannot be used on Windows, because cmd.exe interprets a batch file's arguments.
  */
 
 import { execFile } from 'node:child_process';
@@ -22,7 +22,10 @@ const VERSION_TIMEOUT_MS = 10_000;
  */
 export const parseSshVariant = (version: string): SshVariant => (/^OpenSSH_\d/m.test(version) ? 'posix' : 'win32');
 
-/** Determines the variant of an ssh program. It runs the program only on Windows. */
+/**
+ * Determines whether an ssh program is Microsoft's port or a POSIX build. On Windows it runs `ssh -V`. On other
+ * platforms the result is always `posix`.
+ */
 export function detectSshVariant(program: string, platform: string = process.platform): Promise<SshVariant> {
   if (platform !== 'win32') return Promise.resolve('posix');
   return new Promise((resolve) => {
@@ -33,12 +36,12 @@ export function detectSshVariant(program: string, platform: string = process.pla
 }
 
 /**
- * Returns the variables that make Microsoft's ssh start Node directly. If SSH_ASKPASS begins with a quote, that ssh
- * uses it as the start of a command line and appends the prompt (build_commandline_string in win32compat/misc.c, 8.1
- * and newer).
+ * Returns the environment variables that make Microsoft's ssh start Node directly as its askpass program. If
+ * SSH_ASKPASS begins with a quote, ssh uses the value as the start of a command line and appends the prompt
+ * (build_commandline_string in win32compat/misc.c, 8.1 and newer).
  *
- * It reads the variable in the ANSI code page but treats it as UTF-8, so the value must be ASCII. The script is
- * therefore named by another variable, and an executable in a folder such as `C:\Users\张三` is found through PATH.
+ * The value must be ASCII, because ssh reads it in the ANSI code page but treats it as UTF-8. The script's path is
+ * therefore passed in another variable. If Node is in a folder such as `C:\Users\张三`, that folder is added to PATH.
  */
 export function buildWin32AskpassEnv(nodePath: string, env: Environment): Record<string, string> {
   const command = (program: string): string => `"${program}" -e "require(process.env.ZOOSCOPE_ASK_PROGRAM)" --`;
@@ -47,7 +50,8 @@ export function buildWin32AskpassEnv(nodePath: string, env: Environment): Record
   return {
     SSH_ASKPASS: command(win32.basename(nodePath)),
     [pathKey]: `${win32.dirname(nodePath)};${env[pathKey] ?? ''}`,
-    // CreateProcess would otherwise prefer a program of that name in the current directory.
+    // Without this variable, CreateProcess searches the current directory before PATH, and could start a different
+    // program with the same name as Node's executable.
     NoDefaultCurrentDirectoryInExePath: '1',
   };
 }

@@ -1,7 +1,7 @@
 /**
- * Receives the prompts of ssh. ssh starts our askpass program, which connects to this socket. An answer passes only
- * through the socket and the program's output, and is never stored. Requests without the listener's random secret are
- * rejected.
+ * Listens on a local socket for the prompts of ssh. When ssh needs a password, it starts our SSH_ASKPASS program, which
+ * sends the prompt to this socket. The answer returns through the socket and the program's standard output, and is
+ * never stored on the way. A request is rejected unless it contains this listener's random secret.
  */
 
 import { randomBytes, timingSafeEqual } from 'node:crypto';
@@ -11,7 +11,10 @@ import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import { buildWin32AskpassEnv, type SshVariant } from './askpass-command.ts';
 import type { ExecutableScriptFile } from './private-folder.ts';
 
-/** The command that runs JavaScript: `process.execPath`, and the variables that make Electron run as plain Node. */
+/**
+ * Describes how to start Node.js. `command` is `process.execPath`. If that is Electron, `env` has the variables that
+ * make it run as plain Node.js.
+ */
 export interface NodeExecutable {
   readonly command: string;
   readonly env?: Readonly<Record<string, string>>;
@@ -57,11 +60,11 @@ socket.on('end', () => (answer.endsWith('\\n') ? process.stdout.write(answer, ()
 
 const ASKPASS_PROGRAM_FILE: ExecutableScriptFile = { name: 'askpass.cjs', text: ASKPASS_SOURCE };
 /**
- * The shell script that starts the askpass program. It is needed because SSH_ASKPASS cannot include arguments on POSIX.
- * ELECTRON_RUN_AS_NODE is set here so that a ProxyCommand does not inherit it.
+ * The shell script that starts the askpass program. A script is needed because SSH_ASKPASS cannot include arguments on
+ * POSIX. ELECTRON_RUN_AS_NODE is set in the script rather than for ssh, so that a ProxyCommand does not inherit it.
  *
- * The other two variables are for Git for Windows. There, the shell remains Node's parent process, and it would rewrite
- * arguments that look like paths.
+ * Two more variables are needed with Git for Windows. Its shell stays Node's parent process, so ZOOSCOPE_ASK_PID passes
+ * on the process id of ssh. MSYS2_ARG_CONV_EXCL stops that shell from rewriting arguments that look like paths.
  */
 const ASKPASS_WRAPPER_FILE: ExecutableScriptFile = {
   name: 'askpass',
@@ -103,7 +106,8 @@ export async function openAskpassListener(
         ? { ...node.env, ...buildWin32AskpassEnv(node.command, process.env) }
         : { SSH_ASKPASS: join(folder, ASKPASS_WRAPPER_FILE.name) }),
       SSH_ASKPASS_REQUIRE: 'force',
-      // Before OpenSSH 8.4, the askpass program is used only if DISPLAY is set and there is no terminal.
+      // Always set DISPLAY. Before OpenSSH 8.4, ssh uses the askpass program only if DISPLAY is set and there is no
+      // terminal.
       DISPLAY: process.env['DISPLAY'] ?? ':0',
       ZOOSCOPE_ASK_NODE: node.command,
       ZOOSCOPE_ASK_PROGRAM: join(folder, ASKPASS_PROGRAM_FILE.name),

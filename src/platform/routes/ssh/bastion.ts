@@ -1,6 +1,7 @@
 /**
- * The SSH tunnel through one bastion, shared by all connections, connection tests and jobs that use it. It closes when
- * its last consumer is removed. A refused login is retried only after a backoff.
+ * The SSH tunnel through one bastion host. All connections, connection tests and jobs that use this bastion share the
+ * tunnel, and it closes when the last of them is removed. If the bastion refuses the login, the next attempt waits for
+ * a backoff delay.
  */
 
 import type { ServerAddress, ConnectProgressStep } from '../../../core/client/transport.ts';
@@ -37,7 +38,10 @@ export class SshBastion {
     this.#responder = new SshPromptResponder(to.destination);
   }
 
-  /** Adds a consumer. This clears an earlier refusal, so the login is tried again. */
+  /**
+   * Adds a user of the tunnel, such as a connection or a job. If the bastion refused an earlier login, the login may
+   * now be tried again immediately.
+   */
   add(consumer: SshTunnelConsumer): void {
     this.#consumerCount++;
     this.#responder.add(consumer);

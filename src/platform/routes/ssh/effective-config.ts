@@ -35,8 +35,8 @@ export function parseEffectiveSshConfig(output: string, home = homedir()): Effec
 }
 
 /**
- * Runs `ssh -G` for a destination. Returns null if ssh fails. The login that follows then fails too, and reports the
- * reason.
+ * Runs `ssh -G` for a destination, and returns the configuration that applies to it. Returns null if ssh fails. No
+ * error is reported here, because the login will fail for the same reason and report it.
  */
 export function readEffectiveSshConfig(ssh: SshProgram, to: SshDestination): Promise<EffectiveSshConfig | null> {
   const options = { env: { ...process.env, ...ENGLISH_LOCALE_ENV }, timeout: TIMEOUT_MS, windowsHide: true };

@@ -22,7 +22,8 @@ export async function isSshKeyPassphrase(
 ): Promise<boolean> {
   const keygen = basename(ssh.program) === ssh.program ? 'ssh-keygen' : join(dirname(ssh.program), 'ssh-keygen');
   for (const file of keyFiles.filter((each) => existsSync(each))) {
-    // Record the prompts, because a key without a passphrase is read successfully without any prompt.
+    // Record whether ssh-keygen asks for a passphrase. A key without a passphrase is also read successfully, but that
+    // does not confirm the secret.
     const prompts: string[] = [];
     const listener = await openAskpassListener(folder.path, node, variant, ({ prompt }) => {
       prompts.push(prompt);

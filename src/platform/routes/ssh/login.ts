@@ -55,7 +55,7 @@ export class SshLogin {
     return login;
   }
 
-  /** Arguments that override the user's configuration. They go before all others. */
+  /** The ssh arguments that override the user's ssh configuration. They must come first on the command line. */
   get overrides(): readonly string[] {
     return this.#config?.forksAfterAuthentication === true ? SSH_FOREGROUND_ARGS : [];
   }
@@ -67,9 +67,10 @@ export class SshLogin {
   }
 
   /**
-   * Returns whether a prompt comes from the destination and not from a jump host. Two checks are needed. The
-   * `user@host` in the prompt lacks the port, so the hop from ssh's debug output must match too. The hop alone is not
-   * enough, because a jump host's banner can imitate debug output.
+   * Returns whether a prompt comes from the destination and not from a jump host. Two values must match the
+   * destination: the `user@host` in the prompt, and the current host in ssh's debug output (`hop`).
+   *
+   * Neither value is enough alone. The prompt lacks the port, and a jump host's banner can imitate debug output.
    */
   #isFromDestination({ about }: SshPrompt): boolean {
     const { usesProxy, hop } = this.report;
@@ -89,11 +90,11 @@ export class SshLogin {
   }
 
   /**
-   * Records that the login failed. If the host disconnected before it checked the user's answers, they are reused for
-   * the next attempt.
+   * Records that the login failed. If the host disconnected before it checked the user's answers to the prompts, the
+   * next attempt reuses those answers.
    *
-   * @returns True if the user cancelled or the user's answers were refused. An automatic retry would then only prompt
-   *   again.
+   * @returns True if the user cancelled, or if the host refused the user's answers. The caller should then not retry
+   *   automatically, because a retry would only prompt again.
    */
   recordFailure({ failure }: DialError): boolean {
     if (this.#abandonReason !== null) return true;
@@ -129,8 +130,8 @@ export function createSshStartError(destination: string, error: Error): DialErro
 }
 
 /**
- * Starts ssh with only standard error connected. It runs in its own process group, so signals from the terminal do not
- * reach it.
+ * Starts ssh with a pipe for standard error and no other streams. The ssh process gets its own process group, so that
+ * it does not receive signals from the terminal.
  */
 export function spawnDetachedSsh(program: string, args: readonly string[], env: NodeJS.ProcessEnv): ChildProcess {
   return spawn(program, args, { env, stdio: ['ignore', 'ignore', 'pipe'], detached: true });

@@ -34,7 +34,8 @@ export class PerStreamLoginTunnel implements SshTunnel {
     let refusal: string | null = null;
     let isAuthReported = false;
     const handleLine = (line: string): boolean => {
-      // Before the destination has accepted the login, any lines about channels come from the ssh of a jump host.
+      // Ignore all lines until the destination has accepted the login. Earlier lines about channels come from the ssh
+      // process of a jump host, and do not describe this stream.
       if (!login.isAuthenticated) return false;
       refusal ??= /^channel 0: open failed: (.+)$/.exec(line)?.[1] ?? null;
       if (!isAuthReported) {
@@ -54,7 +55,8 @@ export class PerStreamLoginTunnel implements SshTunnel {
       program: ssh.program,
       args: [...login.overrides, ...buildSshStandaloneStreamArgs(ssh, to, server)],
       env: login.env,
-      // Feed the lines one at a time, so that each is interpreted with the login state at that line.
+      // Process the output of ssh one line at a time. A line can change the login state, and that state determines what
+      // the next line means.
       onStderr: (text) =>
         text
           .split(/(?<=\n)/)

@@ -1,6 +1,6 @@
 /**
- * Creates a folder for a tunnel's sockets that only this user can access, and a small cleanup process that outlives
- * this process. However this process exits, the cleanup process stops the tunnel's ssh and deletes the folder.
+ * Creates a folder for an SSH tunnel's sockets. Only the current user can access the folder. A small cleanup process is
+ * started with it. When Zooscope exits for any reason, that process stops the tunnel's ssh and deletes the folder.
  */
 
 import { spawn, type ChildProcess } from 'node:child_process';
@@ -27,9 +27,9 @@ const CLEANUP_SCRIPT =
 
 export interface SshPrivateFolder {
   readonly path: string;
-  /** Sets the process to kill when this process exits. Null means that none is running. */
+  /** Sets the id of the ssh process to kill when Zooscope exits. Pass null if no ssh process is running. */
   setGuardedPid(pid: number | null): void;
-  /** Kills the guarded process and deletes the folder. Idempotent. */
+  /** Kills the process that was set with `setGuardedPid`, and deletes the folder. Idempotent. */
   close(): void;
 }
 
@@ -39,11 +39,11 @@ export interface ExecutableScriptFile {
 }
 
 /**
- * Creates the private folder with the given executable files. If the temporary directory does not allow execution, the
- * next candidate is used.
+ * Creates a folder that only the current user can access, and writes the given executable files into it. It tries the
+ * system's temporary directory first. If files cannot be executed there, it tries the other directories in turn.
  *
  * @param fallbackParents The directories to try after the system's temporary directory.
- * @throws UsageError with code NoPrivateFolder if no candidate works.
+ * @throws UsageError with code NoPrivateFolder if no directory works.
  */
 export function createSshPrivateFolder(
   files: readonly ExecutableScriptFile[],
@@ -93,7 +93,7 @@ function withCleanupProcess(path: string): SshPrivateFolder {
   };
 }
 
-/** Windows needs no cleanup process, because each ssh there exits when its standard input closes. */
+/** On Windows, ssh exits when its standard input closes, so no cleanup process is needed to kill it. */
 function withoutCleanupProcess(path: string): SshPrivateFolder {
   return { path, setGuardedPid: () => undefined, close: () => rmSync(path, { recursive: true, force: true }) };
 }

@@ -1,8 +1,10 @@
 /**
- * Answers the prompts of ssh for one bastion. An accepted answer is not requested again while the tunnel is in use, and
- * only accepted answers are saved. A saved password is not retried after it was refused.
+ * Answers the prompts that ssh shows while it logs in to one SSH tunnel host, the destination.
  *
- * A saved password belongs to the destination and is never sent to a jump host. A saved passphrase is never sent to any
+ * Once ssh has accepted an answer, the user is not asked for it again while the tunnel is in use. Only accepted answers
+ * are saved. If a saved password is refused, it is not tried again.
+ *
+ * A saved password is sent only to the destination, never to a jump host. A saved key passphrase is never sent to any
  * host.
  */
 
@@ -18,8 +20,8 @@ import type { SshPrompt } from './ssh-prompts.ts';
 import { createSshTunnelError } from './ssh-output-parser.ts';
 
 /**
- * A connection or job that uses a tunnel. It provides a way to prompt the user, a way to save a secret, and its saved
- * SSH secret.
+ * A connection or job that uses an SSH tunnel. It gives the tunnel its saved SSH secret, a function that prompts the
+ * user, and a function that saves a new secret.
  */
 export interface SshTunnelConsumer {
   readonly promptUser: RoutePrompter | undefined;
@@ -33,7 +35,7 @@ export interface SshTunnelConsumer {
  */
 export interface SshPromptOrigin {
   readonly pid: number;
-  /** The login in progress as `user@host:port`. Null if the prompting ssh does not report it. */
+  /** The host that ssh is logging in to, as `user@host:port`. Null if the ssh process does not report the host. */
   readonly hop: string | null;
   /** True only if the prompt is known to come from the destination and not from a jump host. */
   readonly isDestination: boolean;
@@ -44,33 +46,38 @@ interface LocatedPrompt extends SshPrompt, SshPromptOrigin {}
 interface GivenAnswer {
   readonly prompt: LocatedPrompt;
   readonly text: string;
-  /** The consumer whose user typed the answer and asked to save it. Otherwise null. */
+  /**
+   * The connection or job for which this answer must be saved. It is null unless the user typed the answer and chose to
+   * save it.
+   */
   readonly saveFor: SshTunnelConsumer | null;
 }
 
 /**
- * Returns a map key that identifies the secret that a prompt asks for. A passphrase is the same for every hop, whereas
- * a password belongs to one hop.
+ * Returns a map key that identifies the secret that a prompt asks for. For a password, the key includes the host,
+ * because each jump host has its own password. For a key passphrase it does not, because the same key file can be used
+ * for every host.
  */
 const getSecretScope = ({ kind, text, hop }: LocatedPrompt): string => (kind === 'password' ? `${hop} ${text}` : text);
 
 /**
- * Returns the key under which a refused secret is remembered. A password that a host has refused is not offered to it
- * again, whichever authentication method asks.
+ * Returns the key for the set of refused secrets. For a password, the key depends on the host but not on the prompt. A
+ * refused password is therefore never sent to the same host again, even for another authentication method.
  */
 const getRefusalKey = ({ kind, text, hop }: LocatedPrompt, secret: string): string =>
   `${kind === 'password' ? hop : text}\n${secret}`;
 
 /**
- * Returns whether the connection's one saved SSH secret may answer this prompt. A passphrase stays on this machine, so
- * any hop may use it.
+ * Returns whether the connection's saved SSH secret may be used to answer this prompt. A password is sent only to the
+ * destination host, never to a jump host. A key passphrase is allowed for any host, because it never leaves this
+ * machine.
  */
 const allowsSavedSecret = ({ kind, isDestination }: LocatedPrompt): boolean =>
   kind === 'passphrase' || (kind === 'password' && isDestination);
 
 /**
- * The kinds of prompt whose answers can be reused at the next login. One-time codes change, and a PIN allows only a few
- * wrong attempts.
+ * The kinds of prompt whose answers are reused at the next login. One-time codes are excluded because they change. PINs
+ * are excluded because a security key allows only a few wrong attempts.
  */
 const REUSABLE_PROMPT_KINDS: readonly RoutePromptRequest['kind'][] = ['password', 'passphrase'];
 
@@ -94,7 +101,10 @@ export class SshPromptResponder {
     this.#consumers.set(consumer, new AbortController());
   }
 
-  /** Removes a consumer. If it has an open prompt, that prompt moves to another consumer of the tunnel. */
+  /**
+   * Unregisters a connection or job that no longer uses the tunnel. If it is showing a prompt, the prompt is shown
+   * again through another connection or job that uses the tunnel.
+   */
   remove(consumer: SshTunnelConsumer): void {
     const removal = this.#consumers.get(consumer);
     this.#consumers.delete(consumer);
@@ -117,9 +127,11 @@ export class SshPromptResponder {
   }
 
   /**
-   * Tests whether the saved secrets of unknown kind are key passphrases. Call it before answering a password prompt, so
-   * that no passphrase is sent to a host. Earlier prompts do not reveal the kind: ssh asks for no passphrase if the
-   * host rejects the key or the agent holds it.
+   * For each saved secret of unknown kind, tests whether it unlocks a private key. Call this before answering a
+   * password prompt, so that a key's passphrase is never sent to a host.
+   *
+   * It is not enough to wait for a passphrase prompt. ssh shows none if the host rejects the key, or if ssh-agent
+   * already holds the key.
    */
   async findPassphrases(unlocksKey: (secret: string) => Promise<boolean>): Promise<void> {
     for (const { text, kind } of this.#savedSecrets) {
@@ -133,15 +145,15 @@ export class SshPromptResponder {
     return kind === null ? this.#isPassphrase.get(text) === true : kind === 'passphrase';
   }
 
-  /** Whether any saved secret is a key passphrase and is therefore withheld from password prompts. */
+  /** Whether any saved secret is known to be the passphrase of a key. Such a secret is never sent as a password. */
   get hasSavedPassphrase(): boolean {
     return this.#savedSecrets.some((secret) => this.#isKnownPassphrase(secret));
   }
 
   /**
-   * Returns an answer that is available without prompting the user, or null.
+   * Returns a saved or previously given answer to an SSH prompt. Returns null if the user must be asked.
    *
-   * @param current The answers of this login that have not been refused.
+   * @param current The answers that were given earlier in this login and have not been refused.
    */
   findKnownAnswer(prompt: LocatedPrompt, current: readonly GivenAnswer[]): string | null {
     if (!REUSABLE_PROMPT_KINDS.includes(prompt.kind)) return null;
@@ -154,8 +166,8 @@ export class SshPromptResponder {
       const secret = saved.text;
       if (this.#refusedSecrets.has(getRefusalKey(prompt, secret))) continue;
       if (prompt.kind === 'password' && this.#isKnownPassphrase(saved)) continue;
-      // Do not send a secret as a password if this login has already used it. It was either a key passphrase or has
-      // been sent to a host before.
+      // Skip a saved secret if this login has already used it and the prompt asks for a password. Such a secret either
+      // unlocked a key file or was already sent to a host, so it must not be sent as a password now.
       if (prompt.kind === 'passphrase' || !current.some(({ text }) => text === secret)) return secret;
     }
     return null;
@@ -238,7 +250,8 @@ export class SshLoginResponder {
     };
     const answer = await this.#responder.promptUser(question, signal);
     if (answer === 'nobody') this.#onAbandoned(this.#explainMissingAnswer(prompt, last !== undefined));
-    // A prompt or notice can also close because ssh has moved on. Only a cancellation by the user abandons the login.
+    // Abandon the login only if the user cancelled the prompt. If `signal` is aborted, the prompt closed because ssh no
+    // longer needs an answer, and the login continues.
     else if (answer === null && !signal.aborted)
       this.#onAbandoned(createCancelledLoginError(prompt, this.#destination));
     if (answer === null || answer === 'nobody') return null;
@@ -256,8 +269,8 @@ export class SshLoginResponder {
   }
 
   /**
-   * Marks an answer as refused and forgets it. If it is a passphrase, the answers that earlier hops got for the same
-   * key file are forgotten too.
+   * Records that ssh refused an answer, and forgets the answer. A key passphrase may also have been given for earlier
+   * jump hosts in this login. Those copies are forgotten too.
    */
   #reject(wrong: GivenAnswer): void {
     this.#responder.markRefused(wrong);
@@ -265,7 +278,7 @@ export class SshLoginResponder {
       if (getSecretScope(prompt) === getSecretScope(wrong.prompt)) this.#lastAnswers.delete(key);
   }
 
-  /** Records that the host disconnected before it accepted or refused the latest answers. */
+  /** Records that the SSH host disconnected before it accepted or refused the latest answers to its prompts. */
   markUnconfirmed(): void {
     for (const given of this.#lastAnswers.values()) this.#responder.markUnconfirmed(given);
     this.#lastAnswers.clear();

@@ -1,18 +1,23 @@
 /**
- * The one SSH secret of a connection, which is either a password or the passphrase of a key. When the user saves an
- * answer to a prompt, its kind is stored on a second line. ssh reads only the first line of an answer, so releases
- * that do not know the second line can still use the secret.
+ * A connection has at most one saved SSH secret: a password or the passphrase of a key. When the user saves a secret
+ * from an SSH prompt, the secret is stored on the first line and its kind on the second. Older Zooscope releases pass
+ * both lines to ssh. That still works, because ssh reads only the first line.
  */
 
 export type SshSecretKind = 'password' | 'passphrase';
 
 export interface SavedSshSecret {
   readonly text: string;
-  /** The kind is null for a secret from the connection form, the environment or an older release. */
+  /**
+   * Null if the kind is unknown. That is the case for a secret that was typed into the connection form, read from an
+   * environment variable or saved by an older Zooscope release.
+   */
   readonly kind: SshSecretKind | null;
 }
 
-/** Formats an accepted answer for the password store. */
+/**
+ * Formats a password or passphrase for storage, after ssh has accepted it. The second line says which of the two it is.
+ */
 export const formatSavedSshSecret = (text: string, kind: SshSecretKind): string => `${text}\n${kind}`;
 
 /** Parses a stored SSH secret, whose kind may be missing. */

@@ -1,7 +1,10 @@
 /**
- * An SSH tunnel with one login for all streams. A dedicated ControlMaster process holds the connection, and each stream
- * uses a small ssh client that goes through it. The user's own ControlMaster is never used. After a disconnect, the
- * next stream logs in again.
+ * An SSH tunnel that logs in once and carries all forwarded connections (streams) over that login. A dedicated
+ * ControlMaster process holds the SSH connection. Each stream runs a small ssh process that goes through the
+ * ControlMaster.
+ *
+ * The user's own ControlMaster is never used. If the SSH connection is lost, the tunnel logs in again when the next
+ * stream is opened.
  */
 
 import type { ChildProcess } from 'node:child_process';
@@ -101,8 +104,8 @@ export class SharedLoginTunnel implements SshTunnel {
             }
             this.#isConnected = false;
           };
-          // Close the askpass listener on `exit`. A running askpass program keeps ssh's standard error open, which
-          // would delay `close`.
+          // Stop the listener for askpass prompts on the `exit` event, not on `close`. An askpass program that is still
+          // running keeps the standard error of ssh open, and that would delay the `close` event.
           child
             .once('error', handleExit)
             .once('exit', () => login.close())
@@ -124,7 +127,8 @@ export class SharedLoginTunnel implements SshTunnel {
 }
 
 /**
- * Collects the reasons why the SSH host refused to open streams, by target server. Only the master process prints them.
+ * Parses the output of the ControlMaster process, and records for each ZooKeeper server why the SSH host refused to
+ * forward a connection to it. The ssh processes of the individual connections do not print these reasons.
  */
 class ForwardFailureTracker {
   readonly #targets = new Map<string, string>();

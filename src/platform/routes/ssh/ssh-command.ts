@@ -1,7 +1,9 @@
 /**
- * Builds the command lines for `ssh`. A destination can never be mistaken for an option. No shell or remote command
- * runs, the port forwardings in the user's configuration are disabled, and no port is opened that others could use. The
- * rest of the user's configuration applies.
+ * Builds the command lines for `ssh`, with these guarantees:
+ * - A destination can never be mistaken for an option.
+ * - No shell or remote command runs.
+ * - The port forwardings in the user's ssh configuration are disabled. The rest of that configuration applies.
+ * - No port is opened that other users could connect to.
  */
 
 import type { ServerAddress } from '../../../core/client/transport.ts';
@@ -20,7 +22,7 @@ export interface SshDestination {
   readonly port: number | null;
 }
 
-/** The connection timeout for a bastion that does not respond, in seconds. */
+/** How long ssh waits for the SSH server (bastion host) to respond to a connection attempt, in seconds. */
 const CONNECT_TIMEOUT_S = 10;
 /** The keepalive interval in seconds. A dead connection is detected after `MAX_MISSED_KEEPALIVES` intervals. */
 const KEEPALIVE_INTERVAL_S = 5;
@@ -46,8 +48,9 @@ export function resolveSshProgram(env: Readonly<Record<string, string | undefine
 }
 
 /**
- * Returns why a destination must not be passed to ssh, or null if it is valid. A shell would interpret the rejected
- * characters in a ProxyCommand or `Match exec` of the user's configuration. OpenSSH 9.6 and later reject them too.
+ * Returns why a destination must not be passed to ssh, or null if it is valid. Shell metacharacters are rejected,
+ * because ssh may pass the destination to a shell through a ProxyCommand or `Match exec` in the user's configuration.
+ * OpenSSH 9.6 and later reject these characters too.
  */
 export function validateSshDestination(destination: string): string | null {
   if (destination === '' || destination.startsWith('-')) return 'it is not a host';
@@ -57,8 +60,8 @@ export function validateSshDestination(destination: string): string | null {
 }
 
 /**
- * Returns the arguments that make ssh print the configuration for a destination. Without -N, ssh rejects
- * ForkAfterAuthentication here.
+ * Returns the arguments that make ssh print its configuration for a destination. -N is included because without it, ssh
+ * fails if that configuration enables ForkAfterAuthentication.
  */
 export function buildSshPrintConfigArgs({ configFile }: SshProgram, to: SshDestination): string[] {
   return ['-G', '-N', ...configArgs(configFile), ...destinationArgs(to)];
@@ -71,7 +74,8 @@ export function buildSshPrintConfigArgs({ configFile }: SshProgram, to: SshDesti
 export const SSH_FOREGROUND_ARGS: readonly string[] = ['-o', 'ForkAfterAuthentication=no'];
 
 /**
- * Returns the arguments for the ControlMaster process. It logs in once and serves all streams through a private socket.
+ * Returns the arguments for ssh's ControlMaster process. That process logs in once, and then carries all connections to
+ * the servers. They reach it through a private control socket.
  */
 export function buildSshControlMasterArgs(
   { configFile }: SshProgram,

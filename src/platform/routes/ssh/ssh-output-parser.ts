@@ -105,14 +105,14 @@ export class SshOutputParser {
   /** Whether ssh reaches the destination through ProxyJump or ProxyCommand. */
   usesProxy = false;
   /**
-   * `user` and `host` identify the login in progress, which may be that of a jump host. `method` is null until the
-   * login has succeeded.
+   * `user` and `host` identify the SSH login in progress. This may be a login to a jump host. `method` is the
+   * authentication method, and is null until the login has succeeded.
    */
   user: string | null = null;
   host: string | null = null;
   method: string | null = null;
 
-  /** Parses a chunk of standard error and returns the lines that it completes. */
+  /** Parses a chunk of ssh's standard error. Returns the lines that are now complete. */
   add(text: string): string[] {
     const lines = (this.#partialLine + text).split(/\r?\n/);
     this.#partialLine = (lines.pop() ?? '').slice(-MAX_LINE_LENGTH);

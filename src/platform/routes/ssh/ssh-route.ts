@@ -15,17 +15,19 @@ import { SshStream } from './ssh-stream.ts';
 import type { LocalSshEnvironment } from './tunnel.ts';
 
 /**
- * Opens the SSH tunnel of a route. No process is started until the first stream is opened. `close()` releases the
- * login.
+ * Opens the SSH tunnel for a connection. The ssh process starts only when the first stream is opened. Calling `close()`
+ * on the tunnel releases its SSH login.
  */
 export type SshTunnelOpener = (settings: RouteSettings) => ClosableDialer;
 
 /**
- * Describes how to run ssh on this machine. ZOOSCOPE_SSH overrides the program, and ZOOSCOPE_SSH_CONFIG the
- * configuration file.
+ * Returns the settings for running ssh on this machine. The environment variable ZOOSCOPE_SSH overrides the ssh
+ * program, and ZOOSCOPE_SSH_CONFIG overrides its configuration file.
  *
- * @param folder The fallback parent for private folders if the system's temporary directory is unusable.
- * @param nodeEnv The variables that make `process.execPath` run as plain Node if it is Electron.
+ * @param folder The folder in which to create private temporary folders if the system's temporary directory is
+ *   unusable.
+ * @param nodeEnv The environment variables that make `process.execPath` run as plain Node.js if that executable is
+ *   Electron.
  */
 export function createLocalSshEnvironment(
   folder: string,

@@ -1,6 +1,6 @@
 /**
- * The types that both kinds of SSH tunnel share: the one with a single login for all streams, and the one with a login
- * for each stream.
+ * Defines the types that both kinds of SSH tunnel use. One kind logs in once for all streams. The other kind logs in
+ * separately for each stream.
  */
 
 import type { ServerAddress, ConnectProgressStep } from '../../../core/client/transport.ts';
@@ -14,9 +14,11 @@ import type { SshStreamProcessSpec } from './ssh-stream.ts';
 export interface LocalSshEnvironment {
   readonly ssh: SshProgram;
   readonly node: NodeExecutable;
-  /** The fallback parents for the private folder if the system's temporary directory is unusable. */
+  /**
+   * The directories in which the tunnel's private folder is created if the system's temporary directory is unusable.
+   */
   readonly folders: readonly string[];
-  /** Whether one login can serve all streams. This is true everywhere except on Windows. */
+  /** Whether all streams can share one SSH login. This is true on every platform except Windows. */
   readonly shares: boolean;
 }
 

@@ -86,7 +86,7 @@ function isSignerOf(signer: X509Certificate, certificate: X509Certificate): bool
   try {
     return certificate.checkIssued(signer) && certificate.verify(signer.publicKey);
   } catch {
-    // The runtime does not support the signer's key type, so the signature is unverified.
+    // The runtime cannot verify signatures with this type of key. Treat the signature as invalid.
     return false;
   }
 }

@@ -35,7 +35,10 @@ function describeCertificate(certificate: X509Certificate): CertificateInfo {
   };
 }
 
-/** Returns the common name, or the whole distinguished name if it has none. Node prints one attribute per line. */
+/**
+ * Returns the common name (CN) in a distinguished name, or the whole distinguished name if it has no CN. Node.js
+ * formats `name` with one attribute per line.
+ */
 function getDisplayName(name: string | undefined): string {
   const lines = (name ?? '').split('\n');
   const common = lines
@@ -50,7 +53,8 @@ function getDisplayName(name: string | undefined): string {
  * 6.4.4).
  */
 function listHostNames(certificate: X509Certificate): string[] {
-  // Node formats a name that contains a comma or a quote as a JSON string.
+  // Split the list at commas, but not inside quotes. Node.js writes a name as a quoted JSON string if the name itself
+  // contains a comma or a quote.
   const parts = (certificate.subjectAltName ?? '').match(/(?:[^,"]|"(?:[^"\\]|\\.)*")+/g) ?? [];
   const names = parts.flatMap((part) => /^\s*(?:DNS|IP Address):"?(.*?)"?$/.exec(part)?.[1] ?? []);
   const common = /^CN=(.*)$/m.exec(certificate.subject)?.[1];
@@ -105,8 +109,9 @@ const UNTRUSTED_ERROR_CODES: readonly string[] = [
 ];
 
 /**
- * Returns the most serious problem of a chain. Trust is checked first, because names and dates mean nothing in an
- * untrusted certificate. OpenSSL reports only the last error that it found.
+ * Returns the most serious problem of a certificate chain. Trust is checked first, because the host names and dates in
+ * an untrusted certificate are meaningless. `verdict` alone is not enough, because OpenSSL reports only the last error
+ * that it found.
  */
 function findCertificateProblem(
   chain: readonly X509Certificate[],

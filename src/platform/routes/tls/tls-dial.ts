@@ -27,7 +27,7 @@ import type { TlsAccess, TlsCredentialsLoader, TlsClientCredentials } from './tl
 import { findUnverifiableAlgorithm } from './unverifiable-chain.ts';
 
 export interface TlsDialOptions {
-  /** Opens the underlying stream for TLS. */
+  /** Opens the unencrypted stream over which TLS runs. */
   readonly dial: StreamDialer;
   readonly files: TlsCredentialsLoader;
   readonly settings: TlsAccess;
@@ -50,8 +50,8 @@ export function createTlsDialer(options: TlsDialOptions): StreamDialer {
       const { socket, report, error } = await new Handshake(options, server, keys).run(rawStream);
       if (report !== null) onStep({ layer: 'tls', report });
       if (error !== null) throw error;
-      // In TLS 1.3, the server checks the client certificate after the client considers the handshake complete, so a
-      // rejection arrives as a later error.
+      // In TLS 1.3, the client finishes its handshake before the server checks the client certificate. If the server
+      // rejects the certificate, that arrives as a socket error after the handshake.
       stream.attach(socket, (lateError) =>
         isTlsError(lateError)
           ? toTlsHandshakeError(lateError, { hasClientCertificate: keys.hasClientCertificate, report })
@@ -74,7 +74,7 @@ function waitForConnect(stream: Duplex): Promise<void> {
 
 interface HandshakeResult {
   readonly socket: TLSSocket;
-  /** Null if the server's certificate was never received. */
+  /** The details of the handshake, or null if the server's certificate was never received. */
   readonly report: TlsHandshakeReport | null;
   /** The reason for a failed handshake. If it is set, the socket has been destroyed. */
   readonly error: DialError | null;
@@ -101,20 +101,21 @@ class Handshake {
     const socket = connectTls({
       socket: rawStream,
       secureContext: this.#keys.context,
-      // The certificate is verified below instead, so that the error can be specific and certificates accepted by the
-      // user can pass.
+      // Disable Node's certificate check, because the code below verifies the certificate itself. That allows specific
+      // error messages, and lets certificates pass that the user has accepted.
       rejectUnauthorized: false,
       checkServerIdentity: () => undefined,
       ...(isIP(host) === 0 ? { servername: host.replace(/\.$/, '') } : {}),
     });
-    // `keylog` fires before the handshake ends. That is the only chance to see the certificate of a server that then
-    // rejects the client.
+    // Read the server's certificate on the `keylog` event, which fires before the handshake ends. If the server then
+    // rejects the client, there is no later chance to read the certificate.
     const capturePeerInfo = (): void => this.#capturePeerInfo(socket);
     socket.on('keylog', capturePeerInfo);
     const handshakeFailure = await this.#waitForCompletion(socket);
     socket.off('keylog', capturePeerInfo);
     if (handshakeFailure === null) capturePeerInfo();
-    // Node's type declarations say Error, but the value is OpenSSL's error code as a string.
+    // Node's type declarations say that `authorizationError` is an Error, but it is really a string with OpenSSL's
+    // error code.
     const verdict =
       handshakeFailure === null
         ? ((socket.authorizationError as unknown as string | null | undefined) ?? null)
@@ -165,8 +166,8 @@ class Handshake {
     handshakeFailure: HandshakeFailure | null,
     report: TlsHandshakeReport | null,
   ): Promise<DialError | null> {
-    // Report a bad server certificate first, even if the server also rejected the client. The user should not be told
-    // to present a certificate to an untrusted server.
+    // If the server's certificate is invalid, report that problem, even if the server also rejected the client.
+    // Otherwise, the error would advise the user to present a client certificate to an untrusted server.
     if (report !== null && report.problem !== null && !report.accepted) {
       const mayBeValid = report.problem === 'other' || report.problem === 'untrusted';
       const algorithm = mayBeValid ? findUnverifiableAlgorithm(this.#chain, this.#keys.trusted) : null;

@@ -43,7 +43,10 @@ const TLS_VERSION_DIAGNOSIS = createDiagnosis(
   'TlsVersion',
   'the server speaks neither TLS 1.2 nor 1.3: allow one of them on the server (ssl.enabledProtocols)',
 );
-/** A server's handshake_failure alert does not say which algorithm was missing, so the message lists the candidates. */
+/**
+ * The error for a handshake_failure alert from the server. The alert does not say which algorithm was missing, so the
+ * message lists the likely ones.
+ */
 const NO_COMMON_CIPHER_DIAGNOSIS = createDiagnosis(
   'TlsCiphers',
   USES_BORINGSSL
@@ -54,7 +57,10 @@ export const TLS_HANDSHAKE_TIMEOUT_DIAGNOSIS = createDiagnosis(
   'TlsTimeout',
   'the server did not end the TLS handshake in time: try again, and look at the load of the server',
 );
-/** Apache's server can close the connection without an alert when no cipher suite matches. */
+/**
+ * The error for a connection that the server closes during the TLS handshake. Apache's server may do this, without
+ * sending a TLS alert, when it has no cipher suite in common with the client.
+ */
 export const TLS_HANDSHAKE_CLOSED_DIAGNOSIS = createDiagnosis(
   'TlsEnded',
   USES_BORINGSSL
@@ -80,7 +86,7 @@ const MESSAGES_BY_ALERT: Readonly<Record<string, string>> = {
 export interface TlsHandshakeInfo {
   /** Whether the client had a certificate to present. */
   readonly hasClientCertificate: boolean;
-  /** Null if the server's certificate had not been received. */
+  /** The details of the TLS handshake. Null if the handshake failed before the server's certificate arrived. */
   readonly report: TlsHandshakeReport | null;
 }
 
@@ -188,8 +194,8 @@ function describeCertificateProblem(
 }
 
 /**
- * Explains an untrusted chain. A server that sends only its own certificate often lacks the intermediate CA certificate
- * in its key store.
+ * Explains why the server's certificate chain is not trusted. If the server sends only its own certificate, a common
+ * cause is that its key store lacks the intermediate CA certificate.
  */
 function describeUntrustedChain(chain: readonly CertificateInfo[], usesTrustFile: boolean): string {
   const last = chain.at(-1) as CertificateInfo;

@@ -134,8 +134,8 @@ export class TlsCredentialsLoader {
     try {
       return extract(readKeyFile(await readRegularFile(file), this.#secrets[name] ?? null));
     } catch (error) {
-      // An I/O error may be transient, so read the file again next time. Invalid content stays invalid until the file
-      // changes.
+      // An I/O error may be transient. Clear the stored file signature, so that the next load reads the file again.
+      // Keep the signature if the content is invalid, because the content stays invalid until the file changes.
       if (!(error instanceof Unreadable)) this.#signature = null;
       throw createFileError(name, file, error);
     }

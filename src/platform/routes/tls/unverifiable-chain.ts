@@ -53,7 +53,8 @@ export function findUnverifiableAlgorithm(
   const issuers = trusted
     .map((pem) => new X509Certificate(pem))
     .filter(({ subject }) => chain.some(({ issuer }) => issuer === subject));
-  // A chain that leads to no trusted CA is untrusted in every runtime, and is reported as such.
+  // If no trusted CA issued the chain, the real problem is missing trust and not an algorithm. Return null, so that the
+  // normal "untrusted" error is reported.
   if (issuers.length === 0) return null;
   const names = [...[...chain, ...issuers].map(findUnsupportedKey), ...chain.map(findUnsupportedSignature)];
   return names.find((name) => name !== null) ?? null;

@@ -139,8 +139,8 @@ export function findAdminCommand(name: string): AdminCommand | undefined {
 }
 
 /**
- * Groups session ids by expiry time. As in Apache's server, the result is empty on a learner, even if it has local
- * sessions.
+ * Groups session ids by expiry time. On a follower or observer, the result is always empty, even if that server has
+ * local sessions. Apache's server behaves the same way.
  */
 function groupSessionsByExpiry(view: AdminView): AdminJsonObject {
   if (view.knownSessions() !== null) return {};
@@ -264,8 +264,8 @@ function systemProperties(view: AdminView): AdminJsonObject {
 }
 
 /**
- * Converts a metric value for the JSON output of `monitor`. Doubles are stored as formatted strings, but must be
- * printed as numbers.
+ * Converts a metric value for the JSON output of the `monitor` command. Floating-point metrics are stored as formatted
+ * strings, but the JSON must contain them as numbers.
  */
 function toMonitorValue(name: string, value: string | number): AdminJsonValue {
   const isText = name === 'version' || name === 'server_state';

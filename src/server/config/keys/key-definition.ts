@@ -16,8 +16,8 @@ export interface ConfigKeyDefinition {
   readonly key: string;
   readonly kind: ConfigValueKind;
   /**
-   * The default value as it would be written in zoo.cfg, or null if there is none. A rejected key accepts only this
-   * value.
+   * The default value as it would be written in zoo.cfg, or null if there is no default. If this server rejects the key
+   * (`here` is 'refused'), the key may still be set to this default value.
    */
   readonly standard: string | null;
   readonly here: ConfigKeySupport;
@@ -26,15 +26,17 @@ export interface ConfigKeyDefinition {
   /** The minimum value of a numeric key. */
   readonly min?: number;
   /**
-   * How the key is spelled as a Java system property. The default is `zookeeper.<key>`. `alone` means no prefix. `both`
-   * accepts either spelling, and the one without the prefix wins. `in file` means that the key exists only in zoo.cfg.
+   * The name of this key as a Java system property. By default, it is `zookeeper.<key>`.
+   * - `alone`: the name has no `zookeeper.` prefix.
+   * - `both`: the prefix is optional. If both names are set, the one without the prefix wins.
+   * - `in file`: there is no system property, so the key can be set only in zoo.cfg.
    */
   readonly named?: 'alone' | 'both' | 'in file';
   /** If true, setting this ignored key logs a warning, because the operator may be relying on it. */
   readonly told?: true;
   /**
-   * If true, this unsupported key is rejected only when its feature is enabled. The settings reader of that feature
-   * performs the check.
+   * If true, this key belongs to a feature that this server does not support, and it is rejected only if that feature
+   * is enabled. The code that reads the feature's settings performs this check.
    */
   readonly byPart?: true;
 }

@@ -8,7 +8,10 @@ export interface AuthProvider {
   isValid(id: string): boolean;
   /** Returns whether a connection's identity matches the id expression of an ACL entry. */
   matches(identity: string, expression: string): boolean;
-  /** Whether an `auth` entry in an ACL expands to the connection's identities of this scheme. */
+  /**
+   * Whether this scheme counts as authentication. If true, the server replaces an `auth` entry in an ACL with the
+   * connection's identities of this scheme.
+   */
   readonly authenticates: boolean;
   /**
    * Returns the identities that an auth packet grants, or null if authentication fails.

@@ -165,8 +165,9 @@ export class OutstandingChanges {
   }
 
   /**
-   * Returns the session's ephemeral znodes, including outstanding changes. They are in the order in which Apache's
-   * server deletes them. That server clones a HashSet of the applied paths and then adds the outstanding paths.
+   * Returns the paths of the session's ephemeral znodes, taking outstanding changes into account. The paths are in the
+   * order in which Apache's server deletes them. Apache's order results from cloning a HashSet of the applied paths,
+   * and then adding the outstanding paths.
    */
   ephemeralsOf(sessionId: bigint): string[] {
     const applied = this.#tree.ephemeralsOf(sessionId);

@@ -61,8 +61,9 @@ export class PrepRequestProcessor {
   }
 
   /**
-   * Returns whether a transaction must be written without a digest. That applies to a closeSession with no path list,
-   * because readers would parse the digest as the list (SerializeUtils.deserializeTxn).
+   * Returns whether a transaction must be written without a digest. This is the case for a closeSession that has no
+   * list of ephemeral paths. A server that expects the list would misread the digest as that list
+   * (SerializeUtils.deserializeTxn).
    */
   #mustOmitDigest(body: TxnBody): boolean {
     return body.type === -11 && body.paths === null && this.#deps.options.closeSessionPaths;

@@ -1,4 +1,7 @@
-/** The context for preparing one write request, and the checks that several operations share. */
+/**
+ * Defines the data that is needed to turn one write request into a transaction, and the checks that several write
+ * operations share.
+ */
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import type { Acl } from '../../../core/model/acl.ts';
@@ -20,7 +23,9 @@ export interface PrepProcessorOptions {
   readonly reconfigEnabled: boolean;
   /** Whether a closeSession transaction lists the ephemeral znodes that it deletes (closeSessionTxn.enabled). */
   readonly closeSessionPaths: boolean;
-  /** The value of jute.maxbuffer, which is the largest size that other members are guaranteed to accept. */
+  /**
+   * The value of jute.maxbuffer. Other ensemble members are guaranteed to accept a transaction only up to this size.
+   */
   readonly requestBytesMax: number;
 }
 
@@ -63,8 +68,8 @@ export interface PrepProcessorDeps {
 }
 
 /**
- * Holds one write request, its zxid and timestamp, and the shared dependencies. It is a class because copying the
- * dependencies with object spread would take longer than preparing a typical write.
+ * Holds one write request, its zxid and timestamp, and the shared dependencies. This is a class for speed. Building a
+ * plain object with spread syntax would take longer than preparing a typical write.
  */
 export class PrepRequestContext implements PrepProcessorDeps {
   readonly options: PrepProcessorOptions;
@@ -142,8 +147,8 @@ export function checkAndIncrementVersion(current: number, expected: number): num
 }
 
 /**
- * Returns the text before the last slash, as Apache's server does, so the root is ''. The path is not validated, and
- * the caller must ensure that it contains a slash.
+ * Returns the text before the last slash, as Apache's server does. So for a child of the root, the result is '' and not
+ * '/'. The path is not validated, and the caller must ensure that it contains a slash.
  */
 export function getUncheckedParentPath(path: string): string {
   return path.slice(0, path.lastIndexOf('/'));

@@ -87,7 +87,8 @@ function checkMode(context: PrepRequestContext, type: number, request: CreateReq
   if (!isCreateMode(mode)) rejectRequest(ErrorCode.BadArguments);
   if (isTtlMode(mode) && !context.options.extendedTypes) rejectRequest(ErrorCode.Unimplemented);
   const badTtl = isTtlMode(mode) ? ttl <= 0n || ttl > MAX_TTL_MS : ttl >= 0n;
-  // Reject createTTL without a TTL mode, because that transaction cannot be applied. Apache's server accepts it.
+  // Reject a createTTL request whose create mode is not a TTL mode. Apache's server accepts such a request, but the
+  // resulting transaction cannot be applied.
   if (badTtl || (type === OpCode.createTtl && !isTtlMode(mode))) rejectRequest(ErrorCode.BadArguments);
   if (isEphemeralMode(mode)) {
     const { sessionId, owner, ephemeralRefusal } = context.request;
@@ -100,7 +101,8 @@ function checkMode(context: PrepRequestContext, type: number, request: CreateReq
 }
 
 /**
- * Returns the ephemeralOwner that applying the transaction will store. It depends on the opcode, not only on the flags.
+ * Returns the `ephemeralOwner` that the new znode will have. The value depends on the request's opcode as well as on
+ * its create flags.
  */
 function getEphemeralOwner(context: PrepRequestContext, type: number, mode: CreateMode, ttl: bigint): bigint {
   if (type === OpCode.createContainer) return CONTAINER_EPHEMERAL_OWNER;

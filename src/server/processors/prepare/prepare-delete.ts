@@ -38,8 +38,8 @@ export function prepareDeleteTxn(context: PrepRequestContext, request: DeleteReq
 }
 
 /**
- * Prepares the deletion of an expired container or TTL znode. The znode may have gained a child or been deleted since
- * it was selected.
+ * Prepares the deletion of an expired container or TTL znode. The znode is checked again here, because a client may
+ * have added a child or deleted the znode after it was found to be expired.
  */
 export function prepareDeleteContainerTxn(context: PrepRequestContext, path: string): TxnBody {
   const parent = getValidatedParent(context, path);

@@ -67,7 +67,8 @@ function prepareOp(context: PrepRequestContext, op: MultiOp): TxnBody {
 }
 
 /**
- * Returns whether a create has unknown flags, or TTL flags without a time to live (MultiOperationRecord.deserialize).
+ * Returns whether a create operation has invalid flags (MultiOperationRecord.deserialize). The flags are invalid if
+ * they are unknown, or if they select a TTL mode although the operation has no TTL field.
  */
 function isMalformedCreate(op: MultiOp): boolean {
   if (op.type !== OpCode.create && op.type !== OpCode.create2 && op.type !== OpCode.createContainer) return false;
@@ -75,9 +76,11 @@ function isMalformedCreate(op: MultiOp): boolean {
 }
 
 /**
- * Returns the opcode with which a create inside a multi is logged (Op.create). Container flags give createContainer,
- * and everything else gives a plain create. Newer Apache servers log create2 as such, but servers before 3.8.2 would
- * not apply it.
+ * Returns the opcode to log for a create operation inside a multi (Op.create). A container is logged as
+ * createContainer, and every other znode as create.
+ *
+ * Newer Apache servers also log the create2 opcode inside a multi. This server does not, because Apache servers before
+ * 3.8.2 would not apply such an operation.
  */
 function normalizeCreateType(type: number, flags: number): number {
   return type === OpCode.createContainer || flags === CreateMode.CONTAINER ? OpCode.createContainer : OpCode.create;

@@ -20,8 +20,9 @@ export function prepareCreateSessionTxn(context: PrepRequestContext, timeoutMs: 
 }
 
 /**
- * Prepares the closing of a session, which deletes its ephemeral znodes. The transaction normally lists their paths. If
- * the list would be too large, it is omitted as before ZooKeeper 3.6, and each server finds the znodes itself.
+ * Prepares the transaction that closes a session and deletes its ephemeral znodes. The transaction normally lists the
+ * paths of those znodes. If the list would be too large, it is omitted, and each server finds the znodes itself.
+ * Servers before ZooKeeper 3.6 always work that way.
  */
 export function prepareCloseSessionTxn(context: PrepRequestContext): TxnBody {
   const { outstanding, request } = context;

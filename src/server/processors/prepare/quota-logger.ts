@@ -6,8 +6,8 @@ import type { QuotaExceededListener } from './prepare-context.ts';
 
 const LOG_INTERVAL_MS = 60_000;
 /**
- * The number of quotas whose last warning time is remembered. Beyond that, the oldest is forgotten and may be logged
- * again early.
+ * The maximum number of quotas for which the time of the last warning is stored. Above this limit, the oldest entry is
+ * dropped, so the next warning for that quota may be logged early.
  */
 const MAX_TRACKED_QUOTAS = 1000;
 

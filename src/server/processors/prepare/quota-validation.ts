@@ -1,6 +1,7 @@
 /**
- * Rejects malformed quota znodes, as PrepRequestProcessor.validateQuotaData does in 3.9.7 (CVE-2026-100300). Our tree
- * tolerates them, but they crash older Apache servers that follow our leader or start on our data directory.
+ * Rejects writes of malformed quota znodes, as PrepRequestProcessor.validateQuotaData does in 3.9.7 (CVE-2026-100300).
+ * This server could handle such znodes. But they crash an older Apache server that follows this server or starts from
+ * its data directory.
  */
 
 import { decodeUtf8 } from '../../../core/base/utf8.ts';

@@ -74,8 +74,8 @@ export class FinalRequestProcessor {
   /** Returns the reply to a write that has been applied. */
   processWrite(request: ServerRequest, result: TxnApplyResult): EncodedReply {
     return this.#reply(request, () => {
-      // A local session tried to create an ephemeral znode. The leader reports that session as expired, so reply with
-      // this server's more precise error (FinalRequestProcessor).
+      // If a local session tries to create an ephemeral znode, the leader does not know the session and reports it as
+      // expired. Reply with this server's more precise error instead (FinalRequestProcessor).
       if (request.ephemeralRefusal !== undefined && result.type !== OpCode.multi) return request.ephemeralRefusal;
       return buildWriteReply(result, request);
     });
@@ -109,7 +109,7 @@ export class FinalRequestProcessor {
     const result = catchAsErrorCode(getResult);
     const err = typeof result === 'number' ? result : 0;
     const payload = typeof result === 'number' ? null : result;
-    // A request that the eager ACL check rejected has no transaction, so its reply has zxid 0
+    // With enableEagerACLCheck, a write can be rejected before it becomes a transaction. The reply then has zxid 0
     // (ZooKeeperServer.authWriteRequest).
     const zxid = isRejectedByEagerAclCheck(request) ? 0n : this.#deps.tree.lastZxid;
     const xid = request.type === OpCode.ping && err === 0 ? ReservedXid.PING : request.cxid;
@@ -128,7 +128,10 @@ function catchAsErrorCode(getResult: () => ReplyPayload): ReplyPayload {
   }
 }
 
-/** The handlers of requests that do not change the tree. closeSession arrives here only for local sessions. */
+/**
+ * The handlers of requests that do not change the tree. closeSession is included for local sessions, which are closed
+ * without a transaction.
+ */
 const READ_HANDLERS: ReadonlyMap<number, ReadHandler> = new Map([
   [OpCode.ping, () => null],
   [OpCode.closeSession, () => null],

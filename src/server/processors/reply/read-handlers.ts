@@ -86,7 +86,8 @@ function readExists(deps: ReadHandlerDeps, { connection, request }: ReadRequestC
   const { path, watch } = readRequestBody(PathWatchRequest, request);
   if (path.includes('\0')) return ErrorCode.BadArguments;
   const node = deps.tree.getNodeForReply(path);
-  // `exists` has required READ only since 3.8.4, so this permission is not in the operation table.
+  // `exists` requires the READ permission only in ZooKeeper 3.8.4 and later. The operation's definition therefore lists
+  // no permission, and the check is done here.
   if (node !== undefined && deps.options.existsNeedsRead)
     requirePermission(deps, node.acl, Perms.READ, request.identities);
   // Register the watch even if the znode is missing, because clients use it to wait for the znode's creation.
@@ -110,12 +111,13 @@ export const ZNODE_READ_HANDLERS: readonly (readonly [number, ReadHandler])[] = 
   defineReadHandler(WHO_AM_I_OPERATION, (deps, _body, { request }) => ({
     clientInfo: request.identities.map((id) => ({ authScheme: id.scheme, user: deps.access.userName(id) })),
   })),
-  // A standalone server is always up to date, so sync only echoes the path, which may be null.
+  // A standalone server is always up to date, so `sync` has nothing to wait for. The reply only repeats the path of the
+  // request, which may be null.
   [
     OpCode.sync,
     (_deps, { request }) => createReplyPayload(nullableUstringCodec, readRequestBody(nullableUstringCodec, request)),
   ],
-  // Each operation succeeds or fails independently, and none registers a watch.
+  // In a multiRead, each operation succeeds or fails independently. No watches are registered.
   defineReadHandler(MULTI_READ_OPERATION, (deps, ops, { request }) => executeMultiRead(deps, ops, request.identities)),
 ];
 
@@ -126,7 +128,8 @@ function maskDigest(entry: Acl): Acl {
 }
 
 function readEphemerals(deps: ReadHandlerDeps, { request }: ReadRequestContext): ReplyPayload {
-  // Decode the prefix directly, because null means all znodes and the request record would reject it.
+  // A null prefix is valid and selects all of the session's ephemeral znodes. The codec of the request record rejects
+  // null, so decode the string without that codec.
   const prefixPath = readRequestBody(nullableUstringCodec, request) ?? '';
   const all = sortLikeClonedHashSet(deps.tree.ephemeralsOf(request.sessionId));
   const prefix = prefixPath.trim();

@@ -67,8 +67,8 @@ export function readRequestBody<T>(codec: JuteCodec<T>, request: ServerRequest):
 export type ReadHandler = (deps: ReadHandlerDeps, context: ReadRequestContext) => ReplyPayload;
 
 /**
- * Returns an operation's opcode and a handler that decodes the request and encodes the response with the operation's
- * codecs.
+ * Defines how the server handles one read operation. Returns the opcode and a handler. The handler decodes the request,
+ * calls `read`, and pairs the result with the operation's response codec.
  */
 export function defineReadHandler<Req, Res>(
   { code, request, response }: WireOperation<Req, Res>,

@@ -11,14 +11,15 @@ import { createReplyPayload, readRequestBody, type ReplyPayload } from './reply-
 export function buildWriteReply(result: TxnApplyResult, request: ServerRequest): ReplyPayload {
   if (result.type === OpCode.error) return result.err;
   if (result.type === OpCode.multi) return createReplyPayload(MultiResponse, toMultiResults(result.parts, request));
-  // The apply result has the same fields as the operation's response record.
+  // The result of applying a transaction has the same fields as the operation's response record, so it can be encoded
+  // directly.
   const response = OPERATIONS_BY_CODE.get(result.type)?.response ?? null;
   return response === null ? null : createReplyPayload(response, result);
 }
 
 /**
- * Converts the results of a multi for the reply. create2 is logged as a plain create, for compatibility with members
- * before 3.8.2. The original request is therefore needed to know whether the client wants the stat.
+ * Converts the results of a multi for the reply. Inside a multi, create2 is logged as a plain create, for compatibility
+ * with ensemble members older than 3.8.2. So only the original request shows whether the client expects a stat.
  */
 function toMultiResults(parts: readonly TxnApplyResult[], request: ServerRequest): MultiResult[] {
   const requestedOps = parts.some(({ type }) => type === OpCode.create) ? readRequestBody(MultiRequest, request) : [];

@@ -15,7 +15,10 @@ export interface ConnectionThrottleOptions {
   readonly freezeTimeMs: number;
   readonly dropIncrease: number;
   readonly dropDecrease: number;
-  /** The drop probability decreases while at most this fraction of the tokens is used. */
+  /**
+   * The drop probability decreases when the bucket is nearly full. This is the largest fraction of used tokens that
+   * still counts as nearly full.
+   */
   readonly decreaseRatio: number;
 }
 

@@ -1,7 +1,7 @@
 /**
- * An optional first stage that limits how many requests are in the processor pipeline (RequestThrottler). Excess
- * requests wait in order. A stale request is dropped and its connection is closed, and a request that has waited too
- * long is rejected.
+ * An optional first stage of request processing that limits the number of requests in the processor pipeline (Apache's
+ * RequestThrottler). Further requests wait in a queue. If a queued request becomes stale, it is dropped and its
+ * connection is closed. If it waits too long, it is rejected.
  */
 
 import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
@@ -148,8 +148,8 @@ export class RequestThrottler {
   }
 
   /**
-   * Drops a stale request and closes its connection. That connection's later requests are dropped too, because a
-   * client's requests must run in order without gaps.
+   * Drops a stale request and closes its connection. The later requests from that connection are dropped too, because a
+   * request must not run if an earlier one from the same client was skipped.
    */
   #drop(request: ServerRequest): void {
     this.#deps.stats.count('stale_requests_dropped');
@@ -169,8 +169,8 @@ export class RequestThrottler {
   }
 
   /**
-   * Marks a request as rejected with ThrottledOp. It still passes through the pipeline like a read, so that its error
-   * reply stays in order.
+   * Marks a request as rejected with the error ThrottledOp. The request still passes through the pipeline like a read,
+   * so that the client receives its replies in order.
    */
   #markThrottled(request: ServerRequest): ServerRequest {
     this.#deps.stats.count('throttled_ops');

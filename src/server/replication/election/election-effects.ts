@@ -14,14 +14,17 @@ export interface ElectionOutcome {
 export interface ElectionEffects {
   /** The notifications to send. A recipient may be a connected server that is not a member. */
   readonly send: readonly { readonly sid: bigint; readonly payload: Uint8Array }[];
-  /** Whether to connect to all servers, because no notification has been delivered. */
+  /**
+   * Whether the caller must connect to all other servers. This is set if none of this server's notifications has been
+   * delivered.
+   */
   readonly connectAll: boolean;
-  /** A newer configuration that this server has adopted. The host must write it to disk. */
+  /** A newer configuration that this server has adopted. The caller must write the configuration to disk. */
   readonly adopted: EnsembleMembership | null;
   readonly outcome: ElectionOutcome | null;
   /**
-   * The servers that are LOOKING while this server is not. A leader that is still gathering its quorum needs to know
-   * this.
+   * The servers that are still LOOKING although this server has finished its election. A leader uses this list while it
+   * waits for a quorum of followers.
    */
   readonly looking: readonly bigint[];
   /**
@@ -31,7 +34,9 @@ export interface ElectionEffects {
   readonly turned: readonly bigint[];
 }
 
-/** The effects of one step while they are being collected. */
+/**
+ * A writable form of ElectionEffects. The election state machine collects its output here while it handles one input.
+ */
 export interface MutableElectionEffects {
   send: { sid: bigint; payload: Uint8Array }[];
   connectAll: boolean;

@@ -1,4 +1,4 @@
-/** The inputs of the leader election algorithm: its options, and the history of the local server. */
+/** The inputs of the leader election algorithm: its options, and the last zxid and epoch of the local server. */
 
 import type { Logger } from '../../../core/base/logger.ts';
 import type { ActiveAndPendingConfigs } from './memberships.ts';
@@ -6,7 +6,10 @@ import type { ActiveAndPendingConfigs } from './memberships.ts';
 export interface ElectionOptions {
   readonly sid: bigint;
   readonly memberships: ActiveAndPendingConfigs;
-  /** Whether a newer configuration in a notification is adopted (reconfigEnabled). */
+  /**
+   * Whether this server adopts a newer configuration that it receives in an election notification (Apache's
+   * reconfigEnabled).
+   */
   readonly reconfigEnabled: boolean;
   readonly multiAddress?: boolean;
   /** How long to wait for a better vote after a quorum has agreed, in milliseconds. The default is 200. */

@@ -1,6 +1,7 @@
 /**
- * Combines the election algorithm and its connection manager into one state machine. It turns network events and timer
- * ticks into network effects and an outcome. The host must send a `tick` when `deadlineMs` is reached.
+ * Combines the election algorithm and its connection manager into one state machine. The inputs are network events and
+ * timer ticks. The outputs are network actions for the caller to perform, and the election's result. The caller must
+ * send a `tick` input when `deadlineMs` is reached.
  */
 
 import type { ServerEventSink } from '../../../core/model/server-events.ts';

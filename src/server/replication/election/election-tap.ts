@@ -33,7 +33,8 @@ export class ElectionEventTap {
   notification(kind: 'sent' | 'received', peer: bigint, payload: Uint8Array): void {
     try {
       const { leader, round, state } = decodeElectionNotification(payload);
-      // A LOOKING notification to or from an observer only repeats the last known result, so it is not a vote.
+      // An observer does not vote. A LOOKING notification to or from an observer only repeats the last known election
+      // result.
       const isRepeat =
         state === PEER_STATE.looking && [peer, this.#sid].some((sid) => this.#voters?.has(sid) === false);
       const leaderField = leader < 0n || isRepeat ? {} : { leader: Number(leader) };
@@ -65,8 +66,8 @@ export class ElectionEventTap {
   }
 
   #onVoteChanged(proposal: LeaderCandidate, round: bigint): void {
-    // Find the candidate that the new vote replaces. At the start of a round that is this server. Later it is the
-    // previous vote.
+    // Find the candidate that the new vote replaces. At the start of a round, that candidate is this server. Later in
+    // the round, it is the candidate of the previous vote.
     const over = this.#last?.round === round ? this.#last.proposal : this.#own;
     this.#last = { proposal, round };
     const vote = { kind: 'vote', ...toVotedFor(proposal), round: Number(round) } as const;

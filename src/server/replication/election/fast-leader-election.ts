@@ -1,7 +1,6 @@
 /**
- * Implements Apache's FastLeaderElection as a pure state machine. While this server is LOOKING, it never votes for a
- * candidate whose history is behind its own. An election ends only with a quorum in both the active and any pending
- * configuration.
+ * Implements Apache's FastLeaderElection as a pure state machine. A LOOKING server never votes for a candidate with an
+ * older history than its own. To win, a candidate needs a quorum in the active configuration and in any pending one.
  */
 
 import {
@@ -27,8 +26,8 @@ import {
 import { isBetterCandidate, tallyVotes, toVote, type LeaderCandidate, type Vote } from './vote.ts';
 
 /**
- * How long followers wait after a unanimous vote. This gives the leader time to open its port. It also lets a late
- * joiner receive the final votes, which arrive after older notifications.
+ * How long followers wait after a unanimous vote, so that the leader can open its port. The wait also lets a server
+ * that joined late receive the final votes, which arrive after older notifications.
  */
 const UNANIMOUS_WAIT_MS = 30;
 const MIN_LONG = -0x8000_0000_0000_0000n;
@@ -116,7 +115,7 @@ export class FastLeaderElection {
   }
 
   /**
-   * Handles the deadline: ends the election if a quorum agreed, or else resends this server's vote.
+   * At the deadline, ends the election if a quorum has agreed. Otherwise sends this server's vote again.
    *
    * @param delivered The value of QuorumCnxManager.haveDelivered.
    */
@@ -267,7 +266,7 @@ export class FastLeaderElection {
     this.#countVote(sid, message, looking, nowMs);
   }
 
-  /** Resends this server's vote to a sender with a worse vote, which may have missed it before it began LOOKING. */
+  /** Resends our vote if the sender's vote is worse. The sender may have missed ours while it was not LOOKING. */
   #resendIfWorse(sid: bigint, message: ElectionNotification, looking: ActiveElection): void {
     if (!looking.received.has(sid) && this.#isBetter(this.#proposal, message))
       this.#sendVote(sid, this.#proposal, this.#round);
@@ -279,14 +278,14 @@ export class FastLeaderElection {
     const tracker = tallyVotes(this.#memberships, looking.received, mine);
     if (!tracker.hasAllQuorums()) return;
     looking.agreed = tracker.agreed;
-    // No better vote can follow a unanimous one. Apache waits anyway, but that wait is only an optimization, because a
-    // leader still needs a quorum of followers.
+    // After a unanimous vote, no better vote can arrive, so the wait is cut short. Apache always waits, but safety does
+    // not depend on that: a leader still needs a quorum of followers.
     const isUnanimous = [...getCurrentAndNextVoters(this.#memberships)].every((voter) => tracker.agreed.has(voter));
     looking.deadlineMs = nowMs + (isUnanimous ? UNANIMOUS_WAIT_MS : this.#options.finalizeWaitMs);
     if (isUnanimous && mine.leader === this.#options.sid) this.#decide(mine, tracker.agreed);
   }
 
-  /** Handles a sender that is following or leading. Joins its leader if a quorum and that leader confirm it. */
+  /** Handles a FOLLOWING or LEADING sender. Joins the sender's leader if a quorum and that leader agree. */
   #considerSettled(sid: bigint, message: ElectionNotification, looking: ActiveElection): void {
     const vote = toVote(message, message);
     if (message.round === this.#round) {
@@ -304,7 +303,7 @@ export class FastLeaderElection {
     this.#decide(vote, tracker.agreed);
   }
 
-  /** Returns whether the leader itself has confirmed that it leads. Other servers cannot know if it has crashed. */
+  /** Whether the leader's own vote says LEADING. Other votes do not count: they may name a crashed leader. */
   #checkLeader(votes: ReadonlyMap<bigint, Vote>, { leader, round }: ElectionNotification): boolean {
     if (leader === this.#options.sid) return this.#mayLead && round === this.#round;
     return votes.get(leader)?.state === PEER_STATE.leading;
@@ -348,7 +347,7 @@ export class FastLeaderElection {
     return this.#memberships.current.verifier.weightOf(a.leader) !== 0n && isBetterCandidate(a, b);
   }
 
-  /** Returns this server as a candidate. If it may not lead, the lowest values are used, so any other vote wins. */
+  /** Returns this server as a candidate. A server that must not lead gets the lowest values, so any other vote wins. */
   #ownCandidate({ lastZxid, currentEpoch }: LocalHistoryState): LeaderCandidate {
     return this.#mayLead
       ? { leader: this.#options.sid, zxid: lastZxid, peerEpoch: currentEpoch }
@@ -362,8 +361,8 @@ export class FastLeaderElection {
   }
 
   /**
-   * Whether this server may not lead and has not yet seen a candidate. It then adopts even an older round, because the
-   * voters will not advance to its round and may need its vote for a pending configuration.
+   * Whether this server cannot lead and has seen no candidate yet. Such a server adopts even an older round: the voters
+   * will not advance to its round, and they may need its vote for a pending configuration.
    */
   get #hasNoCandidate(): boolean {
     return this.#proposal.leader === MIN_LONG;

@@ -28,8 +28,9 @@ export function areConfigsFullyParsed({ current, lastSeen }: ActiveAndPendingCon
 }
 
 /**
- * Returns whether the server must act as an observer. An observer that the pending configuration promotes already acts
- * as a follower, because that configuration may need its acknowledgement. A non-member acts as a non-voting follower.
+ * Returns whether the server must act as an observer. If the pending configuration promotes an observer to a voter,
+ * that server already acts as a follower, because the new quorum may need its acknowledgement. A server that is not a
+ * member acts as a non-voting follower.
  */
 export function isObserver({ current, lastSeen }: ActiveAndPendingConfigs, sid: bigint): boolean {
   return current.members.get(sid)?.role === 'observer' && lastSeen.members.get(sid)?.role !== 'participant';

@@ -1,7 +1,7 @@
 /**
- * The election network as the state machines see it: numbered connections that carry bytes. The platform layer
- * implements it with Node's sockets, and the simulator with a simulated network. A connection number must never be
- * reused.
+ * Defines how the leader election's state machines use the network: as numbered connections that carry bytes. The
+ * platform layer implements this with Node's sockets, and the simulator implements it with a simulated network. A
+ * connection number must never be reused.
  */
 
 import type { HostPort } from '../quorum/server-spec.ts';
@@ -18,7 +18,10 @@ export type ElectionNetworkInput =
   | { readonly kind: 'data'; readonly link: ElectionLinkId; readonly bytes: Uint8Array }
   /** All data written to the connection has been passed to the operating system. */
   | { readonly kind: 'flushed'; readonly link: ElectionLinkId }
-  /** The peer or the network has closed the connection. This event does not follow a `close` effect. */
+  /**
+   * The peer or the network has closed the connection. This event is not emitted if this server itself requested the
+   * close.
+   */
   | { readonly kind: 'closed'; readonly link: ElectionLinkId };
 
 /** An action for the election network. Actions must be performed in order. */

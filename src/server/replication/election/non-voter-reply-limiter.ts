@@ -1,7 +1,7 @@
 /**
- * Limits election replies to non-voting servers. A voter replies to every message from a non-voter, and a LOOKING
- * non-voter in a later round replies back. Two Apache servers loop like this at full speed until a leader is found.
- * Here an identical reply is sent at most once per notification interval.
+ * Limits election replies to non-voting servers. A voter replies to every message from a non-voter. If the non-voter is
+ * LOOKING in a later round, it replies again, so two Apache servers exchange messages at full speed until a leader is
+ * found. To prevent that loop, this server sends an identical reply at most once per notification interval.
  */
 
 /** The maximum number of servers to remember. A limit is needed because a peer can claim any server id. */

@@ -38,7 +38,7 @@ export interface QuorumCnxEffects {
   readonly delivered: readonly { readonly sid: bigint; readonly payload: Uint8Array }[];
 }
 
-/** The limit on unidentified election connections. The same limit applies separately to connected non-members. */
+/** The limit on connections that have not sent a server id yet. Connected non-members have a separate, equal limit. */
 export const MAX_UNKNOWN_ELECTION_PEERS = 64;
 /** The id that a server without an id of its own sends (QuorumPeer.OBSERVER_ID). */
 const OBSERVER_ID = 0x7fff_ffff_ffff_ffffn;
@@ -71,7 +71,7 @@ export class QuorumCnxManager {
   readonly #byLink = new Map<ElectionLinkId, Peer>();
   readonly #bySid = new Map<bigint, Peer>();
   readonly #connecting = new Set<bigint>();
-  /** The queued message for each server that has ever been addressed, or null if that message has been sent. */
+  /** The unsent message for each server that `send` was ever called for, or null once it has been sent. */
   readonly #outgoing = new Map<bigint, Uint8Array | null>();
   readonly #lastSent = new Map<bigint, Uint8Array>();
   readonly #connectFailures: UnreachableMemberLogger;
@@ -85,8 +85,8 @@ export class QuorumCnxManager {
   }
 
   /**
-   * Whether the queue of at least one server is empty (haveDelivered). The messages sent so far may still have been
-   * lost.
+   * Whether at least one server has no unsent message (Apache's haveDelivered). This does not prove that the sent
+   * messages arrived.
    */
   get haveDelivered(): boolean {
     for (const message of this.#outgoing.values()) if (message === null) return true;
@@ -105,7 +105,7 @@ export class QuorumCnxManager {
     return first;
   }
 
-  /** Queues a message in place of any waiting one, and connects to the server if necessary (toSend). */
+  /** Queues a message for server `sid`, replacing any unsent message. Connects if necessary (Apache's toSend). */
   send(sid: bigint, payload: Uint8Array): QuorumCnxEffects {
     this.#outgoing.set(sid, payload);
     const peer = this.#bySid.get(sid);
@@ -114,7 +114,7 @@ export class QuorumCnxManager {
     return this.#takeEffects();
   }
 
-  /** Connects to every server that has ever been addressed and is not connected (connectAll). */
+  /** Reconnects to each disconnected server for which `send` was ever called (Apache's connectAll). */
   connectAll(): QuorumCnxEffects {
     for (const sid of this.#outgoing.keys()) this.#connect(sid, this.#options.addressesOf(sid));
     return this.#takeEffects();
@@ -171,7 +171,7 @@ export class QuorumCnxManager {
       deadlineMs: nowMs + this.#options.greetingTimeoutMs,
     });
     if (this.#unidentified.size + this.#authenticating.size <= MAX_UNKNOWN_ELECTION_PEERS) return;
-    // A real member sends its initial message immediately, so drop the connection that has been silent the longest.
+    // Too many connections are unidentified. Drop the oldest, because a real member identifies itself immediately.
     const [oldest = link] = this.#unidentified.keys();
     this.#reject(oldest, 'too many callers have not said who they are');
   }
@@ -278,7 +278,7 @@ export class QuorumCnxManager {
       this.#adopt(sid, link, false);
       return;
     }
-    // The peer has the smaller id, so this server must connect. Any existing connection to it is probably dead.
+    // Only the larger id may connect, so connect back to the peer. An older connection to the peer is probably dead.
     const before = this.#bySid.get(sid);
     if (before !== undefined) this.#close(before);
     this.#network.push({ kind: 'close', link });
@@ -298,7 +298,7 @@ export class QuorumCnxManager {
   }
 
   /**
-   * Makes this link the connection to the server.
+   * Uses `link` as the connection to server `sid`, and closes any older one.
    *
    * @param busy Whether the initial message is still being written.
    */

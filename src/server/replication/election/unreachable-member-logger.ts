@@ -1,6 +1,7 @@
 /**
  * Warns about members that have been unreachable for some time, for example because of a wrong `server.N` line, a
- * firewall or a stopped machine. The delay keeps staggered starts and restarts from filling the log.
+ * firewall or a stopped machine. The first warning is delayed, so that the log stays quiet when servers merely start or
+ * restart one after another.
  */
 
 import type { Logger } from '../../../core/base/logger.ts';
@@ -8,8 +9,8 @@ import type { Logger } from '../../../core/base/logger.ts';
 const WARN_AFTER_MS = 10_000;
 const REPEAT_INTERVAL_MS = 60_000;
 /**
- * After this long without a failure, earlier failures are forgotten. Members make no election connections while there
- * is a leader, so a later failure is unrelated.
+ * Connection failures are forgotten after this long without a new one. Members open no election connections while a
+ * leader exists, so a much later failure belongs to a different election.
  */
 const FORGET_AFTER_MS = 150_000;
 

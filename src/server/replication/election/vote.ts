@@ -27,9 +27,11 @@ export function isBetterCandidate(a: LeaderCandidate, b: LeaderCandidate): boole
 }
 
 /**
- * Returns whether two votes are equal. During an election, all fields must match. Afterwards only the leader and epoch
- * must match, because followers may remember different zxids and rounds (ZOOKEEPER-1805). If just one vote has a
- * version, only the leader is compared (ZOOKEEPER-1732).
+ * Returns whether two votes are equal.
+ *
+ * If either voter is LOOKING, the leader, zxid, round and epoch must match. After the election only the leader and
+ * epoch must match, because followers may remember different zxids and rounds (ZOOKEEPER-1805). In that case, if only
+ * one of the votes has a `version` above 0, only the leader is compared (ZOOKEEPER-1732).
  */
 export function isSameVote(a: Vote, b: Vote): boolean {
   if (a.leader !== b.leader) return false;
@@ -46,7 +48,10 @@ export function toVote(message: ElectionNotification, { state, version }: Pick<V
   return { leader, zxid, peerEpoch, round, state, version };
 }
 
-/** Counts the servers that agree with `vote`, in the active configuration and in a pending one (getVoteTracker). */
+/**
+ * Collects the servers whose vote equals `vote` (getVoteTracker). They are counted against the active configuration,
+ * and also against the pending configuration if there is one.
+ */
 export function tallyVotes(
   { current, lastSeen }: ActiveAndPendingConfigs,
   votes: ReadonlyMap<bigint, Vote>,

@@ -62,7 +62,10 @@ export class ZabBroadcast {
     return this.#syncs.size;
   }
 
-  /** Starts the zxid sequence of the epoch. Call it once this server has saved the epoch as accepted. */
+  /**
+   * Starts assigning zxids in the given epoch. Call this method after the leader has saved the epoch as its
+   * acceptedEpoch.
+   */
   open(epoch: number): void {
     this.#proposals = new OutstandingProposals(this.#options.sid, makeZxid(epoch, 0));
   }
@@ -78,8 +81,8 @@ export class ZabBroadcast {
   }
 
   /**
-   * Applies the new quorum rules after a reconfiguration. Outstanding proposals no longer need a quorum of the old
-   * configuration.
+   * Switches to the quorum rules of the new configuration after a reconfiguration. From then on, outstanding proposals
+   * can be committed without a quorum of the old configuration.
    */
   applyActiveRules(): void {
     this.#proposals?.setQuorumRules(getRequiredQuorumRules(this.#options));
@@ -116,11 +119,11 @@ export class ZabBroadcast {
   }
 
   /**
-   * Queues a sync request until all earlier proposals are committed (Leader.processSync). The reply also waits until a
-   * quorum has confirmed this leader, and is never sent if it steps down.
+   * Queues a sync request (Leader.processSync). The reply is sent after all earlier proposals are committed and a
+   * quorum has confirmed that this server is still the leader. If this server steps down first, no reply is sent.
    *
-   * Apache's leader skips that check. After a long pause, it may reply although another server leads, which allows
-   * stale reads.
+   * Apache's leader does not wait for that confirmation. After a long pause, it may reply even though another server
+   * has become the leader. The client can then read stale data.
    */
   sync(link: LearnerLinkId | null, nowMs: number): void {
     this.#syncs.enqueue(link, this.lastProposed);
@@ -140,8 +143,8 @@ export class ZabBroadcast {
   }
 
   /**
-   * Steps down if this server's disk has stalled. No write can commit without the leader's disk, but the other servers
-   * can elect a new leader.
+   * Gives up the leadership if this server's disk has stalled. A write is committed only after the leader has logged
+   * it, so a stalled disk blocks all writes. The other servers can then elect a new leader.
    */
   checkDisk(nowMs: number): void {
     const { tickMs, syncLimit } = this.#options;
@@ -150,7 +153,10 @@ export class ZabBroadcast {
       this.#out.end(`this server’s disk did not take in for ${syncLimit} ticks what the others have`);
   }
 
-  /** Activates a new configuration as it commits. If another leader is designated, this one commits nothing more. */
+  /**
+   * Commits a reconfig transaction and activates the new configuration. If the reconfiguration designates another
+   * server as the leader, this server commits no further transactions.
+   */
   #activate(txn: Transaction, acked: ReadonlyMap<bigint, bigint>): void {
     const { reconfiguration, sid } = this.#options;
     const { zxid } = txn.header;

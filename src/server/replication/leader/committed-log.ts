@@ -11,7 +11,10 @@ export const DEFAULT_COMMIT_LOG_COUNT = 500;
 export class CommittedLog {
   readonly #max: number;
   #txns: Transaction[];
-  /** The index of the oldest retained transaction. The entries before it are discarded in bulk. */
+  /**
+   * The index in `#txns` of the oldest transaction that is still part of the log. Older entries are removed from the
+   * array later, many at a time.
+   */
   #head = 0;
 
   /** @param txns The initial transactions in order. Only the newest `max` are kept. */

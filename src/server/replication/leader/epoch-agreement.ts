@@ -43,8 +43,8 @@ export class EpochAgreement {
   }
 
   /**
-   * Records the last epoch that a server has accepted. This has no effect once the new epoch is chosen. A server that
-   * has accepted a higher epoch will reject this leader by itself.
+   * Records the last epoch that a server has accepted. After the new epoch has been chosen, this method has no effect.
+   * If a late server has accepted a higher epoch, that server will itself reject this leader.
    */
   offer(sid: bigint, acceptedEpoch: number): void {
     if (this.#epoch !== null) return;
@@ -54,8 +54,9 @@ export class EpochAgreement {
   }
 
   /**
-   * Returns whether a voter has already accepted a later epoch than this leader's. Such a voter can never follow this
-   * leader. Apache's leader continues without it, whereas this server forces a new election with a higher epoch.
+   * Returns whether a voter has already accepted a later epoch than this leader's epoch. Such a voter can never follow
+   * this leader. Apache's leader continues without that voter. This server instead forces a new election, which leads
+   * to a higher epoch.
    */
   isBehind(
     { sid, acceptedEpoch }: { readonly sid: bigint; readonly acceptedEpoch: number },
@@ -65,11 +66,11 @@ export class EpochAgreement {
   }
 
   /**
-   * Records that a server has acknowledged the epoch.
+   * Records that a server has acknowledged the new epoch.
    *
-   * @param summary The server's history. A currentEpoch of -1 means that the server accepted this epoch earlier, and
-   *   its ACK is not counted.
-   * @returns False if the server's history is more recent than the leader's. It must then not follow this leader.
+   * @param summary The server's current epoch and last zxid. A currentEpoch of -1 means that the server had already
+   *   accepted the new epoch earlier. Its ACK is then not counted.
+   * @returns False if the server's history is more recent than the leader's. Such a server must not follow this leader.
    */
   ack(sid: bigint, summary: StateSummary): boolean {
     if (this.#agreed || summary.currentEpoch === -1) return true;

@@ -9,7 +9,10 @@ import type { LearnerLivenessOptions } from './learner-liveness.ts';
 export interface LeaderOptions extends LearnerLivenessOptions {
   readonly sid: bigint;
   readonly rule: QuorumRule;
-  /** Gives access to the changing configuration. It is absent if the configuration can never change. */
+  /**
+   * Gives the leader access to the ensemble configuration, which a reconfig can change. Absent if the configuration can
+   * never change.
+   */
   readonly reconfiguration?: LeaderReconfigSupport;
   /** The version of the active configuration at the start of the epoch. A learner with a later version is rejected. */
   readonly configVersion: bigint;
@@ -23,7 +26,7 @@ export interface LeaderOptions extends LearnerLivenessOptions {
   /** Whether learners may be synchronized from the log on disk. It is false if snapshotSizeFactor is negative. */
   readonly diskSyncAllowed: boolean;
   readonly forceSnapshot: boolean;
-  /** The numbers of concurrent SNAP and DIFF syncs at which further observers are rejected. */
+  /** The limits on concurrent SNAP and DIFF syncs. When a limit is reached, the leader rejects further observers. */
   readonly syncsMax: { readonly snap: number; readonly diff: number };
 }
 
@@ -31,7 +34,10 @@ export interface LeaderOptions extends LearnerLivenessOptions {
 export interface LeaderReconfigSupport {
   /** Returns the version of the current configuration. */
   version(): bigint;
-  /** Returns the quorum rules of the active configuration and of a pending one. A commit needs a quorum under each. */
+  /**
+   * Returns the quorum rules of the active configuration and, during a reconfig, of the pending configuration. A commit
+   * needs a quorum under each rule.
+   */
   rules(): readonly QuorumRule[];
   /**
    * Returns the id of the server that leads after this reconfiguration.
@@ -41,7 +47,10 @@ export interface LeaderReconfigSupport {
   designate(txn: Transaction, acked: ReadonlyMap<bigint, bigint>): bigint;
 }
 
-/** Returns the quorum rules of the active configuration and of a pending one. A commit needs a quorum under each. */
+/**
+ * Returns the quorum rules of the active configuration and, during a reconfig, of the pending configuration. A commit
+ * needs a quorum under each rule.
+ */
 export function getRequiredQuorumRules({ reconfiguration, rule }: LeaderOptions): readonly QuorumRule[] {
   return reconfiguration?.rules() ?? [rule];
 }

@@ -1,9 +1,10 @@
 /**
- * The state machine of an ensemble's leader (Leader, LearnerHandler). It runs ZAB's discovery and synchronization
- * phases, and delegates the broadcast phase to `ZabBroadcast`.
+ * The state machine of an ensemble's leader (Apache's Leader and LearnerHandler). It runs ZAB's discovery and
+ * synchronization phases, and delegates the broadcast phase to `ZabBroadcast`.
  *
- * It leads an epoch only after a quorum has accepted that epoch, and commits a transaction only after a quorum has
- * logged it. Every learner receives all transactions in the same order, starting where its own log ends.
+ * The leader starts an epoch only after a quorum has accepted the epoch. It commits a transaction only after a quorum
+ * has logged the transaction. Every learner receives the transactions in the same order, starting at the end of the
+ * learner's log.
  */
 
 import { invariant } from '../../../core/base/invariant.ts';
@@ -68,8 +69,9 @@ export class LeaderStateMachine {
   }
 
   /**
-   * The ids of the synchronized servers, which count toward a new configuration's quorum. The set is empty once another
-   * leader is designated. That blocks a further reconfiguration, which would be logged but never committed.
+   * The ids of the synchronized servers. They count toward the quorum of a new configuration. After a reconfig has
+   * designated another leader, the set is empty, so that no further reconfig is accepted. Such a reconfig would be
+   * logged but never committed.
    */
   get synced(): ReadonlySet<bigint> {
     if (this.#broadcast.retired) return new Set();
@@ -174,7 +176,8 @@ export class LeaderStateMachine {
       this.#drop(link, true);
       return;
     }
-    // If the same server has reconnected, its previous connection is dead, even though this side has not noticed yet.
+    // If a learner with the same server id is still registered, that server has reconnected. Its previous connection is
+    // dead, even if the leader has not detected that yet.
     const previous = this.#learners.findBySid(info.sid);
     if (previous !== undefined && !(info.observer && previous.observer)) this.#drop(previous.link, true);
     this.#learners.add({ link, sid: info.sid, observer: info.observer, stage: 'epoch', peerZxid: 0n });
@@ -187,7 +190,10 @@ export class LeaderStateMachine {
     else this.#offerEpoch(link);
   }
 
-  /** Once a quorum has connected and the epoch is chosen, persists it locally before offering it to the learners. */
+  /**
+   * The new epoch is chosen once a quorum has connected. This method then saves the epoch to disk, which must happen
+   * before it is offered to the learners.
+   */
   #considerEpoch(): void {
     const { epoch } = this.#agreement;
     if (epoch !== null) this.#out.task({ kind: 'saveAcceptedEpoch', epoch });
@@ -195,7 +201,8 @@ export class LeaderStateMachine {
 
   #offerEpoch(link: LearnerLinkId): void {
     const { epoch } = this.#agreement;
-    // Wait until this server's own accepted epoch is durable. All waiting learners are notified at that point.
+    // Send the epoch only after this leader has saved it to disk as its accepted epoch. When that write finishes,
+    // `#onTaskDone` offers the epoch to all waiting learners.
     if (epoch !== null && this.#broadcast.isOpen) this.#out.send(link, { kind: 'leaderInfo', epoch });
   }
 
@@ -232,7 +239,7 @@ export class LeaderStateMachine {
     else this.#considerAgreed();
   }
 
-  /** Once a quorum has acknowledged the epoch, starts synchronizing the waiting learners. */
+  /** If a quorum has acknowledged the new epoch, starts to synchronize the learners that were waiting for that. */
   #considerAgreed(): void {
     if (!this.#agreement.agreed || this.#learners.agreed) return;
     this.#learners.agreed = true;
@@ -256,7 +263,8 @@ export class LeaderStateMachine {
       return;
     }
     learner.bySnapshot = plan.kind === 'snap';
-    // The limit applies only to observers, which can retry later. Voters are needed for the quorum.
+    // Limit the number of concurrent synchronizations, but only for observers, which can retry later. Voters are never
+    // rejected, because the quorum needs them.
     if (
       learner.observer &&
       this.#learners.countSyncing(learner.bySnapshot) >= this.#options.syncsMax[plan.kind === 'snap' ? 'snap' : 'diff']
@@ -286,7 +294,7 @@ export class LeaderStateMachine {
       else this.#considerServing();
       return;
     }
-    // Ignore the zxid that starts the epoch, because no transaction has it.
+    // Ignore an ACK for the first zxid of the epoch (counter 0), because no transaction has that zxid.
     if (getZxidCounter(zxid) === 0 || learner.observer || getZxidEpoch(zxid) !== this.#epoch()) return;
     this.#broadcast.ack(learner.sid, zxid);
     this.#liveness.recordAck(learner.link, zxid);

@@ -32,8 +32,8 @@ interface LinkState {
   lastAckedZxid: bigint;
   readonly syncLimit: SyncLimitCheck;
   /**
-   * The send time of the last ping that the learner replied to. Unless it disconnects, the learner keeps following for
-   * at least syncLimit ticks after this time.
+   * The time at which the leader sent the latest ping that the learner replied to. Unless the learner disconnects, it
+   * follows this leader for at least syncLimit ticks after this time.
    */
   lastConfirmedPingMs: number;
 }
@@ -117,9 +117,9 @@ export class LearnerLivenessTracker {
   }
 
   /**
-   * Returns the links of learners that have been silent for too long or have fallen too far behind. A learner falls
-   * behind if its disk stalls, or if its connection is so congested that ping replies arrive late. Its queue would
-   * otherwise grow without limit.
+   * Returns the links of the learners that have been silent for too long or have fallen too far behind. A learner falls
+   * behind if its disk stalls, or if its connection is so congested that ping replies arrive late. Such a learner must
+   * be disconnected, or the leader's send queue for it would grow without limit.
    *
    * @param proposed The last proposed zxid, or 0 if the learners do not send acknowledgements.
    */
@@ -142,9 +142,9 @@ export class LearnerLivenessTracker {
   }
 
   /**
-   * Returns whether this server must still be the leader, because a quorum has recently replied to its pings. A learner
-   * leaves only after syncLimit ticks without a message from the leader. That period is counted from when the ping was
-   * sent, because the reply may have been delayed.
+   * Returns whether this server is certainly still the leader, because a quorum has recently replied to its pings. A
+   * learner abandons the leader only after syncLimit ticks without a message. So each reply gives the leader a lease of
+   * syncLimit ticks. The lease starts when the ping was sent, because the reply may have been delayed.
    */
   hasQuorumLease(self: bigint, rules: readonly QuorumRule[], nowMs: number): boolean {
     const { tickMs, syncLimit } = this.#options;

@@ -5,12 +5,13 @@ import type { LearnerLinkId } from '../messages.ts';
 /**
  * The stages that a learner goes through.
  *
- * - `epoch`: It has connected and will receive the new epoch once that is chosen.
- * - `promised`: It has accepted the epoch and is waiting for a quorum to do the same.
- * - `reading`: The leader is reading its log from disk for this learner.
- * - `syncing`: The missing data and NEWLEADER are being sent. From now on it receives all proposals and commits.
- * - `acked`: It has acknowledged NEWLEADER and is waiting for a quorum to do the same.
- * - `serving`: It is fully synchronized and may serve clients.
+ * - `epoch`: The learner has connected. It will receive the new epoch once the leader has chosen one.
+ * - `promised`: The learner has accepted the epoch, and waits for a quorum to do the same.
+ * - `reading`: The leader is reading transactions for this learner from the leader's log on disk.
+ * - `syncing`: The leader is sending the missing data and NEWLEADER. From now on, the learner receives all proposals
+ *   and commits.
+ * - `acked`: The learner has acknowledged NEWLEADER, and waits for a quorum to do the same.
+ * - `serving`: The learner is fully synchronized and may serve clients.
  */
 export type LearnerStage = 'epoch' | 'promised' | 'reading' | 'syncing' | 'acked' | 'serving';
 
@@ -32,7 +33,10 @@ export interface LearnerStatus extends Pick<LearnerProgress, 'link' | 'sid' | 'o
 
 export class LearnerRegistry {
   readonly #byLink = new Map<LearnerLinkId, LearnerProgress>();
-  /** Whether a quorum has accepted the epoch, so that learners that connect later need not wait. */
+  /**
+   * Whether a quorum has accepted the new epoch. After that, a learner that connects does not have to wait for the
+   * others.
+   */
   agreed = false;
 
   add(learner: LearnerProgress): void {
@@ -81,7 +85,10 @@ export class LearnerRegistry {
   }
 }
 
-/** The stages in which a learner has not been sent anything that it could acknowledge. */
+/**
+ * The stages before the leader starts to synchronize a learner. The learner has received nothing yet that it could
+ * acknowledge.
+ */
 export const PRE_SYNC_LEARNER_STAGES: ReadonlySet<LearnerStage> = new Set<LearnerStage>([
   'epoch',
   'promised',

@@ -1,4 +1,4 @@
-/** Collects the effects of one step of the leader state machine. */
+/** Collects the outputs of one step of the leader state machine, such as messages to send and transactions to log. */
 
 import type { Transaction } from '../../txn/transaction.ts';
 import type { LeaderEffects, LeaderEvent, LeaderStep, ReplicationDiskTask } from '../effects.ts';

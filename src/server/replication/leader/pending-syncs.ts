@@ -1,6 +1,8 @@
 /**
- * Queues sync requests until the earlier proposals are committed (Leader.pendingSyncs) and a quorum has confirmed that
- * this server still leads. Replies are sent in order, and each is sent before any later proposal is committed.
+ * Queues `sync` requests on the leader (Leader.pendingSyncs). A request gets its reply when two conditions hold: all
+ * earlier proposals are committed, and a quorum has confirmed that this server is still the leader.
+ *
+ * Replies are sent in order. Each reply is sent before any later proposal is committed.
  */
 
 import type { LearnerLinkId } from '../messages.ts';
@@ -32,7 +34,10 @@ export class PendingSyncQueue {
     this.#queue.push({ requester, behind, isConfirmed: false });
   }
 
-  /** Marks all queued syncs as confirmed, because this server is known to still be the leader. */
+  /**
+   * Marks all queued sync requests as confirmed. Call this method once it is known that this server is still the
+   * leader.
+   */
   confirm(): void {
     for (const sync of this.#queue) sync.isConfirmed = true;
   }
@@ -43,8 +48,11 @@ export class PendingSyncQueue {
   }
 
   /**
-   * Removes and returns, in order, the sync requests that must get a reply before this zxid is committed. They need no
-   * confirmation, because a quorum for the later proposal proves that this server was still the leader.
+   * Removes and returns, in order, the sync requests that arrived before `zxid` was proposed. They must get a reply
+   * before `zxid` is committed.
+   *
+   * No separate check of the leadership is needed. A quorum has acknowledged `zxid`, which proves that this server was
+   * still the leader after the requests arrived.
    */
   takeBefore(zxid: bigint): SyncRequester[] {
     return this.#take(({ behind }) => behind < zxid);

@@ -10,7 +10,10 @@ import type { QuorumRule } from '../messages.ts';
 
 interface Proposal {
   readonly txn: Transaction;
-  /** The quorum rules of the active configuration and of a pending one. */
+  /**
+   * The quorum rules that this proposal must satisfy: that of the active configuration and, during a reconfiguration,
+   * that of the proposed configuration.
+   */
   rules: readonly QuorumRule[];
 }
 
@@ -22,7 +25,7 @@ export class OutstandingProposals {
   #lastProposed: bigint;
   #lastCommitted: bigint;
 
-  /** @param start The zxid that starts the epoch. No transaction has it. */
+  /** @param start The zxid at the start of the epoch. This zxid is never assigned to a transaction. */
   constructor(self: bigint, start: bigint) {
     this.#self = self;
     this.#lastProposed = start;
@@ -49,7 +52,7 @@ export class OutstandingProposals {
   /**
    * Adds a new proposal.
    *
-   * @param rules The rules that must each have a quorum before the transaction commits.
+   * @param rules The transaction commits only when its acknowledgements form a quorum under every one of these rules.
    */
   add(txn: Transaction, rules: readonly QuorumRule[]): void {
     const { zxid } = txn.header;
@@ -62,8 +65,9 @@ export class OutstandingProposals {
   }
 
   /**
-   * Replaces the rules of all outstanding proposals after a reconfiguration. They no longer need the old quorum, whose
-   * members may have left. That is safe because any future leader has seen the new configuration and needs its quorum.
+   * Replaces the quorum rules of all outstanding proposals after a reconfiguration. The proposals then no longer need a
+   * quorum of the old configuration, whose members may have left. This is safe, because any future leader knows the new
+   * configuration and needs a quorum of the new members.
    */
   setQuorumRules(rules: readonly QuorumRule[]): void {
     for (const proposal of this.#outstanding) proposal.rules = rules;
@@ -96,7 +100,10 @@ export class OutstandingProposals {
     return next.txn;
   }
 
-  /** The zxid of the oldest proposal if a quorum has logged it but this server has not, and 0 otherwise. */
+  /**
+   * The zxid of the oldest outstanding proposal, if a quorum has logged that proposal and only this server's own log
+   * write is missing. Otherwise 0.
+   */
   get zxidAwaitingLocalLog(): bigint {
     const [next] = this.#outstanding;
     return next !== undefined && this.durable < next.txn.header.zxid && this.#quorumHas(next)

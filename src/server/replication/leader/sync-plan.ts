@@ -1,7 +1,9 @@
 /**
- * Chooses between DIFF, TRUNC and SNAP for a learner, in the same order as Apache (LearnerHandler.syncFollower,
- * queueCommittedProposals). A TRUNC goes either to the end of this server's log or to a zxid in the same epoch. The
- * transactions that are sent always continue the learner's log without a gap.
+ * Decides whether the leader synchronizes a learner with DIFF, TRUNC or SNAP. The cases are checked in the same order
+ * as in Apache's server (LearnerHandler.syncFollower, queueCommittedProposals).
+ *
+ * A TRUNC cuts the learner's log back to the leader's last zxid, or to an earlier zxid in the same epoch as the
+ * learner's last one. The transactions that the leader sends always follow the learner's log without a gap.
  */
 
 import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
@@ -11,7 +13,10 @@ import type { LeaderMessage } from '../messages.ts';
 export interface LearnerSyncInput {
   /** The last zxid in the learner's log. */
   readonly peerZxid: bigint;
-  /** The last zxid applied to this server's tree, or the zxid that starts its epoch. */
+  /**
+   * The last zxid that the leader has applied to its tree. If it has applied nothing in its epoch yet, this is the
+   * epoch's first zxid.
+   */
   readonly lastProcessed: bigint;
   /** The committed transactions in memory, oldest first. */
   readonly committed: readonly Transaction[];
@@ -54,7 +59,8 @@ export function planLearnerSync(input: LearnerSyncInput): LearnerSyncPlan {
   if (input.onDisk === null) return { kind: 'readDisk' };
   if (input.onDisk.length === 0) return snap;
   builder.scan(input.onDisk, min);
-  // The log on disk must reach the oldest transaction in memory, or there would be a gap between them.
+  // The transactions from disk must continue up to the oldest transaction in memory. If there is a gap, send a
+  // snapshot.
   if (builder.lastQueued < min) return snap;
   builder.scan(committed, null);
   return builder.plan ?? snap;
@@ -127,14 +133,16 @@ class SyncPlanBuilder {
   }
 
   /**
-   * Chooses DIFF or TRUNC at the first relevant transaction, and returns whether that transaction may need to be sent.
+   * Chooses between DIFF and TRUNC. `zxid` belongs to the first transaction that is not older than the learner's last
+   * one. Returns whether that transaction may need to be sent.
    */
   #chooseStart(zxid: bigint): boolean {
     if (zxid === this.#peerZxid || isEpochStart(this.#peerZxid)) {
       this.#start = { kind: 'diff', zxid: this.#max };
       return zxid !== this.#peerZxid;
     }
-    // The learner has a transaction that this server never committed. TRUNC can remove it only within one epoch.
+    // The learner has logged a transaction that this server never committed. TRUNC can remove that transaction, but
+    // TRUNC is not possible across an epoch boundary.
     if (getZxidEpoch(zxid) !== getZxidEpoch(this.#peerZxid) || this.#previous === null) {
       this.#impossible = true;
       return false;

@@ -1,7 +1,7 @@
 /**
- * Orders a learner's committed transactions and the events that must follow them (Follower.processPacket,
- * FollowerZooKeeperServer.commit). Transactions are released in the leader's order, and only after this server has them
- * on disk.
+ * Queues a learner's committed transactions, and the events that must be handled after them (Follower.processPacket,
+ * FollowerZooKeeperServer.commit). A transaction leaves the queue only after this server has written it to disk, and
+ * always in the leader's order.
  */
 
 import type { Transaction } from '../../txn/transaction.ts';
@@ -57,7 +57,10 @@ export class LearnerCommitQueue {
     if (zxid > this.#durable) this.#durable = zxid;
   }
 
-  /** Removes and returns the steps that can run now. */
+  /**
+   * Removes and returns the transactions and events that can be processed now. It stops at the first transaction that
+   * is not on disk yet.
+   */
   takeReady(): LearnerStep[] {
     let count = 0;
     for (const step of this.#ready) {

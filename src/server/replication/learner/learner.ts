@@ -1,7 +1,7 @@
 /**
- * The state machine of a follower or observer (Learner, Follower, Observer). It accepts an epoch or acknowledges a
- * transaction only after that is durable. It updates its current epoch only after the leader's whole history is on
- * disk.
+ * The state machine of a follower or observer (Apache's Learner, Follower, Observer). It writes a new epoch or a
+ * transaction to disk before it acknowledges it. It updates `currentEpoch` only after all transactions from the
+ * leader's history are on disk.
  */
 
 import { getZxidCounter, getZxidEpoch, formatHexId, makeZxid } from '../../../core/model/zxid.ts';
@@ -20,8 +20,8 @@ export interface LearnerOptions {
   /** The zxid of the last logged transaction. All logged transactions have been applied to the tree. */
   readonly lastZxid: bigint;
   /**
-   * Whether to force a SNAP sync, because the leader's TRUNC could not be applied. It works only when this server
-   * reconnects in an epoch that it has already accepted. Defaults to false.
+   * Whether to make the leader send a snapshot (SNAP), because an earlier TRUNC failed. This has an effect only if this
+   * server has already accepted the leader's epoch. Defaults to false.
    */
   readonly wantsTree?: boolean;
   readonly tickMs: number;
@@ -62,8 +62,8 @@ type Phase = 'discovery' | 'promising' | 'choosing' | 'replacing' | 'syncing' | 
 const RECONFIG = 16;
 
 /**
- * No transaction can have this zxid, so any leader responds to it with a SNAP sync
- * (LearnerHandler.queueCommittedProposals never sends TRUNC across epochs).
+ * A learner reports this zxid to get a SNAP sync. No transaction has this zxid, and a leader never sends TRUNC across
+ * epochs (LearnerHandler.queueCommittedProposals), so only a snapshot remains.
  */
 const FORCE_SNAP_ZXID = makeZxid(0, 0xffff_ffff);
 
@@ -99,7 +99,9 @@ export class LearnerStateMachine {
   readonly #disk = new SyncLimitCheck();
   /** The zxid of the installed snapshot, or -1 if there was no SNAP sync. */
   #installed = -1n;
-  /** Logged zxids to acknowledge once they are durable. Apache's leader expects a separate ACK for each. */
+  /**
+   * The zxids that are logged but not yet acknowledged. Apache's leader expects one ACK for each, once it is on disk.
+   */
   #unacked: bigint[] = [];
   #lastMessageMs = 0;
   #draft = emptyDraft();
@@ -116,7 +118,7 @@ export class LearnerStateMachine {
     return this.#phase === 'serving' && !this.#ended;
   }
 
-  /** Whether incoming messages are being deferred, so that the host can pause reading. */
+  /** Whether messages are being deferred until a disk task ends. The caller can then stop reading the socket. */
   get waiting(): boolean {
     return BLOCKING_PHASES.has(this.#phase);
   }
@@ -241,10 +243,10 @@ export class LearnerStateMachine {
     this.#draft.tasks.push({ kind: 'saveAcceptedEpoch', epoch });
   }
 
-  /** Sends ACKEPOCH. `currentEpoch` is -1 if the epoch was already accepted, so the ACK is not counted twice. */
+  /** Sends ACKEPOCH. Pass -1 if the epoch was accepted earlier, so that the leader does not count this ACK again. */
   #sendAckEpoch(currentEpoch: number): void {
     const { wantsTree = false, lastZxid } = this.#options;
-    // Report the fake zxid only in an ACK that the leader does not count. Its quorum needs true zxids.
+    // Send FORCE_SNAP_ZXID only if the leader will not count this ACKEPOCH. Its quorum check needs real zxids.
     const reportedZxid = wantsTree && currentEpoch === -1 ? FORCE_SNAP_ZXID : lastZxid;
     this.#draft.send.push({ kind: 'ackEpoch', lastZxid: reportedZxid, currentEpoch });
     this.#enter('choosing');
@@ -331,7 +333,7 @@ export class LearnerStateMachine {
     this.#acknowledge();
   }
 
-  /** Acknowledges the durable transactions of the current epoch. The NEWLEADER ACK covers earlier epochs. */
+  /** Sends an ACK for each durable transaction of this epoch. The ACK for NEWLEADER already covers earlier epochs. */
   #acknowledge(): void {
     if (this.#phase !== 'acked' && this.#phase !== 'serving') return;
     let count = 0;
@@ -358,7 +360,7 @@ export class LearnerStateMachine {
     const isSynced = this.#phase === 'acked' || this.#phase === 'serving';
     const limit = isSynced ? syncLimit : initLimit;
     if (nowMs - this.#lastMessageMs > limit * tickMs) this.#end(`nothing was heard of the leader for ${limit} ticks`);
-    // With a stalled disk nothing can be applied, so clients would read stale data and their writes would hang.
+    // Leave the leader if the disk stalls. Otherwise clients would read stale data, and their writes would hang.
     if (
       this.#phase === 'serving' &&
       this.#disk.measureLagMs(this.#durable, this.#lastLogged, nowMs) > syncLimit * tickMs

@@ -23,7 +23,10 @@ export interface ObserverMasterOptions extends LearnerLivenessOptions {
   /** Returns the last zxid that this server has applied. */
   readonly lastApplied: () => bigint;
   readonly committedLog: CommittedLog;
-  /** The numbers of concurrent SNAP and DIFF syncs at which further observers are rejected (LearnerSyncThrottler). */
+  /**
+   * The maximum numbers of concurrent SNAP and DIFF syncs. An observer that would exceed a limit is rejected
+   * (LearnerSyncThrottler).
+   */
   readonly syncsMax: { readonly snap: number; readonly diff: number };
 }
 
@@ -65,8 +68,8 @@ export class ObserverMaster {
   }
 
   /**
-   * Processes one input. The effects never persist or apply a transaction or end the epoch, and the only events are
-   * `forwarded`, `touched` and `revalidate`.
+   * Processes one input and returns the resulting effects. Unlike a leader's effects, they never persist a transaction,
+   * apply one, or end the epoch. The only events that they contain are `forwarded`, `touched` and `revalidate`.
    */
   step(input: ObserverMasterInput): LeaderEffects {
     switch (input.kind) {
@@ -186,7 +189,8 @@ export class ObserverMaster {
   }
 
   #onAck(observer: LearnerProgress, zxid: bigint, nowMs: number): void {
-    // This ACK is the reply to UPTODATE. Observers do not acknowledge transactions.
+    // Observers do not acknowledge transactions. An ACK from a serving observer is therefore the reply to UPTODATE, and
+    // can be ignored.
     if (observer.stage === 'serving') return;
     if (observer.stage !== 'syncing' || zxid !== makeZxid(this.#options.epoch, 0)) {
       this.#drop(observer.link, true);

@@ -1,14 +1,14 @@
 /**
- * Reproduces the order in which Apache lists the members of a configuration: a HashMap of Longs, filled in the
- * iteration order of java.util.Properties. For ids below 12 this is ascending order. The order must match because
- * configurations are compared as text.
+ * Reproduces the order in which Apache's server lists the members of a configuration. The order must match, because
+ * configurations are compared as text. Apache iterates over a HashMap with Long keys, which it fills in the iteration
+ * order of java.util.Properties. For server ids below 12, the result is ascending order.
  */
 
 import { computeHashMapCapacity, sortInJavaHashOrder, javaStringHashCode } from '../../../core/base/java-hash.ts';
 
 /**
- * The initial number of buckets in java.util.Properties. It uses a ConcurrentHashMap, which resizes one item earlier
- * than a HashMap.
+ * The initial number of buckets in java.util.Properties. That class uses a ConcurrentHashMap, which grows its table one
+ * insertion earlier than a HashMap does.
  */
 const INITIAL_CAPACITY = 16;
 

@@ -1,10 +1,10 @@
 /**
- * Parses a configuration that the ensemble has already agreed on. It may come from a peer, the log or the disk, and a
- * newer release may have written it. Local settings such as standaloneEnabled and multiAddress.enabled are not
- * enforced.
+ * Parses a configuration that the ensemble has already agreed on. The text may come from a peer, the transaction log or
+ * a file, and a newer release may have written it. Local settings such as standaloneEnabled and multiAddress.enabled
+ * are not enforced.
  *
- * Text that cannot be parsed is preserved. Rejecting it would leave this server on the old configuration, where it
- * would disturb the other servers.
+ * Parts that cannot be parsed are preserved instead of causing an error. After an error, this server would keep the old
+ * configuration and disturb the other servers.
  */
 
 import { ConfigError } from '../../config/config-error.ts';
@@ -21,14 +21,14 @@ import { parseServerSpec, type QuorumServerSpec } from './server-spec.ts';
 const LENIENT_OPTIONS = { standaloneEnabled: false, multiAddress: true, agreed: true } as const;
 
 /**
- * The comment line that starts a dynamic configuration file which this server could only partly parse. It tells the
- * next start that the unparsable text is not a typo.
+ * If this server can parse only part of a configuration, it writes this comment as the first line of the dynamic
+ * configuration file. On the next start, the comment tells the server that the unparsable text is not a typo.
  */
 const PARTIAL_CONFIG_MARKER = '# Agreed on by the ensemble, and not all of it can be read by this version';
 
 /**
- * Parses as much of a configuration as possible, and sets `unread` if the result is partial. Returns an error message
- * if the text is unusable.
+ * Parses as much of a configuration as possible. If some of it cannot be parsed, the result's `unread` field holds the
+ * text and the problem. Returns an error message if nothing usable can be parsed.
  */
 export function parseMembershipLeniently(text: string): EnsembleMembership | string {
   return catchConfigError(
@@ -51,7 +51,8 @@ function catchConfigError<T>(read: () => T, onError: (problem: string) => T | st
 }
 
 /**
- * Parses just enough to find the other members and follow a leader.
+ * Parses only the version and the server addresses of a configuration. That is enough to reach the other members and
+ * follow a leader.
  *
  * @throws ConfigError if the configuration has no positive version or no usable server line.
  */
@@ -85,8 +86,8 @@ function parsePartialServerSpec(sid: bigint, value: string): QuorumServerSpec | 
 }
 
 /**
- * Formats a dynamic configuration file. The version is omitted because it is in the file name, and there is no trailing
- * newline.
+ * Formats a dynamic configuration file, without a trailing newline. The `version=` line is omitted, because the file
+ * name contains the version.
  */
 export function formatDynamicConfigFile(membership: EnsembleMembership): string {
   const lines = formatMembership(membership)
@@ -100,8 +101,8 @@ export function formatDynamicConfigFile(membership: EnsembleMembership): string 
 /**
  * Parses a dynamic configuration file that starts with `PARTIAL_CONFIG_MARKER`.
  *
- * @returns The membership, or null if the file has no such marker. The caller then parses it strictly, so that typos
- *   are reported.
+ * @returns The membership, or null if the file has no such marker. A file without the marker must be parsed strictly by
+ *   the caller, so that typos are reported.
  */
 export function parsePartialDynamicConfigFile(text: string, version: bigint): EnsembleMembership | null {
   if (!text.startsWith(PARTIAL_CONFIG_MARKER)) return null;

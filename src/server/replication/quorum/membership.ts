@@ -30,8 +30,9 @@ export interface EnsembleMembership {
   readonly version: bigint;
   readonly verifier: QuorumVerifier;
   /**
-   * The original text if this release cannot parse everything that determines the quorum, and null otherwise. If it is
-   * set, this server follows but never leads, and the other fields are only good enough to find the members.
+   * Normally null. If this server cannot parse all settings that define the quorum, this field holds the original
+   * configuration text. The server may then follow but never leads, and it uses the other fields only to locate the
+   * members.
    */
   readonly unread: UnparsedMembership | null;
 }
@@ -120,7 +121,10 @@ export function formatMembership({ members, grouping, version, unread }: Ensembl
   return `${lines.join('')}version=${BigInt.asUintN(64, version).toString(16)}`;
 }
 
-/** Returns whether two configurations have the same version or the same members (QuorumVerifier.equals). */
+/**
+ * Returns whether two configurations are equal, as in Apache's QuorumVerifier.equals. They are equal if they have the
+ * same version, or if they have the same members and groups.
+ */
 export function isSameMembership(a: EnsembleMembership, b: EnsembleMembership): boolean {
   if ((a.grouping === null) !== (b.grouping === null)) return false;
   if (a.version === b.version) return true;

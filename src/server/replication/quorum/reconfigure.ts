@@ -1,6 +1,6 @@
 /**
- * Computes the membership that a reconfig request asks for, based on the last seen configuration (PrepRequestProcessor,
- * OpCode.reconfig).
+ * Computes the ensemble's new membership from a reconfig request. The change is applied to the last seen configuration,
+ * as in Apache's PrepRequestProcessor (OpCode.reconfig).
  */
 
 import { ConfigError } from '../../config/config-error.ts';
@@ -69,8 +69,8 @@ function applyIncrementalChange(
 }
 
 /**
- * Matches wildcard and loopback hosts. They exist on every machine, so several servers can use, for example,
- * `0.0.0.0:2181`.
+ * Matches wildcard and loopback hosts. Every machine has its own, so two servers with an address such as `0.0.0.0:2181`
+ * do not conflict.
  */
 const LOCAL_OR_WILDCARD_HOST = /^(0\.0\.0\.0|127(\.\d{1,3}){3}|localhost|(0{0,4}:){2,7}0{0,3}[01]?)$/i;
 

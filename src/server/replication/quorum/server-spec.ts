@@ -31,8 +31,9 @@ export interface QuorumServerSpec {
   /** The TLS client address, or null if the line omits it and secureClientPort in zoo.cfg applies. */
   readonly secureClient: HostPort | null;
   /**
-   * The text after the first `;` if it uses a newer format that cannot be parsed, and null otherwise. It is printed
-   * unchanged, and both client addresses are then unknown.
+   * The client addresses of the line (the text after the first `;`), if they use a newer format that this server cannot
+   * parse. Null otherwise. If this field is set, `client` and `secureClient` are unknown, and the text is written back
+   * unchanged when the line is formatted.
    */
   readonly unreadClients: string | null;
 }
@@ -41,8 +42,9 @@ export interface ServerSpecOptions {
   /** Whether a line may list several addresses (multiAddress.enabled). */
   readonly multiAddress?: boolean;
   /**
-   * Whether the ensemble has already agreed on this line. An unparsable client part is then kept, because it does not
-   * affect the quorum.
+   * Whether this `server.N` line is from a configuration that the ensemble has already accepted. If so, client
+   * addresses that cannot be parsed are kept as text instead of causing an error, because they do not affect the
+   * quorum.
    */
   readonly agreed?: boolean;
 }

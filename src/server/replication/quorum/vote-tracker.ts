@@ -14,7 +14,9 @@ export class VoteTracker {
     this.#verifiers = verifiers;
   }
 
-  /** Records a server's agreement, and returns whether it is a voter in any of the configurations. */
+  /**
+   * Records that a server agrees. Returns false and records nothing if the server is not a voter in any configuration.
+   */
   add(sid: bigint): boolean {
     if (!this.#verifiers.some((verifier) => verifier.isVoter(sid))) return false;
     this.#agreed.add(sid);

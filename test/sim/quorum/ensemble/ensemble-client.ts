@@ -379,8 +379,8 @@ export class SimEnsembleClient {
     const type = body.readInt32BE(0);
     const path = body.toString('utf8', 12, 12 + body.readInt32BE(8));
     const kinds = type === 2 ? ['data', 'child'] : [type === 4 ? 'child' : 'data'];
-    // Watches that have already fired match too. After a reconnect, one deletion causes two events if the znode had
-    // both a data watch and a child watch.
+    // Accept the event even if its watch has already fired. After a reconnect, the server sends two events for one
+    // deletion if the znode had both a data watch and a child watch.
     const matching = (this.#record?.watches ?? []).filter((watch) => watch.path === path && kinds.includes(watch.kind));
     if (matching.length === 0)
       this.#deps.fail(`${this.name} is told of ${path} (event ${type}), and does not watch it`);

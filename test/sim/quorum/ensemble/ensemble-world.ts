@@ -62,7 +62,7 @@ const SYNC_LIMIT = 5;
 const FAULT_PERIOD_MS = 9_000;
 const RECOVERY_TIMEOUT_MS = 240_000;
 const SESSION_MS = 4_000;
-/** A margin for the network delay and clock drift before the leader learns of a session's activity. */
+/** The extra time that the leader may need to learn of a session's activity, due to network delay and clock drift. */
 const SLACK_MS = 1_000;
 /** The number of writes that each client must complete after the faults stop. */
 const MIN_WRITES_AFTER_FAULTS = 5;
@@ -85,7 +85,7 @@ class EnsembleSimulation {
   readonly #membership: EnsembleMembership;
   readonly #members: SimEnsembleMember[];
   readonly #clients: SimEnsembleClient[];
-  /** A read-only client, in the runs that enable read-only mode for servers without a leader. */
+  /** A read-only client. It exists only in runs where servers without a leader enter read-only mode. */
   readonly #reader: SimReadOnlyClient | null;
   readonly #history: CommitHistory;
   readonly #plan: readonly PlannedFault[];
@@ -95,8 +95,8 @@ class EnsembleSimulation {
   /** Whether clients send reconfigurations that change the servers' roles. */
   readonly #reconfigures: boolean;
   /**
-   * Whether the ensemble starts with one server, as operators often set one up. The other servers join and leave
-   * through reconfig.
+   * Whether the ensemble starts with a single server, which is common in practice. The other servers then join and
+   * leave through reconfig.
    */
   readonly #grows: boolean;
   /**
@@ -231,7 +231,7 @@ class EnsembleSimulation {
     this.#clients[0]?.writeLast();
     for (const client of [...this.#clients, this.#reader]) if (client !== null) client.resting = true;
     await this.#runUntilConverged(SESSION_MS);
-    // Reconfigurations can leave a single voter, and replacing its disk would lose all data.
+    // Skip the disk replacement after reconfigs: only one voter may be left, and all data would be lost.
     if (!this.#reconfigures && this.violations.length === 0) await this.#replaceDisk();
     if (this.violations.length === 0) this.#verifyFinalState();
   }
@@ -407,7 +407,7 @@ class EnsembleSimulation {
     if (!this.#clients.every(({ serving }) => serving)) return false;
     return this.#members.every(({ life: serverProcess }) => {
       const database = serverProcess?.stored?.database;
-      // If the current epoch has no transaction yet, the followers keep their previous last zxid.
+      // If the epoch has no transaction yet, a follower's last zxid is still from an earlier epoch.
       const isUpToDate = database?.tree.lastZxid === last || (last & 0xffff_ffffn) === 0n;
       const knownSessions = Array.from(database?.sessions.entries() ?? [], ([id]) => id);
       return (
@@ -419,8 +419,8 @@ class EnsembleSimulation {
   }
 
   /**
-   * Whether the session was allowed to expire at `atMs`, because the server may have received nothing from it for a
-   * whole timeout.
+   * Whether an expiry of the session at `atMs` is legitimate. It is if the server may have received nothing from the
+   * client for a whole session timeout.
    */
   #mayExpire(sessionId: bigint, atMs: number): boolean {
     for (const { sessions } of this.#clients) {

@@ -1,4 +1,7 @@
-/** Plans the faults of a run in advance from the seed, so that individual faults can be omitted. */
+/**
+ * Derives all faults of a simulation run from the seed before the run starts. So the run can be repeated with
+ * individual faults omitted.
+ */
 
 import { randomIntBelow, type Random } from '../../../../src/core/base/random.ts';
 

@@ -88,8 +88,9 @@ export class CommitHistory {
    * Records that a leader has activated a configuration and remains the leader. Only the first activation in each epoch
    * is recorded.
    *
-   * The reconfig transaction itself may be missing from the committed history. A new leader can propose the
-   * configuration again with NEWLEADER, to a quorum of both the old and the new configuration (Leader.lead).
+   * A configuration can become active although its reconfig transaction was never committed. This happens when a new
+   * leader proposes the configuration again in its NEWLEADER message. A quorum of both the old and the new
+   * configuration must then accept it (Leader.lead).
    */
   recordActivatedConfig(sid: bigint, membership: EnsembleMembership): void {
     const epoch = this.#established.findLast((one) => one.sid === sid)?.epoch;
@@ -152,8 +153,8 @@ export class CommitHistory {
   }
 
   /**
-   * Whether the servers that logged a transaction form a quorum. The newest configuration up to this zxid applies,
-   * whether it came from a reconfig or from the start of an epoch.
+   * Returns whether the servers that logged a transaction form a quorum. It uses the configuration that was newest at
+   * this zxid. That configuration can come from a reconfig transaction or from the start of an epoch.
    */
   #hasQuorum(zxid: bigint, holders: ReadonlySet<bigint>): boolean {
     let newest = this.#membership;

@@ -1,6 +1,6 @@
 /**
- * Simulates a server of an older release, which cannot parse the configurations that reconfig produces. A source patch
- * inserts a call to `rejectNewConfigOnOldRelease` into the configuration parser.
+ * Simulates a server of an older release, which cannot parse the configurations that reconfig produces. For this
+ * purpose, the simulator patches the source of the configuration parser so that it calls `rejectNewConfigOnOldRelease`.
  */
 
 import { ConfigError } from '../../../../src/server/config/config-error.ts';
@@ -19,8 +19,8 @@ export function setOldReleasePredicate(predicate: () => boolean): void {
 const INITIAL_VERSION_PATTERN = /version=[0-9a-f]+0{8}$/;
 
 /**
- * Throws a ConfigError if the currently running server acts as the older release, unless `text` is the ensemble's first
- * configuration.
+ * Simulates an older release that cannot parse the configurations that reconfig produces. If the currently running
+ * server acts as that release, a ConfigError is thrown for any `text` except the ensemble's first configuration.
  */
 export function rejectNewConfigOnOldRelease(text: string): void {
   if (isOldRelease() && !INITIAL_VERSION_PATTERN.test(text)) throw new ConfigError('a later version has made it');

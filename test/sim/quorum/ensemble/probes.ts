@@ -84,7 +84,8 @@ function install(): void {
   const { step: learnerStep } = LearnerStateMachine.prototype;
   LearnerStateMachine.prototype.step = function (this: LearnerStateMachine, input) {
     const effects = learnerStep.call(this, input);
-    // A leader's stream must have no gaps. A gap is a violation even if the learner detects it.
+    // A leader must never skip a message that a learner needs. If the learner detects such a gap and disconnects, the
+    // test still reports a protocol violation.
     if (effects.ended !== null && STREAM_GAP_PATTERN.test(effects.ended)) listener?.onProtocolViolation(effects.ended);
     return effects;
   };
@@ -92,12 +93,13 @@ function install(): void {
 
 const STREAM_GAP_PATTERN = /not the next one|something is missing|before the leader said|said twice|is not awaited/;
 
-/** For each leader, the last zxid in the log of each of its learners, by link. */
+/** Maps each leader to the last logged zxids of its learners. The inner map is keyed by the learner's connection ID. */
 const learnerLastZxids = new WeakMap<LeaderStateMachine, Map<LearnerLinkId, bigint>>();
 
 /**
- * Checks the DIFF, TRUNC and SNAP messages that a leader sends. A TRUNC may cross an epoch only if its target is the
- * leader's last zxid (LearnerHandler.syncFollower).
+ * Checks the DIFF, TRUNC and SNAP messages that a leader sends. A TRUNC must normally stay within the epoch of the
+ * learner's last transaction. It may go back to an earlier epoch only if it truncates to the leader's last zxid
+ * (LearnerHandler.syncFollower).
  */
 function checkSyncMessages({ send }: LeaderEffects, lastZxidByLink: ReadonlyMap<LearnerLinkId, bigint>): void {
   send.forEach(({ link, message }, i) => {
@@ -105,8 +107,8 @@ function checkSyncMessages({ send }: LeaderEffects, lastZxidByLink: ReadonlyMap<
     if (kind !== 'diff' && kind !== 'trunc' && kind !== 'snap') return;
     listener?.onLearnerSync(kind);
     const end = lastZxidByLink.get(link);
-    // The leader is replaying committed history if the TRUNC is followed by a proposal and a commit. An outstanding
-    // proposal would be followed by another proposal or by NEWLEADER.
+    // Check whether the leader sends committed transactions after the TRUNC. If it does, the next two messages are a
+    // PROPOSAL and a COMMIT. For an uncommitted proposal, the second message would be another PROPOSAL or NEWLEADER.
     const isHistoryReplayed = send[i + 2]?.link === link && send[i + 2]?.message.kind === 'commit';
     if (kind !== 'trunc' || end === undefined || !isHistoryReplayed) return;
     if (getZxidEpoch(message.zxid) !== getZxidEpoch(end))

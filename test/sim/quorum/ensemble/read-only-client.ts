@@ -56,7 +56,7 @@ export class SimReadOnlyClient {
     this.#loop();
   }
 
-  /** Checks that no proposed transaction came from a session of a read-only server. */
+  /** Checks that no proposed transaction belongs to a session that a read-only server created. */
   verifyHistory({ proposed }: CommitHistory): void {
     for (const {
       txn: {
@@ -127,8 +127,8 @@ export class SimReadOnlyClient {
   }
 
   /**
-   * Records the session if the server is read-only, and returns whether it is. The server may have returned to normal
-   * service since the `isro` query.
+   * Returns whether the connect response comes from a read-only server, and if so, records the session id. The check is
+   * needed because the server may have left read-only mode since the `isro` query.
    */
   #onConnectResponse(payload: Buffer): boolean {
     if (payload.at(-1) !== 1) return false;

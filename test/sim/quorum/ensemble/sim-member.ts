@@ -31,7 +31,7 @@ export interface SimEnsembleMemberDeps {
   readonly standaloneEnabled: boolean;
   readonly initLimit: number;
   readonly syncLimit: number;
-  /** Called each time before code runs in a process of this server. */
+  /** Called each time before the simulator runs code of this server's process. */
   readonly onEnter: (serverProcess: SimServerProcess) => void;
   readonly onAppend: (member: SimEnsembleMember, bytes: Uint8Array) => void;
   /** Called when the server accepts a client connection, with the server's current epoch. */
@@ -154,7 +154,7 @@ export class SimEnsembleMember {
    * Crashes the server's process.
    *
    * @param isPowerCut Whether the disk also loses its unsynced data.
-   * @param silently Whether the host disappears without its peers seeing their connections close.
+   * @param silently If true, the other servers are not notified that their connections to this server have closed.
    */
   crash(isPowerCut: boolean, silently: boolean): void {
     const { life: serverProcess } = this;
@@ -176,8 +176,8 @@ export class SimEnsembleMember {
   }
 
   /**
-   * Returns the configuration to start with. A server that is missing from its own configuration cannot start, so its
-   * line is added, as an operator would do.
+   * Returns the ensemble configuration with which this server starts. A server cannot start if its saved configuration
+   * does not list it. In that case its `server.N` line is added, as an operator would do.
    */
   #getStartupMembership(): EnsembleMembership {
     const { membership } = this.#deps;
@@ -200,8 +200,8 @@ export class SimEnsembleMember {
   }
 
   /**
-   * Runs the queued events one per scheduler step, so that the consequences of each complete before the next one
-   * starts.
+   * Runs the events that were queued during a stall. It runs one event per scheduler step, so that the effects of each
+   * event are complete before the next one starts.
    */
   #catchUp(serverProcess: SimServerProcess): void {
     if (serverProcess.over) return;
@@ -230,7 +230,8 @@ export class SimEnsembleMember {
     serverProcess.failed = true;
     this.#deps.note(`${this.sid} stops: ${String(error)}`);
     if (!/ENOSPC|EIO/.test(String(error))) this.#deps.onBroken(`${this.sid} fails: ${String(error)}`);
-    // A failed process takes a short time to exit, and must not violate any guarantee in that time.
+    // A real process takes a short time to exit after a failure. Simulate that delay, to test that the server violates
+    // no guarantee during it.
     this.#deps.scheduler.after(randomIntBelow(this.#deps.random, 100), () => {
       if (serverProcess.over) return;
       this.crash(false, false);

@@ -86,7 +86,7 @@ function verifyWrites({ committed, clients }: ClientVerificationInput, fail: (me
     if (takesEffect(body)) last.set(sessionId, Math.max(cxid, last.get(sessionId) ?? 0));
   }
   for (const { calls, name } of clients) {
-    // On one connection, a write may be committed only if all earlier writes of that connection are in the history.
+    // If a write was committed, all earlier writes on the same connection must have been committed too.
     const missing = new Set<number>();
     for (const {
       asked: { writes },
@@ -103,8 +103,8 @@ function verifyWrites({ committed, clients }: ClientVerificationInput, fail: (me
 }
 
 /**
- * Whether the call must produce a transaction. With local sessions enabled, a close is exempt: it produces none for a
- * local session, and the client cannot know whether its session is local.
+ * Whether the call must produce a transaction. If local sessions are enabled, a close need not: closing a local session
+ * produces none, and a client cannot tell whether its session is local.
  */
 function isTransaction({ asked: { writes, kind } }: RecordedClientCall, localSessions: boolean): boolean {
   return writes === true && !(localSessions && kind === 'close');
@@ -193,8 +193,8 @@ function verifyOrder(
         `${call.asked.kind} ${call.asked.path} is ${formatHexId(own)}, and ${formatHexId(newest)} was acknowledged before it was asked for`,
       );
     if (call.asked.kind !== 'sync' || call.answered === null) continue;
-    // Compare only with writes up to the server's own epoch. An old leader that has not noticed a new election yet may
-    // reply with outdated state.
+    // Compare the sync only with writes from the server's own epoch or earlier. A former leader that has not yet
+    // noticed a new election may reply with outdated state.
     const epoch = epochOf(call.connection.wire);
     for (const [of, zxid] of newestOfEpoch) {
       if (of <= epoch && zxid > call.zxid)
@@ -377,8 +377,8 @@ function matchesStat(body: Buffer, at: number, expected: Stat): boolean {
 }
 
 /**
- * Checks that a watch event arrives before any reply that reflects the change, and that it arrives only if there was a
- * change.
+ * Checks two guarantees for a watch. The event must arrive before any reply that shows the change. And the event must
+ * not arrive if there was no change.
  */
 function verifyWatch(
   client: SimEnsembleClient,

@@ -47,7 +47,10 @@ const padToRandomSize = (random: Random, tag: string): string =>
 const padOccasionally = (random: Random, tag: string): string =>
   randomIntBelow(random, LARGE_ONE_IN) === 0 ? padToRandomSize(random, tag) : tag;
 
-/** Returns the last write of a run. Its value is usually larger than the rest of the tree. */
+/**
+ * Returns the last write request of a simulation run. Its data is usually larger than all other data in the tree
+ * together.
+ */
 export const createFinalWorkloadWrite = (random: Random, tag: string): WorkloadRequest =>
   create('/last', padToRandomSize(random, tag), 0, 1);
 
@@ -57,7 +60,7 @@ export interface AllowedReconfigurations {
   readonly members: number;
   /** The id of the first server whose role may be changed. The default is 1. */
   readonly from?: number;
-  /** Whether a server whose role may be changed may also be removed from the ensemble. */
+  /** Whether those servers may also be removed from the ensemble, besides changing their role. */
   readonly leave: boolean;
 }
 
@@ -142,7 +145,10 @@ function sync(path: string): WorkloadRequest {
   return { type: 9, kind: 'sync', path, body: jute.string(path) };
 }
 
-/** Returns the line for a server that joins or changes its role. The server's addresses never change. */
+/**
+ * Returns the `server.N=…` configuration line for a server that joins or changes its role. A server's addresses are
+ * always the same.
+ */
 const formatServerLine = (sid: number, role: string): string => `server.${sid}=n${sid}:2888:3888:${role};n${sid}:2181`;
 
 function reconfig(joins: string | null, leaves: string | null): WorkloadRequest {

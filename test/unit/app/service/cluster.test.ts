@@ -104,8 +104,8 @@ describe('parseEnsembleConfig', () => {
       'zk2:2181',
       '[fe80::3]:2181',
     ]);
-    // All servers are on one machine here. A `server.N` line without a client port could belong to any server, so none
-    // is matched.
+    // All servers share one host here, so only the client port could identify a server. These `server.N` lines have no
+    // client port, so they match no server.
     const local = 'server.1=127.0.0.1:2888:3888:participant\nserver.2=127.0.0.1:2889:3889:participant';
     expect(serversOf(local, '127.0.0.1:2181', '127.0.0.1:2182')).toEqual([null, null]);
   });

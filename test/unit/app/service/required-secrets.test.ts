@@ -124,8 +124,8 @@ describe('secrets that are not stored', () => {
       { onOpen: () => undefined, onData: () => undefined, onClose: () => undefined },
     );
     expect(await listUnanswered()).toEqual(['keyFile']);
-    // A failure needs the user's attention only until the first successful connect. After that, the settings are known
-    // to work.
+    // A connection failure needs the user's attention only if the connection has never succeeded. After one success,
+    // the connection settings are known to work.
     const needsUser = async (): Promise<boolean | undefined> => (await h.call('connections.list', {}))[0]?.needsPerson;
     h.client.change('connecting', 'refused');
     expect(await needsUser()).toBe(true);

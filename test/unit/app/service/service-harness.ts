@@ -127,7 +127,7 @@ export interface FakeLocalServers extends LocalServerManager {
 }
 
 export function createFakeLocalServers(): FakeLocalServers {
-  // An unknown directory counts as a single-server ensemble from an earlier version of the app.
+  // A directory that is not in `dirs` is treated as an ensemble of one server, as older app versions created.
   const shapeOf = (dir: string): { count: number; observers: number } =>
     servers.dirs.get(dir) ?? { count: 1, observers: 0 };
   const handle = (server: FakeLocalServer): LocalServerProcess => {

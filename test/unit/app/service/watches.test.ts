@@ -33,8 +33,8 @@ describe('watches', () => {
         after: toUtf8Bytes('three'),
       },
     ]);
-    // Adding the same watch again replaces the watch that has ended. Once a one-shot watch has fired, a new session
-    // does not restore it.
+    // The watch has fired, so adding it again replaces the old entry. After the replacement has fired too, a new
+    // session must not restore it.
     const replacement = await h.call('watches.add', { connectionId, path: '/a', kind: 'data' });
     expect(await h.call('watches.list', { connectionId })).toEqual([replacement]);
     h.ensemble.put('/a', 'four');

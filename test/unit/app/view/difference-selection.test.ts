@@ -34,7 +34,7 @@ describe('the selection in a comparison', () => {
       'config/db',
       'config/db/replica',
     ]);
-    // Applying the difference in the other direction deletes the znode, so no ancestor has to be created.
+    // With `remove`, the difference is applied by deleting the znode, so no ancestor has to be created.
     expect(paths(getDifferenceNodesToWrite(ITEMS, new Set(['config/db/replica']), 'remove', true))).toEqual([
       'config/db/replica',
     ]);

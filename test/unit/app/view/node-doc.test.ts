@@ -35,7 +35,7 @@ describe('an open znode', () => {
     expect(displayedText(doc)).toBe('two');
     expect(doc.refreshes).toBe(1);
     expect(applyNodeRead(doc, createNodeReadResult('two', 2)).refreshes).toBe(1);
-    // Reverting to the value that was read does not count as a refresh.
+    // Discarding an edit shows the server's value again, but must not increment `refreshes`.
     expect(revertNodeEdit(applyNodeEdit(doc, toUtf8Bytes('mine'))).refreshes).toBe(1);
   });
 

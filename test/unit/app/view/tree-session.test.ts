@@ -16,7 +16,7 @@ interface Fixture {
   readonly nodes: FakeZnodeTree;
   readonly tree: TreeSession;
   readonly saved: { expanded: readonly string[]; roots: readonly string[] };
-  /** The list of expanded paths from each time the tree saved its state, oldest first. */
+  /** The expanded paths that the tree saved, with one list per save, oldest first. */
   readonly savedHistory: (readonly string[])[];
   live: boolean;
 }
@@ -263,8 +263,8 @@ describe('after a watch event', () => {
     let nowMs = 0;
     let isNotified = false;
     fixture.api.stub('tree.children', ({ path }) => {
-      // Sorting pauses after each slow step. Make every step appear slow, so that the watch event arrives during the
-      // first pause.
+      // The sort yields to the event loop after a slow step. Fake the clock so that every step looks slow. The watch
+      // event then arrives at the first yield.
       vi.spyOn(performance, 'now').mockImplementation(() => {
         if (!isNotified) queueMicrotask(() => fixture.tree.handleWatchEvent({ path, what: 'children' }));
         isNotified = true;

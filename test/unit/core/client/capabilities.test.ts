@@ -28,7 +28,7 @@ const listSent = (link: FakeServerConnection): string[] => link.requests().map((
 async function connect(versions: Record<string, string>, connectString = 'a:1,b:2') {
   const world = createClientFixture({ connectString, knownServer: undefined });
   const link = await world.accept();
-  /** Replies on each connection that the client has opened to send `srvr`. */
+  /** Sends the `srvr` reply on each extra connection that the client has opened for that command. */
   const answerSrvr = async (): Promise<void> => {
     await flushPromises();
     for (const each of world.net.links.filter(

@@ -13,7 +13,9 @@ import { OpCode } from '../../../../src/core/wire/operations.ts';
 import { createClientFixture } from './client-fixture.ts';
 import { flushPromises } from './fake-clock.ts';
 
-/** Creates a session with `inFlight` requests in flight, and issues one more request in a later tick. */
+/**
+ * Creates a session that has `inFlight` outstanding requests. Then issues one more request in a later event loop tick.
+ */
 async function queueBehindInFlight(inFlight: number) {
   const fixture = createClientFixture();
   const link = await fixture.accept();

@@ -19,9 +19,9 @@ const PROBE_OUTCOMES: Readonly<Record<string, ServerProbeOutcome>> = {
 };
 
 /**
- * Builds probe results from a text such as `L3 F xo`, with one token per server. The first character is a key of ROLES
- * or PROBE_OUTCOMES. A digit after it is the number of servers that the leader reports as in sync. An `o` after it
- * marks an observer.
+ * Builds probe results from a text such as `L3 F xo`, with one token per server. A token's first character is a key of
+ * ROLES or PROBE_OUTCOMES. An optional second character is either a digit or `o`. A digit is the number of servers that
+ * the leader reports as in sync. An `o` marks an observer.
  */
 function servers(text: string): ServerProbeResult[] {
   return text.split(' ').map((token, index) => {
@@ -170,7 +170,8 @@ describe('ensemble health', () => {
     expect(assess('L F -')).toBe('last 2/3 warning; outside zk3');
     expect(assess('L F R')).toBe('last 2/3 warning; outside zk3');
     expect(assess('L F S', { members: members(3) })).toBe('last 2/3 warning; outside zk3');
-    // The leader reports a follower as in sync shortly before that follower starts serving.
+    // The leader counts a follower as in sync shortly before the follower starts serving clients. Until it serves, the
+    // follower must still be reported as outside the quorum.
     expect(assess('L3 F -')).toBe('last 2/3 warning; outside zk3');
   });
 
@@ -190,7 +191,8 @@ describe('ensemble health', () => {
     expect(assess('x - -', one)).toBe('stopped 2/3 bad; unreachable zk1');
     const unmatched = { ...one, members: members(3).map((member) => ({ ...member, server: null })) };
     expect(assess('L F x', unmatched)).toBe('uneven 2/3 warning; unreachable zk3');
-    // With three groups of three, one whole group and one server of each other group may fail.
+    // This hierarchical quorum has three groups of three servers. It survives the failure of one whole group, plus one
+    // server in each of the other two groups.
     const nine = {
       members: members(9),
       grouping: {

@@ -152,7 +152,8 @@ describe('semaphores', () => {
       waiting: [{ node: `/locks/${lock(4).name}` }, {}],
     });
     expect(full?.holders).toHaveLength(2);
-    // This client has just acquired its lease and has not yet released the internal lock.
+    // In the next case, a client has just acquired a semaphore lease and still holds the semaphore's internal lock.
+    // That client must not count as waiting.
     expect(
       recognizeRecipe({ path: '/slots', children, beside: { '/leases': [lease(1)], '/locks': [lock(4)] } }),
     ).toMatchObject({ limit: null, holders: [{}], waiting: [] });
@@ -306,6 +307,7 @@ test('the instances of a service are recognized', () => {
     madeBy: null,
     holders: ['/instance-0000000003', '/instance-0000000001'],
   });
-  // A lock znode may also have an address as its data, so the address alone does not make it a service instance.
+  // A lock znode may also have an address as its data. So an address is not enough to classify a znode as a service
+  // instance.
   expect(summarize('/x', [{ ...one, name: 'lock-0000000003' }])).toMatchObject({ kind: 'lock' });
 });

@@ -26,8 +26,8 @@ const OTHER_ACL: readonly Acl[] = [{ perms: 31, id: ALICE }];
 const NODES = 1_200;
 
 /**
- * A clock that runs 100 times faster than real time. Exports write checkpoints on a timer, so short tests need a fast
- * clock to get any.
+ * A clock that runs 100 times faster than real time. An export writes checkpoints on a timer, so with a real clock a
+ * short test would finish before the first checkpoint.
  */
 const fastClock: Clock = { ...nodeClock, monotonicMs: () => nodeClock.monotonicMs() * 100 };
 
@@ -81,8 +81,8 @@ const SCENARIOS: Readonly<Record<string, (seed: number) => Promise<Scenario>>> =
   import: async (seed) => {
     const file = await exportRandomTree(seed);
     const keeper = new FakeTransferEnsemble(createSeededRandom(seed));
-    // This session is anonymous and would be locked out of znodes that only alice may access. The job therefore creates
-    // them with a temporary ACL and sets the final ACL later.
+    // The target session is anonymous, so it cannot access znodes whose ACL allows only alice. The job therefore
+    // creates those znodes with a temporary ACL, and sets the final ACL later.
     const to = createLiveSubtreeRef(keeper.source(), '/dst');
     return {
       keeper,
@@ -220,8 +220,8 @@ describe.each(Object.keys(SCENARIOS))('the %s job', (name) => {
         const { job } = startJob(scenario.work, {}, { log, clock: fastClock });
         void job.run().then(() => resolve());
       });
-      // Every job appends to its log at least twice, for the header and a checkpoint. A crash at one of the first two
-      // appends must therefore happen.
+      // The test kills the job at log append number `killAt`. Every job appends at least twice, for the header and a
+      // checkpoint. So if `killAt` is 1 or 2, the job must have been killed.
       expect(killed || killAt > 2).toBe(true);
       if (!killed) return;
       const file = new MemoryExportFile(scenario.file.bytes);

@@ -83,7 +83,10 @@ export function dumpCopyableNodes(ensemble: FakeTransferEnsemble, root: string):
   return out;
 }
 
-/** An in-memory log that can simulate a crash. From append number `killAt` on, no append ever completes. */
+/**
+ * An in-memory log that can simulate a crash. The append with the number `killAt`, and every later append, never
+ * completes.
+ */
 export class MemoryAppendLog implements AppendOnlyLog {
   lines: string[];
   appends = 0;

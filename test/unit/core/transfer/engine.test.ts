@@ -450,8 +450,8 @@ describe('ACLs', () => {
     expect(repeated.end.progress.counts).toMatchObject({ same: 3, change: 0 });
     await runJob({ kind: 'setAcl', at, acl: [reader], mode: 'remove' });
     expect(ensemble.node('/a/b').acl).toEqual([{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]);
-    // This ACL locks the session out. The job must change children before their parents, or it could not reach every
-    // znode.
+    // This ACL denies the job's own session all access. So the job must change children before their parents, or it
+    // could not reach every znode.
     const last = await runJob({ kind: 'setAcl', at, acl: ALL_ALICE, mode: 'replace' });
     expect(last.end.progress.counts).toMatchObject({ change: 3, fail: 0 });
     for (const path of ['/a', '/a/b', '/a/b/c']) expect(ensemble.node(path).acl).toEqual(ALL_ALICE);
@@ -470,7 +470,8 @@ describe('delete', () => {
     const { remove, leave, fail } = end.progress.counts;
     expect(remove + leave + fail).toBe(before.size);
     const readOnly = [...ensemble.dump('/src').keys()];
-    // A znode cannot be deleted if its parent does not grant DELETE. Its ancestors then remain too.
+    // A znode cannot be deleted if its parent's ACL does not grant DELETE. The znode's ancestors then cannot be deleted
+    // either.
     expect(images.length).toBe(before.size - (end.progress.leftOut['unreadable'] ?? 0));
     expect(end.progress.counts.remove).toBe(before.size - readOnly.length);
   });
@@ -521,7 +522,8 @@ describe('delete', () => {
       expect([...ensemble.dump('/a').keys()]).toEqual(['', 'full', 'full/below']);
       expect(listJobOutcomesForPath(items, 'closed')).toEqual(['remove unreadable']);
       expect(listJobOutcomesForPath(items, 'full')).toEqual(['leave hasChildren']);
-      // The undo record marks the znode as unreadable instead of recording it as empty.
+      // The job could not read this znode. Its undo record must say so, and must not look like the record of an empty
+      // znode.
       expect(images.find(({ path }) => path === '/a/closed')).toMatchObject({ after: 'unreadable', acl: null });
     },
   );
@@ -558,7 +560,7 @@ describe('a znode that another client deletes and recreates during a job', () =>
     const ensemble = createEmptyEnsemble();
     for (const path of ['/a', '/a/x', '/a/y']) ensemble.put(path, 'old');
     ensemble.after = (operation, path) => {
-      // At this point, the job has already planned its deletes.
+      // Replace the znodes when the job checks /a/x. By then, the job has already planned its deletes.
       if (operation !== 'exists' || path !== '/a/x') return;
       ensemble.remove('/a/x');
       ensemble.remove('/a/y');

@@ -102,8 +102,8 @@ describe('JobResumeLog', () => {
     expect(reopened.isOwnChange('y', createRecord('y', 0, 0), desired)).toBe(true);
     expect(reopened.isOwnChange('y', createRecord('y', 0, 1), desired)).toBe(false);
     expect(reopened.isOwnChange('y', createRecord('y', 1, 0), desired)).toBe(false);
-    // A version that is one higher is not proof of the job's own write. If the data or ACL differs from what the job
-    // was writing, another client made the change.
+    // A version that has increased by one does not prove that the job made the change. The data and the ACL must also
+    // equal what the job was writing. Otherwise the change came from another client.
     const other = { data: new Uint8Array([1]) };
     expect(reopened.isOwnChange('x', { ...createRecord('x', 3, 1), ...other }, desired)).toBe(true);
     expect(reopened.isOwnChange('x', { ...createRecord('x', 4, 1), ...other }, desired)).toBe(false);

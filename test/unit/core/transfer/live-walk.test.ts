@@ -91,7 +91,8 @@ test('marks a znode as changed if a child is deleted between two replies', async
       if (operation === (multiRead ? 'getACL' : 'getData') && path === '/src/a' && matchingRequests++ === 0)
         ensemble.remove('/src/a/gone');
     };
-    // The multiRead case reads no znode data, so that no later stat can reveal the change.
+    // In the multiRead case, do not read znode data. The reply to getData includes a newer stat, which would reveal the
+    // change.
     const entries = await readEntries(await createWalk(ensemble, { since, data: !multiRead }, multiRead));
     expect(pathsOf(entries)).toEqual(['', 'a', 'b', 'b/stays']);
     expect(entries.filter((entry) => 'changed' in entry && entry.changed).map(({ path }) => path)).toEqual(['a']);
@@ -132,7 +133,7 @@ test('limits the bytes of read-ahead, even across many levels', async () => {
   const stream = walk.read(null);
   await stream.next();
   for (let i = 0; i < 200; i++) await flushAsyncWork();
-  // A batch has at most 256 KiB, which is two znodes of this size.
+  // Count two znodes for each multiRead, because a batch holds at most 256 KiB, which is two znodes of this size.
   expect(fetched.size * 2 * length + bytesRead).toBeLessThan(40 * 1024 * 1024);
   await stream.return(undefined);
 });

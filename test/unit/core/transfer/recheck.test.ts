@@ -1,4 +1,7 @@
-/** Tests how a job rechecks a znode after a lost reply, while other clients may also write. */
+/**
+ * Tests how a job determines the outcome of a write whose reply was lost, while other clients may be writing to the
+ * same znode.
+ */
 
 import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
@@ -52,9 +55,9 @@ const setData: NodeWriteOperation = { kind: 'change', data: { value: encodeUtf8(
 const setDataAndAcl: NodeWriteOperation = { ...setData, acl: { value: READ_ONLY, aversion: 1 } };
 
 /**
- * Rechecks a write against the znode's `current` state.
+ * Runs `recheckWrite` for a planned write whose znode is now in the state `current`.
  *
- * @returns Whether the job treats that state as its own work, or null if the write needs no new decision.
+ * @returns Whether the job assumes that its own write caused that state. Null if the job does not plan the write again.
  */
 function isTreatedAsOwnWrite(action: NodeWriteOperation, isReplyLost: boolean, current: NodeRecord): boolean | null {
   let isOwn: boolean | null = null;

@@ -38,7 +38,8 @@ describe('framing', () => {
       const chunks: Uint8Array[] = [];
       for (let at = 0; at < bytes.length;) {
         const size = 1 + randomIntBelow(random, 1 + randomIntBelow(random, 200));
-        // Node's chunks are Buffers, whose slice() does not copy.
+        // Use Buffers in every second round, as Node's sockets do. Unlike a Uint8Array, a Buffer does not copy in
+        // slice().
         chunks.push(round % 2 === 0 ? bytes.slice(at, at + size) : Buffer.from(bytes.slice(at, at + size)));
         at += size;
       }

@@ -74,7 +74,8 @@ describe.each([...new Set(readable.map((vector) => vector.file))])('the vectors 
         (decodeRecords(codecs, bytes).values[0] as { readOnly: unknown }).readOnly !== null;
       for (let length = 0; length < bytes.length; length++) {
         const read = (): unknown => decodeRecords(codecs, bytes.subarray(0, length));
-        // The only valid truncation removes the final readOnly byte, which old clients and servers omit.
+        // A truncated frame is valid only if it lacks just the final readOnly byte, because old clients and servers do
+        // not send that byte.
         const optional = hasOptional && length === bytes.length - 1;
         if (optional) expect(read, key(vector)).not.toThrow();
         else expect(read, `${key(vector)} at ${length}`).toThrow(WireError);

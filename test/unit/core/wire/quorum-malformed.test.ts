@@ -124,7 +124,8 @@ describe('initial election messages', () => {
     ]);
     expect(() => new ElectionInitialMessageReader().push(hello)).toThrow(/TLS handshake/);
     expect(() => new QuorumPacketDecoder().push(hello, () => undefined)).toThrow(/TLS handshake/);
-    // A TLS handshake starts with 0x16. Servers before 3.5 send only their id, which can start with the same byte.
+    // A TLS handshake starts with the byte 0x16. The initial message of a server before 3.5 is only its server id,
+    // which can also start with 0x16. Such an id must not be mistaken for TLS.
     expect(
       new ElectionInitialMessageReader().push(encodeWith((writer) => writer.long(0x1602_0000_0000_0000n)))?.greeting
         .sid,

@@ -85,8 +85,8 @@ describe('the app scheme', () => {
   });
 });
 
-// These cases cannot be tested in real Electron: another check would block them first, or they would open a real
-// browser.
+// These cases use a mock of Electron. In real Electron, another check would block the action first, or the test would
+// open a real browser.
 describe('the page lockdown', () => {
   type OpenHandler = (details: { url: string }) => unknown;
   const openPage = (): { contents: EventEmitter; opened: string[]; openWindow: OpenHandler } => {

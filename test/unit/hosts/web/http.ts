@@ -17,8 +17,8 @@ export interface TestHttpRequest {
 }
 
 /**
- * Sends one request to 127.0.0.1 and returns the response, even for an upgrade request. The Host header is correct
- * unless `headers` overrides it.
+ * Sends one request to 127.0.0.1 and returns the response. It also returns the response to a WebSocket upgrade request.
+ * The Host header is `127.0.0.1:PORT`, unless `headers` overrides it.
  */
 export function sendHttpRequest({
   port,

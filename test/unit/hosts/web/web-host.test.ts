@@ -45,7 +45,7 @@ afterEach(async () => {
 const get = (path: string, headers: Record<string, string> = {}): Promise<TestHttpResponse> =>
   sendHttpRequest({ port: host.port, path, headers: { cookie, ...headers } });
 
-/** Returns the header in which a page's WebSocket presents its key. */
+/** Returns the header that sends the access key in a WebSocket handshake. */
 const protocolHeader = (pageKey: string): Record<string, string> => ({
   'sec-websocket-protocol': buildWebSocketProtocols(pageKey).join(', '),
 });
@@ -391,8 +391,8 @@ describe('the WebSocket endpoint', () => {
       client.send(callFrame(1));
       await vi.waitFor(() => expect(slowBackend.commands).toHaveLength(1));
       for (let n = 2; n <= 6; n++) client.send(callFrame(n));
-      // Let a second client complete several calls. This gives the host enough time to read the paused client's calls,
-      // which it must not do.
+      // The host must not read calls from the paused client. Wait for a few calls of a second client, so the host has
+      // had time to make that mistake.
       const other = await openSocket();
       for (let n = 1; n <= 3; n++) {
         const response = new Promise((resolve) => other.once('message', resolve));

@@ -54,8 +54,8 @@ const open = (options: Partial<SecretVaultOptions> = {}): SecretVault =>
   });
 
 /**
- * Simulates a user who answers each prompt with the next passphrase. Ignores a prompt that is emitted again while an
- * answer is being checked.
+ * Simulates a user who answers each passphrase prompt with the next entry of `answers`. If the vault repeats a prompt
+ * while it is still checking an answer, the repeated prompt is ignored.
  */
 function answerPrompts(vault: SecretVault, ...answers: (string | null)[]): { asked: number } {
   const count = { asked: 0 };

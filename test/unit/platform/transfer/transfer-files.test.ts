@@ -200,7 +200,8 @@ describe('an export path that is a link, a pipe or a folder', () => {
     execFileSync('mkfifo', [join(folder, 'pipe')]);
     const refusal = { code: 'FileFailed', reason: { key: 'reason.file.device' } };
     await expect(write('pipe')).rejects.toMatchObject(refusal);
-    // Use more readers than Node has file system threads, to show that none of them blocks waiting for a writer.
+    // Start more readers than Node.js has file system threads. If the readers blocked while waiting for a writer on the
+    // FIFO, they would use up all threads and the test would hang.
     await Promise.all(
       Array.from({ length: 8 }, () =>
         expect(readAll(createFileExportInput(join(folder, 'pipe')).chunks())).rejects.toMatchObject(refusal),

@@ -45,7 +45,7 @@ const STORES = ['ssl.', 'ssl.quorum.']
   .join('');
 const QUORUM = 'portUnification=true\nquorum.auth.enableSasl=true\n';
 const BASE = `dataDir=/data\nclientPort=2181\nadmin.enableServer=true\n${STORES}${QUORUM}`;
-/** A concrete example key for each row that describes a family of keys. */
+/** Maps each key pattern, such as `server.N`, to a real key that the tests can use. */
 const EXAMPLES: Readonly<Record<string, string>> = { 'authProvider.N': 'authProvider.1', 'server.N': 'server.1' };
 /** Keys whose system property has no `zookeeper.` prefix. */
 const UNPREFIXED_KEYS = new Set(['java.security.auth.login.config', 'jute.maxbuffer', 'readonlymode.enabled']);
@@ -79,7 +79,10 @@ const ALL_FEATURES_ENABLED: readonly (readonly [string, string])[] = [
   ['zookeeper.ssl.quorum.keyStore.location', 'key.pem'],
   ['zookeeper.ssl.quorum.trustStore.location', 'trust.pem'],
 ];
-/** The properties that the server reads outside its settings parsers, so collectReadProperties cannot detect them. */
+/**
+ * Properties that the server reads directly, without a settings parser. They are listed here because
+ * `collectReadProperties` observes only the parsers.
+ */
 const READ_ELSEWHERE = ['java.security.auth.login.config', 'zookeeper.client.portUnification'];
 
 /** Runs the settings parsers and returns the names of all properties that they read. */

@@ -23,7 +23,10 @@ export interface TestDataDir {
   readonly database: ZkDatabase;
   readonly txns: readonly Transaction[];
   readonly log: TxnLog;
-  /** Generates, applies and appends one more transaction, without syncing it. */
+  /**
+   * Generates one more transaction, applies it to the database and appends it to the log. The log is not flushed to
+   * disk.
+   */
   step(): void;
 }
 

@@ -144,7 +144,8 @@ describe('an authenticated listener', () => {
     state.accept?.(authenticated)?.onData(Uint8Array.of(VALID_CREDENTIAL));
     await listener.close();
     expect(pending.calls).toEqual(['destroy']);
-    // An authenticated socket belongs to its handler, so the listener leaves it open.
+    // After authentication, the socket's handler is responsible for closing the socket. Closing the listener must leave
+    // it open.
     expect(authenticated.calls).toEqual(['write 9']);
     expect(state).toMatchObject({ closed: true, timers: [], logged: [] });
   });

@@ -9,8 +9,8 @@ const createServerSpec = (clients: string): QuorumServerSpec =>
   parseServerSpec(1n, `a:1:2${clients}`, { agreed: true });
 
 /**
- * Applies each `server.N` line in turn, and returns the client ports and any errors after each. The plaintext port
- * starts as 3, and the TLS port as 4.
+ * Applies the `server.N` lines one after another. Returns the client ports and any errors after each line. At the
+ * start, the plaintext port is 3 and the TLS port is 4.
  */
 async function applyServerLines(first: string, ...next: string[]): Promise<string[]> {
   const ports = { port: 3, securePort: 4 };

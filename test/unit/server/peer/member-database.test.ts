@@ -1,4 +1,7 @@
-/** Tests a member's stored data, and what happens when the leader's history replaces part of it. */
+/**
+ * Tests the data that an ensemble member stores on disk, including how a sync with the leader replaces part of that
+ * data.
+ */
 
 import { describe, expect, test } from 'vitest';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';

@@ -66,7 +66,7 @@ describe('LeaderSessionTracker', () => {
     sessions.remove(REMOTE_SESSION);
     expect(sessions.check(REMOTE_SESSION, 3)).toBe(EXPIRED);
     expect(sessions.check(REMOTE_SESSION + 1n, 3)).toBe(0);
-    // The session is valid again after it is tracked again.
+    // Tracking the removed session again makes it valid.
     sessions.track(REMOTE_SESSION, 4000, 0);
     expect(sessions.check(REMOTE_SESSION, 3)).toBe(0);
   });

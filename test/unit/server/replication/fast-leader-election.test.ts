@@ -26,8 +26,8 @@ class Ensemble {
   /** The votes sent so far. `2>1 votes 2` means that server 2 sent server 1 a vote for server 2. */
   readonly sent: string[] = [];
   /**
-   * The voters that switched to another candidate after their first candidate had ended its election. `1 from 2` means
-   * that server 1 no longer votes for server 2.
+   * Records each voter that switched to another candidate after its first candidate had already finished the election.
+   * The entry `1 from 2` means that server 1 no longer votes for server 2.
    */
   readonly turned = new Set<string>();
   nowMs = 0;

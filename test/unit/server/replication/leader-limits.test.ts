@@ -74,8 +74,8 @@ test('a learner whose ping replies lag by more than syncLimit is disconnected', 
   const leader = createServingLeader().info(4, 0, true).ackEpoch(4, 0, '0:0').completeDiskTask().ack(4, '1:0');
   leader.takeLines();
   tickWithPingReplies(leader, 6, [2, 3]);
-  // The learner's ping replies now lag by six half ticks, which is within syncLimit. The lag then grows to eleven half
-  // ticks, which exceeds it.
+  // The ping replies of server 4 now lag by six half ticks, which is within syncLimit. Below, the lag grows to eleven
+  // half ticks, which exceeds syncLimit.
   expect(takeDisconnects(tickWithPingReplies(leader, 4 * SYNC_LIMIT_HALF_TICKS, [2, 3, 4]))).toEqual([]);
   tickWithPingReplies(leader, 5, [2, 3]);
   expect(takeDisconnects(tickWithPingReplies(leader, 1, [2, 3, 4]))).toEqual(['> 4 is let go']);

@@ -1,6 +1,6 @@
 /**
- * Tests that a server accepts and retains the ensemble's agreed configuration, even if a newer ZooKeeper version wrote
- * parts that it cannot parse.
+ * Tests a configuration that a newer ZooKeeper version wrote, with parts that this server cannot parse. The server must
+ * still accept and store the configuration, because the ensemble has committed it.
  */
 
 import { describe, expect, test } from 'vitest';
@@ -106,7 +106,7 @@ describe('a server that cannot parse the whole configuration', () => {
       .send.map(({ payload }) => decodeElectionNotification(payload));
     expect(sent.map(({ leader, config: reported }) => [leader, reported])).toContainEqual([2n, config]);
     expect(election.tick(true, 1_000).outcome).toMatchObject({ state: PEER_STATE.following, vote: { leader: 2n } });
-    // The server does not lead even if the others report it as their leader.
+    // This server must not become the leader, even if the other servers report that they follow it.
     election.lookForLeader({ lastZxid: 0n, currentEpoch: 0n }, 2_000);
     expect(
       [1n, 2n].map((sid) => election.receive(sid, encodeVote(PEER_STATE.following, 3n, election.round), 2_001).outcome),

@@ -134,7 +134,7 @@ describe('an observer master that accepts an observer', () => {
   test('reads the log on disk, and sends a snapshot if the log does not reach back far enough', () => {
     const master = new ObserverMasterDriver(createNoopTxns('2:5', '2:6')).info(7).ackEpoch(7, '2:1');
     expect(master.takeLines()).toEqual(['> 7 LEADERINFO epoch 2', 'disk: read the log from 2:1 for 7']);
-    // A transaction that commits while the log is being read is included in the snapshot.
+    // Transaction 2:7 commits while the log is being read. The snapshot must include that transaction.
     master
       .apply('2:7')
       .step({ kind: 'done', task: { kind: 'readLog', link: 7, from: parseEpochCounter('2:1') }, txns: [] });

@@ -7,8 +7,8 @@ import { describe, expect, test } from 'vitest';
 import { LeaderTestDriver, LearnerTestDriver, leaderMessageBuilders } from './replication-drivers.ts';
 
 /**
- * Creates a leader that serves epoch 1 with server 2 and has committed 1:1. Server 3 has not yet acknowledged
- * NEWLEADER.
+ * Creates a leader in epoch 1 that has a quorum with server 2 and has committed zxid 1:1 (epoch:counter). Server 3 is
+ * still joining, and has not yet acknowledged NEWLEADER.
  */
 function createLeaderWithLateJoiner(): LeaderTestDriver {
   const driver = new LeaderTestDriver();

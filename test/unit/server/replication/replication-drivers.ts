@@ -67,7 +67,10 @@ export interface LeaderTestDriverOptions {
   readonly designated?: bigint;
   /** Returns the voters of each configuration whose quorum is currently required. */
   readonly voters?: () => readonly (readonly bigint[])[];
-  /** The limits on concurrent SNAP and DIFF syncs. At a limit, the leader rejects further observers. */
+  /**
+   * The maximum numbers of concurrent SNAP and DIFF synchronizations. When a limit is reached, the leader rejects
+   * further observers.
+   */
   readonly syncsMax?: { readonly snap: number; readonly diff: number };
 }
 
@@ -206,8 +209,8 @@ export class LeaderTestDriver extends Transcript {
   }
 
   /**
-   * Simulates a process pause that lasts `ticks` ticks. After the pause, the leader can receive messages before its
-   * next tick reveals how much time has passed.
+   * Simulates a process pause by advancing the clock by `ticks` ticks without notifying the leader. So the leader can
+   * receive messages before its next tick shows it how much time has passed.
    */
   pause(ticks: number): this {
     this.note(`${ticks} ticks pass unnoticed`);
@@ -275,7 +278,7 @@ export class LearnerTestDriver extends Transcript {
     return this;
   }
 
-  /** Receives a PROPOSAL and a COMMIT for each zxid. */
+  /** Delivers a PROPOSAL and a COMMIT to the learner for each zxid. */
   receiveCommitted(...zxidTexts: readonly string[]): this {
     for (const zxidText of zxidTexts)
       this.receive(

@@ -40,7 +40,10 @@ describe.each([
   const { NodeCreated, NodeDataChanged, NodeChildrenChanged, NodeDeleted } = EventType;
   const ALL_EVENTS = [NodeDataChanged, NodeCreated, NodeChildrenChanged];
 
-  /** Restores data, exists and child watches on the path, and returns the types of the replayed events. */
+  /**
+   * Sends a setWatches request with a data, an exists and a child watch on the path. Returns the types of the watch
+   * events that the server sends in response.
+   */
   async function replay(client: TestClientSocket, path: string): Promise<number[]> {
     client.sendRequest(op, requestBodyEncoders.setWatches(0n, [path], [path], [path], ...persistentLists));
     await waitUntilIdle();
@@ -136,7 +139,10 @@ describe('CVE-2026-100302: multiRead', () => {
 });
 
 describe('CVE-2026-115448: a deep tree', () => {
-  /** Adds a chain of znodes directly to the store, because creating them by path takes quadratic time. */
+  /**
+   * Creates a tree in which each of `names` is a child of the previous one. The znodes are added directly to the store,
+   * because creating them by path would take quadratic time.
+   */
   function createChain(top: string, names: readonly string[]): DataTree {
     const tree = new DataTree({ extendedTypes: false, digestEnabled: false });
     let id = tree.state.find(top);

@@ -198,7 +198,7 @@ export class ReplicationScenario {
     return this.crash(sid);
   }
 
-  /** Proposes a write with the last zxid counter of the epoch. */
+  /** Proposes a write whose zxid has the highest possible counter, 0xffffffff. */
   exhaustZxids(sid: number): this {
     const zxid = makeZxid(this.#leader?.machine.epoch ?? 0, 0xffff_ffff);
     this.#lines.push(`a client of ${this.#name(sid)} writes, and the next zxid is ${formatHexZxid(zxid)}`);

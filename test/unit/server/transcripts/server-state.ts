@@ -1,10 +1,13 @@
-/** The persisted state of the servers in a transcript, and the requests of their clients. */
+/**
+ * Helpers for scripted replication tests. They model what each server has stored on disk, and create transactions and
+ * client requests.
+ */
 
 import type { ForwardedRequest } from '../../../../src/server/replication/messages.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 import { getZxidCounter } from '../../../../src/core/model/zxid.ts';
 
-/** The transaction type of ZooDefs.OpCode.reconfig. */
+/** The opcode of a reconfig transaction (ZooDefs.OpCode.reconfig). */
 const RECONFIG = 16;
 
 /** The state of a server that survives the end of its process. */
@@ -49,8 +52,8 @@ export const createForwardedRequest = (type: number): ForwardedRequest => ({
 export const getLastLoggedZxid = ({ log, base }: PersistedServerState): bigint => log.at(-1)?.header.zxid ?? base;
 
 /**
- * Returns the end of the log, starting with the newest transaction whose zxid is at most `from`. The result is empty if
- * the log does not reach back that far.
+ * Finds the newest transaction whose zxid is at most `from`, and returns it with all later transactions. Returns an
+ * empty list if the log starts after `from`.
  */
 export function readTxnLogFromZxid({ log, base }: PersistedServerState, from: bigint): Transaction[] {
   const at = log.findLastIndex(({ header }) => header.zxid <= from);

@@ -26,8 +26,8 @@ export interface RandomTxnGeneratorOptions {
   readonly firstZxid?: bigint;
   /**
    * Whether to also generate old transaction formats: create without the parent's cversion (before 3.4), and
-   * closeSession without paths (before 3.6). Even Apache cannot replay these exactly over a fuzzy snapshot, which is
-   * why the formats were changed.
+   * closeSession without paths (before 3.6). These cannot be replayed exactly on top of a fuzzy snapshot, not even by
+   * Apache's server. That is why Apache changed the formats.
    */
   readonly oldForms?: boolean;
   readonly sessions?: number;
@@ -135,10 +135,11 @@ export class RandomTxnGenerator {
 
   #part(touched: Set<string>): TxnBody {
     const part = this.#single(touched);
-    // Apache up to 3.8 does not apply create2 inside a multi, and silently drops the remaining operations.
+    // Replace create2 (15) with create (1). Apache ZooKeeper up to 3.8 does not apply create2 inside a multi, and
+    // silently drops the remaining operations.
     if (part.type === 15) return { ...part, type: 1 };
-    // Replace some operations with a harmless check. An error would fail the whole multi, and Apache does not apply
-    // setACL inside a multi.
+    // Replace error (-1), setACL (7) and deleteContainer (20) with a harmless check (13). An error would fail the whole
+    // multi, and Apache's server does not apply setACL inside a multi.
     return part.type === -1 || part.type === 7 || part.type === 20 ? { type: 13, path: '/', version: -1 } : part;
   }
 

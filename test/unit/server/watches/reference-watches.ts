@@ -1,7 +1,7 @@
 /**
- * A simple implementation of Apache’s watch rules (DataTree, WatchManager) that keeps all watches in one list. Tests
- * compare the real watch tables with it. Events are returned in groups, because the order in which connections are
- * notified is unspecified.
+ * A simple reference model of Apache's watch rules (DataTree, WatchManager) that keeps all watches in one list. Tests
+ * compare the server's real watch tables with this model. The model returns events in unordered groups, because
+ * connections can be notified in any order.
  */
 
 import type { TreeChange } from '../../../../src/server/tree/tree-change.ts';

@@ -6,7 +6,10 @@
 
 import { getProperty, getStringProperty } from './import-helpers.ts';
 
-/** Environment variables by name. A value is null if it is defined elsewhere (`${OTHER}`, `valueFrom`). */
+/**
+ * Environment variables by name. A value is null if it refers to another source, as `${OTHER}` and Kubernetes'
+ * `valueFrom` do.
+ */
 export type ContainerEnvVariables = Map<string, string | null>;
 
 const MAX_DEPTH = 16;
@@ -58,7 +61,7 @@ export function extractEnvFromText(text: string): ContainerEnvVariables {
 function extractAssignments(line: string): string[] {
   const options = [...line.matchAll(ENV_OPTION_PATTERN)].map(([, assignment = '']) => assignment);
   const assignments = options.length > 0 ? options : [line.replace(/^(?:-|export|ENV)\s+/, '')];
-  // "NAME=value" becomes NAME="value".
+  // Move the opening quote to the start of the value, so that "NAME=value" becomes NAME="value".
   return assignments.map((assignment) => assignment.replace(/^(["'])([\w-]+=)/, '$2$1'));
 }
 

@@ -16,7 +16,10 @@ import { selectDraftsToSave, planConnectionImport, stripDraftSecrets } from './i
 import { findInstalledConnectionFiles } from './installed.ts';
 import { formatTeamConnectionFile } from './team-file.ts';
 
-/** Creates the handlers. They hold no state between a preview and its import, so the import reads the file again. */
+/**
+ * Creates the handlers that import and export saved connections. Nothing is stored after a preview, so the import reads
+ * the file again.
+ */
 export function createConnectionFileHandlers(
   profiles: ProfilesService,
   home: HomeFolderPort | undefined,

@@ -32,8 +32,8 @@ import { readZooNavigatorConnections, convertSnapOptionsToEnv } from './zoonavig
 
 const MAX_NAME_LENGTH = 200;
 /**
- * The default settings for an imported remote ensemble. Other tools do not record the environment, so it is treated as
- * read-only production.
+ * The default settings for an imported connection to a remote ensemble. Other tools do not record whether an ensemble
+ * is used in production. To be safe, the connection is marked as production and read-only.
  */
 const REMOTE_DEFAULTS = { environment: 'production', colour: 'red', readOnly: true } as const;
 
@@ -70,8 +70,9 @@ export function planConnectionImport(
 }
 
 /**
- * Decodes a connection file. Java tools save in the system's encoding, such as GBK, which can only be guessed. A note
- * tells the user which encoding was used.
+ * Decodes a file of saved connections. Java tools save such files in the system's encoding, such as GBK, so the
+ * encoding may have to be guessed. In that case, the result includes a note that tells the user which encoding was
+ * used.
  */
 function decodeConnectionFile(bytes: Uint8Array): { text: string; encodingNotes: string[] } {
   const file = decodeTextFile(bytes);
@@ -83,8 +84,8 @@ function decodeConnectionFile(bytes: Uint8Array): { text: string; encodingNotes:
 }
 
 /**
- * Returns the notes for an entry that is already saved. An import never changes a saved connection, so a note warns if
- * only the file marks it as production.
+ * Returns the notes for an imported connection that is already saved. An import never changes a saved connection. So if
+ * the file marks the connection as production and the saved one is not marked, a note warns the user.
  */
 function describeAlreadySaved(saved: ConnectionProfile, draft: ProfileDraft, tool: ConnectionFileTool): string[] {
   const losesMark = tool === 'Zooscope' && draft.environment === 'production' && saved.environment !== 'production';
@@ -92,7 +93,10 @@ function describeAlreadySaved(saved: ConnectionProfile, draft: ProfileDraft, too
   return [`already saved as ${saved.name}`, ...(losesMark ? [warning] : [])];
 }
 
-/** Returns the drafts of the new entries in an import plan, with or without their passwords. */
+/**
+ * Returns the connections of an import plan that are not saved yet. Their passwords are removed unless `passwords` is
+ * true.
+ */
 export function selectDraftsToSave(entries: readonly ConnectionImportEntry[], passwords: boolean): ProfileDraft[] {
   const drafts = entries.flatMap(({ state, draft }) => (state === 'new' && draft !== null ? draft : []));
   return passwords ? drafts : drafts.map(stripDraftSecrets);
@@ -189,7 +193,10 @@ function toIdentityKey(draft: ProfileDraft, home: HomeFolderPort | undefined): s
 
 const nameKey = (group: string | null, name: string): string => JSON.stringify([group, name]);
 
-/** Returns the draft's name, with a number appended if that name is already in use, and marks the result as used. */
+/**
+ * Returns a unique name for the connection, and adds it to `taken`. If the draft's name is already in use, a number is
+ * appended.
+ */
 function reserveUniqueName({ group, name }: ProfileDraft, taken: Set<string>): string {
   let free = name;
   for (let n = 2; taken.has(nameKey(group, free)); n++)

@@ -17,7 +17,10 @@ const KNOWN_LOCATIONS: readonly (readonly [ConnectionFileTool, string])[] = [
   ['ZooInspector', '~/defaultConnectionSettings.cfg'],
 ];
 
-/** Returns the first readable connection file of each tool. */
+/**
+ * Finds the files in which other ZooKeeper tools, such as PrettyZoo, save their connections. Returns at most one file
+ * per tool: the first one that can be read.
+ */
 export async function findInstalledConnectionFiles(
   home: HomeFolderPort | undefined,
 ): Promise<InstalledConnectionFile[]> {

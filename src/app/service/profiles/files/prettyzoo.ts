@@ -82,7 +82,8 @@ function readServer(entry: unknown): ImportedConnection {
     port: tunnel.sshPort,
   };
   const accessSecrets = tunnel.password.trim() === '' ? {} : { ssh: tunnel.password };
-  // With a tunnel, `host` and `port` are its local end, so use the remote address instead.
+  // With an SSH tunnel, PrettyZoo's `host` and `port` are the local end of the tunnel. Use the tunnel's remote address
+  // as the connect string.
   return {
     name,
     settings: {

@@ -18,7 +18,10 @@ import {
 const FORMAT = 'zooscope-connections';
 const VERSION = 1;
 
-/** Shared fields are listed explicitly, so a field that is later added to profiles is not exported by accident. */
+/**
+ * The profile fields that are exported. They are listed explicitly, so that a new profile field is not exported by
+ * accident.
+ */
 const SharedProfileSchema = v.object({
   ...v.pick(ConnectionProfile, [
     'name',
@@ -54,8 +57,10 @@ export function formatTeamConnectionFile(
 }
 
 /**
- * @returns null if the file is not in this format.
- * @throws UsageError BadConnectionFile if its version is not supported.
+ * Reads the connections from a file in Zooscope's own sharing format.
+ *
+ * @returns null if the file has a different format.
+ * @throws UsageError BadConnectionFile if the file's version is not supported.
  */
 export function readTeamConnectionFile(json: unknown, home: HomeFolderPort | undefined): ImportedConnection[] | null {
   if (getProperty(json, 'format') !== FORMAT) return null;
@@ -93,8 +98,9 @@ const SAFETY_KEYS = new Map([
 ]);
 
 /**
- * Normalizes the `environment` and `readOnly` fields of an entry. Other spellings are accepted, because ignoring them
- * would import a writable connection. A production connection is read-only unless the file says otherwise.
+ * Normalizes the `environment` and `readOnly` fields of an imported connection. Variants such as `env` and `read_only`
+ * are accepted, because ignoring them could turn a read-only connection into a writable one. A production connection is
+ * read-only by default.
  */
 function withSafetySettings(raw: unknown): Record<string, unknown> {
   const fields = Object.entries({ ...(raw as Record<string, unknown>) });
@@ -131,8 +137,8 @@ function withAccessDefaults(raw: unknown): object {
 }
 
 /**
- * Returns the access settings with `mapPath` applied to every file path, and without the certificate exceptions that
- * one user has accepted.
+ * Converts access settings for export or import. `mapPath` is applied to every file path. The list of accepted
+ * certificates is cleared, because accepting an untrusted certificate is a personal decision.
  */
 export function toPortableAccess(access: AccessSettings, mapPath: (path: string) => string): AccessSettings {
   const { tls, kerberos, kubernetes } = access;

@@ -1,6 +1,6 @@
 /**
- * Reads ZooNavigator's preset connections from the environment variables of its container (zoonavigator.conf.sh) or
- * from the options of its snap.
+ * Reads ZooNavigator's preconfigured connections. They come from the environment variables of its container
+ * (zoonavigator.conf.sh), or from the options of its Snap package.
  */
 
 import { createDirectAccess } from '../../../contract/access.ts';

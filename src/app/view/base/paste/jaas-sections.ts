@@ -1,7 +1,7 @@
 /**
- * Finds the sections of a jaas.conf in pasted text, which may hold other settings too. Whatever Java's parser accepts
- * (sun.security.provider.ConfigFile) is read in the same way. Some common mistakes that Java rejects are tolerated:
- * single quotes, unquoted paths and numbers, `#` comments and a missing last semicolon.
+ * Finds the sections of a jaas.conf in pasted text, which may also contain other settings. Valid input is parsed as
+ * Java parses it (sun.security.provider.ConfigFile). This parser also accepts some common mistakes that Java rejects:
+ * single quotes, unquoted paths and numbers, `#` comments, and a missing last semicolon.
  */
 
 export interface LoginModule {

@@ -20,8 +20,9 @@ export interface JaasLogin {
 const PROPERTY = /\$\{\{[^]*?(?:\}\}|$)|\$\{([^}]*)\}/g;
 
 /**
- * Picks the JAAS section named by `zookeeper.sasl.clientconfig`, or `Client` by default. If that setting and the
- * `Client` section are both missing, a file's only section is used, unless it configures Kafka's own login.
+ * Picks the JAAS section named by `zookeeper.sasl.clientconfig`, or `Client` by default. If neither that setting nor a
+ * `Client` section exists, and the file has exactly one section, that section is used. The exception is a KafkaServer
+ * or KafkaClient section, which configures Kafka's own login.
  */
 function chooseSection(sections: readonly JaasSection[], configured: string | undefined): JaasSection | undefined {
   const named = sections.filter(({ name }) => name === (configured ?? 'Client'));
@@ -52,7 +53,7 @@ export function readJaasLogin(sections: readonly JaasSection[], settings: readon
       return known ?? reference;
     });
 
-  // The client prefers Kerberos whenever a login module provides a principal.
+  // ZooKeeper's Java client uses Kerberos whenever a login module provides a principal, so check for Kerberos first.
   const kerberos = modules.find(({ className }) => className.endsWith('Krb5LoginModule'))?.options;
   if (kerberos !== undefined) {
     const usesKeytab = expand(kerberos.get('useKeyTab')).toLowerCase() === 'true';
@@ -66,8 +67,8 @@ export function readJaasLogin(sections: readonly JaasSection[], settings: readon
   const user = expand(options.get('username'));
   const unresolvedInUser = unresolved.length;
   const password = expand(options.get('password'));
-  // Omit a password that has an unresolved reference. The password field is masked, so the user would not notice the
-  // reference.
+  // Omit the password if it contains an undefined `${property}` reference. The password field hides its text, so the
+  // user would not notice that the password is wrong.
   const isComplete = options.has('password') && unresolved.length === unresolvedInUser;
   return { sasl: { user }, kerberos: null, secrets: isComplete ? { sasl: password } : {}, unresolved };
 }

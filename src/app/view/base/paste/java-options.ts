@@ -14,7 +14,8 @@ const OPTION = /(?:^|[=[(])-D([\w.-]+)=(.*)$/;
 /** Returns the `-D` options of a line in order, or an empty list if the line has none. */
 export function parseJavaSystemProperties(line: string): readonly (readonly [name: string, value: string])[] {
   if (!/(?:^|[\s"'=[(])-D[\w.-]+=/.test(line)) return [];
-  // A quoted variable assignment can hold several options and is split again, but `"-Da=b c"` is a single option.
+  // A quoted word can hold several options, as in `OPTS="-Da=b -Dc=d"`, so split it again. But do not split a single
+  // option whose value contains a space, such as `"-Da=b c"`.
   const words = splitShellWords(line).flatMap((word) =>
     /\s/.test(word) && (!word.startsWith('-D') || /\s[-$]/.test(word)) ? splitShellWords(word) : [word],
   );

@@ -24,7 +24,10 @@ export interface PastedConnectionSettings {
   readonly juteMaxBuffer: number | null;
   /** The passwords found in the text: those of the key store and trust store, and the SASL password. */
   readonly secrets: Readonly<Partial<Record<'trustFile' | 'certificateFile' | 'sasl', string>>>;
-  /** References to Java system properties in a JAAS login, which the user has to fill in. */
+  /**
+   * The JAAS login's references to Java system properties that the text does not define. The user must enter their
+   * values.
+   */
   readonly unresolved: readonly string[];
   /** True if the text has JAAS sections, but no ZooKeeper login could be read from them. */
   readonly hasUnusedJaas: boolean;
@@ -108,8 +111,8 @@ export function parsePastedConnectionSettings(text: string): PastedConnectionSet
   draft.ignored =
     settings.length - known.length + inLines.filter((found) => found === null).length - (cluster?.lines ?? 0);
   const empty = draft.connectString === null && draft.tls === null && draft.sasl === null && draft.kerberos === null;
-  // Return a result even for an unusable jaas.conf. It holds passwords, so it must not be pasted into the servers field
-  // as plain text.
+  // Return a result even if the text is a jaas.conf without a usable login. With a null result, the text would be
+  // pasted into the servers field, which would show its passwords.
   return empty && !draft.hasUnusedJaas ? null : draft;
 }
 

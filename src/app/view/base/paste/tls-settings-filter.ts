@@ -17,7 +17,9 @@ const UNPREFIXED_TLS = /^(ssl|client)\./;
 /** Matches the dotted setting names that belong to ZooKeeper's own files or to Java. */
 const ZOOKEEPER_OR_JAVA_NAMES =
   /^(zookeeper|zk|zoo|jute|ssl|sasl\.client|client\.secure|(server|group|weight)\.\d+$|authprovider|admin|autopurge|quorum|metricsprovider|multiaddress|jvm\.pause|snapshot|fsync|leader|learner|java|javax|jdk|sun|com\.sun|log4j|logback|file\.encoding|(client|server)\.jvmflags$)(\.|$)/;
-/** Matches Kafka's settings that share a prefix with ZooKeeper's. */
+/**
+ * Matches the setting names that only Kafka uses, although they start with `ssl.` or `zookeeper.` like ZooKeeper's own.
+ */
 const KAFKA_ONLY_NAMES =
   /^ssl\.(key\.|provider|cipher\.|enabled\.|keymanager|trustmanager|endpoint|secure\.|client\.auth|engine|principal)|^zookeeper\.(connect|connection\.timeout\.ms|session\.timeout\.ms|set\.acl|sync\.time\.ms|max\.in\.flight\.requests|ssl\.client\.enable)$/;
 

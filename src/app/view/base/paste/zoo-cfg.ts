@@ -10,7 +10,7 @@ export interface ZooCfgClientAddresses {
   readonly connectString: string;
   /** Whether clients can connect only through the TLS ports. */
   readonly secure: boolean;
-  /** The number of settings that the result was read from. */
+  /** The number of zoo.cfg settings that were used to build the connect string. */
   readonly lines: number;
 }
 
@@ -54,7 +54,10 @@ export function readZooCfgClientAddresses(settings: readonly PastedSetting[]): Z
   });
 }
 
-/** Returns null for an invalid connect string, because pasted settings can have arbitrary values. */
+/**
+ * Returns `found` if its connect string is valid, and null otherwise. The check is needed because pasted settings can
+ * have arbitrary values.
+ */
 function validateAddresses(found: ZooCfgClientAddresses): ZooCfgClientAddresses | null {
   return validateConnectString(found.connectString).ok ? found : null;
 }

@@ -98,8 +98,8 @@ export class PackedChildNames implements ChildNames {
   readonly raw: Uint8Array;
   readonly #starts: Int32Array;
   /**
-   * The whole vector as one string, or null. The string is created once many names have been read, for example by a
-   * filter. Slicing it is ten times faster than decoding each name.
+   * The whole jute vector, decoded as one Latin-1 string. This is null until many names have been read, for example by
+   * a filter. Slicing a name from this string is ten times faster than decoding the name from the bytes.
    */
   #latin1Text: string | null = null;
   #readCount = 0;

@@ -1,7 +1,7 @@
 /**
- * A znode tree flattened into numbered rows for virtual scrolling. The rows are the children of the expanded nodes in
- * depth-first order, and a listing's note row precedes its children. Without a filter, a change costs only the rows
- * that it adds or removes plus one memory move.
+ * A znode tree flattened into numbered rows, in depth-first order, for virtual scrolling. A listing is the child list
+ * of one node. Its status note, if any, is a row before the children. Without a filter, the cost of a change is the
+ * added or removed rows plus one memory move.
  */
 
 import { isInSubtree, joinPath } from '../../../../core/model/znode-path.ts';
@@ -27,7 +27,7 @@ export interface TreeNodeRef {
   readonly index: number;
 }
 
-/** Maps the names of each listing to the same names in a new order. */
+/** Maps each list of child names to a re-sorted copy of that list. */
 type ReorderedNames = ReadonlyMap<ChildNames, ChildNames>;
 
 /** The child index of a row that shows a status note, such as "empty", instead of a znode. */
@@ -101,7 +101,7 @@ export class FlatTree {
     }
   }
 
-  /** Returns the listing of a node's children, whether or not the node is expanded. */
+  /** Returns the loaded child list of a node, whether or not the node is expanded. */
   listingOf({ listing, index }: TreeNodeRef): ChildListing | undefined {
     return listing.open.get(index);
   }
@@ -150,7 +150,7 @@ export class FlatTree {
     return target;
   }
 
-  /** Sets the note of a listing without changing its children. */
+  /** Sets the status note, such as "empty", of a node's child list. The children are unchanged. */
   setNote(listing: ChildListing, note: ChildListingStatusNote | null): void {
     this.#change(listing, () => {
       listing.note = note;
@@ -174,7 +174,7 @@ export class FlatTree {
     });
   }
 
-  /** Collapses every node and discards all listings. */
+  /** Collapses every node and discards all loaded child lists. */
   collapseAll(): void {
     for (const listing of this.roots.open.values()) this.#removeListing(listing);
     this.roots.open.clear();
@@ -209,7 +209,7 @@ export class FlatTree {
     for (let i = 0; i < marks.length; i++) marks[i] = (marks[i] as number) & ~TreeNodeFlag.known;
   }
 
-  /** Marks the deleted children in a listing as stale, because they may have been recreated. */
+  /** Marks the children that are flagged as deleted as stale, because they may have been recreated. */
   invalidateDeletedChildren({ marks }: ChildListing): void {
     for (let i = 0; i < marks.length; i++)
       if (((marks[i] as number) & TreeNodeFlag.gone) !== 0) marks[i] = (marks[i] as number) & ~TreeNodeFlag.known;
@@ -225,7 +225,7 @@ export class FlatTree {
     return reordered;
   }
 
-  /** Re-sorts every listing. A listing that is missing from `prepared` is sorted synchronously. */
+  /** Re-sorts every child list. Lists that `prepared` does not contain are sorted synchronously. */
   setOrder(order: NameOrder, prepared: ReorderedNames = new Map()): void {
     if (isSameNameOrder(order, this.#order)) return;
     this.#order = order;
@@ -267,7 +267,7 @@ export class FlatTree {
     return out;
   }
 
-  /** Yields every listing, visible or not, except the one that holds the roots. */
+  /** Yields every loaded child list, visible or not. The list of roots is excluded. */
   *listings(): Generator<ChildListing> {
     for (const listing of this.#listings.values()) if (listing !== this.roots) yield listing;
   }
@@ -285,7 +285,7 @@ export class FlatTree {
     this.#fillMatching(roots);
   }
 
-  /** Applies a change to one listing, and updates the rows if the listing is visible. */
+  /** Applies a change to one node's child list, and updates the rows if those children are visible. */
   #change(listing: ChildListing, change: () => void): void {
     const row = this.query === '' && this.#isVisible(listing) ? this.#rowOfOwner(listing) : -1;
     if (row === -1) {
@@ -305,7 +305,7 @@ export class FlatTree {
     addToAncestors(listing, after - before);
   }
 
-  /** Returns whether the node that owns a listing has a row. */
+  /** Returns whether the parent node of a child list is visible in the tree. */
   #isVisible(listing: ChildListing): boolean {
     for (let at = listing.parent; at !== null; at = at.parent) if (!at.expanded) return false;
     return true;
@@ -361,7 +361,7 @@ function getExpandedIndices(listing: ChildListing): number[] {
   return out.sort((a, b) => a - b);
 }
 
-/** Recomputes and returns the number of rows below a listing, including those of its expanded children. */
+/** Recomputes and returns the number of rows of a child list, including rows of expanded descendants. */
 function countRows(listing: ChildListing): number {
   let rows = listing.names.length + (listing.note === null ? 0 : 1);
   for (const child of listing.open.values()) if (child.expanded) rows += countRows(child);

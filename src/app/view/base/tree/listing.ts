@@ -3,7 +3,10 @@
 import { findNameIndex, type NameOrder } from './name-order.ts';
 import type { ChildNames } from './child-names.ts';
 
-/** A status row that appears under a node in place of its children. The `stale` note appears above the children. */
+/**
+ * A status row that the tree shows under a znode instead of its children. The exception is `stale`, which is shown
+ * above the children.
+ */
 export type ChildListingStatusNote =
   | { readonly kind: 'empty' }
   | { readonly kind: 'denied' }
@@ -25,7 +28,7 @@ export interface ChildListing {
   readonly parent: ChildListing | null;
   /** The index of this node in its parent's `names`. */
   index: number;
-  /** The depth of this listing's rows. The roots have depth 0. */
+  /** The tree depth of the rows for this znode's children. The tree's root rows have depth 0. */
   readonly depth: number;
   /** The names of the children, in display order. */
   names: ChildNames;
@@ -35,7 +38,10 @@ export interface ChildListing {
   marks: Uint8Array;
   /** The time at which each child's information was requested, in milliseconds from a monotonic clock. */
   requestedAtMs: Float64Array;
-  /** The listings of the children that have been listed, by index. Each is visible only if it is `expanded`. */
+  /**
+   * The child listings that have been loaded for this znode's children, by child index. A listing is visible only if
+   * its `expanded` flag is set.
+   */
   readonly open: Map<number, ChildListing>;
   expanded: boolean;
   /** The number of rows below this node when it is expanded, not counting its own row. */
@@ -79,15 +85,16 @@ export function replaceListingNames(listing: ChildListing, names: ChildNames, or
 }
 
 /**
- * Replaces the names in a listing like `replaceListingNames`, except that children flagged as deleted stay flagged.
- * Only names with cached information are looked up, so this is fast even for a znode with many children.
+ * Works like `replaceChildNamesInListing`, except that children flagged as deleted stay flagged. It looks up only the
+ * names that have cached information, so it is fast even for a znode with many children.
  */
 export function remapListingNames(listing: ChildListing, names: ChildNames, order: NameOrder): ChildListing[] {
   const old = { ...listing, open: [...listing.open.values()] };
   let shift = 0;
   const findNewIndex = (from: number): number => {
     const name = old.names.at(from) as string;
-    // Most names have shifted by the same amount as the previous name, so try that index first.
+    // A name has usually moved by the same number of positions as the name before it, so try that index before
+    // searching.
     const to = from + shift >= 0 && names.at(from + shift) === name ? from + shift : findNameIndex(names, name, order);
     if (to !== -1) shift = to - from;
     return to;

@@ -1,25 +1,30 @@
 /**
- * Computes a series of numeric sort keys from the bytes of a name: the sequence number of a sequential znode, then the
- * text six bytes at a time, then the trailing number. Names whose keys differ must sort in the same order as with
- * `compareNames`.
+ * Computes numeric sort keys from the bytes of a znode name. The first key is the sequence number of a sequential
+ * znode. The next keys hold the text, six bytes each, and the last key is the trailing number.
+ *
+ * If the keys of two names differ, they must give the same order as `compareNames`.
  */
 
 import { MAX_SUFFIX_DIGITS, SEQUENCE_DIGITS, type NameOrder } from './name-order.ts';
 import { isAscii, decodePackedName, getPackedNameEnd } from './child-names.ts';
 
 /**
- * Identifies one of a name's sort keys. A stage of 0 or more is a byte offset into the name. The negative stages listed
- * here mean the sequence number, the trailing number, and no further key.
+ * A znode name has several sort keys, and a stage says which one is meant. A stage of 0 or more means the text that
+ * starts at that byte offset in the name. `sequence` means the sequence number, `number` means the trailing number, and
+ * `none` means that no key is left.
  */
 export const NameSortKeyStage = { sequence: -1, number: -2, none: -3 } as const;
 
-/** The number of name bytes in one sort key. A double holds six bytes exactly. */
+/**
+ * The number of bytes of a znode name that one numeric sort key holds. A 64-bit float can store six bytes without
+ * losing precision.
+ */
 const TEXT_BYTES = 6;
 const ZERO = 0x30;
 
 /**
- * The sort rank of each UTF-8 byte. Rank 0 is reserved for the end of the text. In UTF-16 order, characters that start
- * with 0xEE or 0xEF come after four-byte characters.
+ * The sort rank of each UTF-8 byte. Rank 0 is reserved for the end of the text. Names must sort in UTF-16 order, so the
+ * lead bytes 0xEE and 0xEF rank after the lead bytes of four-byte characters.
  */
 const RANKS = Uint8Array.from({ length: 256 }, (_, byte) =>
   byte === 0xee || byte === 0xef ? byte + 8 : Math.min(byte + 1, 0xff),
@@ -40,7 +45,10 @@ export class NameSortKeys {
     this.#ranks = ignoreCase ? FOLDED_RANKS : RANKS;
   }
 
-  /** Returns the stage to compare next for names that have the same key at `stage`. */
+  /**
+   * A name has several sort keys, and a stage identifies one of them. For names that all have `key` at `stage`, returns
+   * the stage of the key to compare next.
+   */
   nextStage(stage: number, key: number): number {
     if (stage === NameSortKeyStage.sequence) return 0;
     if (stage === NameSortKeyStage.number) return NameSortKeyStage.none;
@@ -48,9 +56,9 @@ export class NameSortKeys {
   }
 
   /**
-   * Returns the sort key of a name at a stage.
+   * Returns one of the sort keys of a znode name. `stage` selects which key.
    *
-   * @param start The offset of the name in the jute vector.
+   * @param start The offset of the name in the Jute-encoded list of names.
    */
   readKey(start: number, stage: number): number {
     const raw = this.#raw;
@@ -66,8 +74,9 @@ export class NameSortKeys {
   }
 
   /**
-   * Returns a function that reads the trailing number of names that differ from `model` only in that number, as in a
-   * queue. The function returns NaN for any other name.
+   * Creates a fast sort-key function for names that share a prefix and end in a number, such as the entries of a queue.
+   * `model` is the offset of one such name. The function returns the trailing number of a name, or NaN if the name does
+   * not have the same form.
    */
   createSuffixKeyReader(model: number): (start: number) => number {
     const raw = this.#raw;

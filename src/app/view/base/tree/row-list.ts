@@ -1,6 +1,7 @@
 /**
- * A growable list of tree rows in two typed arrays: the ID of each row's listing, and the row's index in that listing
- * (-1 for the note). Inserting 100,000 rows moves memory but allocates nothing per row.
+ * A growable list of tree rows, stored in two typed arrays. For each row, one array holds the id of the parent's child
+ * list. The other holds the row's index in that list, or -1 for a status row such as "empty". Inserting 100,000 rows
+ * moves memory, but allocates nothing per row.
  */
 
 export class TreeRowList {
@@ -55,14 +56,20 @@ export class TreeRowList {
     this.#indices[row] = index;
   }
 
-  /** Sets consecutive rows to the children `from` (inclusive) to `to` (exclusive) of one listing. */
+  /**
+   * Fills the rows from `row` on with a range of one znode's children. The range starts at the child index `from` and
+   * ends before `to`. `owner` is the id of that znode's child list.
+   */
   setRange(row: number, owner: number, from: number, to: number): void {
     this.#owners.fill(owner, row, row + to - from);
     const indices = this.#indices;
     for (let index = from, at = row; index < to; index++, at++) indices[at] = index;
   }
 
-  /** Returns the row of a listing's child, or -1 if it has none. */
+  /**
+   * Returns the row number of the child at `index` in the child list with the id `owner`. Returns -1 if no row shows
+   * that child.
+   */
   find(owner: number, index: number): number {
     const owners = this.#owners;
     const indices = this.#indices;

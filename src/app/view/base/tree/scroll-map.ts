@@ -1,7 +1,8 @@
 /**
- * Maps scroll positions for content that is taller than an element can be (33,554,428 pixels in Chromium). Up to a
- * limit, the scroll position equals the content offset. Above the limit, the position is proportional to the offset,
- * but small steps (wheel, keys) still move the content pixel for pixel.
+ * Converts between scroll bar positions and content offsets. This is needed because content can be taller than the
+ * maximum element height (33,554,428 pixels in Chromium). If the content fits in MAX_SCROLL_HEIGHT_PX, the position
+ * equals the offset. For taller content, the position is scaled in proportion to the offset. Small steps from the wheel
+ * or the keys are not scaled, and move the content by the same number of pixels.
  */
 
 export const MAX_SCROLL_HEIGHT_PX = 16_000_000;

@@ -1,6 +1,7 @@
 /**
- * Sorts child names without decoding them to strings. A bucket sort distributes the names by their numeric sort keys,
- * and repeats on each bucket until the buckets are small. Every step stays short, however many names there are.
+ * Sorts child names without decoding them to strings. A bucket sort distributes the names by numeric sort keys, and
+ * then splits each bucket again until the buckets are small. The work is divided into short steps, so that even a huge
+ * list does not block the UI.
  */
 
 import { processInChunks, ITEMS_PER_SLICE, type SlicedTask } from '../time-slicing.ts';
@@ -42,18 +43,21 @@ export function* sortNameVector(raw: Uint8Array, order: NameOrder): SlicedTask<C
   return new SortedNames(raw, order.descending ? starts.reverse() : starts, order);
 }
 
-/** Returns the names in the given order. This costs nothing if `sortNameVector` already produced that order. */
+/**
+ * Returns the names sorted in the given order. If `sortNameVector` has already sorted them in that order, they are
+ * returned unchanged.
+ */
 export function* sortNames(names: ChildNames, order: NameOrder): SlicedTask<ChildNames> {
   if (!(names instanceof SortedNames)) return yield* sortNameVector(encodeNameVector([...names]), order);
   return isSameNameOrder(names.order, order) ? names : yield* sortNameVector(names.raw, order);
 }
 
-/** A range of names that is in the right position as a whole, but is not yet sorted internally. */
+/** A range of names that still has to be sorted. Its position relative to the other ranges is already final. */
 interface UnsortedRange {
   readonly from: number;
   readonly to: number;
   readonly stage: number;
-  /** Whether the keys for this stage have already been read. */
+  /** Whether the sort keys of these names have already been read for `stage`. */
   readonly keyed: boolean;
 }
 
@@ -107,8 +111,8 @@ class NameSorter {
   }
 
   /**
-   * Reads the trailing numbers as keys, and returns whether the names differ only in that number. This is true for most
-   * znodes with many children, and then no other keys need to be read.
+   * Uses the trailing number of each name as its sort key. Returns true if all names have the same prefix, so that this
+   * key alone decides the order. That is the usual case for a znode with many children.
    */
   *#readNumbers(): SlicedTask<boolean> {
     const numberOf = this.#reader.createSuffixKeyReader(this.#starts[0] ?? 0);

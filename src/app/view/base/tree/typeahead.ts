@@ -18,7 +18,8 @@ export function findTypeaheadRow(
 ): number {
   const repeated = typed.length > 1 && [...typed].every((letter) => letter === typed[0]);
   const prefix = (repeated ? (typed[0] as string) : typed).toLowerCase();
-  // A prefix of several letters may still match the current row, so the search starts there.
+  // For a single letter, start the search at the next row. For a longer prefix, start at the current row, because that
+  // row may still match.
   const first = prefix.length === 1 ? 1 : 0;
   for (let step = first; step < count + first; step++) {
     const row = (((current + step) % count) + count) % count;

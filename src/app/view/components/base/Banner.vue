@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * A full-width banner with slots for its message and its actions. Screen readers announce a warning or danger banner
- * immediately, but not a note.
+ * A full-width banner with slots for its message and its actions. Screen readers announce the banner immediately if
+ * `tone` is `warning` or `danger`. They do not announce a `note`.
  */
 import type { Component } from 'vue';
 

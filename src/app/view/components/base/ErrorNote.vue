@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /**
- * Shows an error with its message, layer, code and hint, and a button that copies it. The slot holds action buttons.
+ * Shows an error: its message, its code, the layer that failed (such as TLS or the session) and a hint. A button copies
+ * the error. The default slot is for further buttons.
  */
 import { Check, CircleX, Copy } from '@lucide/vue';
 import { computed, ref } from 'vue';
@@ -34,8 +35,8 @@ const reason = computed(() =>
 const cause = computed(() => escapeControlCharacters(String(failure.reason?.params['cause'] ?? '')));
 const heading = computed(() => title ?? reason.value ?? codeText.value ?? translateCause(failure.message));
 /**
- * The translated error message. It is omitted for a server error, whose message only repeats the code and path that are
- * shown separately.
+ * The translated error message. It is omitted for an error code from the ZooKeeper server. Such a message only repeats
+ * the code and the path, and both are already shown.
  */
 const message = computed(() =>
   failure.kind === 'answer' && codeText.value !== undefined ? undefined : translateCause(failure.message),

@@ -20,7 +20,10 @@ const { size = 14, label = undefined } = defineProps<{ size?: number | undefined
   border-right-color: transparent;
   border-radius: 50%;
   opacity: 0.75;
-  /* The animation runs in steps because, without a GPU, 60 frames per second would slow down the running operation. */
+  /*
+   * Animate in 12 steps instead of smoothly. Without a GPU, drawing 60 frames per second would slow down the operation
+   * that the user is waiting for.
+   */
   animation: turn 0.8s steps(12) infinite;
 }
 

@@ -113,7 +113,10 @@ onBeforeUnmount(() => observer.disconnect());
   background: var(--focus);
 }
 
-/* Widens the divider's hit area. It must not become longer than the divider, or the container would scroll. */
+/*
+ * Makes the draggable area of the divider wider. The area must not extend past the ends of the divider, or the
+ * container would scroll.
+ */
 .handle.horizontal::after {
   inset: 0 -3px;
 }

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Shows toasts in a polite ARIA live region. Errors stay until the user dismisses them. Toasts have their own area, so
- * they cover no other content.
+ * Shows toast notifications in a region with `aria-live="polite"`. Error toasts stay until the user dismisses them. The
+ * toasts have their own area in the layout, so they cover no other content.
  */
 import { CircleCheck, CircleX, Info, X } from '@lucide/vue';
 import { computed } from 'vue';
@@ -12,7 +12,7 @@ import { useWorkbenchStore } from '../../stores/workbench.ts';
 import ErrorNote from './ErrorNote.vue';
 
 const { floats = false } = defineProps<{
-  /** Whether the toasts float in a corner of the window, for layouts that have no column for them. */
+  /** Whether the toasts float in a corner of the window. Use this in layouts that do not reserve space for toasts. */
   floats?: boolean | undefined;
 }>();
 const store = useToastsStore();

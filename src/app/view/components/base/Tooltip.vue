@@ -10,7 +10,7 @@ const { side = 'bottom', keys = undefined } = defineProps<{
 </script>
 
 <template>
-  <!-- A closing menu returns the focus to its button, which must not open the tooltip. -->
+  <!-- When a menu closes, the focus returns to the menu's button. That focus event must not open the tooltip. -->
   <TooltipRoot ignore-non-keyboard-focus>
     <TooltipTrigger as-child>
       <slot />

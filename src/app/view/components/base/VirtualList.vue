@@ -21,9 +21,10 @@ const {
   rowPx: number | ((at: number) => number);
   itemOf: (at: number) => Item;
   /**
-   * Returns a stable key for an item. If this prop is set, each item keeps its DOM element and the active row takes the
-   * focus. Rows that contain buttons need this. Otherwise, elements are reused for other rows and the list itself keeps
-   * the focus.
+   * Returns a stable key for an item. Set this prop if the rows contain buttons.
+   *
+   * With this prop, each item keeps its own DOM element, and the active row has the focus. Without it, DOM elements are
+   * reused for other rows, and the list element has the focus.
    */
   keyOf?: ((item: Item) => string | number) | undefined;
   /** The index of the active row, or -1 if there is none. */
@@ -58,7 +59,10 @@ const rows = computed(() => {
   if (keyOf !== undefined && active >= 0 && active < count && (active < first || active >= end)) indexes.push(active);
   return indexes.map((at) => ({ at, item: itemOf(at) }));
 });
-/** The number of reusable row elements. It is large enough that no two rendered rows share an element. */
+/**
+ * The number of DOM elements that are reused for rows during scrolling. It is at least the number of rendered rows, so
+ * that each row has its own element.
+ */
 const elementPoolSize = computed(() =>
   Math.max(64, 2 ** Math.ceil(Math.log2(rowWindow.range.value.end - rowWindow.range.value.first))),
 );

@@ -11,7 +11,8 @@ export function jobToConsoleCommand(spec: AnyTransferJobSpec): string | null {
   if (spec.kind === 'undo' || ('only' in spec && spec.only != null)) return null;
   if (spec.kind === 'delete') return spec.ephemerals ? consoleCommandFormatters.on('deleteall', [spec.path]) : null;
   if (spec.kind === 'setAcl') {
-    // `setAcl -R` replaces the ACL of every znode, including ephemeral ones. It cannot exclude an ACL or a path.
+    // The console command `setAcl -R` replaces the ACL of every znode in the subtree, including ephemeral znodes. It
+    // has no filter by current ACL or by path.
     const isFiltered = spec.onlyIfAcl !== undefined || spec.excludePaths !== undefined;
     const isEquivalent = spec.mode === 'replace' && spec.ephemerals && !isFiltered;
     return isEquivalent ? consoleCommandFormatters.setAcl(spec.path, spec.acl, true) : null;

@@ -6,7 +6,10 @@ import { toUiFailure } from '../../stores/backend.ts';
 
 export interface AsyncActionState {
   readonly busy: Readonly<Ref<boolean>>;
-  /** The last attempt's error, for an `ErrorNote`. The component may also set or clear it. */
+  /**
+   * The error of the last action, to be shown in an `ErrorNote`. The calling component may also set or clear this
+   * value.
+   */
   readonly failure: ShallowRef<Failure | null>;
   /**
    * Runs an action. Clears `failure`, calls `work` synchronously, and stores any error in `failure`. The returned

@@ -1,4 +1,7 @@
-/** Registers a command handler while the component is mounted and, inside KeepAlive, active. */
+/**
+ * Registers a command handler while the component is mounted. For a component inside KeepAlive, the handler is also
+ * removed while the component is deactivated.
+ */
 
 import { onActivated, onBeforeUnmount, onDeactivated, onMounted } from 'vue';
 import { useCommandsStore, type UiCommandHandler, type CommandId } from '../../stores/commands.ts';

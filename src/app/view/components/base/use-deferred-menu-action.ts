@@ -1,6 +1,7 @@
 /**
- * Runs the selected menu action after the menu has closed and restored the focus. A dialog that the action opens then
- * keeps the focus, and later returns it to the element that opened the menu.
+ * Delays the selected menu action until the menu has closed and returned the focus to the element that opened it. If
+ * the action opens a dialog, the menu then cannot take the focus from the dialog. When the dialog closes, the focus
+ * returns to the same element.
  */
 
 import type { MenuAction } from './menu-item.ts';
@@ -21,7 +22,8 @@ export function useDeferredMenuAction(): DeferredMenuAction {
     onClosed() {
       const item = selected;
       selected = null;
-      // Reka UI restores the focus in a timer that it sets after this call, so the action waits for a second timer.
+      // Reka UI restores the focus in a timer that it starts after this function returns. Two nested timers make the
+      // action run after that timer.
       if (item !== null) setTimeout(() => setTimeout(() => item.run()));
     },
   };

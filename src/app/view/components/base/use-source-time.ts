@@ -1,6 +1,6 @@
 /**
- * Provides the reference time for computing ages: the current time, or the point in time that an opened data directory
- * shows.
+ * Provides the time from which ages such as "5 minutes ago" are computed. For a live ensemble, this is the current
+ * time. For an opened data directory, it is the selected point in time.
  */
 
 import { computed, type ComputedRef } from 'vue';

@@ -101,8 +101,8 @@ const getHint = (name: TlsFileField): string | undefined => {
       />
     </div>
     <!--
-      The credentials fields work with every login method. They appear here because users look for digest credentials
-      under the login setting.
+      This slot holds the fields for addAuth credentials, which can be combined with any login method. They are placed
+      in the Login section, because users look for digest credentials there.
     -->
     <slot />
   </ConnectionSettingRow>

@@ -18,7 +18,10 @@ const { date } = useFormat();
 const copied = ref<boolean>(false);
 
 const serverCertificate = computed(() => report.chain[0]);
-/** The certificate that the problem refers to. Any certificate in the chain can be expired or not yet valid. */
+/**
+ * The certificate that the problem text describes. It is the first certificate in the chain that is expired or not yet
+ * valid. If there is none, it is the server's own certificate.
+ */
 const problemCertificate = computed(() => {
   const now = Date.now();
   return report.chain.find(({ fromMs, untilMs }) => now < fromMs || now > untilMs) ?? serverCertificate.value;

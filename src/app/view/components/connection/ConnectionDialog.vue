@@ -64,7 +64,7 @@ const test = useConnectionTest();
 const { idle, planned } = useAutoConnectionTest(form, test);
 const connectHint = useConnectStringHint(form, () => draft.id === null);
 const pasted = usePastedConnectionSettings(form);
-/** Saved secrets that are now missing. A host without a keychain loses them when it exits. */
+/** Secrets that were saved but are now missing. Without a keychain, they are lost on exit. */
 const missingSecrets = shallowRef<readonly RequiredSecret[]>([]);
 const body = useTemplateRef<HTMLElement>('body');
 const addresses = useTemplateRef<InstanceType<typeof TextField>>('addresses');
@@ -88,7 +88,7 @@ async function runTest(): Promise<void> {
   if (valid !== null) await test.run(valid);
 }
 
-/** Opens the connection. If it is already open, it gets a new session when the new settings require one. */
+/** Opens the connection. If it is already open, its session is renewed if the settings changed. */
 async function open(profileId: string): Promise<void> {
   const existing = connections.list.find((state) => state.profileId === profileId);
   await workbench.openProfile(profileId);
@@ -112,17 +112,17 @@ async function save(andOpen: boolean): Promise<void> {
 }
 
 onMounted(async () => {
-  // The timer makes this run after the dialog has set its own initial focus.
+  // Use a timer, so that the focus moves after the dialog has set its initial focus.
   if (atAddresses)
     setTimeout(() => {
       addresses.value?.focusEnd();
       (addresses.value?.$el as HTMLElement | undefined)?.scrollIntoView({ block: 'center' });
     });
-  // This only affects placeholders, so errors are ignored. Opening the connection reports them.
+  // The result only affects placeholder texts, so ignore errors. They are reported on connect.
   if (draft.id !== null) missingSecrets.value = await secrets.getRequiredSecrets(draft.id).catch(() => []);
 });
 
-/** Whether the user has set the read-only checkbox. Until then, it is on for a production connection. */
+/** Whether the user has set the read-only checkbox. If not, the checkbox follows the environment field. */
 const readOnlyWasSet = ref<boolean>(draft.id !== null);
 watch(
   () => form.environment,
@@ -132,7 +132,7 @@ watch(
   },
 );
 
-/** Makes Enter save the form, as in the other fields. A connect string never contains line breaks. */
+/** Saves the form on Enter in the servers field. A connect string needs no line breaks. */
 function submit(event: KeyboardEvent): void {
   event.preventDefault();
   void save(true);

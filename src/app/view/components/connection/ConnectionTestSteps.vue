@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /**
- * Shows the steps of a connection test as they run, each with its state, its duration and a hint if it failed. If there
- * are several servers, a server is summarized in one line when it is reachable or repeats an error that is already
- * shown.
+ * Shows the steps of a running connection test. Each step has a state, a duration and, after a failure, a hint. With
+ * several servers, a server takes only one line if it is reachable, or if its error is already shown for another
+ * server.
  */
 import { CircleCheck, CircleMinus, CircleX, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';

@@ -51,8 +51,8 @@ async function runTest(): Promise<void> {
 }
 
 /**
- * Starts the connection test if it cannot prompt the user or send a password. The connection is already retrying the
- * same steps, and the test adds a report on each step.
+ * Starts the connection test automatically, unless the test could prompt the user or send a password. The connection is
+ * already retrying the same steps. The test only adds a report that shows which step fails.
  */
 function runTestIfSafe(): void {
   if (profile.value !== undefined && isConnectionSafeToAutoTest(profile.value)) void runTest();

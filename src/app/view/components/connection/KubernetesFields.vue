@@ -48,8 +48,9 @@ watch(() => form.value.kubeconfig, contexts.runDebounced);
 watch(form, servers.clear, { deep: true });
 
 /**
- * The kubectl context that was filled in automatically. The form stores the context's name, because a different context
- * may be current later. A context that the user selected is never replaced.
+ * The name of the kubectl context that was filled in automatically. It is used to recognize a context that the user
+ * selected, which is never replaced. The form stores an explicit name, because kubectl's current context may change
+ * later.
  */
 let suggestedContext = '';
 watch(knownContexts, (all) => {

@@ -1,7 +1,9 @@
 /**
- * Converts a connection's access settings to and from the form in the connection dialog, and validates that form. The
- * form never contains a saved password. An empty password field keeps the saved password as long as its file or user is
- * unchanged.
+ * Converts a connection's TLS, login and tunnel settings to and from the form in the connection dialog, and validates
+ * that form.
+ *
+ * The form never shows a saved password. If the user leaves a password field empty, the saved password is kept, unless
+ * the file, user or host that it belongs to has changed.
  */
 
 import type { AccessSettings, AccessSecretName, KerberosAccess, KubernetesAccess } from '../../../contract/access.ts';
@@ -29,7 +31,7 @@ export interface AccessForm {
   kubernetes: KubernetesForm;
   sshDestination: string;
   sshPort: string;
-  /** The address mappings, one `name = address` per line. */
+  /** Maps server names to the addresses to connect to instead. Each line has the form `name = address`. */
   addresses: string;
   /** The passwords that the user has typed into the form. */
   passwords: Record<AccessSecretName, string>;
@@ -131,7 +133,10 @@ function getPasswordOwners(access: AccessSettings): Record<AccessSecretName, str
   };
 }
 
-/** Returns the passwords to save. A null value deletes a saved password whose file, user or host has changed. */
+/**
+ * Returns the changes to the saved passwords. A string is a new password to save. Null means that the saved password
+ * must be deleted, because the file, user or host that it belongs to has changed.
+ */
 export function getAccessPasswordUpdates(
   form: AccessForm,
   before: AccessSettings,

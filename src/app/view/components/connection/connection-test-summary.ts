@@ -2,7 +2,10 @@
 
 import type { ConnectionTestStep } from '../../../contract/connections.ts';
 
-/** A one-line result for a server that is reachable, or that fails with an error already shown for another server. */
+/**
+ * The one-line form of a server's connection test result. It is used if the server is reachable, or if the same error
+ * is already shown in full for another server.
+ */
 export interface ServerTestSummary {
   readonly outcome: 'ok' | 'failed';
   /** The error code, or null if the server is reachable. */
@@ -65,13 +68,13 @@ export interface ConnectionTestVerdict {
 }
 
 /**
- * The steps in ascending priority, for choosing which failure to report. For example, a TLS or login failure tells the
- * user more than a server that is down.
+ * If several steps fail, the one that comes last in this list is reported. For example, a TLS or login failure is more
+ * useful to the user than the fact that one server is down.
  */
 const STEPS_BY_PRIORITY: readonly ConnectionTestStep['step'][] = ['session', 'tls', 'auth', 'root'];
 /**
- * Returns the step to report for a failure. A TLS error is always attributed to the TLS step, even though a port that
- * requires TLS fails only in the session step.
+ * Returns the step under which a failure is reported. A plaintext connection to a TLS port fails only in the `session`
+ * step, but every TLS error is reported under the `tls` step.
  */
 const getStepToBlame = ({ step, failure }: ConnectionTestStep): ConnectionTestStep['step'] =>
   failure?.layer === 'tls' ? 'tls' : step;

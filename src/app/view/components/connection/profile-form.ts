@@ -1,6 +1,6 @@
 /**
- * Converts a profile draft to and from the form in the connection dialog, and validates that form. The form never
- * contains a saved secret, but it can keep, replace or delete one.
+ * Converts between a connection profile and the form in the connection dialog, and validates the form. A saved password
+ * is never loaded into the form. The form only records whether to keep, replace or delete it.
  */
 
 import type { AccessSettings, AccessSecretName } from '../../../contract/access.ts';
@@ -38,7 +38,10 @@ export interface CredentialsForm {
 export interface ProfileForm {
   id: string | null;
   access: AccessForm;
-  /** The access settings as they are saved. The saved passwords belong to the files and users named here. */
+  /**
+   * The access settings in the saved profile, without the form's edits. The saved passwords belong to the files and
+   * users in these settings.
+   */
   readonly savedAccess: AccessSettings;
   /** The names of the access passwords that are saved. */
   readonly savedPasswordNames: readonly AccessSecretName[];
@@ -94,7 +97,8 @@ export function toProfileForm(
     access: toAccessForm(draft.access),
     savedAccess: draft.access,
     savedPasswordNames,
-    // A name that was derived from the servers is left empty, so that it follows changes to the servers.
+    // If the saved name is the one generated from the connect string, leave the field empty. The name is then generated
+    // again when the user edits the connect string.
     name: draft.name === suggestConnectionName(draft.connectString) ? '' : draft.name,
     group: draft.group ?? '',
     colour: draft.colour,
@@ -187,8 +191,8 @@ function validateCredentials(entry: CredentialsForm, problems: Map<string, FormF
   } else if (entry.user.includes(':')) {
     problems.set(toFieldName('user'), { key: 'connection.problem.colon' });
   }
-  // Only new credentials need a secret here. Saved credentials prompt for a missing secret when the connection is
-  // opened.
+  // The form requires a password only for new credentials. If saved credentials have no password, the app prompts for
+  // it when it opens the connection.
   if (entry.scheme === 'digest' && entry.secret === '' && entry.id === null) {
     problems.set(toFieldName('secret'), { key: 'connection.problem.secret' });
   }

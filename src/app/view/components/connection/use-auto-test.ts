@@ -1,6 +1,7 @@
 /**
- * Starts the connection test automatically after a pause in typing, if that is safe. Servers that the user did not
- * type, such as those from an external link, are contacted only on request.
+ * Starts the connection test automatically when the user pauses typing, if the settings are safe to test. Server
+ * addresses that the user did not type, such as those from an external link, are tested only when the user requests the
+ * test.
  */
 
 import { computed, onBeforeUnmount, watch, type ComputedRef } from 'vue';

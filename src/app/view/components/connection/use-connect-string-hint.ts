@@ -9,7 +9,8 @@ import type { ProfileForm } from './profile-form.ts';
 export function useConnectStringHint(form: ProfileForm, isNew: () => boolean): ComputedRef<string> {
   const { t, count } = useText();
   return computed(() => {
-    // The default address of a new connection hides the placeholder, so show a hint instead.
+    // For a new connection, the field is prefilled with a default address, so its placeholder text is not visible. Show
+    // a hint for new connections instead.
     if (isNew() && form.connectString === createEmptyProfileDraft().connectString)
       return t('connection.connectStringHintNew');
     const parsed = validateConnectString(form.connectString);

@@ -43,7 +43,10 @@ export function useConnectionTest() {
     activeController?.abort();
   }
 
-  /** Clears the results unless they belong to this draft, so that old results never appear next to new settings. */
+  /**
+   * Clears the test results if the connection settings in `draft` differ from the tested settings. Old results must
+   * never appear next to new settings.
+   */
   function clearIfOutdated(draft: ProfileDraft | null): void {
     if (!ran.value || (draft !== null && serializeTestedConnectionSettings(draft) === testedKey)) return;
     stop();

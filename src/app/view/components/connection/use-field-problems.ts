@@ -8,7 +8,10 @@ import { validateProfileForm, type ProfileForm } from './profile-form.ts';
 export function useFieldProblems(form: ProfileForm) {
   const { t } = useText();
   const problems = computed(() => validateProfileForm(form));
-  /** The fields that have lost focus. Only they show errors until the user tries to save. */
+  /**
+   * The fields that the user has visited and left. Until the user tries to save, errors are shown only for these
+   * fields.
+   */
   const touched = reactive(new Set<string>());
   const attempted = ref<boolean>(false);
   const pathProblem = usePathValidator();

@@ -1,6 +1,6 @@
 /**
- * Tracks whether a connection has never reached a server since it was opened, so that the main area can explain why.
- * Local ensembles are excluded, because they report their own failures.
+ * Detects a connection that has not reached any server since it was opened. The main area of the window then explains
+ * the problem. Connections to local ensembles are excluded, because a local ensemble reports its own failures.
  */
 
 import { computed, onBeforeUnmount, ref, watch, type Ref } from 'vue';
@@ -8,7 +8,7 @@ import type { ConnectionState } from '../../../contract/connections.ts';
 import { getConnectionHealth, useConnectionsStore } from '../../stores/connections.ts';
 import { listLocalEnsembles } from '../../stores/local-servers.ts';
 
-/** How long a connection may wait before it is shown as unreachable. Most servers respond within this time. */
+/** How long to wait for the first successful connect before the UI shows "unreachable". Most servers respond sooner. */
 const UNREACHABLE_DELAY_MS = 1_000;
 
 export function useIsConnectionUnreachable(connection: () => ConnectionState | undefined): Readonly<Ref<boolean>> {

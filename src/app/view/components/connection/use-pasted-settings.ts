@@ -1,6 +1,6 @@
 /**
- * Fills the connection form from text that is pasted into the servers field. It describes which settings were applied,
- * and can undo them.
+ * Fills the connection form from text that the user pastes into the servers field. It also provides a note that lists
+ * the applied settings, and an undo function.
  */
 
 import { computed, shallowRef, watch } from 'vue';
@@ -47,8 +47,9 @@ export function usePastedConnectionSettings(form: ProfileForm) {
   }
 
   /**
-   * Handles a paste into the servers field. A plain server list is pasted normally. If the field still holds the
-   * default servers, they are selected first so that the paste replaces them. The browser's undo can then restore them.
+   * Handles a paste into the servers field. The browser itself inserts a plain server list. If the field still holds
+   * the default servers, this function first selects them, so that the paste replaces them. The browser's undo command
+   * can then restore the default servers.
    */
   function onPaste(event: ClipboardEvent): void {
     const text = event.clipboardData?.getData('text/plain') ?? '';
@@ -58,14 +59,15 @@ export function usePastedConnectionSettings(form: ProfileForm) {
     const plain = validateConnectString(text).ok && !text.includes('\n');
     if (!replacesAll && (plain || extractConnectString(text) !== null)) return;
     if (plain) {
-      // A single word pasted over a selection replaces only that selection, such as a host or a port.
+      // Select the default servers, so that the paste replaces them all. The exception is a single word, such as a host
+      // or a port, that is pasted over a selection. It replaces only the selected text.
       if (hasDefaultServers && (selectionLength === 0 || /[:,/]/.test(text))) field.select();
     } else if (applyText(text)) {
       event.preventDefault();
     }
   }
 
-  /** Handles settings that were typed, or inserted without a paste event. */
+  /** Applies connection settings that entered the servers field without a paste event, for example by typing. */
   function onBlur(): void {
     if (!validateConnectString(form.connectString).ok) applyText(form.connectString);
   }

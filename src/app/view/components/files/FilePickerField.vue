@@ -16,7 +16,10 @@ import { pickLocalFile } from '../node/local-files.ts';
 
 const { mode, folders = false } = defineProps<{ mode: 'open' | 'save'; folders?: boolean }>();
 const file = defineModel<string>({ required: true });
-/** `replace` reports whether the user has already agreed to replace the file, so that the user is not asked twice. */
+/**
+ * The `replace` event tells the parent component whether the user has already agreed to overwrite the selected file.
+ * The parent then does not need to ask again.
+ */
 const emit = defineEmits<{ replace: [agreed: boolean] }>();
 const { t } = useText();
 const { bytes, dateTime, number } = useFormat();

@@ -42,8 +42,8 @@ const selectedIndex = ref<number>(0);
 const previousNode = shallowRef<TransferNode | null>(null);
 const currentNode = shallowRef<TransferNode | null>(null);
 /**
- * The ID of the open connection that the operation belongs to. Only the ID is tracked, because the rest of the
- * connection state changes with every request, including this component's requests.
+ * The ID of the open connection that the operation belongs to. Watchers depend only on this ID, because the other
+ * connection state changes with every request. This component's own requests would otherwise trigger them again.
  */
 const connectionId = computed(
   () => connections.list.find(({ profileId }) => profileId === operation.profileId)?.connectionId,
@@ -69,8 +69,8 @@ async function loadMore(): Promise<void> {
 void loadMore();
 
 /**
- * Reloads the entries after an undo. A second partial undo does not change the state, so the undo count is watched in
- * that case.
+ * Reloads the entries after an undo. The operation's state stays `partly` after a second partial undo, so in that state
+ * the number of undos is watched instead.
  */
 watch(
   () => (operation.state === 'partly' ? history.undoCounts.get(operation.operationId) : operation.state),

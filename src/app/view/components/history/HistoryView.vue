@@ -26,8 +26,8 @@ import HistoryOperationRow from './HistoryOperationRow.vue';
 
 const { of = undefined } = defineProps<{
   /**
-   * Limits the history to one znode, as in the node view. The filter is then hidden, and the selection on the History
-   * page is not affected.
+   * Shows only the history of this znode. The znode's own tab uses this mode. The path filter is then hidden, and the
+   * selection on the History page does not change.
    */
   of?: { readonly profileId: string; readonly path: string } | undefined;
 }>();

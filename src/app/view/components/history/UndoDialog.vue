@@ -39,8 +39,8 @@ const summary = computed(() =>
 );
 const mayRecreate = computed(() => operation.kind === 'delete' || (isMixed.value && operation.job !== 'setAcl'));
 /**
- * Whether the user must type the znode's name to confirm. As with every recursive operation, this is required when more
- * than one znode on production is affected.
+ * Whether the user must type the znode's name to confirm the undo. This is required if the connection is marked as
+ * production and the undo affects more than one znode. All recursive operations follow the same rule.
  */
 const requiresTypedName = computed(() => connection.value?.environment === 'production' && nodeCount.value > 1);
 const canUndo = computed(

@@ -23,7 +23,8 @@ export function useUndoToastAction(): (connectionId: string, path: string) => To
   const reportJobOutcome = useJobOutcomeReporter();
   return (connectionId, path) => {
     const operation = history.newest;
-    // The newest operation may concern the same path on another connection.
+    // Compare the profile as well as the path, because the newest operation may have changed the same path on another
+    // connection.
     if (
       operation === null ||
       operation.path !== path ||

@@ -14,7 +14,10 @@ const { number } = useFormat();
 const connections = useConnectionsStore();
 
 const READING_JOB_KINDS: ReadonlySet<string> = new Set(['export', 'write', 'move', 'compare']);
-/** Selects the wording. The effect of a concurrent change depends on whether the job exports, compares or copies. */
+/**
+ * The kind of job for which the notes are worded. A concurrent change to the tree has different effects on an export, a
+ * comparison and a copy.
+ */
 const kind = computed(() => (job.work.kind === 'export' || job.work.kind === 'compare' ? job.work.kind : 'copy'));
 const zxidRangeText = computed(() =>
   job.zxidBefore === null || job.zxidAfter === null
@@ -26,8 +29,9 @@ const hasReadSource = computed(
     READING_JOB_KINDS.has(job.work.kind) && !isJobActive(job) && (job.zxidBefore !== null || kind.value === 'compare'),
 );
 /**
- * Whether the job can detect znodes that were deleted while it ran. This is false for ClickHouse Keeper, which leaves
- * no trace of a deleted child. It is also false for a closed connection, whose server product is unknown.
+ * Whether the job can detect znodes that were deleted while it ran. That is impossible on ClickHouse Keeper, where
+ * deleting a child does not update the parent's pzxid. The result is also false for a closed connection, because its
+ * server might be a Keeper.
  */
 const canDetectDeletions = computed(() => {
   const { work } = job;
@@ -40,8 +44,8 @@ const canDetectDeletions = computed(() => {
   });
 });
 /**
- * Whether the result reflects a single point in time. Except in a comparison, this can be claimed only if the zxids are
- * known.
+ * Whether the job's result shows the tree at a single point in time. For all jobs except comparisons, this requires
+ * that the zxids before and after the job are known.
  */
 const isConsistent = computed(
   () =>

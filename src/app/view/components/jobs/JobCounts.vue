@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Shows the number of znodes for each action of a job. Clicking a count filters the list by that action. */
+/**
+ * Shows how many znodes a job has created, changed, deleted, skipped and so on. Clicking a count filters the job's
+ * znode list by that action.
+ */
 import { computed } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -12,7 +15,10 @@ const { number } = useFormat();
 
 const ORDER: readonly TransferAction[] = ['create', 'change', 'remove', 'same', 'leave', 'fail'];
 const shownActions = computed(() => ORDER.filter((action) => job.counts[action] > 0));
-/** The actions whose znodes can be listed. Identical and successfully processed znodes are only counted. */
+/**
+ * The counts that the user can click to list their znodes. Identical znodes are never listed. A job that really writes
+ * lists only skipped and failed znodes.
+ */
 const filterableActions = computed<ReadonlySet<TransferAction>>(
   () =>
     new Set(
@@ -67,7 +73,10 @@ function toggleFilter(action: TransferAction): void {
   background: var(--bg-hover);
 }
 
-/* A count that cannot filter the list has no border. As the first item, it aligns with the content above it. */
+/*
+ * A count that cannot be clicked to filter the list has no border. If it is the first count, the next rule aligns its
+ * text with the content above.
+ */
 .count:disabled {
   border-color: transparent;
 }

@@ -67,7 +67,10 @@ const command = computed(() => jobToConsoleCommand(job.work));
 const isCompare = computed(() => job.work.kind === 'compare');
 const running = computed(() => isJobActive(job));
 const hasReport = computed(() => job.counts.leave + job.counts.fail > 0);
-/** An export has its own action labels, because it writes to a file and creates nothing in the ensemble. */
+/**
+ * Selects the labels for the result counts. An export needs different labels from other jobs, because it writes znodes
+ * to a file instead of creating them in an ensemble.
+ */
 const labelSet = computed(() => (job.work.kind === 'export' ? 'exported' : 'done'));
 const actions = computed<readonly TransferAction[]>(() => (filter.value === null ? ['leave', 'fail'] : [filter.value]));
 const refresh = computed(() => `${job.state} ${job.counts.leave + job.counts.fail}`);

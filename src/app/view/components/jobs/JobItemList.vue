@@ -25,8 +25,11 @@ const {
   /** The actions to list, or null for all actions. */
   actions: readonly TransferAction[] | null;
   /**
-   * Selects the labels for the actions: planned actions, completed actions, export results, or the side of a comparison
-   * that has the znode.
+   * Selects the set of labels for the znodes' actions:
+   * - `actions`: what a job is going to do.
+   * - `done`: what a job has done.
+   * - `exported`: the results of an export.
+   * - `sides`: which side of a comparison has the znode.
    */
   words: 'actions' | 'done' | 'exported' | 'sides';
   /** The list reloads when this value changes. */

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Shows a warning if a job locks the session out, widens access, or cannot be undone. */
+/**
+ * Shows a warning if a job would remove the session's own access to znodes, would grant more permissions, or cannot be
+ * undone.
+ */
 import { TriangleAlert } from '@lucide/vue';
 import { formatWarningPaths, type JobWarning } from '../../../../core/model/job-warnings.ts';
 import { useText } from '../../i18n/use-text.ts';

@@ -41,7 +41,8 @@ const language = computed(() =>
 
 const texts = computed(() =>
   sides.value.map(({ data }) => {
-    // Null data, empty data and a missing znode all give an empty text. The labels distinguish these cases.
+    // Null data, empty data and a missing znode are all shown as empty text. The label of each side of the diff says
+    // which case applies.
     if (data === null || data.length === 0) return '';
     return isText.value ? (decodeUtf8Text(data)?.text ?? '') : formatHexDump(data, MAX_HEX_BYTES);
   }),

@@ -18,7 +18,7 @@ import type { DifferenceList } from './use-differences.ts';
 
 type CompareJobSpec = Extract<TransferJobSpec, { kind: 'compare' }>;
 
-/** Returns the action that a difference has when its znode is missing on the target side. */
+/** Returns the `action` with which a comparison reports a znode that is missing on side `to`. */
 const getMissingAction = (to: 'a' | 'b'): 'create' | 'remove' => (to === 'a' ? 'create' : 'remove');
 
 /** Returns a function that writes one znode without a preview and reports the outcome in a toast. */
@@ -74,8 +74,8 @@ export function useApplyDifferences(compareSpec: Readonly<Ref<CompareJobSpec | n
   const applyChecked = (to: 'a' | 'b'): void => void openPreview(to, checkedNodes.value[to]);
 
   /**
-   * Returns the label of the apply button. If some differences are not listed, a checked row represents its whole
-   * subtree.
+   * Returns the label of the apply button, which normally counts znodes. If the list does not show all differences,
+   * each checked row stands for its whole subtree, so the label counts subtrees.
    */
   function getApplyLabel(to: 'a' | 'b'): string {
     const side = { side: t(`jobs.compare.${to}`) };
@@ -84,12 +84,15 @@ export function useApplyDifferences(compareSpec: Readonly<Ref<CompareJobSpec | n
     return count('selection.compare.applySubtrees', nodes.filter(({ below }) => below).length, side);
   }
 
-  /** Applies the highlighted difference. It is offered only while no row is checked. */
+  /**
+   * Applies the highlighted difference to side `to`. The UI offers this action only while no row's checkbox is checked.
+   */
   async function applyOne(to: 'a' | 'b'): Promise<void> {
     const item = highlightedItem.value;
     if (item === null) return;
     const only = getNodesToWriteForDifference(items.value, item, getMissingAction(to));
-    // A single znode needs no preview, because its diff is already on screen.
+    // Show a preview for several znodes or a production target. Otherwise write immediately, because the user can
+    // already see the znode's diff.
     if (only.length > 1 || isProduction(to)) openPreview(to, only);
     else await write(buildDifferenceWriteJob(compareSpec.value, to, only));
   }

@@ -1,6 +1,6 @@
 /**
- * Downloads an export file through the browser. Only files in the exports folder can be downloaded, and the desktop app
- * does not need this.
+ * Lets the user download an export file when the app runs in a browser. The desktop app needs no downloads. Only files
+ * in the exports folder can be downloaded.
  */
 
 import { ref } from 'vue';

@@ -1,17 +1,23 @@
-/** Describes, in the current language, how a job's znode differs or why it was skipped. */
+/**
+ * Describes a job's result for one znode in the UI's language, for example how the znode differs or why it was skipped.
+ */
 
 import { useText } from '../../i18n/use-text.ts';
 import type { TransferItem } from '../../stores/jobs.ts';
 
 type DescribedItem = Pick<TransferItem, 'action' | 'differences' | 'reason' | 'message' | 'warnings'>;
 
-/** Returns a function that describes an item for the list and for the report. */
+/**
+ * Returns a function that formats a job's result for one znode. The text is used in the list of results and in the text
+ * report.
+ */
 export function useJobItemDescription(): (item: DescribedItem) => string {
   const { t, any } = useText();
   return ({ action, differences, reason, message, warnings = [] }) => {
     const reasonTexts =
       reason === null ? [] : [any(`jobs.reasons.${reason}`) ?? any(`error.${reason}`) ?? message ?? reason];
-    // A skipped or failed item is described by its reason. For other items, the reason follows the differences.
+    // For a skipped or failed znode, the text starts with the reason. For all other znodes, the text lists the
+    // differences, then the reason, then the warnings.
     const differenceTexts = differences.map((difference) => t(`jobs.differences.${difference}`));
     const warningTexts = warnings.map((kind) => t(`jobs.itemWarnings.${kind}`));
     if (action !== 'leave' && action !== 'fail')

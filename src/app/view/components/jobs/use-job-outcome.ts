@@ -22,8 +22,8 @@ export function useJobOutcomeReporter(): (job: TransferJob) => Promise<void> {
   const download = useExportDownload();
   const workbench = useWorkbenchStore();
   /**
-   * Returns whether a connection is on screen. A toast that belongs to a connection is visible only then, so a job on a
-   * hidden connection needs a global toast.
+   * Returns whether a connection is on screen. A toast that belongs to a connection is visible only while that
+   * connection is on screen. So a job on a hidden connection needs a global toast.
    */
   const isShown = (connectionId: string): boolean => !activity.shown && workbench.shownId === connectionId;
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /**
- * Confirms an ACL change to a subtree. The user must acknowledge a lockout and, on production, type the znode's name.
+ * Asks the user to confirm an ACL change to a subtree. If the change could lock the user out, the user must acknowledge
+ * that. On a production connection, the user must also type the name of the znode.
  */
 import { computed, ref } from 'vue';
 import { risksLockout } from '../../../../core/model/acl-change.ts';

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A group of znodes in the preview table. The slots fill its cells, and its paths expand in a second row. */
+/**
+ * One row of the ACL preview table, which represents a group of znodes. The slots provide its cells. The user can
+ * expand it to show the znodes' paths in a second row.
+ */
 import { ref } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';

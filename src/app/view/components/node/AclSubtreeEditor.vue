@@ -54,8 +54,8 @@ const includeOverrides = shallowReactive(new Map<string, boolean>());
 const isIncluded = ({ key, denied }: AclChangeGroup): boolean => includeOverrides.get(key) ?? !denied;
 const excludePaths = computed(() => acls.doc(connectionId, path)?.excludePaths ?? []);
 /**
- * The text in the field for excluding a path. While the field is not empty, the change cannot be applied, because the
- * user may believe that the path is already excluded.
+ * The text in the input field that adds an excluded path. The ACL change cannot be applied while this field contains
+ * text, because the user may wrongly believe that the typed path is already excluded.
  */
 const typedPath = ref<string>('');
 const hasTypedPath = computed(() => typedPath.value.trim() !== '');
@@ -95,8 +95,8 @@ function exclude(groups: readonly AclChangeGroup[]): void {
 }
 
 /**
- * Adds or removes an excluded path, and scans the subtree again. The previous scan kept only the first paths of each
- * group, so the new counts cannot be derived from it.
+ * Adds or removes an excluded path, and scans the subtree again. A new scan is needed to update the counts, because a
+ * scan result lists only the first few paths of each group of znodes.
  */
 function setPathExcluded(target: string, excluded: boolean): void {
   const others = excludePaths.value.filter((other) => other !== target);

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The ACL tab of a znode: one table, which is either saved to the znode or applied to its whole subtree. */
+/**
+ * The ACL tab of a znode. The user edits the ACL in a table, and then either saves it to this znode or applies it to
+ * the whole subtree.
+ */
 import { RotateCcw, Save } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import {
@@ -72,8 +75,8 @@ const subtreeChange = computed(() => {
   return { entries: entries.value, mode: subtreeMode.value, identities: session.value };
 });
 /**
- * The effect of the edited ACL on this znode alone, such as widened access or a lockout. The list is empty until the
- * edit is valid.
+ * The consequences of the edited ACL for this znode, such as wider access or a lockout of the user. Descendants are not
+ * considered. The list is empty until the ACL has been edited and is valid.
  */
 const changes = computed(() => {
   if (!dirty.value || blocked.value || current.value === null || session.value === null) return [];
@@ -91,7 +94,8 @@ const encodeAclAsText = (acl: readonly Acl[]): Uint8Array => encodeUtf8Text(acl.
 const resolved = computed(() => (session.value ? resolveAuthEntries(entries.value, session.value) : entries.value));
 
 /**
- * Warns that the server expands an `auth` entry to one entry for every login of the session, including mistyped logins.
+ * A warning for an ACL that has an `auth` entry. The server replaces that entry with one entry for each identity that
+ * the session has added, including any with a mistyped password.
  */
 const multipleLoginsWarning = computed(() => {
   const logins = (identities.value ?? []).filter((identity) => !/^(?:ip|world):/.test(identity));

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Shows or edits the entries of an ACL in a table, with their scheme, id, permissions and order. It serves both
- * existing and new znodes.
+ * A table that shows or edits the entries of an ACL: their scheme, id, permissions and order. It is used for existing
+ * znodes and for znodes that are being created.
  */
 import { ArrowDown, ArrowUp, KeyRound, Trash2 } from '@lucide/vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';

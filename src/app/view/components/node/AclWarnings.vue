@@ -11,7 +11,7 @@ import { describeAclChange, formatAclIdentity, formatConjunctionList } from './a
 
 const { changes } = defineProps<{
   changes: readonly Change[];
-  /** Whether each warning offers to exclude its znodes. */
+  /** Whether each warning has an action that excludes the affected znodes from the ACL change. */
   excludable?: boolean | undefined;
 }>();
 const emit = defineEmits<{ exclude: [changes: readonly Change[]] }>();

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The name cell of the children table: the name, its decoded form, and icons for ephemeral and locked znodes. */
+/**
+ * The cell of the children table that shows a child's name. A URL-encoded name is also shown decoded, and icons mark
+ * ephemeral and locked znodes.
+ */
 import { Lock, Zap } from '@lucide/vue';
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';

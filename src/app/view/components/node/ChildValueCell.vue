@@ -42,8 +42,8 @@ const preview = computed(() => {
 }
 
 /*
- * For these kinds of value, the cell shows a description instead of the data. The second class overrides the table's
- * column colour.
+ * For these kinds of value, the cell shows a description instead of the data. The selector has two classes so that it
+ * overrides the table's column colour.
  */
 .value-cell:is(.none, .long, .binary, .denied) {
   color: var(--text-faint);

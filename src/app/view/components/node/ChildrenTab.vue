@@ -38,7 +38,10 @@ import { useNodeAccess } from './use-node-access.ts';
 import { useNodeCommands } from './use-node-commands.ts';
 
 const ROW_PX = 30;
-/** The commands whose shortcuts apply to a row. Other shortcuts apply to the tree or to the open znode. */
+/**
+ * The commands whose keyboard shortcuts act on the active row of this table. The shortcuts of all other commands act on
+ * the tree or on the parent znode.
+ */
 const ROW_COMMANDS: readonly NodeCommandId[] = ['renameNode', 'deleteNode'];
 
 const {
@@ -62,7 +65,10 @@ const active = ref<number>(-1);
 const list = useTemplateRef<{ scrollTo: (offset: number) => void }>('list');
 
 const names = computed(() => table.names.value ?? []);
-/** Returns the names in an inclusive range. Only these names are decoded to strings. */
+/**
+ * Returns the child names from index `first` to index `last`, inclusive. The full list stays in its compact form, and
+ * only the requested names are converted to strings.
+ */
 function getNamesInRange(first: number, last: number): string[] {
   const from = Math.max(0, first);
   return Array.from(
@@ -90,7 +96,10 @@ const selectionCommands = computed(() =>
     access.value.readOnly,
   ),
 );
-/** The indexes of the first and last visible rows. The names at these indexes can change without scrolling. */
+/**
+ * The indexes of the first and last visible rows. Other children can move into these rows without any scrolling, so the
+ * watcher below also depends on `names`.
+ */
 const visibleRange = shallowRef<readonly [number, number]>([0, -1]);
 watch([names, visibleRange], () => table.loadBriefs(getNamesInRange(...visibleRange.value)));
 const sortable = computed(() => table.count.value <= MAX_STAT_SORTED_CHILDREN);

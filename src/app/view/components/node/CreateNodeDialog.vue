@@ -77,7 +77,8 @@ const failure = ref<Failure | null>(null);
 /** The parent of the typed path, after the server has reported that it does not exist. */
 const missingParent = ref<string | null>(null);
 /**
- * The path of a sequential create whose outcome is unknown, or null. Retrying such a create could add a second znode.
+ * The path of the last create request if it is unknown whether that request succeeded, and otherwise null. If the znode
+ * is sequential, a retry could create a second znode.
  */
 const unconfirmedPath = ref<string | null>(null);
 const expectedPath = ref<string>('');
@@ -157,8 +158,9 @@ const canCreate = computed(
 );
 
 /**
- * Identifies the latest lookup of the next sequence number. That number is only a prediction, because another client
- * may create a znode first.
+ * The dialog predicts the name of a sequential znode from its parent's stat. The prediction is wrong if another client
+ * creates a znode first. This counter identifies the latest stat request, so that replies to older requests are
+ * ignored.
  */
 let latestRequestId = 0;
 watch([path, sequential, unconfirmedPath], async () => {
@@ -166,7 +168,7 @@ watch([path, sequential, unconfirmedPath], async () => {
   expectedPath.value = '';
   missingParent.value = null;
   const sequenceParent = sequential.value ? getParentOfPathInput(path.value) : null;
-  // ClickHouse Keeper does not expose its sequence counter.
+  // The name cannot be predicted for ClickHouse Keeper, because its stat does not reveal the next sequence number.
   if (sequenceParent === null || connections.byId.get(connectionId)?.product === 'keeper') return;
   const stat = await jobs.tryReadStat(connectionId, sequenceParent);
   if (requestId === latestRequestId && stat !== null)
@@ -214,7 +216,8 @@ async function create(): Promise<void> {
     else failure.value = error;
     if (!error.retrySafe) {
       unconfirmedPath.value = sentPath;
-      // The user is asked to check the parent's children, so the tree must list them again.
+      // It is unknown whether the znode was created, and the dialog asks the user to check. Reload the parent's
+      // children in the tree for that purpose.
       tree.notifyNodeChanged(connectionId, sequential.value ? `${sentPath}0` : sentPath);
     }
     void aclForm.refresh();
@@ -223,11 +226,15 @@ async function create(): Promise<void> {
   }
 }
 
-// The timer delays this until the dialog has focused its first control and selected the text.
+// Move the caret to the end of the path field. Use a timer, because the dialog first focuses that field and selects its
+// text.
 onMounted(() => setTimeout(() => pathField.value?.focusEnd()));
 
 const isConfirmingDiscard = ref<boolean>(false);
-/** Asks for confirmation only if a value or an ACL would be lost. A path is quick to type again. */
+/**
+ * Closes the dialog. It asks for confirmation first if the user has entered a value or edited the ACL. A path alone
+ * needs no confirmation, because it is quick to type again.
+ */
 function close(): void {
   editor.value?.flush();
   if (text.value === '' && !aclForm.edited.value) emit('close');

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Shows the warnings, the consent checkbox and the error of a create request. They appear above the dialog's buttons,
- * so they cannot scroll out of view.
+ * Shows the ACL warnings for a new znode, the checkbox with which the user accepts them, and any error from the create
+ * request. These appear directly above the dialog's buttons, so that they cannot scroll out of view.
  */
 import { computed } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
@@ -24,7 +24,8 @@ const {
   duplicateBelow?: string | null | undefined;
 }>();
 const { t } = useText();
-// Destructuring keeps reactivity here, because a dialog never replaces its form and the form's fields are refs.
+// Destructuring the `form` prop does not break reactivity here. A dialog never replaces its form object, and the form's
+// fields are refs.
 const { accepted, plan, preview } = form;
 
 const notes = computed(() => {

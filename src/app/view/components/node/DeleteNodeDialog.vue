@@ -39,7 +39,10 @@ const {
 } = defineProps<{
   connectionId: string;
   path: string;
-  /** The paths to delete instead of the znode itself, relative to `path`. */
+  /**
+   * If set, only these descendants of `path` are deleted, and the znode at `path` stays. The paths are relative to
+   * `path`.
+   */
   only?: readonly string[] | undefined;
   found?: SearchResultSelection | undefined;
   breaks?: LockToBreak | undefined;
@@ -59,8 +62,8 @@ const access = useNodeAccess(
 );
 
 /**
- * The maximum number of deleted paths that are reported to the tree. Reporting all of them is unnecessary, because one
- * deleted child is enough to make the tree reload the parent.
+ * The maximum number of deleted paths about which the tree view is notified. A limit is safe, because a notification
+ * for one child makes the tree view reload all children of its parent.
  */
 const MAX_TREE_NOTIFICATIONS = 100;
 
@@ -72,7 +75,8 @@ const typedName = ref<string>('');
 const stopping = ref<boolean>(false);
 const jobId = ref<string>('');
 /**
- * Whether to delete descendants too. A tree row represents its subtree, but a search result represents only one znode.
+ * Whether the descendants are deleted too. The default is true for znodes selected in the tree. It is false for search
+ * results, because the search matched only those znodes.
  */
 const withDescendants = ref<boolean>(found === undefined);
 const nameField = useTemplateRef<InstanceType<typeof TextField>>('nameField');
@@ -113,7 +117,10 @@ function buildSelectionRequest() {
   return { only: [...only], descendants: withDescendants.value, expected };
 }
 
-/** Returns the selected znodes that a plan deletes. */
+/**
+ * Returns the paths of the selected znodes that will be deleted according to the preview. It omits the znodes that the
+ * preview skips.
+ */
 function getPlannedPaths({ selection }: DeletePreview): string[] {
   const skipped = new Set([...(selection?.changed ?? []), ...(selection?.blocked ?? [])]);
   return rootPaths.value.filter((rootPath) => !skipped.has(rootPath));
@@ -171,7 +178,7 @@ async function remove(): Promise<void> {
   }
   for (const rootPath of rootPaths.value.slice(0, MAX_TREE_NOTIFICATIONS))
     tree.notifyNodeChanged(connectionId, rootPath);
-  // Znodes that this session cannot read fire no watch when they are deleted, so read them again.
+  // Reread the open znodes that this session lacks permission to read. No watch reports their deletion.
   void nodes.rereadDenied(connectionId);
 }
 
@@ -180,7 +187,10 @@ function stop(): void {
   abort.abort();
 }
 
-/** Deletes a subtree that exceeds this dialog's limit as a job, which has no size limit and its own preview. */
+/**
+ * Opens the dialog for deleting the subtree in a background job. This is for a subtree that is too large for this
+ * dialog. A job has no size limit and shows its own preview.
+ */
 function deleteAsJob(): void {
   emit('close');
   dialogs.open({

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Shows the first znodes of a delete plan as an indented list. */
+/** Shows the first few znodes that will be deleted, as an indented list. */
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import type { DeletePreview } from '../../../contract/nodes.ts';
@@ -13,8 +13,8 @@ const { t } = useText();
 const { number, bytes } = useFormat();
 
 /**
- * The rows in tree order. Selected znodes can come from anywhere in the tree, so top-level rows show a relative path
- * instead of a name.
+ * The rows in tree order. If the user has selected several znodes, they may have different parents. Each top-level row
+ * then shows a relative path instead of only a name.
  */
 const rows = computed(() => {
   const depths = new Map<string | null, number>();

@@ -12,7 +12,8 @@ import AclTable from './AclTable.vue';
 import type { NewNodeAclForm } from './use-new-node-acl.ts';
 
 const props = defineProps<{ form: NewNodeAclForm }>();
-// Destructuring keeps reactivity here, because a dialog never replaces its form and the form's fields are refs.
+// It is safe to destructure this prop. A dialog never replaces its form, and the form's fields are refs, so they stay
+// reactive.
 const { connectionId, plan, failure, choices, choice, ownAcl, identities, preview } = props.form;
 const { choose, edit, refresh } = props.form;
 const { t, count } = useText();

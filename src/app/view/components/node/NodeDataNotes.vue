@@ -18,8 +18,8 @@ const { view, data, content, access } = defineProps<{
   view: ValueEditorModel;
   data: NodeData;
   /**
-   * The znode data after decoding, such as gzip or Base64. It is null if another notice already explains what the
-   * editor shows.
+   * The znode data after encoding layers such as gzip or Base64 have been decoded. It is null if another notice already
+   * explains what the editor shows.
    */
   content: NodeData;
   access: NodeAccess;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Shows a znode's data in a suitable editor, and saves edits with the version that was read. */
+/** Shows and edits a znode's data. A save expects the znode version that was read. */
 import { FileCog, RotateCcw, Save, Search, WrapText } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, useTemplateRef, watch } from 'vue';
 import { flushPendingEdits } from '../../base/pending-edits.ts';
@@ -79,15 +79,14 @@ const { binaryAsJson, secrets, layouts, layout, readOnlyText } = useValuePresent
 );
 const encodingError = computed(() => getDraftEncodingError(latestDoc.value));
 /**
- * The Vue key of the editors. They are recreated when the encoding layers change, so that undo cannot restore text from
- * another layer.
+ * The editors' Vue key. A change of encoding recreates the editors, so undo cannot restore text from the old encoding.
  */
 const layerChainKey = computed(() => getLayerNames(opened.value).join());
 const encoding = computed(() => getLayerNames(opened.value).find(isTextEncodingLayer));
 const binaryFormatNote = computed(
   () => binaryAsJson.value && t('value.reading', { form: BINARY_FORMAT_READERS[binaryAsJson.value.reader].label }),
 );
-/** Whether the user asked to see the bar of encoding layers. For plain text, the bar is hidden by default. */
+/** Whether the user opened the toolbar for compression and encoding. For plain text, it is hidden by default. */
 const isLayerBarRequested = ref<boolean>(false);
 const hasLayers = computed(
   () =>
@@ -96,16 +95,13 @@ const hasLayers = computed(
     binaryAsJson.value !== null ||
     viewChoice.choice.value.layers?.length === 0,
 );
-/**
- * The view mode. Pending edits are committed before it changes, because they only make sense in the mode in which they
- * were typed.
- */
+/** The view mode. Pending edits are applied before a mode change, because they are valid only in the old mode. */
 const mode = computed({
   get: () => view.mode.value,
   set: (next) => {
     flushPendingEdits();
     if (encodingError.value !== null) return;
-    // Detect the layers again, because the bytes edited in hex mode may now be text in some encoding.
+    // Detect compression and encoding again, because bytes edited in hex mode may now be valid text.
     if (view.mode.value === 'hex') layers.replaceStored(data.value);
     view.setMode(next);
   },

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Appears above each tab of a znode that was deleted while it was open. The tabs still show the last state that was
- * read.
+ * A banner that says that the open znode has been deleted. It appears above each of the znode's tabs, which still show
+ * the last state that was read.
  */
 import { computed, ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';

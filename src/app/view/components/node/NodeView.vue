@@ -94,8 +94,8 @@ const ephemeral = computed(() => owner.value !== 0n);
 const missing = computed(() => doc.value?.base === null && doc.value.failure?.code === 'NoNode');
 const denied = computed(() => doc.value?.base === null && doc.value.failure?.code === 'NoAuth');
 /**
- * Whether the znode's ACL could be read. This is possible without the READ permission, because ADMIN is sufficient and
- * old servers show the ACL to every client.
+ * Whether the znode's ACL could be read. The ACL can be readable even if the data is not: ADMIN permission is enough,
+ * and old servers show the ACL to every client.
  */
 const isAclReadable = computed(() => acls.doc(connectionId, path)?.base != null);
 const placeholderProps = computed(() => ({

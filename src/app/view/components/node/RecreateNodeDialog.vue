@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Recreates a deleted znode. The user confirms the ACL first. The last known ACL may be outdated, because ACL changes
- * fire no watch.
+ * A dialog that recreates a deleted znode. The user must first confirm the ACL, because the last known ACL may be
+ * outdated. ZooKeeper sends no watch event when an ACL changes.
  */
 import { computed, shallowRef } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';

@@ -91,7 +91,7 @@ async function submit(): Promise<void> {
 }
 
 void loadPreview();
-// The timer makes this run after the dialog has set its own initial focus.
+// Focus the name field in a timer, so that this happens after the dialog has set its own initial focus.
 onMounted(() =>
   setTimeout(() => {
     field.value?.focus();

@@ -52,13 +52,17 @@ const sides = computed(() =>
 const mine = computed(() => sides.value[0].data);
 const base = computed(() => sides.value[1].data);
 const theirs = computed(() => sides.value[2].data);
-/** The encoding layers, such as gzip or Base64, that are applied again to text typed in this dialog. */
+/**
+ * The encoding layers of the value, such as gzip or Base64. Text that the user types in this dialog is encoded with the
+ * same layers.
+ */
 const decodedLayers = computed(() =>
   encodingError.value === null ? sides.value[0].opened : (draftLayers.value ?? null),
 );
 const theirsVersion = computed(() => doc.conflict?.stat.version ?? 0);
 /**
- * The edit as text, with the details that an editor would lose, such as the BOM. It is null if the edit is not text.
+ * The user's edited value decoded as UTF-8, or null if it is not text. The result includes details that the text editor
+ * would lose, such as the byte order mark.
  */
 const mineText = computed(() => (mine.value === null ? null : decodeUtf8Text(mine.value)));
 const isText = computed(() =>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /**
- * Shows a diff before a save is written. It appears on production, or when the value has a syntax error. Enter saves,
- * and Escape returns to the editor. The dialog makes no requests, so the save still expects the version that was
- * originally read.
+ * Shows the changes to a znode's value for review before they are saved. The dialog opens on a production connection,
+ * or if the value has a syntax error. Enter saves, and Escape returns to the editor. The dialog does not read the znode
+ * again, so the save still expects the version on which the edit is based.
  */
 import { computed, defineAsyncComponent, shallowRef } from 'vue';
 import type { ValueLayerName } from '../../../../core/values/layers.ts';
@@ -27,7 +27,7 @@ const {
   connectionName: string;
   before: Uint8Array | null;
   after: Uint8Array | null;
-  /** The encoding layers in which the value was edited. */
+  /** The encodings and compressions, such as base64 and gzip, that were decoded to edit the value. */
   layers?: readonly ValueLayerName[] | undefined;
   beforeLabel: string;
   afterLabel: string;
@@ -47,13 +47,19 @@ const open = computed({ get: () => true, set: (next) => next || emit('back') });
  * reviews it.
  */
 const [old, next] = buildValueDiffSides([before, after], layers);
-/** True if the decoded contents are equal, so that only the encoding differs, for example in a header. */
+/**
+ * True if the old and new values are equal after decoding. Any difference is then only in the encoded bytes, for
+ * example in a gzip header.
+ */
 const differsOnlyInEncoding = old.chain === next.chain && isSameNodeData(old.data as NodeData, next.data as NodeData);
 const difference = shallowRef(
   differsOnlyInEncoding ? computeValueDifference(before, after) : computeValueDifference(old.data, next.data),
 );
 
-/** The CSS height of the diff. It fits the lines, up to about half of the window's height. */
+/**
+ * The CSS height of the diff view. The view is tall enough to show all lines, but at most about half as tall as the
+ * window.
+ */
 const height = computed(() => {
   const diff = difference.value;
   const lines = diff.kind === 'text' ? Math.max(measureLines(diff.before).lines, measureLines(diff.after).lines) : 0;
@@ -89,7 +95,10 @@ const notes = computed<readonly string[]>(() => {
     :title="title"
     :description="t('review.text', { connection: connectionName })"
   >
-    <!-- The diff is read-only, so Enter saves even while the diff editor has the focus. -->
+    <!--
+      Enter triggers the save even while the diff editor has the focus. The editor is read-only, so it does not need
+      that key.
+    -->
     <div
       v-if="difference.kind === 'text'"
       class="frame"

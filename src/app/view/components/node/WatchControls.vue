@@ -18,7 +18,7 @@ const toasts = useToastsStore();
 const isExpanded = ref<boolean>(false);
 const hasOneShotWatch = computed(() => watches.of(connectionId).some((each) => each.path === path && each.oneShot));
 
-// Expand the section if it contains a watch that is set.
+// Expand the section for one-shot watches as soon as this znode has such a watch.
 watch(
   hasOneShotWatch,
   (has) => {

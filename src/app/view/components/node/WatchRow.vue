@@ -17,8 +17,8 @@ const nameId = useId();
 const busy = ref<boolean>(false);
 
 /**
- * The watch kind if it is persistent or recursive, otherwise null. These two kinds are labelled by their purpose
- * instead of their protocol name.
+ * The watch kind if it is `persistent` or `recursive`, or null for a one-shot watch. The UI labels those two kinds by
+ * what they do, and not by their names in the protocol.
  */
 const persistentKind = computed(() => (kind === 'persistent' || kind === 'recursive' ? kind : null));
 const currentWatch = computed(() =>

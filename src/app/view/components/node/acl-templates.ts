@@ -20,7 +20,10 @@ export const ACL_TEMPLATES = {
   ],
 } as const satisfies Record<string, readonly Acl[]>;
 
-/** The initial value of a new ACL row. It grants READ, but only after the user enters an ID. */
+/**
+ * The initial value of a new row in the ACL editor. It has the READ permission and an empty digest ID, so it grants
+ * nothing until the user enters an ID.
+ */
 export const NEW_ACL_ENTRY: Acl = { perms: Perms.READ, id: { scheme: 'digest', id: '' } };
 
 export type AclTemplate = keyof typeof ACL_TEMPLATES;

@@ -11,14 +11,15 @@ const HASH_PREFIX_LENGTH = 6;
 /** Joins items as "a, b and c" in the current language. */
 export function formatConjunctionList(items: readonly string[]): string {
   const parts = new Intl.ListFormat(useText().language.value).formatToParts(items);
-  // Intl omits the space that the Chinese messages put between Chinese and Latin text.
+  // The app's Chinese messages put a space between Chinese and Latin text. `Intl.ListFormat` does not, so add the
+  // spaces around 和 ("and").
   const hasLatin = items.some((item) => /[a-z]/i.test(item));
   return parts.map(({ value }) => (hasLatin && value === '和' ? ' 和 ' : value)).join('');
 }
 
 /**
- * Formats an ACL identity, and omits its digest hash. If `entries` has the same user with a different hash, the start
- * of the hash is shown to tell them apart.
+ * Formats an ACL identity without its digest hash. If `entries` contains the same user with a different hash, the first
+ * characters of the hash are included so that the two identities look different.
  */
 export function formatAclIdentity(id: Id, entries: readonly Acl[] = []): string {
   if (id.scheme !== 'digest') return escapeForDisplay(id.id === '' ? id.scheme : `${id.scheme}:${id.id}`);

@@ -18,8 +18,8 @@ export interface NodeViewTabDefinition {
   readonly component: Component<NodeProps>;
   readonly when: (connection: ConnectionState) => boolean;
   /**
-   * Whether this tab takes priority. If so, it is the initial tab for a znode that does not exist. If the user selected
-   * it last, it also opens instead of the Children tab.
+   * Whether the znode view prefers this tab. A preferred tab opens first for a znode that does not exist. It also opens
+   * instead of the Children tab if it was the user's last selected tab.
    */
   readonly isPreferred?: boolean;
 }

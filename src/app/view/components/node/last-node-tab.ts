@@ -13,9 +13,10 @@ export function rememberNodeViewTab(connectionId: string, tab: NodeViewTab): voi
 }
 
 /**
- * Returns the tab on which a znode opens. A znode with children but no data normally opens on its children.
+ * Returns the tab to show when a znode is opened. Normally this is the tab that the user selected last. For a znode
+ * that has children but no data, it is usually the Children tab.
  *
- * @param hasValue Whether the znode's data is not empty.
+ * @param hasValue Whether the znode has non-empty data.
  */
 export function getInitialNodeViewTab(connectionId: string, hasChildren: boolean, hasValue: boolean): NodeViewTab {
   const lastTab = lastTabByConnection.get(connectionId) ?? 'data';

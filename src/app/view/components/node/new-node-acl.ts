@@ -27,7 +27,7 @@ export interface NewNodeAclWarning {
   readonly kind: NodeWarningKind | ParentWarningKind;
   /** The permissions that the ACL adds. */
   readonly gained?: readonly Acl[];
-  /** The users who lose access to the missing parents. */
+  /** The users who have access to the existing ancestor, but will not have access to the newly created parents. */
   readonly users?: readonly string[];
 }
 
@@ -37,8 +37,8 @@ export interface NewNodeAclPreview {
   /** The parents that will be created, topmost first. */
   readonly parents: readonly ParentAcl[];
   /**
-   * True if the missing parents cannot inherit the ancestor's whole ACL. The user must then accept the fallback ACLs in
-   * `parents`.
+   * True if the parents that must be created cannot inherit the complete ACL of their existing ancestor. The user must
+   * then accept the replacement ACLs that are listed in `parents`.
    */
   readonly needsConsent: boolean;
   readonly problem: NewNodeAclProblem | null;
@@ -62,8 +62,8 @@ export const EMPTY_NEW_NODE_ACL_PREVIEW: NewNodeAclPreview = {
 };
 
 /**
- * Returns the last ACL that was read from a znode before its deletion. Returns null if the znode's last Stat shows that
- * the ACL changed after that read.
+ * Returns the ACL of a deleted znode, as it was last read before the deletion. Returns null if the znode's last Stat
+ * shows that the ACL changed after that read.
  */
 export function findDeletedNodeAcl(
   plan: NodeCreatePlan,
@@ -121,7 +121,8 @@ function findWarnings(
   const warnings: NewNodeAclWarning[] = [];
   const gained = findGainedAccess(input, acl);
   if (gained.length > 0) warnings.push({ kind: previous === null ? 'widens' : 'widensPrevious', gained });
-  // An unresolved `auth` entry always matches this session, whatever its login is.
+  // An `auth` entry stands for this session's own identities, so it always matches the session. Skip the lockout checks
+  // if the ACL has one.
   const rights = acl.some(({ id }) => id.scheme === 'auth') ? null : getEffectivePermissions(acl, plan.identities);
   if (rights?.read === false) warnings.push({ kind: 'losesRead' });
   if (rights?.admin === false) warnings.push({ kind: 'losesAdmin' });
@@ -135,12 +136,13 @@ function findWarnings(
 }
 
 /**
- * Returns the permissions that `acl` grants beyond the deleted znode's ACL or, if there is none, beyond the ancestor's
- * ACL.
+ * Returns the permissions that `acl` adds. If a deleted znode is being recreated, `acl` is compared with that znode's
+ * ACL. Otherwise it is compared with the ancestor's ACL.
  */
 function findGainedAccess({ plan, previous }: NewNodeAclPreviewInput, acl: readonly Acl[]): readonly Acl[] {
   if (previous !== null) return compareAcls(previous, acl).gained;
-  // All that is known about an unreadable ACL is that it does not grant READ or ADMIN to everyone.
+  // The ancestor's ACL is unreadable, which proves only that it does not grant READ or ADMIN to everyone. So only those
+  // two grants are known to be new.
   if (plan.ancestorAcl === null) {
     return acl.filter(({ id, perms }) => id.scheme === 'world' && (perms & (Perms.READ | Perms.ADMIN)) !== 0);
   }

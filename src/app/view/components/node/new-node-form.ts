@@ -30,14 +30,14 @@ export function parseTtlMs(text: string, unit: TtlUnit): bigint | null {
 }
 
 /**
- * Trims a typed path and decodes its escape sequences. An intended leading or trailing space must be typed as an
- * escape.
+ * Trims a typed path and decodes its escape sequences. To keep a leading or trailing space, the user must type it as an
+ * escape sequence.
  */
 export const unescapePathInput = (text: string): string => unescapeDisplayText(text.trim());
 
 /**
- * Normalizes a typed path by removing a trailing slash. A sequential znode keeps the slash, because its name may
- * consist of the sequence number alone.
+ * Normalizes a typed path by removing a trailing slash. For a sequential znode, the slash stays, because the znode's
+ * name may be only the sequence number.
  */
 export function normalizeNewNodePath(text: string, sequential: boolean): string {
   const path = unescapePathInput(text);
@@ -45,11 +45,12 @@ export function normalizeNewNodePath(text: string, sequential: boolean): string 
 }
 
 /**
- * Checks whether a typed path can be created.
+ * Checks whether a znode can be created at a typed path.
  *
- * @param parent The parent that the form started with. If no name follows it yet, the result is `unnamed`.
- * @returns Null if the path is valid. For `bad`, `path` is the invalid path, with a sample sequence number if it is
- *   sequential.
+ * @param parent The parent path with which the form was prefilled. If the user has not added a name to it yet, the
+ *   result has the kind `unnamed`.
+ * @returns Null if the path is valid. If the kind is `bad`, `path` is the invalid path. For a sequential znode, it ends
+ *   in a sample sequence number.
  */
 export function validateNewNodePath(
   text: string,
@@ -84,10 +85,11 @@ export function getParentOfPathInput(text: string): string | null {
 }
 
 /**
- * Returns the path that a znode would have under the typed name, validated like a new path.
+ * Returns the path that a znode would have after a rename to the typed name. The path is validated like the path of a
+ * new znode.
  *
- * @returns The kind `same` if the name is empty or unchanged, and `slash` if the name would move the znode to another
- *   parent.
+ * @returns `kind` is `same` if the name is empty or unchanged. It is `slash` if the name contains a slash, which would
+ *   move the znode to another parent.
  */
 export function resolveRenameTarget(
   path: string,

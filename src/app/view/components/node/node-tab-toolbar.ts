@@ -1,6 +1,6 @@
 /**
- * The injection key of the element in the node view's tab bar that holds the active tab's toolbar. This leaves the area
- * below the tab bar for the value.
+ * The Vue injection key for the element that holds the active tab's toolbar. That element is inside the tab bar of the
+ * znode view, so the whole area below the tab bar is free for the znode's value.
  */
 
 import type { InjectionKey, Ref } from 'vue';

@@ -14,8 +14,8 @@ import { useUndoToastAction } from '../history/use-undo-action.ts';
 type SetAclJobSpec = Extract<TransferJobSpec, { kind: 'setAcl' }>;
 
 /**
- * Waits until a job has fully ended, and returns its final state. The state `done` is not enough, because the ID of the
- * job's history operation arrives in a later update.
+ * Waits until a job has an end time or is interrupted, and returns the job's final record. Waiting for the state `done`
+ * is not enough, because the ID of the job's undo history operation arrives in a later update.
  */
 function waitForFinalRecord(jobId: string): Promise<TransferJob | undefined> {
   const jobs = useJobsStore();

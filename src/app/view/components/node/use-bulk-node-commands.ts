@@ -1,6 +1,6 @@
 /**
- * The commands for a selection of znodes: the single-znode commands that also accept several, and bulk edits of values
- * and ACLs. Each command is one operation with one undo.
+ * Provides the commands for several selected znodes. These are the single-znode commands that also accept a selection,
+ * and the bulk edits of values and ACLs. Each command runs as one operation, which a single undo reverts.
  */
 
 import {
@@ -23,9 +23,12 @@ export interface NodeSelection {
   readonly paths: readonly string[];
   /** Whether the connection is read-only. */
   readonly readOnly: boolean;
-  /** Whether the source supports writes. An opened file does not. */
+  /** Whether the znodes can be written at all. This is false if they come from an opened file instead of a server. */
   readonly supportsWrites: boolean;
-  /** Returns the search results that were selected. It is undefined if the znodes were not selected in a search. */
+  /**
+   * A function that returns the selected search results. The property is undefined if the znodes were not selected in a
+   * search.
+   */
   readonly found: (() => SearchResultSelection) | undefined;
 }
 

@@ -46,7 +46,7 @@ function createFormatItems({ view, readOnly }: DataMenuOptions): MenuItem[] {
   const formatter = getTextFormatter(shown.value.mode);
   if (formatter === null || readOnly()) return [];
 
-  /** Reformats the value itself, which counts as an edit. */
+  /** Reformats the znode's value, and not only how it is displayed. The result is an unsaved edit. */
   function reformat(format: (text: string, lineBreak?: string) => string | null): void {
     flushPendingEdits();
     const next = format(text.value, text.value.includes('\r\n') ? '\r\n' : '\n');

@@ -6,8 +6,8 @@ import { useAppStore } from '../../stores/app.ts';
 import { listLocalEnsembles } from '../../stores/local-servers.ts';
 
 /**
- * An extra delay after start-up. A page that waits for servers or for its first rows looks idle while the machine is
- * still busy.
+ * How long to wait after start-up before preloading the editor. An idle callback alone would fire too early: the page
+ * is idle while it waits for servers or for its first rows, but the machine is still busy.
  */
 const PRELOAD_DELAY_MS = 1_000;
 

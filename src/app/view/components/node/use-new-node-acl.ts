@@ -1,6 +1,6 @@
 /**
- * The state of the ACL section in a dialog that creates a znode. It tracks the typed path and previews the ACLs that
- * will be written.
+ * Holds the state of the ACL section in a dialog that creates a znode. While the user types the path, it updates a
+ * preview of the ACLs that the new znode and its missing parents will get.
  */
 
 import { computed, onScopeDispose, ref, shallowRef, watch, type Ref } from 'vue';
@@ -22,8 +22,8 @@ import {
 
 const CHOICES = ['previous', 'inherit', 'open', 'readOnly', 'creator', 'own'] as const;
 /**
- * An ACL option in the create dialog. `previous` is the ACL of the deleted znode. If that ACL is unknown, `none` takes
- * its place, and the user has to select another option.
+ * An ACL option in the dialog that creates a znode. When a deleted znode is recreated, `previous` selects the ACL that
+ * it had. If that ACL is unknown, the choice is `none` instead, and the user must select another option.
  */
 export type NewNodeAclChoice = (typeof CHOICES)[number] | 'none';
 
@@ -32,7 +32,10 @@ export interface NewNodeAclOptions {
   /** Returns the parent path, or null while the typed path is invalid. */
   readonly parent: () => string | null;
   readonly createsParents: () => boolean;
-  /** The znode that is being recreated, with its last Stat and the ACL that its ACL tab shows. */
+  /**
+   * Set if a deleted znode is being recreated. It holds the znode's path, its last Stat, and the ACL that is still
+   * shown in the ACL tab.
+   */
   readonly deleted?: { readonly path: string; readonly stat: Stat; readonly shown: LastKnownAcl | null } | undefined;
 }
 
@@ -63,7 +66,8 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
   const request = computed<NewNodeAcls>(() => {
     const previousParents = plan.value?.previousParents;
     const parents = { acceptParentFallback: accepted.value, ...(previousParents && { previousParents }) };
-    // The backend resolves an inherited ACL itself, so the user can submit before the preview has loaded.
+    // For an inherited ACL, send null. The backend then looks up the ACL itself, so the user can submit the form before
+    // the preview has loaded.
     if (selected.value === 'inherit') return { acl: null, ...parents };
     const acl = selected.value === 'previous' ? (preview.value.acl ?? []) : selected.value;
     return { acl: [...acl], ...parents };
@@ -76,8 +80,8 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
   });
 
   /**
-   * Selects an ACL option. When the user switches to custom entries, they start from the displayed ACL. They never
-   * default to an open ACL that the user did not select.
+   * Selects where the new znode's ACL comes from. When the user switches to a custom ACL, the editor starts with the
+   * entries that are currently displayed. The editor never starts with an open ACL unless the user selected one.
    */
   function choose(next: NewNodeAclChoice): void {
     if (next === 'own' && !edited.value) ownAcl.value = preview.value.acl ?? suggestEntries(plan.value);
@@ -144,7 +148,8 @@ function useCreatePlan({ connectionId, parent, deleted }: NewNodeAclOptions) {
     }
   }
 
-  // The previous plan is kept until the next one arrives, so that the dialog's layout does not jump on every keystroke.
+  // When the parent path changes, request a new preview (`plan`). The old preview stays visible until the new one
+  // arrives, so that the dialog's layout does not jump on every keystroke.
   watch(parent, refresh, { immediate: true });
   onScopeDispose(() => latestRequestId++);
   return { plan, failure, refresh };

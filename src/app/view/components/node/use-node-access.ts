@@ -11,7 +11,10 @@ export interface NodeAccess {
   /** Whether the connection or its server is read-only, regardless of whether it is connected. */
   readonly readOnly: boolean;
   readonly readOnlyReason: string;
-  /** The capabilities of the znode's source. For example, a file cannot be watched. */
+  /**
+   * The operations that are supported by the ensemble or file that contains the znode. For example, a znode in a file
+   * cannot be watched.
+   */
   readonly capabilities: SourceCapabilities;
   /** True if the connection is connected and not read-only. */
   readonly canWrite: boolean;
@@ -63,7 +66,7 @@ export function useNodeAccess(connectionId: () => string, path: () => string): C
       connectionName: state?.name ?? '',
       sentPath,
       juteMaxBuffer,
-      // A source that cannot be written has no size limit.
+      // The size limit applies only to writes. A read-only origin of znodes, such as an opened file, has no limit.
       maxDataBytes: capabilities.write ? getMaxSetDataBytes(sentPath, juteMaxBuffer) : Number.POSITIVE_INFINITY,
     };
     return previous !== undefined && isSameAccess(previous, current) ? previous : current;
@@ -71,8 +74,9 @@ export function useNodeAccess(connectionId: () => string, path: () => string): C
 }
 
 /**
- * Compares two access objects by value, so that an unchanged object can be reused. The connection state is republished
- * whenever its request counters change, and a new object would cause a re-render each time.
+ * Compares two results of this composable field by field, so that the previous object can be reused if nothing has
+ * changed. The connection state is updated whenever its request counters change. Returning a new object on each update
+ * would cause needless rendering.
  */
 function isSameAccess(a: NodeAccess, b: NodeAccess): boolean {
   return (Object.keys(b) as (keyof NodeAccess)[]).every((key) => a[key] === b[key]);

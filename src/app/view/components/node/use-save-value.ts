@@ -11,7 +11,10 @@ import type { NodeAccess } from './use-node-access.ts';
 import type { DisplayedSyntaxError, ValueEditorModel } from './use-value-view.ts';
 
 interface SaveValueOptions {
-  /** The znode's editor state, read from the store. A prop would lag behind until the next render. */
+  /**
+   * The znode's editor state. It must come directly from the store, because a component prop is updated only at the
+   * next render.
+   */
   readonly doc: Readonly<Ref<NodeEditorState>>;
   readonly access: () => NodeAccess;
   readonly view: ValueEditorModel;
@@ -43,8 +46,9 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, problem }: SaveV
   const reviewing = ref<boolean>(false);
 
   /**
-   * Saves the value. On production, or if the JSON or XML is invalid, the review dialog opens first. The review is
-   * skipped if another client has changed the znode, because the save will fail and show the conflict.
+   * Saves the value. A review dialog opens first if the connection is marked as production, or if the JSON or XML is
+   * invalid. If another client has changed the znode, the review is skipped, because the save will fail anyway and show
+   * the conflict.
    */
   async function save(): Promise<void> {
     flushPendingEdits();
@@ -61,8 +65,9 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, problem }: SaveV
     if (!canSave.value) return;
     const { connectionId, path } = doc.value;
     if (await nodes.save(connectionId, path)) {
-      // Detect the format again, except for formatted or invalid JSON. Such JSON must stay in the same editor, so that
-      // a corrected text is still saved minified.
+      // After saving, detect the value's format again. Skip this if the editor shows JSON that it has formatted, or if
+      // the text has a syntax error. Switching the editor then would stop a corrected text from being saved as minified
+      // JSON.
       if (!view.canEditFormatted.value && problem.value === null) view.detectAgain();
       const version = nodes.doc(connectionId, path)?.base?.stat.version ?? '';
       toasts.show(t('node.data.saved', { path, version }), 'success', undoAction(connectionId, path), connectionId);

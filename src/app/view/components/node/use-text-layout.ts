@@ -1,6 +1,6 @@
 /**
- * Shows a text either as stored or pretty-printed. Switching the layout never changes the value. The formatted text is
- * editable only if the unedited parts can be written back exactly as they were stored.
+ * Shows a znode's text either as stored or pretty-printed. Switching between the two layouts never changes the value.
+ * The pretty-printed text is editable only if saving it keeps the unedited parts exactly as they were stored.
  */
 
 import { computed, ref, shallowRef, type ComputedRef, type Ref } from 'vue';
@@ -15,15 +15,15 @@ import type { ResolvedViewMode } from '../../editor/value/view-mode.ts';
 import { formatXml } from '../../editor/value/xml-layout.ts';
 
 /**
- * Single-line JSON between these lengths opens formatted. Shorter text is readable as it is, and longer text is slow to
- * minify on every keystroke.
+ * Single-line JSON is pretty-printed by default if its length is between these limits. Shorter JSON is readable without
+ * formatting. Longer JSON would be slow to edit, because it is minified again on every keystroke.
  */
 const MIN_AUTO_FORMAT_LENGTH = 40;
 const MAX_AUTO_FORMAT_LENGTH = 200_000;
 
 /**
- * Whether the user last selected the formatted layout, which the next znode then also uses. It is null until the first
- * selection.
+ * Whether the user's last layout choice was "formatted". The next znode opens with the same layout. The value is null
+ * until the user makes a choice.
  */
 let lastChoiceWasFormatted: boolean | null = null;
 
@@ -65,7 +65,10 @@ export function useTextLayout(
     readonly stored: string;
     readonly packing: SingleLineJsonStyle;
   } | null>(null);
-  /** The formatted text exactly as the user typed it. It is kept until the stored text changes for another reason. */
+  /**
+   * The text in the formatted editor, exactly as the user typed it. It is discarded when something other than this
+   * typing changes the stored text.
+   */
   const draft = computed(() => (mode() === 'json' && lastTyped.value?.stored === text.value ? lastTyped.value : null));
   const jsonStyle = computed(
     () => draft.value?.packing ?? (mode() === 'json' ? detectSingleLineJsonStyle(text.value) : null),
@@ -91,8 +94,8 @@ export function useTextLayout(
     formatted,
     canEditFormatted: computed(() => formatted.value !== null && jsonStyle.value !== null),
     onStoredEdit(next) {
-      // Stay in the stored layout. Otherwise, the formatted editor would replace the current editor as soon as the text
-      // became valid.
+      // After an edit, keep showing the text as stored. Otherwise the formatted editor could replace this editor while
+      // the user types, as soon as the text became valid.
       isFormatted.value = false;
       change(next);
     },

@@ -1,6 +1,6 @@
 /**
- * Converts between a znode's bytes and the text or bytes that an editor shows in the selected view mode. Only an edit
- * produces new bytes, and a text edit preserves the value's byte order mark and line endings.
+ * Converts between a znode's bytes and what the editor shows, which is text or hex depending on the view mode. The
+ * bytes change only when the user edits the value. A text edit preserves the byte order mark and the line endings.
  */
 
 import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
@@ -48,13 +48,15 @@ export interface ValueEditorModel extends TextLayoutState {
   readonly checkNow: () => void;
   /** Handles an edit in the hex editor. */
   readonly onHexEdit: (data: NonNullable<NodeData>) => void;
-  /** Replaces the whole value as an edit, and detects its format again. */
+  /**
+   * Replaces the whole value in the editor, and detects the format of the new value. This counts as an unsaved edit.
+   */
   readonly replaceValue: (data: NodeData) => void;
   /** Changes the view mode. */
   readonly setMode: (mode: ValueViewMode) => void;
   /** Detects the value's format again, which may have changed since the value was opened. */
   readonly detectAgain: () => void;
-  /** Converts all line endings to one style, as an edit. */
+  /** Converts all line endings in the editor to `ending`. This counts as an unsaved edit. */
   readonly setLineEnding: (ending: 'lf' | 'crlf') => void;
 }
 
@@ -93,7 +95,8 @@ function useDecodedValue(initial: NodeData, mode: Readonly<Ref<ValueViewMode>>) 
   const bom = ref(detected.value.form?.bom ?? false);
   const longLine = ref(false);
 
-  // The view mode is based on the data length at detection time, so that it does not switch while the user types.
+  // The length of the data when its format was detected. The view mode depends on this length and not on the current
+  // one, so that the mode does not change while the user types.
   const detectedLength = ref(initial?.length ?? 0);
   const shown = computed(() => resolveViewMode(mode.value, detected.value, detectedLength.value));
   const lineEnding = computed(() => detectLineEnding(text.value));
@@ -123,7 +126,10 @@ export function useValueEditorModel(
   const { decode, ...decoded } = useDecodedValue(data(), mode);
   const { detected, shown, text, bom } = decoded;
   const { problem, checkNow, checkSoon } = useSyntaxCheck(text, () => shown.value.mode);
-  /** The bytes that this model produced last. When the store returns the same bytes, they need not be decoded again. */
+  /**
+   * The bytes that the editor most recently passed to the store. When the same bytes come back from the store, they
+   * need not be decoded again.
+   */
   let lastEmittedData: NodeData | undefined;
 
   function adopt(next: NodeData, detection = detectValueKind(next)): void {

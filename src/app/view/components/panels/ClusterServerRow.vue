@@ -27,7 +27,10 @@ const { explainFailure } = useHealthText();
 const healthStore = useEnsembleStatusStore();
 const controlFinders = serverControlProviders.items.map((useProvider) => useProvider());
 
-/** The matching local server, if this app runs it. It can then be stopped and killed from this row. */
+/**
+ * The local server that this row shows, if this app runs that server. The user can then stop or kill the server from
+ * this row.
+ */
 const local = computed(() => controlFinders.flatMap((find) => find(profileId, server.server) ?? [])[0]);
 
 const state = computed(() => healthStore.getServerState(profileId, server.server));
@@ -290,7 +293,7 @@ td {
   white-space: normal;
 }
 
-/* When the table scrolls horizontally, the explanation stays next to the server name. */
+/* When the table scrolls horizontally, keep the explanatory text of a row visible next to the server's name. */
 @container (max-width: 860px) {
   .words {
     position: sticky;

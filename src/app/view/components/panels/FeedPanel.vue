@@ -51,8 +51,8 @@ const unseenCount = computed(() => {
 const options = computed(() => KINDS.map((value) => ({ value, label: t(`panels.feedPanel.kinds.${value}`) })));
 
 /**
- * Returns whether a row passes the filters. Rows for dropped entries and gaps always pass, because their content is
- * unknown.
+ * Returns whether a row passes the filters. A row that stands for dropped or missed events always passes, because those
+ * events are unknown and might have matched.
  */
 function matchesFilters(row: FeedRow): boolean {
   if (isEntryLogGap(row) || row.kind === 'gap') return true;

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Shows one notice, with a fix, for each difference between the ensemble's members and the servers in the saved
- * connection.
+ * Compares the ensemble's current members with the servers in the saved connection. For each difference, it shows a
+ * notice that offers a fix.
  */
 import { Info } from '@lucide/vue';
 import { ref } from 'vue';

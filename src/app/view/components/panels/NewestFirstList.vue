@@ -1,7 +1,9 @@
 <script setup lang="ts" generic="T">
 /**
- * A log list with the newest row at the top. While the list is scrolled down or a row is expanded, new rows do not move
- * the content. A button shows their count instead. For the active row, Enter emits `open` and Space emits `toggle`.
+ * A log list with the newest row at the top. While the list is scrolled down or a row is expanded, new rows do not
+ * shift the visible rows. Instead, a button shows the number of new rows.
+ *
+ * On the active row, Enter emits `open` and Space emits `toggle`.
  */
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One request in the request log. It uses the column grid of RequestsPanel. */
+/** One row of the request log. Its cells align with the CSS grid columns that RequestsPanel defines. */
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';

@@ -17,8 +17,8 @@ export interface MembershipChangesState {
   /** A message that lists the server names that cannot be resolved. It is empty if there are none. */
   readonly unresolvedHostsText: ComputedRef<string>;
   /**
-   * Opens the connection dialog with an address mapping for each unresolved name. The address is prefilled if the
-   * servers report it.
+   * Opens the connection dialog, and adds a name-to-address mapping for each server name that cannot be resolved. If
+   * the servers report the address for a name, that address is filled in.
    */
   readonly editAddressMappings: () => Promise<void>;
   /** Saves the ensemble's current members as the connect string. */
@@ -35,7 +35,7 @@ export function useMembershipChanges(connectionId: () => string): MembershipChan
 
   const connection = computed(() => connections.byId.get(connectionId()));
   const profile = computed(() => profiles.byId(connection.value?.profileId ?? ''));
-  // Without a saved connection, there is nothing to compare with or to update.
+  // The changes are relative to a saved connection. If the connection is not saved, no changes are reported.
   const changes = computed(() => (profile.value === undefined ? undefined : connection.value?.ensemble));
   const unresolvedHostsText = computed(() => {
     const names = changes.value?.unknownNames ?? [];

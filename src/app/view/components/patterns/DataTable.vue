@@ -42,7 +42,7 @@ const {
   groupOf?: ((row: Row) => string) | undefined;
   /** Returns whether a row is included in the count next to its group's name. By default, every row is. */
   counts?: ((row: Row) => boolean) | undefined;
-  /** The number of rows shown initially. Use less than a full page if other tables follow this one. */
+  /** The number of rows shown initially. Pass a number below `PAGE_SIZE` if there are other tables below this table. */
   rowsAtFirst?: number | undefined;
   /** Whether the rows are filtered. An empty table then says that nothing matches. */
   filtered?: boolean | undefined;

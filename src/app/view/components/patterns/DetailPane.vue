@@ -8,7 +8,7 @@ import IconButton from '../base/IconButton.vue';
 
 const { title, address = undefined } = defineProps<{
   title: string;
-  /** The path, address or id of the item that the title names. */
+  /** Identifies the displayed item, for example by its path, network address or id. It is shown below the title. */
   address?: string | undefined;
 }>();
 const emit = defineEmits<{ close: [] }>();

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /**
- * The common layout of a view in a tab. The header has a title that states the main result, a line about the data's
- * source, and tools on the right. The content is below it, with a detail pane at the side. Items in the `about` slot
- * are separated by dots.
+ * The common layout of a view in a tab. The header contains a title that states the main result, a line that says where
+ * the data comes from, and tools on the right. That line is the `about` slot, whose items are separated by dots. Below
+ * the header are the content and, beside the content, a detail pane.
  */
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -23,7 +23,7 @@ const {
   waiting?: boolean | undefined;
   /** The error of the last load. It is shown above the previously loaded content. */
   failure?: Failure | null | undefined;
-  /** The title of that error, which names the operation that failed. */
+  /** The title for the error in `failure`. It names the operation that failed. */
   failed?: string | undefined;
   /** Reloads the view. It is called on F5 and by the error's Retry button. */
   refresh?: (() => unknown) | undefined;
@@ -113,7 +113,10 @@ h2 {
   gap: var(--s-2);
 }
 
-/* The filter field shrinks first, so that the rows do not move when the detail pane opens. */
+/*
+ * When the detail pane opens and the toolbar gets narrower, the filter field shrinks first. This keeps the toolbar from
+ * wrapping, so the rows below it do not move.
+ */
 .tools > :deep(.filter) {
   flex: 1 1 auto;
   width: 120px;
@@ -129,8 +132,8 @@ h2 {
   font-variant-numeric: tabular-nums;
 
   /*
-   * Each separator dot is drawn in the gap before its item. At the start of a line, it falls outside the box and is
-   * clipped.
+   * A separator dot is drawn in the gap before each item. If an item starts a new line, its dot lies outside this box
+   * and is clipped.
    */
   clip-path: inset(-4px);
 }

@@ -11,9 +11,15 @@ export interface TableColumn<Row> {
   readonly mono?: boolean;
   /** Whether the column is right-aligned with tabular digits. */
   readonly numeric?: boolean;
-  /** Whether the column is hidden in a narrow table. The detail pane must then show the same information. */
+  /**
+   * Whether the column is hidden when the table is narrow. Set this only if the detail pane also shows the column's
+   * information.
+   */
   readonly spare?: boolean;
-  /** Makes the column sortable. It defines the order on the first click, and a second click reverses it. */
+  /**
+   * A comparator that makes the column sortable. The first click on the header sorts in the comparator's order, and a
+   * second click reverses that order.
+   */
   readonly compare?: (one: Row, other: Row) => number;
   /** Whether `compare` puts the largest or newest row first. The default is the value of `numeric`. */
   readonly largestFirst?: boolean;

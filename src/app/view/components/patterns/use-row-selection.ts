@@ -20,8 +20,8 @@ export interface RowSelectionOptions {
   /** The index of the row that has the keyboard cursor. */
   readonly active: Readonly<Ref<number>>;
   /**
-   * For grouped rows: `namesAt` returns the names that a row represents, and `getVisibleNames` returns the names that a
-   * range selection can span.
+   * Needed only if one row can stand for a group of names. `namesAt` returns all names of the row at an index.
+   * `getVisibleNames` returns the names that can be selected as a range with Shift.
    */
   readonly groups?: {
     readonly namesAt: (at: number) => readonly string[];
@@ -94,8 +94,8 @@ export function useRowSelection(
     selection.value = EMPTY_ROW_SELECTION;
   }
   /**
-   * With Shift, extends the selection to the row. Without Shift, resets the anchor so that the next range starts at
-   * that row.
+   * Updates the selection when the keyboard cursor moves to the row at index `at`. With Shift, the selection is
+   * extended to that row. Without Shift, that row becomes the start of the next range selection.
    */
   function moveTo(at: number, shift: boolean): boolean {
     const [to] = namesAt(at);

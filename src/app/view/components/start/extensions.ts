@@ -13,7 +13,7 @@ export interface StartPageSection {
    * welcome buttons.
    */
   readonly isEmpty: boolean;
-  /** The section's welcome buttons, which come before the app's own. */
+  /** The buttons that this section adds to the welcome screen. They appear before the app's built-in buttons. */
   readonly welcomeActions: readonly StartPageWelcomeAction[];
   /** A message that replaces the default "no saved connections" text. */
   readonly noConnectionsText: MessageKey | undefined;
@@ -28,5 +28,8 @@ export interface StartPageWelcomeAction {
   readonly run: () => void;
 }
 
-/** The start page calls each composable once, during its setup, so a composable may call `useCommandHandler`. */
+/**
+ * The sections that features add to the start page. Each item is a Vue composable that returns a section. The start
+ * page calls each composable once during its setup, so a composable may call `useCommandHandler`.
+ */
 export const startPageSections = defineExtensionPoint<() => ComputedRef<StartPageSection>>();

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /**
- * Announces each change of an ensemble's health to screen readers once. The visible health indicators are not live
- * regions. Short transient states, such as a leader election, are not announced.
+ * Announces each change in an ensemble's health to screen readers. The visible health indicators are not ARIA live
+ * regions, so each change is announced only once, by this component. States that last only briefly, such as a leader
+ * election, are not announced.
  */
 import { computed, onBeforeUnmount, ref, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
@@ -19,8 +20,8 @@ const ensembleStatus = useEnsembleStatusStore();
 
 const announcement = ref<string>('');
 /**
- * The health text of each ensemble, keyed by profile ID. With this key, a local ensemble that also has an open
- * connection is announced only once.
+ * The health text of each ensemble, keyed by profile ID. A local ensemble and the connection to it have the same
+ * profile ID, so their health is announced only once.
  */
 const currentTexts = computed<ReadonlyMap<string, string>>(() => {
   const texts = new Map<string, string>();
@@ -38,7 +39,10 @@ const currentTexts = computed<ReadonlyMap<string, string>>(() => {
 let announcedTexts = new Map<string, string>();
 let timer: ReturnType<typeof setTimeout> | undefined;
 
-/** Announces only changes. The first status of an ensemble is not announced, because it is already on the screen. */
+/**
+ * Announces each changed health status to screen readers. The first status of an ensemble is not announced, because it
+ * is already on the screen.
+ */
 function announceChanges(): void {
   const changed = [...currentTexts.value].filter(
     ([id, text]) => announcedTexts.has(id) && announcedTexts.get(id) !== text,

@@ -22,7 +22,7 @@ export interface HealthTextFormatter {
    * mentions that problem.
    */
   readonly formatLine: (view: EnsembleHealthSummary) => string;
-  /** Like `formatLine`, but says "Healthy" if there is no problem. */
+  /** Returns the health status in one sentence, or just "Healthy" if there is no problem. */
   readonly formatAssessment: (view: EnsembleHealthSummary) => string;
   /** Returns one sentence for each group of unavailable servers. */
   readonly formatNotes: (health: EnsembleHealth) => string[];
@@ -56,7 +56,10 @@ const BRIEF_KEY_BY_VERDICT: Readonly<Record<EnsembleHealthVerdict, BriefKey | nu
   apart: null,
   unknown: null,
 };
-/** The health verdicts in which all servers are up. If there is still a problem, a note is appended to their text. */
+/**
+ * The health verdicts which mean that all servers are up. If the ensemble has a problem anyway, a note about it is
+ * appended to the verdict's text.
+ */
 const ALL_UP_VERDICTS: ReadonlySet<EnsembleHealthVerdict> = new Set(['all', 'brittle', 'single']);
 
 /** The error hints that advise retrying a request. They are not shown for a failed status poll. */
@@ -133,8 +136,8 @@ function useFailureExplainer(): HealthTextFormatter['explainFailure'] {
     if (state === 'unknown') return t(refused.includes('srvr') ? 'status.silence.refused' : 'status.silence.unparsed');
     if (state === 'unresponsive' || state === 'closing') return t(`status.silence.${state}`);
     if (failure === null) return null;
-    // Show the raw message, because the standard ConnectionLoss text and hint are written for a user's request, not for
-    // a status poll.
+    // For ConnectionLoss, show the low-level error message. The UI's usual text and hint for this error describe a
+    // failed request of the user, which would be misleading for a background status poll.
     if (failure.code === 'ConnectionLoss') return cause(failure.message.replace(`${server}: `, ''));
     const message = any(`error.${failure.code}`) ?? cause(failure.message);
     const hint = failure.hint === null || RETRY_HINTS.has(failure.hint) ? undefined : any(failure.hint);

@@ -103,7 +103,7 @@ function revealRequestedRow(): void {
   const row = key === null ? -1 : tree.rowOf(key);
   if (row !== -1) list.value?.reveal(row);
 }
-// Runs after rendering, because the list cannot scroll to a new row before that.
+// Scroll after Vue has rendered (`flush: 'post'`), because the list cannot scroll to a row that does not exist yet.
 watch(tree.scrollTarget, revealRequestedRow, { flush: 'post' });
 
 const handleKey = createTreeKeyHandler(tree, {

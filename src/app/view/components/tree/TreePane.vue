@@ -64,7 +64,10 @@ function applyFilterNow(): void {
 watch(selected, (path) => {
   if (path !== null) tree.selectIfListed(path);
 });
-/** Updates the tree's child count from the open znode's Stat, which has been read anyway. */
+/**
+ * Updates the child count that the tree shows for the open znode. The editor has already read its Stat, so no request
+ * is needed.
+ */
 watch(
   () => (selected.value === null ? undefined : nodes.doc(id.value, selected.value)?.base?.stat),
   (stat) => {
@@ -77,8 +80,8 @@ function open(path: string, keep: boolean): void {
 }
 
 /**
- * Runs the action of a status row, such as "access denied" or "too many children". If access was denied, Go to path
- * opens. Otherwise the children are listed.
+ * Handles a click on a status row in the tree. For "access denied", it opens the "Go to path" dialog. For any other
+ * status, such as "too many children", it lists the children.
  */
 function onNote(path: string): void {
   const position = tree.model.locate(path);
@@ -111,7 +114,10 @@ const getCursorPath = (): string | null => {
   return key === null ? null : rowKeyToPath(key);
 };
 
-/** A context menu on a row outside the selection acts only on that row, so the selection is cleared. */
+/**
+ * Called when a context menu opens on a row. If the row is not selected, the selection is cleared, because the menu
+ * acts only on that row.
+ */
 function onMenu(path: string | null): void {
   menuPath.value = path;
   if (path !== null && !selection.value.names.has(path)) selection.value = EMPTY_ROW_SELECTION;

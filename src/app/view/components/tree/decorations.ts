@@ -19,7 +19,10 @@ export interface TreeDecorations {
   readonly badgeOf?: (path: string) => TreeBadge | undefined;
 }
 
-/** Composables that provide row decorations for a connection. Each tree calls them in its setup. */
+/**
+ * Features register Vue composables here to add badges and problem icons to the rows of a connection's tree. Each tree
+ * component calls all of them during its setup.
+ */
 export const treeDecorators = defineExtensionPoint<(connection: ConnectionState) => TreeDecorations>();
 
 /** Combines the decorations of all features. If several features decorate the same row, the first one wins. */

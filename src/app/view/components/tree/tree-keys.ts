@@ -9,7 +9,10 @@ export interface TreeKeyActions {
   readonly getPageRowCount: () => number;
   /** Opens the row's znode, in a permanent tab if `keep` is true and otherwise in a preview tab. */
   readonly open: (row: number, keep: boolean) => void;
-  /** Runs the action of a status row, such as retrying a listing that failed. */
+  /**
+   * Runs the action of a row that shows a status message instead of a znode. For example, it retries loading children
+   * after an error.
+   */
   readonly runStatusRowAction: (row: number) => void;
 }
 

@@ -28,8 +28,8 @@ export interface TreeRowViewModel {
   /** Whether the znode may have children to show. */
   readonly expandable: boolean;
   /**
-   * True for a root row, or for the status row below a root. A root is not found by listing a parent, so its znode may
-   * never have existed.
+   * True for a root row of the tree, and for the status row below a root. Other rows come from their parent's list of
+   * children, but a root does not, so its znode may never have existed.
    */
   readonly ofRoot: boolean;
 }

@@ -12,7 +12,10 @@ import type { MenuAction } from '../base/menu-item.ts';
 import { useCommandHandler } from '../base/use-command.ts';
 import { useNodeCommands } from '../node/use-node-commands.ts';
 
-/** These commands affect only the display, so they always apply to the cursor row and ignore the selection. */
+/**
+ * These commands change only what the tree displays. They always apply to the focused row, even if other rows are
+ * selected.
+ */
 const DISPLAY_COMMANDS: ReadonlySet<NodeCommandId> = new Set(['refreshBranch', 'collapseAll']);
 
 interface TreeCommandSource {
@@ -58,8 +61,8 @@ export function useTreeCommands(source: TreeCommandSource): (event: KeyboardEven
     );
 
   return (event) => {
-    // Run the command directly. A table with checked rows overrides the registered handlers, but a key pressed in the
-    // tree must act on the tree's rows.
+    // Run the action directly instead of through the command registry. A table with checked rows may have replaced the
+    // registered handlers, but a key pressed in the tree must act on the tree's rows.
     const pressed = findCommandForKeyPress(event, isMac, ['tree']);
     const id = treeCommands.find((each) => each === pressed);
     const action = id === undefined ? null : findAction(id);

@@ -1,5 +1,6 @@
 /**
- * Handles clicks on tree rows. A double click applies to the row of its first click, even if that row has moved since.
+ * Handles clicks on tree rows. A double click applies to the row that received the first click, even if that row moves
+ * before the second click.
  */
 
 import { nextTick } from 'vue';
@@ -21,7 +22,7 @@ export interface TreeRowClickActions {
 
 export interface TreeRowClickHandlers {
   readonly click: (view: TreeRowViewModel, row: number, event: MouseEvent) => void;
-  /** Opens the znode in a permanent tab, and expands or collapses its branch. */
+  /** Opens the znode in a permanent tab instead of a preview tab. Also expands or collapses the znode in the tree. */
   readonly doubleClick: () => void;
   readonly toggle: (view: TreeRowViewModel) => Promise<void>;
 }

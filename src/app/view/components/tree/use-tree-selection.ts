@@ -28,10 +28,10 @@ export function useTreeSelection(tree: TreeSession, selection: Ref<RowSelection>
 
   return {
     /**
-     * Handles a click. Call this before the cursor moves.
+     * Updates the selection for a click on a row. Call this before the keyboard cursor moves to that row.
      *
-     * @param open The path of the open znode, which appears selected while the selection is empty.
-     * @returns True if the click was a selection gesture.
+     * @param open The path of the znode in the active tab. Its row looks selected while nothing else is selected.
+     * @returns True if Shift, Ctrl or Meta was held, so that the click only changed the selection.
      */
     handleClick(row: number, open: string | null, { shiftKey, ctrlKey, metaKey }: MouseEvent): boolean {
       const includesOpenNode =

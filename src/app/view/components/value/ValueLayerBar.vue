@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /**
- * Shows a value's encoding layers as a row of chips, outermost first. "Read as" changes only the display, whereas
- * "Store as" edits the value.
+ * Shows the encodings and compressions of a znode's value, such as base64 and gzip, as a row of labels with the
+ * outermost first. The "Read as" menu changes only how the bytes are displayed. The "Store as" menu converts the value,
+ * which counts as an edit.
  */
 import { ChevronDown, ChevronRight } from '@lucide/vue';
 import { computed } from 'vue';

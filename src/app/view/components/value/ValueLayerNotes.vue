@@ -26,8 +26,8 @@ const { t } = useText();
 const formatFault = useValueErrorText();
 
 /**
- * The value's encoding layers. They do not change while the content is edited, so the notices are not recomputed on
- * every keystroke.
+ * The value's encoding layers. This separate computed value does not change while the user edits the content, so
+ * `notes` is not recomputed on every keystroke.
  */
 const decodedLayers = computed(() => layers.opened.value.layers);
 const notes = computed(() =>

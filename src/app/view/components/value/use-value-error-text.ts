@@ -1,4 +1,4 @@
-/** Translates an error from encoding or decoding a value layer. */
+/** Translates the errors that occur when a znode's value is compressed, decompressed, encoded or decoded. */
 
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import type { ValueError } from '../../../../core/values/value-error.ts';

@@ -1,6 +1,6 @@
 /**
- * Converts between a znode's stored bytes and the content inside their encoding layers, such as gzip or Base64. The
- * layers stay the same while the user types.
+ * Converts between a znode's stored bytes and its decoded content. The stored bytes may have encoding layers, such as
+ * gzip or Base64. These layers are not detected again while the user types.
  */
 
 import { computed, onUnmounted, shallowRef, type ComputedRef } from 'vue';
@@ -19,32 +19,44 @@ import { getCurrentNodeData, useNodeStore, type NodeData, type NodeEditorState }
 import type { ValueViewSettings } from './use-value-view-settings.ts';
 
 const NO_BYTES = new Uint8Array(0);
-/** Larger content is encoded after a pause in typing instead of on every keystroke. */
+/**
+ * Content up to this size is encoded on every keystroke. Larger content is encoded only after the user pauses typing.
+ */
 const MAX_IMMEDIATE_ENCODE_BYTES = 64 * 1024;
 const ENCODE_DELAY_MS = 600;
 
 export interface ValueLayersModel {
   readonly opened: ComputedRef<DecodedValue>;
   readonly content: ComputedRef<NodeData>;
-  /** Edits the decoded content. Null sets the value to null and removes the layers. */
+  /**
+   * Records an edit of the decoded content. If `content` is null, the znode data becomes null and has no encoding
+   * layers, such as gzip.
+   */
   readonly editContent: (content: NodeData) => void;
-  /** Replaces the stored bytes as an edit, and detects their layers again. */
+  /**
+   * Records an edit that replaces the raw znode data. The encoding layers of the new data, such as gzip, are detected
+   * again.
+   */
   readonly replaceStored: (data: NodeData) => void;
   /**
-   * Decodes the same bytes through the given layers, or through the detected ones if `names` is undefined.
+   * Decodes the stored bytes again with the given layers, such as gzip or base64. If `names` is undefined, the layers
+   * are detected automatically.
    *
    * @returns The error, or null on success.
    */
   readonly readAs: (names: readonly ValueLayerName[] | undefined) => ValueError | null;
   /**
-   * Re-encodes the same content with other layers, as an edit.
+   * Encodes the current content with the given layers, such as gzip or base64, and records the result as an edit.
    *
    * @returns The error, or null on success.
    */
   readonly storeAs: (names: readonly ValueLayerName[]) => ValueError | null;
 }
 
-/** Holds edited content until typing pauses or pending edits are flushed, and then passes it to `commit`. */
+/**
+ * Debounces edits. The edited content is passed to `commit` when the user stops typing, or when the app flushes all
+ * pending edits.
+ */
 function usePendingContent(commit: (content: Uint8Array) => void) {
   const pending = shallowRef<Uint8Array | null>(null);
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -59,7 +71,7 @@ function usePendingContent(commit: (content: Uint8Array) => void) {
     pending.value = content;
     clearTimeout(timer);
     timer = setTimeout(flush, ENCODE_DELAY_MS);
-    // Register the flush callback here and not during setup, so that it runs after the editor's own callback.
+    // Register this flush callback now and not during setup. It then runs after the text editor's own flush callback.
     unregister = onFlushPendingEdits(flush);
   }
   onUnmounted(flush);
@@ -67,8 +79,8 @@ function usePendingContent(commit: (content: Uint8Array) => void) {
 }
 
 /**
- * Decodes the stored bytes through their layers: those of the current edit if there is one, otherwise the selected or
- * detected ones.
+ * Removes the encoding layers, such as gzip, from the stored bytes. If there is an unsaved edit, its layers are used.
+ * Otherwise the layers that the user selected, or the detected layers, are used.
  */
 function useDecodedLayers(
   data: ComputedRef<NodeData>,
@@ -77,8 +89,8 @@ function useDecodedLayers(
 ) {
   const preferred = computed(() => choice.value.layers);
   /**
-   * The stored bytes for which the user selected the layers manually. For exactly these bytes, the selected layers are
-   * used even if the decoded text looks wrong.
+   * The znode data for which the user has manually selected the encoding layers, such as gzip. While the data stays the
+   * same, the selected layers are used even if the decoded text looks wrong.
    */
   const manualLayersData = shallowRef<NodeData>(null);
 
@@ -91,7 +103,7 @@ function useDecodedLayers(
         : decodeWithPreferredLayers(stored, preferred.value))
     );
   });
-  // Hex mode shows the bytes in their text encoding, not converted to UTF-8.
+  // In hex mode, skip the conversion to UTF-8, so that the bytes appear in their original text encoding.
   const opened = computed(() => {
     const names = getLayerNames(decoded.value);
     return choice.value.mode === 'hex' && names.some(isTextEncodingLayer)

@@ -1,4 +1,7 @@
-/** Decides what replaces the editor: a binary format decoded to JSON, a table, or text with its secrets masked. */
+/**
+ * Decides whether another display replaces the value editor. That can be a binary value decoded to JSON, a table, or
+ * read-only text with its secrets masked.
+ */
 
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue';
 import { decodeBinaryValueAsJson, type BinaryValueAsJson } from '../../../../core/values/readers.ts';
@@ -25,8 +28,8 @@ export interface ValuePresentation {
 }
 
 /**
- * Decides how to present a znode's data. The decision uses the format that was last detected, not the current text, so
- * the editor is never replaced while the user types.
+ * Decides how to display a znode's data. The decision is based on the last detected format, and not on the text that is
+ * currently in the editor. So the editor is never replaced by another display while the user is typing.
  */
 export function useValuePresentation(
   doc: () => NodeEditorState,
@@ -90,7 +93,10 @@ export function useValuePresentation(
   return { binaryAsJson, secrets, layouts, layout, readOnlyText };
 }
 
-/** Decodes a binary value to JSON. The result is null if no reader applies, or if the view mode is not `auto`. */
+/**
+ * Decodes a binary value to JSON. The result is null if no decoder recognizes the format, or if the view mode is not
+ * `auto`.
+ */
 function useBinaryAsJson(
   view: ValueEditorModel,
   layers: ValueLayersModel,

@@ -1,6 +1,6 @@
 /**
- * The view settings of an open znode. They start from the settings remembered for similar paths, and each change is
- * remembered for those paths.
+ * Manages the settings for viewing an open znode's data. The settings are stored per path pattern, so paths that differ
+ * only in numbers or IDs share them. The initial settings are loaded from that storage, and each change is saved to it.
  */
 
 import { shallowRef, type Ref } from 'vue';
@@ -17,8 +17,8 @@ export interface ValueViewSettings {
 }
 
 /**
- * Loads and saves the view settings for a znode's data. Opened files have no profile, so they all share the same
- * remembered settings.
+ * Loads and saves the settings for viewing a znode's data. The settings are stored separately for each saved
+ * connection. Opened files have no saved connection, so all files share one set of stored settings.
  */
 export function useValueViewSettings(connectionId: string, path: string): ValueViewSettings {
   const profileId = useConnectionsStore().byId.get(connectionId)?.profileId ?? '';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Lists what would be lost before the desktop app's window closes. It appears on top of any open dialog without closing
- * it.
+ * Appears before the desktop app's window closes, and lists what would be lost. If another dialog is open, that dialog
+ * stays open underneath.
  */
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';

@@ -18,7 +18,10 @@ const field = useTemplateRef<{ focus: () => void }>('field');
 const initialPath = computed(() => workbench.activePath(connectionId) ?? '/');
 const recent = computed(() => workbench.getWorkspace(connectionId)?.recent.slice(0, 15) ?? []);
 
-/** Where the user navigated, if anywhere. The focus then moves there instead of returning to its previous element. */
+/**
+ * The place that the user chose to go to, or null if the dialog was only dismissed. If it is set, closing the dialog
+ * does not return the focus to the previously focused element.
+ */
 let destination: 'node' | 'search' | null = null;
 function onClosed(event: Event): void {
   if (destination === null) return;

@@ -40,7 +40,10 @@ const {
   recent?: readonly string[] | undefined;
   /** Whether the suggestions take up space below the field instead of overlaying the page. */
   inline?: boolean | undefined;
-  /** Whether the field acts as a form field: it emits the path while the user types, and keeps its text on blur. */
+  /**
+   * Whether the input is part of a form. If so, the input emits the path while the user types, and keeps its text when
+   * it loses the focus.
+   */
   keep?: boolean | undefined;
 }>();
 const emit = defineEmits<{ go: [path: string]; leave: []; search: [] }>();
@@ -107,7 +110,10 @@ function search(): void {
   );
 }
 
-/** Returns the typed path. A trailing space is kept only if a znode with exactly that path is suggested. */
+/**
+ * Returns the normalized path that the user typed. A trailing space is removed, unless the suggestions contain a znode
+ * whose path really ends with that space.
+ */
 function getTypedPath(): string {
   const exact = unescapeDisplayText(inputText.value);
   return completedPaths.value.includes(exact) ? exact : normalizeTypedPath(inputText.value);

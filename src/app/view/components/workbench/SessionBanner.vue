@@ -37,7 +37,10 @@ const healthStore = useEnsembleStatusStore();
 const cluster = useClusterStore();
 const { formatLine: formatHealthLine } = useHealthText();
 const endSession = useEndSession();
-/** The local ensemble behind this connection, if any. The app then knows why its servers do not respond. */
+/**
+ * The local ensemble that this connection uses, if there is one. The app runs those servers itself, so it can tell the
+ * user why they do not respond.
+ */
 const managed = computed(() =>
   managedServerProviders.items.flatMap((findServers) => findServers(connection) ?? []).at(0),
 );
@@ -63,8 +66,8 @@ watch(
 onBeforeUnmount(() => clearTimeout(timer));
 
 /**
- * Whether the last connected state was read-only. It is not reset by `connecting`, because the client may disconnect
- * briefly before writes work again.
+ * Whether the client was in read-only mode when it was last connected. The state `connecting` does not reset this flag,
+ * because the client may disconnect briefly when it moves to a writable server.
  */
 let wasReadOnly = false;
 watch(
@@ -77,8 +80,8 @@ watch(
 );
 
 /**
- * The text that lists the ephemeral znodes lost with the expired session. If none were lost, the app opens a new
- * session automatically.
+ * A sentence that lists the ephemeral znodes that were lost when the session expired. It is empty if none were lost, in
+ * which case the app opens a new session automatically.
  */
 const lostEphemeralsText = computed(() => {
   const { count: total, first } = connection.lostEphemerals ?? { count: 0, first: [] };
@@ -154,8 +157,8 @@ const banner = computed<{ icon: Component; tone: 'warning' | 'danger'; title: st
   }
 });
 /**
- * The health of the whole ensemble, which may explain why the connection fails. It is null for a local ensemble,
- * because the banner already gives the reason.
+ * A line about the health of the whole ensemble, which may explain why the connection fails. It is null for a local
+ * ensemble, because the banner already says why those servers do not respond.
  */
 const ensembleHealthText = computed(() => {
   const view =
@@ -211,7 +214,7 @@ useCommandHandler(
     <span v-if="!outdated && !chrootMissing" class="aside">{{
       t('workbench.since', { time: time(connection.sinceMs) })
     }}</span>
-    <!-- This text is hidden from screen readers, because the health announcer already reads it out. --><strong
+    <!-- This text is hidden from screen readers, because another component already announces the ensemble's health. --><strong
       v-if="ensembleHealthText"
       aria-hidden="true"
       >{{ ensembleHealthText }}{{ t('common.sentences') }}</strong

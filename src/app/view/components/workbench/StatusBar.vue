@@ -43,7 +43,8 @@ const stateSinceText = computed(() => {
   if (health.value === 'waiting') return t('workbench.connectingSince', params);
   return `${stateLabel.value} ${t('workbench.since', params)}`;
 });
-// The ensemble's health is unknown while the connection waits for user input. The banner gives the reason.
+// Show no ensemble health while the connection waits for user input, because it is unknown then. A banner elsewhere
+// explains what input is needed.
 const ensemble = computed(() => (connection.needsPerson ? null : healthStore.of(connection.connectionId)));
 const warnings = computed(() =>
   statusBarWarningProviders.items.flatMap((findWarning) => findWarning(connection) ?? []),

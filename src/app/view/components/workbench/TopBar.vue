@@ -120,7 +120,10 @@ function onKey(event: KeyboardEvent): void {
         <ConnectionTabHealth :view="healthStore.of(connection.connectionId)" />
         <Lock v-if="connection.readOnly" class="lock" :size="12" :aria-label="t('common.readOnly')" />
         <EnvironmentBadge v-if="!connection.source" :environment="connection.environment" />
-        <!-- This button is for the mouse only. Keyboard users have a command that closes the connection. -->
+        <!--
+          This close button is hidden from keyboards and screen readers. Their users run the command that closes the
+          connection.
+        -->
         <span
           class="close"
           aria-hidden="true"
@@ -131,8 +134,8 @@ function onKey(event: KeyboardEvent): void {
       </div>
     </div>
     <!--
-      While only one connection is open, the button shows a text label. That connection may be the sample ensemble, so
-      a new user needs to see how to add another.
+      While only one connection is open, the "New connection" button has a text label instead of only an icon. A new
+      user may have just the sample ensemble open, and needs to see how to connect to a real one.
     -->
     <Button
       v-if="connections.list.length === 1 && workbench.shownId !== null"

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Lists the views of a connection above the tree. A click opens a view in a preview tab, as it does for a znode. */
+/**
+ * The list of a connection's views, which is shown above the znode tree. A click opens the view in a preview tab, in
+ * the same way as a click on a znode.
+ */
 import { computed, type Component } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { getView, HOME_VIEW, listConnectionViews } from '../../base/views.ts';

@@ -18,7 +18,8 @@ export interface ViewBadge {
 export type BadgesByViewName = Partial<Record<ViewName, ViewBadge>>;
 
 /**
- * A composable that provides content for the list of views above the tree. The list calls it once, during its setup.
+ * A composable that provides content for the list of views, which appears above the znode tree. The list component
+ * calls the composable once, during its Vue setup.
  */
 type ViewListComposable<Value> = (connection: () => ConnectionState) => ComputedRef<Value>;
 
@@ -57,7 +58,10 @@ export interface AppManagedServers {
   readonly start: () => void;
 }
 
-/** Describes a connection's servers if this app runs them, so that the session banner can offer to start them. */
+/**
+ * Provides the status of a connection's servers, if this app runs those servers. The session banner uses the status to
+ * offer a button that starts stopped servers.
+ */
 export const managedServerProviders =
   defineExtensionPoint<(connection: ConnectionState) => AppManagedServers | undefined>();
 

@@ -4,9 +4,9 @@ import type { ServerStatus } from '../../../contract/cluster.ts';
 import type { ConnectionState } from '../../../contract/connections.ts';
 
 /**
- * Returns true if the servers have older data than the session has seen, for example after a restart without data. This
- * means that every server that has responded since the disconnection has a lower zxid than the session. Such a server
- * closes the connection without a reply (ZooKeeperServer.processConnectRequest).
+ * Returns true if the session has seen a higher zxid than every server that has reported its status since the
+ * disconnection. This happens, for example, when the servers restart without their data. Such a server refuses the
+ * session by closing the connection without a reply (ZooKeeperServer.processConnectRequest).
  */
 export function areServersBehindSession(
   { state, sinceMs, lastZxid }: Pick<ConnectionState, 'state' | 'sinceMs' | 'lastZxid'>,

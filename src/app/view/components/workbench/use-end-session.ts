@@ -10,8 +10,8 @@ import { useWatchesStore } from '../../stores/watches.ts';
 export interface EndSessionActions {
   readonly close: (connectionId: string) => Promise<void>;
   /**
-   * Opens a new session with the saved settings, and keeps the tabs and unsaved edits. It does nothing if a live
-   * session already uses those settings.
+   * Replaces the session with a new one that uses the saved settings. Tabs and unsaved edits are kept. Nothing happens
+   * if the current session is alive and already uses the saved settings.
    *
    * @param refused Whether the servers refuse to resume the current session.
    */
@@ -28,7 +28,7 @@ export function useEndSession(): EndSessionActions {
   return {
     async close(connectionId) {
       try {
-        // A file has no session, so closing it loses nothing.
+        // A connection that shows a file has no ZooKeeper session, so it can be closed without confirmation.
         if (connections.byId.get(connectionId)?.source !== undefined) return await connections.close(connectionId);
         const { ephemerals } = await connections.getCloseImpact(connectionId);
         const wouldLoseState =

@@ -1,6 +1,6 @@
 /**
- * Handles links, files and notifications that the operating system passes to the desktop app. A link only prefills a
- * dialog and a file is only read, so any further action is the user's decision.
+ * Handles the links, files and notifications that the operating system passes to the desktop app. A link only fills in
+ * the connection dialog, and a file is only opened for reading. Nothing else happens until the user acts.
  */
 
 import { onBeforeUnmount, onMounted, watch } from 'vue';

@@ -65,8 +65,8 @@ function containsTable(value: unknown, depth: number): boolean {
 }
 
 /**
- * Returns whether `findJsonTables` would find a table. Long texts are checked with `JSON.parse`, which is much faster
- * but counts a duplicate key only once.
+ * Returns whether `findJsonTables` would find a table. Long texts are parsed with `JSON.parse`, because it is much
+ * faster. It counts a duplicate key only once, so the result may differ for such texts.
  */
 export function hasJsonTable(text: string): boolean {
   if (text.length < LONG_TEXT_LENGTH || text.length > MAX_JSON_TABLE_TEXT_LENGTH)

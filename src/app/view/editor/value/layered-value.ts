@@ -12,8 +12,8 @@ import { formatLayerChain, decodeValueAsText } from '../../../../core/values/val
 /** An edited value: its decoded content, and the layers that encode it again for saving. */
 export interface LayeredValueEdit extends DecodedValue {
   /**
-   * The error if the text encoding cannot represent a character, otherwise null. With an error, the edit is held as
-   * UTF-8 and must not be saved.
+   * Set if the edit contains a character that the value's text encoding cannot represent, and otherwise null. While
+   * this error is set, the edit is held as UTF-8 and must not be saved.
    */
   readonly unwritable: ValueError | null;
 }
@@ -36,8 +36,8 @@ export function encodeLayeredEdit(
 }
 
 /**
- * Decodes a value with the layers that the user chose for another value. Falls back to the detected layers if the
- * chosen ones fail or garble the text.
+ * Decodes a value with the encoding layers, such as gzip or GBK, that the user chose for another value. If these layers
+ * fail or garble the text, the automatically detected layers are used instead.
  */
 export function decodeWithPreferredLayers(
   stored: Uint8Array,
@@ -56,20 +56,23 @@ export function decodeWithPreferredLayers(
 /** One side of a value comparison. */
 export interface ValueDiffSide {
   /**
-   * The decoded content. A binary format is replaced with its text rendering, provided that all compared values can be
-   * shown as text.
+   * The decoded content. If all compared values can be shown as text, a value in a binary format is replaced with its
+   * text form.
    */
   readonly data: Uint8Array | null;
   /** The layers as a label, such as `gzip › GBK`. Empty if there are no layers. */
   readonly chain: string;
-  /** The decoded value, or null if `data` cannot be encoded again. */
+  /**
+   * The decoded value with its encoding layers. Null if there is no data, or if `data` is a text rendering of a binary
+   * format, which cannot be encoded again.
+   */
   readonly opened: DecodedValue | null;
 }
 
 /**
- * Decodes values for comparison.
+ * Decodes values so that they can be compared in a diff.
  *
- * @param layers The layers of the edited value, if one of the values is an edit.
+ * @param layers If one of the values is an unsaved edit, the encoding layers (such as gzip) of that edit.
  */
 export function buildValueDiffSides<const Values extends readonly (Uint8Array | null)[]>(
   values: Values,
@@ -87,7 +90,8 @@ export function buildValueDiffSides<const Values extends readonly (Uint8Array | 
     if (decoded === null) return { data: null, chain: '', opened: null };
     if (readable && decoded.reader !== null)
       return { data: toUtf8Bytes(decoded.text ?? ''), chain: formatLayerChain(decoded.labels), opened: null };
-    // If another compared value is binary, this text is shown as bytes too, in its original encoding.
+    // If any compared value is binary, all values are shown as bytes. In that case, skip the text encoding layer, so
+    // that a text value appears in its original encoding.
     const shownLayers = decoded.opened.layers.filter(({ name }) => readable || !isTextEncodingLayer(name));
     return {
       data: decoded.opened.layers[shownLayers.length]?.outer ?? decoded.opened.bytes,

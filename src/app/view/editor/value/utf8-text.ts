@@ -61,8 +61,8 @@ export function detectLineEnding(text: string): LineEnding {
 }
 
 /**
- * Returns whether text with this line ending can be edited without unintended changes. The editor uses either \n or
- * \r\n for the whole text.
+ * Returns whether the editor can preserve this kind of line ending. The editor uses either \n or \r\n for the whole
+ * text, so it would change mixed endings or a lone \r.
  */
 export function isEditableLineEnding(ending: LineEnding): boolean {
   return ending !== 'mixed' && ending !== 'cr';

@@ -34,7 +34,7 @@ export type ValueDifference =
       readonly kind: 'place';
       /** The offset of the first differing byte. */
       readonly at: number;
-      /** A hex dump of the old value, starting at the row of that offset. */
+      /** A hex dump of the old value. It starts at the row that contains the offset `at`. */
       readonly before: string;
       readonly after: string;
     };
@@ -55,7 +55,7 @@ export function computeValueDifference(before: Data, after: Data): ValueDifferen
   return compareAsText(old, next) ?? findFirstByteDifference(before ?? new Uint8Array(0), after ?? new Uint8Array(0));
 }
 
-/** Returns null if either value is binary, or is too large for a line diff. */
+/** Compares two values as text. Returns null if either value is binary or too large for a line diff. */
 function compareAsText(old: DetectedValueKind, next: DetectedValueKind): ValueDifference | null {
   const from = textOf(old);
   const to = textOf(next);
@@ -85,8 +85,8 @@ function findInvisibleChange(from: DecodedText, to: DecodedText): InvisibleTextC
 }
 
 /**
- * Pretty-prints both texts. Returns null unless they have the same format, contain long lines, and still differ
- * afterwards.
+ * Pretty-prints both texts for the diff. This is done only if both are JSON or both are XML, at least one has a long
+ * line, and the pretty-printed texts still differ. Otherwise returns null.
  */
 function prettyPrintBoth(old: DetectedValueKind, next: DetectedValueKind): readonly [string, string] | null {
   const format =

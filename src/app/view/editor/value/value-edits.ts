@@ -56,7 +56,8 @@ export function createRegexReplaceEdit(search: string, replacement: string): Val
   return (
     expression &&
     ((text) => {
-      // `.` matches a carriage return, so `host=.*` would otherwise turn the CRLF of its line into LF.
+      // Match against the text with LF line endings. In RE2, `.` matches a carriage return, so replacing `host=.*`
+      // would otherwise remove the CR from a CRLF.
       const { folded, offsetOf } = mentionsCarriageReturn
         ? { folded: text, offsetOf: (at: number) => at }
         : foldCrlf(text);
@@ -101,8 +102,8 @@ const PROPERTY_LINE =
   /^[ \t\f]*(?:[#!].*|((?:[^\s=:\\]|\\.)+)([ \t\f]*[=:]?[ \t\f]*)((?:[^\\\r\n]+|\\\r\n|\\[^]?)*))/gm;
 
 /**
- * Returns the length of a trailing comment. A line like `key: value # text` is far more likely to be YAML than a
- * property whose value contains `#`.
+ * Returns the length of a ` # text` comment at the end of a value. Properties files have no such comments, but a line
+ * like `key: value # text` is most likely YAML, which has them.
  */
 const commentLength = (separator: string | undefined, value: string): number =>
   separator?.startsWith(': ') === true && value.includes(' #')
@@ -140,9 +141,9 @@ export const createSetPropertyEdit =
 /**
  * Creates an edit that sets a JSON field.
  *
- * @param value The new value. A string field stays a string. For other fields, the value is used as JSON if it is valid
- *   JSON.
- * @param addIfMissing Whether to add the last field of the path to an object that lacks it.
+ * @param value The new value. If the field is a string, it stays a string. Otherwise `value` is inserted as JSON if it
+ *   is valid JSON, and as a string if it is not.
+ * @param addIfMissing Whether to create the field if its parent object exists but lacks the field.
  * @returns Null if the path is invalid.
  */
 export function createSetJsonFieldEdit(pathText: string, value: string, addIfMissing: boolean): ValueEditFn | null {

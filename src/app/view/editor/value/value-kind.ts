@@ -106,8 +106,8 @@ const MAGIC_NUMBERS: readonly (readonly [BinaryFormatHint, readonly number[]])[]
 ];
 
 /**
- * Guesses a binary format from the first bytes, or returns null. HBase writes 0xFF, a length and its own name before
- * the `PBUF` marker.
+ * Guesses a binary format from the first bytes, or returns null. An HBase value starts with 0xFF, a length and the
+ * writer's name, followed by the `PBUF` marker.
  */
 export function detectBinaryFormat(bytes: Uint8Array): BinaryFormatHint | null {
   for (const [hint, magic] of MAGIC_NUMBERS) if (startsWith(bytes, magic, 0)) return hint;

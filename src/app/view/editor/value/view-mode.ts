@@ -48,9 +48,12 @@ export function resolveViewMode(
 
 /** The editor features that are fast enough for a given text. */
 export interface AllowedEditorFeatures {
-  /** Syntax highlighting, folding and validation. */
+  /** Whether syntax highlighting, code folding and validation may be enabled. */
   readonly language: boolean;
-  /** Line wrapping. Measuring a single line of 800 kB would freeze the window. */
+  /**
+   * Whether lines may be wrapped. Wrapping is disabled for very long lines, because measuring one line of 800 kB would
+   * freeze the window.
+   */
   readonly wrap: boolean;
 }
 

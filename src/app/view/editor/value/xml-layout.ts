@@ -1,6 +1,7 @@
 /**
- * Pretty-prints and minifies XML. Both return null for text that is not well-formed. Only whitespace between tags
- * changes, and only in elements that contain nothing but other elements, so text content is never altered.
+ * Pretty-prints and minifies XML. Both functions return null if the text is not well-formed. They change only the
+ * whitespace between tags, and only in elements that contain nothing but other elements. Text content is therefore
+ * never altered.
  */
 
 import { getIndentForDepth } from '../../../../core/values/json-text.ts';

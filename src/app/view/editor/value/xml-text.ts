@@ -32,19 +32,21 @@ const FAULTS_BY_MESSAGE: readonly (readonly [RegExp, XmlErrorKind])[] = [
   [/^(Invalid character \(|The string `--`|Element content may not)/, 'character'],
 ];
 /**
- * Matches the parser's generic error messages, which only say that it could not continue. The real cause must be
- * derived from the text at the error position.
+ * Matches the XML parser's generic error messages, which only say that parsing stopped. For these messages, the real
+ * cause is derived from the text at the error position.
  */
 const UNEXPECTED_CONTENT = /^(Missing end tag|Root element is missing|Extra content)/;
 
 /** Returns the first reason why a text is not well-formed XML, or null if it is well-formed. */
 export function findXmlSyntaxProblem(text: string): XmlSyntaxProblem | null {
   try {
-    // The parser takes quadratic time to normalize CRLF. A space is valid wherever CR is, and keeps all offsets.
+    // Replace each CR with a space, because the parser needs quadratic time for text with CRLF line endings. XML allows
+    // a space wherever it allows CR, and the error offsets stay the same.
     parseXml(text.replaceAll('\r', ' '), { resolveUndefinedEntity: acceptEntityName });
     return null;
   } catch (error) {
-    // The parser is recursive, so any other error is a stack overflow. Its class differs between browsers.
+    // An error that is not an XmlError must be a stack overflow, because the parser is recursive. The error class for a
+    // stack overflow differs between browsers, so it cannot be checked directly.
     if (!(error instanceof XmlError)) return { fault: 'deep', at: 0, line: 1, column: 1 };
     const at = toUtf16Offset(text, error.pos);
     return { fault: classifyError(error.message, text.slice(at)), at, ...offsetToLineColumn(text, at) };

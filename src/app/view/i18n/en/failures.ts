@@ -1,5 +1,6 @@
 /**
- * Error messages: a title for each error code, hints on what to try next, and the names of the layers that can fail.
+ * The English error messages. This file has a title for each error code, hints on what to try next, and a label for
+ * each place where an error can originate, such as SSH or TLS.
  */
 
 import type { BuiltInFailureCode } from '../../../../core/model/failure-codes.ts';

@@ -43,7 +43,7 @@ export const panelMessages = {
       notKept: 'not kept in History',
       transfer: 'job',
     },
-    /** Feed entries for the user's own writes. */
+    /** The texts with which the Feed panel lists the writes that the user made in this app. */
     wrote: {
       setData: 'You set data',
       create: 'You created',

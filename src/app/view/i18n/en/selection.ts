@@ -1,4 +1,7 @@
-/** Messages for actions on several selected znodes: deleting them, and applying their differences. */
+/**
+ * The messages for two actions on several selected znodes: deleting the znodes, and applying the differences that a
+ * comparison found.
+ */
 
 export const nodeSelectionMessages = {
   delete: {

@@ -1,4 +1,7 @@
-/** Messages for value layers (compression and encoding), binary formats, JSON tables and hidden secrets. */
+/**
+ * Messages for displaying znode values: their compression and encoding ("layers"), binary formats, JSON tables and
+ * hidden secrets.
+ */
 
 export const valueFormatMessages = {
   layers: 'Layers',

@@ -210,7 +210,7 @@ const feed: ErrorCauseTranslations = {
   interrupted: '已中断',
 };
 
-/** Errors on the link between the UI and the host. */
+/** Errors in the connection between the UI and the backend. */
 const link: ErrorCauseTranslations = {
   'there is no connection to Zooscope': '与 Zooscope 没有连接',
   'the connection to Zooscope was lost before its answer came': '收到响应前与 Zooscope 的连接中断',

@@ -1,4 +1,7 @@
-/** Messages for actions on several selected znodes: deleting them, and applying their differences. */
+/**
+ * Messages for two actions on several selected znodes: deleting the znodes, and applying the differences that a
+ * comparison found in them.
+ */
 
 import type { nodeSelectionMessages as en } from '../en/selection.ts';
 import type { TranslationOf } from '../message-types.ts';

@@ -1,4 +1,4 @@
-/** Checks with the server whether znodes exist, independently of the tree's listings. */
+/** Asks the server whether znodes exist. The child lists that the tree view has already loaded are not used. */
 
 import { isInSubtree, listPathsFromRoot } from '../../../../core/model/znode-path.ts';
 import { getBackend } from '../backend.ts';
@@ -13,10 +13,10 @@ export async function checkNodesMayExist(connectionId: string, paths: readonly s
 }
 
 /**
- * Resolves a path that the user entered, which may include the chroot prefix. The prefix is removed if the znode exists
- * only without it.
+ * Resolves a path that the user entered. The user may have included the chroot in the path. If the path does not exist
+ * as typed but exists without the chroot prefix, the prefix is removed.
  *
- * @param chroot The connection's chroot or the export's root. It is empty if there is none.
+ * @param chroot The connection's chroot, or the root path of an opened export file. It is empty if there is none.
  */
 export async function resolveTypedPath(connectionId: string, chroot: string, path: string): Promise<string> {
   if (chroot.length < 2 || !isInSubtree(path, chroot)) return path;

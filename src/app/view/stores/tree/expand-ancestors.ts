@@ -1,4 +1,7 @@
-/** Expands the ancestors of a path, from the root down. No other znode is listed. */
+/**
+ * Expands the tree rows of all ancestors of a path, starting at the root. It requests the children of only those
+ * ancestors.
+ */
 
 import { listPathsFromRoot } from '../../../../core/model/znode-path.ts';
 import type { FlatTree, TreeNodeRef } from '../../base/tree/flat-tree.ts';
@@ -17,7 +20,8 @@ export async function expandAncestors(tree: ExpandableTree, path: string): Promi
     const node = model.locate(ancestor);
     if (node === null) continue;
     if (!model.isExpanded(node)) await tree.expand(node);
-    // The child may have been created after its parent was listed.
+    // If the next znode on the path is missing from an expanded parent, reload the parent's children. That znode may
+    // have been created after they were loaded.
     else if (model.locate(next) === null && model.listingOf(node)?.note == null) await tree.refresh(ancestor);
   }
 }

@@ -1,12 +1,15 @@
 /**
- * Restores the saved expansion state of a tree. Paths that are still waiting to be expanded count as expanded, so the
- * saved state stays complete even if the page is reloaded in the meantime.
+ * Expands the tree rows that were expanded when the tree's state was last saved. Rows that are still queued for
+ * expansion are saved as expanded too, so reloading the page during the restore loses none of them.
  */
 
 import type { FlatTree } from '../../base/tree/flat-tree.ts';
 import { isInSubtree, listPathsFromRoot } from '../../../../core/model/znode-path.ts';
 
-/** The kinds of status note which mean that a znode's children are unknown. */
+/**
+ * The reasons why a znode's children are not loaded in the tree: the request failed, there are too many children, or
+ * access was denied.
+ */
 const UNLISTED_NOTE_KINDS = ['failed', 'wide', 'denied'];
 
 export class ExpansionRestorer {
@@ -60,8 +63,8 @@ export class ExpansionRestorer {
   }
 
   /**
-   * Returns whether a path that is missing from the tree no longer exists, rather than being hidden below an ancestor
-   * that could not be listed.
+   * For a path that has no row in the tree, returns whether its znode was deleted. Returns false if the children of an
+   * ancestor could not be loaded, because the znode may then still exist.
    */
   #isGone(path: string): boolean {
     const nearestAncestor = listPathsFromRoot(path)

@@ -1,4 +1,7 @@
-/** Chooses the status row to show under a znode instead of its children, based on the server's reply. */
+/**
+ * Chooses the status row that the tree shows below a znode when its children cannot be listed. The row says, for
+ * example, that there are no children, that there are too many, or that access is denied.
+ */
 
 import type { CommandResult } from '../../../contract/contract.ts';
 import type { Failure } from '../../../contract/shapes.ts';

@@ -4,8 +4,8 @@ import type { FlatTree } from '../../base/tree/flat-tree.ts';
 import { isInSubtree, parentPath } from '../../../../core/model/znode-path.ts';
 
 /**
- * Returns the next remaining sibling of a znode that is about to be deleted, in tree order, or its parent if there is
- * none.
+ * Returns the path to select after a znode is deleted. This is the next sibling in tree order that is not also deleted.
+ * If there is no such sibling, it is the parent.
  *
  * @param path A znode that will be deleted, or a descendant of one.
  * @param deletedPaths The roots of all subtrees that will be deleted. `/` must not be among them.
@@ -14,7 +14,8 @@ export function findNextPathAfterDelete(model: FlatTree, path: string, deletedPa
   const top = deletedPaths.find((each) => isInSubtree(path, each)) ?? path;
   const parent = parentPath(top) ?? '/';
   const node = model.locate(top);
-  // The tree does not list the siblings of an extra root.
+  // A path that the user opened directly is shown as an extra root of the tree. The siblings of such a root are not
+  // loaded, so use its parent.
   if (node === null || node.listing.depth === 0) return parent;
   const deleted = new Set(deletedPaths);
   const { listing } = node;

@@ -1,6 +1,7 @@
 /**
- * Lists znodes again after a watch reports that their children changed. Listings run one at a time, with pauses that
- * keep them from dominating the app. A path that is queued several times is listed once.
+ * Reloads a znode's child list after a watch reports that the children have changed. The reloads run one at a time,
+ * with pauses between them, so that the app stays responsive. A path that is queued several times is reloaded only
+ * once.
  */
 
 const MIN_PAUSE_MS = 120;

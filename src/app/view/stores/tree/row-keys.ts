@@ -11,7 +11,10 @@ export function getTreeRowKey(model: FlatTree, node: TreeNodeRef): string {
   return node.index === STATUS_NOTE_ROW_INDEX ? node.listing.path + NOTE_SUFFIX : model.pathOf(node);
 }
 
-/** Returns the znode path for a row key. For a status row, such as "empty", this is the path of the znode above it. */
+/**
+ * Returns the znode path for a row key. A status row, such as "empty", is shown in place of a znode's children. For
+ * such a row, the result is the path of that znode.
+ */
 export const rowKeyToPath = (key: string): string =>
   key.endsWith(NOTE_SUFFIX) ? key.slice(0, -NOTE_SUFFIX.length) : key;
 

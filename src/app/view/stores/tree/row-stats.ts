@@ -1,7 +1,9 @@
 /**
- * Loads the child counts and flags of the visible tree rows with `tree.stats`, once scrolling has stopped. One call
- * runs at a time, and it is cancelled when its rows leave the screen. A row is not reloaded within STAT_TTL_MS. While
- * the tree is idle nothing is loaded, except for one recheck after connecting.
+ * Loads the child counts and flags of the visible tree rows with the `tree.stats` call, after scrolling has stopped.
+ * Only one call runs at a time. A call is cancelled when its rows leave the screen, and a row is not reloaded within
+ * STAT_TTL_MS.
+ *
+ * Nothing is loaded while the user does not use the tree, except for one reload shortly after connecting.
  */
 
 import type { CommandResult } from '../../../contract/contract.ts';
@@ -12,11 +14,14 @@ import { getBackend } from '../backend.ts';
 
 const SCROLL_DEBOUNCE_MS = 80;
 const MAX_PATHS_PER_CALL = 60;
-/** No watch covers a child count, so a count older than this is reloaded when the user next interacts with the tree. */
+/**
+ * How long a cached child count stays valid. Counts are not watched, so an older count is reloaded when the user next
+ * interacts with the tree.
+ */
 const STAT_TTL_MS = 30_000;
 /**
- * Counts are reloaded once, this long after connecting or reconnecting. A restarted ensemble still has the ephemeral
- * znodes of earlier sessions, which disappear when those sessions expire.
+ * The delay after connecting or reconnecting until the child counts are reloaded once. A restarted ensemble still has
+ * the ephemeral znodes of earlier sessions. The counts change when those sessions expire.
  */
 const RECHECK_AFTER_CONNECT_MS = 45_000;
 
@@ -57,7 +62,7 @@ export class RowStatsLoader {
     this.setVisibleRows(this.#first, this.#last);
   }
 
-  /** Schedules the delayed recheck that follows a connect. */
+  /** Schedules another reload of the stale visible rows. It runs a short time after the client has connected. */
   scheduleRecheck(): void {
     clearTimeout(this.#recheckTimer);
     this.#recheckTimer = setTimeout(() => this.touch(), RECHECK_AFTER_CONNECT_MS);
@@ -75,9 +80,9 @@ export class RowStatsLoader {
   }
 
   /**
-   * Applies a stat that was read elsewhere in the UI.
+   * Updates a tree row from a stat that another part of the UI has read.
    *
-   * @returns False if the znode's listing has a different number of children than the stat.
+   * @returns False if the number of listed children differs from the stat's `numChildren`.
    */
   applyStat(path: string, stat: Pick<Stat, 'numChildren' | 'ephemeralOwner'>): boolean {
     const { model, change } = this.#options;
@@ -88,8 +93,8 @@ export class RowStatsLoader {
     const marks = (before.marks & TreeNodeFlag.locked) | (stat.ephemeralOwner === 0n ? 0 : TreeNodeFlag.ephemeral);
     const update = (): void => {
       model.setNodeInfo(node, marks, stat.numChildren, performance.now());
-      // A stat does not show whether the znode is readable. If the `locked` flag was due for a refresh, it must still
-      // be refreshed.
+      // The `locked` flag marks an unreadable znode, and a stat cannot confirm it. If the flag was stale before this
+      // update, mark it as stale again.
       if ((before.marks & (TreeNodeFlag.locked | TreeNodeFlag.known)) === TreeNodeFlag.locked)
         model.invalidateNodeInfo(node);
     };

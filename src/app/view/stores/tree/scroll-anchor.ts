@@ -3,14 +3,18 @@
 import type { FlatTree } from '../../base/tree/flat-tree.ts';
 import { joinPath } from '../../../../core/model/znode-path.ts';
 
-/** The number of rows, starting at the top of the viewport, that can serve as an anchor. */
+/**
+ * The scroll position follows an anchor, which is the first row from the top of the viewport that still exists after a
+ * change. At most this many rows are tried.
+ */
 const MAX_ANCHORS = 60;
 
 /**
- * Applies a change to the tree, and returns the number of rows by which the top of the viewport has moved.
+ * Applies a change to the tree, and returns the number of rows by which the znode at the top of the viewport has moved.
+ * If that znode is gone, the next remaining one is used.
  *
- * @param topRow The first visible row.
- * @returns 0 if the row did not move, or if none of the anchor rows still exists.
+ * @param topRow The index of the first visible row.
+ * @returns 0 if the znode did not move, or if none of the first MAX_ANCHORS znodes is still shown.
  */
 export function measureRowShift(model: FlatTree, topRow: number, change: () => void): number {
   const anchors: { readonly path: string; readonly row: number }[] = [];

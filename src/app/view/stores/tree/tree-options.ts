@@ -5,16 +5,19 @@ import type { NameOrder } from '../../base/tree/name-order.ts';
 /** The tree state that is restored the next time the user opens the connection. */
 interface SavedTreeState {
   readonly expanded: readonly string[];
-  /** The extra roots, in addition to `/`. */
+  /** The paths that the tree shows as top-level rows, in addition to `/`. */
   readonly roots: readonly string[];
   readonly order: NameOrder;
 }
 
 export interface TreeSessionOptions {
   readonly connectionId: string;
-  /** Returns the child count above which the user must confirm before a znode is listed. */
+  /**
+   * Returns the maximum number of children that the tree lists automatically. For a znode with more children, the user
+   * must confirm first.
+   */
   readonly getMaxAutoListChildren: () => number;
-  /** Returns whether live refresh is on, in which case listings set a watch. */
+  /** Returns whether the tree refreshes automatically. If so, each request for a znode's children also sets a watch. */
   readonly isLiveRefreshOn: () => boolean;
   readonly isConnected: () => boolean;
   readonly order?: NameOrder;

@@ -1,6 +1,6 @@
 /**
- * The tree of one connection: its listings, expansion state and cursor, and the calls that keep them up to date. Only
- * one call lists a znode at a time, and a listing preserves the expansion state, cursor and scroll position.
+ * Holds one connection's znode tree in the UI: the loaded child lists, the expanded znodes and the focused row. A znode
+ * has at most one pending list call. A reload keeps the expansion, focus and scroll position.
  */
 
 import { shallowRef } from 'vue';
@@ -67,7 +67,7 @@ export class TreeSession {
       change: (apply) => this.#change(apply),
     });
     this.#relistQueue = new RelistQueue(async (path) => {
-      // A listing that is in flight may predate the change that triggered this one, so wait for it first.
+      // A pending list call may have started before the change. Let it finish, then list again.
       await this.#calls.waitFor(path);
       await this.list(path);
     });
@@ -125,7 +125,7 @@ export class TreeSession {
     if (listing !== undefined) {
       this.#change(() => this.model.expand(node));
       this.#relistStaleBelow(path);
-      // The cached children are shown immediately. They are listed again only if no watch covers them.
+      // The cached children are now visible. Reload them only if no watch kept them up to date.
       if (!this.#stale.has(path)) return this.#saveState();
     }
     await this.#open(path);
@@ -160,7 +160,7 @@ export class TreeSession {
     await this.#open(path);
   }
 
-  /** Lists a znode again and marks its children's counts and flags as stale. */
+  /** Reloads a znode's children, and marks their child counts and flags as stale. */
   async refresh(path: string): Promise<void> {
     const node = this.model.locate(path);
     if (node === null) return;
@@ -182,7 +182,7 @@ export class TreeSession {
     const exists = await checkNodesMayExist(this.#options.connectionId, this.#extraRoots);
     if (exists.includes(false)) this.#setRoots(this.#extraRoots.filter((_root, i) => exists[i]));
     for (const path of this.model.expandedPaths(MAX_SAVED_EXPANDED)) await this.refresh(path);
-    // List denied znodes again even if collapsed, so that their lock icons are updated.
+    // Reload znodes whose listing was denied, even collapsed ones, to update their lock icons.
     for (const { path, note, expanded } of this.model.listings()) {
       if (!expanded && note?.kind === 'denied') this.#relistQueue.request(path);
     }
@@ -214,7 +214,7 @@ export class TreeSession {
     if (query === this.model.query) return;
     this.model.setQuery(query, prepared);
     this.version.value++;
-    // When the filter is cleared, the selected row may end up far outside the viewport.
+    // Clearing the filter may move the selected row out of view, so scroll back to it.
     if (query === '') this.scrollTarget.value = this.cursor.value;
   }
 
@@ -273,7 +273,7 @@ export class TreeSession {
     }
   }
 
-  /** Applies a stat that was read elsewhere in the UI, which saves a request for the child count. */
+  /** Updates a row from a stat that another part of the UI has read. This saves a request. */
   applyStat(path: string, stat: Pick<Stat, 'numChildren' | 'ephemeralOwner'>): void {
     if (!this.#stats.applyStat(path, stat)) this.#stale.add(path);
   }
@@ -327,7 +327,7 @@ export class TreeSession {
       this.model.setChildren(node, names, note);
       node.listing.marks[node.index] = (node.listing.marks[node.index] ?? 0) & ~TreeNodeFlag.gone;
       node.listing.counts[node.index] = reply.count;
-      // A child that was deleted and recreated may have different children, so list it again.
+      // An expanded child was deleted and now exists again. Reload its own children.
       for (const child of this.model.listingOf(node)?.open.values() ?? [])
         if (child.expanded && child.note?.kind === 'gone') this.#relistQueue.request(child.path);
     });
@@ -340,7 +340,7 @@ export class TreeSession {
       this.model.setNodeInfo(node, TreeNodeFlag.gone, UNKNOWN_CHILD_COUNT, performance.now());
       if (this.model.listingOf(node) !== undefined) this.model.setChildren(node, [], { kind: 'gone' });
     });
-    // The parent's own watch also reports the deletion, unless the parent was listed without a watch.
+    // If the parent was listed without a watch, no event reports the deletion, so simulate one.
     const parent = parentPath(path);
     if (parent !== null && this.#stale.has(parent)) this.handleWatchEvent({ path: parent, what: 'children' });
   }

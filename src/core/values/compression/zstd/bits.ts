@@ -64,7 +64,10 @@ export class BitWriter {
     this.write(0, (8 - this.#count) % 8);
   }
 
-  /** Writes the end marker that a backward reader needs, and flushes. */
+  /**
+   * Writes the end marker, which is a single 1 bit, and pads the last byte. A reader that reads backwards needs the
+   * marker to find where the data ends.
+   */
   close(): void {
     this.write(1, 1);
     this.flush();

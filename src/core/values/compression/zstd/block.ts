@@ -20,7 +20,10 @@ import {
 } from './fse.ts';
 import { readZstdLiterals, writeZstdLiterals, type HuffmanTable } from './literals.ts';
 
-/** The code table for one field of a sequence. Each symbol has a base value, to which its extra bits are added. */
+/**
+ * Describes how one field of a zstd sequence, such as the match length, is encoded. A value is stored as a symbol and
+ * some extra bits. The decoder adds the extra bits to the symbol's base value.
+ */
 interface SequenceCode {
   readonly bases: readonly number[];
   readonly extraBits: readonly number[];
@@ -73,7 +76,7 @@ const OFFSET = createSequenceCode(
 );
 
 const MODE = { predefined: 0, run: 1, described: 2, asBefore: 3 } as const;
-/** Offset values up to this one refer to one of the recent distances. */
+/** The offset values 1 to 3 are not distances. They select one of the three most recently used match distances. */
 const REPEAT_OFFSET_COUNT = 3;
 const LONG_COUNT = 0x7f00;
 /**
@@ -140,17 +143,17 @@ export function decompressZstdBlock(block: Uint8Array, out: ByteOutput, frame: Z
   out.put(literals.take(literals.remaining));
 }
 
-/** Writes one of the three fields of every sequence. */
+/** Writes one field of each zstd sequence: the literal length, the offset or the match length. */
 interface SequenceFieldWriter {
-  /** Writes the bits that move a decoder into the FSE state of this sequence. */
+  /** Writes the bits that tell the decoder which FSE state to use for the sequence at index `at`. */
   writeState(bits: BitWriter, at: number): void;
   writeExtra(bits: BitWriter, at: number): void;
 }
 
 /**
- * Creates the writer for one field of the sequences.
+ * Creates the writer for one field of zstd sequences: the literal length, the match length or the offset.
  *
- * @param descriptions Receives the description of a custom table. Null selects the predefined table.
+ * @param descriptions The output to which a custom FSE table is written. If null, zstd's predefined table is used.
  */
 function createFieldWriter(
   code: SequenceCode,
@@ -200,7 +203,8 @@ export function compressZstdBlock(block: Uint8Array): Uint8Array {
     sequences.map(({ length }) => length),
     descriptions,
   );
-  // The stream is read backwards, so write everything in the reverse order of decompressZstdBlock.
+  // A decoder reads this bit stream from its end. Write the fields in the reverse of the order in which
+  // `decompressZstdBlock` reads them.
   const bits = new BitWriter(out);
   for (let at = count - 1; at >= 0; at--) {
     for (const column of [literal, match, offset]) column.writeExtra(bits, at);

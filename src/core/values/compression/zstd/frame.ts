@@ -11,7 +11,7 @@ const MAGIC = toMagicBytes('\x28\xb5\x2f\xfd');
 const FLAG = { checksum: 4, reserved: 8, singleSegment: 32 } as const;
 const BLOCK = { raw: 0, run: 1, compressed: 2 } as const;
 const MAX_BLOCK_BYTES = 128 * 1024;
-/** A content size that is stored in two bytes is relative to this value. */
+/** A zstd frame header with a two-byte size field stores the content size minus this value. */
 const TWO_BYTES_BASE = 256;
 
 /** Creates a frame encoder. It always writes the content size, because `Zstd.decompressedSize` in Java requires it. */
@@ -58,7 +58,7 @@ function readFrame(input: ByteInput, out: ByteOutput): LayerEncodeFn {
   return createFrameWriter(checksum);
 }
 
-/** The codec for Zstandard. Several frames are written back as one. */
+/** The codec for Zstandard. If a value consists of several frames, it is encoded as a single frame after an edit. */
 export const zstdCodec: ValueLayerCodec = {
   label: 'zstd',
   kind: 'packing',

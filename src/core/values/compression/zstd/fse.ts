@@ -55,8 +55,8 @@ export const readNextFseState = (table: FseTable, { base, bits }: FseState, inpu
   table[base + input.read(bits)] as FseState;
 
 /**
- * Returns how the next count in a table description is stored when `left` states are still unassigned. A count takes
- * `width` bits, but values below `short` take one bit less.
+ * Returns the bit layout of the next symbol count in a serialized FSE table. `left` is the number of states that no
+ * symbol has yet. The count takes `width` bits, or one bit less if its value is below `short`.
  */
 function getCountFieldLayout(left: number): { width: number; short: number; half: number } {
   const width = highestSetBit(left + 1) + 1;
@@ -85,13 +85,14 @@ export function readFseTable(input: ByteInput, maxLog: number, symbolCount: numb
 }
 
 /**
- * Builds a table for these symbols and writes its description. The table must have more states than there are distinct
- * symbols.
+ * Builds an FSE table for these symbols, and writes its serialized form to `out`. The table has 2^`log` states, which
+ * must be more than the number of distinct symbols.
  */
 export function writeFseTable(out: ByteOutput, symbols: readonly number[], log: number): FseTable {
   const counts = new Array<number>(symbols.reduce((a, b) => Math.max(a, b), 1) + 1).fill(0);
   for (const symbol of symbols) (counts[symbol] as number)++;
-  // Give every symbol up to the highest at least one state. That costs little, and avoids encoding runs of zeros.
+  // Give at least one state to every symbol from 0 to the highest one, even if it is unused. That costs little, and the
+  // table description then needs no runs of zero counts.
   const normalizedCounts = counts.map(
     (count) => 1 + Math.floor((count * ((1 << log) - counts.length)) / symbols.length),
   );

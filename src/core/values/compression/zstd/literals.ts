@@ -15,7 +15,10 @@ export type HuffmanTable = Uint16Array;
 
 const TYPE = { raw: 0, run: 1, coded: 2, codedAsBefore: 3 } as const;
 const MAX_CODE_BITS = 11;
-/** Up to this many weights can be written without FSE compression, which is enough for ASCII. */
+/**
+ * The maximum number of Huffman weights that zstd can store without FSE (finite state entropy) compression. 128 weights
+ * are enough for ASCII text.
+ */
 const MAX_DIRECT_WEIGHTS = 128;
 const MIN_HUFFMAN_BYTES = 256;
 
@@ -27,7 +30,7 @@ function readWeights(input: ByteInput): number[] {
   const table = readFseTable(coded, 6, MAX_CODE_BITS + 2);
   const bits = new BackwardBitReader(coded.take(coded.remaining));
   const weights: number[] = [];
-  // Two interleaved FSE states alternate until the bits run out.
+  // The weights are decoded by two FSE (finite state entropy) states, which take turns until no bits are left.
   let state = readInitialFseState(table, bits);
   let other = readInitialFseState(table, bits);
   while (bits.left >= 0) {
@@ -98,7 +101,10 @@ export function readZstdLiterals(input: ByteInput, frame: { huffman: HuffmanTabl
   return literals;
 }
 
-/** Builds a Huffman code. If a code is too long, it flattens the counts and tries again. */
+/**
+ * Computes the Huffman weight of each byte value from its count. If the longest code exceeds MAX_CODE_BITS, divides the
+ * counts by four and tries again.
+ */
 function computeWeights(counts: readonly number[]): number[] {
   const lengths = counts.map(() => 0);
   const trees = counts.flatMap((count, byte) => (count === 0 ? [] : [{ count, bytes: [byte] }]));
@@ -148,8 +154,8 @@ function huffmanEncode(literals: Uint8Array): Uint8Array | null {
 }
 
 /**
- * Writes the literals with Huffman coding if that is shorter, and raw otherwise. It always uses the widest header
- * format.
+ * Writes the literals of a zstd block. They are Huffman-coded if that makes them shorter, and uncompressed otherwise.
+ * The header always has the longest format.
  */
 export function writeZstdLiterals(out: ByteOutput, literals: Uint8Array): void {
   const coded = literals.length < MIN_HUFFMAN_BYTES ? null : huffmanEncode(literals);

@@ -1,7 +1,7 @@
 /**
  * A model of single-value Paxos in which every machine is proposer, acceptor and learner. The leader proposes the
- * write. A machine that learns no outcome proposes a no-op with a higher ballot, and must adopt any value that a
- * majority may have accepted.
+ * write. If another machine does not learn the outcome in time, it starts a new round with a higher ballot number. It
+ * proposes a no-op, unless a majority may already have accepted a value. In that case it must propose that value.
  */
 
 import type { CommitDecision } from '../../contract.ts';
@@ -30,7 +30,8 @@ class PaxosMachine implements SimulatedMachine<Message> {
   #promised = 0;
   #accepted: Proposal | null = null;
   /**
-   * This machine's current proposal. With three machines, the proposer and the first machine to reply form a majority.
+   * This machine's current proposal, and the kind of reply that it waits for. Replies are not counted, because one
+   * reply and the proposer's own vote are a majority of the three machines.
    */
   #ownProposal: (Proposal & { readonly awaits: 'PROMISE' | 'ACCEPTED' }) | null = null;
 

@@ -1,7 +1,7 @@
 /**
- * A model of classic three-phase commit, without the quorums of later variants. A silent coordinator is presumed dead.
- * A participant then takes over, and commits if any reachable machine has pre-committed. A machine that recovers asks
- * the others for their state first.
+ * A model of classic three-phase commit, without the quorums of later variants. If the coordinator does not reply, it
+ * is presumed dead. A participant then becomes the coordinator, and commits if any reachable machine has pre-committed.
+ * After a restart, a machine first asks the other machines for their state.
  */
 
 import type { CommitDecision } from '../../contract.ts';
@@ -19,7 +19,9 @@ class ThreePhaseMachine implements SimulatedMachine<Message> {
   readonly #env: SimulatedMachineEnvironment<Message>;
   /** Durable state, which survives a crash. */
   #state: 'idle' | 'voted' | 'precommitted' = 'idle';
-  /** The machines that this one believes to be alive, used when it acts as coordinator. */
+  /**
+   * The other machines that this machine believes to be alive. The list is used while this machine is the coordinator.
+   */
   #alive: readonly number[];
   #replyCount = 0;
 

@@ -46,7 +46,8 @@ export const twoPhaseCommitProtocol: SimulatedProtocol<Message> = (env) => {
       } else if (message === 'YES') {
         if (votes.add(from).size === env.others.length && env.decision === null) announce('commit');
       } else if (message === 'DECISION?') {
-        // This machine has not voted, so no other machine can have committed.
+        // Another participant asks for the decision. If this participant has not voted yet, no participant can have
+        // committed, so it is safe to abort.
         if (!prepared) env.decide('abort');
         sendDecision(from);
       } else if (message !== 'UNSURE') {

@@ -1,6 +1,7 @@
 /**
- * Runs ZAB with the embedded server's real `FastLeaderElection`, `LeaderStateMachine` and `LearnerStateMachine`.
- * Only the role of `QuorumPeer` is simulated, with an instantaneous disk and links without sockets.
+ * Simulates ZAB with the embedded server's real `FastLeaderElection`, `LeaderStateMachine` and `LearnerStateMachine`.
+ * Only the `QuorumPeer` that connects these parts is replaced. Disk writes finish instantly, and messages travel
+ * without sockets.
  */
 
 import { silentLogger } from '../../../../core/base/logger.ts';
@@ -30,8 +31,8 @@ type Message =
   | { readonly to: 'election'; readonly payload: Uint8Array }
   | { readonly to: 'leader'; readonly packet: LearnerMessage }
   /**
-   * A packet for a learner. `log` is the leader's transaction log, which stands in for the snapshot after a SNAP
-   * packet.
+   * A packet for a learner. The simulation has no snapshots, so after a SNAP packet the learner uses `log`, the
+   * leader's transaction log, instead.
    */
   | { readonly to: 'learner'; readonly packet: LeaderMessage; readonly log: readonly Transaction[] };
 
@@ -66,8 +67,8 @@ class ZabMachine implements SimulatedMachine<Message> {
   #leaderId = 0;
   #snapshot: readonly Transaction[] = [];
   /**
-   * Messages from learners that finished the election before this machine did. On a real server, they wait in the
-   * socket backlog.
+   * Messages from learners that finished the election before this simulated server did. On a real server, such messages
+   * wait in the socket backlog until the server starts to lead.
    */
   #earlyInputs: LeaderInput[] = [];
   /** The last vote shown in the diagram for each recipient. The diagram omits repeated votes. */
@@ -93,7 +94,10 @@ class ZabMachine implements SimulatedMachine<Message> {
     this.#stepLeader({ kind: 'propose', txn: setData(WRITE_ZXID) });
   }
 
-  /** Makes the next votes appear in the diagram again. The election resends its votes without this call. */
+  /**
+   * The election resends its votes by itself, so a retry sends nothing. This method only forgets the votes already
+   * shown, so that the diagram shows the next repeated votes too.
+   */
   retry(): void {
     this.#votes.clear();
   }
@@ -220,8 +224,8 @@ class ZabMachine implements SimulatedMachine<Message> {
   }
 
   /**
-   * Called when this machine starts serving in an epoch. In a new epoch, the simulated write counts as committed if the
-   * log contains it.
+   * Called when this simulated server starts serving in an epoch. If the epoch is later than that of the simulated
+   * write, the write's outcome is now final. The write is committed if it is in the log, and aborted otherwise.
    */
   #serve(epoch: number): void {
     this.#election.setEpoch(BigInt(epoch));

@@ -20,8 +20,8 @@ export function areServersInSyncWithLeader(reports: readonly SrvrReplyWithAddres
   const leaders = reports.filter(({ role }) => role === 'leader' || role === 'standalone');
   const { zxid: leaderZxid = null, nodeCount: leaderCount = null, product } = leaders[0] ?? {};
   if (leaders.length !== 1 || leaderZxid === null) return false;
-  // Skip the zxid comparison if the leader has no transaction in its epoch yet, because the followers still report the
-  // old epoch. ClickHouse Keeper's zxids have no epoch.
+  // Until the first transaction of a new epoch, followers still report a zxid of the old epoch. Skip the zxid
+  // comparison in that case. This does not apply to ClickHouse Keeper, whose zxids have no epoch.
   const isUnusedEpoch = product !== 'keeper' && getZxidCounter(leaderZxid) === 0;
   return reports.every(({ zxid = null, nodeCount = null }) => {
     if (zxid === null || Math.abs((nodeCount ?? 0) - (leaderCount ?? 0)) > MAX_NODE_COUNT_DISTANCE) return false;
@@ -34,7 +34,10 @@ function toNodeCountSample(report: SrvrReplyWithAddress): ServerNodeCount {
   return { server, reach: 'up', product, role, zxid, nodeCount, version };
 }
 
-/** Returns whether servers at the same zxid have different znode counts. Health monitoring uses the same rule. */
+/**
+ * Returns whether servers with the same zxid report different znode counts. A difference must be confirmed by a second
+ * read. Health monitoring uses the same rule.
+ */
 export async function haveServersDiverged(
   reports: readonly SrvrReplyWithAddress[],
   readAgain: () => Promise<readonly SrvrReplyWithAddress[]>,

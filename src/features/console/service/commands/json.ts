@@ -97,8 +97,8 @@ function compileSelector(keys: string): (value: ParsedJson) => string | null {
 }
 
 /**
- * Creates a command that prints `format(value)` for one znode. With `-R`, it prints a line for each descendant for
- * which the result is not null.
+ * Creates a console command that reads a znode's JSON value and prints the result of `format`. With `-R`, the command
+ * prints one line per descendant instead, and skips those for which `format` returns null.
  */
 const createPrintCommand =
   (format: (value: ParsedJson | null, call: CommandInvocation) => string | null) =>
@@ -140,8 +140,8 @@ function toJsonLiteral(word: string, type: string): string {
 type JsonEdit = (value: ParsedJson) => string;
 
 /**
- * Removes the ASCII characters. They have the same bytes in every candidate encoding, so only the other characters
- * depend on a guessed encoding.
+ * Removes all ASCII characters from the text. ASCII has the same bytes in every encoding that can be guessed, so a
+ * wrong guess affects only the remaining characters.
  */
 const stripAscii = (text: string): string => text.replace(/\p{ASCII}/gu, '');
 

@@ -13,8 +13,8 @@ import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import { runConsoleScan } from '../traversal.ts';
 
 /**
- * Prints `session address server` for each owner, as zk_shell does. The line starts with the znode's path if one is
- * given.
+ * Prints one line for each owner session, as zk_shell does. The line has the session id, the client's address and the
+ * server. If the entry has a znode path, the line starts with that path.
  */
 async function printOwners(
   call: CommandInvocation,

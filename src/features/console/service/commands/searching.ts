@@ -1,5 +1,6 @@
 /**
- * The console commands that search for znodes, with either the shared filter syntax or zk_shell's regular expressions.
+ * The console commands that search for znodes. They accept either Zooscope's filter syntax or regular expressions, as
+ * zk_shell does.
  */
 
 import { FILTER_KEYWORD_EXAMPLES, type NodeFilter } from '../../../../core/filter/filter.ts';
@@ -75,8 +76,8 @@ function find(call: CommandInvocation): Promise<void> {
     (Object.hasOwn(FILTER_KEYWORD_EXAMPLES, firstTerm) || /^(?:not$|[($])/.test(firstTerm));
   const root = call.path(beginsFilter ? '' : words.shift());
   const [only = ' '] = words.length === 1 ? words : [];
-  // A single argument is a regular expression for the path, as in zk_shell, unless it is not a valid one (such as
-  // `*.json`).
+  // As in zk_shell, a single argument is treated as a regular expression for the path. If it is not a valid regular
+  // expression, such as `*.json`, it is parsed as a filter.
   const isExpression = !/[\s<>]/.test(only) && createRegexPattern(only) !== null;
   const rest: NodeFilter = isExpression
     ? { on: 'path', pattern: compileRegex(only, call.name === 'ifind') }

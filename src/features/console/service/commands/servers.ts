@@ -102,7 +102,8 @@ function queryServers(
 async function sendFourLetterCommand(call: CommandInvocation, commandName: string): Promise<void> {
   if (!/^[a-z]{4}$/.test(commandName)) throw createUsageError('oneOf', { flags: READ_ONLY_COMMANDS.join(', ') });
   if (!READ_ONLY_COMMANDS.includes(commandName) && !KEEPER_READS.includes(commandName)) {
-    // Recovery mode can lose committed writes, so a script needs --yes for it.
+    // `rcvr` puts ClickHouse Keeper into recovery mode, which can lose committed writes. So `rcvr` gets the risk level
+    // `many`, for which a script must pass --yes.
     const riskLevel = commandName === 'rcvr' ? 'many' : 'risky';
     await confirmWrite(call, {
       riskLevel,
@@ -210,8 +211,8 @@ async function reconfig(call: CommandInvocation): Promise<void> {
     preview: () => printLineDiff(call, before, after),
   });
   if (!wasConfirmed) call.warn('willReconfig');
-  // If the reconfig may have been applied, push an undo entry anyway. Otherwise a later `undo` would revert an older
-  // write.
+  // A failed reconfig may still have been applied. In that case, push an undo entry too. Without that entry, a later
+  // `undo` would revert an older write instead.
   const rememberAttempt = (error: unknown): never => {
     if (mayWriteHaveApplied(error)) pushUndoEntry(call, CONFIG_NODE_PATH, {});
     throw error;

@@ -134,8 +134,8 @@ async function withLocations(
   const opened: ConsoleSession[] = [];
   const open = async (name: 'src' | 'dst'): Promise<CopyLocation> => {
     const text = call.args.text(name);
-    // Treat the argument as a local file name, unless it is the `json://!dir!file/path` form, which ends with a znode
-    // path.
+    // A `file://` or `json://` argument is a local file name. The exception is the form `json://!dir!file/path`, which
+    // ends with a znode path.
     const typed = /^(?:file:\/\/|json:\/\/(?![^/]*!))/.test(text) ? call.fileName(name) : text;
     const [, scheme, first = '', rest = ''] = /^(zk|json|file):\/\/([^/]*)([^]*)$/.exec(typed) ?? [];
     if (scheme === undefined) return { kind: 'live', session: call.session, path: call.targetPath(typed) };

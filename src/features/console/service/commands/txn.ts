@@ -33,7 +33,7 @@ async function parseOperation(subcommand: CommandInvocation): Promise<MultiOp> {
     await warnIfDefaultAclIsOpen(subcommand, node);
     return Op.create(path, data, { mode, acl });
   }
-  // Inside a `txn`, the second argument of zk_shell's `rm` is a version and not another path.
+  // Inside a `txn`, zk_shell's syntax is `rm PATH [VERSION]`. So a second path argument is parsed as the version.
   const [typed, ...more] = args.texts('path');
   if (more.length > 1) throw createUsageError('extraWord', { word: args.text('path') });
   const path = subcommand.targetPath(typed);
@@ -52,7 +52,8 @@ async function txn(call: CommandInvocation): Promise<void> {
       if (words.length > 0) ops.push(await parseOperation(await call.shell.prepare(words, call.scope)));
   }
   if (ops.length === 0) throw createUsageError('notInTxn');
-  // The name of a sequential znode is not known yet, so use the path of its parent instead.
+  // Collect the affected paths, in order to find their common ancestor. The final name of a sequential znode is not
+  // known yet, so use the path of its parent.
   const paths = ops.map((op) =>
     isSequentialCreate(op) ? (parentPath(`${op.request.path}0`) ?? '/') : op.request.path,
   );

@@ -1,6 +1,6 @@
 /**
- * The `undo` command. Without an operation id it undoes only a write of this console, never a write that was made
- * elsewhere.
+ * Implements the console's `undo` command. Without an operation id, it undoes only writes that were made in this
+ * console.
  */
 
 import type { HistoryOperation } from '../../../../app/contract/history.ts';
@@ -130,7 +130,8 @@ function explainIncompleteUndo(notRestored: readonly UnrestoredNode[], id: strin
   if (conflicting > 0) return createCommandError('undoConflict', { nodes: conflicting, id });
   const unconfirmed = notRestored.filter(({ reason }) => reason === 'unconfirmed');
   if (unconfirmed.length === 0) return createCommandError('notAll', { nodes: notRestored.length });
-  // Even `--overwrite` cannot delete a sequential znode whose name is unknown.
+  // If the name of a created sequential znode is unknown, use a different message, because even `--overwrite` cannot
+  // delete that znode.
   const hasUnnamed = unconfirmed.some(({ path }) => path.endsWith(UNKNOWN_SEQUENCE_SUFFIX));
   return createCommandError(hasUnnamed ? 'undoUnnamed' : 'undoUnconfirmed', { nodes: unconfirmed.length, id });
 }
@@ -154,8 +155,8 @@ async function undo(call: CommandInvocation): Promise<void> {
   if (nodes === 0) throw createCommandError('notUndoable', { command });
   call.note('undoing', { command });
   if (operation !== null) return restoreOperation(call, operation, isOwnWrite);
-  // These znodes were created without being recorded in History. Each is deleted only if its czxid and version are
-  // unchanged.
+  // History has no operation for this write, which only created znodes. Delete each of them, but only if its czxid and
+  // version are unchanged.
   const summary = toHistoryOperationInfo(call.session, 'undo', findCommonAncestor(created.map(({ path }) => path)));
   (await deleteAndReportNodes(call, summary, created)).check();
 }

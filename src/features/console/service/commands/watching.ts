@@ -128,7 +128,8 @@ async function watch(call: CommandInvocation): Promise<void> {
   const existing = activeWatches.get(root);
   if (existing === undefined && action !== 'start') throw new KeeperError(ErrorCode.NoWatcher, root);
   if (existing !== undefined && action === 'stats') {
-    // For `watch stats`, the last two arguments are the repeat count and the interval in seconds.
+    // `watch stats` reuses two positional parameters: `debug` holds the repeat count, and `depth` holds the interval in
+    // seconds.
     return repeatWithDelay(call, args.integer(0, 'debug') ?? 1, 1_000 * (args.integer(0, 'depth') ?? 1), () => {
       for (const path of existing.counts.keys().sort())
         call.printResult([toPathSegment(path), `: ${existing.counts.get(path)}`], {

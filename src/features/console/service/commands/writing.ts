@@ -39,7 +39,8 @@ export async function readValueArgument(call: CommandInvocation): Promise<Uint8A
   const word = call.args.word('data');
   if (word === undefined) return null;
   const isFile = word.plain && /^@./.test(word.text);
-  // With `-b` or `--encode`, the input may be much longer than the bytes that are sent.
+  // Allow a larger input file with `-b` (base64) or `--encode`, because the converted value may be much smaller than
+  // the file.
   const maxInputBytes = call.session.source.requestBytesMax * (call.args.isEnabled('-b', '--encode') ? 16 : 1);
   const data = isFile
     ? await call.host.machine.readFile(call.fileName('data').slice(1), maxInputBytes)
@@ -72,7 +73,6 @@ export interface CreateCommandOptions {
   readonly ttlMs?: bigint;
 }
 
-/** Parses the arguments of `create`. */
 export async function parseCreateArguments(call: CommandInvocation): Promise<CreateCommandOptions> {
   const { args } = call;
   // The third argument is an ACL in zkCli. In zk_shell it is a boolean that makes the znode ephemeral.
@@ -91,7 +91,8 @@ export async function parseCreateArguments(call: CommandInvocation): Promise<Cre
         : [CreateMode.PERSISTENT, CreateMode.PERSISTENT_SEQUENTIAL];
   const acl = args.word('--acl') ?? (ephemeralText === undefined ? args.word('acl') : undefined);
   return {
-    // The server appends the sequence number, so the name that the user typed may be empty.
+    // The typed name of a sequential znode may be empty, because the server appends a number. A temporary `_` keeps
+    // such a path valid while it is resolved.
     path: sequential ? call.targetPath(`${args.text('path')}_`).slice(0, -1) : call.targetPath(),
     data: await readValueArgument(call),
     mode: container ? CreateMode.CONTAINER : sequential ? sequentialMode : plainMode,
@@ -104,7 +105,8 @@ export async function parseCreateArguments(call: CommandInvocation): Promise<Cre
 const identitiesOf = (call: CommandInvocation): Id[] => [...call.session.source.identities, ...call.state.identities];
 
 /**
- * Returns the parent path. The path of a sequential znode may end with a slash, because the server appends the name.
+ * Returns the parent of a path. A sequential znode's path may end with a slash, so append a digit first, as the server
+ * will.
  */
 const parentOf = (path: string): string => parentPath(`${path}0`) ?? '/';
 
@@ -134,14 +136,15 @@ async function readAncestor(call: CommandInvocation, path: string): Promise<Near
     return await readNearestAncestor(call.client, parentOf(path), call.signal);
   } catch (error) {
     if (!isKeeperError(error, 'NoNode')) throw error;
-    // The chroot is missing. The server accepts only `create /`, which creates it.
+    // Not even the root exists, so the chroot znode is missing. The only create that can succeed is `create /`, which
+    // creates the chroot znode.
     return { path: '/', acl: OPEN_ACL, stat: null, missing: [] };
   }
 }
 
 /**
- * Chooses the ACL of missing parents. Asks the user for confirmation if the ACL cannot be inherited or would make
- * deletion impossible.
+ * Chooses the ACL for the missing parent znodes that `create` must add. The user must confirm if the nearest ancestor's
+ * ACL cannot be copied, or if the ACL would make deletion impossible.
  */
 async function chooseAcls(
   call: CommandInvocation,

@@ -1,4 +1,7 @@
-/** The handlers of `console.*`. A console's session is closed when its window or its connection closes. */
+/**
+ * Handles the `console.*` API calls. Each console has its own ZooKeeper session. That session is closed when the
+ * console's window or the console's connection closes.
+ */
 
 import type { CancelSignal } from '../../../../core/base/signal.ts';
 import type { CommandParams, CommandResult } from '../../../../app/contract/contract.ts';
@@ -97,7 +100,7 @@ export class ConsoleService {
       .get(panel.connectionId)
       .added.filter((each) => !panel.credentials.includes(each));
     if (added.length === 0) return;
-    // Ignore a failure to open the session here, because the command itself will report it.
+    // If the session cannot be opened, ignore the error here. The console command that runs next reports it.
     const session = await panel.shell.state.session(signal).catch(() => null);
     if (session?.client.state !== 'connected') return;
     panel.credentials = [...panel.credentials, ...added];

@@ -1,4 +1,7 @@
-/** The console's warnings and refusals that protect data: quoting, JSON paths, ACLs and undo. */
+/**
+ * The English warnings and error messages with which the console prevents data loss. They concern quoting, JSON paths,
+ * ACLs and undo.
+ */
 
 export const CONSOLE_SAFETY_TEXTS_EN = {
   'help.quoting':

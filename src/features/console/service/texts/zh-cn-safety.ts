@@ -1,4 +1,6 @@
-/** The console's warnings and refusals that protect data, in Chinese. */
+/**
+ * The Chinese texts of the console's safety messages: the warnings and errors that prevent accidental changes to data.
+ */
 
 import type { CONSOLE_SAFETY_TEXTS_EN } from './en-safety.ts';
 

@@ -7,11 +7,11 @@ import type { CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
 
 /**
- * Decides when a write needs confirmation.
- * - harmless: never, because nothing is lost.
- * - one: only in interactive use on production.
- * - risky: always in interactive use; a script continues.
- * - many: always in interactive use; a script needs `--yes`.
+ * The risk of a write, which decides whether the user must confirm it.
+ * - harmless: is never confirmed, because no data is lost.
+ * - one: is confirmed only in an interactive console on a production ensemble.
+ * - risky: is confirmed in every interactive console. A script continues without confirmation.
+ * - many: is confirmed in every interactive console. A script needs `--yes`.
  */
 export type WriteRiskLevel = 'harmless' | 'one' | 'risky' | 'many';
 
@@ -21,7 +21,7 @@ interface WriteProposal {
   readonly what: string;
   /** Prints the details of the write. It is not called if the write proceeds without confirmation. */
   readonly preview?: () => void;
-  /** The text that the user must type instead of "yes" on production. */
+  /** On a production connection, the user must type this text to confirm the write, instead of "yes". */
   readonly name?: string;
   /** The session to write to, if it is not the console's own. */
   readonly session?: ConsoleSession;
@@ -37,11 +37,11 @@ export function throwIfSessionReadOnly({ readOnly, name }: ConsoleSession): void
 }
 
 /**
- * Asks the user for confirmation if it is required, and returns only if the write may be sent.
+ * Asks the user to confirm a write, if confirmation is required. If this function returns, the write may be sent.
  *
- * @returns Whether the user saw and confirmed the write.
- * @throws ConsoleError if the session is read-only, the user declines or cannot be prompted, or this is a dry run. Also
- *   CancelledError.
+ * @returns True if the user confirmed the write, or false if no confirmation was needed.
+ * @throws ConsoleError if the session is read-only, the user declines or cannot be prompted, or this is a dry run.
+ * @throws CancelledError if the command is cancelled.
  */
 export async function confirmWrite(
   call: CommandInvocation,

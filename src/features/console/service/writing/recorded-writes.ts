@@ -1,6 +1,6 @@
 /**
- * Sends the console's writes and records the previous state of each znode (its before-image) in History. If the user
- * gave no version, the write uses the version of the before-image and is retried on a conflict. History therefore holds
+ * Sends the console's writes, and records the previous state of each znode in History. If the user gave no version, the
+ * write is conditional on the version of that recorded state, and is retried on a conflict. History therefore holds
  * exactly the state that was overwritten.
  */
 
@@ -28,7 +28,8 @@ const ANY_VERSION = -1;
 const MAX_CONFLICTS = 5;
 
 /**
- * Reads a znode's before-image, or returns a placeholder if the znode is unreadable.
+ * Reads a znode's state before a write, so that the write can be undone. Returns a placeholder if the znode is
+ * unreadable.
  *
  * @throws KeeperError (NoNode) if the znode does not exist.
  */
@@ -43,9 +44,10 @@ export async function readBeforeImageOrThrow(
 }
 
 /**
- * Warns about each znode that undo could not restore.
+ * Prints a warning for each znode that a later undo would be unable to restore.
  *
- * @returns The risk level for `confirmWrite`: `risky` if there was a warning, otherwise `weight`.
+ * @returns The risk level for `confirmWrite`: `risky` if there was a warning, otherwise the `weight` argument
+ *   unchanged.
  */
 export function warnIfNotUndoable(
   call: CommandInvocation,
@@ -55,8 +57,8 @@ export function warnIfNotUndoable(
   let result = weight;
   for (const image of images) {
     const obstacle = findUndoObstacle(image);
-    // Skip the warning for setAcl. If the session cannot read the whole ACL, it lacks ADMIN and the server rejects the
-    // write anyway.
+    // Do not warn about setAcl. It cannot be undone only if the session cannot read the whole ACL. Such a session lacks
+    // ADMIN, so the server rejects the write anyway.
     if (obstacle === null || image.action === 'setAcl') continue;
     call.warn(`cannotUndo.${obstacle}`, { path: image.path });
     result = 'risky';

@@ -1,6 +1,6 @@
 /**
- * Overwrites or deletes a single znode. If another client has written it since the console printed its value, that
- * write is never lost without confirmation.
+ * Overwrites or deletes a single znode. Another client may have changed the znode since the console printed its value.
+ * In that case, the user must confirm before the change is lost.
  */
 
 import { ErrorCode } from '../../../../core/model/error-code.ts';
@@ -43,8 +43,8 @@ interface OverwriteRequest {
   readonly image: BeforeImage;
   readonly data: Uint8Array | null;
   /**
-   * The version that the user specified. If undefined, the version that was last shown is used, or any version if none
-   * was shown.
+   * The expected znode version that the user specified. If undefined, the version that the console last printed is
+   * expected. If the console never printed the znode, any version is accepted.
    */
   readonly version: number | undefined;
   readonly weight: WriteRiskLevel;
@@ -52,7 +52,8 @@ interface OverwriteRequest {
 }
 
 /**
- * Asks the user for confirmation if it is required.
+ * Asks the user to confirm overwriting or deleting a znode, if that is needed. For example, another client may have
+ * changed the znode since the console printed it.
  *
  * @returns The expected version to send with the request.
  */

@@ -1,6 +1,6 @@
 /**
- * Runs the console's subtree operations with the same engines as the UI, so that they are previewed, recorded in
- * History, and leave a known state when cancelled.
+ * Runs the console commands that change a whole subtree. They use the same jobs as the UI. Each operation therefore has
+ * a preview and is recorded in History for undo. If it is cancelled, it is known which znodes have been changed.
  */
 
 import { onCancel } from '../../../../core/base/signal.ts';
@@ -31,7 +31,7 @@ import { toHistoryOperationInfo, pushUndoEntry, printUndoHint } from './undo-sta
 
 /** The number of paths that are printed in a preview or in a list of failures. */
 const MAX_LISTED_PATHS = 10;
-/** The maximum number of znodes that one deletion holds in memory. */
+/** The maximum number of znodes that one command can delete. The list of these znodes is held in memory. */
 export const MAX_PLANNED_DELETIONS = 500_000;
 const SIGNS = { create: ['added', '+ '], change: ['note', '~ '], remove: ['removed', '- '] } as const;
 /** The reasons for skipping a znode that do not count as failures. */
@@ -53,7 +53,7 @@ export type JobListeners = Pick<JobDeps, 'clock' | 'tools' | 'onItems' | 'onProg
 interface ConsoleJobResult {
   readonly counts: JobCounts;
   readonly warnings: readonly JobWarning[];
-  /** Prints the job's notices, which are worth knowing even though nothing failed. */
+  /** Prints the job's warnings that are not failures. */
   readonly warn: () => void;
   /** Throws if the job was cancelled, failed, or skipped a znode for an unexpected reason. */
   readonly check: () => void;
@@ -113,7 +113,7 @@ function printWarnings(call: CommandInvocation, warnings: readonly JobWarning[])
   }
 }
 
-/** Returns a function that creates the job for `runConsoleJob`. */
+/** Returns a factory that creates a job from `spec`. Pass the factory to `runConsoleJob`. */
 export const createJobBuilder =
   (spec: JobSpec, dryRun = false, before: BeforeImageSink | null = null) =>
   (listeners: JobListeners): JobHandle =>
@@ -123,7 +123,10 @@ export const createJobBuilder =
       { ...listeners, log: null, before },
     );
 
-/** Returns a subtree of the session as the source or target of a job, including the identities added with `addauth`. */
+/**
+ * Returns a reference to the subtree at `path`, which a job can use as its source or target. The reference includes the
+ * session's identities, also those added with the `addauth` command.
+ */
 export const toLiveSubtreeRef = (call: CommandInvocation, path: string, session = call.session): LiveSubtreeRef => ({
   kind: 'live',
   path,
@@ -172,8 +175,8 @@ async function previewJob(
         sample.push({ path, action });
     },
   );
-  // Refuse to copy a znode whose ACL has masked digest ids. No user would match those ids, so nobody could write to the
-  // copy or fix its ACL.
+  // Refuse to copy a znode if the server has hidden the digest hashes in its ACL. The copy would get ids with
+  // placeholder hashes, which match no user. No client could then write to the copy or fix its ACL.
   if (masked[0] !== undefined) throw createCommandError('aclNotCopied', { path: masked[0] });
   return { preview, sample };
 }
@@ -240,7 +243,10 @@ interface DeletionResult {
   readonly check: () => void;
 }
 
-/** Deletes the planned znodes, each only at its planned version, and prints the result. */
+/**
+ * Deletes the znodes in `planned` and prints the result. A znode is deleted only if it still has the version that
+ * `planned` records for it.
+ */
 export async function deleteAndReportNodes(
   call: CommandInvocation,
   operationInfo: HistoryOperationInfo,

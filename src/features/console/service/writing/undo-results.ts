@@ -1,6 +1,7 @@
 /**
- * Builds the JSON results of `undo`, whose shape scripts rely on. The first object counts the restored znodes. The
- * second covers the znodes that the undone command had created, and has the fields `deleted` and `left`.
+ * Builds the JSON results of the `undo` command. Scripts rely on their shape. The first result counts the restored
+ * znodes. The second result describes the znodes that the original command created: how many the undo deleted
+ * (`deleted`), and how many remain (`left`).
  */
 
 import { findCommonAncestor } from '../../../../core/model/znode-path.ts';

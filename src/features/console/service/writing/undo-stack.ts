@@ -11,7 +11,7 @@ const MAX_UNDO_STACK_SIZE = 100;
 /** The number of leading characters of an operation id that the console shows and accepts. */
 export const UNDO_ID_LENGTH = 8;
 
-/** Describes a newly created znode in the form that is needed to delete it again. */
+/** Builds the entry with which `undo` can delete a newly created znode. */
 export const planDeletionOfNewNode = (path: string, czxid: bigint | null = null): NodeToDelete => ({
   path,
   version: 0,
@@ -27,8 +27,8 @@ export const toHistoryOperationInfo = (
 ): HistoryOperationInfo => ({ ensemble: name, profileId, kind, path });
 
 /**
- * Makes a write the next one that `undo` reverts. A write that cannot be undone is pushed too, so that `undo` does not
- * revert an older one by mistake.
+ * Pushes a write onto the console's undo stack. A write that cannot be undone is pushed too. Otherwise `undo` would
+ * skip it and revert an older write by mistake.
  */
 export function pushUndoEntry(
   call: CommandInvocation,

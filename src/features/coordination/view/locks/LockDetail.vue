@@ -23,7 +23,7 @@ import LockQueueList from './LockQueueList.vue';
 
 const { connectionId, listed, places, nowMs } = defineProps<{
   connectionId: string;
-  /** The lock as the table lists it, with only the first few waiters. */
+  /** The lock's entry in the locks table. The entry includes only the first few waiters. */
   listed: DetectedRecipe;
   places: readonly string[];
   nowMs: number;

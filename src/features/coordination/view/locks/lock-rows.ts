@@ -40,7 +40,10 @@ export const getParticipantName = ({ who, address, session, node }: RecipePartic
 export const getParticipantHost = ({ address }: RecipeParticipantInfo): string =>
   address?.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1') ?? '';
 
-/** Returns a lock's path relative to the nearest scanned ancestor, or else its znode name. */
+/**
+ * Returns a short name for a lock: its path relative to the nearest ancestor in `scannedPaths`. If there is no such
+ * ancestor, returns the znode's name.
+ */
 export function getLockDisplayName(path: string, scannedPaths: readonly string[]): string {
   const lockRoot = scannedPaths
     .filter((each) => each !== path && each !== '/' && isInSubtree(path, each))

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Shows name tables, which map names to addresses, and sequences, which generate unique numbers. Clicking a row opens
- * its znode.
+ * Shows two kinds of naming recipe: name tables and ID sequences. A name table maps names to addresses, and a sequence
+ * generates unique numbers. Clicking a row opens its znode.
  */
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';

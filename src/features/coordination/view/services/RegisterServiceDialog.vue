@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Manually registers a service instance that does not register itself. The znode is previewed before it is created. */
+/**
+ * A dialog that adds a service instance to a service registry by hand, for an instance that does not register itself.
+ * It shows a preview of the znode before creating it.
+ */
 import { computed, ref, shallowRef } from 'vue';
 import type { Failure } from '../../../../app/contract/shapes.ts';
 import { unescapeDisplayText, escapeForDisplay } from '../../../../core/model/display-escape.ts';
@@ -47,8 +50,8 @@ const submitted = ref<boolean>(false);
 const busy = ref<boolean>(false);
 const failure = shallowRef<Failure | null>(null);
 
-// Returns whether this dialog cannot register instances of the service. For example, instances of a Dubbo application
-// need a payload that the dialog does not write.
+// Returns true if the service's instances use a format that this dialog cannot write. For example, an instance of a
+// Dubbo application needs a special payload.
 const hasUnsupportedFormat = ({ madeBy, holders, holdersTotal }: DetectedRecipe): boolean =>
   (madeBy === null && holdersTotal > 0) || holders.some(({ instance }) => instance?.framework === 'Dubbo');
 const suggestions = computed(() =>

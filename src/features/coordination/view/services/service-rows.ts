@@ -53,9 +53,11 @@ function getDubboWeight(provider: RecipeParticipantInfo, nowMs: number): number 
 }
 
 /**
- * Estimates the fraction of calls, from 0 to 1, that an instance receives if the clients use their library's defaults.
- * Curator and Spring Cloud use round robin. Dubbo balances by weight among providers with the same version, group and
- * tag. Returns null if the znodes do not contain enough information.
+ * Estimates which fraction of a service's calls an instance receives, from 0 to 1. It assumes that clients use their
+ * library's default load balancing. Curator and Spring Cloud use round robin. Dubbo distributes calls by weight among
+ * the providers that have the same version, group and tag.
+ *
+ * Returns null if the znodes do not contain enough information.
  */
 export function estimateInstanceCallShare(
   service: DetectedRecipe,
@@ -65,7 +67,8 @@ export function estimateInstanceCallShare(
   const { madeBy, holders, holdersTotal, dubbo } = service;
   if (madeBy === null || !holders.includes(one)) return null;
   if (one.instance?.enabled === false) return 0;
-  // Dubbo balances each interface separately, so an application instance has no single share.
+  // Return null if some instances are unknown. Also return null for Dubbo application instances: Dubbo balances each
+  // interface separately, so an application has no single share of the calls.
   if (
     holders.length < holdersTotal ||
     holders.some(({ instance }) => instance === null || instance.framework === 'Dubbo')

@@ -1,6 +1,6 @@
 /**
- * Checks the logs the way FileTxnLog.FileTxnIterator reads them. That class selects logs by file name, regardless of
- * their content.
+ * Checks the transaction logs as Apache's server would read them (FileTxnLog.FileTxnIterator). The server selects logs
+ * by their file names, regardless of their content.
  */
 
 import { toDataView } from '../../../../core/base/bytes.ts';
@@ -29,8 +29,8 @@ const END_OF_RECORD_MARK = 0x42;
 const DAY_MS = 86_400_000;
 
 /**
- * Returns the logs that a server would read: the last one whose name is at or before the snapshot's zxid, and all later
- * ones.
+ * Returns the logs that a server would read after loading the snapshot. Each log's file name contains its first zxid.
+ * The server starts with the last log that begins at or before the snapshot's zxid, and reads all later logs.
  */
 function selectLogsRead(all: readonly IndexedTxnLog[], baseZxid: bigint): IndexedTxnLog[] {
   const named = all.flatMap((log) => {
@@ -43,8 +43,9 @@ function selectLogsRead(all: readonly IndexedTxnLog[], baseZxid: bigint): Indexe
 }
 
 /**
- * Predicts how a server handles a damaged entry (Util.readTxnBytes). It fails on a wrong checksum or an impossible
- * length. It treats a length of 0, a missing end mark or the end of the file as the end of the log.
+ * Predicts how a server handles a damaged log entry (Util.readTxnBytes). The server fails on a wrong checksum or an
+ * impossible length. It stops reading without an error if the length is 0, the end-of-record byte is missing or the
+ * file ends.
  */
 async function predictReaction(file: DataDirFile, { offset }: Damage): Promise<'fails' | 'mayFail' | 'stopsReading'> {
   const head = await readDataFileRange(file, offset, Math.min(file.bytes, offset + LOG_ENTRY_OVERHEAD_BYTES - 1));
@@ -71,7 +72,8 @@ async function classifyDamage(
     return createDataDirProblem(isTorn ? 'logTornRejected' : 'logDamaged', { ...fields, fatal: true, confidence });
   }
   if (isTorn) return createDataDirProblem('logTorn', { ...fields, confidence: 'inferred' });
-  // Transactions lost after the damage do not matter if the snapshot already contains them.
+  // A server ignores the rest of this log after the damaged entry. That does not matter if the snapshot already
+  // contains those transactions.
   const isCovered = dir.logs.some(
     ({ zxid, hasTransactions }) => hasTransactions && zxid > log.zxid && zxid <= baseZxid + 1n,
   );
@@ -84,7 +86,10 @@ async function classifyDamage(
   });
 }
 
-/** Finds the problems that arise because a server selects logs by name, while Zooscope selects them by content. */
+/**
+ * Finds problems that are caused by a log's file name. A server chooses the logs to replay by their names, while
+ * Zooscope chooses them by their content, so the two may read different logs.
+ */
 function checkLogName(
   { dir, baseZxid }: DataDirCheckContext,
   log: IndexedTxnLog,

@@ -1,11 +1,12 @@
 /**
- * Checks record sizes against jute.maxbuffer, which also limits what a server reads from its own disk
- * (BinaryInputArchive.checkLength). It is a Java system property, so the files do not show it.
+ * Checks record sizes against jute.maxbuffer. That limit also applies when a server reads its own files
+ * (BinaryInputArchive.checkLength). jute.maxbuffer is a Java system property, so its value is not stored in the data
+ * directory.
  */
 
 import { createDataDirProblem, type DataDirCheckProblem } from './problem.ts';
 
-/** The largest log entry, or snapshot value, of one file. */
+/** The largest record in one file. A record is an entry of a transaction log, or a znode value in a snapshot. */
 export interface LargestFileRecord {
   readonly file: string;
   readonly bytes: number;
@@ -15,7 +16,10 @@ export interface LargestFileRecord {
 }
 
 const DEFAULT_MAX_BUFFER = 0xfffff;
-/** The extra bytes that 3.4 allows on top of jute.maxbuffer. By default, later releases allow twice jute.maxbuffer. */
+/**
+ * ZooKeeper 3.4 accepts records of up to jute.maxbuffer plus this many bytes. By default, later releases accept up to
+ * twice jute.maxbuffer.
+ */
 const OLD_ALLOWANCE_BYTES = 1_024;
 export const DEFAULT_MAX_RECORD_BYTES = 2 * DEFAULT_MAX_BUFFER;
 
@@ -37,7 +41,8 @@ export function checkRecordSizes(
   const exceeds = (setting: number): boolean => bytes > 2 * setting;
   const mayExceed = (setting: number): boolean =>
     exceeds(setting) || (!hasDigests && bytes > setting + OLD_ALLOWANCE_BYTES);
-  // A server accepts no request above its limit, so a larger value proves that the limit was raised.
+  // A server rejects every request that is larger than jute.maxbuffer. So if a stored value exceeds the default limit,
+  // the server's limit must be at least the size of that value.
   const proven = records.reduce((most, { valueBytes }) => Math.max(most, valueBytes), DEFAULT_MAX_BUFFER);
   if (exceeds(maxBuffer ?? proven))
     return [

@@ -13,7 +13,8 @@ function parseNumber(text: string): number | null {
 }
 
 async function checkEpochs(dir: DataDir, dataEpoch: number, isMember: boolean): Promise<DataDirCheckProblem[]> {
-  // A standalone server ignores the epoch files, so a problem is confirmed only for an ensemble member.
+  // A standalone server ignores the epoch files. So a problem in these files has the confidence "confirmed" only if the
+  // data directory belongs to an ensemble member.
   const reject = (file: string, detail: string): DataDirCheckProblem =>
     createDataDirProblem('epoch', { fatal: true, file, detail, confidence: isMember ? 'confirmed' : 'inferred' });
   const problems: DataDirCheckProblem[] = [];
@@ -29,7 +30,8 @@ async function checkEpochs(dir: DataDir, dataEpoch: number, isMember: boolean): 
     current = pending ?? dataEpoch;
   }
   const acceptedText = await dir.readSmallFile('acceptedEpoch');
-  // A server replaces a missing file with the epoch of its data, which may be older than currentEpoch.
+  // If the acceptedEpoch file is missing, a server uses the epoch of its last zxid instead. That epoch may be lower
+  // than currentEpoch.
   const accepted = acceptedText === null ? dataEpoch : parseNumber(acceptedText);
   if (accepted === null) return [reject('acceptedEpoch', JSON.stringify(acceptedText))];
   return accepted < current ? [reject('acceptedEpoch', `${accepted} < ${current}`)] : problems;

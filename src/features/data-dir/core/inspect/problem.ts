@@ -16,7 +16,10 @@ export interface DataDirCheckContext {
 }
 
 export interface DataDirCheckProblem extends DataDirFileProblem {
-  /** Whether this non-fatal problem lowers the confidence of the verdict "a server starts" to `inferred`. */
+  /**
+   * True if this problem is not fatal, but makes it uncertain that a server can start from these files. The confidence
+   * of that verdict is then lowered to `inferred`.
+   */
   readonly castsDoubt: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** Checks the snapshots as FileSnap.deserialize reads them: the newest first, until one is valid. */
+/**
+ * Checks the snapshot files. Apache's FileSnap.deserialize tries the newest snapshot first, and continues with older
+ * ones until one is valid. The checks assume that order.
+ */
 
 import type { DataDirInspection } from '../../contract.ts';
 import { hasSnapshotEndMarker, MIN_SNAPSHOT_BYTES } from '../../../../server/log/snapshot-format.ts';
@@ -14,13 +17,14 @@ import { createDataDirProblem, type DataDirCheckContext, type DataDirCheckProble
 interface SnapshotReport {
   readonly files: DataDirInspection['files'];
   readonly problems: DataDirCheckProblem[];
-  /** The largest value in the snapshot that a server would load. */
+  /** The largest znode value in the snapshot that a server would load at startup. */
   readonly records: LargestFileRecord[];
 }
 
 /**
- * Returns the target into which a snapshot is read. A snapshot that is newer than the one in use must have failed to
- * load. It is loaded into a real tree, because only that detects an invalid tree structure.
+ * Returns the callbacks that receive a snapshot's content while it is read. If the snapshot is newer than the one that
+ * the displayed tree uses, it must have failed to load. Such a snapshot is loaded into a real tree, because that is the
+ * only way to detect an invalid tree structure.
  */
 function createTarget({ past }: DataDirCheckContext, snapshot: SnapshotFile): Partial<SnapshotTarget> {
   if (past?.snapshot != null && (past.snapshot === snapshot || snapshot.zxid < past.snapshot.zxid)) return {};
@@ -34,16 +38,16 @@ function createTarget({ past }: DataDirCheckContext, snapshot: SnapshotFile): Pa
 
 async function classifyDamage({ past, baseZxid }: DataDirCheckContext, { file, zxid }: SnapshotFile, detail: string) {
   const fatal = zxid > (past?.zxid ?? 0n);
-  // A server skips an unfinished snapshot without reading it. It loads any other snapshot up to the damage, which may
-  // crash the server.
+  // If a snapshot lacks its end marker, a server skips it without reading it. Otherwise, the server loads the snapshot
+  // until it reaches the damaged part, which may crash the server.
   const tail = await readDataFileRange(file, Math.max(0, file.bytes - MIN_SNAPSHOT_BYTES), file.bytes);
   const isLoaded = zxid >= baseZxid && (parseCompressionSuffix(file.name) !== null || hasSnapshotEndMarker(tail));
   return createDataDirProblem('snapshotDamaged', {
     fatal,
     file: file.name,
     detail,
-    // A snapshot taken at the start of an epoch may contain only changes that are also in the logs, so data loss is not
-    // certain.
+    // If the damaged snapshot was taken at the start of an epoch, all its changes may also be in the transaction logs.
+    // So data loss is only inferred, not confirmed.
     confidence: fatal && getZxidCounter(zxid) === 0 ? 'inferred' : 'confirmed',
     castsDoubt: isLoaded,
   });

@@ -1,4 +1,7 @@
-/** Derives from the problems whether a server starts, how certain that is, and which remedies may be recommended. */
+/**
+ * Uses the problems that were found in a data directory to predict whether a server can start on it. Also decides how
+ * certain the prediction is, and which repairs are safe to recommend.
+ */
 
 import type { DataDirInspection } from '../../contract.ts';
 import { allowsDestructiveAdvice, type Confidence } from '../../../../core/model/confidence.ts';
@@ -6,8 +9,8 @@ import type { DataDirProblemReason } from '../../contract/file-problems.ts';
 import type { DataDirCheckContext, DataDirCheckProblem } from './problem.ts';
 
 /**
- * These problems mean that the data itself is damaged or missing. All others can be fixed with a setting, or by moving
- * or editing a file.
+ * The problems that mean that data is damaged or missing. Every other problem can be fixed by changing a setting, or by
+ * moving or editing a file.
  */
 const DATA_LOSS_REASONS: readonly DataDirProblemReason[] = [
   'snapshotDamaged',
@@ -42,7 +45,8 @@ function rateVerdict(context: DataDirCheckContext, problems: readonly DataDirChe
   if (mayLackDataDirFiles(context)) return 'unknown';
   const fatal = problems.filter((problem) => problem.fatal);
   if (fatal.length === 0) return problems.some(({ castsDoubt }) => castsDoubt) ? 'inferred' : 'confirmed';
-  // While logs of unknown origin are involved, it is uncertain which of the other problems are real.
+  // If a transaction log may come from another server or ensemble, it may be the cause of the other problems. The
+  // verdict is then only inferred.
   if (fatal.some(({ reason }) => reason === 'conflictRead') || replaysSuspectLog(problems)) return 'inferred';
   return fatal.some(({ confidence }) => confidence === 'confirmed') ? 'confirmed' : 'inferred';
 }
@@ -60,7 +64,7 @@ export function predictServerStartup(
   // the right ones.
   if (replaysSuspectLog(problems)) return { starts: false, confidence, remedies: [] };
 
-  // A skipped file may contain the data that seems to be lost.
+  // Data that seems to be lost may be in a file that was not read.
   const hasUnreadData =
     dir.files.misplaced.length > 0 ||
     dir.skipped.some(({ reason }) => ['conflict', 'compressedLog', 'unreadable'].includes(reason));
@@ -74,7 +78,8 @@ export function predictServerStartup(
     past?.precision === 'exact' &&
     !hasUnreadData &&
     !fatal.some(({ reason }) => DATA_LOSS_REASONS.includes(reason));
-  // A repaired copy does not fix an invalid myid, or a value that is too large and still in the tree.
+  // Making a repaired copy of the data directory cannot fix two problems: an invalid myid file, and an oversized value
+  // that is still in the tree.
   const copyHelps = !fatal.some(
     ({ reason, detail }) => reason === 'myid' || (reason === 'tooLarge' && !detail.startsWith('closeSession')),
   );

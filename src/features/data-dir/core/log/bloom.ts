@@ -3,7 +3,7 @@
  * match.
  */
 
-/** The filter size per key, which gives a false positive rate of about 1 in 1,000. */
+/** The number of Bloom filter bytes per key. It gives a false positive rate of about 1 in 1,000. */
 const BYTES_PER_KEY = 2;
 const PROBES = 6;
 const FNV_OFFSET = 0x811c_9dc5;
@@ -20,14 +20,17 @@ const SLASH = 0x2f;
  */
 export const BloomKeyRole = { value: 1, node: 2, below: 3, acted: 4, introduced: 5 } as const;
 
-/** Returns a 30-bit key, which JavaScript engines store as an unboxed small integer. */
+/**
+ * Combines a hash and a key kind into a Bloom filter key. The key has 30 bits, so that JavaScript engines can store it
+ * as a small integer without allocating memory.
+ */
 const mixKey = (hash: number, role: number): number =>
   Math.imul(hash ^ (hash >>> 15) ^ (role << 24), 0x85eb_ca6b) >>> 2;
 
 /**
- * Returns the key of a path.
+ * Returns the Bloom filter key of a znode path.
  *
- * @param ancestorKeys If given, receives the keys of all ancestors except the root.
+ * @param ancestorKeys If given, the keys of all ancestors except the root are added to this set.
  */
 export function toPathBloomKey(path: string, role: number, ancestorKeys?: Set<number>): number {
   let hash = FNV_OFFSET;

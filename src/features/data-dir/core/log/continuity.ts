@@ -1,7 +1,8 @@
 /**
- * Finds logs that come from another ensemble but overlap no other log. Every create of a top-level znode records the
- * root's cversion. That number only grows, even across purged logs, elections and clock changes. If it decreases
- * between two logs, one of them is foreign, but the files do not show which one.
+ * Detects transaction logs from another ensemble, even if their zxids overlap no other log. Each create of a top-level
+ * znode records the cversion of the root znode. Within one ensemble, this cversion only grows, even across purged logs,
+ * elections and clock changes. So if it decreases from one log to the next, the two logs come from different ensembles.
+ * The files do not show which of the two is foreign.
  */
 
 import type { CancelSignal } from '../../../../core/base/signal.ts';
@@ -32,7 +33,10 @@ interface LogChain {
   readonly versions: RootVersion[];
 }
 
-/** One of the two log chains that contradict each other. `other` names the file on the other side. */
+/**
+ * One of two chains of consecutive logs that contradict each other. `other` is the name of the contradicting file in
+ * the second chain.
+ */
 interface ConflictSide {
   readonly chain: LogChain;
   readonly other: string;
@@ -60,10 +64,10 @@ function groupIntoChains(logs: readonly TxnLogWithRange[]): LogChain[] {
 }
 
 /**
- * Reads the root's cversion from the transactions at the start of a log.
+ * Reads the root znode's cversion from the transactions at the start of a log.
  *
- * @param initialDigest The digest of a new tree, whose root has cversion 0. A tree that was emptied has a different
- *   digest, because the digest covers the root's stat.
+ * @param initialDigest The digest of a new tree. A transaction with this digest proves that the root's cversion is 0. A
+ *   tree whose znodes were all deleted has another digest, because the digest covers the root's stat.
  */
 async function readRootVersions(file: DataDirFile, initialDigest: bigint): Promise<RootVersion[]> {
   const head = await readDataFileRange(file, LOG_HEADER_BYTES, Math.min(file.bytes, HEAD_BYTES));
@@ -79,8 +83,8 @@ async function readRootVersions(file: DataDirFile, initialDigest: bigint): Promi
 }
 
 /**
- * Returns whether a logged transaction may never have been committed. Such proposals stay in a follower's log after a
- * SNAP sync, which writes a snapshot instead of truncating the log.
+ * Returns whether a logged transaction may be a proposal that was never committed. Such a proposal can stay in a
+ * follower's log, because a SNAP sync writes a snapshot and does not truncate the log.
  */
 function mayBeUncommitted(
   { zxid, atMs }: RootVersion,
@@ -100,7 +104,8 @@ function findContradictions(chains: readonly LogChain[], snapshotZxids: readonly
     chains.slice(index + 1).flatMap((later) => {
       const [next] = later.versions;
       if (next === undefined) return [];
-      // Use the earliest contradicting create, because it is the most likely to have been committed.
+      // Find the first create in the earlier chain that contradicts the later chain. Of all such creates, the first is
+      // the most likely to have been committed.
       const higher = earlier.versions.find(({ after }) => after > next.before);
       if (higher === undefined || mayBeUncommitted(higher, earlier, next.zxid, snapshotZxids)) return [];
       const sides = [
@@ -113,8 +118,8 @@ function findContradictions(chains: readonly LogChain[], snapshotZxids: readonly
 }
 
 /**
- * Of two chains that contradict each other, the one without a snapshot is suspect. If both or neither have a snapshot,
- * both are suspect.
+ * Decides which of two contradicting chains of logs probably comes from another ensemble. If only one chain has no
+ * snapshot within its zxid range, that chain is suspect. Otherwise both are suspect.
  */
 function chooseSuspects(contradictions: readonly ConflictSide[][], snapshotZxids: readonly bigint[]): ConflictSide[] {
   const lacksSnapshot = ({ chain }: ConflictSide): boolean =>
@@ -126,8 +131,8 @@ function chooseSuspects(contradictions: readonly ConflictSide[][], snapshotZxids
 }
 
 /**
- * Finds the logs that may be from another server or ensemble. It reads only the beginning of a limited number of logs,
- * and nothing if all zxids are consecutive.
+ * Finds the transaction logs that may come from another server or ensemble. If all zxids are consecutive, no file is
+ * read. Otherwise only the beginning of a limited number of logs is read.
  *
  * @param logs The logs in use, sorted by their first zxid.
  * @throws UsageError FileFailed if a log cannot be read.

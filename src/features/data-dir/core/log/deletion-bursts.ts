@@ -22,7 +22,10 @@ export class DeletionBurstCollector {
   #bursts: DeletionBurst[] = [];
   #limit = 10 * MAX_DELETION_BURSTS;
 
-  /** Adds a single delete, or a whole burst from a log's index. Calls must be in zxid order. */
+  /**
+   * Adds deletions, and merges them into the session's previous burst if the pause between them is short. `next` is a
+   * single delete, or a complete burst from a log's index. Call this in zxid order.
+   */
   add(next: DeletionBurst): void {
     const last = this.#lastBurstBySession.get(next.session);
     if (last !== undefined && next.firstMs - last.lastMs <= MAX_PAUSE_MS) {
@@ -46,7 +49,10 @@ export class DeletionBurstCollector {
     return this.#bursts.toSorted((a, b) => b.nodes - a.nodes || b.lastMs - a.lastMs).slice(0, MAX_DELETION_BURSTS);
   }
 
-  /** Returns the largest bursts, and the bursts that may continue in an adjacent log. The oldest comes first. */
+  /**
+   * Returns the deletion bursts that a log's index must store, oldest first. These are the largest bursts, plus the
+   * bursts near the start or the end of the log, which may continue in the previous or next log.
+   */
   getRetainedBursts(): DeletionBurst[] {
     const largest = new Set(this.getLargestBursts());
     const beginMs = this.#bursts[0]?.firstMs ?? 0;

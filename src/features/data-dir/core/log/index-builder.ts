@@ -22,7 +22,8 @@ export class LogIndexBuilder {
   readonly #sessions = new Set<bigint>();
   readonly #deletions = new DeletionBurstCollector();
   /**
-   * The paths of ephemeral znodes. Deleting one usually just releases a lock, so it is not counted in a deletion burst.
+   * The paths of ephemeral znodes. Deleting an ephemeral znode usually just releases a lock, so such deletes are
+   * ignored when mass deletions are detected.
    */
   readonly #ephemerals = new Set<string>();
   #block: { -readonly [K in keyof TxnLogBlock]: TxnLogBlock[K] } | null = null;

@@ -30,8 +30,8 @@ const longAsNumber: JuteCodec<number> = {
 const range = { firstZxid: longCodec, lastZxid: longCodec, firstMs: longAsNumber, lastMs: longAsNumber };
 
 /**
- * A block of transactions with consecutive zxids. Clocks may jump backwards, so `firstMs` is the minimum time and
- * `lastMs` the maximum.
+ * A block of transactions with consecutive zxids. `firstMs` is the earliest timestamp in the block and `lastMs` the
+ * latest. They need not belong to the first and last transactions, because a server's clock can jump backwards.
  */
 const TxnLogBlock = defineRecordCodec('TxnLogBlock', {
   ...range,

@@ -1,6 +1,6 @@
 /**
- * Reads one transaction log block by block. The index is built on first use. If the log is still growing, entries added
- * after that are ignored.
+ * Reads one transaction log in blocks, with the help of an index. The index is built on first use. Entries that a
+ * server appends after that are ignored.
  */
 
 import { concatBytes, EMPTY_BYTES } from '../../../../core/base/bytes.ts';
@@ -78,7 +78,8 @@ export class IndexedTxnLog {
         return await pending;
       } catch (error) {
         if (this.#index === pending) this.#index = null;
-        // The caller that started the indexing may have cancelled it. In that case, retry with this caller's signal.
+        // Several callers share one indexing run, and the caller that started the run may have cancelled it. In that
+        // case, start again with this caller's signal.
         if (!(error instanceof CancelledError)) throw error;
       }
     }
@@ -106,7 +107,8 @@ export class IndexedTxnLog {
     const statistics = new TxnLogStatistics();
     const damage = await this.#scan(builder, statistics, signal);
     this.#statistics = statistics;
-    // A server is still writing this log, so an unreadable tail is incomplete and not damaged.
+    // If the file changed during the scan, a server is still writing it. Unreadable bytes at the end are then an
+    // unfinished entry, not damage.
     if (await this.file.hasChanged()) return builder.finish(null);
     const index = builder.finish(damage);
     await this.file.saveCachedIndex(encodeLogIndex(index));

@@ -1,4 +1,7 @@
-/** Finds the first and last transaction of a log with a few small reads, so that opening a directory indexes nothing. */
+/**
+ * Finds the first and last transaction of a log file with a few small reads. A data directory can therefore be opened
+ * without building an index of each log.
+ */
 
 import { toDataView } from '../../../../core/base/bytes.ts';
 import type { CancelSignal } from '../../../../core/base/signal.ts';
@@ -15,7 +18,7 @@ const PROBE_BYTES = 4_096;
 const TAIL_BYTES = 64 * 1024;
 /** In a log entry, the length field follows the 8-byte checksum. */
 export const LOG_ENTRY_LENGTH_OFFSET = 8;
-/** A first entry with a larger length is treated as corrupt. */
+/** If the first entry of a log declares a length above this limit, the entry is treated as corrupt. */
 const MAX_FIRST_ENTRY_BYTES = 256 * 1024 * 1024;
 
 function parseEntryHeader(bytes: Uint8Array): TxnHeader | null {
@@ -40,8 +43,8 @@ export async function readFirstTxnHeader(file: DataDirFile): Promise<TxnHeader |
 }
 
 /**
- * Finds the start of the preallocated zeros by binary search, and parses the entry that ends there. Returns null unless
- * that entry is complete and small.
+ * Reads the header of the last transaction in a log file. The file ends with preallocated zeros, so a binary search
+ * finds where the data ends. Returns null if the last entry is incomplete or too large to be found this way.
  */
 async function readLastHeader(file: DataDirFile): Promise<TxnHeader | null> {
   let low = 0;
@@ -75,8 +78,8 @@ export async function getLogRangeFromIndex(log: IndexedTxnLog, signal: CancelSig
 }
 
 /**
- * Like `getLogRangeFromIndex`, but usually reads only the end of the log. In that case, damage in the middle of the log
- * goes unnoticed.
+ * Returns the range of a log's transactions, usually by reading only the end of the file. Damage in the middle of the
+ * log is then not detected. If the last transaction cannot be found this way, the log's index is used.
  */
 export async function probeLogRange(
   log: IndexedTxnLog,

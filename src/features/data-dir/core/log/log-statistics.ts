@@ -1,6 +1,6 @@
 /**
- * Collects the properties of a log, other than checksums, that determine whether a server can replay it. They are not
- * stored in the index.
+ * Collects facts about a transaction log that determine whether a server can replay it, such as the size of its largest
+ * entry. Checksums are not covered here. The log's index does not store these facts.
  */
 
 import type { TxnLogEntry } from '../../../../server/log/log-format.ts';
@@ -19,7 +19,7 @@ export class TxnLogStatistics {
   largest: { readonly bytes: number; readonly detail: string } | null = null;
   /** The largest amount of znode data in one transaction. */
   valueBytes = 0;
-  /** The zxid of the first `check` outside a multi. */
+  /** The zxid of the first `check` transaction that is not part of a multi, or null if there is none. */
   checkZxid: bigint | null = null;
 
   add({ txn: { header, body }, bytes }: TxnLogEntry): void {

@@ -1,6 +1,7 @@
 /**
- * Decides which of several overlapping logs to read. The files do not identify their ensemble (the dbid in the header
- * is always 0), so a foreign log can be recognized only by having different transactions at the same zxids.
+ * Decides which transaction log to read if the zxid ranges of several logs overlap. A log file does not identify its
+ * ensemble, because the dbid in its header is always 0. A log from another ensemble can therefore be recognized only by
+ * having different transactions at the same zxids.
  */
 
 import type { CancelSignal } from '../../../../core/base/signal.ts';
@@ -12,15 +13,15 @@ import { getLogRangeFromIndex, type LogFileZxidRange } from './log-range.ts';
 
 export interface TxnLogWithRange extends LogFileZxidRange {
   readonly log: IndexedTxnLog;
-  /** Whether the file has the name that a server would give this log. */
+  /** Whether the file name is the one that a server would use: `log.` followed by the log's first zxid. */
   readonly hasOwnName: boolean;
 }
 
 type Pair = readonly [earlier: TxnLogWithRange, later: TxnLogWithRange];
 
 /**
- * The maximum number of transactions between a snapshot and the start of the next log. A server starts a new log
- * whenever it takes a snapshot.
+ * A server starts a new transaction log whenever it takes a snapshot. This is the maximum number of transactions
+ * between the snapshot and the start of that log.
  */
 const ROLL_DISTANCE = 2n;
 
@@ -54,7 +55,10 @@ async function haveSameTransactions([earlier, later]: Pair, signal: CancelSignal
   return true;
 }
 
-/** Scores how well a log fits the snapshots and the logs that it does not overlap. */
+/**
+ * Scores how likely it is that a log belongs to this data directory. The score is higher if the log continues the logs
+ * before and after it, starts or ends at a snapshot, and has the expected file name.
+ */
 function scoreFit(own: TxnLogWithRange, logs: readonly TxnLogWithRange[], snapshotZxids: readonly bigint[]): number {
   const scoreLink = (earlier?: TxnLogWithRange, later?: TxnLogWithRange): number => {
     if (earlier === undefined || later === undefined) return 0;
@@ -75,8 +79,8 @@ function scoreFit(own: TxnLogWithRange, logs: readonly TxnLogWithRange[], snapsh
 }
 
 /**
- * Given two consistent logs, returns the one that is fully contained in the other. Returns null if each has
- * transactions that the other lacks.
+ * Takes two logs that agree where they overlap, and returns the one that is fully contained in the other. Returns null
+ * if each log has transactions that the other lacks.
  */
 function findRedundant([earlier, later]: Pair): TxnLogWithRange | null {
   if (earlier.firstZxid === later.firstZxid && earlier.lastZxid === later.lastZxid)
@@ -86,11 +90,12 @@ function findRedundant([earlier, later]: Pair): TxnLogWithRange | null {
 }
 
 /**
- * Decides which overlapping logs to skip. Only logs that seem to overlap are indexed. Throws the same errors as
- * `IndexedTxnLog.index`.
+ * Decides which of the logs with overlapping zxid ranges to skip. The ranges in `probed` are estimates, so each log
+ * that seems to overlap is indexed to get its exact range.
  *
  * @param probed The logs, sorted by their first zxid.
  * @returns The logs to skip.
+ * @throws The same errors as `IndexedTxnLog.index`.
  */
 export async function resolveLogOverlaps(
   probed: readonly TxnLogWithRange[],
@@ -126,7 +131,7 @@ export async function resolveLogOverlaps(
       const pairs = unresolved.filter((pair) => pair.includes(each));
       return { each, pairs, score: scoreFit(each, remaining, snapshotZxids) - pairs.length };
     });
-    // With equal scores, the log that was written last is kept.
+    // Skip the log with the lowest score. If scores are equal, skip the log that was written earlier.
     const [worst] = ranked.sort((a, b) => a.score - b.score || a.each.lastMs - b.each.lastMs);
     if (worst?.pairs[0] !== undefined) skip(worst.each, worst.pairs[0], 'conflict');
   }

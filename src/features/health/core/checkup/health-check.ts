@@ -1,6 +1,6 @@
 /**
- * Runs every applicable health check. A check that examined nothing, or only some of the servers, has the result
- * `unknown`.
+ * Runs every applicable health check. The result of a check is `unknown` if the check had no data, or had data from
+ * only some of the servers.
  */
 
 import type { HealthCheckResult, HealthFinding } from '../../contract.ts';
@@ -19,14 +19,14 @@ interface CheckRequirements {
   readonly command?: string;
   /** The first ZooKeeper release that provides the input of the check. */
   readonly release?: string;
-  /** Whether the check can pass only with input from every member. */
+  /** True if the check needs data from every member of the ensemble to pass. */
   readonly everyServer?: true;
   /**
-   * How the check is limited on ClickHouse Keeper. `absent` means that Keeper lacks the feature, and `unreported` means
-   * that Keeper reports nothing about it.
+   * Why the check cannot run on ClickHouse Keeper. `absent` means that Keeper lacks the feature to be checked.
+   * `unreported` means that Keeper has the feature but provides no data about it.
    */
   readonly keeper?: 'absent' | 'unreported';
-  /** Whether a passing result rests on an assumption. Such a result has the confidence `inferred`. */
+  /** True if the check cannot prove that all is well. A pass then has the confidence `inferred`. */
   readonly inferredPass?: true;
 }
 
@@ -75,8 +75,8 @@ const isSetupCheck = (check: HealthCheckName): check is keyof typeof ENSEMBLE_SE
   check in ENSEMBLE_SETUP_CHECKS;
 
 /**
- * Returns the result of every applicable check, most severe first. A rule violation counts immediately, regardless of
- * how long the alert rule requires it to last.
+ * Returns the result of every applicable check, most severe first. An alert rule may require a violation to last for
+ * some time, but these checks ignore that duration and report the violation immediately.
  */
 export function evaluateHealthChecks(rules: AlertRulesConfig, input: HealthCheckInput): HealthCheckResult[] {
   const violations = findRuleViolations(rules, input);
@@ -105,7 +105,8 @@ function appliesTo(
     case 'path':
       return rules.paths.length > 0;
     case 'voters':
-      // With groups and weights, the number of voters does not determine the fault tolerance.
+      // Skip this check if the ensemble uses groups and weights, because the number of voters then does not determine
+      // how many may fail.
       return !health.weighed;
     case 'version':
       // Apache's security advisories do not apply to the embedded server.
@@ -124,11 +125,12 @@ function checkRule(
   const findings = violations
     .filter(({ rule }) => rule === check || (rule === 'unreachable' && check === 'down'))
     .map(({ finding }) => finding)
-    // The `consistency` check reports diverged servers.
+    // Omit findings about diverged servers, because the `consistency` check already reports them.
     .filter(({ code }) => code !== 'diverged');
   if (check === 'path') return findings.length === 0 && input.paths.size < rules.paths.length ? null : findings;
   if (findings.length === 0) return checkRuleInput(check, input);
-  // A single sample of a fluctuating metric does not show that the problem persists.
+  // This rule checks a fluctuating metric. One sample does not prove that the problem persists, so report only a
+  // warning with lower confidence.
   if (BUILT_IN_ALERT_RULES[check].lullMs === undefined) return findings;
   return findings.map((each) => ({
     ...each,
@@ -137,7 +139,10 @@ function checkRule(
   }));
 }
 
-/** Determines whether a rule with no violations had enough input to count as passed. */
+/**
+ * Called for a rule without violations. Determines whether there was enough data to report the check as passed instead
+ * of unknown.
+ */
 function checkRuleInput(
   check: AlertRuleName,
   { details, sample, states, status }: HealthCheckInput,
@@ -154,7 +159,7 @@ function checkRuleInput(
     case 'down':
       return [...states.values()].every((state) => state === 'up') ? [] : null;
     case 'packet':
-      // Every write passes through the leader, so the leader's packet sizes are sufficient.
+      // Every write passes through the leader, so data from the leader alone is enough for the packet size check.
       if (hasRole('leader', 'standalone')) return [];
       return details.length > 0 && details.every((detail) => detail.status.role === 'follower') ? 'partial' : null;
     case 'lag':
@@ -197,8 +202,8 @@ function toCheckResult(check: HealthCheckName, result: HealthCheckOutcome, input
 }
 
 function getPassConfidence(check: HealthCheckName, { status: { members } }: HealthCheckInput): Confidence {
-  // If the configuration and the connect string use different host names, only the numbers of servers could be
-  // compared.
+  // This check compares the connect string with the ensemble's configuration. If they use different host names, it can
+  // compare only the number of servers, so a pass is not certain.
   if (check === 'listed') return members?.every(({ server }) => server !== null) ? 'confirmed' : 'inferred';
   return REQUIREMENTS[check].inferredPass ? 'inferred' : 'confirmed';
 }
@@ -220,8 +225,8 @@ function isAnsweredByAll(command: string, { details, sample, status }: HealthChe
 }
 
 function findRequiredRelease(check: HealthCheckName, { details }: HealthCheckInput): string | undefined {
-  // A standalone server reports packet sizes only since 3.6. Before that, `mntr` had only the proposal sizes of a
-  // leader.
+  // A standalone server reports packet sizes only since ZooKeeper 3.6. In earlier releases only a leader reports them
+  // in `mntr`, as proposal sizes.
   if (check === 'packet' && details.some((detail) => detail.status.role === 'standalone')) return '3.6';
   return REQUIREMENTS[check].release;
 }

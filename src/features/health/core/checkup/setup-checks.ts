@@ -1,5 +1,6 @@
 /**
- * Checks the parts of an ensemble's setup that have no alert rule. A check passes only if it examined all of its input.
+ * Health checks for the aspects of an ensemble's setup that no alert rule covers. A check passes only if all the data
+ * that it needs was available.
  */
 
 import type { HealthFinding } from '../../contract.ts';
@@ -34,8 +35,8 @@ const SHARED_SETTINGS = [
   'electionTimeoutUpperBoundMs',
 ];
 /**
- * The disk usage above which old snapshots are assumed not to be purged: `bytes` plus `factor` times the data size.
- * Three snapshots and their logs take far less space.
+ * If a server uses more disk space than `bytes` + `factor` * data size, we assume that it does not purge old snapshots.
+ * Three snapshots and their logs need far less space.
  */
 const PURGED_DISK_LIMIT = { bytes: 2e9, factor: 20 };
 const MAX_SNAPSHOT_AGE_MS = 7 * MS_PER_DAY;
@@ -149,7 +150,7 @@ function checkAcls({ acls }: HealthCheckInput): HealthCheckOutcome {
     .map(([path]) => path);
   if (paths.length > 0)
     return [{ ...createHealthFinding('openAcl', 'risky', [], { value: paths.length, all: byPath.size }), paths }];
-  // An ACL that cannot be read may still let everyone write or delete.
+  // If an ACL cannot be read, the check cannot pass, because that ACL might let everyone write or delete.
   if ([...byPath.values()].includes(null)) return null;
   return more ? 'tooLarge' : [];
 }
@@ -174,8 +175,8 @@ function checkQuotas({ quotas: list }: HealthCheckInput): HealthCheckOutcome {
 }
 
 /**
- * Recommends allowing a four-letter command only if a server refused it. A timeout says nothing about the
- * configuration.
+ * Recommends adding a four-letter command to the whitelist, but only if a server has rejected the command. A timeout
+ * does not show whether the command is allowed.
  */
 function checkAllowedCommands({ status, details }: HealthCheckInput): HealthCheckOutcome {
   const listMissingCommands = ({
@@ -208,7 +209,8 @@ function checkClientLimit(detail: HealthCheckServerDetails, server: string): Hea
     .map(([client, value]) =>
       createHealthFinding('clientLimit', value >= limit ? 'wrong' : 'risky', [server], { client, value, limit }),
     );
-  // `cons` lists only the connections of the port that it was sent to.
+  // `cons` lists only the connections of the port that it was sent to. If the server has a second client port, the
+  // result is therefore inconclusive.
   const hasTwoPorts = ['clientPort', 'secureClientPort'].every((name) => Number(detail.settings?.get(name)) > 0);
   return findings.length === 0 && hasTwoPorts ? 'otherPort' : findings;
 }
@@ -222,7 +224,8 @@ function checkSessionChurn({ status, clients: all }: HealthCheckServerDetails, s
     return [createHealthFinding('reconnecting', 'risky', [server], { value: fresh, all: all.length })];
   }
   if (Number.isNaN(expired + uptimeMs)) return null;
-  // Only a leader expires sessions. A follower's count dates from when it was the leader.
+  // Only a leader or a standalone server expires sessions. If a follower reports expired sessions, they are from an
+  // earlier time when it was the leader.
   const expiresSessions = status.role === 'leader' || status.role === 'standalone';
   return expiresSessions && expired / Math.max(1, uptimeMs / MS_PER_HOUR) > MAX_EXPIRIES_PER_HOUR
     ? [createHealthFinding('flapping', 'risky', [server], { value: expired })]
@@ -232,7 +235,8 @@ function checkSessionChurn({ status, clients: all }: HealthCheckServerDetails, s
 function checkSnapshotAge({ status, snapshotAtMs }: HealthCheckServerDetails, server: string): HealthCheckOutcome {
   const uptimeMs = getMntrMetric(status, 'uptime');
   const taken = getMntrMetric(status, 'cnt_snapshottime');
-  // Without an AdminServer, only the mean interval between snapshots is known.
+  // Only the AdminServer reports the time of the last snapshot. Without that time, estimate the snapshot's age as the
+  // mean interval between snapshots.
   const value = snapshotAtMs === null ? uptimeMs / Math.max(1, taken) : status.atMs - snapshotAtMs;
   if (Number.isNaN(value)) return null;
   const confidence = snapshotAtMs === null ? 'inferred' : 'confirmed';

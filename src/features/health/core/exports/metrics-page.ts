@@ -1,4 +1,7 @@
-/** Formats the metrics that servers do not expose themselves, in the Prometheus text format 0.0.4. */
+/**
+ * Formats health metrics in the Prometheus text format 0.0.4. It includes only metrics that ZooKeeper servers do not
+ * expose themselves.
+ */
 
 import type { HealthAlert } from '../../contract.ts';
 import { getSampleValue, type HealthMetricName } from '../metrics.ts';

@@ -64,8 +64,9 @@ export function buildPrometheusQueries(target: PrometheusExportTarget): Partial<
   const window = `[${ALERT_RULE_WINDOW_MS / MS_PER_MINUTE}m]`;
   const ifIncreased = (name: string): string => `(${selector(name)} and delta(${selector(name)}${window}) > 0)`;
   const mismatches = `increase(${counter('digest_mismatches_count')}${window})`;
-  // ZooKeeper 3.6 has no leader_unavailable_time, so election_time_count is used. Every voter counts each election, and
-  // observers count none. A follower also counts its own rejoins, so the lowest count is taken.
+  // ZooKeeper 3.6 lacks the metric leader_unavailable_time, so elections are counted with election_time_count there.
+  // Every voter counts each election, and observers report 0. A follower also counts each time it rejoins the quorum.
+  // The query therefore takes the lowest count above 0.
   const electionCount = selector('election_time_count');
   const elections =
     toComparableVersion(target.release) >= toComparableVersion('3.7')
@@ -82,8 +83,8 @@ export function buildPrometheusQueries(target: PrometheusExportTarget): Partial<
     packet: `100 * max by (job) (${write} > ${reply} or ${reply} or ${write}) / ${target.packetBytesMax}`,
     expired: `sum by (job) (increase(${counter('stale_sessions_expired')}${window}))`,
     elections: `floor(${elections})`,
-    // The embedded server has no unrecoverable_error_count. In PromQL, a sum with a missing series is empty, so the
-    // query falls back to the digest mismatches alone.
+    // The embedded server does not report unrecoverable_error_count. In PromQL, adding a missing series gives an empty
+    // result. The `or` makes the query return only the digest mismatches in that case.
     errors: `(${mismatches} + increase(${counter('unrecoverable_error_count')}${window}) or ${mismatches})`,
   };
 }

@@ -85,8 +85,8 @@ export class HealthTimeline {
       dropBefore(this.#events, own.atMs - DOWNSAMPLED_RETENTION_MS);
     }
     this.#currentInterval.push(own);
-    // When raw samples are loaded from disk, the aggregate of their interval already exists and must not be added
-    // again.
+    // Do not add a downsampled value that already exists. This happens when raw samples are loaded from disk, because
+    // their five-minute aggregates have been loaded too.
     if (
       downsampled === null ||
       this.#downsampled.findLast(({ atMs }) => atMs <= downsampled.atMs)?.atMs === downsampled.atMs
@@ -106,8 +106,8 @@ export class HealthTimeline {
   }
 
   /**
-   * Returns the time since which the ensemble has been monitored without interruption and without any alert, or null if
-   * there are no samples.
+   * Returns the start time of the current quiet period, in which monitoring has had no gap and no alert. Returns null
+   * if there are no samples.
    */
   quietSinceMs(): number | null {
     const isFirst = ({ joined }: HealthSample): boolean => !joined;
@@ -152,7 +152,8 @@ export class HealthTimeline {
     const index = list.findLastIndex(({ atMs }) => atMs <= sample.atMs);
     const before = list[index]?.servers;
     const servers = before !== undefined && before.join() === sample.servers.join() ? before : sample.servers;
-    // An array that is filled element by element stores unboxed doubles instead of one heap object per value.
+    // Copy the values one by one to save memory. V8 then stores them as unboxed doubles, instead of as one heap object
+    // per value.
     const values = new Array<number>(sample.values.length).fill(NaN);
     sample.values.forEach((value, at) => (values[at] = value));
     const own = {

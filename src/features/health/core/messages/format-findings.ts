@@ -146,14 +146,20 @@ export const getFindingDocsUrl = (checkName: string, { facts }: HealthFinding): 
 /** Formats the parts of a health check report in one language. */
 export interface HealthReportFormatter {
   readonly heading: (state: HealthCheckResult['state']) => string;
-  /** Returns the check's title, which states what is true if the check passes. */
+  /**
+   * Returns the title of a health check. The title describes the healthy state, so it is a true statement if the check
+   * passes.
+   */
   readonly point: (checkName: HealthCheckName) => string;
   readonly notKnown: (
     checkName: string,
     reason: keyof typeof HEALTH_CHECK_UNKNOWN_REASON_TEXTS,
     needs: string,
   ) => string;
-  /** Returns the confidence label that follows a statement, with a leading space. It is empty for `confirmed`. */
+  /**
+   * Returns the label that is appended to a statement to show how certain the statement is. The label starts with a
+   * space. For `confirmed`, the result is empty.
+   */
   readonly confidence: (confidence: Confidence) => string;
   readonly finding: (finding: HealthFinding) => HealthFindingText;
 }

@@ -1,9 +1,9 @@
 /**
  * Turns rule violations into alerts. An alert fires after its rule has been violated for the configured duration. One
- * notification is sent when it fires, and one when it resolves.
+ * notification is sent when the alert fires, and another when it resolves.
  *
- * A brief lack of measurements does not resolve an alert. An alert is suppressed while another alert that explains it
- * is firing.
+ * A short gap in the measurements does not resolve an alert. An alert is suppressed while another alert that reports
+ * its cause is firing.
  */
 
 import type { HealthAlert, AlertTransition } from '../../contract.ts';
@@ -18,14 +18,15 @@ import {
 import { BUILT_IN_ALERT_RULES, type AlertRuleDefinition, type AlertRulesConfig } from './rules.ts';
 
 /**
- * How long a rule must be satisfied before its alert resolves. The delay ensures that a flapping problem raises only
- * one alert.
+ * How long a problem must be absent before its alert resolves. Because of this delay, a problem that comes and goes
+ * quickly raises only one alert.
  */
 const RESOLVE_DELAY_MS = 20 * MS_PER_SECOND;
 const UNMEASURED_MS = 10 * MS_PER_MINUTE;
 /**
- * How long a pending alert is kept without measurements. This is short, because two slow writes that are far apart do
- * not prove that the disk was slow in between.
+ * How long an alert that has not fired yet is kept while its metric has no measurements. The time is short, because
+ * isolated measurements do not prove a lasting problem. For example, two slow writes that are far apart do not prove
+ * that the disk was slow in between.
  */
 const UNMEASURED_PENDING_MS = MS_PER_MINUTE;
 
@@ -35,8 +36,8 @@ interface TrackedAlert {
   seenMs: number;
   firing: boolean;
   /**
-   * The alert as it was when its notification was sent, or null if none was sent. The notification about its resolution
-   * reuses this text.
+   * A copy of the alert from the time when the "firing" notification was sent, or null if none was sent. The "resolved"
+   * notification reuses the text of this copy.
    */
   notifiedAlert: HealthAlert | null;
 }
@@ -58,8 +59,8 @@ export class AlertTracker {
   #leader: string | null = null;
 
   /**
-   * The firing alerts, most severe first and then oldest first. An unreachable or leaderless ensemble ranks above
-   * everything else.
+   * The firing alerts, sorted by severity and then by age, oldest first. Alerts about an unreachable ensemble or a
+   * missing leader always come first.
    */
   get firing(): HealthAlert[] {
     const rank = ({ rule, tone }: HealthAlert): number =>
@@ -77,7 +78,8 @@ export class AlertTracker {
   }
 
   /**
-   * Suppresses notifications for an alert until `untilMs`, even if it resolves and fires again. Null ends the silence.
+   * Suppresses the notifications for an alert until the time `untilMs`. The suppression continues if the alert resolves
+   * and fires again. Passing null ends the suppression.
    */
   silence(key: string, untilMs: number | null): void {
     if (untilMs === null) this.#silences.delete(key);
@@ -132,8 +134,9 @@ export class AlertTracker {
   }
 
   /**
-   * Returns whether a firing alert explains this violation. That alert must belong to one of the rule's `causes`, and
-   * must affect the leader or one of the violation's servers.
+   * Returns whether another alert that is firing already explains this violation. The other alert's rule must be listed
+   * in `causes` of the violated rule. The other alert must also affect the leader or one of the servers in this
+   * violation.
    */
   #isSuppressedByCause(violation: AlertRuleViolation): boolean {
     return (getRuleDefinition(violation).causes ?? []).some((rule) => {
@@ -152,7 +155,7 @@ export class AlertTracker {
   }
 }
 
-/** Returns whether an alert should be kept although its rule is not violated in this sample. */
+/** Returns whether to keep an alert although the latest poll shows no violation of its rule. */
 function shouldKeepAlert(
   { breach: violation, seenMs, firing }: TrackedAlert,
   rules: AlertRulesConfig,

@@ -36,7 +36,10 @@ type ExpectationKey = keyof typeof RULE_SYNTAX_ERROR_TEXTS;
 export interface AlertRuleParseProblem {
   /** The one-based line number. */
   readonly line: number;
-  /** What the parser expected, either in the rule or in its filter. */
+  /**
+   * What the parser expected to find at the position of the error. It has the form `{ filter }` if the error is inside
+   * the rule's filter expression.
+   */
   readonly expected: ExpectationKey | { readonly filter: keyof typeof EXPECTED_FILTER_TOKEN_DESCRIPTIONS };
 }
 
@@ -85,7 +88,8 @@ export function parseAlertRules(text: string): {
 export function parseAlertRulesFile(bytes: Uint8Array): ReturnType<typeof parseAlertRules> {
   const file = decodeTextFile(bytes);
   const garbled = new Set(findGarbledLines(file));
-  // A path with encoding errors would match no znode, so its rule would never raise an alert.
+  // Report lines with encoding errors instead of parsing them. A wrongly decoded path would match no znode, so its rule
+  // would silently never raise an alert.
   const lines = file.text.split(/\r\n|\r|\n/).map((line, index) => (garbled.has(index + 1) ? '' : line));
   const { rules, problems } = parseAlertRules(lines.join('\n'));
   const encodingProblems = [...garbled].map((line): AlertRuleParseProblem => ({ line, expected: 'encoding' }));
@@ -189,8 +193,8 @@ function formatSettingLines(name: AlertRuleName, { on, limit, forMs }: AlertRule
 /**
  * Formats rules in the syntax that `parseAlertRules` accepts.
  *
- * @param includeDefaults Whether to also write the rules that have default values. They then keep these values if a
- *   later release changes the defaults.
+ * @param includeDefaults Whether to also write the rules that have default values. A rule that is written to the file
+ *   keeps its value even if a later release changes the default.
  */
 export function formatAlertRules(rules: AlertRulesConfig, includeDefaults: boolean): string {
   const settings = ALERT_RULE_NAMES.flatMap((name) => {

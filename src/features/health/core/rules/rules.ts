@@ -16,13 +16,13 @@ export interface AlertRuleDefinition {
   /** The metric that is compared with the threshold. */
   readonly metric?: HealthMetricName;
   /**
-   * The longest interruption of a violation that is ignored. Such an interruption neither restarts the `forMs` timer
-   * nor resolves the alert.
+   * A violation may stop for up to this long and still count as continuous. Such a gap neither restarts the `forMs`
+   * timer nor resolves the alert.
    */
   readonly lullMs?: number;
   /**
-   * The rules that detect possible causes of this problem. While one of their alerts is firing, this rule's alert is
-   * suppressed.
+   * The names of other rules that detect possible causes of this rule's problem. While one of those rules has a firing
+   * alert, this rule's alert is suppressed.
    */
   readonly causes?: readonly string[];
 }
@@ -30,8 +30,8 @@ export interface AlertRuleDefinition {
 const NOISY_RULE_DEFAULTS = { tone: 'wrong', lullMs: 20 * MS_PER_SECOND } as const;
 
 /**
- * The built-in alert rules. A rule that detects a cause comes before the rules for its symptoms and has a shorter
- * duration, so that it fires first.
+ * The built-in alert rules. Some rules detect the cause of a problem, and others detect its symptoms. A rule for a
+ * cause is listed earlier and has a shorter `forMs`, so that it fires first.
  */
 const RULE_TABLE = {
   unreachable: { tone: 'wrong', forMs: MS_PER_MINUTE },
@@ -79,7 +79,10 @@ const RULE_TABLE = {
 export type AlertRuleName = keyof typeof RULE_TABLE;
 export const BUILT_IN_ALERT_RULES: Readonly<Record<AlertRuleName, AlertRuleDefinition>> = RULE_TABLE;
 export const ALERT_RULE_NAMES = Object.keys(RULE_TABLE) as readonly AlertRuleName[];
-/** The rules about whether servers are up. Their alerts repeat what the ensemble's health summary already shows. */
+/**
+ * The rules that check whether servers are up. Their alerts duplicate information that the ensemble's health summary
+ * already shows.
+ */
 export const AVAILABILITY_RULE_NAMES: readonly string[] = ['unreachable', 'leader', 'down'];
 
 export interface AlertRuleSetting {
@@ -90,7 +93,7 @@ export interface AlertRuleSetting {
 
 /** A user-defined condition on the znodes below a path. */
 export interface PathAlertRule {
-  /** The rule's line in the rules file, which also identifies the rule. */
+  /** The text of the rule as written in the rules file. This text also serves as the rule's id. */
   readonly text: string;
   readonly path: string;
   /** Whether the rule applies to all descendants instead of only the children. */
@@ -106,7 +109,10 @@ export interface PathAlertRule {
 export interface AlertRulesConfig {
   readonly settings: Readonly<Record<AlertRuleName, AlertRuleSetting>>;
   readonly paths: readonly PathAlertRule[];
-  /** The znode below which the write probe may write, or null if the probe is disabled. */
+  /**
+   * The write probe tests the ensemble with a periodic write. This is the znode below which the probe may write, or
+   * null if the probe is disabled.
+   */
   readonly probe: string | null;
   readonly desktop: boolean;
   /** The webhooks, each in the form that `formatWebhook` returns. */

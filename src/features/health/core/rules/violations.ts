@@ -26,7 +26,8 @@ export interface AlertRuleViolation {
 }
 
 /**
- * The result of a write probe. `refused` means that the server rejected the write, which says nothing about its health.
+ * The result of a test write (the write probe). `refused` means that the server responded with an error. That result
+ * says nothing about whether the server is healthy.
  */
 export type WriteProbeResult =
   | { readonly kind: 'delivered'; readonly ms: number }
@@ -34,15 +35,16 @@ export type WriteProbeResult =
   | { readonly kind: 'refused'; readonly reason: string };
 
 /**
- * The result of evaluating a path rule. `found` counts the matching or offending znodes, and `paths` lists the first
- * few. `unchecked` says why some znodes could not be examined.
+ * The result of evaluating an alert rule about the znodes at or below a path. `found` is the number of znodes that the
+ * rule counts or forbids, and `paths` lists the first few of them. `unchecked` is the reason why some znodes could not
+ * be examined, or null.
  */
 export interface PathRuleResult {
   readonly found: number;
   readonly paths: readonly string[];
   /**
-   * Set if the result was obtained before the connection was lost. The rule's alert keeps its state, but `found` is out
-   * of date.
+   * Set if the connection has been lost since this result was obtained. `found` is then out of date. The rule's alert
+   * stays in its current state.
    */
   readonly stale?: true;
   readonly unchecked: string | null;
@@ -75,19 +77,21 @@ export interface AlertRuleInput extends Pick<HealthSamplerInput, 'status' | 'hea
  * `confirmed` by default.
  */
 const INFERRED_CODES: ReadonlySet<HealthFindingCode> = new Set([
-  // Servers do not report jute.maxbuffer, so the limit is the connection's setting.
+  // Servers do not report jute.maxbuffer, so the value from the connection's settings is assumed.
   'packet',
-  // The used heap includes garbage that has not been collected yet.
+  // The reported heap usage may be too high, because it includes garbage that has not been collected yet.
   'memory',
-  // Behind a proxy, a server that is down looks the same as one that only rejects us.
+  // Through a proxy, a server that is down cannot be distinguished from a running server that rejects this client.
   'closes',
-  // The probe also fails when the server only rejects its session.
+  // The test write also fails if a healthy server rejects the session that was opened for the test.
   'probeFailed',
-  // Distributions backport fixes without changing the version.
+  // Known bugs are looked up by version number, but a vendor may have backported a fix without changing the version.
   'knownFaults',
-  // The uptime restarts with each election, but the count of expired sessions does not.
+  // The rate of session expiries is the expiry count divided by the uptime. Each election resets the uptime but not the
+  // count, so the rate may be too high.
   'flapping',
-  // The age of a connection is computed from the server's clock and the local clock, which may differ.
+  // The age of a connection is the local time minus a timestamp from the server. The age is wrong if the two clocks
+  // differ.
   'reconnecting',
   // Servers do not report their autopurge settings.
   'noPurge',
@@ -116,7 +120,8 @@ export function tagKeeperFinding(finding: HealthFinding, { isKeeper }: ClusterSt
 export function findRuleViolations(rules: AlertRulesConfig, input: AlertRuleInput): AlertRuleViolation[] {
   const builtIn = ALERT_RULE_NAMES.filter((rule) => rules.settings[rule].on).flatMap((rule) => {
     const setting = rules.settings[rule];
-    // Each server's downtime is tracked separately, because some server is always down during a rolling restart.
+    // Give each stopped server its own key, so that its downtime is measured separately. With a shared key, a rolling
+    // restart would look like one long outage.
     const getKey = ({ code, servers }: HealthFinding): string =>
       rule === 'down' || code === 'probeFailed' ? [rule, ...servers].join(' ') : code === 'diverged' ? code : rule;
     return evaluateRule(rule, setting, input).map((finding): AlertRuleViolation => ({
@@ -137,8 +142,8 @@ const isEnsembleUnreachable = ({ health }: AlertRuleInput): boolean =>
   ['none', 'singleDown', 'singleHangs'].includes(health.verdict);
 
 /**
- * Returns whether an outage prevents an earlier violation from being observed. The violation may still exist, so its
- * alert must not resolve.
+ * Returns whether a rule violation that was found earlier cannot be checked now because of an outage. The violation may
+ * still exist, so its alert must stay active.
  */
 export function isViolationMaskedByOutage({ rule, finding }: AlertRuleViolation, input: AlertRuleInput): boolean {
   if (finding.code === 'diverged') return mayStillDiverge(finding, input);
@@ -149,8 +154,8 @@ export function isViolationMaskedByOutage({ rule, finding }: AlertRuleViolation,
 }
 
 /**
- * Returns whether servers that had different data may still differ. They count as recovered only after all of them have
- * been compared again.
+ * Returns whether servers that were reported to have different data may still differ. The problem counts as resolved
+ * only after all of these servers are up and have been compared again.
  */
 function mayStillDiverge({ servers }: HealthFinding, { status, previous, states }: AlertRuleInput): boolean {
   const isMissing = (server: string): boolean => states.has(server) && states.get(server) !== 'up';
@@ -158,8 +163,8 @@ function mayStillDiverge({ servers }: HealthFinding, { status, previous, states 
 }
 
 /**
- * Returns whether the affected servers have no value for the rule's metric in this sample. For example, a server with
- * nothing to write has no fsync time.
+ * Returns whether the current sample lacks the rule's metric for all servers that the violation concerns. For example,
+ * a server that had nothing to write reports no fsync time.
  */
 export function lacksMetricForViolation(
   { rule, finding: { code, servers } }: AlertRuleViolation,
@@ -199,7 +204,8 @@ function evaluateRule(rule: AlertRuleName, { limit }: AlertRuleSetting, input: A
 }
 
 function checkLeader({ health, status }: AlertRuleInput): HealthFinding[] {
-  // A single server without a leader is running, but `health.up` does not count it because it is not serving.
+  // `health.up` counts only servers that are serving. The verdict `singleLeaderless` means that one server is running
+  // but is not serving, so count that server here.
   const running = health.verdict === 'singleLeaderless' ? 1 : health.up;
   if (isEnsembleLeaderless(health))
     return [
@@ -293,8 +299,8 @@ function checkThreshold(
     for (const each of recent) for (const server of each.servers) value += getSampleValue(each, server, metric) || 0;
     return value > limit ? [createHealthFinding(code, tone, [], { value, limit, unit })] : [];
   }
-  // Error counters only reset when a server restarts. Count only the increase within the window, so that an old error
-  // does not mask a new one.
+  // A server's error counters are reset only when it restarts. Use only their increase during the recent samples.
+  // Otherwise an old error would keep the alert firing and hide any new error.
   const getRecentErrorCounts = (server: string): number[] =>
     metric === 'errors' ? recent.map((each) => getSampleValue(each, server, metric)).filter((count) => count >= 0) : [];
   const getValue = (server: string): number =>

@@ -13,7 +13,7 @@ export interface WebhookRequest {
 }
 
 export interface WebhookSigner {
-  /** The time of sending. The services reject a signature that is more than an hour old. */
+  /** The time at which the request is sent. The chat services reject a signature that is more than an hour old. */
   readonly nowMs: number;
   /** Returns the HMAC-SHA256 in Base64. */
   readonly hmacSha256: (key: string, message: string) => string;
@@ -46,7 +46,8 @@ function signFeishuBody(secret: string, { nowMs, hmacSha256 }: WebhookSigner): {
 }
 
 function buildTeamsBody(text: string): unknown {
-  // A TextBlock would read znode names as Markdown. A TextRun shows them as they are.
+  // Use a TextRun element, which Microsoft Teams shows literally. In a TextBlock element, Teams would interpret znode
+  // names as Markdown.
   const body = [{ type: 'RichTextBlock', inlines: [{ type: 'TextRun', text }] }];
   const content = {
     $schema: 'http://adaptivecards.io/schemas/adaptive-card.json',

@@ -56,8 +56,8 @@ function describeError(code: unknown, json: JsonObject): string {
 }
 
 /**
- * Looks for an error in the response of an unknown service. Only a clear error counts, because such services report
- * success with various codes, such as 1, 200 or 10000.
+ * Looks for an error in the response of an unknown webhook service. Services report success with many different codes,
+ * such as 1, 200 or 10000. So a response counts as an error only if it clearly indicates one.
  */
 function findGenericError(json: JsonObject): string | null {
   const code = json['errcode'] ?? (typeof json['msg'] === 'string' ? json['code'] : undefined);

@@ -22,7 +22,7 @@ export function parseWebhook(text: string): Webhook | null {
   return secret === null || SIGNED_FORMATS.includes(format) ? { url, format, secret } : null;
 }
 
-/** The inverse of `parseWebhook`. The default format is left out. */
+/** Formats a webhook as the text that `parseWebhook` reads. The default message format, `json`, is omitted. */
 export function formatWebhook({ url, format, secret }: Webhook): string {
   if (format === 'json') return url;
   return secret === null ? `${url} ${format}` : `${url} ${format} secret ${secret}`;

@@ -1,6 +1,6 @@
 /**
- * Describes each mark on the Lab's timeline with a sentence and a short label. A mark is the drawing of one event. The
- * text states only what the events show.
+ * Describes each event on the Lab's timeline with a sentence and a short label. The texts state only facts that the
+ * recorded events show.
  */
 
 import type { OperationSummary, LabEvent, LabEventOfKind } from '../../../../core/model/server-events.ts';
@@ -12,7 +12,10 @@ import type { TimelineMessages } from './en.ts';
 type Params = Readonly<Record<string, unknown>>;
 const MAX_LISTED_CHANGES = 8;
 const MAX_LABEL_CHARS = 30;
-/** The packet types that are too frequent to get a label. The legend identifies them by line style. */
+/**
+ * The packet types that get no label on the timeline, because they are too frequent. Each type has its own line style,
+ * which the legend explains.
+ */
 const UNLABELLED_PACKETS: ReadonlySet<string> = new Set([
   'NOTIFICATION',
   'PROPOSAL',
@@ -22,8 +25,8 @@ const UNLABELLED_PACKETS: ReadonlySet<string> = new Set([
   'REVALIDATE',
 ]);
 /**
- * Matches an unwanted space between Chinese text and an inserted Chinese name. The templates contain the space because
- * a Latin name needs it.
+ * Matches a space between Chinese text and an inserted Chinese name, so that the space can be removed. The message
+ * templates contain this space because an inserted name in Latin letters needs it.
  */
 const SPACE_BETWEEN_HAN = /(?<=\p{Script=Han}) (?=服务器|会话|其他|本窗口)|(?<=服务器|本窗口) (?=\p{Script=Han})/gu;
 
@@ -58,10 +61,11 @@ export class TimelineNarrator {
     this.#committed = new Map(events.filter((event) => event.kind === 'quorum').map((event) => [event.zxid, event]));
   }
 
-  /** Returns whether a timeline mark is important enough for the summary of a run. */
+  /** Returns whether an event on the timeline is important enough to appear in the summary of a run. */
   isNoteworthy({ event }: TimelineMark): boolean {
     if (event.kind === 'proposed') return !this.#committed.has(event.zxid);
-    // Omit the opening and closing of external sessions, including those that the Lab uses to inspect the tree.
+    // Omit transactions that open or close a session which no script client owns. An example is the session that the
+    // Lab uses to inspect the tree.
     if (event.kind === 'quorum')
       return Boolean(event.path) || event.op?.endsWith('Session') !== true || (event.session ?? '') in this.#sessions;
     return isEnsembleLevelEvent(event) || event.kind === 'said' || event.kind === 'watch';
@@ -126,7 +130,7 @@ export class TimelineNarrator {
     );
   }
 
-  /** Returns the short label that is drawn next to a mark, or an empty string if the mark has none. */
+  /** Returns the short label that the timeline draws next to an event, or an empty string if the event has no label. */
   formatLabel({ event }: TimelineMark): string {
     if (event.kind === 'sent' && event.cut === true && event.packet === 'PROPOSAL')
       return this.#translate('label.cut', {});
@@ -149,8 +153,8 @@ export class TimelineNarrator {
     const sinceThen = [...this.#committed.values()].filter(
       (each) => BigInt(each.zxid) > peerZxid && BigInt(each.zxid) <= targetZxid,
     );
-    // A SNAP does not say which transactions the peer discards. Only those that never reached another server are
-    // certainly lost.
+    // A SNAP packet does not say which transactions the peer discards. After a SNAP, count as discarded only the peer's
+    // own proposals that never reached another server, because only those are certainly lost.
     const isDiscarded = (each: LabEventOfKind<'proposed'>): boolean =>
       how === 'TRUNC'
         ? BigInt(each.zxid) > targetZxid
@@ -166,8 +170,8 @@ export class TimelineNarrator {
       discarded.length === 0
         ? ''
         : this.#formatChangeList('discarded', discarded, discarded.length) + this.#translate('lostForGood', {});
-    // The leader cannot send TRUNC if its next transaction belongs to another epoch
-    // (LearnerHandler.queueCommittedProposals).
+    // A diverged peer normally gets TRUNC. It gets SNAP instead if the leader's next transaction belongs to another
+    // epoch (LearnerHandler.queueCommittedProposals).
     const hasDiverged = how === 'SNAP' && discarded.length > 0 && getZxidEpoch(targetZxid) > getZxidEpoch(peerZxid);
     return (
       translate(`catchUp.${hasDiverged ? 'astray' : how === 'DIFF' && count === 0 ? 'none' : how}`) +
@@ -194,7 +198,7 @@ export class TimelineNarrator {
   }
 
   #formatChange({ op = '', path = '', session }: OperationSummary): string {
-    // A write that the leader rejects still consumes a zxid.
+    // A write that the leader rejects still gets a zxid, so it appears as an `error` transaction.
     if (op === 'error') return this.#translate('refusal', { client: this.#formatClient(session) });
     if (op === 'multi' && path !== '') return this.#translate('multi', { path });
     if (!op.endsWith('Session')) return `${normalizeOpName(op)} ${path}`.trimEnd();

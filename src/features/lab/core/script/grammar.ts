@@ -61,9 +61,9 @@ export interface LabScriptStep {
   /** The line number, starting at 1. */
   readonly line: number;
   readonly text: string;
-  /** The keyword that the line uses among alternatives such as `kill|stop`. */
+  /** If the grammar offers alternative keywords, such as `kill|stop`, this is the one that the line uses. */
   readonly choice: string;
-  /** The other literal keywords and flags in the line. */
+  /** The literal keywords and flags in the line, except the one in `choice`. */
   readonly flags: readonly string[];
   readonly who: readonly string[];
   readonly others: readonly string[];
@@ -72,7 +72,7 @@ export interface LabScriptStep {
   readonly path: string;
   readonly value: string | null;
   readonly ms: number | null;
-  /** The value of a COUNT or PERCENT placeholder. */
+  /** The number that the line gives for a COUNT or PERCENT placeholder of the grammar. */
   readonly amount: number;
   readonly command: readonly string[];
 }

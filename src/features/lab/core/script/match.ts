@@ -56,7 +56,7 @@ const PLACEHOLDER_PARSERS: Readonly<Record<string, (text: string) => Partial<Lab
   PERCENT: (text) => (/^\d{1,2}%$/.test(text) ? { amount: Number.parseInt(text, 10) } : null),
 };
 
-/** The syntax forms of the grammar, each split into keywords, placeholders and optional groups. */
+/** The usage line of each Lab script step, split into its keywords, placeholders and optional `[...]` groups. */
 export const LAB_STEP_PATTERNS = Object.entries(LAB_SCRIPT_GRAMMAR).map(([form, usage]) => ({
   form: form as LabStepKind,
   usage,
@@ -87,7 +87,8 @@ function match(
   if (part.startsWith('['))
     return match([...part.slice(1, -1).split(' '), ...rest], words, step) ?? match(rest, words, step);
   if (word === undefined || (word.plain && word.text === '&' && part !== '&')) return null;
-  // Reject `on` here. Otherwise an invalid `on WHO` clause would be parsed as the program to run.
+  // In a `spawn` step, the command must not start with `on`. That word starts the optional `on WHO` clause, and a
+  // mistyped clause would otherwise be run as a program.
   if (part === 'COMMAND...')
     return step.form === 'spawn' && word.text.toLowerCase() === 'on'
       ? null
@@ -100,7 +101,10 @@ function match(
   return read === null ? null : match(rest, words.slice(1), { ...step, ...read });
 }
 
-/** Parses the words with the first syntax form that matches. Returns null if no form matches. */
+/**
+ * Parses one line of a Lab script, which is already split into words. It tries each step of the grammar and uses the
+ * first that matches. Returns null if none matches.
+ */
 export function matchLabScriptStep(
   words: readonly LabScriptToken[],
   sourceLine: ScriptSourceLine,

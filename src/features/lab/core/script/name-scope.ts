@@ -4,7 +4,7 @@ import { findSimilarWords } from './suggestions.ts';
 import { parseServerOfReference, SERVER_ROLE_KEYWORDS, type LabStepKind, type LabScriptStep } from './grammar.ts';
 import { isValidScriptName, type LabScriptToken } from './match.ts';
 
-/** The kinds of step whose target (WHO) must be a server, and not a client or a program. */
+/** The kinds of script step whose WHO argument must name a server. A client or a program is not allowed there. */
 const SERVER_ONLY_STEPS: readonly LabStepKind[] = ['name', 'remove', 'client', 'spawn', 'expectRole'];
 
 export class LabScriptNameScope {
@@ -12,8 +12,8 @@ export class LabScriptNameScope {
   /** Maps the name of each client or program to the verb that created it (`client` or `spawn`). */
   readonly #actors: Map<string, string>;
   /**
-   * Maps each invalid alias to the client or program that it was meant for. The alias is invalid because `as` can name
-   * only servers.
+   * In a script, `as` can give an alias only to a server. If a line uses it for a client or a program, this map records
+   * the rejected alias and the name of that client or program.
    */
   readonly #rejectedAliases = new Map<string, string>();
 
@@ -55,8 +55,8 @@ export class LabScriptNameScope {
   }
 
   /**
-   * Records the names that an invalid line probably declares. Otherwise every later line that uses them would be
-   * reported too.
+   * Records the names that an invalid line probably tried to declare. Otherwise, every later line that uses one of
+   * these names would be reported as an error too.
    */
   declareFromInvalidLine(words: readonly LabScriptToken[]): void {
     for (const [at, { text }] of words.entries()) {

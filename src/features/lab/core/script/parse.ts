@@ -48,7 +48,10 @@ export function createBadScriptError(errors: readonly ScriptLineError[]): UsageE
   );
 }
 
-/** Restores the backslashes in program arguments that look like Windows paths. */
+/**
+ * The tokenizer treats backslashes as escapes. This function restores them in program arguments that look like Windows
+ * paths.
+ */
 function withWindowsPaths(step: LabScriptStep, words: readonly CommandToken[]): StepParseResult {
   const args = words.slice(words.length - step.command.length);
   const command = args.map((word) => (isWindowsPathToken(word) ? tokenToLocalFileName(word, 'win32') : word.text));
@@ -64,7 +67,8 @@ function withWindowsPaths(step: LabScriptStep, words: readonly CommandToken[]): 
  * Parses one line. For an invalid line, `why` is the error message and `step` is the best guess at what the user meant.
  */
 function parseStep(words: readonly CommandToken[], sourceLine: ScriptSourceLine, platform: string): StepParseResult {
-  // Curly quotes would be read as ordinary characters, so a `never said` check would always pass.
+  // Reject curly quotes, because they would become part of the text. A `never said` check for that text would then
+  // always pass.
   if (words.some((word) => word.plain && /^[“”„‘’]/.test(word.text)))
     return { step: null, why: 'curly quotes do not quote: type straight ones, as in "a b"' };
   const step = matchLabScriptStep(words, sourceLine);
@@ -98,8 +102,8 @@ export function decodeLabScriptFile(bytes: Uint8Array): string {
 }
 
 /**
- * Parses a Lab script and collects its errors instead of throwing. Parsing stops when there are more errors than can be
- * reported. If there is any error, the steps are guesses and must not be run.
+ * Parses a Lab script, and returns its errors instead of throwing them. Parsing stops when the limit on reported errors
+ * is exceeded. If there is any error, the returned steps are only guesses and must not be run.
  *
  * @param platform The `process.platform` on which the script's programs are started.
  * @throws UsageError BadLabScript if the script is too long.

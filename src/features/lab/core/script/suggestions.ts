@@ -7,7 +7,10 @@ import { parseServerOfReference, type LabScriptStep } from './grammar.ts';
 import { matchLabScriptStep, LAB_STEP_PATTERNS, LAB_SCRIPT_VERBS, type ScriptSourceLine } from './match.ts';
 
 const MAX_SUGGESTED_FORMS = 3;
-/** The number of words that are checked for typos. Only a line that ends with an external command can be longer. */
+/**
+ * Only this many words of a script line are checked for typos. A line can have more words only if it ends with an
+ * external command.
+ */
 const MAX_WORDS_CHECKED = 12;
 
 const PLACEHOLDER_HELP = {
@@ -51,7 +54,7 @@ function isWithinEditDistance(maxEdits: number, a: string, b: string): boolean {
   );
 }
 
-/** Returns the candidates of which `word` may be a misspelling, closest first. */
+/** Returns the candidates whose spelling is similar to `word`, closest first. */
 export function findSimilarWords(word: string, candidates: readonly string[]): string[] {
   const near = (maxEdits: number): string[] =>
     candidates.filter((each) => isWithinEditDistance(maxEdits, word.toLowerCase(), each.toLowerCase()));
@@ -68,8 +71,8 @@ function usesAsKeyword({ choice, flags, who, others }: LabScriptStep, word: stri
 }
 
 /**
- * Tries to parse the line after correcting one misspelled word, or after adding the keyword that an `expect` line is
- * missing. The returned step has the corrected text.
+ * Guesses what the user meant by an invalid Lab script line. It corrects one misspelled word, or adds a missing keyword
+ * to an `expect` line, and parses the line again. The returned step contains the corrected text.
  */
 export function guessIntendedStep(
   words: readonly CommandToken[],
@@ -109,7 +112,10 @@ export function guessIntendedStep(
   return null;
 }
 
-/** Returns a hint that shows the syntax forms with the most keywords in common with the line. */
+/**
+ * Returns a usage hint for an invalid script line. The hint shows the step syntaxes that share the most keywords with
+ * that line.
+ */
 export function formatScriptUsageHint(words: readonly CommandToken[]): string {
   const inputWords = words.slice(0, MAX_WORDS_CHECKED).map(({ text }) => text.toLowerCase());
   const has = (part: string | undefined, word = ''): boolean => part?.split('|').includes(word) === true;
@@ -129,7 +135,7 @@ export function formatScriptUsageHint(words: readonly CommandToken[]): string {
     const found = needed.filter((choices) =>
       inputWords.slice(1).some((word) => findSimilarWords(word, choices).length > 0),
     ).length;
-    // If two forms match equally many keywords, prefer the one with fewer missing keywords.
+    // If two step syntaxes match the same number of keywords, prefer the one with fewer missing keywords.
     return found === 0 ? 0 : found + found / needed.length;
   });
   const nearest = matchingForms.filter((_, at) => scores[at] === Math.max(...scores));

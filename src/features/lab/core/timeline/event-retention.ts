@@ -21,8 +21,9 @@ const ENSEMBLE_EVENT_KINDS: ReadonlySet<LabEvent['kind']> = new Set([
 export const isEnsembleLevelEvent = ({ kind }: LabEvent): boolean => ENSEMBLE_EVENT_KINDS.has(kind);
 
 /**
- * Keeps the most recent events plus some older ensemble-level events, so that a busy client does not evict the last
- * election. Returns the same array if it is within the limit.
+ * Limits the size of the Lab's event list. It keeps the most recent events, plus some older events that concern the
+ * whole ensemble. Otherwise the events of a busy client would push out the last election. Returns the same array if the
+ * list is within the limit.
  */
 export function trimLabEvents(events: LabEvent[]): LabEvent[] {
   if (events.length <= MAX_RECENT_LAB_EVENTS + 2 * MAX_OLDER_ENSEMBLE_EVENTS) return events;

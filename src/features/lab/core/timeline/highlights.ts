@@ -1,4 +1,4 @@
-/** Selects the few timeline marks that summarize the user's last action and its result. */
+/** Selects the few events on the Lab timeline that summarize the user's last action and its result. */
 
 import type { OperationSummary, LabEvent } from '../../../../core/model/server-events.ts';
 import type { WalkthroughStep } from '../walkthroughs/walkthrough.ts';
@@ -44,8 +44,8 @@ const isServerOutage = (event: LabEvent): boolean =>
   (event.kind === 'action' && ['kill', 'stop', 'pause'].includes(event.verb));
 
 /**
- * Returns the latest timeline mark of each topic, newest first. A leader's election is skipped if that server has gone
- * down since.
+ * Returns the latest timeline event of each topic, newest first. The event that a server became leader is skipped if
+ * that server went down later.
  */
 function findLatestByTopic(marks: readonly TimelineMark[]): Map<Topic, TimelineMark> {
   const newest = new Map<Topic, TimelineMark>();
@@ -63,8 +63,8 @@ const sortByTopic = (newest: ReadonlyMap<Topic, TimelineMark>): TimelineMark[] =
   TOPICS.flatMap((topic) => newest.get(topic) ?? []);
 
 /**
- * Returns the timeline marks of the user's last action and its effects, in time order. The election of the current
- * leader may be included even if it came before the action.
+ * Returns the timeline events for the user's last action and its effects, in time order. The result may also include
+ * the election of the current leader, even if that election came before the action.
  */
 export function selectTimelineHighlights(marks: readonly TimelineMark[]): TimelineMark[] {
   const newest = findLatestByTopic(marks);
@@ -77,7 +77,10 @@ export function selectTimelineHighlights(marks: readonly TimelineMark[]): Timeli
   return marks.filter((mark) => mark === action || selected.includes(mark));
 }
 
-/** Returns the client output that satisfied the script's `expect … says` steps. */
+/**
+ * For each `expect … says` step of the Lab script, returns the timeline event in which the client printed the expected
+ * text.
+ */
 function findExpectedOutput(marks: readonly TimelineMark[], script: readonly string[]): TimelineMark[] {
   const lastMatchByClient = new Map<string, number>();
   return script.flatMap((line) => {
@@ -96,8 +99,8 @@ function findExpectedOutput(marks: readonly TimelineMark[], script: readonly str
 }
 
 /**
- * Selects the timeline marks to highlight after a walkthrough step. Marks that answer the step's question have
- * priority, and are usually the expected client output. Other marks fill the remaining slots.
+ * Selects the timeline events to highlight after a walkthrough step. The events that answer the step's question come
+ * first. Usually they are the expected client output. Other events are added up to MAX_HIGHLIGHTS.
  */
 export function selectWalkthroughStepHighlights(
   marks: readonly TimelineMark[],
@@ -105,11 +108,13 @@ export function selectWalkthroughStepHighlights(
 ): TimelineMark[] {
   const evidence =
     decidedBy === undefined ? findExpectedOutput(marks, script) : marks.filter(({ event }) => event.kind === decidedBy);
-  // A watch event would only repeat the output of the client that received it.
+  // If client output is highlighted, omit watch events. They would only repeat the output of the client that received
+  // them.
   const rest = sortByTopic(findLatestByTopic(marks)).filter(
     (mark) => !evidence.includes(mark) && (evidence.length === 0 || mark.event.kind !== 'watch'),
   );
-  // If several client outputs answer the question, show only those, to leave room for the clients' lanes.
+  // If several client outputs answer the walkthrough's question, highlight nothing else. This leaves room for the
+  // clients' rows in the timeline.
   const selected = evidence.length > 1 ? evidence : [...evidence, ...rest.slice(0, MAX_HIGHLIGHTS - evidence.length)];
   return marks.filter((mark) => selected.includes(mark));
 }

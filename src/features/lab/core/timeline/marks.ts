@@ -1,6 +1,7 @@
 /**
- * Converts events to marks, which are the dots and arrows on the Lab's timeline. Each server and client has its own
- * horizontal lane. An arrow reaches another server only if that server reported receiving the packet.
+ * Converts Lab events into the dots and arrows of the timeline, which are called marks. Each server and each client has
+ * its own horizontal lane. A packet's arrow ends at another server's lane only if that server reported receiving the
+ * packet.
  */
 
 import type { LabEvent, LabEventOfKind } from '../../../../core/model/server-events.ts';
@@ -11,9 +12,12 @@ export const OTHER_CLIENTS_LANE = '*';
 
 export interface TimelineMark {
   readonly event: LabEvent;
-  /** The lane of the mark. It is empty for an event that affects all lanes. */
+  /**
+   * The timeline lane (one per server or client) in which the event is drawn. It is an empty string if the event
+   * affects all lanes.
+   */
   readonly lane: string;
-  /** The lane to which the mark's arrow points. */
+  /** If the event is drawn as an arrow, the lane of the server or client that the arrow points to. */
   readonly to?: string;
   /** For a sent packet, the event in which the peer received it. */
   arrival?: LabEvent;
@@ -66,7 +70,8 @@ export function buildTimelineMarks(
   const marks: TimelineMark[] = [];
   const inFlight = new Map<string, TimelineMark[]>();
   for (const event of sortLabEventsByTime(events)) {
-    // Among identical packets, match the one sent last. An earlier one may have been lost with its connection.
+    // Pair a received packet with its send event. If identical packets were sent, use the latest one, because an
+    // earlier one may have been lost when its connection closed.
     const sent = event.kind === 'received' ? inFlight.get(toPacketKey(event))?.pop() : undefined;
     if (sent !== undefined) {
       sent.arrival = event;
@@ -83,8 +88,8 @@ export function buildTimelineMarks(
 }
 
 /**
- * Whether the event is a read, watch or connect by a client that does not belong to the Lab. The app's own UI causes
- * many such events.
+ * Returns whether the event is a read, a watch or a new connection of a client that the Lab did not create. The app's
+ * own UI is such a client, and causes many of these events.
  */
 export function isExternalClientRead(event: LabEvent, labSessions: Readonly<Record<string, string>>): boolean {
   if (event.kind === 'sent' || event.kind === 'received')

@@ -55,8 +55,8 @@ export function replayServerStates(events: readonly LabEvent[]): HistoricalServe
 }
 
 /**
- * Returns the last zxid in a server's log, or null if the server has not reported one since it last started or began
- * serving. A server votes with this zxid, not with its last applied zxid.
+ * Returns the last zxid in a server's transaction log. In an election, a server votes with this zxid, not with its last
+ * applied zxid. Returns null if the server has reported no logged zxid since it last started or began serving.
  */
 export function findLastLoggedZxid(events: readonly LabEvent[], id: number): bigint | null {
   const last = events.findLast(

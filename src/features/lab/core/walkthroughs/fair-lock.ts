@@ -37,8 +37,8 @@ export const fairLockWalkthrough: Walkthrough = {
     },
     {
       script: [
-        // Send the recipe's requests one by one. The `lock` step would also watch its own znode, which the standard
-        // recipe does not do.
+        // Spell out each request of the lock recipe instead of using the script's `lock` step. With that step, a client
+        // would also watch its own znode, which the standard recipe does not do.
         'A create /walkthrough/fair',
         'A create -e -s /walkthrough/fair/lock-',
         'B create -e -s /walkthrough/fair/lock-',

@@ -1,7 +1,9 @@
 /**
- * Defines the structure of a walkthrough, which is a guided lesson in the Lab. Each step's script verifies what the
- * step's text claims, so an unexpected run fails instead of teaching something wrong. Steps must not depend on how long
- * the user pauses between them.
+ * Defines the structure of a walkthrough, which is a guided lesson in the Lab. Each step has a text and a script. The
+ * script checks that the ensemble behaves as the text says. If it does not, the step fails instead of teaching
+ * something wrong.
+ *
+ * A step must work no matter how long the user pauses before it.
  */
 
 /** The parent of all znodes that walkthroughs create. */
@@ -51,7 +53,8 @@ export interface WalkthroughStep extends Translated<WalkthroughStepTexts> {
   /** The zero-based index of the correct answer. */
   readonly right: number;
   /**
-   * The kind of event that shows the answer to the step's question. By default, the clients' output shows the answer.
+   * Each step asks the user to predict what happens. This is the kind of event that reveals the correct answer. By
+   * default, the clients' output reveals it.
    */
   readonly decidedBy?: 'watch';
 }

@@ -38,8 +38,8 @@ async function addActor(name: string, servers: readonly LabServerState[], { labS
 }
 
 /**
- * Returns the servers for a new client's connect string. If the step names one server with `on WHO`, the result also
- * has a note with that server's id for the report.
+ * Returns the servers for a new client's connect string. A script step can select one server with `on WHO`. If WHO is
+ * not a server id, the result includes a note for the report that gives the id.
  */
 async function selectServers(
   who: string | undefined,
@@ -107,8 +107,8 @@ export const LAB_CLIENT_AND_PROGRAM_STEPS = {
       transport,
       clock,
       random,
-      // Tell the client which server it talks to. Otherwise it sends requests to detect the product, and they would
-      // clutter the timeline.
+      // Tell the client the server's product and version. Otherwise the client would send requests to detect them, and
+      // those requests would clutter the timeline.
       knownServer: lab.deps.engine() === 'embedded' ? { product: 'zookeeper', version: '3.9' } : undefined,
       ...(ms === null ? {} : { sessionTimeoutMs: ms }),
     });

@@ -26,9 +26,10 @@ async function resolveEndpoints(
 }
 
 /**
- * Names the targets of a step for the report. Returns undefined if the script already gave them as server ids.
+ * Describes the servers, clients or programs that a script step acts on, such as "server 2 and client A". Returns
+ * undefined if the script names all of them by server id, because no explanation is needed then.
  *
- * @param ends The two ends of a link, or a single target.
+ * @param ends Either one list of targets, or two lists for the two ends of a network link.
  */
 function describeTargets(
   lab: LabSession,
@@ -45,7 +46,8 @@ function describeTargets(
 }
 
 /**
- * Records the action that is about to run. The output of every client and program starts a new section at this point.
+ * Records an event for the action that is about to run. It also starts a new section in the output of every client and
+ * program, which separates the output before the action from the output after it.
  */
 function recordAction(
   lab: LabSession,
@@ -64,8 +66,8 @@ function recordAction(
 }
 
 /**
- * Rejects an impossible step before it is recorded, because the timeline shows every recorded action as having
- * happened.
+ * Throws if a step such as `kill` or `pause` cannot be applied to its target. Call this before recording the step,
+ * because the timeline shows every recorded action as if it had happened.
  */
 function checkProcessStep(lab: LabSession, endpoint: string, verb: ProcessVerb): void {
   const actor = lab.actors.get(endpoint);
@@ -130,7 +132,8 @@ const createLinkFaultStep =
   };
 
 /**
- * Requires a healthy ensemble. Changing the quorum is safe only when every voter has caught up with the current one.
+ * Throws if a server other than `except` is not running, or if a network link is cut. Then waits until the ensemble is
+ * stable. Changing the membership is safe only after every voter has caught up with the current quorum.
  */
 async function requireHealthyEnsemble({ labSession: lab, signal }: LabStepContext, except = 0): Promise<void> {
   const down = lab.observer.servers.some(({ id, state }) => id !== except && state !== 'running');
@@ -142,8 +145,8 @@ async function requireHealthyEnsemble({ labSession: lab, signal }: LabStepContex
 }
 
 /**
- * Applies a membership change. Voters read the member list from zoo.cfg only at startup, so they are restarted unless
- * the change concerns an observer.
+ * Adds or removes an ensemble member. Voters read the member list from zoo.cfg only at startup, so adding or removing a
+ * voter restarts all servers. Adding or removing an observer needs no such restart.
  */
 async function changeMembers(
   { labSession: lab, signal }: LabStepContext,

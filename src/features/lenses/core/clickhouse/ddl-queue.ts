@@ -6,8 +6,8 @@ import type { LensTree } from '../kit/tree.ts';
 import { decodeClickHouseHostName, parseDdlHosts, getClickHouseField, maskSqlStrings } from './entries.ts';
 
 /**
- * The number of newest tasks that are read, out of the 1,000 that ClickHouse keeps. A host runs tasks in order, so the
- * newest ones are enough to reveal a stuck host.
+ * The maximum number of DDL tasks to read, newest first. ClickHouse keeps 1,000 tasks. Each host runs the tasks in
+ * order, so the newest tasks are enough to reveal a stuck host.
  */
 const MAX_TASKS_READ = 50;
 /** The number of newest tasks whose results are read. Reading a task's results costs one request per host. */
@@ -26,7 +26,10 @@ export interface ClickHouseDdlTask {
   readonly hasSucceeded: boolean;
 }
 
-/** Reads the newest tasks of each queue, oldest first. The Kubernetes operator creates one queue per installation. */
+/**
+ * Reads the newest DDL tasks of each task queue, and returns them in the order of their creation. There can be several
+ * queues, because the ClickHouse Kubernetes operator creates one for each installation.
+ */
 export async function readClickHouseDdlTasks(tree: LensTree): Promise<ClickHouseDdlTask[]> {
   const tasks: ClickHouseDdlTask[] = [];
   const queues =

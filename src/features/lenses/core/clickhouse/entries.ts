@@ -33,7 +33,10 @@ export function describeReplicationLogEntry(text: string): string {
   return truncateForDisplay(action.slice(0, end < 0 ? undefined : end).join(' '));
 }
 
-/** Returns the hosts of an ON CLUSTER query, encoded as in their znode names. */
+/**
+ * Returns the host names of an ON CLUSTER query. The names stay URL-encoded, because ClickHouse uses that form as znode
+ * names.
+ */
 export const parseDdlHosts = (text: string): string[] =>
   [...getClickHouseField(text, 'hosts').matchAll(/'([^']+)'/g)].map(([, host = '']) => host);
 

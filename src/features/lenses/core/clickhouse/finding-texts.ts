@@ -8,8 +8,8 @@ const RESTART_REPLICA: RemediationStepTexts = [
   'SYSTEM RESTART REPLICA {database:id}.{table:id}',
 ];
 /**
- * The step that removes a replica. It uses FROM TABLE, because older releases reject FROM ZKPATH on any server that has
- * the table.
+ * The advice for removing a ClickHouse replica. Its SQL uses FROM TABLE instead of FROM ZKPATH, because older
+ * ClickHouse releases reject FROM ZKPATH on any server that has the table.
  */
 const DROP_REPLICA: RemediationStepTexts = [
   'Only if {replica} will never return, run this on the server of {peer}. It deletes the znodes of {replica}. Rows that only {replica} has are never replicated.',

@@ -20,7 +20,7 @@ import { countReplicationBacklog, isReplicaBehind, type ClickHouseReplica } from
 import type { ClickHouseTable } from './tables.ts';
 import { CLICKHOUSE_LABELS } from './texts.ts';
 
-/** ClickHouse's distributed_ddl_task_timeout. */
+/** The default of ClickHouse's `distributed_ddl_task_timeout` setting. */
 const DDL_TIMEOUT_MS = 3 * MINUTE_MS;
 const LARGE_BACKLOG = 100;
 const LONG_LOG = 10_000;
@@ -109,8 +109,9 @@ function findMissingMetadata(
     })),
   ]
     .filter(({ lacks }) => lacks.length > 0)
-    // If the replica is marked as lost, the finding is only inferred. The replica may be in the middle of being
-    // dropped, which marks it as lost and then deletes its znodes one by one.
+    // Missing znodes may only mean that the replica is being dropped. ClickHouse first marks the replica as lost, and
+    // then deletes its znodes one by one. So the finding is confirmed only for a replica that is known not to be marked
+    // as lost.
     .map((subject) => ({ ...subject, confidence: subject.copy?.isLost === false ? undefined : ('inferred' as const) }));
   return createFindings('metadataMissing', subjects, ({ of, copy: tableReplica, lacks }) => ({
     ...describeTable(of, tableReplica),
@@ -123,7 +124,8 @@ function findUnavailableReplicas(
   tables: readonly ClickHouseTable[],
   tableReplicas: readonly QualifiedReplica[],
 ): LensFinding[] {
-  // A restart does not help if metadata is missing, and that case has its own finding.
+  // Leave out the replicas whose metadata is missing. A restart does not help them, and they are reported in a separate
+  // finding.
   const intact = tableReplicas.filter(({ of, lacks, isNew }) => of.lacks.length + lacks.length === 0 && !isNew);
   const inactive = intact.filter(({ active, isLost, of }) => active === null && !isLost && !of.isOffline);
   const hasLasted = ({ missedMs = 0 }: ClickHouseReplica): boolean => missedMs > RESTART_GRACE_MS;
@@ -188,7 +190,8 @@ function findLongLogs(tables: readonly ClickHouseTable[]): LensFinding[] {
   const [last] =
     long[0]?.replicas.filter(({ isLost }) => !isLost).sort((a, b) => (b.toCopy ?? 0) - (a.toCopy ?? 0)) ?? [];
   const findings = createFindings('longLog', long, ({ log = 0 }) => ({ log, replica: last?.name ?? '' }));
-  // Suggest repairing a replica only if one is far behind. Otherwise the log is long because of the table's settings.
+  // Suggest repair steps only if a replica is far behind. If no replica is, the replication log is long because of the
+  // table's settings.
   return (last?.toCopy ?? 0) >= LARGE_BACKLOG ? findings : findings.map((each) => ({ ...each, steps: [] }));
 }
 

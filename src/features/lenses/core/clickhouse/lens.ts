@@ -104,7 +104,10 @@ export const clickHouseLens: Lens = {
   },
 };
 
-/** Probes a few paths for a table whose values have ClickHouse's format. */
+/**
+ * Returns whether the tree contains a ClickHouse table. It checks at most `MAX_PROBES` likely paths for znodes whose
+ * data has ClickHouse's format.
+ */
 async function hasTable(tree: LensTree): Promise<boolean> {
   const pendingPaths = [tree.root];
   for (

@@ -21,8 +21,8 @@ export interface ClickHouseReplicaZnodes {
   /** Whether CREATE TABLE has just added the replica, and the replica has not started yet. */
   readonly isNew: boolean;
   /**
-   * Whether the replica is marked as lost. ClickHouse also sets `is_lost` while a replica clones another one, but that
-   * case is reported as `isCloning`.
+   * Whether ClickHouse has marked the replica as lost. ClickHouse also sets `is_lost` while a replica is cloning
+   * another replica. In that case, `isLost` is false and `isCloning` is true.
    */
   readonly isLost: boolean;
   readonly isCloning: boolean;
@@ -32,10 +32,13 @@ export interface ClickHouseReplicaZnodes {
   readonly queued: number | undefined;
   /** The first entry in the replica's queue. */
   readonly oldest: ZnodeLookupResult<LensNode>;
-  /** A lower bound on how long the oldest unfetched insert has been waiting. */
+  /** How long the oldest insert that the replica has not fetched yet has been waiting. The real time may be longer. */
   readonly insertDelayMs: number;
   readonly parts: number | undefined;
-  /** The last mutation that the replica has finished, or an empty string if it has finished none. */
+  /**
+   * The last ClickHouse mutation (such as ALTER TABLE … UPDATE) that the replica has finished, or an empty string if it
+   * has finished none.
+   */
   readonly mutated: string | undefined;
 }
 
@@ -44,7 +47,8 @@ export interface ClickHouseReplica extends ClickHouseReplicaZnodes {
   readonly toCopy: number | undefined;
   /**
    * The age of the first log entry that the replica has not copied. A running replica copies entries immediately, so
-   * this shows how long the replica has been inactive. ZooKeeper does not record when `is_active` was deleted.
+   * this age shows how long the replica has been inactive. There is no direct way to measure that, because ZooKeeper
+   * does not record when the `is_active` znode was deleted.
    */
   readonly missedMs: number | undefined;
 }
@@ -52,9 +56,9 @@ export interface ClickHouseReplica extends ClickHouseReplicaZnodes {
 export const countReplicationBacklog = ({ toCopy = 0, queued = 0 }: ClickHouseReplica): number => toCopy + queued;
 
 /**
- * Returns whether the replica is behind. The main criterion is delayed inserts, because only they hide rows from
- * queries. The queue length is not used, because a busy replica always has a queue and a large merge can stay in it for
- * hours.
+ * Returns whether the replica is lagging. The main criterion is the delay of inserts, because only a delayed insert
+ * makes rows invisible to queries. The length of the replication queue is ignored. A busy replica always has a queue,
+ * and a large merge can stay in the queue for hours.
  */
 export const isReplicaBehind = ({ insertDelayMs, missedMs = 0, oldest }: ClickHouseReplica): boolean =>
   Math.max(insertDelayMs, missedMs) > MAX_DELAY_MS || (oldest?.ageMs ?? 0) > DAY_MS;
@@ -100,7 +104,8 @@ export async function readClickHouseReplica(
 
 async function measureInsertDelay(tree: LensTree, oldest: ZnodeLookupResult<LensNode>): Promise<number> {
   if (oldest && /^(get|attach) /.test(describeReplicationLogEntry(oldest.text))) return oldest.ageMs ?? 0;
-  // A merge at the head of the queue can hide the inserts behind it. This znode holds 0 unless an insert is waiting.
+  // If the first queue entry is a merge, inserts may still be waiting behind it. So read `min_unprocessed_insert_time`,
+  // which is 0 unless an insert is waiting.
   const waitingSince = await tree.read('min_unprocessed_insert_time');
   return asInteger(waitingSince?.text) ? (waitingSince?.unchangedMs ?? 0) : 0;
 }
@@ -116,7 +121,8 @@ export async function measureReplicationBacklog(
   next: number | undefined,
 ): Promise<ClickHouseReplica> {
   const { pointer, isNew, isCloning } = replica;
-  // A cloning replica will adopt its source's log pointer, so its own pointer is not meaningful yet.
+  // A replica that is cloning another replica will take over that replica's log pointer. Until then, its own pointer is
+  // meaningless.
   if (next === undefined || pointer === undefined || isNew || isCloning)
     return { ...replica, toCopy: undefined, missedMs: undefined };
   const missed = pointer < next ? await table.stat(`log/log-${String(pointer).padStart(10, '0')}`) : null;

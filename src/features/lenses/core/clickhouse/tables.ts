@@ -1,6 +1,6 @@
 /**
- * Finds and reads replicated tables (StorageReplicatedMergeTree). A table can be at any path, so it is recognised by
- * its children.
+ * Finds and reads ClickHouse's replicated tables (StorageReplicatedMergeTree). A table's znode can be at any path, so a
+ * table is recognized by the names of its child znodes.
  */
 
 import { joinPath, splitSequenceSuffix } from '../../../../core/model/znode-path.ts';
@@ -29,7 +29,7 @@ export interface ClickHouseTable {
   readonly lacks: readonly string[];
   readonly log: number | undefined;
   readonly blocks: number | undefined;
-  /** The number of partitions, including dropped ones, because their block counters remain. */
+  /** The number of partitions. Dropped partitions are included, because their znodes under `block_numbers` remain. */
   readonly partitions: number | undefined;
   readonly replicas: readonly ClickHouseReplica[];
   /** Whether the table has replicas and all of them are known to be inactive. */
@@ -39,8 +39,8 @@ export interface ClickHouseTable {
 }
 
 /**
- * Returns whether a znode with these children is a replicated table, even if some children are missing. Four of the
- * usual names are required, because a Replicated database has three of them too.
+ * Returns whether a znode with these child names is a replicated table. At least four of the names in `TABLE_CHILDREN`
+ * must be present. Three are not enough, because the znode of a Replicated database also has three of them.
  */
 export const isClickHouseTable = (names: readonly string[]): boolean => countPresentNames(names, TABLE_CHILDREN) >= 4;
 
@@ -52,8 +52,8 @@ export function listTableCandidatePaths(path: string, names: readonly string[]):
 }
 
 /**
- * Finds and reads all replicated tables. Each table is read as soon as it is found, so that the tables are complete
- * even if the request budget runs out before all are found.
+ * Finds and reads all replicated tables. Each table is read as soon as it is found. If the limit on requests is
+ * reached, the result then contains some complete tables instead of many incomplete ones.
  */
 export async function readClickHouseTables(tree: LensTree): Promise<ClickHouseTable[]> {
   const tables: ClickHouseTable[] = [];
@@ -100,7 +100,8 @@ async function readTable(tree: LensTree, names: readonly string[]): Promise<Clic
     path: tree.root,
     replicas,
     mutations,
-    // DROP TABLE creates the marker `dropped`, and then deletes the other znodes one by one.
+    // Missing children are normal while a table is being dropped. DROP TABLE first creates the child `dropped`, and
+    // then deletes the other znodes one by one.
     lacks: names.includes('dropped') ? [] : TABLE_CHILDREN.filter((name) => !names.includes(name)),
     log: await tree.countChildren('log'),
     blocks: await tree.countChildren('blocks'),
@@ -110,9 +111,11 @@ async function readTable(tree: LensTree, names: readonly string[]): Promise<Clic
 }
 
 /**
- * Returns the sequence number of the next log entry. If the log is too long to list, the highest log pointer is
- * returned as a lower bound. The log's cversion cannot be used, because ClickHouse Keeper also raises it when a child's
- * data changes.
+ * Returns the sequence number of the next entry in the table's replication log. If the log has too many entries to
+ * list, returns the highest log pointer of any replica, which is a lower bound.
+ *
+ * The cversion of the `log` znode cannot be used for this, because ClickHouse Keeper also increases cversion when a
+ * child's data changes.
  */
 async function findNextEntry(
   tree: LensTree,

@@ -58,8 +58,8 @@ export function createCustomLens(id: string, file: CustomLensDefinition): Lens {
       const certain =
         confirm === undefined ||
         (await new CustomLensEvaluator(file, tree).select(confirm, MAX_CONFIRMATION_NODES)).length > 0;
-      // If the confirming znodes are missing, the product may only be down. If they exist but do not match, this is
-      // another product.
+      // The lens file's `confirm` rule names znodes that prove which product this is. If those znodes are missing, the
+      // product may simply be down. If they exist but do not match the rule, the tree belongs to another product.
       if (
         !certain &&
         (await expandPathPattern(tree, confirm.path, MAX_CONFIRMATION_NODES)).some(
@@ -95,8 +95,8 @@ export function createCustomLens(id: string, file: CustomLensDefinition): Lens {
 }
 
 /**
- * Derives unique JSON keys from labels, for example `runs_on` from `Runs on`. No key is numeric, because objects order
- * numeric keys first.
+ * Derives unique JSON keys from labels, for example `runs_on` from `Runs on`. A numeric key gets an underscore prefix,
+ * because JavaScript objects would move numeric keys to the front.
  */
 function toJsonKeys(labels: readonly string[]): string[] {
   const keys = labels.map((label) =>
@@ -151,7 +151,8 @@ class CustomLensEvaluator {
     }));
     const texts = {
       tone,
-      // The finding is confirmed, because these znodes were read and match the condition that the lens's author wrote.
+      // The confidence is "confirmed" and not "inferred", because these znodes were actually read, and they match the
+      // condition in the lens file.
       confidence: 'confirmed' as const,
       title,
       text,
@@ -231,7 +232,8 @@ class CustomLensEvaluator {
     if (show === 'value') return maskAndTruncateValue(relativePath, text);
     const json = parseJsonTree(text);
     const fields = json === null ? [] : selectJsonFields(json, parseJsonPath(show) ?? []);
-    // A path such as `$.*` does not name its fields, so each field's own name is checked for secrets.
+    // A JSON path such as `$.*` does not contain the names of the fields that it selects. So check the name of each
+    // selected field, and mask the value if the name suggests a secret.
     const values = fields.map((field) =>
       maskAndTruncateValue(
         field.parent?.type === 'property' ? String(field.parent.children?.[0]?.value) : '',

@@ -85,7 +85,10 @@ const WhereSchema = v.pipe(
   }),
 );
 
-/** These fields select znodes. `ephemeral` declares that the result depends on ephemeral znodes. */
+/**
+ * The fields with which a custom lens file selects znodes. The file sets `ephemeral` to declare that the selection
+ * depends on ephemeral znodes.
+ */
 const selectorFields = {
   path: PatternSchema,
   where: v.optional(WhereSchema),
@@ -175,7 +178,10 @@ export function parseCustomLensFile(text: string): CustomLensDefinition | string
     .join('; ');
 }
 
-/** Returns an error message for the first `{name}` in a text that the corresponding path pattern does not capture. */
+/**
+ * The texts in a custom lens file can use `{name}` placeholders, which the accompanying path pattern must define.
+ * Returns an error message for the first undefined placeholder, or undefined if there is none.
+ */
 function findUnknownPlaceholder({ nodes, tables, questions, findings }: CustomLensDefinition): string | undefined {
   const check = (
     location: string,

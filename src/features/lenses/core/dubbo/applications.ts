@@ -1,4 +1,8 @@
-/** Reads Dubbo 3's application-level registration: mappings, instances, and the metadata that says what they export. */
+/**
+ * Reads the znodes that Dubbo 3 writes when it registers whole applications instead of single interfaces. These are the
+ * mappings from interfaces to applications, the application instances, and the metadata about the services that each
+ * instance exports.
+ */
 
 import { nodeName, parentPath } from '../../../../core/model/znode-path.ts';
 import {
@@ -14,7 +18,8 @@ import type { LensTree } from '../kit/tree.ts';
 import { getDubboUrlParam, type DubboServiceOffer, type DubboUrl } from './url.ts';
 
 /**
- * The maximum number of instances that are read for each application. The exports of further instances remain unknown.
+ * The maximum number of instances that are read for each application. For any further instances, the exported services
+ * remain unknown.
  */
 const MAX_INSPECTED_INSTANCES = 20;
 /** The maximum number of versions and groups that are read below one znode in `metadata`. */
@@ -46,7 +51,10 @@ export class DubboApplicationReader {
     this.#tree = tree;
   }
 
-  /** Returns the applications that have ever exported an interface. Dubbo never removes a mapping. */
+  /**
+   * Returns the applications that have ever exported an interface, according to the znode `mapping/<interface>`. Dubbo
+   * never removes an application from that znode.
+   */
   async readMapping(name: string): Promise<readonly string[] | undefined> {
     const node = await this.#tree.read(`mapping/${name}`);
     if (node == null) return node === null ? [] : undefined;
@@ -55,8 +63,8 @@ export class DubboApplicationReader {
   }
 
   /**
-   * Returns whether there may be instances that cannot be found through `mapping`. This happens if Dubbo's metadata
-   * center is not in this registry.
+   * Returns whether application instances may exist that the `mapping` znode does not lead to. This happens if Dubbo
+   * stores its metadata, including the mappings, somewhere other than this registry.
    */
   async mayHaveUnmappedInstances(): Promise<boolean> {
     if ((await this.#tree.stat('mapping')) != null) return false;
@@ -66,10 +74,11 @@ export class DubboApplicationReader {
   }
 
   /**
-   * Lists an application's instances. Since Dubbo 3.0.9, a registry group stores its own instances. Otherwise they are
-   * in `/services` (CuratorFrameworkUtils.getRootPath).
+   * Lists the instances of an application. Since Dubbo 3.0.9, the instances of a registry group are stored below the
+   * group's znode. In older versions, and for the default group, they are stored in `/services`
+   * (CuratorFrameworkUtils.getRootPath).
    *
-   * @param consumers The interface's consumers. Their Dubbo versions show whether the group still uses `/services`.
+   * @param consumers The consumers of the Dubbo interface. If one of them is older than 3.0.9, `/services` is read too.
    */
   async listInstances(application: string, consumers: readonly DubboUrl[]): Promise<DubboInstance[] | undefined> {
     const hasOldRelease = consumers.some((each) => /^(2\.7\.|3\.0\.[0-8]\b)/.test(getDubboUrlParam(each, 'release')));
@@ -84,7 +93,8 @@ export class DubboApplicationReader {
         instances.push({ application, address, path: `${folder}/${address}`, isInspectable });
       }
     }
-    // With a chroot or an export of only the registry, `/services` is not visible, so an empty list proves nothing.
+    // If the registry's znode is the root of what can be read (through a chroot or in an export), `/services` is not
+    // visible. An empty list then does not prove that there are no instances, so return undefined.
     return this.#tree.root === '/' && instances.length === 0 ? undefined : instances;
   }
 
@@ -114,8 +124,8 @@ export class DubboApplicationReader {
     application: string,
     consumers: readonly DubboUrl[],
   ): Promise<DubboServiceOffer[] | undefined> {
-    // Usually a definition exists for every consumer's version. Checking that takes only one request per consumer, so
-    // it is tried before a scan.
+    // First check whether a service definition exists for the version and group of each consumer. That is usually the
+    // case, and takes only one request per consumer. Scan for all definitions only if one is missing.
     const offersByPath = new Map<string, DubboServiceOffer>();
     for (const consumer of consumers) {
       const version = getDubboUrlParam(consumer, 'version');

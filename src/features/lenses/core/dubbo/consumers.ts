@@ -4,7 +4,10 @@ import type { Confidence } from '../../../../core/model/confidence.ts';
 import { consumerAcceptsOffer, usesInstanceDiscovery, type DubboServiceOffer, type DubboUrl } from './url.ts';
 
 export interface DubboServiceOffersBySource {
-  /** The services that the enabled URLs in `providers` offer. Every consumer can see them. */
+  /**
+   * The services that are registered per interface: one for each enabled URL below the `providers` znode. Every
+   * consumer can discover these services.
+   */
   readonly byInterface: readonly DubboServiceOffer[];
   /** The services that application instances are known to export. */
   readonly byInstance: readonly DubboServiceOffer[];
@@ -41,9 +44,9 @@ export const hasMatchingDubboProvider = (
   acceptsAny(consumer, byInterface) || (usesInstanceDiscovery(consumer) && acceptsAny(consumer, byInstance));
 
 /**
- * Finds the consumers that have no matching provider, and those that cannot be checked.
+ * Finds the Dubbo consumers that have no matching provider, and the consumers for which this cannot be determined.
  *
- * @param mayMissInstances Whether instances may exist that `offers` does not include.
+ * @param mayMissInstances True if `offers` may be incomplete, because some provider instances could not be found.
  */
 export function matchDubboConsumers<Consumer extends DubboUrl>(
   consumers: readonly Consumer[],

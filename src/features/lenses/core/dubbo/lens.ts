@@ -108,8 +108,9 @@ async function readRegistry(tree: LensTree): Promise<Registry> {
 }
 
 /**
- * Returns true if a znode name is a Dubbo URL, false if only Dubbo's empty folders exist, and null if this is not a
- * Dubbo registry.
+ * Checks whether the given interfaces belong to a Dubbo registry. Returns true if a provider or consumer znode is named
+ * with a Dubbo URL. Returns false if the interfaces have Dubbo's usual child znodes, but those are empty. Returns null
+ * if this is not a Dubbo registry.
  */
 async function hasUrls(tree: LensTree, interfaces: readonly string[]): Promise<boolean | null> {
   let hasFolders = false;
@@ -126,8 +127,8 @@ async function hasUrls(tree: LensTree, interfaces: readonly string[]): Promise<b
 }
 
 /**
- * Returns whether a mapped application has a Dubbo instance. This identifies a registry group that has only
- * application-level registrations.
+ * Returns whether any application that the `mapping` znodes name has a registered Dubbo instance. This detects a Dubbo
+ * registry in which services are registered only per application, not per interface.
  */
 async function hasInstances(tree: LensTree, mapped: readonly string[]): Promise<boolean> {
   const reader = new DubboApplicationReader(tree);
@@ -172,7 +173,8 @@ function checkConsumers(services: readonly LocatedService[]): LensFinding[] {
       const consumers = affected.map(({ consumer }) => consumer);
       return consumers.length === 0 ? [] : [{ name, path, offers, consumers, confidence }];
     });
-    // Interfaces are grouped by confidence, so that each one has the same confidence label as in the Services view.
+    // Create separate findings for each confidence level. Each Dubbo interface then gets the same confidence label here
+    // as in the Services view.
     return [...groupByKeys(subjects, ({ confidence }) => confidence).values()].flatMap((same) =>
       createFindings(code, same, ({ consumers, offers }) => ({
         consumers: formatNameList(consumers.map(getApplicationName)),
@@ -203,8 +205,8 @@ function checkProviders({ services, providers }: Registry): LensFinding[] {
   const persistent = providers.filter(({ node }) => node?.session === null);
   const disabled = providers
     .filter(({ state }) => state === 'disabled')
-    // If the provider also has an application instance, the finding is only inferred. Consumers then use the instance's
-    // metadata, which may disagree with the provider's URL.
+    // A provider may also be registered as an application instance. Consumers then use the instance's metadata, which
+    // may disagree with the provider's URL. The finding is therefore uncertain (`inferred`) for such a provider.
     .map((provider) => ({ ...provider, confidence: provider.hasInstance ? ('inferred' as const) : undefined }));
   const partlyDisabled = providers.filter(({ state }) => state === 'partlyDisabled');
   const local = providers.filter(({ address }) => /^(127\.|localhost:|169\.254\.|172\.17\.0\.)/.test(address));
@@ -228,7 +230,10 @@ function describeState({ state, node }: ProviderZnode): LensCell {
     : renderBilingual(DUBBO_LABELS.registered);
 }
 
-/** Formats a rule's parameters, except those that every rule has. */
+/**
+ * Formats the parameters of a Dubbo governance rule as `name=value` pairs. It omits `category` and `dynamic`, because
+ * every rule has them.
+ */
 const describeEffect = ({ params }: DubboRegistryEntry): string =>
   flattenToDisplayFields(params)
     .filter(([name]) => !['category', 'dynamic'].includes(name))

@@ -1,4 +1,7 @@
-/** Reads the interfaces of a Dubbo registry. The lens and the Services view both take their findings from here. */
+/**
+ * Reads the service interfaces in a Dubbo registry. Both the Dubbo report (lens) and the Services view get their
+ * findings from this module.
+ */
 
 import { asObjectOrEmpty, asStringOrEmpty, splitCommaList } from '../kit/fields.ts';
 import { expandPathPattern, type PathPatternMatch } from '../kit/patterns.ts';
@@ -21,7 +24,7 @@ import {
   type DubboUrl,
 } from './url.ts';
 
-/** The children of the registry's root that are not interfaces. */
+/** The names of the znodes directly below the registry's root that do not represent a Dubbo service interface. */
 export const DUBBO_RESERVED_NAMES = ['config', 'mapping', 'metadata'];
 const INTERFACE_FOLDERS = ['providers', 'consumers', 'configurators', 'routers'];
 /**
@@ -38,8 +41,8 @@ export interface DubboRegistryEntry extends DubboUrl {
 
 export interface DubboProvider extends DubboRegistryEntry {
   /**
-   * `partlyDisabled` means that an override disables the provider's URL, but consumers that discover its application
-   * instance still call it.
+   * `partlyDisabled` means that a Dubbo override rule disables the provider's URL. Consumers that use application-level
+   * discovery do not use that URL, so they still call the provider.
    */
   readonly state: 'enabled' | 'disabled' | 'partlyDisabled';
   readonly hasInstance: boolean;
@@ -48,7 +51,10 @@ export interface DubboProvider extends DubboRegistryEntry {
 export interface DuplicateDubboProviders {
   /** The duplicate registrations, oldest first. */
   readonly providers: readonly DubboProvider[];
-  /** Whether the older znodes are ephemeral and their sessions may be about to expire. */
+  /**
+   * Whether the older duplicates may soon disappear, because they are ephemeral znodes whose sessions may be about to
+   * expire.
+   */
   readonly isExpiring: boolean;
 }
 
@@ -58,19 +64,25 @@ export interface DubboService extends DubboConsumerMatchResult<DubboRegistryEntr
   readonly consumers: readonly DubboRegistryEntry[];
   readonly rules: readonly DubboRegistryEntry[];
   readonly duplicates: readonly DuplicateDubboProviders[];
-  /** The applications that are mapped to the interface. */
+  /** The names of the applications that Dubbo's `mapping` znode lists for this interface. */
   readonly applications: readonly string[];
-  /** The instances of the mapped applications. Instances that are known not to export the interface are left out. */
+  /**
+   * The instances of the applications in `applications`. An instance is omitted if it is known that it does not export
+   * this interface.
+   */
   readonly instances: readonly DubboInstance[];
   /**
-   * The number of providers: the provider URLs, plus the instances that export the interface without a URL. Null if
-   * there are only instances with unknown exports.
+   * The number of providers. It counts the provider URLs, and the application instances that export the interface but
+   * have no provider URL. It is null if there are only instances whose exported interfaces are unknown.
    */
   readonly providerCount: number | null;
   readonly offers: DubboServiceOffersBySource;
-  /** Whether all providers and instances could be listed. If not, no consumer is reported as unserved. */
+  /** Whether all providers and instances could be listed. If not, consumers are not reported for lacking a provider. */
   readonly isComplete: boolean;
-  /** The consumers that have no known provider but could not be checked, because `isComplete` is false. */
+  /**
+   * The consumers for which no provider was found while `isComplete` is false. It is unknown whether they really lack
+   * one.
+   */
   readonly unjudged: readonly DubboRegistryEntry[];
 }
 
@@ -95,15 +107,18 @@ export class DubboRegistryReader {
   readonly #applications: DubboApplicationReader;
   #ruleFiles: Promise<PathPatternMatch[]> | undefined;
 
-  /** @param tree The registry's subtree: `/dubbo` or `/GROUP`. */
+  /**
+   * @param tree The subtree of the Dubbo registry. Its root is `/dubbo`, or `/<group>` if Dubbo is configured with
+   *   another group name.
+   */
   constructor(tree: LensTree) {
     this.#tree = tree;
     this.#applications = new DubboApplicationReader(tree);
   }
 
   /**
-   * Reads every interface that has a znode or a mapping. Application znodes are skipped; in a registry group they are
-   * siblings of the interfaces.
+   * Reads every Dubbo interface that has its own znode or an entry below `mapping`. In a registry group, the znodes of
+   * applications are siblings of the znodes of interfaces, so those are detected and skipped.
    */
   async readServices(): Promise<DubboService[]> {
     const mapped = new Set(await this.#tree.listChildren('mapping'));
@@ -184,7 +199,8 @@ export class DubboRegistryReader {
       providers.filter(({ state }) => state === 'enabled').map(toDubboServiceOffer),
     );
     const byInstance = providers.filter(({ state }) => state === 'partlyDisabled').map(toDubboServiceOffer);
-    // With dual registration, an instance's URLs already say what it exports.
+    // An instance may also be registered with provider URLs (Dubbo's dual registration). Those URLs already show what
+    // it exports, so only the other instances are inspected.
     const withUrl = new Set(providers.map(({ address }) => address));
     const instances = running.filter(({ address }) => withUrl.has(address));
     let count = providers.length;
@@ -222,8 +238,8 @@ export class DubboRegistryReader {
   }
 
   /**
-   * Finds the providers that are registered more than once with the same address, protocol, version and group. One port
-   * may offer several versions and groups.
+   * Finds the providers that are registered more than once with the same address, protocol, version and group. The
+   * address alone is not enough, because one port may serve several versions and groups.
    */
   async #findDuplicates(providers: readonly DubboProvider[]): Promise<DuplicateDubboProviders[]> {
     const enabled = providers.filter(({ state }) => state === 'enabled');

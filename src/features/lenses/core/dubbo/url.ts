@@ -11,8 +11,8 @@ export interface DubboUrl {
 }
 
 /**
- * A combination of version, group and protocol with which an interface can be called. A field is undefined if the
- * znodes do not reveal it.
+ * The version, group and protocol under which a Dubbo service is available. A field is undefined if the znodes do not
+ * contain that information.
  */
 export interface DubboServiceOffer {
   readonly version: string | undefined;
@@ -46,8 +46,8 @@ export const toDubboServiceOffer = (provider: DubboUrl): DubboServiceOffer => ({
 });
 
 /**
- * Returns whether a consumer can use an offer. It follows UrlUtils.isMatch, ProtocolServiceKey.Matcher and
- * RegistryDirectory.checkProtocolValid.
+ * Returns whether a Dubbo consumer accepts the version, group and protocol that a provider offers. The rules are those
+ * of Dubbo's UrlUtils.isMatch, ProtocolServiceKey.Matcher and RegistryDirectory.checkProtocolValid.
  */
 export function consumerAcceptsOffer(consumer: DubboUrl, offer: DubboServiceOffer): boolean {
   const matches = (wanted: string, offered: string | undefined): boolean =>
@@ -59,12 +59,18 @@ export function consumerAcceptsOffer(consumer: DubboUrl, offer: DubboServiceOffe
   );
 }
 
-/** Whether a consumer also looks for application instances, as Dubbo 3 does by default (MigrationInvoker). */
+/**
+ * Whether a consumer also discovers providers through application-level registrations, in addition to those per
+ * interface. This is the default in Dubbo 3 (MigrationInvoker).
+ */
 export const usesInstanceDiscovery = (consumer: DubboUrl): boolean =>
   !getDubboUrlParam(consumer, 'release').startsWith('2.') &&
   getDubboUrlParam(consumer, 'migration.step') !== 'FORCE_INTERFACE';
 
-/** Whether a rule in `configurators` disables a provider (AbstractConfigurator). */
+/**
+ * Whether an `override://` rule from a service's `configurators` znode disables the given provider (Dubbo's
+ * AbstractConfigurator).
+ */
 export const overrideDisablesProvider = (rule: DubboUrl, provider: DubboUrl): boolean =>
   rule.protocol === 'override' &&
   rule.params['disabled'] === 'true' &&

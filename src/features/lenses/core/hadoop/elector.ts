@@ -78,8 +78,9 @@ function parseElectorZnode(
 async function readLock(election: LensTree): Promise<ZnodeLookupResult<LensNode>> {
   const lock = await election.read(LOCK_NAME);
   if (lock !== null) return lock;
-  // Do not wait for the lock if the znode has other children. It then belongs to Curator's elector or to another
-  // application, so no lock will appear.
+  // The lock znode is missing, which can be temporary during a failover. Wait for it only if the election znode has no
+  // unknown children. Unknown children belong to Curator's elector or to another application, and then no lock will
+  // appear.
   if (!(await election.listChildren(''))?.every((name) => name === LOCK_NAME || name === BREADCRUMB_NAME)) return null;
   return election.readLeader(LOCK_NAME, (path) => election.read(path));
 }
@@ -91,8 +92,8 @@ export function readHadoopElections(
   role: HadoopElectionRole,
 ): Promise<HadoopElection[]> {
   return tree.mapConcurrently(names, async (name) => {
-    // The winner writes the lock before the breadcrumb. Reading them in the same order ensures that a finished takeover
-    // is not reported as in progress.
+    // The winner of an election writes the lock znode first and the ActiveBreadCrumb znode second. Read them in the
+    // same order, so that a finished takeover is not reported as still in progress.
     const stored = parseElectorZnode(tree, await readLock(tree.subtree(name)), role);
     const lock = stored === null && tree.live === undefined ? undefined : stored;
     const breadcrumb = parseElectorZnode(tree, await tree.read(`${name}/${BREADCRUMB_NAME}`), role);
@@ -124,10 +125,10 @@ async function readLatchLeader(tree: LensTree): Promise<ZnodeLookupResult<Electo
 }
 
 /**
- * Checks whether the first three elections belong to Hadoop.
+ * Examines the first three election znodes to decide whether Hadoop created them.
  *
- * @returns True if one contains Hadoop's data, and false if all are empty or unreadable. Null if one contains other
- *   data, or if there are no elections.
+ * @returns True if any of them contains Hadoop's data. False if all of them are empty or unreadable. Null if one
+ *   contains data from another product, or if there are no elections.
  */
 export async function confirmHadoopElections(
   tree: LensTree,
@@ -163,8 +164,8 @@ export function findPersistentElectionLocks(elections: readonly HadoopElection[]
 }
 
 /**
- * Describes the active daemon of an election. Returns undefined if there is no valid lock, because a NameNode can stay
- * active after its ZKFC has stopped.
+ * Describes the active daemon of an election. Returns undefined (unknown) if there is no valid lock. A missing lock
+ * does not prove that no daemon is active: a NameNode can stay active after its failover controller (ZKFC) has stopped.
  */
 function describeActive({ lock, isFencing, isPersistent }: HadoopElection): LocalizedText | undefined {
   if (lock == null || isPersistent) return undefined;
@@ -185,7 +186,10 @@ function describeElections(elections: readonly HadoopElection[], { role }: Hadoo
   return held[0] === undefined ? null : renderBilingual(HADOOP_LABELS.active, { role, n: held.length, id: held[0].id });
 }
 
-/** Builds the headline, answers and table that the HDFS and YARN lenses share. */
+/**
+ * Builds the parts of the report that are the same for the HDFS and YARN lenses: the headline, the questions with their
+ * answers, and the table of elections.
+ */
 export function summarizeHadoopElections(
   elections: readonly HadoopElection[],
   role: HadoopElectionRole,

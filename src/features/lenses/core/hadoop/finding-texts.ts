@@ -1,4 +1,7 @@
-/** The findings of the HDFS and YARN lenses. The product tests reproduce them with a real Hadoop. */
+/**
+ * The messages for problems that the app detects in the znodes of HDFS and YARN. The product tests reproduce these
+ * problems on a real Hadoop cluster.
+ */
 
 const CHECK_NAME_NODES = [
   'Check which NameNode is active.',

@@ -11,8 +11,8 @@ const MASTER_KEYS = 'RMDTSecretManagerRoot/RMDTMasterKeysRoot';
 const HIERARCHIES = 'HIERARCHIES';
 const MAX_SIZED_APPLICATIONS = 200;
 /**
- * The version of the ActiveBreadCrumb znode from which takeovers are assumed to be failing. A clean stop deletes that
- * znode, so a rolling restart never raises its version.
+ * If the ActiveBreadCrumb znode has at least this version, ResourceManager takeovers are assumed to be failing. A clean
+ * stop deletes that znode, so a rolling restart never raises its version.
  */
 const MIN_FAILED_TAKEOVERS = 3;
 const SLOW_RECOVERY_MS = 10 * MINUTE_MS;
@@ -23,29 +23,32 @@ export interface YarnRecoveryState {
 }
 
 /**
- * Determines whether the elected ResourceManager is still recovering its state, or is failing to. Returns null if there
- * is no sign of either.
+ * Determines whether the elected ResourceManager is still recovering its state, or whether its recovery is failing.
+ * Returns null if there is no sign of either.
  *
- * The election znodes do not show this, because the winner writes them first. It then increments EpochNode, loads the
- * store, and finally stores a new master key (ResourceManager.RMActiveServices.serviceStart).
+ * A ResourceManager that wins the election writes the election znodes, increments EpochNode, loads the state store, and
+ * finally stores a new master key (ResourceManager.RMActiveServices.serviceStart). The election znodes are written
+ * first, so they alone do not show whether the recovery has finished.
  */
 export async function readYarnRecoveryState(
   store: LensTree,
   elections: readonly HadoopElection[],
 ): Promise<YarnRecoveryState | null> {
-  // The epoch is read first, so that a recovery that ends during these reads counts as finished.
+  // Read EpochNode before the master key. A recovery that ends between the two reads is then seen as finished.
   const epoch = await store.stat('EpochNode');
   const keyName = (await store.listChildren(MASTER_KEYS))?.at(-1);
   const key = keyName === undefined ? undefined : await store.stat(`${MASTER_KEYS}/${keyName}`);
   if (epoch?.unchangedMs == null || key == null) return null;
 
-  // With several cluster IDs, the znodes do not say which of them uses this store.
+  // Stop unless there is exactly one ResourceManager election. With several cluster IDs, the znodes do not show which
+  // cluster uses this state store.
   const [election, ...others] = elections;
   if (election === undefined || others.length > 0 || election.isPersistent) return null;
   const { lock, crumb: breadcrumb } = election;
   const hasManyTakeovers = breadcrumb != null && breadcrumb.stat.version >= MIN_FAILED_TAKEOVERS;
   if (key.stat.ctime >= epoch.stat.mtime) {
-    // The winner reloads its configuration before it touches the store, and gives up if that fails.
+    // The ResourceManager that wins the election reloads its configuration before it writes to the state store. If the
+    // reload fails, it gives up and the election repeats.
     const isLooping =
       hasManyTakeovers &&
       breadcrumb.stat.mtime > key.stat.ctime &&
@@ -56,8 +59,8 @@ export async function readYarnRecoveryState(
   if (isAbandoned) return null;
 
   if (hasManyTakeovers) {
-    // If the breadcrumb is older than the master key, its version also counts successful takeovers, so the result is
-    // only inferred.
+    // The version of the ActiveBreadCrumb znode counts takeovers. If that znode is older than the newest master key,
+    // some of those takeovers succeeded, so the failure is only inferred.
     return { code: 'recoveryFails', confidence: breadcrumb.stat.ctime > key.stat.ctime ? 'confirmed' : 'inferred' };
   }
   if (lock == null) return null;
@@ -74,20 +77,21 @@ export interface YarnStoredApplications {
   readonly count: number | undefined;
   /** The number of applications directly below RMAppRoot, which a ResourceManager lists in one reply. */
   readonly flatCount: number | undefined;
-  /** The newest applications, largest first. */
+  /** The most recently created applications, sorted by size with the largest first. */
   readonly newest: readonly LensNodeInfo[];
 }
 
 /**
- * Lists the applications that are stored below HIERARCHIES. There, YARN splits each application ID and uses its last
- * digits as the name of a child znode.
+ * Lists the YARN applications below the HIERARCHIES znode. There, each application ID is split in two: the first part
+ * names a parent znode, and the last digits name its child.
  */
 async function listSplitApplications(
   tree: LensTree,
 ): Promise<{ applications: ApplicationPath[]; isComplete: boolean }> {
   let isComplete = true;
   let paths = [HIERARCHIES];
-  // The levels are the split index, the start of the ID, and its last digits.
+  // Descend three levels below HIERARCHIES. The znodes are named after the split index, then the first part of the
+  // application ID, and then the ID's last digits.
   for (let level = 0; level < 3; level++) {
     const children = await tree.mapConcurrently(paths, async (parent) => {
       const names = await tree.listChildren(parent);

@@ -1,6 +1,7 @@
 /**
- * Defines the lens for YARN, which shows the active ResourceManager and the state that it must load (ZKRMStateStore).
- * The lens's root is the parent of both the election and the store.
+ * Defines the lens (the product-specific view) for YARN. It shows the active ResourceManager, and the state that a
+ * ResourceManager loads from ZooKeeper (ZKRMStateStore). The root path of the lens is the common parent of the election
+ * znodes and the state store.
  */
 
 import { countPresentNames, type Lens } from '../kit/lens.ts';
@@ -118,7 +119,8 @@ export const yarnLens: Lens = {
         ),
       ],
       answers: [
-        // The lock holder is not active until it has loaded the store.
+        // The ResourceManager that holds the election lock becomes active only after it has loaded the state store. If
+        // that is not finished, show the recovery status instead of naming an active ResourceManager.
         ...summary.answers.map((each) =>
           recovery === null ? each : { ...each, answer: renderBilingual(HADOOP_LABELS[recovery.code]) },
         ),

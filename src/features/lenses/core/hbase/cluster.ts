@@ -15,7 +15,7 @@ import {
 export const HBASE_META_NODE_NAME = 'meta-region-server';
 /**
  * The znodes that store HBase's on/off switches. HBase 2.6 moves the switches into the master's own store and deletes
- * the znodes, so a missing znode does not mean "on".
+ * these znodes. So if a znode is missing, the state of its switch is unknown, and must not be assumed to be "on".
  */
 export const HBASE_SWITCH_PATHS = [
   'balancer',

@@ -1,4 +1,7 @@
-/** The findings of the HBase lens. The product tests reproduce them with a real HBase. */
+/**
+ * The texts of the problems that the HBase lens can report. The tests in test/products reproduce these problems with a
+ * real HBase.
+ */
 
 const START_MASTER = [
   'Start a master without --backup. A master that was started with --backup waits until another master has been active.',

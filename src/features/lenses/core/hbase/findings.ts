@@ -1,4 +1,7 @@
-/** Derives the findings of the HBase lens. Nothing is concluded from a znode that could not be read. */
+/**
+ * Finds problems in the state of an HBase cluster. A znode that could not be read never causes a problem to be
+ * reported.
+ */
 
 import type { LensFinding } from '../../contract.ts';
 import { joinPath } from '../../../../core/model/znode-path.ts';
@@ -9,8 +12,8 @@ import { isRegionServerUnregistered, type HBaseClusterState } from './cluster.ts
 import { HBASE_FINDING_TEXTS } from './finding-texts.ts';
 
 /**
- * How long hbase:meta may be in transition before this is an error. Moving it, or assigning it on the first start,
- * normally takes seconds.
+ * How long the hbase:meta region may be in transition before an error is reported. Moving the region, or assigning it
+ * on the first start, normally takes seconds.
  */
 const META_TRANSITION_MS = MINUTE_MS;
 /**
@@ -61,7 +64,8 @@ function checkReplication(cluster: HBaseClusterState): LensFinding[] {
   const backlogs = cluster.queues
     .filter(({ peer, wals = 0 }) => wals >= MIN_WALS_FOR_BACKLOG && !disabled.some(({ name }) => name === peer))
     .sort((a, b) => (b.wals ?? 0) - (a.wals ?? 0));
-  // A cluster that is shut down keeps its queues, and claims them when it starts again.
+  // Report unclaimed replication queues only if the cluster is running. A stopped cluster keeps its queues, and claims
+  // them when it starts again.
   const unclaimed = cluster.queues.filter(
     ({ server }) => cluster.isRunning && isRegionServerUnregistered(cluster, server),
   );

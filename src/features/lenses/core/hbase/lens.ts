@@ -1,4 +1,7 @@
-/** Defines the lens for HBase: masters, region servers, the location of hbase:meta, switches and replication. */
+/**
+ * Defines the lens (a product-specific report) for HBase. It shows the masters, the region servers, the location of
+ * hbase:meta, HBase's on/off switches, and replication.
+ */
 
 import type { LensAnswer, LocalizedText } from '../../contract.ts';
 import type { DisplayFields } from '../kit/fields.ts';

@@ -85,7 +85,8 @@ export function buildHBaseLensTables(cluster: HBaseClusterState): LensTable[] {
           replica: name.slice(HBASE_META_NODE_NAME.length + 1) || '0',
           server: isRegionServerUnregistered(cluster, server) ? createHighlightedCell('risky', server) : server,
           state: state === 'OPEN' ? state : createHighlightedCell('risky', state),
-          // Show no duration for an unregistered server, because no znode records when it left.
+          // If the region server is no longer registered, show no duration. No znode records when that server went
+          // away.
           unchangedMs: isRegionServerUnregistered(cluster, server) ? null : unchangedMs,
         },
       }),

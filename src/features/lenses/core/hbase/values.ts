@@ -64,7 +64,10 @@ function getMessage(message: Message, number: number): Message {
   return (bytes && parseProtobufFields(bytes)) ?? [];
 }
 
-/** Returns the port of a server's web UI, or undefined if it has none. HBase then writes 0 or -1. */
+/**
+ * Returns the port of a server's web UI, or undefined if the server has no web UI. HBase stores 0 or -1 for a server
+ * without one.
+ */
 function getInfoPort(message: Message, number: number): number | undefined {
   const port = getInteger(message, number) ?? 0n;
   return port > 0n && port <= 65_535n ? Number(port) : undefined;
@@ -109,8 +112,8 @@ export const decodeHBasePeer = createDecoder((message) => ({
 }));
 
 /**
- * Decodes whether a replication peer is enabled. HBase's ReplicationState uses 0 for ENABLED, whereas its switch znodes
- * use 0 for off.
+ * Decodes whether a replication peer is enabled. In HBase's ReplicationState, 0 means ENABLED. This is the opposite of
+ * HBase's on/off switch znodes, in which 0 means off.
  */
 export const decodeHBasePeerState = createDecoder((message) => {
   const state = getInteger(message, 1);

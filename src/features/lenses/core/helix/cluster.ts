@@ -6,8 +6,8 @@ import type { LensTree } from '../kit/tree.ts';
 import { readHelixRecord, type HelixRecord } from './records.ts';
 
 /**
- * The number of messages that are read for each instance. Messages have random names, so the first few are a fair
- * sample of a long queue.
+ * The maximum number of Helix messages that are read for each instance. Message names are random, so the first few
+ * messages are a representative sample of a long queue.
  */
 const MAX_MESSAGES_PER_INSTANCE = 20;
 
@@ -28,9 +28,12 @@ export interface HelixInstance {
 }
 
 export interface HelixStateModel {
-  /** The states in which a replica does work, from the top state down. */
+  /**
+   * The Helix states in which a replica is active, in order of priority. The highest state, such as MASTER, comes
+   * first.
+   */
   readonly activeStates: readonly string[];
-  /** The number of replicas that these states allow. */
+  /** The maximum number of replicas that can be in the `activeStates`. */
   readonly maxReplicas: number;
 }
 
@@ -64,7 +67,8 @@ export async function readHelixCluster(tree: LensTree): Promise<HelixClusterStat
   const configured = await tree.listChildren('CONFIGS/PARTICIPANT');
   const instances = await tree.mapConcurrently(configured, (each) => readInstance(tree, each, liveNames));
   const resources = await readResources(tree);
-  // A standby controller takes over within moments, so a missing leader is checked a second time.
+  // If the cluster had no leading controller at the first read, read again. A standby controller takes over very
+  // quickly.
   return { name, leader: leader ?? (await readLeader()), pause, maintenance, liveNames, instances, resources };
 }
 
@@ -93,7 +97,8 @@ async function readInstance(
     path,
     live,
     isDisabled: config?.simple.get('HELIX_ENABLED') === 'false',
-    // The znode's mtime does not depend on the controller's clock, unlike LAST_OFFLINE_TIME.
+    // Compute the offline time from the znode's mtime. The LAST_OFFLINE_TIME field is less reliable, because it depends
+    // on the controller's clock.
     offlineMs: isMarkedOffline ? (history?.unchangedMs ?? null) : null,
     messageCount: messages?.length,
     transitions,
@@ -119,7 +124,8 @@ async function readStateModel(tree: LensTree, name: string): Promise<HelixStateM
   if (record == null) return undefined;
   const idle = [record.simple.get('INITIAL_STATE'), 'OFFLINE', 'DROPPED', 'ERROR'];
   const activeStates = (record.lists.get('STATE_PRIORITY_LIST') ?? []).filter((state) => !idle.includes(state));
-  // A count is a number, -1 for an intermediate state, R for the resource's replicas or N for all instances.
+  // Each state's `count` limits the replicas in that state. It is a number, -1 for an intermediate state, "R" for the
+  // resource's replica count, or "N" for the number of instances.
   const counts = activeStates.map((state) => asInteger(record.maps.get(`${state}.meta`)?.get('count')) ?? Infinity);
   const maxReplicas = counts.reduce((sum, count) => sum + Math.max(0, count), 0);
   return activeStates.length === 0 ? undefined : { activeStates, maxReplicas };

@@ -1,4 +1,7 @@
-/** The lens for Apache Helix, on which Pinot runs: the controller, the instances, and the state of each partition. */
+/**
+ * Recognizes and checks the znodes of an Apache Helix cluster: its controller, its instances, and the state of each
+ * partition. Apache Pinot is built on Helix.
+ */
 
 import type { LensCell, LensFinding, LensTable, LocalizedText } from '../../contract.ts';
 import { parentPath } from '../../../../core/model/znode-path.ts';
@@ -100,7 +103,7 @@ function findProblems(
   partitions: readonly HelixPartition[],
 ): LensFinding[] {
   const { leader, pause, maintenance, instances, resources } = cluster;
-  // Helix's tools take the cluster's parent as the chroot of the connect string.
+  // Helix's command-line tools expect a connect string whose chroot is the parent of the cluster's znode.
   const common = { cluster: cluster.name, zk: `HOST:2181${parentPath(tree.root) ?? ''}`.replace(/\/$/, '') };
   const createFindings = <S extends LensFindingSubject>(
     code: keyof typeof HELIX_FINDING_TEXTS,

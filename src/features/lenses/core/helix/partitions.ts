@@ -5,13 +5,13 @@ import { MINUTE_MS } from '../kit/phrases.ts';
 import type { HelixClusterState, HelixResource, HelixStateModel } from './cluster.ts';
 
 /**
- * How long a partition may have no replica in its top state, such as MASTER. Helix needs a few seconds to move that
- * state to another replica.
+ * How long a partition may have no replica in its highest state, such as MASTER, before that is reported. Helix needs a
+ * few seconds to promote another replica.
  */
 const HANDOVER_GRACE_MS = MINUTE_MS;
 /**
- * How long instances and replicas may be missing before this is a warning. They are missing for a while in every
- * rolling restart.
+ * Missing Helix instances and replicas cause a warning only after this time, because they are briefly missing during
+ * every rolling restart.
  */
 export const HELIX_RESTART_GRACE_MS = 5 * MINUTE_MS;
 
@@ -54,7 +54,8 @@ function listTargets(resource: HelixResource, { activeStates, maxReplicas }: Hel
   if (mode === 'CUSTOMIZED') {
     return [...ideal.maps].flatMap(([name, assignment]): [string, Target][] => {
       const active = [...assignment].filter(([, state]) => activeStates.includes(state));
-      // Pinot assigns CONSUMING, not ONLINE, to the newest segments.
+      // Use the highest state that is actually assigned, which is not always the state model's top state. For example,
+      // Apache Pinot assigns CONSUMING instead of ONLINE to its newest segments.
       const topState = activeStates.find((state) => active.some(([, assigned]) => assigned === state));
       const candidates = active.map(([instance]) => instance);
       return topState === undefined ? [] : [[name, { topState, replicas: active.length, candidates }]];
@@ -63,8 +64,8 @@ function listTargets(resource: HelixResource, { activeStates, maxReplicas }: Hel
   const configured = asInteger(ideal.simple.get('REPLICAS'));
   return [...ideal.lists].flatMap(([name, preferred]): [string, Target][] => {
     const candidates = mode === 'SEMI_AUTO' && !preferred.includes('ANY_LIVEINSTANCE') ? preferred : null;
-    // With ANY_LIVEINSTANCE, the replica count follows the number of live instances, so only one replica is required
-    // here.
+    // With ANY_LIVEINSTANCE, Helix creates one replica per live instance. That number varies, so this check requires
+    // only one replica.
     const replicas = Math.min(maxReplicas, configured ?? candidates?.length ?? 1, candidates?.length ?? Infinity);
     return replicas <= 0 ? [] : [[name, { topState: activeStates[0] ?? '', replicas, candidates }]];
   });
@@ -91,8 +92,8 @@ export function compareHelixPartitions(
     const states = new Map(reported.filter(([instance]) => liveNames.has(instance)));
     const active = [...states.values()].filter((state) => model.activeStates.includes(state));
     const topRank = model.activeStates.indexOf(topState);
-    // The external view is stale if it still lists an instance that is no longer live. The controller is then about to
-    // react.
+    // Helix's external view is stale if it still lists an instance that is no longer live. The Helix controller will
+    // soon react to the lost instance.
     const isStale = states.size < reported.length;
     const hasLasted = (ms: number): boolean => quietMs >= ms && !(isManaged && isStale);
     const canRecover =

@@ -15,7 +15,8 @@ const toMap = <T>(fields: unknown, convert: (value: unknown) => T): Map<string, 
   new Map(Object.entries(asObjectOrEmpty(fields)).map(([name, value]) => [name, convert(value)]));
 
 /**
- * Reads a ZNRecord. With BUCKET_SIZE, its partitions are spread over child znodes, which are merged into the result.
+ * Reads a Helix ZNRecord. If BUCKET_SIZE is set, Helix splits the record's partitions across child znodes. This
+ * function merges those children into the result.
  */
 export async function readHelixRecord(tree: LensTree, path: string): Promise<ZnodeLookupResult<HelixRecord>> {
   const node = await tree.readJson(path, 'id');

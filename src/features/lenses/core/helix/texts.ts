@@ -136,7 +136,8 @@ export const HELIX_FINDING_TEXTS = {
     steps: [
       ['Find the exception in the log of {instance}, and fix its cause.', '在 {instance} 的日志中找到异常并排除原因。'],
       [
-        // Helix 1.4.3 drops and recreates a failed replica of a CUSTOMIZED resource. Other modes leave it in ERROR.
+        // A reset is not always needed. Helix 1.4.3 drops and recreates a failed replica of a CUSTOMIZED resource. In
+        // other rebalance modes, the replica stays in ERROR.
         'If the replica stays in ERROR after that, reset it.',
         '若副本之后仍处于 ERROR，请重置它。',
         'helix-admin.sh --zkSvr {zk} --resetPartition {cluster} {instance} {resource} {name}',

@@ -84,7 +84,8 @@ export async function readKafkaCluster(tree: LensTree): Promise<KafkaClusterStat
   const findMinIsr = createMinIsrLookup(overrides, tree.reader.hasReadEverything);
   const states = await readStates(tree, topics, isGone);
 
-  // The znodes are not read atomically. A broker that started meanwhile may already appear in the states.
+  // The znodes are not read atomically, so a broker may have started after the broker list was read. Such a broker can
+  // already appear in the partition states. Read the registration of each missing broker again.
   const missing = new Set(states.flatMap(listReplicas).filter(isGone));
   const started = await tree.mapConcurrently([...missing], (name) => tree.readJson(`brokers/ids/${name}`));
   for (const { name } of started) alive.add(name);
@@ -107,15 +108,16 @@ export async function readKafkaCluster(tree: LensTree): Promise<KafkaClusterStat
         holds: partitionsByBroker.get(name) ?? [],
       };
     });
-  // A migration cannot be finalized while a broker still runs in ZooKeeper mode.
+  // Kafka stops updating its znodes when the migration to KRaft is finalized. That cannot happen while a broker still
+  // runs in ZooKeeper mode, so the znodes can be outdated only if no broker is registered.
   const mayBeOutdated = mayBeMigrated && alive.size === 0;
   const flags = { isMigrated, mayBeOutdated, knowsAssignments };
   return { id, controller, ...flags, brokers, isGone, topics, partitions, deletions, overrides };
 }
 
 /**
- * Reads the controller's znode and determines whether the cluster has migrated to KRaft. A KRaft controller's znode is
- * persistent, so it appears even in an export without ephemeral znodes.
+ * Reads the controller's znode and determines whether the cluster has migrated to KRaft. A KRaft controller creates
+ * this znode as persistent, so the check also works on an export that omits ephemeral znodes.
  */
 async function readController(tree: LensTree) {
   const znode = await tree.readJson('controller', 'brokerid');
@@ -140,7 +142,10 @@ async function readReassignmentPlan(tree: LensTree): Promise<KafkaPartitionConte
 const listReplicas = ({ topic, index }: Omit<KafkaPartitionZnodes, 'state'>): string[] =>
   asStringArray(asObjectOrEmpty(topic.json['partitions'])[index]);
 
-/** Reads the partitions' states, starting with those that have lost the largest share of their brokers. */
+/**
+ * Reads the state of each partition. Partitions whose replicas have lost the largest fraction of their brokers are read
+ * first.
+ */
 function readStates(
   tree: LensTree,
   topics: readonly LensJsonNode[],
@@ -163,8 +168,8 @@ function readStates(
 }
 
 /**
- * Returns the topics that are being deleted, including those whose deletion began while the partition states were being
- * read. Their partitions must not be reported as offline.
+ * Returns the topics that are being deleted. The partitions of these topics must not be reported as offline. A deletion
+ * may have begun while the partition states were read, so topics with a leaderless partition are checked again.
  */
 async function findDeletedTopics(
   tree: LensTree,
@@ -200,8 +205,9 @@ async function readOverrides(tree: LensTree): Promise<KafkaConfigOverride[]> {
 }
 
 /**
- * Creates a lookup for min.insync.replicas. It tries the topic's setting, then the leader's, then the cluster default.
- * The result is undefined if a setting with higher priority is unreadable.
+ * Creates a function that looks up min.insync.replicas. The function tries the topic's configuration, then the
+ * configuration of the partition's leader broker, then the cluster default. If it reaches an unreadable configuration
+ * before it finds a value, it returns undefined.
  */
 function createMinIsrLookup(
   overrides: readonly KafkaConfigOverride[],

@@ -1,4 +1,7 @@
-/** The findings of the Kafka lens. The product tests reproduce them with a real Kafka and run their commands. */
+/**
+ * The messages for problems that the app detects in Kafka's znodes. The product tests reproduce these problems on a
+ * real Kafka cluster, and run the commands that the messages suggest.
+ */
 
 const MARKED_FOR_DELETION = [
   'Topic {name} has been marked for deletion for {age} | Topics {names} are still marked for deletion',

@@ -36,20 +36,20 @@ interface Analysis extends KafkaClusterState {
 }
 
 /**
- * Returns whether a rolling restart could explain a partition's state. A restart takes one replica out of the ISR for a
- * short time, and blocks no producer.
+ * Returns whether a rolling restart could explain a partition's state. During a rolling restart, at most one replica is
+ * missing from the ISR, and only for a short time. The partition keeps accepting writes.
  */
 const mayBeRestartEffect = ({ is, missingReplicas, unchangedMs }: KafkaPartition): boolean =>
   !is.offline && !is.belowMinIsr && missingReplicas <= 1 && isWithinGracePeriod(unchangedMs, RESTART_GRACE_MS);
 
 /**
- * Returns whether an unregistered broker has been away only briefly. ZooKeeper does not record when the broker's znode
- * was deleted, so the age of its partitions' state znodes is used. The controller rewrites them when it removes the
- * broker from the ISR.
+ * Returns whether a missing broker disappeared so recently that it may be restarting. ZooKeeper does not record when
+ * the broker's znode was deleted. But the Kafka controller rewrites the state znodes of the broker's partitions when it
+ * removes the broker from the ISR. The age of those state znodes is used instead.
  */
 function mayBeRestarting({ holds }: KafkaBroker): boolean {
-  // Ignore partitions that are being reassigned. The broker may never have been in their ISR, and then their state was
-  // not rewritten when it left.
+  // Ignore partitions that are being reassigned. The broker may never have been in the ISR of such a partition. In that
+  // case, the controller did not rewrite the partition's state znode when the broker disappeared.
   const settled = holds.filter(({ is }) => !is.moving);
   const known = (settled.length > 0 ? settled : holds).filter(({ leader }) => leader !== undefined);
   return known.length > 0 && known.every(mayBeRestartEffect);
@@ -91,8 +91,8 @@ function findBrokerProblems({ brokers, restarting, down, controller, isMigrated,
     held: renderBilingual(KAFKA_LABELS.partitions, { n: new Set(owners.flatMap(({ holds }) => holds)).size }),
     grace: formatLocalizedDuration(RESTART_GRACE_MS),
   });
-  // Suggest replacing the broker only if none of its partitions is offline. Otherwise the empty replacement could
-  // become the leader, and the followers would discard their data.
+  // Suggest replacing the broker only if all of its partitions are online. For an offline partition, the new, empty
+  // broker could become the leader, and the followers would then discard their data.
   const isReplaceable = down[0]?.holds.every(({ is, leader }) => !is.offline && leader !== undefined) === true;
   const registrations = [
     ...brokers.flatMap(({ node }) => node ?? []),
@@ -146,7 +146,8 @@ function findPartitionProblems({ partitions, brokers, server, isDown }: Analysis
     gone: formatNameList(targets.filter(isDown)),
     grace: formatLocalizedDuration(RESTART_GRACE_MS),
   });
-  // An unclean election needs a running replica, and is unnecessary while a running replica is in sync.
+  // An unclean leader election is needed if no replica of the last ISR is running. It is possible only if some other
+  // replica is running.
   const needsUncleanElection = ({ replicas, lastIsr }: KafkaPartition): boolean =>
     lastIsr.length > 0 && !lastIsr.some((id) => registered.has(id)) && replicas.some((id) => registered.has(id));
   const offline = inState('offline').sort((a, b) => Number(needsUncleanElection(b)) - Number(needsUncleanElection(a)));

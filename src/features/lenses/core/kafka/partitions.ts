@@ -19,8 +19,8 @@ export interface KafkaPartition {
    */
   readonly targets: readonly string[];
   /**
-   * The leader's broker ID. An unregistered broker is excluded here and in `isr`. The state znode may still list it,
-   * because only a running controller updates that znode.
+   * The leader's broker ID. This field and `isr` omit brokers that are no longer registered. The state znode may still
+   * list such a broker, because only a running controller updates that znode.
    */
   readonly leader: ZnodeLookupResult<string>;
   readonly isr: readonly string[];
@@ -55,7 +55,8 @@ function readLeader(
   { topic, state }: KafkaPartitionZnodes,
   { isGone }: KafkaPartitionContext,
 ): ZnodeLookupResult<string> {
-  // The controller creates the state znode shortly after a topic or partition is added.
+  // Right after a topic or partition is added, the controller has not created its state znode yet. The leader is then
+  // unknown, and not missing.
   if (state === null && isWithinGracePeriod(topic.unchangedMs, ELECTION_GRACE_MS)) return undefined;
   const leader = asStringOrEmpty(state?.json['leader']);
   return state && (leader.startsWith('-') || isGone(leader) ? null : leader);
@@ -76,7 +77,7 @@ export function toKafkaPartition(znodes: KafkaPartitionZnodes, context: KafkaPar
   const lastIsr = asStringArray(state?.json['isr']);
   const isr = lastIsr.filter((broker) => !context.isGone(broker));
   const missingReplicas = replicas.length - adding.length - isr.length;
-  // Deleting a topic removes its leaders on purpose.
+  // Kafka removes the partition leaders when it deletes a topic, so a missing leader is then not a problem.
   const isDeleted = context.deletedTopics.has(topic.name);
   const hasLeader = !isDeleted && leader != null;
   const minIsr = hasLeader ? context.findMinIsr(topic.name, leader) : undefined;
@@ -93,7 +94,8 @@ export function toKafkaPartition(znodes: KafkaPartitionZnodes, context: KafkaPar
     missingReplicas,
     minIsr,
     unchangedMs: state?.unchangedMs,
-    // The controller leaves the last replica in the ISR when it records that there is no leader.
+    // If the state znode says that there is no leader (-1), it is not outdated. In that case, the controller
+    // deliberately leaves the last replica in the ISR, even if that broker is gone.
     isStateOutdated:
       !asStringOrEmpty(state?.json['leader']).startsWith('-') && (leader === null || isr.length < lastIsr.length),
     is: {

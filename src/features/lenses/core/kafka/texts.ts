@@ -1,4 +1,7 @@
-/** The headlines, questions and tables of the Kafka lens. */
+/**
+ * The English and Chinese texts of the report on a Kafka cluster: its summary lines, the questions that it answers, and
+ * its tables.
+ */
 
 export const KAFKA_LABELS = {
   brokers: ['{n} broker | {n} brokers', '{n} 个 broker'],

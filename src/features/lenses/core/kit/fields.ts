@@ -47,8 +47,8 @@ export const splitCommaList = (value: unknown): string[] =>
     .filter((item) => item !== '');
 
 /**
- * Prepares a value for display. It masks the whole value if `name` suggests a secret, and otherwise masks embedded
- * secrets and truncates the text.
+ * Prepares a value for display. If `name` suggests a secret, the whole value is masked. Otherwise any secrets inside
+ * the text are masked, and long text is truncated.
  */
 export function maskAndTruncateValue(name: string, value: string): string {
   return isSecretName(name) ? SECRET_MASK : truncateForDisplay(maskSecretsInText(value));

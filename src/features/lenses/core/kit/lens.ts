@@ -9,7 +9,7 @@ import type { BilingualTemplate } from './phrases.ts';
 import type { LensTree, LensNode } from './tree.ts';
 
 export interface LensRecognition {
-  /** Whether a znode's value confirms the product, in addition to the znode names. */
+  /** True if the value of a znode confirms which product this is. False if only the znode names match. */
   readonly certain: boolean;
   readonly brief: LocalizedText;
   readonly ordinary?: boolean;
@@ -24,8 +24,9 @@ export interface LensReadResult {
 }
 
 /**
- * Describes the znodes that match a path pattern, relative to the product's root. The optional third element marks the
- * value as secret, or decodes it into fields.
+ * Explains the purpose of the znodes that match `pattern`. The pattern is relative to the root znode of the product,
+ * such as Kafka. `value` is either `secret`, if the data must be masked, or a function that decodes the data into
+ * fields.
  */
 export type LensNodeDescription = readonly [
   pattern: string,
@@ -36,27 +37,33 @@ export type LensNodeDescription = readonly [
 export interface Lens {
   readonly id: string;
   readonly name: string;
-  /** The path patterns at which the product is looked for automatically. `/` is always checked too. */
+  /**
+   * Patterns for the paths at which the app automatically checks for this product's root znode. `/` is always checked
+   * too.
+   */
   readonly defaultPaths: readonly string[];
   /**
-   * Znode names that are rare outside this product. When the user opens a path with such a name, the path's ancestors
-   * are searched for the product.
+   * Znode names that are typical of this product and rare elsewhere. When the user opens a path that has such a name,
+   * the app checks whether one of the path's ancestors is the product's root.
    */
   readonly markerNames: readonly string[];
-  /** Whether matches in sibling subtrees count as one product, as ClickHouse's tables do. */
+  /**
+   * Whether the product counts as one installation when it is detected in several sibling subtrees. ClickHouse needs
+   * this, because each of its tables has its own subtree.
+   */
   readonly mergesSubtrees?: boolean;
   /** The znode descriptions. The first pattern that matches a path is used. */
   readonly nodes: readonly LensNodeDescription[];
   /**
-   * Checks whether the tree's root belongs to this product.
+   * Checks whether `tree` is the root of this lens's product, such as Kafka.
    *
-   * @param names The root's children. If they do not fit the product and `expected` is false, no requests may be sent.
-   * @returns Null if the product is not here.
+   * @param names The names of the root's children. If they are not typical of the product and `expected` is false, the
+   *   method must not send any request.
+   * @returns Null if the product was not detected.
    */
   recognise(tree: LensTree, names: readonly string[], expected: boolean): Promise<LensRecognition | null>;
   read(tree: LensTree): Promise<LensReadResult>;
 }
 
-/** Counts how many of `expectedNames` occur in `names`. */
 export const countPresentNames = (names: readonly string[], expectedNames: readonly string[]): number =>
   expectedNames.filter((name) => names.includes(name)).length;

@@ -57,7 +57,8 @@ export async function expandPathPattern(
   for (const segment of splitPathSegments(pattern)) {
     const childMatches = await tree.mapConcurrently(level, async (parent) => {
       const listed = await tree.listChildren(parent.path);
-      // A child can be readable even if its parent is unreadable or has too many children to list.
+      // The listing fails if the parent is unreadable or has too many children. A child may still be readable, so look
+      // up a literal segment directly.
       const names =
         listed ??
         (isLiteralPatternSegment(segment) && (await tree.stat(joinPath(parent.path, segment))) ? [segment] : []);

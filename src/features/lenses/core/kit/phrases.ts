@@ -1,6 +1,6 @@
 /**
- * Renders the text and command templates of lenses. An inserted value is never interpreted as a template, as shell
- * syntax or as SQL.
+ * Fills in the templates that lenses use for texts and for suggested commands. An inserted value is always treated as
+ * plain data, and never as template, shell or SQL syntax.
  */
 
 import type { LocalizedText } from '../../contract.ts';

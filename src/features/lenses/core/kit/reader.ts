@@ -1,6 +1,7 @@
 /**
- * Reads znodes for lenses within a request budget, and records what could not be read. In every result, null means that
- * the znode does not exist and undefined means that it is unknown.
+ * Reads znodes for lenses, which analyse the data of products such as Kafka. It limits the number of requests, and
+ * records which znodes could not be read. A result of null means that the znode does not exist. A result of undefined
+ * means that the znode could not be read.
  */
 
 import type { CancelSignal } from '../../../../core/base/signal.ts';
@@ -13,36 +14,40 @@ import { tryDecodePlainText } from '../../../../core/values/charsets/unicode.ts'
 import { decodeValueLayers } from '../../../../core/values/decode-value.ts';
 
 /**
- * A result that is null if the znode does not exist. It is undefined if the znode is unreadable, beyond the request
- * budget, or omitted from the source.
+ * The result of reading a znode. It is null if the znode does not exist. It is undefined if the znode could not be
+ * read: access was denied, the limit on requests was reached, or the opened file omits the znode.
  */
 export type ZnodeLookupResult<T> = T | null | undefined;
 
-/** The client connection of a session. A field is null if no server reports it. */
+/** Describes the client connection that a session uses. A field is null if no server reports its value. */
 export interface SessionOwnerInfo {
   readonly address: string | null;
   readonly connected: boolean | null;
   readonly expiresAtMs: number | null;
 }
 
-/** The read-only access that lenses need to an ensemble or a file. */
+/** The read-only interface through which lenses read znodes, from either a live ensemble or a file. */
 export interface LensSource {
   stat(path: string): Promise<Stat | null>;
   listChildren(path: string): Promise<readonly string[]>;
   read(path: string): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null }>;
   owners(sessions: readonly bigint[]): Promise<ReadonlyMap<bigint, SessionOwnerInfo>>;
   /**
-   * Whether the source includes ephemeral znodes. If it does not, a missing znode does not mean that its owner is down.
+   * Whether ephemeral znodes can be read from this ensemble or file. If false, a missing ephemeral znode does not prove
+   * that the client that creates it is down.
    */
   readonly hasEphemerals: boolean;
   /**
-   * True for a tree that was rebuilt from transaction logs alone. Any znode may be missing from it, so lenses report no
-   * findings.
+   * True if the tree was rebuilt from transaction logs without a snapshot. Any znode may be missing from such a tree,
+   * so lenses report no problems for it.
    */
   readonly isPartial?: boolean;
-  /** Waits for this many milliseconds. Only a live ensemble provides this function, because a file does not change. */
+  /**
+   * Waits for the given time, so that a lens can read a znode again later. It is undefined for a file, because a file
+   * does not change.
+   */
   readonly sleep?: (ms: number) => Promise<void>;
-  /** The time of the state that the source shows, in Unix ms. */
+  /** The point in time at which the znodes had the state that is being read, in Unix milliseconds. */
   readonly atMs: number;
   readonly signal: CancelSignal;
 }
@@ -56,8 +61,11 @@ export interface LensReadBudget {
 }
 
 /**
- * The read budgets of lenses. `glance` is for automatic detection, and `search` is for a search below a path. `first`
- * is for a normal report, and `all` is for a report that the user asked to read in full.
+ * The limits on how much a lens may read, by purpose:
+ * - `glance`: detecting products automatically.
+ * - `search`: searching for products below a path.
+ * - `first`: building a normal report.
+ * - `all`: building a report that the user asked to read in full.
  */
 export const LENS_READ_BUDGETS = {
   glance: { requests: 200, bytes: 8e6, children: 20_000 },
@@ -67,7 +75,8 @@ export const LENS_READ_BUDGETS = {
 } as const satisfies Record<string, LensReadBudget>;
 
 /**
- * The interval at which a missing leader znode is polled. During a planned handover, the znode is missing for a moment.
+ * How often to check again for a product's leader znode if it is missing. During a planned change of leader, that znode
+ * is missing for a short time.
  */
 const HANDOVER_POLL_MS = 500;
 const HANDOVER_POLLS = 4;
@@ -87,12 +96,12 @@ export class LensReader {
   readonly #lists = new Map<string, Promise<ZnodeLookupResult<readonly string[]>>>();
   readonly #handovers = new Map<string, Promise<void>>();
   readonly denied = new Set<string>();
-  /** The paths of znodes whose value is not in their product's format. */
+  /** The paths of the znodes whose data does not have the format that the product, such as Kafka, normally writes. */
   readonly malformed = new Set<string>();
   #bytes = 0;
   requests = 0;
   unread = 0;
-  /** Whether a lens needed ephemeral znodes that the source does not contain. */
+  /** Whether a lens needed to read ephemeral znodes, but the opened file does not include them. */
   missedEphemerals = false;
 
   constructor(source: LensSource, budget: LensReadBudget, onRequest?: () => void) {
@@ -134,7 +143,10 @@ export class LensReader {
     });
   }
 
-  /** Reads a znode. `text` is the decompressed value, because Solr compresses a large state.json. */
+  /**
+   * Reads a znode. In the result, `text` is the data as a string, decompressed if necessary. Solr, for example,
+   * compresses a large state.json.
+   */
   async read(
     path: string,
   ): Promise<ZnodeLookupResult<{ readonly stat: Stat; readonly data: Uint8Array; readonly text: string }>> {
@@ -146,7 +158,10 @@ export class LensReader {
     return { stat: node.stat, data, text };
   }
 
-  /** Waits up to two seconds for a missing leader znode to appear, once per path. */
+  /**
+   * Waits up to two seconds for a product's leader znode to appear, in case a new leader is just taking over. Later
+   * calls for the same path do not wait again.
+   */
   waitForHandover(path: string): Promise<void> {
     return getOrCreate(this.#handovers, path, async () => {
       const { sleep } = this.source;
@@ -159,7 +174,7 @@ export class LensReader {
 
   async #request<T>(path: string, send: () => Promise<T>): Promise<ZnodeLookupResult<T>> {
     throwIfCancelled(this.source.signal);
-    // Some paths are built from znode values, so they may be invalid.
+    // A lens may build a path from the data of another znode, so the path may be invalid. Treat it as a missing znode.
     if (findPathViolation(path) !== null) return null;
     if (this.isBudgetExhausted) {
       this.unread++;

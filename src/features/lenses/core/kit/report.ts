@@ -14,8 +14,8 @@ import {
 export const MAX_PATHS_PER_FINDING = 100;
 
 /**
- * A step that fixes a problem. Mark it as destructive if it deletes data or can lose writes. It is then shown only for
- * a confirmed finding.
+ * The texts of one step that fixes a problem. Set `risk` to `destructive` if the step deletes data or can lose writes.
+ * A destructive step is shown only if the finding is confirmed.
  */
 export type RemediationStepTexts = readonly [
   en: string,
@@ -26,7 +26,10 @@ export type RemediationStepTexts = readonly [
 
 export interface LensFindingTexts {
   readonly tone: LensFinding['tone'];
-  /** The default is `inferred`. Declare `confirmed` only for a finding that was reproduced with the real product. */
+  /**
+   * How certain the finding is. The default is `inferred`. Use `confirmed` only if the problem has been reproduced with
+   * the real product.
+   */
   readonly confidence?: Confidence;
   readonly title: BilingualTemplate;
   /** Explains the consequences of the problem. */
@@ -39,13 +42,16 @@ export interface LensFindingSubject {
   readonly name: string;
   readonly path: string;
   readonly session?: bigint | null | undefined;
-  /** Lowers the finding's confidence, for example when some of this subject's znodes could not be read. */
+  /**
+   * An upper limit for the finding's confidence. Set it, for example, if some of this subject's znodes could not be
+   * read.
+   */
   readonly confidence?: Confidence | undefined;
 }
 
 /**
- * Lowers a finding's confidence to at most `limit`, and removes the destructive steps that the new confidence does not
- * justify.
+ * Lowers a finding's confidence to at most `limit`. If the resulting confidence is too low to recommend destructive
+ * steps, those steps are removed from the finding.
  */
 export function capFindingConfidence(finding: LensFinding, limit: Confidence): LensFinding {
   const confidence = weakestConfidence([finding.confidence, limit]);
@@ -54,10 +60,11 @@ export function capFindingConfidence(finding: LensFinding, limit: Confidence): L
 }
 
 /**
- * Returns a function that builds findings from these texts. That function merges all subjects with the same problem
- * into one finding, and returns none if there are no subjects.
+ * Returns a function that builds a finding from these texts, given a problem code and the affected subjects. All
+ * subjects go into one finding. If there are no subjects, the function returns an empty array.
  *
- * The templates can use `n`, `names`, the first subject's `name` and `path`, and the parameters from `getParams`.
+ * The text templates can use `n` (the number of subjects), `names`, the first subject's `name` and `path`, and the
+ * parameters from `getParams`.
  */
 export function createLensFindingFactory<Code extends string>(texts: Readonly<Record<Code, LensFindingTexts>>) {
   return <S extends LensFindingSubject>(
@@ -111,7 +118,7 @@ export interface LensTableRowInput<Column extends string, Subset extends string>
   readonly fields?: DisplayFields;
 }
 
-/** Builds a table with one row per item. Rows in the most severe subset come first. */
+/** Builds a table with one row per item. The rows are sorted by the severity of their problems, most severe first. */
 export function buildLensTable<Item, Column extends string, Subset extends string = never>(
   texts: LensTableTexts<Column, Subset>,
   items: readonly Item[],

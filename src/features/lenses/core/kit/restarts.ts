@@ -1,4 +1,7 @@
-/** How long the side effects of a routine restart may last before a lens reports them as a problem. */
+/**
+ * Defines grace periods. A routine restart of a product causes temporary symptoms, which are reported as a problem only
+ * after the grace period.
+ */
 
 import { MINUTE_MS } from './phrases.ts';
 
@@ -8,8 +11,8 @@ export const RESTART_GRACE_MS = 5 * MINUTE_MS;
 export const ELECTION_GRACE_MS = MINUTE_MS;
 
 /**
- * Returns whether an age is less than the grace period. An unknown age gives false, so that a file without timestamps
- * cannot hide an outage.
+ * Returns whether a symptom is younger than the grace period. Returns false if its age is unknown, so that an outage is
+ * still reported for a file without timestamps.
  */
 export const isWithinGracePeriod = (ageMs: number | null | undefined, graceMs: number): boolean =>
   ageMs != null && ageMs < graceMs;

@@ -1,8 +1,11 @@
-/** Removes the steps of a finding that do not apply to the situation at hand. */
+/** Removes repair steps from findings when those steps do not apply to the current state of the product. */
 
 import type { LensFinding } from '../../contract.ts';
 
-/** Keeps the findings' destructive steps only if their precondition holds, such as a live replica to promote. */
+/**
+ * Removes the destructive repair steps from the findings if `precondition` is false. For example, a step that promotes
+ * a replica needs a live replica.
+ */
 export function keepDestructiveStepsIf(precondition: boolean, findings: LensFinding[]): LensFinding[] {
   if (precondition) return findings;
   return findings.map((finding) => ({ ...finding, steps: finding.steps.filter((step) => !step.destructive) }));

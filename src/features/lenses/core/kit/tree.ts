@@ -44,8 +44,8 @@ export class LensTree {
   }
 
   /**
-   * This tree if its source includes ephemeral znodes, and otherwise undefined. Read ephemeral znodes through this
-   * getter, so that the report can say when they are unavailable.
+   * Returns this tree if its source includes ephemeral znodes, and undefined otherwise. Lenses must read ephemeral
+   * znodes through this getter. It records when they are unavailable, so that the lens report can say so.
    */
   get live(): LensTree | undefined {
     if (this.reader.source.hasEphemerals) return this;
@@ -88,8 +88,8 @@ export class LensTree {
   }
 
   /**
-   * Reads a leader's znode. If it is missing, waits and reads it again, so that a brief handover is not reported as an
-   * outage.
+   * Reads the znode that identifies a product's current leader. If the znode is missing, this method waits and then
+   * reads it again, so that a brief change of leader is not reported as an outage.
    */
   async readLeader<T>(
     path: string,

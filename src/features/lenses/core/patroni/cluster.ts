@@ -23,7 +23,10 @@ export interface PatroniSyncState {
   readonly leader: string;
   readonly standbys: readonly string[];
   readonly isStrict: boolean;
-  /** In quorum mode, how many other voters a candidate must reach. Otherwise null. */
+  /**
+   * In Patroni's quorum mode, the number of other voters that a failover candidate must be able to reach. Null in other
+   * modes.
+   */
   readonly quorum: number | null;
   readonly unchangedMs: number | null;
 }

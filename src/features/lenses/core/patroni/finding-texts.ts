@@ -1,8 +1,11 @@
-/** The findings of the Patroni lens. The product tests reproduce each confirmed finding with a real Patroni. */
+/**
+ * The texts of the problems that the Patroni lens can report. Each problem that is marked `confirmed` is reproduced
+ * with a real Patroni in test/products.
+ */
 
 import type { LensFindingTexts, RemediationStepTexts } from '../kit/report.ts';
 
-/** In a command, `{cluster}` is replaced with the arguments that select the cluster. */
+/** In the suggested commands below, `{cluster}` is replaced with the patronictl arguments that select the cluster. */
 const RESUME: RemediationStepTexts = [
   'When the maintenance is finished, resume automatic failover.',
   '维护结束后，恢复自动故障切换。',
@@ -232,7 +235,7 @@ const FINDINGS = {
 export type PatroniFindingCode = keyof typeof FINDINGS;
 
 /**
- * Returns the finding texts with the cluster's arguments inserted into each command.
+ * Returns the texts of all Patroni findings, with `{cluster}` replaced in each suggested command.
  *
  * @param clusterArguments The template for the patronictl arguments that select the cluster.
  */

@@ -1,5 +1,6 @@
 /**
- * Finds the problems of a Patroni cluster. A state that a restart or a switchover explains is reported only as info.
+ * Finds the problems of a Patroni cluster. If a restart or a switchover can explain an unusual state, the finding has
+ * only the severity "info".
  */
 
 import type { LensFinding } from '../../contract.ts';
@@ -91,8 +92,9 @@ function classifyMissingLeader(cluster: PatroniClusterState): PatroniFindingCode
   if (isRequested && hasRunningMember) return 'electing';
   if (isPaused) return 'pausedWithoutLeader';
   if (isEveryReplicaBlocked(cluster)) return 'nobodyFit';
-  // A recently written status indicates a clean handover, because a leader writes its position just before it shuts
-  // down. After a crash, the status is at least one ttl old when the lock expires.
+  // A leader writes its WAL position to the status znode just before a clean shutdown. So a recently written status
+  // means that a normal handover is in progress. After a crash, the status is already at least `ttlMs` old when the
+  // leader lock expires.
   return hasRunningMember && !hasLastedAtLeast(status.unchangedMs, ttlMs) ? 'electing' : 'noLeader';
 }
 
@@ -100,7 +102,8 @@ function explainMissingLeader(cluster: PatroniClusterState, tree: LensTree): Len
   const code = classifyMissingLeader(cluster);
   const best = findBestPromotionCandidate(cluster);
   const path = tree.path(code === 'waitsForBootstrap' ? 'initialize' : 'members');
-  // A stopped member that still has its data may be about to start.
+  // A stopped member that still has its data may be about to start, so that no bootstrap is needed. In that case, the
+  // finding is only "inferred".
   const mayHaveData =
     code === 'waitsForBootstrap' && cluster.members.some(({ json }) => json['role'] !== 'uninitialized');
   const findings = report(cluster, code, [{ name: '', path, confidence: mayHaveData ? 'inferred' : undefined }], {
@@ -114,12 +117,14 @@ function explainMissingLeader(cluster: PatroniClusterState, tree: LensTree): Len
 function findMissingSyncStandby(cluster: PatroniClusterState, tree: LensTree): LensFinding[] {
   const { sync, hasAllMembers, ttlMs } = cluster;
   if (sync?.isStrict !== true || !hasAllMembers) return [];
-  // Newer releases keep a dead standby in the sync znode, so its name there does not show that commits proceed.
+  // Newer Patroni releases keep the name of a dead standby in the sync znode. So a name in that znode does not prove
+  // that commits can proceed. Check that the standby is also running and replicating.
   const connected = listPatroniReplicas(cluster).filter(
     ({ phase, isReplicating }) => phase === 'running' && isReplicating !== false,
   );
   if (connected.some((member) => isPatroniSyncStandby(cluster, member))) return [];
-  // The leader is about to choose a new standby, or the replicas are about to follow a new leader.
+  // Report nothing during a short transition: the leader may be about to choose a new standby, or the replicas may be
+  // about to follow a new leader.
   const isChanging = connected.length > 0 || isCatchingUpAfterPromotion(cluster);
   if (isChanging && !hasLastedAtLeast(sync.unchangedMs, ttlMs)) return [];
   const confidence = connected.length > 0 ? 'inferred' : undefined;
@@ -143,7 +148,8 @@ function findMemberProblems(cluster: PatroniClusterState): LensFinding[] {
   const replicas = listPatroniReplicas(cluster).filter(({ phase, isPrimary }) => phase === 'running' && !isPrimary);
   const settled = replicas.filter((member) => !isPatroniReplicaCatchingUp(cluster, member));
   const lagging = settled.filter(({ isLagging }) => isLagging === true);
-  // Just after a promotion, the previous leader's znode can still say that it is a primary.
+  // Just after a promotion, the previous leader's member znode can still say that it is a primary. Trust that znode
+  // only if it was written after the promotion, or if the promotion is at least `ttlMs` old.
   const isCurrent = ({ unchangedMs }: PatroniMember): boolean =>
     hasLastedAtLeast(leader?.ageMs, Math.min(ttlMs, unchangedMs ?? 0));
   const subjects: readonly (readonly [PatroniFindingCode, readonly PatroniMember[]])[] = [

@@ -33,7 +33,7 @@ const getMemberAddress = (member: PatroniMember | undefined): string =>
 export const patroniLens: Lens = {
   id: 'patroni',
   name: 'Patroni',
-  // The longer patterns match the groups of a Citus cluster.
+  // The patterns that end in `[0-9]*` match the numbered groups of a Citus cluster.
   defaultPaths: ['service/*', '*patroni*/*', 'service/*/[0-9]*', '*patroni*/*/[0-9]*'],
   markerNames: ['initialize', 'members'],
   nodes: PATRONI_NODE_DESCRIPTIONS,

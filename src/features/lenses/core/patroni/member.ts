@@ -13,7 +13,10 @@ const FAILED_STATES = /(failed|crashed)$/;
 export interface PatroniLeaderStatus {
   /** The leader's WAL position, in bytes. */
   readonly position: number | undefined;
-  /** The positions of the leader's replication slots at the same time. Patroni 4 includes a slot for each member. */
+  /**
+   * The WAL positions of the leader's replication slots, recorded at the same time as `position`. Patroni 4 includes a
+   * slot for each member.
+   */
   readonly slots: UntypedJsonObject;
   readonly unchangedMs: number | null;
 }
@@ -34,7 +37,10 @@ export interface PatroniMember extends LensJsonNode {
   readonly position: number | undefined;
   /** The number of bytes by which the member trails the leader's last reported position. */
   readonly lag: number | undefined;
-  /** Whether the lag exceeds maximum_lag_on_failover. Undefined if the member's report may merely be outdated. */
+  /**
+   * Whether the lag exceeds maximum_lag_on_failover. Undefined if the member only seems to lag because its reported
+   * position may be outdated.
+   */
   readonly isLagging: boolean | undefined;
 }
 
@@ -45,8 +51,8 @@ interface MemberContext {
 }
 
 /**
- * Returns whether at least `minMs` has elapsed. An unknown time gives true, because a source without timestamps cannot
- * show that a state is recent.
+ * Returns whether at least `minMs` has elapsed. Returns true if the elapsed time is unknown, because without timestamps
+ * there is no evidence that the state is recent.
  */
 export const hasLastedAtLeast = (elapsedMs: number | null | undefined, minMs: number): boolean =>
   elapsedMs == null || elapsedMs >= minMs;
@@ -60,16 +66,17 @@ export function toPatroniMember(node: LensJsonNode, context: MemberContext): Pat
   const isReplicating =
     replication !== '' || (REPORTS_REPLICATION_STATE.test(asStringOrEmpty(json['version'])) ? false : undefined);
   const position = asInteger(json['xlog_location']);
-  // Use the leader's replication slot only for a replica that streams directly from the leader. The slot of a cascading
-  // replica merely copies that replica's own reports.
+  // Use the position of a replica's slot on the leader only if the replica streams directly from the leader. For a
+  // cascading replica, the slot position is only a copy of what that replica reported, so it adds no information.
   const hasOwnSlot = replication === 'streaming' && tags['replicatefrom'] == null;
   const slot = hasOwnSlot ? asInteger(status.slots[toSlotName(node.name)]) : undefined;
   const lag =
     status.position === undefined || position === undefined
       ? undefined
       : Math.max(0, status.position - Math.max(position, slot ?? 0));
-  // The leader and the member report their positions at different times, so a difference may only mean that the
-  // member's report is old. It counts as lag only if that report was still current when the leader reported.
+  // The leader and the member report their WAL positions at different times. So a difference may only mean that the
+  // member's report is old. The difference counts as lag only if the member's report was still up to date when the
+  // leader wrote its own report.
   const isLagMeasured =
     slot !== undefined ||
     (unchangedMs !== null && unchangedMs <= (status.unchangedMs ?? 0)) ||
@@ -93,7 +100,8 @@ export function toPatroniMember(node: LensJsonNode, context: MemberContext): Pat
 function classifyState(state: string, unchangedMs: number | null, ttlMs: number): PatroniMember['phase'] {
   if (state === 'running') return 'running';
   if (FAILED_STATES.test(state)) return 'down';
-  // A member that was shut down stays registered as stopped until its session expires, which takes one ttl.
+  // After a shutdown, the member's znode says "stopped" until its session expires, which takes one ttl. So report the
+  // member as down only if its state has lasted for two ttl periods.
   return COPYING_STATES.test(state) || !hasLastedAtLeast(unchangedMs, 2 * ttlMs) ? 'changing' : 'down';
 }
 

@@ -8,7 +8,7 @@ import { PROMOTION_OBSTACLE_TEXTS } from './texts.ts';
 
 export interface PatroniPromotionObstacle {
   readonly reason: LocalizedText;
-  /** Whether a restart or a switchover explains the obstacle, so that it should disappear without intervention. */
+  /** Whether the obstacle is caused by a restart or a switchover. Such an obstacle should disappear by itself. */
   readonly isTransient: boolean;
 }
 
@@ -19,7 +19,8 @@ export function findPromotionObstacle(
 ): PatroniPromotionObstacle | null {
   const { leader, sync, ttlMs, minTimeline, maxLagBytes } = cluster;
   const { name, state, phase, lag = 0, timeline = Infinity } = member;
-  // A live leader rewrites the sync znode when standbys come and go.
+  // A running leader rewrites the sync znode when a standby joins or leaves. If that znode changed within the last TTL,
+  // its list of standbys may change again soon.
   const isSyncChanging = leader != null && !hasLastedAtLeast(sync?.unchangedMs, ttlMs);
   const checks: readonly (readonly [applies: boolean, words: BilingualTemplate, isTransient: boolean])[] = [
     [member.isNoFailover, PROMOTION_OBSTACLE_TEXTS.tag, false],
@@ -54,7 +55,10 @@ export function findPromotionObstacle(
   };
 }
 
-/** Whether a replica has not yet had the time to catch up after its own start or after a change of leader. */
+/**
+ * Whether a replica may still be catching up with the leader. This is assumed for one TTL after the replica starts or
+ * reconnects, and after the leader changes.
+ */
 export function isPatroniReplicaCatchingUp({ leader, ttlMs }: PatroniClusterState, member: PatroniMember): boolean {
   const isReconnecting = member.isReplicating === false && !hasLastedAtLeast(member.unchangedMs, ttlMs);
   return isReconnecting || !hasLastedAtLeast(member.ageMs, ttlMs) || !hasLastedAtLeast(leader?.ageMs, ttlMs);
@@ -64,7 +68,8 @@ function satisfiesSyncMode(cluster: PatroniClusterState, candidate: PatroniMembe
   const { sync } = cluster;
   if (sync === null || candidate.name.toLowerCase() === sync.leader) return true;
   if (sync.quorum === null) return isPatroniSyncStandby(cluster, candidate);
-  // In quorum mode any replica may win, provided that it can compare its position with enough voters.
+  // In Patroni's quorum mode, any replica may be promoted. It must first compare its WAL position with more voters than
+  // `sync.quorum`, so enough voters must be available.
   const voters = listPatroniReplicas(cluster).filter(
     (member) =>
       member.phase !== 'down' &&
@@ -75,9 +80,9 @@ function satisfiesSyncMode(cluster: PatroniClusterState, candidate: PatroniMembe
 }
 
 /**
- * Returns the replica whose manual promotion would lose the fewest transactions. Patroni itself does not compare a
- * named candidate with the others. Replicas are ranked by timeline first, because positions on different timelines are
- * not comparable.
+ * Returns the replica that would lose the fewest transactions if the user promoted it. In a manual failover, Patroni
+ * does not check whether another replica is further ahead than the chosen one. Replicas are ranked by timeline first
+ * and then by WAL position, because positions on different timelines cannot be compared.
  */
 export function findBestPromotionCandidate(cluster: PatroniClusterState): PatroniMember | undefined {
   const candidates = listPatroniReplicas(cluster).filter(

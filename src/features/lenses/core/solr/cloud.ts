@@ -43,9 +43,9 @@ export const parseSolrElectionNodeName = (id: unknown): string => asStringOrEmpt
 /**
  * Reads the state of a SolrCloud cluster.
  *
- * The order of the reads matters. A stopping Solr node leaves live_nodes, queues a message that marks its replicas as
- * down, and then leaves the elections. Reading the live nodes, the election, the queue and the collections in that
- * order always shows one of these steps.
+ * The order of the reads matters. A Solr node stops in three steps: it leaves live_nodes, queues a message that marks
+ * its replicas as down, and leaves the elections. This function reads the live nodes, the election, the queue and the
+ * collections, in that order. So the result always shows at least one of the three steps of a stopping node.
  */
 export async function readSolrCloudState(tree: LensTree): Promise<SolrCloudState> {
   const [nodes, configs, aliases, properties, shared] = await Promise.all([
@@ -71,7 +71,8 @@ export async function readSolrCloudState(tree: LensTree): Promise<SolrCloudState
     ));
   const toCollections = () => znodes?.map((each) => toSolrCollection(each, (node) => live?.has(node) === false));
 
-  // A node that started while the collections were being read may already have active replicas.
+  // A Solr node may have started after live_nodes was read, and may already have active replicas. So check each missing
+  // node in live_nodes again.
   const replicas = (toCollections() ?? []).flatMap(({ shards }) => shards.flatMap((shard) => shard.replicas));
   const missing = new Set(replicas.filter(({ isGone, node }) => isGone && node !== '').map(({ node }) => node));
   for (const node of await tree.mapConcurrently([...missing], (name) => tree.stat(`live_nodes/${name}`)))
@@ -99,8 +100,8 @@ export async function readSolrCloudState(tree: LensTree): Promise<SolrCloudState
 }
 
 /**
- * Finds the replicas that have an old term or are recovering. They cannot win an election without a timeout
- * (ShardTerms).
+ * Finds the replicas that are recovering, or whose term (Solr's ShardTerms) is lower than the shard's highest term.
+ * Such a replica can become the shard leader only after a timeout.
  */
 async function findOutdatedReplicas(
   tree: LensTree,
@@ -118,7 +119,8 @@ async function readQueue(tree: LensTree): Promise<ZnodeLookupResult<SolrOverseer
   if (count === 0 || count > MAX_LISTED_MESSAGES) return { ...queue, oldestMs: undefined };
   const names = await tree.listChildren('');
   if (names === undefined) return { ...queue, oldestMs: undefined };
-  // Children named `qnr-` hold responses. If the oldest message has disappeared, the overseer is making progress.
+  // Messages are named `qn-…`. The other children, `qnr-…`, are responses. If the oldest message has disappeared since
+  // the listing, the overseer is making progress, so the age is reported as 0.
   const first = names.find((name) => name.startsWith('qn-'));
   const oldest = first === undefined ? null : await tree.stat(first);
   return { ...queue, oldestMs: oldest === null ? 0 : oldest?.ageMs };

@@ -12,7 +12,7 @@ const STATES_BY_LETTER = new Map([
 ]);
 
 export interface SolrReplica {
-  /** The name of the replica's core. */
+  /** The name of the Solr core (index) that holds this replica. */
   readonly name: string;
   readonly id: string;
   readonly path: string;
@@ -21,9 +21,12 @@ export interface SolrReplica {
   readonly node: string;
   /** The replica type: NRT, TLOG or PULL. */
   readonly type: string;
-  /** The published state. It is meaningless while the node is not live (Replica.State). */
+  /**
+   * The state that the replica has published in ZooKeeper. It is meaningless while the replica's Solr node is not live
+   * (Solr's Replica.State).
+   */
   readonly state: string | undefined;
-  /** A lower bound on the time since the state last changed. */
+  /** The time since the replica's state last changed. The real time may be longer. */
   readonly unchangedMs: number | null | undefined;
   readonly isGone: boolean;
   readonly leads: boolean;
@@ -45,7 +48,7 @@ export interface SolrCollection {
   readonly name: string;
   readonly path: string;
   readonly config: string;
-  /** The active shards. Other shards, such as the parent of a split, serve no requests and are left out. */
+  /** The active shards. Inactive shards, such as a shard that has been split, serve no requests and are not listed. */
   readonly shards: readonly SolrShard[];
 }
 
@@ -90,8 +93,9 @@ export async function readSolrCollection(
 }
 
 /**
- * Reads the per-replica states, which are child znodes with names such as `core_node3:7:A:L`. If a replica has several,
- * the highest version counts (PerReplicaStates).
+ * Reads Solr's per-replica states. Each is a child znode with a name such as `core_node3:7:A:L` (replica, version,
+ * state, leader flag). If a replica has several such znodes, the one with the highest version applies (Solr's
+ * PerReplicaStates).
  */
 async function readPerReplicaStates(tree: LensTree): Promise<SolrCollectionZnodes['perReplica']> {
   const names = await tree.listChildren('');
@@ -102,8 +106,8 @@ async function readPerReplicaStates(tree: LensTree): Promise<SolrCollectionZnode
   const states = new Map<string, PublishedState>();
   for (const [id = '', parts] of new Map(entries.map((entry) => [entry[0], entry]))) {
     const [, , letter = '', leader] = parts;
-    // The age is needed only for replicas that are not active. If the child no longer exists, its state has just
-    // changed.
+    // Read the age of the state znode only for replicas that are not active (`A`). If the znode was deleted after it
+    // was listed, the replica's state has just changed, so the age is 0.
     const child = letter === 'A' ? undefined : await tree.stat(parts.join(':'));
     const unchangedMs = child === null ? 0 : child?.ageMs;
     states.set(id, { state: STATES_BY_LETTER.get(letter) ?? letter, leads: leader === 'L', unchangedMs });
@@ -112,8 +116,8 @@ async function readPerReplicaStates(tree: LensTree): Promise<SolrCollectionZnode
 }
 
 /**
- * Returns the state that a replica has published. With per-replica states, Solr ignores state.json, and a replica
- * without a child znode is down (Replica.getState).
+ * Returns the state that a replica has published. If the collection uses per-replica state znodes, Solr ignores the
+ * state in state.json. A replica without such a znode then counts as down (Solr's Replica.getState).
  */
 function findPublishedState(
   { znode, perReplica }: SolrCollectionZnodes,

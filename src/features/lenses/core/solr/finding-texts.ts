@@ -1,4 +1,7 @@
-/** The findings of the Solr lens. The product tests reproduce them with a real Solr and run their commands. */
+/**
+ * The texts for the problems that the Solr lens can report. The product tests reproduce each problem with a real Solr,
+ * and run the commands that the text suggests.
+ */
 
 export const SOLR_FINDING_TEXTS = {
   nodeGone: {

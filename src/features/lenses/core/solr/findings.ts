@@ -24,10 +24,12 @@ interface Analysis extends SolrCloudState, SolrTransientStates {
 /** Returns the findings, with causes listed before their consequences. */
 export function findSolrProblems(cloud: SolrCloudState, shards: readonly SolrShard[], tree: LensTree): LensFinding[] {
   const [node = 'HOST:8983_solr'] = cloud.live?.keys() ?? [];
-  // A node name is `HOST:PORT_CONTEXT`, with the slashes of the context path encoded.
+  // The name of a Solr node has the form `HOST:PORT_CONTEXT`. CONTEXT is the URL path of Solr, with each slash encoded
+  // as %2F.
   const base = `${cloud.scheme}://${node.replace(/(:\d+)_/, '$1/').replaceAll('%2F', '/')}`.replace(/\/$/, '');
   const formatUrl: Analysis['formatUrl'] = (action, parameters) => {
-    // Solr allows no other characters in names, and a damaged name must not add parameters to the request.
+    // Replace all characters that Solr does not allow in names. Otherwise a corrupt name could add parameters to the
+    // URL.
     const query = Object.entries(parameters).map(([name, value]) => `&${name}=${value.replace(/[^\w.-]/g, '_')}`);
     return `${base}/admin/collections?action=${action}${query.join('')}`;
   };
@@ -63,7 +65,7 @@ function findNodeProblems({ shards, restartingNodes, formatUrl }: Analysis): Len
   const restarting = gone.filter(isRestarting);
   const isReplaceable = redundant.some((replica) => !isRestarting(replica));
   return [
-    // Only the first step applies unless a replica can safely be replaced.
+    // If no replica can safely be replaced, keep only the first of the suggested repair steps.
     ...createFindings('nodeGone', down, describe(down)).map((each) =>
       isReplaceable ? each : { ...each, steps: each.steps.slice(0, 1) },
     ),
@@ -72,7 +74,8 @@ function findNodeProblems({ shards, restartingNodes, formatUrl }: Analysis): Len
 }
 
 function findShardProblems({ shards, outdated, isElectingLeader, isStarting, formatUrl }: Analysis): LensFinding[] {
-  // FORCELEADER acts only if every live candidate is outdated. Solr rejects it while a leader is marked as active.
+  // Solr's FORCELEADER command has an effect only if every running replica that could become the leader is outdated.
+  // Solr rejects the command while a leader is marked as active.
   const canForceLeader = ({ replicas }: SolrShard): boolean => {
     const candidates = replicas.filter(({ isGone, type }) => !isGone && type !== 'PULL');
     const hasActiveLeader = replicas.some(({ leads, state }) => leads && state === 'active');
@@ -129,7 +132,9 @@ function findConfigurationProblems({ configs, aliases, collections, tree, format
   const used = new Set(collections?.map(({ config }) => config));
   const present = configs && new Set(configs);
   const known = collections && new Set(collections.map(({ name }) => name));
-  // Solr can also keep config sets on disk. If it keeps them in ZooKeeper, it uploads _default at startup.
+  // Solr can store config sets on disk instead of in ZooKeeper, so a config set that is missing here may still exist.
+  // The finding is confirmed only if `_default` is present, because Solr uploads `_default` at startup when it stores
+  // config sets in ZooKeeper.
   const confidence = present?.has('_default') === true ? ('confirmed' as const) : ('inferred' as const);
   const unconfigured = (collections ?? []).filter(({ config }) => config !== '' && present?.has(config) === false);
   const targets = [...aliases].map(([name, names]) => ({

@@ -12,7 +12,7 @@ import { isSolrReplicaDown, type SolrReplica, type SolrShard } from './collectio
 export const MAX_HEALTHY_OVERSEER_QUEUE_LENGTH = 100;
 
 export interface SolrTransientStates {
-  /** The nodes that are not live, but shut down cleanly a short time ago. */
+  /** The Solr nodes that are missing from live_nodes because they shut down cleanly a short time ago. */
   readonly restartingNodes: ReadonlySet<string>;
   readonly isElectingOverseer: boolean;
   readonly isElectingLeader: (shard: SolrShard) => boolean;
@@ -29,8 +29,8 @@ export function findSolrTransientStates(
   const hasFreshUpdates =
     updateCount <= MAX_HEALTHY_OVERSEER_QUEUE_LENGTH && isWithinGracePeriod(updates?.oldestMs, ELECTION_GRACE_MS);
   const hasStaleUpdates = updateCount > 0 && !hasFreshUpdates;
-  // A stopping node leaves live_nodes first. Its replicas stay marked as active until the overseer has processed its
-  // message.
+  // When a Solr node shuts down, it first disappears from live_nodes. Its replicas stay marked as active until the
+  // overseer has processed the node's shutdown message.
   const mayBeStopping = (node: string): boolean => !hasStaleUpdates && (hasFreshUpdates || candidates.includes(node));
   const wasMarkedDown = ({ state, unchangedMs }: SolrReplica, graceMs: number): boolean =>
     state === 'down' && isWithinGracePeriod(unchangedMs, graceMs);
@@ -38,7 +38,7 @@ export function findSolrTransientStates(
   const gone = shards.flatMap(({ replicas }) => replicas.filter(({ isGone }) => isGone));
   const restartingNodes = new Set<string>();
   for (const [node, replicas] of groupByKeys(gone, (replica) => replica.node)) {
-    // A crashed node cannot mark its replicas as down, so they stay active.
+    // A Solr node marks its replicas as down when it shuts down cleanly. After a crash, its replicas stay active.
     const isRestarting = replicas.every((replica) =>
       replica.state === 'down' ? wasMarkedDown(replica, RESTART_GRACE_MS) : mayBeStopping(node),
     );

@@ -1,4 +1,7 @@
-/** Defines the lens for ZooKeeper's system znodes: the ensemble's members and its quotas (Quotas, StatsTrack). */
+/**
+ * Defines the lens (a product-specific report) for ZooKeeper's own system znodes. It shows the ensemble's members and
+ * its quotas (Apache's Quotas and StatsTrack).
+ */
 
 import type { LensFinding, LocalizedText } from '../../contract.ts';
 import { parseQuotaLimitsPath, parseQuota, QUOTA_ROOT, getQuotaStatsPath } from '../../../../core/model/quota-nodes.ts';
@@ -64,7 +67,8 @@ export const zooKeeperLens: Lens = {
     const config = await tree.read('config');
     const members = readMembers(tree, config?.text ?? '');
     const voters = members.filter(({ votes }) => votes).length;
-    // With groups and weights, a quorum is not a simple majority.
+    // If the configuration defines groups and weights, a quorum is not a simple majority. The number of tolerated
+    // failures is then left unknown.
     const toleratedFailures =
       voters === 0 || /^group\./m.test(config?.text ?? '') ? undefined : Math.floor((voters - 1) / 2);
     const limits = (await readLimits(tree)).sort((a, b) => b.share - a.share);

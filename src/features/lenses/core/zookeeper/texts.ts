@@ -98,7 +98,8 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
     title: ['{voters} voters survive no more failures than {fewer}', '{voters} 个投票成员的容错能力与 {fewer} 个相同'],
     text: ['A quorum is more than half of them.', '法定人数须超过半数。'],
   },
-  // This finding is only inferred, because the znode does not show whether reconfig is enabled.
+  // The confidence of this finding is "inferred", not "confirmed". The problem occurs only if reconfig is enabled, and
+  // the config znode does not show whether it is.
   anyAddress: {
     tone: 'risky',
     title: [

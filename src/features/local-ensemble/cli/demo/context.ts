@@ -60,8 +60,8 @@ export async function waitForNodeDeletion(
 }
 
 /**
- * Runs `work`. If it fails with NoNode, creates the parent znode `folder` and runs it again, because the user may have
- * deleted the parent.
+ * Runs `work`. The user may have deleted the parent znode `folder`. So if `work` fails with NoNode, this function
+ * creates `folder` and runs `work` again.
  *
  * @throws ZooError if a request fails.
  */

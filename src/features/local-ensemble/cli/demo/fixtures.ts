@@ -15,7 +15,7 @@ export interface DemoParticipant {
   readonly prefix: string;
   /** The data of the znode. */
   readonly text: string;
-  /** Whether the client waits until it is first in the queue. Its hold time starts only then. */
+  /** Whether the client waits until its znode is first in the queue. If so, `holdMs` is counted from that moment. */
   readonly waitsForTurn: boolean;
   readonly holdMs: NumberRange;
   /** How long the client waits after leaving before it joins again. */

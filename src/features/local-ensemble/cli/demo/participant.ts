@@ -1,7 +1,7 @@
 /**
- * Lets a demo client join a lock, an election or a service with an ephemeral sequential znode. A service instance does
- * not wait for its turn. A waiting client watches only its predecessor, so that a deletion wakes one client and not all
- * of them.
+ * Lets a demo client join a lock, an election or a service by creating an ephemeral sequential znode. In a lock or an
+ * election, the client then waits for its turn. It watches only the preceding znode, so that a deletion wakes only one
+ * client. A service instance does not wait.
  */
 
 import { isKeeperError } from '../../../../core/model/errors.ts';
@@ -21,8 +21,8 @@ import {
 /** A waiting client checks the queue again after this time, even if no watch has fired. */
 const RECHECK_INTERVAL_MS = 60_000;
 /**
- * The maximum number of children to check per parent when removing the sample tree's placeholder znodes. No parent has
- * that many placeholders.
+ * The number of children of each parent that are checked when the sample tree's placeholder znodes are deleted. Every
+ * parent has fewer placeholders than this.
  */
 const MAX_PLACEHOLDERS = 10;
 
@@ -79,7 +79,7 @@ async function createParticipantZnode(
 /**
  * Waits until the znode is first in the queue.
  *
- * @returns False if the znode was deleted while waiting.
+ * @returns False if the znode was deleted during the wait.
  */
 async function first(context: DemoClientContext, folder: string, path: string): Promise<boolean> {
   for (;;) {
@@ -92,8 +92,8 @@ async function first(context: DemoClientContext, folder: string, path: string): 
 
 /**
  * Deletes the placeholder znodes that represent the demo clients in the sample tree. Placeholders are persistent, so
- * they would stay first in each lock or election queue forever. They are recognized by their data, and other znodes are
- * not touched.
+ * they would stay first in each lock or election queue forever. A placeholder is recognized by its data. Other znodes
+ * are left unchanged.
  *
  * @throws ZooError if a request fails.
  */

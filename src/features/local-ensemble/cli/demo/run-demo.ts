@@ -88,8 +88,8 @@ export async function runDemoCommand({
 }
 
 /**
- * Waits for a connection and reports connection failures. Then removes the placeholder znodes that the demo clients
- * replace.
+ * Waits until the client is connected, and prints any connection failures in the meantime. Then deletes the sample
+ * tree's placeholder znodes, because the demo clients will create real znodes in their place.
  */
 async function prepareDemoTree(
   { openClient, clock, signal }: DemoClientDeps,

@@ -11,8 +11,8 @@ import { DEMO_QUEUE, DEMO_RATE_LIMIT_SETTING } from './fixtures.ts';
 import { retryWithParentCreated, sleepRandomTime, randomInRange, type DemoClientContext } from './context.ts';
 
 /**
- * The number of jobs that the consumer reads while searching for a demo job. Other clients may add their own jobs to
- * the queue.
+ * The maximum number of queue entries that the demo consumer reads to find a demo job. It has to search, because other
+ * clients may add their own jobs to the queue.
  */
 const MAX_JOBS_INSPECTED = 5;
 
@@ -54,7 +54,7 @@ export async function enqueueDemoJob(context: DemoClientContext): Promise<void> 
 }
 
 /**
- * Waits for a random interval, then removes the first job that the demo producer could have written.
+ * Waits for a random interval, then deletes the first job in the queue whose data is one of the demo's job texts.
  *
  * @throws ZooError if a request fails.
  */
@@ -64,7 +64,8 @@ export async function dequeueDemoJob(context: DemoClientContext): Promise<void> 
   await sleepRandomTime(context, intervalMs);
   const { stat } = await client.exists(folder, { signal });
   const count = stat?.numChildren ?? 0;
-  // Keep the minimum number of jobs. Also skip a very long queue, because another client must be using it.
+  // Do not shrink the queue below `minJobs`. Also leave a very long queue unchanged, because a client other than the
+  // demo must have filled it.
   if (count <= minJobs || count > DEMO_QUEUE.maxJobs * 10) return;
   const queue = sortBySequenceNumber((await client.getChildren(folder, { signal })).children);
   for (const name of queue.slice(0, MAX_JOBS_INSPECTED)) {

@@ -63,8 +63,9 @@ function findFirstInstallation(
 }
 
 /**
- * Builds the classpath for an installation, or returns null if the folder has none. Since 3.5, all jars are in `lib`.
- * Older releases have the ZooKeeper jar one level above. Debian's jar lists its dependencies in its manifest.
+ * Builds the classpath for the ZooKeeper installation in a folder, or returns null if the folder contains no
+ * installation. Since 3.5, all jars are in `lib`. In older releases, the ZooKeeper jar is next to `lib`. Debian's jar
+ * lists its dependencies in its manifest.
  */
 function buildClasspath(folder: string): string[] | null {
   const names = listFileNames(folder);
@@ -84,7 +85,8 @@ function detectVersion(folder: string): string | null {
 }
 
 function buildDebianClasspath(folder: string, names: readonly string[]): string[] {
-  // Add a logger and the servlet API, which the AdminServer needs. The manifest of Debian's jar does not provide them.
+  // Add two jars that the manifest of Debian's zookeeper.jar does not list: a logger, and the servlet API for the
+  // AdminServer.
   const extraJars = ['slf4j-simple.jar', 'servlet-api.jar'].filter((name) => names.includes(name));
   return [
     ...(existsSync(DEBIAN_CONF) ? [DEBIAN_CONF] : []),

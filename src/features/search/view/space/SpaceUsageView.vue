@@ -32,7 +32,10 @@ import {
 import SpaceUsageTables from './SpaceUsageTables.vue';
 import SpaceUsageTreemap from './SpaceUsageTreemap.vue';
 
-/** A tree with up to this many znodes is scanned completely, because that costs about the same as sampling. */
+/**
+ * A tree with up to this many znodes is always scanned completely. Estimating its size from a sample would need about
+ * as many requests.
+ */
 const MAX_NODES_FOR_FULL_SCAN = 20_000;
 const MAX_FINDINGS_SHOWN = 4;
 
@@ -55,7 +58,10 @@ const nodeCount = ref<number | null>(null);
 const children = computed(() =>
   space.report === null ? [] : getChildSubtreesBySize(space.report, space.path, metric.value),
 );
-/** The size of the current subtree. It is undefined if the report has no details about that subtree's contents. */
+/**
+ * The size of the subtree that is being shown. It is undefined if the report does not say how that size is divided
+ * among the subtree's children.
+ */
 const rootSubtree = computed(() => {
   if (space.report?.total.path === space.path) return space.report.total;
   return space.report?.subtrees.find(

@@ -14,9 +14,11 @@ export const getChildSubtreesBySize = (
 ): SubtreeSize[] => subtrees.filter((each) => parentPath(each.path) === path).sort((a, b) => b[metric] - a[metric]);
 
 /**
- * Returns the subtrees that hold most of the size of `root`, largest first. It starts with the root's children. A child
- * that holds more than half of the total is replaced by its own children, recursively. That is skipped if its largest
- * child is a leaf or holds at most a fifth of its size.
+ * Returns the subtrees that account for most of the size of `root`, largest first.
+ *
+ * The list starts with the children of `root`. A subtree that holds more than half of the total size is then split into
+ * its children, recursively. A subtree is not split if its largest child is a leaf, or if that child holds at most a
+ * fifth of the subtree's size.
  */
 export function findLargestSubtrees(
   report: SpaceUsageReport,

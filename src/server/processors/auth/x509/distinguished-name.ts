@@ -76,7 +76,10 @@ function split(
   return [...out, text.slice(start)];
 }
 
-/** Counts unescaped quotes. Any quote after a backslash counts as escaped, even if the backslash itself is escaped. */
+/**
+ * Counts the unescaped quotes in a range. A quote counts as escaped whenever the previous character is a backslash,
+ * even if that backslash is itself escaped.
+ */
 function countQuotes(text: string, from: number, to: number): number {
   let count = 0;
   for (let at = from; at < to; at++) {
@@ -86,8 +89,8 @@ function countQuotes(text: string, from: number, to: number): number {
 }
 
 /**
- * A separator is escaped if it follows one backslash. If it follows several, the total number of backslashes since the
- * previous separator must be odd.
+ * Returns whether the separator at `at` is escaped. It is if exactly one backslash precedes it. If several do, it is
+ * escaped only if the total number of backslashes since the previous separator is odd.
  */
 function isEscapedSeparator(text: string, at: number, searched: number): boolean {
   if (at < 1 || text[at - 1] !== '\\') return false;
@@ -134,7 +137,10 @@ function isValidQuotedValue(text: string): boolean {
   return at < text.length && /^[ \n]*$/.test(text.slice(at + 1));
 }
 
-/** Validates an unquoted value up to the first separator. Any text after that separator is not checked. */
+/**
+ * Checks the syntax of an unquoted attribute value. The check stops at the first separator, and ignores the rest of the
+ * text.
+ */
 function isValidPlainValue(text: string): boolean {
   let at = 0;
   while (at < text.length && (at === 0 || !VALUE_TERMINATORS.includes(text.charAt(at)))) {

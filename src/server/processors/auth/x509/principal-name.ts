@@ -1,7 +1,7 @@
 /**
- * Formats a certificate's subject as Java does, which gives the id of the x509 scheme
- * (X509AuthenticationProvider.getClientId, X500Principal.getName(), RFC 2253 section 2). The components appear in
- * reverse order. An attribute without a keyword is written as its OID, and its value as hex-encoded DER.
+ * Formats a certificate's subject as Java does. The result is the client's id in the x509 scheme
+ * (X509AuthenticationProvider.getClientId, X500Principal.getName(), RFC 2253 section 2). The name's components appear
+ * in reverse order. If an attribute has no keyword such as CN, it is written as its OID with a hex-encoded DER value.
  */
 
 import { toHex } from '../../../../core/base/bytes.ts';

@@ -228,7 +228,8 @@ test('a damaged operation does not prevent recording new ones', async () => {
   expect((await readEntries(journal, operation.operationId)).map(({ path }) => path)).toEqual(['/a', '/a/c']);
 });
 
-// The number of earlier operations varies, so that a different kind of index line triggers the compaction in each case.
+// Each case has a different number of earlier operations. As a result, a different kind of index entry triggers the
+// compaction in each case.
 test.each([1, 2, 3])(
   'compacting the index neither loses nor restores an operation, with %i earlier operations',
   async (others) => {

@@ -1,6 +1,6 @@
 /**
- * Tests that History files written by commit a7ec4b5 still open. The files record created znodes, checksums, `auth`
- * ACLs, and znodes that an undo recreated.
+ * Tests that the app can still read undo history files in an older format (written by commit a7ec4b5). The files
+ * contain entries for created znodes, checksums, `auth` ACLs, and znodes that an undo recreated.
  */
 
 import { readdirSync, readFileSync } from 'node:fs';

@@ -24,8 +24,8 @@ const widePaths = (width: number): string[] => [
 ];
 
 /**
- * Deletes these znodes with a journaled job. Returns the journal, and a function that undoes the delete and measures
- * the cost.
+ * Deletes the given znodes with a job that records its changes in the undo journal. Returns the journal, and a function
+ * that undoes the deletion and measures the cost of the undo.
  */
 async function deleteRecorded(paths: readonly string[]) {
   const ensemble = new FakeTransferEnsemble(createSeededRandom(1));

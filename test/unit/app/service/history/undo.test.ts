@@ -157,8 +157,8 @@ test('undo restores overwritten data, unless another client has written since', 
   expect(after).toEqual(before);
 });
 
-// The app stores a journal entry, but its write never happens: the app is closed, or the server rejects the write.
-// Another client then writes the next version of the znode.
+// The app records a change in the undo journal, but never writes the change to the znode. This happens if the app is
+// closed or the server rejects the write. Another client then writes the next version of the znode.
 test("undo preserves another client's write that happened instead of the app's", async () => {
   const { keeper, keep: recordWithoutWriting, undo } = setUp();
   keeper.put('/a', 'old', FULL_ACL);

@@ -1,4 +1,6 @@
-/** Tests the job service: a job starts once, resumes once, and is never started for a rejected request. */
+/**
+ * Tests that the job service never starts or resumes the same job twice, and starts no job if it rejects the request.
+ */
 
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../../src/core/base/logger.ts';

@@ -1,4 +1,7 @@
-/** Tests an opened export file. It serves the tree and znode calls like an ensemble, but is read-only. */
+/**
+ * Tests an export file that is opened in the app. The backend responds to tree and znode calls from the file as it
+ * would from a read-only ensemble.
+ */
 
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../../src/core/base/utf8.ts';

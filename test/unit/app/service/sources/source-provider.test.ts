@@ -23,8 +23,8 @@ const INFO: Omit<FileSourceInfo, 'file'> = {
 };
 
 /**
- * Creates a registry of open files, with a fake provider that opens the paths below /provided. The provider uses each
- * path as the connection id.
+ * Creates a registry of open files with one fake provider. The provider opens any file below /provided, and uses the
+ * file's path as the connection id.
  */
 function createFiles() {
   const emit = vi.fn();

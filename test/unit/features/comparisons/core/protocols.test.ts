@@ -50,7 +50,8 @@ test.each([
   expect(simulateProtocolUnderFault(protocol, fault, null).verdict).toBe(worst);
   expect(new Set(runs.map(({ verdict }) => verdict))).toEqual(new Set([worst, 'dropped', 'kept']));
   for (const run of runs) {
-    // After all machines have recovered, each one that took part in the write knows its outcome.
+    // After all machines have recovered, each machine that took part in the write must know whether the write was
+    // committed.
     const touched = run.steps.flatMap((step) => (step.kind === 'happening' ? [step.machine] : []));
     expect(
       touched.filter((id) => run.finally[id - 1] === null),

@@ -1,4 +1,7 @@
-/** Tests the bulk replace and Configuration stores on the real services when replies are lost. */
+/**
+ * Tests how the UI stores for bulk replace and for the Configuration view behave when ZooKeeper's replies are lost. The
+ * stores use the real backend services.
+ */
 
 import { describe, expect, test } from 'vitest';
 import { effectScope } from 'vue';

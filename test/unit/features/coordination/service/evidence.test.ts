@@ -1,6 +1,6 @@
 /**
- * Tests when a lock or a problem counts as confirmed or only as inferred. Also tests that a product's lens takes
- * precedence over generic lock detection.
+ * Tests the confidence (`confirmed` or `inferred`) that is assigned to detected locks and problems. Also tests that a
+ * product-specific lens takes precedence over generic lock detection.
  */
 
 import { readdirSync } from 'node:fs';

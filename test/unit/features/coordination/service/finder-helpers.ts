@@ -1,4 +1,4 @@
-/** Runs the search behind `zooscope locks` on an in-memory tree. */
+/** Runs the recipe search that `zooscope locks` uses, on an in-memory tree. */
 
 import type { RecipeReport } from '../../../../../src/features/coordination/contract.ts';
 import {
@@ -21,7 +21,10 @@ export const findRecipesInTree = (
   context: Partial<RecipeSearchContext> = {},
 ): Promise<RecipeReport> => findRecipesWithinBudget(tree, null, { ...TEST_RECIPE_SEARCH_CONTEXT, ...context }, hints);
 
-/** Builds an in-memory tree from a product's recorded or synthetic znodes. */
+/**
+ * Builds an in-memory tree from a fixture. The fixture's znodes were either recorded from a real product or written for
+ * the test.
+ */
 export function createMemoryTreeFromFixture(fixture: TreeFixture): MemoryTree {
   const tree = new MemoryTree({ '/': {} });
   for (const [path, { data, session = 0n, ageMs = 60_000, cversion }] of Object.entries(fixture))

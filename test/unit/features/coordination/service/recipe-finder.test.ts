@@ -96,7 +96,8 @@ test('stops at the request limit, reports that there is more, and lists unreadab
   expect(report).toMatchObject({ more: true, unreadable: ['/election'], unreadableTotal: 1 });
   expect(report.requests).toBeLessThanOrEqual(MAX_RECIPE_FIND_REQUESTS);
   expect(report.found.length).toBeGreaterThan(50);
-  // A large subtree must not use up the request budget of the small ones.
+  // The number of requests is limited. A large subtree must not use them all, so the lock in a small subtree must still
+  // be found.
   expect(report.found[0]?.path).toBe('/hadoop-ha/ns/ActiveStandbyElectorLock');
 });
 
@@ -113,7 +114,7 @@ test('reports a disconnected holder with its expiry time and the next waiter', a
       facts: { path: '/locks/a', who: 'worker-7', waiting: 1, expiresAtMs: NOW_MS + 12_000, next: 'worker-4' },
     },
   ]);
-  // Nothing is reported if no server says whether the lock holder is connected.
+  // If it is unknown whether the lock holder is connected, no problem is reported.
   expect(summarizeFindings(await find(nodes, { sessions: [{ ...disconnected, connected: null }] }))).toStrictEqual([]);
 });
 
@@ -152,7 +153,7 @@ test('reports a lock that is held far longer than usual only while others wait',
       facts: { path: '/locks/a', who: '0x1', heldMs: 3_600_000, usualMs: 10_000, waiting: 1 },
     },
   ]);
-  // With a queue this long, an hour is a normal waiting time.
+  // With 400 waiters, a wait of one hour is normal, so no problem is reported.
   const waiters = Object.fromEntries(
     Array.from({ length: 400 }, (_, index) => [`/locks/a/x-lock-0000000${index + 100}`, 2n]),
   );

@@ -78,8 +78,8 @@ describe.each(listRecordings('dubbo-'))('the recording %s', (name) => {
     const inServices = (await search(scene)).findings
       .filter(({ tone, confidence }) => tone !== 'note' || confidence === 'unknown')
       .map(({ code, facts, tone, confidence }) => `${lensCodes[code] ?? facts['reason']} ${tone} ${confidence}`);
-    // The Services view shows a disabled provider as a status, not as a finding, so such findings are left out of the
-    // comparison.
+    // Exclude the findings about disabled providers from the comparison. The Services view shows those as a provider's
+    // status, and not as findings.
     const inLens = lens?.findings
       .filter(({ code }) => !['disabled', 'partlyDisabled', 'restarted'].includes(code))
       .map(({ code, tone, confidence }) => `${code} ${tone} ${confidence}`);

@@ -36,7 +36,10 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(home, { recursive: true }));
 
-/** Builds the transaction history of one server or ensemble. All instances write their files into the same folder. */
+/**
+ * Writes the transaction logs of one simulated server or ensemble. All `History` objects in a test write into the same
+ * folder, so that their logs are mixed.
+ */
 class History {
   atMs = 1_700_000_000_000;
   readonly #database = new ZkDatabase({ extendedTypes: false, digestEnabled: true });

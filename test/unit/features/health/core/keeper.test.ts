@@ -18,8 +18,8 @@ function useKeeperReplies(
   servers.all.forEach((server, index) => {
     const isLeader = index + 1 === servers.leader;
     server.answers = {
-      // Keeper's zxid is a plain counter. This one extends into the upper 32 bits, which must not be read as a
-      // ZooKeeper epoch.
+      // ClickHouse Keeper's zxid is a plain counter without an epoch. This value exceeds 32 bits on some servers, to
+      // check that the upper bits are not read as a ZooKeeper epoch.
       srvr: `ClickHouse Keeper version: v24.1.1.2048-stable-5a024dfc\nLatency min/avg/max: 0/1/9\nReceived: 9\nSent: 9\nConnections: 1\nOutstanding: 0\nZxid: ${2 ** 32 - 2 + index * 500}\nMode: ${isLeader ? 'leader' : 'follower'}\nNode count: 40\n`,
       mntr: `zk_watch_count\t1\nzk_approximate_data_size\t723\nzk_open_file_descriptor_count\t310\nzk_max_file_descriptor_count\t10240\n${isLeader ? 'zk_synced_followers\t2\n' : ''}`,
       lgif: 'last_log_idx\t101\nlast_committed_log_idx\t100\nleader_committed_log_idx\t101\n',
@@ -38,7 +38,8 @@ test('a healthy Keeper gets no ZooKeeper-only check, and only read-only commands
   );
   const fine = 'leader down lag latency outstanding descriptors nodes data watches voters hosts settings listed words';
   expect(results).toEqual({
-    // Keeper returns an empty ACL for an open znode.
+    // ClickHouse Keeper returns an empty ACL for a znode that is open to everyone, and the check must warn about that
+    // znode.
     acl: 'risky',
     ...Object.fromEntries(
       ['errors', 'fsync', 'memory', 'sessions', 'snapshots'].map((each) => [each, 'unknown keeper']),

@@ -1,4 +1,7 @@
-/** Tests what the Lab derives from roles, zxids and cut network links. */
+/**
+ * Tests the conclusions that the Lab draws from the servers' roles and zxids and from cut network links, such as
+ * whether a quorum is possible.
+ */
 
 import { expect, test } from 'vitest';
 import {

@@ -1,6 +1,6 @@
 /**
- * Tests how Lab event files are parsed and shown as a timeline. The input is a recording of three real servers, which
- * the tests also split and corrupt.
+ * Tests how Lab event files are parsed and shown as a timeline. The input was recorded from three real servers. Some
+ * tests split or corrupt that recording.
  */
 
 import { readFileSync } from 'node:fs';

@@ -11,8 +11,8 @@ import { createFixtureLensSource, type TreeFixture } from '../../../../support/p
 import { PRODUCT_ROOTS, type LensId } from '../../../../support/products/trees.ts';
 
 /**
- * Runs the lens repeatedly, and switches the tree from `before` to `after` at a different request each time. Returns
- * the warnings and errors of all runs.
+ * Runs the lens several times. In each run, the tree changes from `before` to `after` at a different request of the
+ * lens. Returns the warnings and errors of all runs.
  */
 export async function listLensProblemsDuringTreeChange(
   id: LensId,

@@ -98,7 +98,8 @@ describe.each(IDS)('the %s lens', (id) => {
       ...[...report.answers, ...report.tables.flatMap(({ rows }) => rows)].flatMap(({ path }) => path ?? []),
     ];
     expect(listAllPaths(BROKEN_PRODUCT_TREES[id])).toEqual(expect.arrayContaining(links));
-    // Dubbo stores its token in the znode path, so Dubbo paths are excluded from this check for secrets.
+    // Check that the report contains no secrets. Dubbo paths are removed first, because Dubbo stores its secret token
+    // in the znode path.
     expect(toJsonOutputLine(report).replace(/"\/dubbo\/[^"]*"/g, '')).not.toContain('not-for-all-eyes');
     for (const each of [report, (await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id]))!]) {
       expect(

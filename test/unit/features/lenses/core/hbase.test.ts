@@ -82,8 +82,8 @@ test('the queue lengths add up to the number that HBase reports', async () => {
   expect(rows('peers')).toMatchObject([
     { peer: 'dr', state: 'enabled', clusterKey: expect.stringMatching(/:\/standby$/) },
   ]);
-  // In the recording, the region servers ran in one JVM and shared one metric. Their largest reported value is
-  // therefore the total of all queues.
+  // When this data was recorded, all region servers ran in one JVM and shared one queue length metric. The largest
+  // value that HBase reported is therefore the total of all queues.
   const total = rows('queues').reduce((sum, { wals }) => sum + Number(wals), 0);
   expect(total).toBe(Math.max(...says.trim().split('\n').map(Number)));
 });

@@ -38,7 +38,8 @@ const segment = (...states: string[]): States => ({
   s0: Object.fromEntries(states.map((state, index) => [`node${index + 1}_7000`, state])),
 });
 
-// A recording reads Helix's admin API and the znodes at different times. The two agree only if the cluster was idle.
+// The test data contains the output of Helix's admin API and the znodes, which were recorded at different times. So the
+// test uses only scenarios in which the cluster was idle.
 test.each(['healthy', 'broken'])(
   'the replica states of helix-%s equal those of Helix’s admin API',
   async (scenario) => {

@@ -40,8 +40,8 @@ test.each(['healthy', 'restarting', 'below-min-isr', 'offline', 'migration'])(
     const partitions = (await readLensReportSummary('kafka', scene)).rows('partitions').map((row) => {
       const replicas = row['replicas'] as { name: string; state: string }[];
       const isr = replicas.filter(({ state }) => state === 'leader' || state === 'inSync').map(({ name }) => name);
-      // The ISR of an offline partition is not compared. Kafka prints the last known ISR, but the lens shows that list
-      // in a finding instead of the table.
+      // Do not compare the ISR of an offline partition. Kafka prints the last known ISR. Our report puts that list in a
+      // problem description, and not in the partition table.
       const expectedIsr: unknown = row['leader'] === 'none' ? expect.any(Array) : isr.sort();
       return [`${row['topic'] as string}-${row['partition'] as number}`, { leader: row['leader'], isr: expectedIsr }];
     });
@@ -61,7 +61,8 @@ test('a partition shows a duration only if its state znode records the state tha
   expect(new Set(await listDurations(omitSubtrees(healthy, '/kafka/controller', ...brokers)))).toEqual(
     new Set([false]),
   );
-  // In this recording, a running controller wrote to the state znode that the partition has no leader.
+  // In the `offline` recording, the partition's state znode itself says that there is no leader, so a duration is
+  // shown.
   expect(await listDurations(load('offline'), 'none')).toContain(true);
 });
 
@@ -216,7 +217,8 @@ describe('destructive steps', () => {
     );
     expect(await listDestructiveFindings(load('stopped'))).toEqual([]);
     expect(await listDestructiveFindings(load('offline'), { hasEphemerals: false })).toEqual([]);
-    // The leader has crashed, and the controller is about to elect an in-sync replica.
+    // Simulate a crashed partition leader. The controller will soon elect an in-sync replica, so no destructive fix may
+    // be suggested.
     expect(await listDestructiveFindings(omitSubtrees(load('healthy'), '/kafka/brokers/ids/2'))).toEqual([]);
   });
 

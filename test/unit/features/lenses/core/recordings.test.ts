@@ -1,4 +1,4 @@
-/** Replays the trees that `npm run test:products` recorded from real products. */
+/** Tests the lenses on znode trees that `npm run test:products` recorded from real products. */
 
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';

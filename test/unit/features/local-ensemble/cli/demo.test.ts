@@ -83,8 +83,8 @@ const listQueue = (folder: string): string[] =>
   sortBySequenceNumber(ensemble.children(folder)).map((name) => readText(`${folder}/${name}`));
 
 /**
- * Advances the clock one second at a time, and returns the first znode in the wait queue below `folder` after each
- * second.
+ * Advances the clock one second at a time. After each second, it notes which client is first in the queue below
+ * `folder`. Returns the names of these clients.
  */
 async function sampleQueueHeads(folder: string, seconds: number): Promise<(string | undefined)[]> {
   const seen = [];

@@ -44,7 +44,7 @@ test.each([
 });
 
 test('the start failure message names the signal and truncates a long reason', () => {
-  // A local server also logs routine info lines, which are not a failure reason.
+  // The server's output also contains routine `info` lines. They must not appear as the reason for the failure.
   expect(formatFailure('zooscope: warn: a disk is slow\nzooscope: info: a leader is elected')).toContain(
     'exit code 1: warn: a disk is slow; its log',
   );

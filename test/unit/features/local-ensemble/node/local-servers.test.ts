@@ -76,7 +76,7 @@ describe('local servers', () => {
     ).rejects.toMatchObject({
       code: 'FileFailed',
     });
-    // This path is valid, but the paths inside it exceed the system's length limit.
+    // Create a directory whose own path is just within the system's length limit. Any path inside it exceeds the limit.
     let deep = folder;
     while (deep.length < 4_080) deep = join(deep, 'd'.repeat(Math.max(1, Math.min(200, 4_079 - deep.length))));
     mkdirSync(deep, { recursive: true });

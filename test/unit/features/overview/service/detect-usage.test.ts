@@ -83,7 +83,7 @@ test('the lowest sequence number holds a lock, whatever the name prefix is', asy
       held: 1,
       locks: [{ name: 'nightly', holder: { who: 'worker-1', ephemeral: true, confidence: 'confirmed' }, waiting: 2 }],
     },
-    // The leader is identified by its znode name when the znode data is not a short text.
+    // If the data of the leader's znode is not a short text, the name of the znode is shown as the leader.
     {
       kind: 'election',
       path: '/election',

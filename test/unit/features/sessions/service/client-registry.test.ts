@@ -13,8 +13,8 @@ const FOUR_LETTER_COMMANDS = ['cons', 'dump', 'wchs', 'wchc', 'wchp'];
 const WHITELIST_SETTING = '4lw.commands.whitelist=srvr,ruok,mntr,cons,dump,wchs,conf,envi,dirs';
 
 /**
- * Stubs two of the ensemble's three servers. Commands that are not allowed get the same refusal as from Apache's
- * server.
+ * Stubs two of the ensemble's three servers. A four-letter command that is not in `allowed` gets the same "not in the
+ * whitelist" reply that Apache's server sends.
  */
 function stubServers(h: ServiceHarness, allowed: readonly string[]): void {
   for (const [server, member] of Object.entries(SERVERS)) {

@@ -30,8 +30,8 @@ const DUMP =
   'ephemeral nodes dump:\nSessions with Ephemerals (2):\n0x1:\n\t/a\n0x2:\n\t/b\nConnections dump:\n';
 
 /**
- * Creates a query context for one server. An array holds the replies to successive requests. Unlisted commands are
- * refused.
+ * Creates a query context with one fake server. `replies` maps each four-letter command to its reply, or to an array of
+ * replies for successive requests. The server refuses any command that is not in `replies`.
  */
 function createQueryContext(replies: Replies, config = ''): ServerQueryContext {
   const ask: ServerCommandSender = (_server, command) => {

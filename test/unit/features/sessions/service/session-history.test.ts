@@ -30,7 +30,7 @@ test('the last address and time of an ended session can be looked up, also by an
     who: 'Kafka broker 2',
     atMs: lastMs,
   });
-  // Another ensemble may use the same session ids.
+  // The session must not be found for another ensemble, because different ensembles can use the same session ids.
   expect(await history(3).find(0x1000n, ['other:2181'])).toBeNull();
 });
 

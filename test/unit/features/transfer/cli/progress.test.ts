@@ -7,8 +7,8 @@ import type { JobProgress } from '../../../../../src/core/transfer/api.ts';
 const COUNTS = { create: 0, change: 0, remove: 0, same: 0, leave: 0, fail: 0 };
 
 /**
- * Feeds a job state to the progress reporter every 250 ms. Returns the printed lines, each prefixed with its time in
- * seconds.
+ * Calls the progress reporter with a job state every 250 ms of simulated time. Returns the printed lines. Each line
+ * starts with the time, in seconds, at which it was printed.
  */
 function recordProgress(
   ms: number,

@@ -408,7 +408,8 @@ test('--json prints one object per line', async () => {
     onItems([item({}), item({ path: 'of\u2028two\u2029ends' })]);
     return failed(new UsageError('Unreachable', 'gone'));
   });
-  // Node's readline also treats U+2028 and U+2029 as line ends.
+  // Also split at U+2028 and U+2029, because Node's readline treats them as line endings. They must not appear
+  // unescaped.
   expect(result.out.trimEnd().split(/[\n\u2028\u2029]/)).toHaveLength(3);
   const lines = result.out
     .trimEnd()

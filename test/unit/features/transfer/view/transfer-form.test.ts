@@ -22,7 +22,8 @@ test.each([
   ['copy', '/a/app', target(true), '/a/app-copy'],
   ['copy', '/a/app', target(false, '/archive'), '/a/app'],
   ['copy', '/a/app', target(true, '/archive'), '/archive/app'],
-  // The last used target folder is not suggested if it is the znode's own parent, or is below the znode.
+  // The dialog normally suggests the last used target folder. It does not if that folder is the znode's parent, or is
+  // below the znode.
   ['copy', '/a/app', target(true, '/a'), '/a/app-copy'],
   ['copy', '/a/app', target(true, '/a/app/old'), '/a/app-copy'],
   ['copy', '/a', target(true, '/archive', true), '/archive'],
@@ -87,7 +88,8 @@ test.each([
 test.each([
   ['zk1:2181', '/app/db', '/', '', { original: '/app/db', below: '/db' }],
   ['zk1:2181/prod', '/app/db', '/copies', '/prod', { original: '/app/db', below: '/copies/db' }],
-  // Other connections to the same ensemble: one with a longer chroot, and one without a chroot.
+  // In the next two cases, the import uses another connection to the same ensemble: first one with a longer chroot,
+  // then one without a chroot.
   ['zk1:2181,zk2:2181/prod', '/app/db', '/', '/prod/app', { original: '/db', below: '/db' }],
   ['zk1:2181/prod', '/app', '/', '', { original: '/app', below: '/app' }],
   ['orders / eu', '/', '/x', '', { original: '/', below: '/x' }],
