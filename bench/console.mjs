@@ -15,7 +15,7 @@ import {
   startApacheServer,
   tempWorkDirectory,
 } from '../scripts/golden/launch.mjs';
-import { median, printTable, formatRatio } from './lib/table.mjs';
+import { computeMedian, printTable, formatRatio } from './lib/table.mjs';
 
 const ROUNDS = 15;
 // Copy the build into the layout of an installed package, and measure that. In a Git checkout, the command would first
@@ -57,7 +57,7 @@ try {
     'Node alone': [process.execPath, '-p', '"the-value"'],
   });
   const rounds = Array.from({ length: ROUNDS }, () => commands.map(([, command]) => measureCommand(command)));
-  const medians = commands.map((_, at) => median(rounds.map((round) => round[at] ?? NaN)));
+  const medians = commands.map((_, at) => computeMedian(rounds.map((round) => round[at] ?? NaN)));
   printTable([
     ['', 'ms', 'zkCli takes'],
     ...commands.map(([name], at) => [name, medians[at]?.toFixed(0) ?? '', `${formatRatio(medians[0], medians[at])}x`]),

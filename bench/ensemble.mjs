@@ -27,8 +27,8 @@ import { parseArgs } from 'node:util';
 import { cleanUpProcessesAndFiles } from '../scripts/golden/launch.mjs';
 import { startBenchEnsemble } from './lib/bench-ensemble.mjs';
 import { SERVER_KINDS } from './lib/bench-servers.mjs';
-import { createLoadTestNodes, runLoad } from './lib/load-run.mjs';
-import { median, printTable, formatRatio } from './lib/table.mjs';
+import { createLoadTestNodes, runLoadTest } from './lib/load-run.mjs';
+import { computeMedian, printTable, formatRatio } from './lib/table.mjs';
 
 process.on('exit', cleanUpProcessesAndFiles);
 
@@ -60,7 +60,7 @@ const createEmptySamples = () => /** @type {Samples} */ ({ apache: [], ours: [] 
  * @param {string} label @param {Samples} samples @param {string} target @param {number} [digits] @param {number} [unit]
  */
 function formatRow(label, samples, target, digits = 0, unit = 1) {
-  const [apache = NaN, ours = NaN] = SERVER_KINDS.map((kind) => median(samples[kind] ?? []) / unit);
+  const [apache = NaN, ours = NaN] = SERVER_KINDS.map((kind) => computeMedian(samples[kind] ?? []) / unit);
   return [label, apache.toFixed(digits), ours.toFixed(digits), formatRatio(ours, apache), target];
 }
 
@@ -97,7 +97,7 @@ async function measureLoads() {
   for (const kind of SERVER_KINDS) ensembles.push(await startBenchEnsemble(kind, `load-${kind}`));
   for (const ensemble of ensembles) {
     await createLoadTestNodes(ensemble);
-    for (const kind of loads) await runLoad(ensemble, { kind, connections: 8, seconds: WARM_UP_SECONDS });
+    for (const kind of loads) await runLoadTest(ensemble, { kind, connections: 8, seconds: WARM_UP_SECONDS });
   }
   const rows = [];
   for (const kind of loads) {
@@ -107,7 +107,7 @@ async function measureLoads() {
       const cpu = createEmptySamples();
       for (let run = 0; run < runs; run++) {
         for (const ensemble of ensembles) {
-          const result = await runLoad(ensemble, { kind, connections, seconds });
+          const result = await runLoadTest(ensemble, { kind, connections, seconds });
           rate[ensemble.kind]?.push(result.perSecond);
           p99[ensemble.kind]?.push(result.p99);
           cpu[ensemble.kind]?.push(result.cpu);
@@ -136,7 +136,7 @@ async function profile(directory) {
   await createLoadTestNodes(ensemble);
   for (const kind of loads) {
     for (const connections of connectionCounts) {
-      const { perSecond, p50, p99, cpu } = await runLoad(ensemble, { kind, connections, seconds });
+      const { perSecond, p50, p99, cpu } = await runLoadTest(ensemble, { kind, connections, seconds });
       console.log(
         `${kind}, ${connections}: ${perSecond.toFixed(0)}/s, p50 ${p50.toFixed(2)} ms, p99 ${p99.toFixed(2)} ms, CPU of the three ${cpu.toFixed(1)} µs`,
       );

@@ -13,7 +13,7 @@ import {
 } from '../scripts/golden/launch.mjs';
 import { encodeCreateRequest, OpCode } from '../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../scripts/lib/pipelined-session.mjs';
-import { runAndMeasure } from './lib/measured-run.mjs';
+import { runProgramAndMeasureUsage } from './lib/measured-run.mjs';
 import { printTable } from './lib/table.mjs';
 
 const cli = new URL('../out/main/cli.js', import.meta.url).pathname;
@@ -55,8 +55,8 @@ try {
     const connect = `${LOOPBACK_HOST}:${server.port}`;
     const root = `/kafka-${partitions}`;
     await createKafkaTree(server.port, root, partitions);
-    const lens = await runAndMeasure(process.execPath, [cli, 'lens', connect, root, '--all']);
-    const exported = await runAndMeasure(process.execPath, [
+    const lens = await runProgramAndMeasureUsage(process.execPath, [cli, 'lens', connect, root, '--all']);
+    const exported = await runProgramAndMeasureUsage(process.execPath, [
       cli,
       'export',
       connect,

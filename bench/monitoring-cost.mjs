@@ -12,10 +12,10 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
 import { sleep, tempWorkDirectory } from '../scripts/golden/launch.mjs';
-import { launchBrowser, readResidentBytes, startWebHost } from './lib/app.mjs';
+import { launchBrowser, readProcessRssBytes, startWebHost } from './lib/app.mjs';
 import { startBenchEnsemble } from './lib/bench-ensemble.mjs';
 import { startBenchServer } from './lib/bench-servers.mjs';
-import { median, printTable } from './lib/table.mjs';
+import { computeMedian, printTable } from './lib/table.mjs';
 import { toConnectString, openSession, startHealthMonitor } from './lib/watching.mjs';
 
 const TURNS = 2;
@@ -52,10 +52,14 @@ async function measureLive() {
     }
     const used = [
       ...counters().map((count, index) => count - (before[index] ?? 0)),
-      watch === null ? 0 : readResidentBytes(watch.pid) / 1e6,
+      watch === null ? 0 : readProcessRssBytes(watch.pid) / 1e6,
     ];
     await watch?.stop();
-    return [...used, median(latencies), latencies.sort((a, b) => b - a)[Math.floor(latencies.length / 100)] ?? NaN];
+    return [
+      ...used,
+      computeMedian(latencies),
+      latencies.sort((a, b) => b - a)[Math.floor(latencies.length / 100)] ?? NaN,
+    ];
   }
 
   await measureMinute(true);
@@ -124,7 +128,7 @@ async function measureMonth() {
       samples.push(Number(await page.evaluate(buildRedrawScript(label))));
   printTable([
     ['span', 'click to frame, median ms'],
-    ...Object.entries(times).map(([label, samples]) => [label, median(samples).toFixed(0)]),
+    ...Object.entries(times).map(([label, samples]) => [label, computeMedian(samples).toFixed(0)]),
   ]);
   await page.screenshot({ path: join(root, 'out/screenshots/health-month.png') });
   await browser.close();

@@ -19,7 +19,7 @@ import {
 import { encodeCreateRequest, OpCode } from '../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../scripts/lib/pipelined-session.mjs';
 import { launchBrowser, startWebHost } from './lib/app.mjs';
-import { runAndMeasure } from './lib/measured-run.mjs';
+import { runProgramAndMeasureUsage } from './lib/measured-run.mjs';
 import { startLatencyProbe } from './lib/probe-client.mjs';
 import { printTable } from './lib/table.mjs';
 
@@ -76,7 +76,7 @@ async function measureCommands(port) {
     /** @type {number} */ nodes,
     /** @type {string[]} */ [command = '', ...args],
   ) => {
-    const { ms, peak } = await runAndMeasure(command, args);
+    const { ms, peak } = await runProgramAndMeasureUsage(command, args);
     rows.push([
       name,
       String(nodes),

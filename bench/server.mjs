@@ -15,9 +15,9 @@
  */
 import { cleanUpProcessesAndFiles } from '../scripts/golden/launch.mjs';
 import { SERVER_KINDS, restartBenchServer, startBenchServer } from './lib/bench-servers.mjs';
-import { createLoadTestNodes, runLoad } from './lib/load-run.mjs';
+import { createLoadTestNodes, runLoadTest } from './lib/load-run.mjs';
 import { LOAD_TEST_REQUEST_KINDS } from './lib/loads.mjs';
-import { median, printTable, formatRatio } from './lib/table.mjs';
+import { computeMedian, printTable, formatRatio } from './lib/table.mjs';
 
 process.on('exit', cleanUpProcessesAndFiles);
 
@@ -50,13 +50,13 @@ const formatMib = (/** @type {number} */ bytes) => (bytes / 1024 / 1024).toFixed
 
 /** @typedef {Awaited<ReturnType<typeof startBenchServer>>} BenchServer */
 
-/** @param {BenchServer} server @param {Parameters<typeof runLoad>[1]} loadOptions */
+/** @param {BenchServer} server @param {Parameters<typeof runLoadTest>[1]} loadOptions */
 async function run(server, loadOptions) {
   const target = { ...server, ports: [server.port] };
-  if (loadOptions.kind !== 'delete') return runLoad(target, { seconds, dataBytes, ...loadOptions });
+  if (loadOptions.kind !== 'delete') return runLoadTest(target, { seconds, dataBytes, ...loadOptions });
   const counted = { ...loadOptions, dataBytes, seconds: 0, nodes: DELETIONS, prefix: 'doomed-' };
-  await runLoad(target, { ...counted, kind: 'create', connections: 64 });
-  return runLoad(target, counted);
+  await runLoadTest(target, { ...counted, kind: 'create', connections: 64 });
+  return runLoadTest(target, counted);
 }
 
 /** @param {BenchServer} server */
@@ -75,8 +75,8 @@ async function measureStarts() {
       await server.stop();
     }
   }
-  const [apache, ours] = SERVER_KINDS.map((kind) => median(times[kind] ?? []));
-  const [apacheMemory, oursMemory] = SERVER_KINDS.map((kind) => median(memory[kind] ?? []));
+  const [apache, ours] = SERVER_KINDS.map((kind) => computeMedian(times[kind] ?? []));
+  const [apacheMemory, oursMemory] = SERVER_KINDS.map((kind) => computeMedian(memory[kind] ?? []));
   return [
     ['start to first answer, ms', apache?.toFixed(0) ?? '', ours?.toFixed(0) ?? '', formatRatio(ours, apache)],
     [
@@ -113,7 +113,7 @@ async function measureLoads(servers) {
         for (const server of servers) results[server.kind]?.push(await run(server, { kind, connections }));
       }
       const medianOf = (/** @type {string} */ server, /** @type {'perSecond' | 'p50' | 'p99' | 'cpu'} */ loadOptions) =>
-        median((results[server] ?? []).map((result) => result[loadOptions]));
+        computeMedian((results[server] ?? []).map((result) => result[loadOptions]));
       rows.push([
         `${kind}, ${connections}`,
         medianOf('apache', 'perSecond').toFixed(0),

@@ -19,7 +19,7 @@ import { parseArgs } from 'node:util';
 import { startWebHostWithHomeDirectory } from './lib/app.mjs';
 import { launchUninstrumentedTab } from './lib/plain-tab.mjs';
 import { listDescendantProcesses } from './lib/process-tree.mjs';
-import { median, printTable } from './lib/table.mjs';
+import { computeMedian, printTable } from './lib/table.mjs';
 
 const { values } = parseArgs({
   options: { runs: { type: 'string', default: '5' }, browser: { type: 'string', default: 'open,launched' } },
@@ -188,11 +188,11 @@ for (const kind of values.browser.split(',')) {
   for (const [which, list] of Object.entries(runs)) {
     const title = `${which} start, ${open ? 'without' : 'with'} the browser's launch`;
     const times = (/** @type {string} */ name) => list.map(({ marks }) => marks[name] ?? NaN);
-    const medianRun = list.find(({ marks }) => marks[USABLE] === median(times(USABLE)));
+    const medianRun = list.find(({ marks }) => marks[USABLE] === computeMedian(times(USABLE)));
     if (medianRun !== undefined) printSteps(title, medianRun);
     table.push([
       title,
-      ...['the address is printed', ROWS, USABLE].map((name) => String(median(times(name)))),
+      ...['the address is printed', ROWS, USABLE].map((name) => String(computeMedian(times(name)))),
       String(Math.max(...times(USABLE))),
     ]);
   }

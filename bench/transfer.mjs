@@ -20,9 +20,9 @@ import {
 } from '../scripts/golden/launch.mjs';
 import { encodeCreateRequest, OpCode } from '../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../scripts/lib/pipelined-session.mjs';
-import { readCpuMicros, runAndMeasure } from './lib/measured-run.mjs';
+import { readCpuMicros, runProgramAndMeasureUsage } from './lib/measured-run.mjs';
 import { startLatencyProbe } from './lib/probe-client.mjs';
-import { median, printTable } from './lib/table.mjs';
+import { computeMedian, printTable } from './lib/table.mjs';
 
 const { values } = parseArgs({
   options: {
@@ -70,12 +70,12 @@ function report(rows, size) {
     ['', 'nodes/s', 'µs a node', "the server's", 'peak MB', "another's read, ms", 'write'],
     ...[...rows].map(([name, runs]) => [
       name,
-      median(runs.map(({ ms }) => (size * 1000) / ms)).toFixed(0),
-      median(runs.map(({ micros }) => micros / size)).toFixed(0),
-      median(runs.map(({ serverMicros }) => serverMicros / size)).toFixed(0),
+      computeMedian(runs.map(({ ms }) => (size * 1000) / ms)).toFixed(0),
+      computeMedian(runs.map(({ micros }) => micros / size)).toFixed(0),
+      computeMedian(runs.map(({ serverMicros }) => serverMicros / size)).toFixed(0),
       Math.max(...runs.map(({ peak }) => peak / 1e6)).toFixed(0),
-      formatLatencies([0, 1].map((at) => median(runs.map(({ read }) => read[at] ?? NaN)))),
-      formatLatencies([0, 1].map((at) => median(runs.map(({ write }) => write[at] ?? NaN)))),
+      formatLatencies([0, 1].map((at) => computeMedian(runs.map(({ read }) => read[at] ?? NaN)))),
+      formatLatencies([0, 1].map((at) => computeMedian(runs.map(({ write }) => write[at] ?? NaN)))),
     ]),
   ]);
   for (const operation of ['export', 'import']) {
@@ -104,7 +104,7 @@ async function measureSize({ port, pid }, size) {
   const run = async (/** @type {string} */ name, /** @type {string} */ command, /** @type {string[]} */ args) => {
     probe.take();
     const before = readCpuMicros(pid());
-    const measured = await runAndMeasure(command, args);
+    const measured = await runProgramAndMeasureUsage(command, args);
     rows.set(name, [
       ...(rows.get(name) ?? []),
       { ...measured, ...probe.take(), serverMicros: readCpuMicros(pid()) - before },
@@ -116,7 +116,7 @@ async function measureSize({ port, pid }, size) {
     run(`kazoo ${name}`, python, [script, ...args]);
   // Warm up the server. A new JVM is still compiling its read path, which would slow down the program that runs first.
   if (!values['no-kazoo'])
-    await runAndMeasure(process.execPath, [
+    await runProgramAndMeasureUsage(process.execPath, [
       cli,
       'export',
       connect,

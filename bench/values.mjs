@@ -7,7 +7,7 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
-import { median, printTable, formatRatio } from './lib/table.mjs';
+import { computeMedian, printTable, formatRatio } from './lib/table.mjs';
 
 /**
  * Bundles a source file with Vite, as the app's build does, and imports it.
@@ -33,7 +33,7 @@ function measure(work) {
     const { user, system } = process.cpuUsage(usage);
     return { wall: performance.now() - from, processor: (user + system) / 1000 };
   });
-  return `${median(runs.map(({ wall }) => wall)).toFixed(0)} (${median(runs.map(({ processor }) => processor)).toFixed(0)})`;
+  return `${computeMedian(runs.map(({ wall }) => wall)).toFixed(0)} (${computeMedian(runs.map(({ processor }) => processor)).toFixed(0)})`;
 }
 
 const { decodeValueLayers, reencodeValueLayers } = await importBundled('src/core/values/decode-value.ts');

@@ -5,10 +5,10 @@
  * npm run build && node bench/watch-memory.mjs [--nodes=100000] [--sessions=200]
  */
 import { cleanUpProcessesAndFiles, findFreePort, LOOPBACK_HOST } from '../scripts/golden/launch.mjs';
-import { encodeCreateRequest, OpCode, encodePathAndInt, encodePathAndWatch } from '../scripts/golden/raw.mjs';
+import { encodeCreateRequest, OpCode, encodePathAndIntFields, encodePathAndWatchFlag } from '../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../scripts/lib/pipelined-session.mjs';
 import { SERVER_KINDS, startBenchServer } from './lib/bench-servers.mjs';
-import { measureJavaLiveBytes, measureNodeLiveBytes } from './lib/live-memory.mjs';
+import { measureJavaHeapBytesAfterGc, measureNodeJsMemoryBytesAfterGc } from './lib/live-memory.mjs';
 
 process.on('exit', cleanUpProcessesAndFiles);
 
@@ -26,26 +26,30 @@ const nodePath = (/** @type {number} */ n) => `/watched/n${n}`;
 
 /** @type {readonly { name: string, sessions: number, request: Request }[]} */
 const cases = [
-  { name: 'data, one session', sessions: 1, request: (n) => [OpCode.getData, encodePathAndWatch(nodePath(n), true)] },
+  {
+    name: 'data, one session',
+    sessions: 1,
+    request: (n) => [OpCode.getData, encodePathAndWatchFlag(nodePath(n), true)],
+  },
   {
     name: 'children, one session',
     sessions: 1,
-    request: (n) => [OpCode.getChildren, encodePathAndWatch(nodePath(n), true)],
+    request: (n) => [OpCode.getChildren, encodePathAndWatchFlag(nodePath(n), true)],
   },
   {
     name: 'persistent, one session',
     sessions: 1,
-    request: (n) => [OpCode.addWatch, encodePathAndInt(nodePath(n), PERSISTENT)],
+    request: (n) => [OpCode.addWatch, encodePathAndIntFields(nodePath(n), PERSISTENT)],
   },
   {
     name: 'recursive, one session',
     sessions: 1,
-    request: (n) => [OpCode.addWatch, encodePathAndInt(nodePath(n), RECURSIVE)],
+    request: (n) => [OpCode.addWatch, encodePathAndIntFields(nodePath(n), RECURSIVE)],
   },
   {
     name: `data, ${sessionCount} sessions on the same nodes`,
     sessions: sessionCount,
-    request: (n) => [OpCode.getData, encodePathAndWatch(nodePath(n % Math.floor(nodes / sessionCount)), true)],
+    request: (n) => [OpCode.getData, encodePathAndWatchFlag(nodePath(n % Math.floor(nodes / sessionCount)), true)],
   },
 ];
 
@@ -54,7 +58,7 @@ async function measureBytesPerWatch(kind, { sessions, request }) {
   const inspector = await findFreePort();
   const server = await startBenchServer(kind, `watch-${kind}`, [`--inspect=${LOOPBACK_HOST}:${inspector}`]);
   const measureLiveBytes = () =>
-    kind === 'apache' ? measureJavaLiveBytes(server.pid) : measureNodeLiveBytes(inspector);
+    kind === 'apache' ? measureJavaHeapBytesAfterGc(server.pid) : measureNodeJsMemoryBytesAfterGc(inspector);
   const openSessions = [];
   for (let i = 0; i < sessions; i++) openSessions.push(await PipelinedSession.open(LOOPBACK_HOST, server.port));
   const [first] = openSessions;
@@ -62,7 +66,7 @@ async function measureBytesPerWatch(kind, { sessions, request }) {
   for (let n = 0; n < nodes; n++) await first?.send(OpCode.create, encodeCreateRequest(nodePath(n), ''));
   // Send one request on every session first, so that the memory of the connections is part of the baseline.
   for (const session of openSessions) {
-    await session.send(OpCode.exists, encodePathAndWatch('/'));
+    await session.send(OpCode.exists, encodePathAndWatchFlag('/'));
     await session.waitForReplies();
   }
   const before = await measureLiveBytes();

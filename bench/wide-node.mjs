@@ -15,11 +15,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { cleanUpProcessesAndFiles, sendFourLetterCommand, startApacheServer } from '../scripts/golden/launch.mjs';
-import { readLargestRendererBytes, startWebHost } from './lib/app.mjs';
+import { readLargestRendererRssBytes, startWebHost } from './lib/app.mjs';
 import { startDelayProxy } from './lib/delay-proxy.mjs';
 import { launchUninstrumentedTab } from './lib/plain-tab.mjs';
-import { measureRawGetChildrenMs, createWideNode } from './lib/populate.mjs';
-import { median, printTable, formatRatio } from './lib/table.mjs';
+import { measureRawGetChildrenMs, createZnodeWithManyChildren } from './lib/populate.mjs';
+import { computeMedian, printTable, formatRatio } from './lib/table.mjs';
 
 const { values } = parseArgs({
   options: {
@@ -165,9 +165,9 @@ async function measure(port, path) {
         mayAsk: false,
       });
     const requests = (await queryReceivedCount(port)) - before - 1;
-    const opened = readLargestRendererBytes();
+    const opened = readLargestRendererRssBytes();
     const scrolling = Math.max(...(await page.evaluate(scrollThrough, 120)));
-    const memory = { page: Math.max(opened, readLargestRendererBytes()) / 1e6, app: app.hostBytes() / 1e6 };
+    const memory = { page: Math.max(opened, readLargestRendererRssBytes()) / 1e6, app: app.hostBytes() / 1e6 };
     return {
       bare,
       rows: seen.ms,
@@ -183,7 +183,7 @@ async function measure(port, path) {
 }
 
 const server = await startApacheServer({ name: 'wide', options: ['-Dzookeeper.forceSync=no', '-Xmx3g'] });
-for (const children of sizes) await createWideNode(server.port, `/wide${children}`, children);
+for (const children of sizes) await createZnodeWithManyChildren(server.port, `/wide${children}`, children);
 const proxy =
   values['round-trip'] === undefined ? null : await startDelayProxy(server.port, Number(values['round-trip']) / 2);
 const table = [
@@ -210,7 +210,7 @@ try {
     /** @type {Record<string, number>[]} */
     const all = [];
     for (let run = 0; run < runs; run++) all.push(await measure((proxy ?? server).port, path));
-    const medianOf = (/** @type {string} */ name) => median(all.map((result) => result[name] ?? NaN));
+    const medianOf = (/** @type {string} */ name) => computeMedian(all.map((result) => result[name] ?? NaN));
     const formatMedian = (/** @type {string} */ name) => medianOf(name).toFixed(0);
     table.push([
       String(children),

@@ -62,7 +62,7 @@ function build() {
 }
 
 /** Builds the app if it is out of date. Only one process builds at a time; the others wait and then check again. */
-export async function buildWhereStale() {
+export async function buildAppIfStale() {
   if (!isStale()) return;
   const deadline = Date.now() + BUILD_WAIT_MS;
   mkdirSync(join(root, 'out'), { recursive: true });

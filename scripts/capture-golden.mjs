@@ -9,7 +9,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { join } from 'node:path';
-import { captureDataFiles, stringifyWithOneItemPerLine } from './golden/disk.mjs';
+import { captureDataDirTestVectors, stringifyWithOneItemPerLine } from './golden/disk.mjs';
 import { runJavaClientScenario, runKazooScenario, runZkCliScenario } from './golden/genuine.mjs';
 import { runRawRequestScenario } from './golden/handmade.mjs';
 import { cleanUpProcessesAndFiles, sendFourLetterCommand, startApacheServer } from './golden/launch.mjs';
@@ -77,7 +77,7 @@ async function captureStandalone() {
     saveVectors(name, recorder.entries);
   }
   const diskRecorder = await startRecordingProxy(server.port);
-  await captureDataFiles(server, diskRecorder, join(vectorsDirectory, 'disk'));
+  await captureDataDirTestVectors(server, diskRecorder, join(vectorsDirectory, 'disk'));
   await diskRecorder.close();
 }
 

@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join, posix } from 'node:path';
-import { findLayer, FOLDER_ORDER } from './layers.mjs';
+import { findSourceLayerOfFile, FOLDER_ORDER } from './layers.mjs';
 import { reportCheckResult, getRepositoryRootFromArgs } from './lib/check-command.mjs';
 import { findCycles } from './lib/cycles.mjs';
 import { checkFeatureBoundaries } from './lib/features.mjs';
@@ -26,7 +26,7 @@ const BACKEND_ONLY = /^src\/core\/(wire|client|transfer)\//;
  * @param {string} root
  * @returns {{ problems: string[], files: number, edges: number }}
  */
-export function checkLayers(root) {
+export function checkImportLayerRules(root) {
   /** @type {string[]} */
   const problems = [];
   /** @type {Map<string, string[]>} */
@@ -34,7 +34,7 @@ export function checkLayers(root) {
   const files = listFilesRecursively(root, 'src').filter(isSourceFile);
   if (files.length === 0) problems.push(`src/: no source file below ${root}`);
   for (const file of files) {
-    if (!findLayer(file) || getFolderRank(file) === -1)
+    if (!findSourceLayerOfFile(file) || getFolderRank(file) === -1)
       problems.push(`${file}: scripts/layers.mjs has no layer for it`);
     if (!/\.(ts|vue)$/.test(file)) problems.push(`${file}: sources must be .ts or .vue files`);
     graph.set(file, checkFile(root, file, problems));
@@ -53,7 +53,7 @@ export function checkLayers(root) {
  */
 function checkFile(root, file, problems) {
   const text = readRepositoryFile(root, file);
-  const layer = findLayer(file);
+  const layer = findSourceLayerOfFile(file);
   /** @type {Set<string>} */
   const targets = new Set();
   if (file.endsWith('.vue') && /<script[^>]*\ssrc=/.test(text)) problems.push(`${file}: <script src> hides an import`);
@@ -82,7 +82,7 @@ function checkFile(root, file, problems) {
  */
 function checkImport(layer, file, target, { specifier, kind }) {
   if (kind === 'lazy' && layer.runtime === 'pure') return `${layer.name} may not use import('${specifier}')`;
-  const targetLayer = findLayer(target);
+  const targetLayer = findSourceLayerOfFile(target);
   if (targetLayer === undefined) return `${layer.name} may not import ${target}, which is in no layer`;
   if (file.endsWith('.vue') && BACKEND_ACCESS.test(target)) return 'a component may not call the backend; use a store';
   if (layer.runtime === 'browser' && BACKEND_ONLY.test(target)) return `${layer.name} may not import ${target}`;
@@ -119,6 +119,6 @@ function checkPackage(layer, specifier) {
 }
 
 if (process.argv[1] === import.meta.filename) {
-  const { problems, files, edges } = checkLayers(getRepositoryRootFromArgs());
+  const { problems, files, edges } = checkImportLayerRules(getRepositoryRootFromArgs());
   reportCheckResult('layers', problems, `${files} files, ${edges} imports, no cycle`);
 }

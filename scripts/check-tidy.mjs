@@ -13,7 +13,7 @@ import {
   readRepositoryFile,
   walkAst,
 } from './lib/sources.mjs';
-import { findLayer } from './layers.mjs';
+import { findSourceLayerOfFile } from './layers.mjs';
 
 const MAX_FILE_LINES = 400;
 const MAX_FUNCTION_LINES = 70;
@@ -33,7 +33,7 @@ export const lengthLimitExceptions = [];
  */
 
 /** @param {string} root */
-export function checkTidy(root) {
+export function checkSourceConventions(root) {
   const files = listFilesRecursively(root, 'src').filter(isSourceFile);
   const findings = files.flatMap((file) => checkFile(file, readRepositoryFile(root, file)));
   const exceptionsByKey = new Map(
@@ -111,7 +111,7 @@ function findForbiddenSyntax(file, node) {
     return 'default export: export a name';
   }
   if (ts.isExportSpecifier(node) && node.name.text === 'default') return 'default export: export a name';
-  return findLayer(file)?.runtime === 'pure' ? findImpureCall(node) : undefined;
+  return findSourceLayerOfFile(file)?.runtime === 'pure' ? findImpureCall(node) : undefined;
 }
 
 /** @param {ts.Node} node */
@@ -151,6 +151,6 @@ function getFunctionName(node) {
 }
 
 if (process.argv[1] === import.meta.filename) {
-  const { problems, files } = checkTidy(getRepositoryRootFromArgs());
+  const { problems, files } = checkSourceConventions(getRepositoryRootFromArgs());
   reportCheckResult('tidy', problems, `${files} files`);
 }

@@ -16,7 +16,7 @@ const UI_PACKAGES = ['@lucide/vue', '@rgrove/parse-xml', 'monaco-editor', 'pinia
  * The layers of src/. A file belongs to the first layer whose `at` pattern matches its path. @type {readonly Layer[]}
  */
 // prettier-ignore
-export const LAYERS = [
+export const SOURCE_CODE_LAYERS = [
   { name: 'core',     at: 'core/',                  runtime: 'pure',    imports: [], packages: ['diff', 'jsonc-parser', 'pako', 're2js'] },
   { name: 'server',   at: 'server/',                runtime: 'pure',    imports: ['core'], packages: [] },
   { name: 'contract', at: '*/contract(/|\\.ts$)',   runtime: 'pure',    imports: ['core'], packages: ['valibot'] },
@@ -51,7 +51,7 @@ export const FOLDER_ORDER = {
  * @property {readonly string[]} packages
  */
 
-const PATTERNS = LAYERS.map(({ at }) => new RegExp(`^src/${at.replace('*', '(app|features/[^/]+)')}`));
+const PATTERNS = SOURCE_CODE_LAYERS.map(({ at }) => new RegExp(`^src/${at.replace('*', '(app|features/[^/]+)')}`));
 
 /** @param {string} file A path relative to the repository, with forward slashes. */
-export const findLayer = (file) => LAYERS[PATTERNS.findIndex((pattern) => pattern.test(file))];
+export const findSourceLayerOfFile = (file) => SOURCE_CODE_LAYERS[PATTERNS.findIndex((pattern) => pattern.test(file))];

@@ -9,8 +9,8 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { buildWhereStale } from './build-where-stale.mjs';
-import { findElectron, getStandInWarning } from './lib/find-electron.mjs';
+import { buildAppIfStale } from './build-where-stale.mjs';
+import { findElectron, getIncompleteElectronWarning } from './lib/find-electron.mjs';
 
 const { arch, argv, env, execPath, platform } = process;
 const root = join(import.meta.dirname, '..');
@@ -116,7 +116,7 @@ function selectElectron(args) {
   const pinned = readJson(join(root, 'package.json')).devDependencies.electron;
   const warning = electron.version === pinned ? '' : `, although package.json pins ${pinned}`;
   log(`using Electron ${electron.version} from ${electron.directory}${warning}`);
-  const standInWarning = getStandInWarning(electron.directory);
+  const standInWarning = getIncompleteElectronWarning(electron.directory);
   // The warning is printed last, because electron-builder's output would bury it.
   if (standInWarning !== undefined) process.once('exit', (code) => code === 0 && log(standInWarning));
   return [`-c.electronDist=${electron.directory}`, `-c.electronVersion=${electron.version}`];
@@ -244,7 +244,7 @@ async function buildPackages(cliArgs) {
       ? []
       : ARCHITECTURES.map((architecture) => `--${architecture}`)),
   ];
-  await buildWhereStale();
+  await buildAppIfStale();
   installTools();
   stageApp(system);
   stageKerberos(system === currentSystem);

@@ -23,7 +23,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, join } from 'node:path';
-import { buildWhereStale } from './build-where-stale.mjs';
+import { buildAppIfStale } from './build-where-stale.mjs';
 
 const { env, platform, execPath } = process;
 const root = join(import.meta.dirname, '..');
@@ -82,14 +82,14 @@ async function prepareClone() {
   // temporary clone, and the second when it packs the clone. Skip the first run.
   if (env['_PACOTE_NO_PREPARE_'] !== undefined) return;
   repairGlobalInstall();
-  await buildWhereStale();
+  await buildAppIfStale();
   writeClientTypes();
   setPrepareScript(false);
 }
 
 switch (env['npm_lifecycle_event']) {
   case 'prepack':
-    await buildWhereStale();
+    await buildAppIfStale();
     writeClientTypes();
     setPrepareScript(false);
     break;

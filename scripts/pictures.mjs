@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { buildWhereStale } from './build-where-stale.mjs';
+import { buildAppIfStale } from './build-where-stale.mjs';
 
 const root = join(import.meta.dirname, '..');
 const framesDirectory = join(root, 'out', 'pictures');
@@ -33,7 +33,7 @@ function run(command, args) {
 /** @param {string[]} args */
 const ffmpeg = (...args) => run('ffmpeg', ['-y', '-loglevel', 'error', ...args]);
 
-await buildWhereStale();
+await buildAppIfStale();
 rmSync(framesDirectory, { recursive: true, force: true });
 run('npx', ['vitest', 'run', '--project', 'e2e', '--bail=1', 'test/e2e/pictures.soak.test.ts']);
 mkdirSync(outputDirectory, { recursive: true });

@@ -6,10 +6,10 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { repositoryRoot, runCommand, runVitest } from './testing/processes.mjs';
-import { mergeRetry, RETRIABLE_SUITES, selectFilesToRetry, summarize } from './testing/summary.mjs';
+import { mergeRetryResults, RETRIABLE_SUITES, selectFilesToRetry, summarizeTestRun } from './testing/summary.mjs';
 import { addToolsToPath } from './testing/tools.mjs';
 
-/** @type {Parameters<typeof summarize>[0] & { stageMs: Map<string, number>, failedStages: string[] }} */
+/** @type {Parameters<typeof summarizeTestRun>[0] & { stageMs: Map<string, number>, failedStages: string[] }} */
 const results = { run: { files: [], errors: [] }, flaky: [], stageMs: new Map(), failedStages: [] };
 
 /** @template T @param {string} name @param {() => Promise<T>} work @returns {Promise<T>} */
@@ -45,7 +45,7 @@ async function retryFailedFiles() {
   // Some files belong to two suites, so pass the suite names as well as the file names.
   const projects = RETRIABLE_SUITES.map((suite) => `--project=${suite}`);
   const retry = await timeStage('retry', () => runVitest('retry', [...projects, '--maxWorkers=1', ...files]));
-  Object.assign(results, mergeRetry(results.run, retry));
+  Object.assign(results, mergeRetryResults(results.run, retry));
 }
 
 const build = () => runStage('build', 'npm run --silent build');
@@ -126,6 +126,6 @@ if (!existsSync(join(repositoryRoot, 'node_modules', 'vitest'))) {
   addToolsToPath();
   await timeStage('total', () => runMode(args).then(retryFailedFiles));
 }
-const { text, passed } = summarize(results);
+const { text, passed } = summarizeTestRun(results);
 console.log(`\n${text}`);
 process.exitCode = passed ? 0 : 1;

@@ -17,7 +17,7 @@ import { getZooKeeperClasspath, spawnTrackedProcess } from '../../scripts/golden
 /** @typedef {{ name: string, run(load: Load, ms: number): Promise<Figures> }} Client */
 
 const NPM_CLIENTS = ['node-zookeeper-client', 'zookeeper'];
-export const CLIENT_NAMES = ['zooscope', ...NPM_CLIENTS, 'kazoo', 'java', 'bare-socket'];
+export const BENCHMARKED_CLIENT_NAMES = ['zooscope', ...NPM_CLIENTS, 'kazoo', 'java', 'bare-socket'];
 
 const benchDirectory = import.meta.dirname;
 

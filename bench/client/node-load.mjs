@@ -13,7 +13,7 @@ import {
   encodeCreateRequest,
   encodeInt,
   OpCode,
-  encodePathAndWatch,
+  encodePathAndWatchFlag,
   encodeSetDataRequest,
 } from '../../scripts/golden/raw.mjs';
 
@@ -112,10 +112,10 @@ async function openBareSocket() {
     return () => socket.write(frame);
   };
   return {
-    get: (path, done) => createSender(OpCode.getData, encodePathAndWatch(path), done),
+    get: (path, done) => createSender(OpCode.getData, encodePathAndWatchFlag(path), done),
     set: (path, done) => createSender(OpCode.setData, encodeSetDataRequest(path, value), done),
     create: (path, done) => createSender(OpCode.create, encodeCreateRequest(path, value, SEQUENTIAL), done),
-    list: (path, done) => createSender(OpCode.getChildren, encodePathAndWatch(path), done),
+    list: (path, done) => createSender(OpCode.getChildren, encodePathAndWatchFlag(path), done),
   };
 }
 

@@ -13,16 +13,16 @@ import { cleanUpProcessesAndFiles, LOOPBACK_HOST } from '../../scripts/golden/la
 import { encodeCreateRequest, OpCode } from '../../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../../scripts/lib/pipelined-session.mjs';
 import { startBenchServer } from '../lib/bench-servers.mjs';
-import { createWideNode } from '../lib/populate.mjs';
-import { median, printTable, formatRatio } from '../lib/table.mjs';
-import { CLIENT_NAMES, startBenchClients } from './clients.mjs';
+import { createZnodeWithManyChildren } from '../lib/populate.mjs';
+import { computeMedian, printTable, formatRatio } from '../lib/table.mjs';
+import { BENCHMARKED_CLIENT_NAMES, startBenchClients } from './clients.mjs';
 
 const { values } = parseArgs({
   options: {
     runs: { type: 'string', default: '3' },
     ms: { type: 'string', default: '400' },
     names: { type: 'string', default: '100000' },
-    only: { type: 'string', default: CLIENT_NAMES.join(',') },
+    only: { type: 'string', default: BENCHMARKED_CLIENT_NAMES.join(',') },
   },
 });
 const childCounts = values.names.split(',').map(Number);
@@ -61,7 +61,7 @@ async function createTestNodes(port) {
   await session.send(OpCode.create, encodeCreateRequest('/value', Buffer.alloc(VALUE_BYTES)));
   await session.send(OpCode.create, encodeCreateRequest('/made'));
   await session.close();
-  for (const names of childCounts) await createWideNode(port, `/wide-${names}`, names);
+  for (const names of childCounts) await createZnodeWithManyChildren(port, `/wide-${names}`, names);
 }
 
 /** @param {readonly import('./clients.mjs').Client[]} clients @param {import('./clients.mjs').Load} load */
@@ -79,8 +79,8 @@ async function measureInTurns(clients, load) {
   for (let n = 0; n < Number(values.runs); n++)
     for (const { client, runs } of each) runs.push(await client.run(load, ms));
   return {
-    rates: each.map(({ runs }) => median(runs.map(({ rate }) => rate))),
-    micros: each.map(({ runs }) => median(runs.map(({ micros }) => micros))),
+    rates: each.map(({ runs }) => computeMedian(runs.map(({ rate }) => rate))),
+    micros: each.map(({ runs }) => computeMedian(runs.map(({ micros }) => micros))),
   };
 }
 

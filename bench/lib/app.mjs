@@ -36,7 +36,7 @@ export async function startWebHostWithHomeDirectory(home, args) {
   return {
     url,
     home,
-    hostBytes: () => readResidentBytes(child.pid ?? 0),
+    hostBytes: () => readProcessRssBytes(child.pid ?? 0),
     async stop() {
       const exit = once(child, 'exit');
       child.kill('SIGTERM');
@@ -68,17 +68,17 @@ export const launchBrowser = () => chromium.launch(getBrowserCommand());
  * Returns the resident memory of a process in bytes.
  * @param {number} pid
  */
-export function readResidentBytes(pid) {
+export function readProcessRssBytes(pid) {
   const match = /VmRSS:\s+(\d+) kB/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'));
   return match === null ? 0 : Number(match[1]) * 1024;
 }
 
 /** Returns the resident memory, in bytes, of the largest renderer process that this benchmark started. */
-export function readLargestRendererBytes() {
+export function readLargestRendererRssBytes() {
   return Math.max(
     0,
     ...listDescendantProcesses()
       .filter(({ command }) => command.includes('--type=renderer'))
-      .map(({ pid }) => readResidentBytes(pid)),
+      .map(({ pid }) => readProcessRssBytes(pid)),
   );
 }

@@ -10,7 +10,7 @@ const run = promisify(execFile);
  * Returns the size in bytes of the live objects of a Java process.
  * @param {number} pid
  */
-export async function measureJavaLiveBytes(pid) {
+export async function measureJavaHeapBytesAfterGc(pid) {
   await run('jcmd', [String(pid), 'GC.run']);
   const { stdout } = await run('jstat', ['-gc', String(pid)]);
   const [names = [], values = []] = stdout
@@ -25,7 +25,7 @@ export async function measureJavaLiveBytes(pid) {
  * Returns the size in bytes of the live objects and buffers of a Node process that was started with `--inspect`.
  * @param {number} port The port of the inspector.
  */
-export async function measureNodeLiveBytes(port) {
+export async function measureNodeJsMemoryBytesAfterGc(port) {
   const [target] = /** @type {{ webSocketDebuggerUrl: string }[]} */ (
     await (await fetch(`http://${LOOPBACK_HOST}:${port}/json/list`)).json()
   );

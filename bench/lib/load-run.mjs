@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { LOOPBACK_HOST, spawnTrackedProcess } from '../../scripts/golden/launch.mjs';
 import { encodeCreateRequest, OpCode } from '../../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../../scripts/lib/pipelined-session.mjs';
-import { LOAD_TEST_PARENT_PATH, WIDE_NODE_PATH, WIDE_NODE_CHILD_COUNT } from './loads.mjs';
+import { LOAD_TEST_PARENT_PATH, MANY_CHILDREN_ZNODE_PATH, MANY_CHILDREN_ZNODE_CHILD_COUNT } from './loads.mjs';
 
 const LOAD_CLIENT_PATH = fileURLToPath(new URL('load-client.mjs', import.meta.url));
 const IN_FLIGHT = 8;
@@ -26,7 +26,7 @@ let runs = 0;
  * @returns The load generator's measurements, and the servers' CPU time per request in µs. If the `linger` option keeps
  *   the generator connected, the returned `end` function stops it.
  */
-export async function runLoad(target, overrides) {
+export async function runLoadTest(target, overrides) {
   const load = {
     host: LOOPBACK_HOST,
     ports: target.ports,
@@ -76,9 +76,9 @@ export async function createLoadTestNodes({ ports: [port = 0] }, dataBytes = DAT
     Array.from({ length }, (_, n) => `${start}${n}`);
   const paths = [
     LOAD_TEST_PARENT_PATH,
-    WIDE_NODE_PATH,
+    MANY_CHILDREN_ZNODE_PATH,
     ...names(`${LOAD_TEST_PARENT_PATH}/`, NODE_COUNT),
-    ...names(`${WIDE_NODE_PATH}/member-00000000`, WIDE_NODE_CHILD_COUNT),
+    ...names(`${MANY_CHILDREN_ZNODE_PATH}/member-00000000`, MANY_CHILDREN_ZNODE_CHILD_COUNT),
   ];
   for (const path of paths) await session.send(OpCode.create, encodeCreateRequest(path, 'd'.repeat(dataBytes)));
   await session.close();

@@ -4,8 +4,8 @@ import {
   encodeMultiRequest,
   OpCode,
   OPEN_ACL,
-  encodePathAndInt,
-  encodePathAndWatch,
+  encodePathAndIntFields,
+  encodePathAndWatchFlag,
   encodeSetAclRequest,
   encodeSetDataRequest,
   encodeString,
@@ -13,8 +13,8 @@ import {
 
 export const LOAD_TEST_PARENT_PATH = '/bench';
 /** The path of a znode that has `MANY_CHILDREN_ZNODE_CHILD_COUNT` children. */
-export const WIDE_NODE_PATH = '/wide';
-export const WIDE_NODE_CHILD_COUNT = 100;
+export const MANY_CHILDREN_ZNODE_PATH = '/wide';
+export const MANY_CHILDREN_ZNODE_CHILD_COUNT = 100;
 const NO_NODE = -101;
 const NODE_EXISTS = -110;
 
@@ -28,10 +28,10 @@ const NODE_EXISTS = -110;
 
 /** @type {Readonly<Record<string, LoadKind>>} */
 export const LOAD_TEST_REQUEST_KINDS = {
-  get: { request: (path) => [OpCode.getData, encodePathAndWatch(path)] },
-  exists: { request: (path) => [OpCode.exists, encodePathAndWatch(path)] },
-  missing: { request: (path) => [OpCode.exists, encodePathAndWatch(`${path}/none`)], answer: NO_NODE },
-  children: { request: () => [OpCode.getChildren2, encodePathAndWatch(WIDE_NODE_PATH)] },
+  get: { request: (path) => [OpCode.getData, encodePathAndWatchFlag(path)] },
+  exists: { request: (path) => [OpCode.exists, encodePathAndWatchFlag(path)] },
+  missing: { request: (path) => [OpCode.exists, encodePathAndWatchFlag(`${path}/none`)], answer: NO_NODE },
+  children: { request: () => [OpCode.getChildren2, encodePathAndWatchFlag(MANY_CHILDREN_ZNODE_PATH)] },
   getAcl: { request: (path) => [OpCode.getACL, encodeString(path)] },
   sync: { request: (path) => [OpCode.sync, encodeString(path)] },
   set: { request: (path, data) => [OpCode.setData, encodeSetDataRequest(path, data)] },
@@ -40,13 +40,13 @@ export const LOAD_TEST_REQUEST_KINDS = {
     request: (path, data) => [
       OpCode.multi,
       encodeMultiRequest([
-        [OpCode.check, encodePathAndInt(LOAD_TEST_PARENT_PATH, 0)],
+        [OpCode.check, encodePathAndIntFields(LOAD_TEST_PARENT_PATH, 0)],
         [OpCode.setData, encodeSetDataRequest(path, data)],
-        [OpCode.setData, encodeSetDataRequest(WIDE_NODE_PATH, data)],
+        [OpCode.setData, encodeSetDataRequest(MANY_CHILDREN_ZNODE_PATH, data)],
       ]),
     ],
   },
   refused: { request: (path, data) => [OpCode.create, encodeCreateRequest(path, data)], answer: NODE_EXISTS },
-  delete: { request: (path) => [OpCode.delete, encodePathAndInt(path, -1)], ownNodes: true },
+  delete: { request: (path) => [OpCode.delete, encodePathAndIntFields(path, -1)], ownNodes: true },
   create: { request: (path, data) => [OpCode.create, encodeCreateRequest(path, data)], ownNodes: true },
 };

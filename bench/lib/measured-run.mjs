@@ -38,7 +38,7 @@ export function readCpuMicros(pid) {
  * @returns {Promise<{ ms: number, peak: number, micros: number }>}
  * @throws Error if the program exits with a code other than 0.
  */
-export async function runAndMeasure(command, args) {
+export async function runProgramAndMeasureUsage(command, args) {
   const beganMs = performance.now();
   const child = spawnTrackedProcess(command, args, ['ignore', 'ignore', 'pipe']);
   let err = '';

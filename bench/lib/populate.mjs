@@ -17,7 +17,7 @@ const BATCH_SIZE = 1000;
  * @param {string} parent The path of the znode to create.
  * @param {number} children The number of children, which are named child-00000000, child-00000001 and so on.
  */
-export async function createWideNode(port, parent, children) {
+export async function createZnodeWithManyChildren(port, parent, children) {
   const socket = connect({ host: '127.0.0.1', port, noDelay: true });
   await once(socket, 'connect');
   const replies = readFrames(socket);

@@ -1,6 +1,11 @@
 /** Measures the latency that another client of the server sees. It repeats one read, one write and a short pause. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { encodeCreateRequest, OpCode, encodePathAndWatch, encodeSetDataRequest } from '../../scripts/golden/raw.mjs';
+import {
+  encodeCreateRequest,
+  OpCode,
+  encodePathAndWatchFlag,
+  encodeSetDataRequest,
+} from '../../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../../scripts/lib/pipelined-session.mjs';
 
 const PAUSE_MS = 20;
@@ -31,7 +36,7 @@ export async function startLatencyProbe(host, port) {
   const running = (async () => {
     while (!ended) {
       const now = times;
-      await timeRequest(now.read, OpCode.getData, encodePathAndWatch(path));
+      await timeRequest(now.read, OpCode.getData, encodePathAndWatchFlag(path));
       await timeRequest(now.write, OpCode.setData, encodeSetDataRequest(path, 'y'));
       await delay(PAUSE_MS);
     }

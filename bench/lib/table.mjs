@@ -1,7 +1,7 @@
 /** Summarizes benchmark results and prints them as tables. */
 
 /** @param {readonly number[]} values */
-export const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? NaN;
+export const computeMedian = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? NaN;
 
 /** @param {number | undefined} ours @param {number | undefined} apache */
 export const formatRatio = (ours, apache) => ((ours ?? NaN) / (apache ?? NaN)).toFixed(2);

@@ -28,7 +28,7 @@ result = nodes
  * @param {import('./recorder.mjs').RecordingProxy} recorder
  * @param {string} target
  */
-export async function captureDataFiles(server, recorder, target) {
+export async function captureDataDirTestVectors(server, recorder, target) {
   const data = join(server.dataDir, 'version-2');
   rmSync(target, { recursive: true, force: true });
   mkdirSync(target, { recursive: true });

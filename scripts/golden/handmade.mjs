@@ -13,8 +13,8 @@ import {
   encodeLong,
   encodeMultiRequest,
   OpCode,
-  encodePathAndInt,
-  encodePathAndWatch,
+  encodePathAndIntFields,
+  encodePathAndWatchFlag,
   encodeReconfigRequest,
   encodeSetAclRequest,
   encodeSetDataRequest,
@@ -145,24 +145,24 @@ async function recordCreateErrors(a) {
 
 /** @param {RawProtocolClient} a */
 async function recordReads(a) {
-  await a.request('exists', OpCode.exists, encodePathAndWatch('/raw'));
-  await a.request('exists: ephemeral', OpCode.exists, encodePathAndWatch('/raw/ephemeral'));
-  await a.request('exists: container', OpCode.exists, encodePathAndWatch('/raw/container'), {
+  await a.request('exists', OpCode.exists, encodePathAndWatchFlag('/raw'));
+  await a.request('exists: ephemeral', OpCode.exists, encodePathAndWatchFlag('/raw/ephemeral'));
+  await a.request('exists: container', OpCode.exists, encodePathAndWatchFlag('/raw/container'), {
     note: 'ephemeralOwner is 0',
   });
-  await a.request('exists: NoNode', OpCode.exists, encodePathAndWatch('/missing'));
-  await a.request('getData', OpCode.getData, encodePathAndWatch('/raw'));
-  await a.request('getData: null', OpCode.getData, encodePathAndWatch('/raw/null'));
-  await a.request('getData: empty', OpCode.getData, encodePathAndWatch('/raw/empty'));
-  await a.request('getData: not ASCII', OpCode.getData, encodePathAndWatch('/raw/grüße-データ'));
-  await a.request('getData: NoNode', OpCode.getData, encodePathAndWatch('/missing'));
-  await a.request('getData: config', OpCode.getData, encodePathAndWatch('/zookeeper/config'));
-  await a.request('getChildren', OpCode.getChildren, encodePathAndWatch('/raw'));
-  await a.request('getChildren: none', OpCode.getChildren, encodePathAndWatch('/raw/empty'));
-  await a.request('getChildren: NoNode', OpCode.getChildren, encodePathAndWatch('/missing'));
-  await a.request('getChildren2', OpCode.getChildren2, encodePathAndWatch('/raw'));
-  await a.request('getChildren2: root', OpCode.getChildren2, encodePathAndWatch('/'));
-  await a.request('getChildren2: NoNode', OpCode.getChildren2, encodePathAndWatch('/missing'));
+  await a.request('exists: NoNode', OpCode.exists, encodePathAndWatchFlag('/missing'));
+  await a.request('getData', OpCode.getData, encodePathAndWatchFlag('/raw'));
+  await a.request('getData: null', OpCode.getData, encodePathAndWatchFlag('/raw/null'));
+  await a.request('getData: empty', OpCode.getData, encodePathAndWatchFlag('/raw/empty'));
+  await a.request('getData: not ASCII', OpCode.getData, encodePathAndWatchFlag('/raw/grüße-データ'));
+  await a.request('getData: NoNode', OpCode.getData, encodePathAndWatchFlag('/missing'));
+  await a.request('getData: config', OpCode.getData, encodePathAndWatchFlag('/zookeeper/config'));
+  await a.request('getChildren', OpCode.getChildren, encodePathAndWatchFlag('/raw'));
+  await a.request('getChildren: none', OpCode.getChildren, encodePathAndWatchFlag('/raw/empty'));
+  await a.request('getChildren: NoNode', OpCode.getChildren, encodePathAndWatchFlag('/missing'));
+  await a.request('getChildren2', OpCode.getChildren2, encodePathAndWatchFlag('/raw'));
+  await a.request('getChildren2: root', OpCode.getChildren2, encodePathAndWatchFlag('/'));
+  await a.request('getChildren2: NoNode', OpCode.getChildren2, encodePathAndWatchFlag('/missing'));
   await a.request('getACL', OpCode.getACL, encodeString('/raw/acl'));
   await a.request('getACL: NoNode', OpCode.getACL, encodeString('/missing'));
   await a.request('sync', OpCode.sync, encodeString('/raw'));
@@ -180,11 +180,11 @@ async function recordWrites(a) {
   await a.request('setData: null', OpCode.setData, encodeSetDataRequest('/raw/null', null));
   await a.request('setData: BadVersion', OpCode.setData, encodeSetDataRequest('/raw/create2', 'four', 7));
   await a.request('setData: NoNode', OpCode.setData, encodeSetDataRequest('/missing', ''));
-  await a.request('delete: BadVersion', OpCode.delete, encodePathAndInt('/raw/create2', 7));
-  await a.request('delete: NotEmpty', OpCode.delete, encodePathAndInt('/raw', -1));
-  await a.request('delete: NoNode', OpCode.delete, encodePathAndInt('/missing', -1));
-  await a.request('delete: BadArguments', OpCode.delete, encodePathAndInt('/zookeeper', -1));
-  await a.request('delete', OpCode.delete, encodePathAndInt('/raw/create2', 1));
+  await a.request('delete: BadVersion', OpCode.delete, encodePathAndIntFields('/raw/create2', 7));
+  await a.request('delete: NotEmpty', OpCode.delete, encodePathAndIntFields('/raw', -1));
+  await a.request('delete: NoNode', OpCode.delete, encodePathAndIntFields('/missing', -1));
+  await a.request('delete: BadArguments', OpCode.delete, encodePathAndIntFields('/zookeeper', -1));
+  await a.request('delete', OpCode.delete, encodePathAndIntFields('/raw/create2', 1));
   await a.request('quota: limits', OpCode.create, encodeCreateRequest('/zookeeper/quota/raw', ''));
   await a.request('quota: node', OpCode.create, encodeCreateRequest('/raw/limited', 'x'));
   await a.request('quota: limits parent', OpCode.create, encodeCreateRequest('/zookeeper/quota/raw/limited', ''));
@@ -227,13 +227,13 @@ async function recordAcls(a, b) {
   await b.request('getACL masked', OpCode.getACL, encodeString('/raw/readable'), {
     note: 'without ADMIN the digest shows as x',
   });
-  await b.request('getData: NoAuth', OpCode.getData, encodePathAndWatch('/raw/acl'));
-  await b.request('getChildren: NoAuth', OpCode.getChildren, encodePathAndWatch('/raw/acl'));
+  await b.request('getData: NoAuth', OpCode.getData, encodePathAndWatchFlag('/raw/acl'));
+  await b.request('getChildren: NoAuth', OpCode.getChildren, encodePathAndWatchFlag('/raw/acl'));
   await b.request('setData: NoAuth', OpCode.setData, encodeSetDataRequest('/raw/acl', ''));
   await b.request('setACL: NoAuth', OpCode.setACL, encodeSetAclRequest('/raw/acl', [[31, 'world', 'anyone']]));
   await b.request('create: NoAuth', OpCode.create, encodeCreateRequest('/raw/acl/child'));
   await b.request('getACL: NoAuth', OpCode.getACL, encodeString('/raw/acl'));
-  await b.request('exists on a node without READ', OpCode.exists, encodePathAndWatch('/raw/acl'), {
+  await b.request('exists on a node without READ', OpCode.exists, encodePathAndWatchFlag('/raw/acl'), {
     note: '3.8.0 asks for no permission; 3.8.4 and later do',
   });
 }
@@ -250,8 +250,8 @@ async function recordMultis(a) {
       [OpCode.createTTL, encodeCreateTtlRequest('/raw/multi/ttl', 'm', 5, 86_400_000n)],
       [OpCode.create, encodeCreateRequest('/raw/multi/sequential-', 'm', 2)],
       [OpCode.setData, encodeSetDataRequest('/raw/multi', 'changed', 0)],
-      [OpCode.check, encodePathAndInt('/raw/multi', 1)],
-      [OpCode.delete, encodePathAndInt('/raw/multi/two', 0)],
+      [OpCode.check, encodePathAndIntFields('/raw/multi', 1)],
+      [OpCode.delete, encodePathAndIntFields('/raw/multi/two', 0)],
     ]),
   );
   await a.request('multi empty', OpCode.multi, encodeMultiRequest([]), { note: 'consumes a zxid' });
@@ -260,8 +260,8 @@ async function recordMultis(a) {
     OpCode.multi,
     encodeMultiRequest([
       [OpCode.create, encodeCreateRequest('/raw/never', '')],
-      [OpCode.check, encodePathAndInt('/raw/multi', 99)],
-      [OpCode.delete, encodePathAndInt('/raw/multi', -1)],
+      [OpCode.check, encodePathAndIntFields('/raw/multi', 99)],
+      [OpCode.delete, encodePathAndIntFields('/raw/multi', -1)],
     ]),
     { note: 'the reply header has err 0; results are 0, -103, -2' },
   );
@@ -277,17 +277,17 @@ async function recordMultis(a) {
     'multiRead',
     OpCode.multiRead,
     encodeMultiRequest([
-      [OpCode.getData, encodePathAndWatch('/raw')],
-      [OpCode.getChildren, encodePathAndWatch('/raw/multi')],
+      [OpCode.getData, encodePathAndWatchFlag('/raw')],
+      [OpCode.getChildren, encodePathAndWatchFlag('/raw/multi')],
     ]),
   );
   await a.request(
     'multiRead with failures',
     OpCode.multiRead,
     encodeMultiRequest([
-      [OpCode.getData, encodePathAndWatch('/missing')],
-      [OpCode.getData, encodePathAndWatch('/raw/null')],
-      [OpCode.getChildren, encodePathAndWatch('/missing')],
+      [OpCode.getData, encodePathAndWatchFlag('/missing')],
+      [OpCode.getData, encodePathAndWatchFlag('/raw/null')],
+      [OpCode.getChildren, encodePathAndWatchFlag('/missing')],
     ]),
   );
 }
@@ -311,33 +311,37 @@ async function recordOtherRequests(a) {
  * @param {RawProtocolClient} b The client that makes the changes.
  */
 async function recordWatches(a, b) {
-  await a.request('exists with watch, missing', OpCode.exists, encodePathAndWatch('/raw/w', true));
+  await a.request('exists with watch, missing', OpCode.exists, encodePathAndWatchFlag('/raw/w', true));
   await b.request('create fires the exist watch', OpCode.create, encodeCreateRequest('/raw/w', ''));
   await a.waitForNotifications(1);
-  await a.request('getData with watch', OpCode.getData, encodePathAndWatch('/raw/w', true));
+  await a.request('getData with watch', OpCode.getData, encodePathAndWatchFlag('/raw/w', true));
   await b.request('setData fires the data watch', OpCode.setData, encodeSetDataRequest('/raw/w', '1'));
   await a.waitForNotifications(1);
-  await a.request('getChildren2 with watch', OpCode.getChildren2, encodePathAndWatch('/raw/w', true));
+  await a.request('getChildren2 with watch', OpCode.getChildren2, encodePathAndWatchFlag('/raw/w', true));
   await b.request('create fires the child watch', OpCode.create, encodeCreateRequest('/raw/w/c', ''));
   await a.waitForNotifications(1);
-  await a.request('exists with watch, present', OpCode.exists, encodePathAndWatch('/raw/w/c', true));
-  await b.request('delete fires the exist watch', OpCode.delete, encodePathAndInt('/raw/w/c', -1));
+  await a.request('exists with watch, present', OpCode.exists, encodePathAndWatchFlag('/raw/w/c', true));
+  await b.request('delete fires the exist watch', OpCode.delete, encodePathAndIntFields('/raw/w/c', -1));
   await a.waitForNotifications(1);
-  await a.request('getChildren with watch, empty', OpCode.getChildren, encodePathAndWatch('/raw/empty', true));
-  await b.request('delete fires the child watch of the node itself', OpCode.delete, encodePathAndInt('/raw/empty', -1));
+  await a.request('getChildren with watch, empty', OpCode.getChildren, encodePathAndWatchFlag('/raw/empty', true));
+  await b.request(
+    'delete fires the child watch of the node itself',
+    OpCode.delete,
+    encodePathAndIntFields('/raw/empty', -1),
+  );
   await a.waitForNotifications(1);
   await b.request('create the node again', OpCode.create, encodeCreateRequest('/raw/empty', ''));
 
-  await a.request('addWatch persistent', OpCode.addWatch, encodePathAndInt('/raw/w', 0));
-  await a.request('addWatch persistent recursive', OpCode.addWatch, encodePathAndInt('/raw/r', 1));
-  await a.request('addWatch: MarshallingError', OpCode.addWatch, encodePathAndInt('/raw/w', 7), {
+  await a.request('addWatch persistent', OpCode.addWatch, encodePathAndIntFields('/raw/w', 0));
+  await a.request('addWatch persistent recursive', OpCode.addWatch, encodePathAndIntFields('/raw/r', 1));
+  await a.request('addWatch: MarshallingError', OpCode.addWatch, encodePathAndIntFields('/raw/w', 7), {
     note: 'there is no mode 7',
   });
   await b.request('persistent: child created', OpCode.create, encodeCreateRequest('/raw/w/p', ''));
   await a.waitForNotifications(1);
   await b.request('persistent: data changed', OpCode.setData, encodeSetDataRequest('/raw/w', '2'));
   await a.waitForNotifications(1);
-  await b.request('persistent: child deleted', OpCode.delete, encodePathAndInt('/raw/w/p', -1));
+  await b.request('persistent: child deleted', OpCode.delete, encodePathAndIntFields('/raw/w/p', -1));
   await a.waitForNotifications(1);
   await b.request('recursive: created', OpCode.create, encodeCreateRequest('/raw/r', ''));
   await a.waitForNotifications(1);
@@ -345,15 +349,15 @@ async function recordWatches(a, b) {
   await a.waitForNotifications(1);
   await b.request('recursive: descendant changed', OpCode.setData, encodeSetDataRequest('/raw/r/d', 'x'));
   await a.waitForNotifications(1);
-  await b.request('recursive: descendant deleted', OpCode.delete, encodePathAndInt('/raw/r/d', -1));
+  await b.request('recursive: descendant deleted', OpCode.delete, encodePathAndIntFields('/raw/r/d', -1));
   await a.waitForNotifications(1);
 
-  await a.request('getChildren with watch', OpCode.getChildren, encodePathAndWatch('/raw/w', true));
-  await a.request('checkWatches', OpCode.checkWatches, encodePathAndInt('/raw/w', 1));
-  await a.request('checkWatches: NoWatcher', OpCode.checkWatches, encodePathAndInt('/raw/multi', 2));
-  await a.request('removeWatches', OpCode.removeWatches, encodePathAndInt('/raw/w', 3));
-  await a.request('removeWatches: NoWatcher', OpCode.removeWatches, encodePathAndInt('/raw/w', 1));
-  await a.request('removeWatches recursive', OpCode.removeWatches, encodePathAndInt('/raw/r', 3));
+  await a.request('getChildren with watch', OpCode.getChildren, encodePathAndWatchFlag('/raw/w', true));
+  await a.request('checkWatches', OpCode.checkWatches, encodePathAndIntFields('/raw/w', 1));
+  await a.request('checkWatches: NoWatcher', OpCode.checkWatches, encodePathAndIntFields('/raw/multi', 2));
+  await a.request('removeWatches', OpCode.removeWatches, encodePathAndIntFields('/raw/w', 3));
+  await a.request('removeWatches: NoWatcher', OpCode.removeWatches, encodePathAndIntFields('/raw/w', 1));
+  await a.request('removeWatches recursive', OpCode.removeWatches, encodePathAndIntFields('/raw/r', 3));
 }
 
 /**
@@ -363,13 +367,13 @@ async function recordWatches(a, b) {
  */
 async function recordReconnect(recorder, a, b) {
   const before = /** @type {{ body: Buffer }} */ (
-    await a.request('stat before the reconnect', OpCode.exists, encodePathAndWatch('/raw/multi'))
+    await a.request('stat before the reconnect', OpCode.exists, encodePathAndWatchFlag('/raw/multi'))
   );
   const lastSeenZxid = before.body.readBigInt64BE(8);
   await a.disconnect();
   await b.request('meanwhile: data changed', OpCode.setData, encodeSetDataRequest('/raw/multi', 'meanwhile'));
   await b.request('meanwhile: child created', OpCode.create, encodeCreateRequest('/raw/multi/meanwhile', ''));
-  await b.request('meanwhile: deleted', OpCode.delete, encodePathAndInt('/raw/w', -1));
+  await b.request('meanwhile: deleted', OpCode.delete, encodePathAndIntFields('/raw/w', -1));
   const reconnected = new RawProtocolClient(recorder);
   const identity = { sessionId: a.sessionId, password: a.password, lastZxid: lastSeenZxid };
   await reconnected.connect('reconnect to a living session', identity, 'session id and password come back');
@@ -458,7 +462,7 @@ export async function runForbiddenRequestScenario(recorder) {
     'check outside a multi',
     '3.8.0 never answers, and cannot load its log afterwards; 3.8.5 and later: err -6, then close',
   );
-  a.send(Buffer.concat([encodeInt(1000), encodeInt(OpCode.check), encodePathAndInt('/', -1)]));
+  a.send(Buffer.concat([encodeInt(1000), encodeInt(OpCode.check), encodePathAndIntFields('/', -1)]));
   await recorder.waitUntilIdle(300);
   const negative = new RawProtocolClient(recorder);
   await negative.connect('session for a body that is not jute');

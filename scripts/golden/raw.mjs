@@ -91,9 +91,9 @@ export const encodeCreateRequest = (path, data = '', flags = 0, acls = OPEN_ACL)
 export const encodeCreateTtlRequest = (path, data, flags, ttl) =>
   Buffer.concat([encodeCreateRequest(path, data, flags), encodeLong(ttl)]);
 /** @param {string} path @param {boolean} [watch] */
-export const encodePathAndWatch = (path, watch = false) => Buffer.concat([encodeString(path), encodeBool(watch)]);
+export const encodePathAndWatchFlag = (path, watch = false) => Buffer.concat([encodeString(path), encodeBool(watch)]);
 /** @param {string} path @param {number} number */
-export const encodePathAndInt = (path, number) => Buffer.concat([encodeString(path), encodeInt(number)]);
+export const encodePathAndIntFields = (path, number) => Buffer.concat([encodeString(path), encodeInt(number)]);
 /** @param {string} path @param {string | Uint8Array | null} data @param {number} [version] */
 export const encodeSetDataRequest = (path, data, version = -1) =>
   Buffer.concat([encodeString(path), encodeData(data), encodeInt(version)]);

@@ -8,7 +8,7 @@ import {
   RawProtocolClient,
   encodeCreateRequest,
   OpCode,
-  encodePathAndWatch,
+  encodePathAndWatchFlag,
   encodeReconfigRequest,
   encodeSetDataRequest,
   encodeString,
@@ -41,7 +41,7 @@ export async function captureSaslTraffic() {
   await runJavaClientScenario(recorder, [login], ['sasl']);
   const raw = new RawProtocolClient(recorder);
   await raw.connect('session without SASL');
-  await raw.request('SessionClosedRequireSaslAuth', OpCode.getData, encodePathAndWatch('/'), {
+  await raw.request('SessionClosedRequireSaslAuth', OpCode.getData, encodePathAndWatchFlag('/'), {
     note: 'the server then closes',
   });
   await raw.waitForClose();
@@ -90,7 +90,7 @@ export async function captureReadOnlyTraffic() {
   else await refused.disconnect();
   const a = new RawProtocolClient(recorder);
   await a.connect('connect to a read-only server', { readOnly: true }, 'the answer says readOnly true');
-  await a.request('read-only: getData', OpCode.getData, encodePathAndWatch('/'));
+  await a.request('read-only: getData', OpCode.getData, encodePathAndWatchFlag('/'));
   await a.request('read-only: create NotReadOnly', OpCode.create, encodeCreateRequest('/x'));
   await a.request('read-only: setData NotReadOnly', OpCode.setData, encodeSetDataRequest('/', ''));
   await a.request('read-only: sync NotReadOnly', OpCode.sync, encodeString('/'));
@@ -156,7 +156,7 @@ async function runReconfigScenario(recorder, leaving, line, unusedPorts) {
   await a.connect('ensemble: connect', undefined, 'a local session');
   await a.request('ensemble: create EphemeralOnLocalSession', OpCode.create, encodeCreateRequest('/e', '', 1));
   await a.request('ensemble: sync', OpCode.sync, encodeString('/'));
-  await a.request('ensemble: getConfig with watch', OpCode.getData, encodePathAndWatch('/zookeeper/config', true));
+  await a.request('ensemble: getConfig with watch', OpCode.getData, encodePathAndWatchFlag('/zookeeper/config', true));
   await a.request(
     'reconfig: BadArguments',
     OpCode.reconfig,
@@ -174,7 +174,7 @@ async function runReconfigScenario(recorder, leaving, line, unusedPorts) {
   );
   await a.request('reconfig: a server leaves', OpCode.reconfig, encodeReconfigRequest(null, leaving, null, -1n));
   await a.waitForNotifications(1);
-  await a.request('ensemble: getConfig after the change', OpCode.getData, encodePathAndWatch('/zookeeper/config'));
+  await a.request('ensemble: getConfig after the change', OpCode.getData, encodePathAndWatchFlag('/zookeeper/config'));
   await a.request('reconfig: the server joins', OpCode.reconfig, encodeReconfigRequest(line, null, null, -1n));
   await a.request('ensemble: closeSession', OpCode.closeSession);
   await a.waitForClose();

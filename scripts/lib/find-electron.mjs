@@ -12,7 +12,7 @@ import { join } from 'node:path';
  * @param {string} directory
  * @returns {string | undefined} The warning, or undefined for a complete release.
  */
-export function getStandInWarning(directory) {
+export function getIncompleteElectronWarning(directory) {
   if (existsSync(join(directory, 'libGLESv2.so'))) return undefined;
   return (
     `WARNING: these packages are for tests only. Do not distribute them. The Electron in ${directory} is a stand-in, ` +

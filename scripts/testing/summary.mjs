@@ -46,7 +46,7 @@ export function selectFilesToRetry({ files }) {
  * @param {RunResult} first
  * @param {RunResult} retry
  */
-export function mergeRetry(first, retry) {
+export function mergeRetryResults(first, retry) {
   /** @param {FileResult} file */
   const latest = (file) => retry.files.find(({ path, suite }) => path === file.path && suite === file.suite) ?? file;
   const files = first.files.map((file) => ({ ...latest(file), durationMs: file.durationMs }));
@@ -109,7 +109,7 @@ const formatDetails = (label, failures) =>
  * @param {readonly string[]} results.failedStages The checks and builds that failed. Each counts as one failure.
  * @returns {{ text: string, passed: boolean }}
  */
-export function summarize({ run, flaky, stageMs, failedStages }) {
+export function summarizeTestRun({ run, flaky, stageMs, failedStages }) {
   const count = countTests(run.files);
   const errors = [...run.errors];
   if (count.passed + count.failed + errors.length + failedStages.length === 0) errors.push('No test was run.');

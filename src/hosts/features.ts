@@ -15,6 +15,6 @@ import '../features/playground/node/register.ts';
 import '../features/comparisons/node/register.ts';
 import '../features/lab/node/register.ts';
 import '../features/overview/node/register.ts';
-import { listNodeFeatures } from '../app/node/features.ts';
+import { listBackendFeatureFactories } from '../app/node/features.ts';
 
-export const BACKEND_FEATURES = listNodeFeatures();
+export const BACKEND_FEATURES = listBackendFeatureFactories();

@@ -1,20 +1,20 @@
 /** Opens the HTTP ports of the AdminServer and of the Prometheus metrics. */
 
-import { errorMessage } from '../core/base/error-info.ts';
+import { getErrorMessage } from '../core/base/error-info.ts';
 import { createAdminServerHandler, createMetricsHandler } from './admin/http/http-handlers.ts';
 import type { HttpHandler, HttpListener } from './admin/http/http-types.ts';
-import type { AdminControl } from './admin/admin-control.ts';
+import type { AdminServerOperations } from './admin/admin-control.ts';
 import type { AdminSettings, HttpListenSettings } from './config/admin-settings.ts';
-import type { ServerEnvironment } from './environment.ts';
+import type { ServerPlatformDeps } from './environment.ts';
 
 /**
  * Opens the configured admin ports. As in Apache's server, a port that cannot be opened is logged and does not stop the
  * server.
  */
 export async function openAdminPorts(
-  environment: ServerEnvironment,
+  environment: ServerPlatformDeps,
   settings: AdminSettings,
-  server: AdminControl,
+  server: AdminServerOperations,
 ): Promise<HttpListener[]> {
   const { listenHttp, logger } = environment;
   const listeners: HttpListener[] = [];
@@ -29,7 +29,9 @@ export async function openAdminPorts(
       listeners.push(listener);
       logger.log('info', `${name} is open`, { port: listener.port });
     } catch (error) {
-      logger.log('error', `${name} could not be opened; the server serves without it`, { reason: errorMessage(error) });
+      logger.log('error', `${name} could not be opened; the server serves without it`, {
+        reason: getErrorMessage(error),
+      });
     }
   };
   await add('the AdminServer', settings.adminServer, (portSettings) =>

@@ -1,22 +1,27 @@
-/** Builds the `AdminView`, through which the admin commands access the state of a running server. */
+/** Builds the `ServerStateForAdminCommands`, through which the admin commands access the state of a running server. */
 
-import type { EnsembleAdminView } from './admin/ensemble-view.ts';
-import type { AdminView, ConnectionExpiryBucket, AdminConnectionView, DirectorySizes } from './admin/admin-view.ts';
+import type { EnsembleAdminStatus } from './admin/ensemble-view.ts';
+import type {
+  ServerStateForAdminCommands,
+  ConnectionExpiryBucket,
+  ClientConnectionAdminStatus,
+  DirectorySizes,
+} from './admin/admin-view.ts';
 import type { ClientConnection } from './clients/client-connection.ts';
 import type { ZooCfg } from './config/zoo-cfg.ts';
 import type { ClientConnectionRegistry } from './clients/connection-registry.ts';
 import type { ServerRole } from './roles/server-role.ts';
-import type { ServerEnvironment } from './environment.ts';
+import type { ServerPlatformDeps } from './environment.ts';
 import type { AccessControl } from './processors/auth/access-control.ts';
 import type { ServerSessionStore } from './processors/sessions.ts';
 import type { ServerStats } from './processors/server-stats.ts';
-import { filterSnapshotFiles } from './log/file-names.ts';
+import { selectSnapshotFiles } from './log/file-names.ts';
 import type { DataDirStorage } from './log/storage.ts';
 import type { ZkDatabase } from './tree/zk-database.ts';
 import type { ServerWatchRegistry } from './watches/server-watches.ts';
 
 export interface AdminViewDeps {
-  readonly environment: ServerEnvironment;
+  readonly environment: ServerPlatformDeps;
   readonly config: ZooCfg;
   readonly sessionlessTimeoutMs: number;
   readonly role: ServerRole;
@@ -32,7 +37,7 @@ export interface AdminViewDeps {
   readonly dropChance: () => number;
   readonly configText: string;
   /** Returns the state of the ensemble. This function is absent on a standalone server. */
-  readonly ensemble?: () => EnsembleAdminView;
+  readonly ensemble?: () => EnsembleAdminStatus;
 }
 
 /** Apache's default trace mask: CLIENT_REQUEST + SERVER_PACKET + SESSION + WARNING. */
@@ -40,7 +45,7 @@ const DEFAULT_TRACE_MASK = 306n;
 /** The granularity of the expiry buckets for idle connections (NIOServerCnxnFactory). */
 const CONNECTION_EXPIRY_INTERVAL_MS = 10_000;
 
-export function createAdminView(parts: AdminViewDeps): AdminView {
+export function createAdminView(parts: AdminViewDeps): ServerStateForAdminCommands {
   const { environment, role, database, sessions, connections, watches, stats } = parts;
   const { clock, host } = environment;
   return {
@@ -94,7 +99,7 @@ export function createAdminView(parts: AdminViewDeps): AdminView {
 }
 
 function connectionBuckets(all: readonly ClientConnection[], sessionlessTimeoutMs: number): ConnectionExpiryBucket[] {
-  const buckets = new Map<number, AdminConnectionView[]>();
+  const buckets = new Map<number, ClientConnectionAdminStatus[]>();
   for (const connection of all) {
     const limitMs = connection.sessionId === 0n ? sessionlessTimeoutMs : connection.timeoutMs;
     const deadlineMs =
@@ -107,13 +112,13 @@ function connectionBuckets(all: readonly ClientConnection[], sessionlessTimeoutM
   return [...buckets].sort(([a], [b]) => a - b).map(([deadlineMs, connections]) => ({ deadlineMs, connections }));
 }
 
-async function directorySizes({ snapshots, logs }: ServerEnvironment): Promise<DirectorySizes> {
+async function directorySizes({ snapshots, logs }: ServerPlatformDeps): Promise<DirectorySizes> {
   const dataBytes = await sumFileSizes(snapshots);
   return { dataBytes, logBytes: logs === snapshots ? dataBytes : await sumFileSizes(logs) };
 }
 
 async function lastSnapshot(storage: DataDirStorage): Promise<{ zxid: bigint; wallMs: number } | null> {
-  const newest = filterSnapshotFiles(await storage.list()).at(-1);
+  const newest = selectSnapshotFiles(await storage.list()).at(-1);
   if (newest === undefined) return null;
   return { zxid: newest.zxid, wallMs: (await storage.modifiedMs?.(newest.name).catch(() => 0)) ?? 0 };
 }

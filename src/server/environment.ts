@@ -6,13 +6,13 @@ import type { Random } from '../core/base/random.ts';
 import type { AuditSink } from './audit-logger.ts';
 import type { HttpListenerFactory } from './admin/http/http-types.ts';
 import type { SocketListenerFactory } from './clients/listener.ts';
-import type { MessageDigests } from '../core/base/message-digests.ts';
+import type { HashFunctionProvider } from '../core/base/message-digests.ts';
 import type { CompressionCodec } from './log/stream-codec.ts';
 import type { DataDirStorage } from './log/storage.ts';
 import type { ServerEventSink } from '../core/model/server-events.ts';
 
 /** Information about the host machine, which the admin commands report. */
-export interface ServerHostInfo {
+export interface HostMachineInspector {
   /** Returns the key-value pairs that `envi` lists. */
   environment(): readonly (readonly [string, string])[];
   openFiles(): { readonly open: number; readonly max: number } | null;
@@ -24,18 +24,18 @@ export interface ServerHostInfo {
   formatDate(wallMs: number): string;
 }
 
-export interface ServerEnvironment {
+export interface ServerPlatformDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
-  readonly digests: MessageDigests;
+  readonly digests: HashFunctionProvider;
   /** The destination of the audit log, if auditing is enabled. Defaults to the logger. */
   readonly audit?: AuditSink;
   /** Receives the server's trace events. Omit it to disable tracing. */
   readonly events?: ServerEventSink | undefined;
   readonly listen: SocketListenerFactory;
   readonly listenHttp: HttpListenerFactory;
-  readonly host: ServerHostInfo;
+  readonly host: HostMachineInspector;
   /** The codec for gzip-compressed snapshots. */
   readonly gzip: CompressionCodec;
   /** The snapshot storage, which is the version-2 directory in dataDir. */

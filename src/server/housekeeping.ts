@@ -3,7 +3,7 @@
  * TTL znodes, and purging old files.
  */
 
-import type { CancelTimer, Clock } from '../core/base/clock.ts';
+import type { CancelTimerFn, Clock } from '../core/base/clock.ts';
 import type { Logger } from '../core/base/logger.ts';
 import type { ClientConnectionRegistry } from './clients/connection-registry.ts';
 import type { ClientRequestHandler } from './clients/client-request-handler.ts';
@@ -50,7 +50,7 @@ const MINUTE_MS = 60_000;
 export class ServerHousekeeping {
   readonly #deps: HousekeepingDeps;
   readonly #options: HousekeepingOptions;
-  readonly #timers = new Map<string, CancelTimer>();
+  readonly #timers = new Map<string, CancelTimerFn>();
   #stopped = false;
 
   constructor(deps: HousekeepingDeps, options: HousekeepingOptions) {

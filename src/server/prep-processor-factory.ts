@@ -4,7 +4,7 @@ import type { AccessControl } from './processors/auth/access-control.ts';
 import { OutstandingChanges } from './processors/prepare/outstanding-changes.ts';
 import { PrepRequestProcessor } from './processors/prepare/prep-request-processor.ts';
 import type { ReconfigHandler } from './processors/prepare/prepare-context.ts';
-import { createQuotaLogger } from './processors/prepare/quota-logger.ts';
+import { createQuotaWarningLogger } from './processors/prepare/quota-logger.ts';
 import type { SessionValidator } from './processors/sessions.ts';
 import type { ZooKeeperServerDeps } from './zookeeper-server.ts';
 
@@ -18,6 +18,13 @@ export function createPrepRequestProcessor(
   const { tree } = database;
   const options = { ...settings, reconfigEnabled: config.reconfigEnabled };
   const outstanding = new OutstandingChanges(tree, options.digestEnabled);
-  const deps = { options, tree, outstanding, access, sessions, onQuotaExceeded: createQuotaLogger(logger, clock) };
+  const deps = {
+    options,
+    tree,
+    outstanding,
+    access,
+    sessions,
+    onQuotaExceeded: createQuotaWarningLogger(logger, clock),
+  };
   return new PrepRequestProcessor(reconfigure === undefined ? deps : { ...deps, reconfigure }, lastZxid);
 }

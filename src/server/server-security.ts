@@ -8,7 +8,7 @@ import { readJaasUsers } from './config/jaas-file.ts';
 import { checkEnforcedSchemes } from './config/security-settings.ts';
 import type { ServerConfig } from './config/server-config.ts';
 import type { ServerSettings } from './config/server-settings.ts';
-import type { ServerEnvironment } from './environment.ts';
+import type { ServerPlatformDeps } from './environment.ts';
 import { AccessControl } from './processors/auth/access-control.ts';
 import { createSaslAuthProvider } from './processors/auth/sasl/sasl-provider.ts';
 import { SaslServer } from './processors/auth/sasl/sasl-server.ts';
@@ -20,7 +20,7 @@ import { createX509AuthProvider } from './processors/auth/x509/x509-provider.ts'
  * @throws ConfigError if the settings enforce an unknown authentication scheme.
  */
 export function createAccessControl(
-  environment: ServerEnvironment,
+  environment: ServerPlatformDeps,
   settings: ServerSettings,
   config: ServerConfig,
 ): AccessControl {
@@ -47,7 +47,7 @@ export function createAccessControl(
  * @throws ConfigError if the JAAS file is invalid or MD5 is unavailable.
  */
 export function createSaslServer(
-  { random, digests }: ServerEnvironment,
+  { random, digests }: ServerPlatformDeps,
   settings: ServerSettings,
   jaas: string | null,
 ): SaslServer | null {
@@ -61,7 +61,7 @@ export function createSaslServer(
 
 /** Creates the audit logger. It writes to the server log unless the environment has an audit sink. */
 export function createAuditLogger(
-  { audit, logger, host }: ServerEnvironment,
+  { audit, logger, host }: ServerPlatformDeps,
   access: AccessControl,
   connections: ClientConnectionRegistry,
 ): AuditLogger {

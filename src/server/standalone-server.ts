@@ -1,7 +1,7 @@
 /** A standalone ZooKeeper server. It recovers its state from disk and then serves clients without a quorum. */
 
-import type { AdminControl } from './admin/admin-control.ts';
-import type { AdminView } from './admin/admin-view.ts';
+import type { AdminServerOperations } from './admin/admin-control.ts';
+import type { ServerStateForAdminCommands } from './admin/admin-view.ts';
 import type { HttpListener } from './admin/http/http-types.ts';
 import { UsageError } from '../core/model/errors.ts';
 import { formatHexId } from '../core/model/zxid.ts';
@@ -11,8 +11,8 @@ import { readServerConfig, type ServerConfig } from './config/server-config.ts';
 import type { ServerSettings } from './config/server-settings.ts';
 import type { ZooCfg } from './config/zoo-cfg.ts';
 import { ClientConnectionRegistry } from './clients/connection-registry.ts';
-import type { ServerEnvironment } from './environment.ts';
-import { openSyncProcessor, type SyncRequestProcessor } from './sync-request-processor.ts';
+import type { ServerPlatformDeps } from './environment.ts';
+import { openSyncRequestProcessor, type SyncRequestProcessor } from './sync-request-processor.ts';
 import { SnapshotCodecs } from './log/compression.ts';
 import { recoverFromDataDir, type RecoveryResult } from './log/recovery.ts';
 import { readUploadedSnapshot } from './log/snapshot-reader.ts';
@@ -46,7 +46,7 @@ interface ServerInstance {
 }
 
 export class StandaloneServer {
-  readonly #environment: ServerEnvironment;
+  readonly #environment: ServerPlatformDeps;
   readonly #config: ServerConfig;
   readonly #options: StandaloneServerOptions;
   #instance: ServerInstance;
@@ -58,7 +58,7 @@ export class StandaloneServer {
   #restoring: Promise<bigint> | null = null;
 
   private constructor(
-    environment: ServerEnvironment,
+    environment: ServerPlatformDeps,
     options: StandaloneServerOptions,
     config: ServerConfig,
     database: ZkDatabase,
@@ -82,7 +82,7 @@ export class StandaloneServer {
     const stats = this.#stats;
     const { settings } = config;
     const sessions = restoreSessionTracker(environment, config, database);
-    const syncProcessor = openSyncProcessor(
+    const syncProcessor = openSyncRequestProcessor(
       environment,
       settings,
       { database, stats },
@@ -122,7 +122,7 @@ export class StandaloneServer {
    * @throws StorageError if the data directory is corrupt.
    * @throws UsageError if the address cannot be bound.
    */
-  static async start(environment: ServerEnvironment, options: StandaloneServerOptions): Promise<StandaloneServer> {
+  static async start(environment: ServerPlatformDeps, options: StandaloneServerOptions): Promise<StandaloneServer> {
     const config = readServerConfig(options.config, environment.logger);
     const { settings } = config;
     const { snapshots, logs, logger, random, gzip, clock } = environment;
@@ -160,7 +160,7 @@ export class StandaloneServer {
   }
 
   /** The server state that admin commands read. */
-  get view(): AdminView {
+  get view(): ServerStateForAdminCommands {
     return this.#instance.serving.view;
   }
 
@@ -201,9 +201,9 @@ export class StandaloneServer {
     if (recovered.txnsReplayed > STARTUP_SNAPSHOT_THRESHOLD_TXNS) void this.#instance.syncProcessor.takeSnapshot();
   }
 
-  #createAdminControl(): AdminControl {
+  #createAdminControl(): AdminServerOperations {
     const { clock, logger, snapshots, random } = this.#environment;
-    const view = (): AdminView => this.view;
+    const view = (): ServerStateForAdminCommands => this.view;
     return {
       get view() {
         return view();
@@ -272,14 +272,18 @@ export class StandaloneServer {
 /** Returns a function that creates empty databases. */
 function createDatabaseFactory(
   { extendedTypes, digestEnabled }: ServerSettings,
-  random: ServerEnvironment['random'],
+  random: ServerPlatformDeps['random'],
 ): () => ZkDatabase {
   const hashSeed = random.uint32();
   return () => new ZkDatabase({ extendedTypes, digestEnabled, hashSeed });
 }
 
 /** Creates a tracker for all sessions in the database. Each session starts with its full timeout. */
-function restoreSessionTracker({ clock }: ServerEnvironment, { tickMs }: ZooCfg, database: ZkDatabase): SessionTracker {
+function restoreSessionTracker(
+  { clock }: ServerPlatformDeps,
+  { tickMs }: ZooCfg,
+  database: ZkDatabase,
+): SessionTracker {
   const nowMs = clock.monotonicMs();
   const sessions = new SessionTracker(tickMs, computeFirstSessionId(SERVER_ID, clock.wallMs()), nowMs);
   for (const [id, timeoutMs] of database.sessions.entries()) sessions.track(id, timeoutMs, nowMs);

@@ -13,9 +13,9 @@ import { TxnLog } from './log/txn-log.ts';
 import type { ServerStats } from './processors/server-stats.ts';
 import type { DataDirStorage } from './log/storage.ts';
 import type { ServerSettings } from './config/server-settings.ts';
-import type { ServerEnvironment } from './environment.ts';
+import type { ServerPlatformDeps } from './environment.ts';
 import type { ZkDatabase } from './tree/zk-database.ts';
-import { encodeTransactionNoCopy } from './txn/transaction-codec.ts';
+import { encodeTransactionIntoSharedBuffer } from './txn/transaction-codec.ts';
 import type { Transaction } from './txn/transaction.ts';
 
 export interface SyncProcessorOptions {
@@ -30,7 +30,7 @@ export interface SyncProcessorOptions {
 }
 
 /** The file name of a snapshot, and the last zxid that it is guaranteed to include. */
-export interface SnapshotFileInfo {
+export interface SnapshotNameAndZxid {
   readonly name: string;
   readonly zxid: bigint;
 }
@@ -55,8 +55,8 @@ export interface SyncProcessorEvents {
 }
 
 /** Creates a SyncRequestProcessor and its transaction log from the server's settings. */
-export function openSyncProcessor(
-  environment: ServerEnvironment,
+export function openSyncRequestProcessor(
+  environment: ServerPlatformDeps,
   settings: ServerSettings,
   state: { readonly database: ZkDatabase; readonly stats: ServerStats },
   events: SyncProcessorEvents,
@@ -111,7 +111,7 @@ export class SyncRequestProcessor {
   append(txn: Transaction): void {
     if (this.#failed || this.#closed) return;
     const { log } = this.#deps;
-    log.append(encodeTransactionNoCopy(txn), txn.header.zxid);
+    log.append(encodeTransactionIntoSharedBuffer(txn), txn.header.zxid);
     this.#appended = txn.header.zxid;
     this.#sinceSnapshot++;
     this.#running ??= new Promise((resolve) => this.#deps.defer(() => void this.#flush().finally(resolve)));
@@ -131,7 +131,7 @@ export class SyncRequestProcessor {
    *
    * @throws StorageError if the snapshot cannot be written.
    */
-  async takeAdminSnapshot(): Promise<SnapshotFileInfo> {
+  async takeAdminSnapshot(): Promise<SnapshotNameAndZxid> {
     while (this.#snapshot !== null) await this.#snapshot;
     const writing = this.#writeSnapshot({ compression: 'none', withLastZxid: true });
     this.#snapshot = writing
@@ -257,7 +257,7 @@ export class SyncRequestProcessor {
   async #writeSnapshot({
     compression,
     withLastZxid,
-  }: Pick<SyncProcessorOptions, 'compression' | 'withLastZxid'>): Promise<SnapshotFileInfo> {
+  }: Pick<SyncProcessorOptions, 'compression' | 'withLastZxid'>): Promise<SnapshotNameAndZxid> {
     const { snapshots, codecs, database, clock, stats, logger, defer } = this.#deps;
     const started = clock.monotonicMs();
     const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => defer(resolve));

@@ -6,18 +6,18 @@
 
 import type { ErrorCode } from '../core/model/error-code.ts';
 import { executeFourLetterCommand } from './admin/four-letter-commands.ts';
-import type { AdminView } from './admin/admin-view.ts';
-import type { EnsembleAdminView } from './admin/ensemble-view.ts';
+import type { ServerStateForAdminCommands } from './admin/admin-view.ts';
+import type { EnsembleAdminStatus } from './admin/ensemble-view.ts';
 import type { AuditLogger } from './audit-logger.ts';
 import { ClientConnection, type ClientConnectionOwner } from './clients/client-connection.ts';
 import type { ServerSettings } from './config/server-settings.ts';
 import type { ServerConfig } from './config/server-config.ts';
 import type { ClientConnectionRegistry } from './clients/connection-registry.ts';
 import type { ServerRoleEffects, ServerRole, ServerRoleOutboundMessage } from './roles/server-role.ts';
-import type { ServerEnvironment } from './environment.ts';
+import type { ServerPlatformDeps } from './environment.ts';
 import { ClientRequestHandler, type SessionRevalidator } from './clients/client-request-handler.ts';
 import { ClientEventTap } from './clients/client-event-tap.ts';
-import { AdmissionGuards } from './clients/admission-guards.ts';
+import { ClientAdmissionChecks } from './clients/admission-guards.ts';
 import { ServerHousekeeping } from './housekeeping.ts';
 import type { ClientSocket, SocketHandler } from './clients/listener.ts';
 import { mergeIdentities, type AccessControl } from './processors/auth/access-control.ts';
@@ -38,7 +38,7 @@ import type { Transaction } from './txn/transaction.ts';
 import { ServerWatchRegistry } from './watches/server-watches.ts';
 
 export interface ZooKeeperServerDeps {
-  readonly environment: ServerEnvironment;
+  readonly environment: ServerPlatformDeps;
   readonly config: ServerConfig;
   readonly settings: ServerSettings;
   readonly database: ZkDatabase;
@@ -55,13 +55,13 @@ export interface ZooKeeperServerDeps {
    */
   readonly tls?: { readonly port: () => number; readonly handshakes: () => number };
   /** Returns the ensemble state for admin commands. It is absent on a standalone server. */
-  readonly ensemble?: () => EnsembleAdminView;
+  readonly ensemble?: () => EnsembleAdminStatus;
   /** Queues a transaction for the log. */
   readonly persist: (txn: Transaction) => void;
 }
 
 /** The options that differ between server roles. */
-export interface ServerRoleOptions {
+export interface RoleSpecificServerOptions {
   readonly sessions: ServerSessionStore;
   /**
    * The tracker of global sessions. It is null on a learner, because only the leader expires global sessions and
@@ -97,12 +97,12 @@ export class ZooKeeperServer implements ClientConnectionOwner {
   readonly #requests: ClientRequestHandler;
   readonly #tap: ClientEventTap | null;
   readonly #role: ServerRole;
-  readonly #send: ServerRoleOptions['send'];
+  readonly #send: RoleSpecificServerOptions['send'];
   readonly #sessionUpgrade: LocalSessionUpgrader | null;
-  readonly #guards: AdmissionGuards;
+  readonly #guards: ClientAdmissionChecks;
   readonly #throttle: RequestThrottler;
   readonly #housekeeping: ServerHousekeeping;
-  readonly #view: AdminView;
+  readonly #view: ServerStateForAdminCommands;
   /** The audit logger, or null if auditing is disabled. */
   readonly audit: AuditLogger | null;
   readonly #readOnly: boolean;
@@ -112,7 +112,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
   #stopping = false;
 
   /** @throws ConfigError for an invalid JAAS file, unavailable MD5, or an unknown enforced auth scheme. */
-  constructor(deps: ZooKeeperServerDeps, role: ServerRoleOptions) {
+  constructor(deps: ZooKeeperServerDeps, role: RoleSpecificServerOptions) {
     const { settings, environment, database } = deps;
     this.#deps = deps;
     this.#tap = environment.events === undefined ? null : new ClientEventTap(environment.events);
@@ -123,7 +123,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
     const access = createAccessControl(environment, settings, deps.config);
     this.#eagerAccess = role.checksAclsEarly === true ? access : null;
     this.audit = settings.audit ? createAuditLogger(environment, access, deps.connections) : null;
-    this.#guards = new AdmissionGuards(settings.security, settings.throttle, environment.random, this.nowMs());
+    this.#guards = new ClientAdmissionChecks(settings.security, settings.throttle, environment.random, this.nowMs());
     this.#throttle = this.#makeThrottle();
     this.#finalProcessor = this.#makeFinalProcessor(access);
     this.#role = role.createRole(access);
@@ -147,7 +147,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
   }
 
   /** The server state that admin commands can access. */
-  get view(): AdminView {
+  get view(): ServerStateForAdminCommands {
     return this.#view;
   }
 
@@ -316,7 +316,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
   #makeRequests(
     access: AccessControl,
     sasl: SaslServer | null,
-    { revalidate, readOnly = false }: ServerRoleOptions,
+    { revalidate, readOnly = false }: RoleSpecificServerOptions,
   ): ClientRequestHandler {
     const {
       environment: { clock, logger },

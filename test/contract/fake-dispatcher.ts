@@ -2,7 +2,7 @@
 
 import type { Failure } from '../../src/app/contract/shapes.ts';
 import type { RpcCallOutcome } from '../../src/app/contract/wire-api.ts';
-import type { RendererDispatcher, DispatcherFactory } from '../../src/app/node/renderer-session.ts';
+import type { RendererDispatcher, RendererDispatcherFactory } from '../../src/app/node/renderer-session.ts';
 
 export const SAMPLE_BAD_VERSION_FAILURE: Failure = {
   kind: 'answer',
@@ -17,7 +17,7 @@ export const SAMPLE_BAD_VERSION_FAILURE: Failure = {
 /** Creates one fake dispatcher per renderer, and lets a test inspect the calls that they receive. */
 export interface FakeDispatchers {
   /** Creates the dispatcher for one renderer. */
-  readonly open: DispatcherFactory;
+  readonly open: RendererDispatcherFactory;
   /** Emits an event to every renderer. */
   emit(name: string, payload: unknown): void;
   /** The running calls, each as `<renderer number>:<call id>`. */

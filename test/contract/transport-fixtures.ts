@@ -10,15 +10,15 @@ import type { WebSocket } from 'ws';
 import type { Logger } from '../../src/core/base/logger.ts';
 import { silentLogger } from '../../src/core/base/logger.ts';
 import { encodeMessagePackFrame } from '../../src/app/node/message-pack.ts';
-import { serveRenderer, type DispatcherFactory } from '../../src/app/node/renderer-session.ts';
+import { serveRendererRpc, type RendererDispatcherFactory } from '../../src/app/node/renderer-session.ts';
 import { startWebHost } from '../../src/hosts/web/web-host.ts';
-import type { HostLink } from '../../src/app/view/api/link.ts';
+import type { BackendConnection } from '../../src/app/view/api/link.ts';
 import { createMemoryLinkPair } from '../../src/app/view/api/memory-link.ts';
 import { createWebSocketLink } from '../../src/app/view/api/websocket-link.ts';
 import { logInToWebHost, createWebSocketLinkOptions } from '../support/web-page.ts';
 
 export interface TestRendererConnection {
-  readonly link: HostLink;
+  readonly link: BackendConnection;
   /** Sends any value as a frame, bypassing the API client. */
   sendRaw(frame: unknown): void;
   /** Closes the connection abruptly, without a close message from the renderer. */
@@ -32,18 +32,18 @@ export interface TestTransport {
 
 export interface TestTransportFactory {
   readonly name: string;
-  start(createDispatcher: DispatcherFactory, logger?: Logger): Promise<TestTransport>;
+  start(createDispatcher: RendererDispatcherFactory, logger?: Logger): Promise<TestTransport>;
 }
 
 const memory: TestTransportFactory = {
   name: 'in-memory pair',
   start(createDispatcher, logger = silentLogger) {
-    const links: HostLink[] = [];
+    const links: BackendConnection[] = [];
     return Promise.resolve({
       openView() {
         const { link, host } = createMemoryLinkPair();
         links.push(link);
-        serveRenderer(host, createDispatcher, logger);
+        serveRendererRpc(host, createDispatcher, logger);
         return Promise.resolve({ link, sendRaw: (frame) => link.send(frame), cut: () => host.close('cut') });
       },
       close() {
@@ -61,7 +61,7 @@ const webSocket: TestTransportFactory = {
     await writeFile(join(folder, 'index.html'), '<!doctype html><title>view</title>');
     const host = await startWebHost({ openDoor: createDispatcher, folder, host: '127.0.0.1', port: 0, logger });
     const page = await logInToWebHost(host.url);
-    const links: HostLink[] = [];
+    const links: BackendConnection[] = [];
     return {
       openView() {
         let lastSocket: WebSocket | undefined;

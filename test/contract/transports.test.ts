@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { LogLevel } from '../../src/core/base/logger.ts';
-import { ApiError, createApi, type Api } from '../../src/app/view/api/api-client.ts';
+import { ApiError, createBackendApiClient, type BackendApiClient } from '../../src/app/view/api/api-client.ts';
 import { TEST_TRANSPORTS, type TestTransport, type TestRendererConnection } from './transport-fixtures.ts';
 import { SAMPLE_BAD_VERSION_FAILURE, createFakeDispatchers, type FakeDispatchers } from './fake-dispatcher.ts';
 
@@ -43,9 +43,14 @@ describe.each(TEST_TRANSPORTS)('$name', (kind) => {
   let transport: TestTransport;
   let logged: [LogLevel, string][];
 
-  const openApi = async (): Promise<{ api: Api; call: AnyCall; on: AnyOn; view: TestRendererConnection }> => {
+  const openApi = async (): Promise<{
+    api: BackendApiClient;
+    call: AnyCall;
+    on: AnyOn;
+    view: TestRendererConnection;
+  }> => {
     const view = await transport.openView();
-    const api = createApi(view.link);
+    const api = createBackendApiClient(view.link);
     return { api, call: api.call as unknown as AnyCall, on: api.on as unknown as AnyOn, view };
   };
   const expectApiError = async (promise: Promise<unknown>): Promise<ApiError> => {

@@ -8,8 +8,8 @@ import { WebSocket } from 'ws';
 import { silentLogger } from '../../src/core/base/logger.ts';
 import { MAX_RENDERER_FRAME_BYTES } from '../../src/app/contract/wire-api.ts';
 import { startWebHost, type WebHost } from '../../src/hosts/web/web-host.ts';
-import { createApi } from '../../src/app/view/api/api-client.ts';
-import type { HostLink, HostLinkState } from '../../src/app/view/api/link.ts';
+import { createBackendApiClient } from '../../src/app/view/api/api-client.ts';
+import type { BackendConnection, BackendConnectionState } from '../../src/app/view/api/link.ts';
 import { createWebSocketLink } from '../../src/app/view/api/websocket-link.ts';
 import { logInToWebHost, createWebSocketLinkOptions, type WebHostCredentials } from '../support/web-page.ts';
 import { createFakeDispatchers } from './fake-dispatcher.ts';
@@ -20,8 +20,8 @@ let folder: string;
 let host: WebHost;
 let page: WebHostCredentials;
 let sockets: WebSocket[];
-let link: HostLink;
-let states: HostLinkState[];
+let link: BackendConnection;
+let states: BackendConnectionState[];
 let accepted: () => Promise<boolean>;
 
 const serve = (port: number): Promise<WebHost> =>
@@ -55,14 +55,14 @@ const waitUntilOpen = (times: number): Promise<void> =>
   vi.waitFor(() => expect(link.state).toMatchObject({ kind: 'open', opened: times }), { timeout: 10_000 });
 
 test('queues the first calls until the link is open', async () => {
-  const call = createApi(link).call as unknown as AnyCall;
+  const call = createBackendApiClient(link).call as unknown as AnyCall;
   expect(link.state.kind).toBe('connecting');
   expect(await call('echo', 1)).toBe(1);
   expect(states.map((state) => state.kind)).toStrictEqual(['open']);
 });
 
 test('reports a lost connection, reconnects and serves calls again', async () => {
-  const call = createApi(link).call as unknown as AnyCall;
+  const call = createBackendApiClient(link).call as unknown as AnyCall;
   await waitUntilOpen(1);
   sockets[0]?.terminate();
   await vi.waitFor(() => expect(link.state.kind).toBe('lost'));
@@ -96,7 +96,7 @@ test("closes permanently when the host no longer accepts the page's login", asyn
 });
 
 test('rejects a request above the frame size limit, and stays open', async () => {
-  const call = createApi(link).call as unknown as AnyCall;
+  const call = createBackendApiClient(link).call as unknown as AnyCall;
   await waitUntilOpen(1);
   await expect(call('echo', new Uint8Array(MAX_RENDERER_FRAME_BYTES))).rejects.toMatchObject({
     failure: { kind: 'usage', code: 'TooLarge', retrySafe: true },

@@ -10,7 +10,7 @@ import {
   retryUntilPasses,
   navigateToNode,
   waitUntilConnected,
-  getNodeView,
+  getZnodeDetailPane,
   waitForEditorText,
 } from '../e2e/support/workbench.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
@@ -122,7 +122,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
     await runEdit('redo');
     await expectEditorText('hellox');
     await runEdit('selectAll');
-    await getNodeView(page, PATH).locator('.selected-text').first().waitFor();
+    await getZnodeDetailPane(page, PATH).locator('.selected-text').first().waitFor();
     await runEdit('copy');
     await retryUntilPasses(async () => expect(await readClipboard(session)).toBe('hellox'));
     await runEdit('cut');
@@ -219,7 +219,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
       await keyboard.press('Meta+p');
       await page.getByRole('dialog').getByRole('combobox').fill(path);
       await keyboard.press('Enter');
-      await getNodeView(page, path).waitFor();
+      await getZnodeDetailPane(page, path).waitFor();
       await expectFocus(page.getByRole('tree'));
     }
 
@@ -237,7 +237,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
     await field.fill('');
 
     await keyboard.press('Meta+[');
-    await getNodeView(page, PATH).waitFor();
+    await getZnodeDetailPane(page, PATH).waitFor();
     await page.getByRole('tree').press('Meta+i');
     await page.getByRole('dialog', { name: /^(Create|New)/ }).waitFor();
   });

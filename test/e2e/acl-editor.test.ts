@@ -13,7 +13,7 @@ import {
   expandTreeRow,
   navigateToNode,
   waitUntilConnected,
-  getNodeView,
+  getZnodeDetailPane,
   selectNodeTab,
   getTreeRow,
   clickTreeRowMenuItem,
@@ -203,7 +203,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await api.call('console.run', { consoleId: 'test', connectionId, text, language: 'en' });
     await page.getByText('may have changed since the scan').waitFor();
     await expectEnabled(false);
-    await clickButton(getNodeView(page, '/plain'), 'Refresh');
+    await clickButton(getZnodeDetailPane(page, '/plain'), 'Refresh');
     await expectEnabled(true);
     await suite.other.setAcl('/plain/b', [{ perms: 17, scheme: 'world', id: 'anyone' }]);
     await apply.click();
@@ -219,7 +219,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
   test('warns of wider access and lockout when saving one znode or a selection, and starts from safe values', async () => {
     const { page, app } = await openTree('/apps');
     await selectNodeTab(page, 'ACL');
-    const save = getNodeView(page, '/apps').getByRole('button', { name: 'Save', exact: true });
+    const save = getZnodeDetailPane(page, '/apps').getByRole('button', { name: 'Save', exact: true });
     await clickButton(page, 'Add an entry');
     expect(await save.isDisabled()).toBe(true);
     await selectDropdownOption(page, 'Scheme of entry 3', 'world');

@@ -15,7 +15,7 @@ import { setUpBrowserSuite } from './support/suite.ts';
 import {
   retryUntilPasses,
   waitUntilConnected,
-  getNodeView,
+  getZnodeDetailPane,
   openBottomPanel,
   pasteIntoEditor,
   getSaveButton,
@@ -158,7 +158,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the conso
     await submitCommand(await input.inputValue());
     await submitCommand('find --value db-01');
     await log.getByRole('link', { name: '/config/checkout/db.properties' }).click();
-    await getNodeView(page, '/config/checkout/db.properties').waitFor();
+    await getZnodeDetailPane(page, '/config/checkout/db.properties').waitFor();
     await submitCommand('json_set features.json newCheckout true');
     await page.getByRole('alert').getByText('orders-prod is production. Write? [y/N]').waitFor();
     expect(await log.locator('.removed, .added').allTextContents()).toEqual([

@@ -3,14 +3,14 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { formatAcl, parseAcl, type Acl } from '../../src/core/model/acl.ts';
-import { startLostCreateRequestProxy } from '../support/create-fault-proxy.ts';
+import { startCreateRequestFaultProxy } from '../support/create-fault-proxy.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
   selectDropdownOption,
   navigateToNode,
-  getNodeView,
+  getZnodeDetailPane,
   getTreeRow,
   clickTreeRowMenuItem,
   getToast,
@@ -89,7 +89,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     await getTreeRow(page, '/gone/item').waitFor();
     await suite.other.delete('/gone/item');
     await suite.other.delete('/gone');
-    await getNodeView(page, '/gone/item').getByRole('button', { name: 'Create again with this data' }).click();
+    await getZnodeDetailPane(page, '/gone/item').getByRole('button', { name: 'Create again with this data' }).click();
     const dialog = page.getByRole('dialog', { name: 'Create /gone/item again' });
     await dialog.getByText('This is the ACL that Zooscope last read').waitFor();
     await captureScreenshotVariants(app, page, 'create-again');
@@ -105,7 +105,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     await navigateToNode(page, '/masked');
     await waitForEditorText(page, '/masked', 'value');
     await suite.other.delete('/masked');
-    await getNodeView(page, '/masked').getByRole('button', { name: 'Create again with this data' }).click();
+    await getZnodeDetailPane(page, '/masked').getByRole('button', { name: 'Create again with this data' }).click();
     const dialog = page.getByRole('dialog', { name: 'Create /masked again' });
     await dialog.getByText('Choose “Same as the parent” to copy the ACL of /').waitFor();
     expect(await dialog.getByRole('combobox', { name: 'ACL' }).innerText()).toBe('Choose an ACL');
@@ -117,7 +117,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
   });
 
   test('a sequential create with an unknown outcome is not repeated by Enter', async () => {
-    const proxy = await startLostCreateRequestProxy(Number(suite.server.connectString.split(':')[1]));
+    const proxy = await startCreateRequestFaultProxy(Number(suite.server.connectString.split(':')[1]));
     onTestFinished(() => proxy.close());
     await suite.other.create('/queue', '');
     const { page, app } = await openAuthenticated(proxy.connectString);

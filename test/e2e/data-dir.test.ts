@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
-import { buildCreateTxnBody, encodeTxnLog, toEpochOneZxid } from '../support/data-dir-files.ts';
+import { buildCreateTxnBody, encodeTxnLog, makeZxidInFirstEpoch } from '../support/data-dir-files.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
@@ -112,7 +112,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     await waitUntilConnected(page);
     const copy = join(app.home, 'mixed');
     await cp(suite.server.dataDir, copy, { recursive: true });
-    const header = { sessionId: 9n, cxid: 1, zxid: toEpochOneZxid(1), timeMs: BigInt(Date.now()), type: 1 };
+    const header = { sessionId: 9n, cxid: 1, zxid: makeZxidInFirstEpoch(1), timeMs: BigInt(Date.now()), type: 1 };
     const body = { ...buildCreateTxnBody('/foreign'), parentCVersion: 1 };
     await writeFile(join(copy, 'version-2/log.100000001'), encodeTxnLog([{ header, body, digest: null }]));
     await openDataDirectory(page, copy);

@@ -19,7 +19,7 @@ import {
   retryUntilPasses,
   navigateToNode,
   waitUntilConnected,
-  getNodeView,
+  getZnodeDetailPane,
   openBottomPanel,
   selectNodeTab,
   getTreeRow,
@@ -131,11 +131,11 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     await captureScreenshot(page, 'value-null');
     await navigateToNode(page, '/samples/empty');
     await page.getByText('Empty: zero bytes. That is not the same as null.').waitFor();
-    await getNodeView(page, '/samples/empty').getByRole('button', { name: 'Set to null' }).click();
+    await getZnodeDetailPane(page, '/samples/empty').getByRole('button', { name: 'Set to null' }).click();
     await saveNodeValue(page, '/samples/empty');
     // kazoo returns None for null data, and the test's kazoo wrapper converts None to null.
     expect((await otherClient.get('/samples/empty')).data).toBeNull();
-    await getNodeView(page, '/samples/empty').getByRole('button', { name: 'Set to empty' }).click();
+    await getZnodeDetailPane(page, '/samples/empty').getByRole('button', { name: 'Set to empty' }).click();
     await saveNodeValue(page, '/samples/empty');
     expect((await otherClient.get('/samples/empty')).data).toHaveLength(0);
   });
@@ -146,7 +146,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     await selectNodeTab(page, 'ACL');
     const table = page.getByRole('table', { name: 'ACL of /made/container' });
     await table.getByRole('checkbox', { name: 'Delete for entry 1' }).click();
-    await getNodeView(page, '/made/container').getByRole('button', { name: 'Add a user…' }).click();
+    await getZnodeDetailPane(page, '/made/container').getByRole('button', { name: 'Add a user…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Add a user' });
     await dialog.getByLabel('User').fill('bob');
     await dialog.getByLabel('Password').fill('bobsecret');
@@ -156,7 +156,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
       .waitFor();
     await dialog.getByRole('button', { name: 'Add' }).click();
     await captureScreenshot(page, 'acl-edited');
-    await getNodeView(page, '/made/container').getByRole('button', { name: 'Save', exact: true }).click();
+    await getZnodeDetailPane(page, '/made/container').getByRole('button', { name: 'Save', exact: true }).click();
     await getToast(page, 'Saved the ACL of /made/container').waitFor();
     const { acl } = await otherClient.getAcl('/made/container');
     expect(acl.map(({ perms, scheme }) => [perms, scheme])).toEqual([
@@ -173,7 +173,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     const { page } = opened;
     await navigateToNode(page, '/made');
     await selectNodeTab(page, 'Watch');
-    await getNodeView(page, '/made')
+    await getZnodeDetailPane(page, '/made')
       .getByRole('listitem')
       .filter({ hasText: 'Follow everything below' })
       .getByRole('button', { name: 'Follow' })
@@ -211,7 +211,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     await dialog.waitFor({ state: 'detached' });
     expect(await otherClient.exists('/made')).toBeNull();
     // The deleted znode is no longer open, and its next sibling is selected instead.
-    await getNodeView(page, '/queue').waitFor();
+    await getZnodeDetailPane(page, '/queue').waitFor();
     expect(await getTreeRow(page, '/queue').getAttribute('aria-selected')).toBe('true');
     await captureScreenshot(page, 'after-deletion');
   });

@@ -20,7 +20,7 @@ import {
   navigateToNode,
   waitUntilConnected,
   waitForJobAndOpenDetail,
-  getNodeView,
+  getZnodeDetailPane,
   selectNodeTab,
   pasteIntoEditor,
   getTreeRow,
@@ -81,7 +81,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     await otherClient.set('/kept', 'theirs');
     await waitForEditorText(page, '/kept', 'theirs');
     await selectNodeTab(page, 'History');
-    const history = getNodeView(page, '/kept');
+    const history = getZnodeDetailPane(page, '/kept');
     await history
       .getByRole('button', { name: /^Saved \/kept/ })
       .first()

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { createApi, type Api } from '../../src/app/view/api/api-client.ts';
+import { createBackendApiClient, type BackendApiClient } from '../../src/app/view/api/api-client.ts';
 import { createWebSocketLink } from '../../src/app/view/api/websocket-link.ts';
 import { pickFreePort } from '../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
@@ -14,7 +14,7 @@ import { parsePrintedUrl, spawnCli, type CliProcess } from './cli-process.ts';
 
 let home: string;
 const runs: CliProcess[] = [];
-const apis: Api[] = [];
+const apis: BackendApiClient[] = [];
 
 beforeEach(() => {
   home = createTemporaryDirectory();
@@ -43,9 +43,9 @@ const waitForUrl = (run: CliProcess): Promise<string> =>
     { timeout: 60_000, interval: 50 },
   );
 /** Logs in to the web host in the same way as the page does. */
-const openApi = async (address: string): Promise<Api> => {
+const openApi = async (address: string): Promise<BackendApiClient> => {
   const page = await logInToWebHost(address);
-  const api = createApi(createWebSocketLink(createWebSocketLinkOptions(address, () => page)));
+  const api = createBackendApiClient(createWebSocketLink(createWebSocketLinkOptions(address, () => page)));
   apis.push(api);
   return api;
 };

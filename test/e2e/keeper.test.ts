@@ -8,7 +8,7 @@ import { captureScreenshotVariants, openAppPage } from './support/browser.ts';
 import {
   selectDropdownOption,
   navigateToNode,
-  getNodeView,
+  getZnodeDetailPane,
   selectNodeTab,
   getTreeRow,
   clickTreeRowMenuItem,
@@ -43,9 +43,9 @@ describeWithPrerequisites(['chromium'], 'the UI on ClickHouse Keeper', () => {
     await getToast(page, `Created ${path}`).waitFor();
     await navigateToNode(page, path);
     await selectNodeTab(page, 'Stat');
-    await getNodeView(page, path).getByText('czxid').first().waitFor();
+    await getZnodeDetailPane(page, path).getByText('czxid').first().waitFor();
     expect(
-      await getNodeView(page, path)
+      await getZnodeDetailPane(page, path)
         .getByText(/epoch \d/)
         .count(),
     ).toBe(0);

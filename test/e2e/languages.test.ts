@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { englishMessages, chineseMessages } from '../support/messages.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { isSoak } from '../support/soak.ts';
+import { isSoakTestRun } from '../support/soak.ts';
 import { findLowContrastTexts, findAxeViolations, checkFocusVisibility } from './support/accessibility.ts';
 import { captureScreenshot } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
@@ -123,7 +123,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
       const checkAccessibility = async (screenName: string): Promise<void> => {
         // The regular suite runs the slow axe check only in the light theme. Only contrast depends on the theme, and
         // `findLowContrastTexts` checks contrast much faster than axe.
-        if (theme === 'light' || isSoak) expect(await findAxeViolations(page), screenName).toEqual([]);
+        if (theme === 'light' || isSoakTestRun) expect(await findAxeViolations(page), screenName).toEqual([]);
         expect(await findLowContrastTexts(page), screenName).toEqual([]);
       };
       await navigateToNode(page, path);

@@ -7,8 +7,8 @@ import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { startKazoo } from '../support/kazoo.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import {
-  createSequentialZnodes,
-  persistentZnode,
+  createSequentialZnodeFixtures,
+  createPersistentZnodeFixture,
   createTreeOnServer,
   loadProductRecording,
   prefixPaths,
@@ -36,10 +36,10 @@ const EVENTS_TABLE_PATH = '/clickhouse/tables/01/events';
  * Patroni's status znode must be created before the member znodes, because the Patroni lens reports lag only if a
  * member's znode is newer than the status znode.
  */
-const PATRONI_STATUS_NODES = { '/service/orders/status': persistentZnode() };
+const PATRONI_STATUS_NODES = { '/service/orders/status': createPersistentZnodeFixture() };
 const WIDE_NODES = {
-  ...createSequentialZnodes(`${EVENTS_TABLE_PATH}/log/log-`, 10_001),
-  ...createSequentialZnodes(`${EVENTS_TABLE_PATH}/block_numbers/`, 1_100),
+  ...createSequentialZnodeFixtures(`${EVENTS_TABLE_PATH}/log/log-`, 10_001),
+  ...createSequentialZnodeFixtures(`${EVENTS_TABLE_PATH}/block_numbers/`, 1_100),
 };
 const EXPECTED_FINDINGS = {
   ClickHouse: [

@@ -19,7 +19,7 @@ import {
   retryUntilPasses,
   navigateToNode,
   waitUntilConnected,
-  getNodeView,
+  getZnodeDetailPane,
   openBottomPanel,
   pasteIntoEditor,
   getTreeRow,
@@ -440,7 +440,7 @@ async function clickEnsembleAction(page: Page, name: string, action: string): Pr
 
 async function writeReadme(page: Page, text: string): Promise<void> {
   await getTreeRow(page, '/readme').click();
-  await getNodeView(page, '/readme').waitFor();
+  await getZnodeDetailPane(page, '/readme').waitFor();
   await waitForEditorText(page, '/readme', /./);
   await pasteIntoEditor(page, '/readme', text);
   await saveNodeValue(page, '/readme');

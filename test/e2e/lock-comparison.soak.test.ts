@@ -3,7 +3,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { openExternalLockStore } from '../../src/features/comparisons/node/lock-stores.ts';
-import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
+import { nodeJsClock } from '../../src/platform/runtime/node-clock.ts';
 import { createInMemoryLockStore, type DatabaseLockStore } from '../../src/features/comparisons/service/lock-store.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
@@ -64,7 +64,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium', 'sqlite', '
       };
       const expected = [true, false, true, kind === 'redis'];
       expect([
-        await runLockSequence(createInMemoryLockStore(kind, nodeClock)),
+        await runLockSequence(createInMemoryLockStore(kind, nodeJsClock)),
         await runLockSequence((await openExternalLockStore(kind))!),
       ]).toEqual([expected, expected]);
       vi.stubEnv('PATH', import.meta.dirname);

@@ -24,7 +24,7 @@ import {
   fillConnectionDialog,
   navigateToNode,
   waitUntilConnected,
-  getNodeView,
+  getZnodeDetailPane,
   openBottomPanel,
   pasteIntoEditor,
   getTreeRow,
@@ -95,16 +95,18 @@ describeWithPrerequisites(
     test('edits and saves JSON', async () => {
       const { page } = opened;
       // Switching to the formatted view must not mark the value as edited.
-      await getNodeView(page, '/a/b').getByRole('radio', { name: 'Formatted' }).click();
+      await getZnodeDetailPane(page, '/a/b').getByRole('radio', { name: 'Formatted' }).click();
       await waitForEditorText(page, '/a/b', /\n {2}"limit": 10/);
       expect(await getEditedBadge(page, '/a/b').count()).toBe(0);
       // The value is stored on one line. It must stay on one line after an edit in the formatted view.
       await page.getByRole('textbox', { name: 'Data of /a/b, formatted' }).focus();
       for (const key of ['Control+Home', 'ArrowDown', 'End', 'Enter']) await page.keyboard.press(key);
       await page.keyboard.type('"new": 1,');
-      await getNodeView(page, '/a/b').getByRole('radio', { name: 'As stored' }).click();
+      await getZnodeDetailPane(page, '/a/b').getByRole('radio', { name: 'As stored' }).click();
       await waitForEditorText(page, '/a/b', '{"limit": 10, "new": 1, "on": true}');
-      await getNodeView(page, '/a/b').getByRole('button', { name: 'Change the value, or take it from a file' }).click();
+      await getZnodeDetailPane(page, '/a/b')
+        .getByRole('button', { name: 'Change the value, or take it from a file' })
+        .click();
       await page.getByRole('menuitem', { name: 'Lay out the value itself' }).click();
       await waitForEditorText(page, '/a/b', /\n {2}"limit": 10/);
       await getValueEditor(page, '/a/b').focus();
@@ -125,7 +127,7 @@ describeWithPrerequisites(
       const { page } = opened;
       await otherClient.set('/a/b', '{"limit": 777}');
       await waitForEditorText(page, '/a/b', '777');
-      expect(await getNodeView(page, '/a/b').textContent()).toContain('Version 2');
+      expect(await getZnodeDetailPane(page, '/a/b').textContent()).toContain('Version 2');
       await otherClient.create('/a/newcomer', 'x');
       await getTreeRow(page, '/a/newcomer').waitFor();
       await otherClient.delete('/a/newcomer');

@@ -25,7 +25,7 @@ import {
   navigateToNode,
   waitUntilConnected,
   waitForJobAndOpenDetail,
-  getNodeView,
+  getZnodeDetailPane,
   selectNodeTab,
   getTreeRow,
   clickTreeRowMenuItem,
@@ -122,9 +122,9 @@ describeWithPrerequisites(['chromium'], 'an opened file', () => {
     expect(await findLowContrastTexts(page)).toEqual([]);
     expect(await findAxeViolations(page)).toEqual([]);
     await selectNodeTab(page, 'Stat');
-    await getNodeView(page, '/greeting').getByText('czxid', { exact: true }).waitFor();
+    await getZnodeDetailPane(page, '/greeting').getByText('czxid', { exact: true }).waitFor();
     await selectNodeTab(page, 'ACL');
-    await getNodeView(page, '/greeting').getByText('anyone').first().waitFor();
+    await getZnodeDetailPane(page, '/greeting').getByText('anyone').first().waitFor();
     await captureScreenshotVariants(app, page, 'file-acl');
     await getTreeRow(page, '/greeting').click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Copy to…' }).waitFor();

@@ -12,7 +12,12 @@ import { NETTY_FACTORY_CONFIG, createPemStoreConfig, waitForOpenPort } from '../
 import { startApacheStandalone } from '../support/apache.ts';
 import { BASTION_KEY_PASSPHRASE, startBastion, type BastionServer } from '../support/bastion.ts';
 import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
-import { readFilesRecursively, findPasswordLeaks, captureProcessInfo, type CapturedOutput } from '../support/leaks.ts';
+import {
+  readFilesRecursively,
+  findPasswordLeaks,
+  pollProcessArgsAndEnvironments,
+  type CapturedOutput,
+} from '../support/leaks.ts';
 import { pickFreePort } from '../support/ports.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
@@ -37,7 +42,7 @@ describeWithPrerequisites(
     let opened: AppPage;
     let rootCa: TestCertificateAuthority;
     let alice: TestCertificate;
-    let processes: ReturnType<typeof captureProcessInfo>;
+    let processes: ReturnType<typeof pollProcessArgsAndEnvironments>;
     /** The URLs that the page requested and the WebSocket frames that it received. */
     const pageTraffic: CapturedOutput[] = [];
     let securePort = 0;
@@ -72,7 +77,7 @@ describeWithPrerequisites(
       bastion.addHost('bastion', { key: 'locked', known: 'nothing' });
       process.env['ZOOSCOPE_SSH_CONFIG'] = bastion.configFile;
       process.env['ZOOSCOPE_PASSPHRASE'] = VAULT_PASSPHRASE;
-      processes = captureProcessInfo(/zooscope\.js serve/);
+      processes = pollProcessArgsAndEnvironments(/zooscope\.js serve/);
       app = await startWebApp(null);
       opened = await openAppPage(app.url, { height: 900 });
       const recordTraffic = (where: string, text: string | Buffer): void =>

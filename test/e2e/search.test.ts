@@ -14,7 +14,7 @@ import {
   retryUntilPasses,
   expandTreeRow,
   waitUntilConnected,
-  getNodeView,
+  getZnodeDetailPane,
   getTreeRow,
   clickTreeRowMenuItem,
   getToast,
@@ -146,7 +146,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await dialog.getByRole('combobox').fill('bjsn');
     await captureScreenshotVariants(app, page, 'go-to-name');
     await page.keyboard.press('Enter');
-    await getNodeView(page, '/blobs/b.json').waitFor();
+    await getZnodeDetailPane(page, '/blobs/b.json').waitFor();
     await page.keyboard.press('ControlOrMeta+p');
     await dialog.getByRole('combobox').fill('db-7');
     await page.keyboard.press('Enter');
@@ -158,7 +158,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
       .getByRole('option', { name: /db\.properties/ })
       .first()
       .click();
-    await getNodeView(page, PATHS[0]!).waitFor();
+    await getZnodeDetailPane(page, PATHS[0]!).waitFor();
 
     await page.getByRole('button', { name: 'Space', exact: true }).click();
     const space = view(page, 'Space');

@@ -12,7 +12,7 @@ import {
   retryUntilPasses,
   navigateToNode,
   waitUntilConnected,
-  getNodeView,
+  getZnodeDetailPane,
   readDisplayedSessionId,
   getToast,
   waitForEditorText,
@@ -147,6 +147,6 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unsaved e
     expect(await getEditedBadge(page, '/open').count()).toBe(1);
     await navigateToNode(page, '/gold');
     await waitForEditorText(page, '/gold', 'bars');
-    await getNodeView(page, '/gold').waitFor();
+    await getZnodeDetailPane(page, '/gold').waitFor();
   });
 });

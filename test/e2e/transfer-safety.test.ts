@@ -5,7 +5,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { runCliCommand, parseFinalJsonReport, killCliAfterNodes } from '../interop/transfer-support.ts';
+import { runCliCommand, parseFinalJsonReport, runCliAndKillAfterZnodeCount } from '../interop/transfer-support.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
@@ -37,7 +37,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
     for (let i = 0; i < 60; i++) await other.create(`/private/frozen/n${i}`);
     await other.setAcl('/private/frozen', [READ_ONLY]);
     const copy = ['copy', address(), '/private', address(), '/killed'];
-    expect(await killCliAfterNodes(3, options, ...copy, '--rate', '5')).toBe(true);
+    expect(await runCliAndKillAfterZnodeCount(3, options, ...copy, '--rate', '5')).toBe(true);
     expect(await readAcl('/killed')).toEqual([LOOPBACK]);
     expect(await readAcl('/killed/frozen')).toEqual([READ_ONLY, { perms: 20, scheme: 'ip', id: '127.0.0.1' }]);
 

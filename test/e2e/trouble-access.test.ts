@@ -13,7 +13,7 @@ import {
   fillConnectionDialog,
   navigateToNode,
   waitUntilConnected,
-  getNodeView,
+  getZnodeDetailPane,
   getChildrenPlaceholderRow,
   selectNodeTab,
   getTreeRow,
@@ -127,7 +127,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
       const pathField = page.getByRole('dialog', { name: 'Go to path' }).getByRole('combobox');
       await pathField.fill('/open');
       await pathField.press('Enter');
-      await getNodeView(page, '/open').waitFor();
+      await getZnodeDetailPane(page, '/open').waitFor();
       await getTreeRow(page, '/open').waitFor();
     } finally {
       await other.setAcl('/', [OPEN_ACL_ENTRY]);

@@ -13,7 +13,7 @@ import {
   expandTreeRow,
   navigateToNode,
   waitUntilConnected,
-  getNodeView,
+  getZnodeDetailPane,
   openBottomPanel,
   pasteIntoEditor,
   getTreeRow,
@@ -59,7 +59,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     await getStatusLine(page)
       .getByText(/^Disconnected since .*, retrying$/)
       .waitFor();
-    await getNodeView(page, path)
+    await getZnodeDetailPane(page, path)
       .getByText(/^Not connected: as it was read/)
       .waitFor();
     const banner = page.getByRole('alert').filter({ hasText: /Not connected .*edits are kept/ });

@@ -10,7 +10,7 @@ import {
   getValueEditor,
   retryUntilPasses,
   navigateToNode,
-  getNodeView,
+  getZnodeDetailPane,
   selectNodeTab,
   pasteIntoEditor,
   getTreeRow,
@@ -32,7 +32,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     await pasteIntoEditor(page, path, '{"who": "me"}');
     await getEditedBadge(page, path).waitFor();
     await suite.other.set(path, '{"who": "them"}');
-    await getNodeView(page, path)
+    await getZnodeDetailPane(page, path)
       .getByText(/^Changed on the server while you edit: version 1/)
       .waitFor();
     await waitForEditorText(page, path, '"me"');
@@ -80,7 +80,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     await pasteIntoEditor(page, path, 'hours of typing');
     await getEditedBadge(page, path).waitFor();
     await suite.other.delete(path);
-    await getNodeView(page, path).getByText('The node was deleted. Your edit is kept.').waitFor();
+    await getZnodeDetailPane(page, path).getByText('The node was deleted. Your edit is kept.').waitFor();
     await waitForEditorText(page, path, 'hours of typing');
     expect(await getSaveButton(page, path).isDisabled()).toBe(true);
     await captureScreenshot(page, 'trouble-deleted-while-editing');
@@ -88,7 +88,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     const confirmDialog = page.getByRole('alertdialog', { name: 'Close without saving?' });
     await captureScreenshot(page, 'close-without-saving');
     await confirmDialog.getByRole('button', { name: 'Cancel' }).click();
-    await getNodeView(page, path).getByRole('button', { name: 'Create again with this data' }).click();
+    await getZnodeDetailPane(page, path).getByRole('button', { name: 'Create again with this data' }).click();
     const recreate = page.getByRole('dialog', { name: 'Create /going again' });
     await recreate.getByRole('button', { name: 'Create', exact: true }).click();
     await getEditedBadge(page, path).waitFor({ state: 'detached' });
@@ -104,7 +104,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     await waitForEditorText(page, path, 'small');
     const lines = `${'x'.repeat(79)}\n`.repeat(25_000);
     await pasteIntoEditor(page, path, lines);
-    const tooLargeAlert = getNodeView(page, path)
+    const tooLargeAlert = getZnodeDetailPane(page, path)
       .getByRole('alert')
       .filter({ hasText: 'Too large to save: 2,000,000 bytes' });
     await tooLargeAlert.waitFor({ timeout: 30_000 });
@@ -131,7 +131,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     const { page } = await suite.open();
     await navigateToNode(page, path);
     const hex = getValueEditor(page, path);
-    await getNodeView(page, path).getByText('Binary data.').waitFor();
+    await getZnodeDetailPane(page, path).getByText('Binary data.').waitFor();
     await captureScreenshot(page, 'value-binary');
     await navigateToNode(page, '/beside');
     await waitForEditorText(page, '/beside', 'text');
@@ -186,11 +186,11 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     await suite.other.create(path, '');
     const { page } = await suite.open();
     await navigateToNode(page, path);
-    await getNodeView(page, path).getByText('Empty: zero bytes. That is not the same as null.').waitFor();
+    await getZnodeDetailPane(page, path).getByText('Empty: zero bytes. That is not the same as null.').waitFor();
     await captureScreenshot(page, 'value-empty');
-    await getNodeView(page, path).getByRole('button', { name: 'Set to null' }).click();
+    await getZnodeDetailPane(page, path).getByRole('button', { name: 'Set to null' }).click();
     await saveNodeValue(page, path);
-    await getNodeView(page, path).getByText('null: the node holds no data at all.').waitFor();
+    await getZnodeDetailPane(page, path).getByText('null: the node holds no data at all.').waitFor();
     await getValueEditor(page, path).focus();
     await page.keyboard.type('now some');
     await saveNodeValue(page, path);

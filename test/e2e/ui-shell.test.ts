@@ -16,7 +16,7 @@ import {
   expandTreeRow,
   fillConnectionDialog,
   waitUntilConnected,
-  getNodeView,
+  getZnodeDetailPane,
   openBottomPanel,
   getTreeRow,
   clickTreeRowMenuItem,
@@ -86,7 +86,7 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     await page.getByRole('option', { name: '/config/app', exact: true }).waitFor();
     await field.press('ArrowDown');
     await field.press('Enter');
-    await getNodeView(page, '/config/app').waitFor();
+    await getZnodeDetailPane(page, '/config/app').waitFor();
     await getTreeRow(page, '/config/app').waitFor();
     expect(await getTreeRow(page, '/config/app').getAttribute('aria-selected')).toBe('true');
   });
@@ -103,11 +103,11 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
   test('back, forward and up navigate between znodes', async () => {
     const { page } = opened;
     await getTreeRow(page, '/readme').click();
-    await getNodeView(page, '/readme').waitFor();
+    await getZnodeDetailPane(page, '/readme').waitFor();
     await page.keyboard.press('Alt+ArrowLeft');
-    await getNodeView(page, '/config/app').waitFor();
+    await getZnodeDetailPane(page, '/config/app').waitFor();
     await page.keyboard.press('Alt+ArrowRight');
-    await getNodeView(page, '/readme').waitFor();
+    await getZnodeDetailPane(page, '/readme').waitFor();
     await page.keyboard.press('Alt+ArrowUp');
     await page.getByRole('tablist', { name: 'Open nodes' }).getByRole('tab', { name: '/', selected: true }).waitFor();
   });
@@ -163,7 +163,7 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
       ),
     );
     await page.reload();
-    await getNodeView(page, '/readme').waitFor();
+    await getZnodeDetailPane(page, '/readme').waitFor();
     await page.locator('[data-key="/queue"][aria-expanded="true"]').waitFor();
     await page.getByRole('tab', { name: 'Requests', selected: true }).waitFor();
   });

@@ -3,7 +3,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { connect, Op } from '../../src/hosts/library/client.ts';
-import type { Api } from '../../src/app/view/api/api-client.ts';
+import type { BackendApiClient } from '../../src/app/view/api/api-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
 import {
@@ -19,7 +19,7 @@ import {
   expandTreeRow,
   navigateToNode,
   waitUntilConnected,
-  getNodeView,
+  getZnodeDetailPane,
   getChildrenPlaceholderRow,
   getTreeRow,
   clickTreeRowMenuItem,
@@ -43,7 +43,7 @@ async function createWideChildren(connectString: string): Promise<void> {
 
 describeWithPrerequisites(['chromium'], 'the tree', () => {
   let app: WebAppProcess;
-  let api: Api;
+  let api: BackendApiClient;
   let connectionId: string;
   let appPage: AppPage;
 
@@ -270,10 +270,10 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await renameDialog.getByText('A name has no slash in it.').waitFor();
     await renameDialog.getByLabel('Name').fill('behind');
     await renameDialog.getByLabel('Name').press('Enter');
-    await getNodeView(page, '/behind').waitFor();
+    await getZnodeDetailPane(page, '/behind').waitFor();
     await getTreeRow(page, '/before').waitFor({ state: 'detached' });
     await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).last().click();
-    await getNodeView(page, '/before').waitFor();
+    await getZnodeDetailPane(page, '/before').waitFor();
     await getTreeRow(page, '/behind').waitFor({ state: 'detached' });
   });
 
@@ -331,7 +331,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await page.mouse.move(list.x + 120, list.y + list.height - 4);
     await page.mouse.down();
     await page.mouse.up();
-    await getNodeView(page, '/edge/n-41').waitFor();
+    await getZnodeDetailPane(page, '/edge/n-41').waitFor();
     // Move the rows between the two clicks of a double click. In real use, this happens when a new entry appears above
     // the tree.
     await getTreeWidget(page).evaluate((element) => element.scrollBy(0, -26));
@@ -349,14 +349,14 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     expect(await getTreeRow(page, '/keys/alpha/typo/x').count()).toBe(0);
     await captureScreenshotVariants(app, page, 'tree-no-node');
     await page.getByRole('button', { name: 'Open /keys/alpha', exact: true }).click();
-    await getNodeView(page, '/keys/alpha').waitFor();
+    await getZnodeDetailPane(page, '/keys/alpha').waitFor();
   });
 
   test('shows a znode that was deleted and recreated as existing', async () => {
     const { page } = appPage;
     await create('/names/again');
     await getTreeRow(page, '/names/again').click();
-    await getNodeView(page, '/names/again').waitFor();
+    await getZnodeDetailPane(page, '/names/again').waitFor();
     const target = { connectionId, path: '/names/again' };
     const { token } = await api.call('node.deletePreview', { ...target, limit: 9, jobId: 'preview' });
     await api.call('node.delete', { ...target, token, jobId: 'delete' });

@@ -25,7 +25,7 @@ import {
   getValueEditor,
   retryUntilPasses,
   navigateToNode,
-  getNodeView,
+  getZnodeDetailPane,
   selectNodeTab,
   pasteIntoEditor,
   saveNodeValue,
@@ -111,7 +111,7 @@ describeWithPrerequisites(
       await waitForEditorText(page, path, text);
     }
     async function pressInEditor(page: Page, path: string, ...keys: string[]): Promise<void> {
-      await getNodeView(page, path)
+      await getZnodeDetailPane(page, path)
         .getByRole('textbox', { name: `Data of ${path}` })
         .focus();
       for (const key of keys) await page.keyboard.press(key);

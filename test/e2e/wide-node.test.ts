@@ -2,7 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
-import type { Api } from '../../src/app/view/api/api-client.ts';
+import type { BackendApiClient } from '../../src/app/view/api/api-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshot } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
@@ -41,7 +41,7 @@ async function readActiveRow(page: Page): Promise<{ key: string; position: strin
 }
 
 /** Returns the operations that the app sent for exactly this path, excluding those for its children. */
-async function listOperationsOn(api: Api, path: string): Promise<string[]> {
+async function listOperationsOn(api: BackendApiClient, path: string): Promise<string[]> {
   const [connection] = await api.call('connections.list', {});
   const log = await api.call('requests.history', { connectionId: connection?.connectionId ?? '', afterSeq: 0 });
   return log.filter((entry) => entry.path === path).map(({ operation }) => operation);

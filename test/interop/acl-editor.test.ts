@@ -12,9 +12,9 @@ import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { startSetAclProxy, type SetAclProxy } from '../support/set-acl-proxy.ts';
+import { startSetAclFaultProxy, type SetAclFaultProxy } from '../support/set-acl-proxy.ts';
 import { toUtf8Bytes, connectTestClient } from './client-support.ts';
-import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
+import { startInteropApp, pollUntilValueAvailable, type InteropTestApp } from './services-app.ts';
 
 const BOB = 'digest:bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=';
 const OTHER = 'digest:user:smGaoVKd/cQkjm7b88GyorAUz20=';
@@ -23,14 +23,14 @@ const acl = (...entries: string[]): Acl[] => entries.map((entry) => parseAcl(ent
 
 describeWithPrerequisites(['java', 'zookeeper'], 'the ACL editor', () => {
   let servers: ServerGroupHandle;
-  let proxy: SetAclProxy;
+  let proxy: SetAclFaultProxy;
   let otherClient: ZooKeeper;
   let app: InteropTestApp;
   let connectionId: string;
 
   beforeAll(async () => {
     servers = await startApacheStandalone();
-    proxy = await startSetAclProxy(Number(servers.connectString.split(':')[1]));
+    proxy = await startSetAclFaultProxy(Number(servers.connectString.split(':')[1]));
     app = startInteropApp();
     const auth = [{ id: null, scheme: 'digest', user: 'bob', secret: 'bobsecret' }];
     connectionId = await app.open(proxy.connectString, { auth, sessionTimeoutMs: 30_000 });
@@ -50,7 +50,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the ACL editor', () => {
   const listHistory = async (path: string) =>
     (await app.call('history.list', { profileId: null, path, below: true, from: 0, count: 10 })).operations;
   const waitForJob = (jobId: string) =>
-    waitForValue('the job ends', async () => {
+    pollUntilValueAvailable('the job ends', async () => {
       return (await app.call('jobs.list', {})).find((job) => job.jobId === jobId && job.endedAtMs !== null);
     });
 

@@ -10,10 +10,10 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '../../src/core/base/logger.ts';
-import { createDirectAccess } from '../../src/app/contract/access.ts';
+import { createPlainTcpAccessSettings } from '../../src/app/contract/access.ts';
 import { PROFILE_DEFAULTS, type ProfileDraft } from '../../src/app/contract/connections.ts';
 import { openAppSecrets } from '../../src/app/node/app-secrets.ts';
-import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
+import { cryptoRandomGenerator } from '../../src/platform/runtime/node-random.ts';
 import { createJsonFileStore } from '../../src/platform/files/json-file-store.ts';
 import { createProfilesService } from '../../src/app/service/profiles/profiles-service.ts';
 import { CLI_LAUNCHER_PATH, spawnCli } from '../e2e/cli-process.ts';
@@ -93,7 +93,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'CL
     const profiles = createProfilesService(
       createJsonFileStore(join(home, 'profiles.json')),
       vault,
-      nodeRandom,
+      cryptoRandomGenerator,
       { add: () => undefined, list: () => [] },
       () => undefined,
     );
@@ -104,7 +104,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'CL
       connectString: secureAddress,
       ...draft,
       access: {
-        ...createDirectAccess(),
+        ...createPlainTcpAccessSettings(),
         ssh: { destination: 'bastion', port: null },
         sasl: { mechanism: 'DIGEST-MD5', user: 'ann' },
         tls: { trustFile: ca.own.certificateFile, certificateFile: alice.pemFile, keyFile: null, accepted: [] },

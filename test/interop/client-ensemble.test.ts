@@ -15,7 +15,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import {
   toUtf8Bytes,
   getErrorCode,
-  describeTopology,
+  defineSuiteForServerTopology,
   openTestClient,
   connectTestClient,
   createWatchRecorder,
@@ -24,7 +24,7 @@ import {
 } from './client-support.ts';
 
 for (const topology of SERVER_TOPOLOGIES) {
-  describeTopology(topology, () => {
+  defineSuiteForServerTopology(topology, () => {
     let servers: ServerGroupHandle;
     let connectString: string;
 

@@ -14,8 +14,8 @@ import { connectRaw } from '../support/raw-client.ts';
 import {
   toUtf8Bytes,
   getErrorCode,
-  describeTopology,
-  nodeClock,
+  defineSuiteForServerTopology,
+  nodeJsClock,
   openTestClient,
   connectTestClient,
   createWatchRecorder,
@@ -25,7 +25,7 @@ import {
 } from './client-support.ts';
 
 for (const topology of SERVER_TOPOLOGIES.filter((each) => each.serverCount === 1)) {
-  describeTopology(topology, () => {
+  defineSuiteForServerTopology(topology, () => {
     let servers: ServerGroupHandle;
     let connectString: string;
     let next = 0;
@@ -269,14 +269,14 @@ for (const topology of SERVER_TOPOLOGIES.filter((each) => each.serverCount === 1
     test('four-letter commands and probes succeed on a server, and fail on a dead or silent port', async () => {
       const { host, clientPort: port } = servers.server(1);
       const options = { timeoutMs: 3_000 };
-      expect(await sendFourLetterCommand(testTransport, nodeClock, { host, port }, 'srvr')).toMatch(
+      expect(await sendFourLetterCommand(testTransport, nodeJsClock, { host, port }, 'srvr')).toMatch(
         /^Mode: standalone$/m,
       );
-      expect(await sendFourLetterCommand(testTransport, nodeClock, { host, port }, 'isro')).toBe('rw');
-      expect((await probeSocket(testTransport, nodeClock, { host, port }, options)).tookMs).toBeGreaterThan(0);
+      expect(await sendFourLetterCommand(testTransport, nodeJsClock, { host, port }, 'isro')).toBe('rw');
+      expect((await probeSocket(testTransport, nodeJsClock, { host, port }, options)).tookMs).toBeGreaterThan(0);
       const handshake = await probeHandshake(
         testTransport,
-        nodeClock,
+        nodeJsClock,
         { host, port },
         { ...options, sessionTimeoutMs: 4_000 },
       );
@@ -284,21 +284,21 @@ for (const topology of SERVER_TOPOLOGIES.filter((each) => each.serverCount === 1
       expect(handshake.sessionId).not.toBe(0n);
 
       const dead = { host, port: 1 };
-      const refused = await sendFourLetterCommand(testTransport, nodeClock, dead, 'srvr').catch(
+      const refused = await sendFourLetterCommand(testTransport, nodeJsClock, dead, 'srvr').catch(
         (caught: unknown) => caught,
       );
       expect(refused).toMatchObject({ code: 'ConnectionLoss', retrySafe: true });
       await using proxy = await startProxy();
       await proxy.halfOpen();
-      const silent = await sendFourLetterCommand(testTransport, nodeClock, proxy, 'srvr', { timeoutMs: 200 }).catch(
+      const silent = await sendFourLetterCommand(testTransport, nodeJsClock, proxy, 'srvr', { timeoutMs: 200 }).catch(
         (caught: unknown) => caught,
       );
       expect(silent).toMatchObject({ code: 'ConnectionLoss', retrySafe: false });
       expect(
-        await getErrorCode(sendFourLetterCommand(testTransport, nodeClock, { host, port }, 'mntr', { bytesMax: 10 })),
+        await getErrorCode(sendFourLetterCommand(testTransport, nodeJsClock, { host, port }, 'mntr', { bytesMax: 10 })),
       ).toBe('Malformed');
       const controller = new AbortController();
-      const cancelled = sendFourLetterCommand(testTransport, nodeClock, proxy, 'srvr', { signal: controller.signal });
+      const cancelled = sendFourLetterCommand(testTransport, nodeJsClock, proxy, 'srvr', { signal: controller.signal });
       controller.abort();
       expect(await getErrorCode(cancelled)).toBe('Cancelled');
     });
@@ -324,7 +324,7 @@ test.each([
     expect(reason).toMatch(message);
     const probe = probeHandshake(
       testTransport,
-      nodeClock,
+      nodeJsClock,
       { host: '127.0.0.1', port },
       { timeoutMs: 2_000, sessionTimeoutMs: 4_000 },
     );
@@ -350,7 +350,7 @@ test('reports the reason when a server refuses a session with a reply header', a
   expect(reason).toContain('the server refused a session: this server is read-only');
   const probe = probeHandshake(
     testTransport,
-    nodeClock,
+    nodeJsClock,
     { host: '127.0.0.1', port },
     { timeoutMs: 2_000, sessionTimeoutMs: 4_000 },
   );

@@ -22,7 +22,7 @@ import { createRandomUuid, type RecipeDeps } from '../../src/core/recipes/client
 import {
   toUtf8Bytes,
   getErrorCode,
-  nodeRandom,
+  cryptoRandomGenerator,
   connectTestClient,
   fromUtf8Bytes,
   waitForCondition,
@@ -87,9 +87,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the client library', () => {
       connectTestClient(servers.connectString),
       connectTestClient(servers.connectString),
     ]);
-    const first = await acquireLock({ client: one, random: nodeRandom }, '/locks/shared');
+    const first = await acquireLock({ client: one, random: cryptoRandomGenerator }, '/locks/shared');
     const controller = new AbortController();
-    const pending = acquireLock({ client: two, random: nodeRandom }, '/locks/shared', { signal: controller.signal });
+    const pending = acquireLock({ client: two, random: cryptoRandomGenerator }, '/locks/shared', {
+      signal: controller.signal,
+    });
     await waitForCondition(
       'the second stands in line',
       async () => (await one.getChildren('/locks/shared')).children.length === 2,
@@ -100,7 +102,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the client library', () => {
       'who gave up leaves the line',
       async () => (await one.getChildren('/locks/shared')).children.length === 1,
     );
-    const second = acquireLock({ client: two, random: nodeRandom }, '/locks/shared');
+    const second = acquireLock({ client: two, random: cryptoRandomGenerator }, '/locks/shared');
     await one.delete(first.path, -1);
     const heldLock = await second;
     expect(heldLock.fence > first.fence).toBe(true);
@@ -112,7 +114,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the client library', () => {
   /** Creates the dependencies of a recipe, with a new session. */
   const createDeps = async (chroot = ''): Promise<RecipeDeps> => ({
     client: await connectTestClient(servers.connectString + chroot),
-    random: nodeRandom,
+    random: cryptoRandomGenerator,
   });
 
   test('does not accumulate watches from cancelled waits or from a contended lock', async () => {
@@ -173,7 +175,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the client library', () => {
     // Apache's server generates these sequence numbers when its counter overflows. The next candidate to join gets a
     // small sequence number, but must still come last in the election's queue.
     const names = ['2147483647', '-2147483648', '2147483647'].map(
-      (number) => `/spent/_c_${createRandomUuid(nodeRandom)}-latch-${number}`,
+      (number) => `/spent/_c_${createRandomUuid(cryptoRandomGenerator)}-latch-${number}`,
     );
     for (const name of names) await client.create(name, null, { mode: CreateMode.EPHEMERAL });
     const candidate = await joinElection(deps, '/spent');
@@ -222,7 +224,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the client library', () => {
 
   test("reports a candidate's position, and registers a deleted service instance again", async () => {
     const zk = await connectTestClient(servers.connectString);
-    const deps = { client: zk, random: nodeRandom };
+    const deps = { client: zk, random: cryptoRandomGenerator };
     const leader = await joinElection(deps, '/election');
     const next = await joinElection(deps, '/election');
     await leader.leads();

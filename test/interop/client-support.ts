@@ -9,17 +9,17 @@ import type { ClientOptions, WatchedEvent, Watcher, ZooKeeper } from '../../src/
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import { ZooError } from '../../src/core/model/errors.ts';
 import { getWatchEventName } from '../../src/core/model/watch.ts';
-import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
-import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
+import { nodeJsClock } from '../../src/platform/runtime/node-clock.ts';
+import { cryptoRandomGenerator } from '../../src/platform/runtime/node-random.ts';
 import { installNodeUtf8Codec } from '../../src/platform/runtime/node-text.ts';
 import { createNodeTcpTransport } from '../../src/platform/network/node-transport.ts';
-import { getEmbeddedServerEntry, type ServerTopology } from '../support/embedded.ts';
+import { getEmbeddedServerScriptPath, type ServerTopology } from '../support/embedded.ts';
 import { describeWithPrerequisites, arePrerequisitesMandatory } from '../support/requirements.ts';
 
 installNodeUtf8Codec();
 
-export const testTransport = createNodeTcpTransport({ random: nodeRandom });
-export { nodeClock, nodeRandom };
+export const testTransport = createNodeTcpTransport({ random: cryptoRandomGenerator });
+export { nodeJsClock, cryptoRandomGenerator };
 
 const openClients = new Set<ZooKeeper>();
 
@@ -34,8 +34,8 @@ export function openTestClient(connectString: string, options: Partial<ClientOpt
     connectString,
     sessionTimeoutMs: 8_000,
     transport: testTransport,
-    clock: nodeClock,
-    random: nodeRandom,
+    clock: nodeJsClock,
+    random: cryptoRandomGenerator,
     ...options,
   });
   openClients.add(client);
@@ -103,10 +103,10 @@ export const fromUtf8Bytes = (data: Uint8Array | null): string | null =>
  * Declares a test suite for one server topology. If the embedded server has not been built, its suite is skipped. The
  * suite is not skipped if the test run makes all prerequisites mandatory.
  */
-export function describeTopology(topology: ServerTopology, body: () => void): void {
-  if (topology.kind === 'embedded' && !existsSync(getEmbeddedServerEntry()) && !arePrerequisitesMandatory()) {
+export function defineSuiteForServerTopology(topology: ServerTopology, body: () => void): void {
+  if (topology.kind === 'embedded' && !existsSync(getEmbeddedServerScriptPath()) && !arePrerequisitesMandatory()) {
     process.stderr.write(
-      `skipped: client on the ${topology.name} server (no ${getEmbeddedServerEntry()}: npm run build)\n`,
+      `skipped: client on the ${topology.name} server (no ${getEmbeddedServerScriptPath()}: npm run build)\n`,
     );
     describe.skip(topology.name, body);
     return;

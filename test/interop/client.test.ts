@@ -13,14 +13,14 @@ import {
 } from '../../src/core/model/errors.ts';
 import { AddWatchMode, WatcherType } from '../../src/core/model/watch.ts';
 import { MultiError } from '../../src/core/client/multi-error.ts';
-import type { MultiOp, RequestRecord, StateChange } from '../../src/core/client/api.ts';
+import type { MultiOp, CompletedRequestRecord, StateChange } from '../../src/core/client/api.ts';
 import { SERVER_TOPOLOGIES, type ServerGroupHandle } from '../support/embedded.ts';
 import { installedApacheHasChange } from '../support/apache-releases.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import {
   toUtf8Bytes,
   getErrorCode,
-  describeTopology,
+  defineSuiteForServerTopology,
   openTestClient,
   connectTestClient,
   createWatchRecorder,
@@ -35,13 +35,13 @@ const toDigestId = (pair: string): string =>
  * The child count and name prefix for a znode with very many children. In both regular and soak runs, the getChildren
  * reply exceeds 2 MB, which is twice jute.maxbuffer.
  */
-const WIDE_NODE = pickRegularOrSoak({
+const WIDE_NODE = pickValueForRegularOrSoakRun({
   regular: { count: 10_000, prefix: 'long-name-'.repeat(20) },
   soak: { count: 100_000, prefix: 'child-with-a-long-name-' },
 });
 
 for (const topology of SERVER_TOPOLOGIES) {
-  describeTopology(topology, () => {
+  defineSuiteForServerTopology(topology, () => {
     let servers: ServerGroupHandle;
     let connectString: string;
     let next = 0;
@@ -612,7 +612,7 @@ for (const topology of SERVER_TOPOLOGIES) {
 
       test('reports every request with its outcome', async () => {
         const zk = await connectTestClient(connectString);
-        const records: RequestRecord[] = [];
+        const records: CompletedRequestRecord[] = [];
         zk.requests.on((record) => records.push(record));
         await zk.getData('/t');
         await getErrorCode(zk.delete('/t/none', -1));

@@ -11,7 +11,7 @@ import { startFakeKeeper } from '../support/keeper.ts';
 import { KEEPER_RELEASES } from '../support/keeper/releases.ts';
 import { defineCompatibilityTests } from './compatibility-suite.ts';
 import { openTestConsole } from './console-support.ts';
-import { startInteropApp, waitForValue } from './services-app.ts';
+import { startInteropApp, pollUntilValueAvailable } from './services-app.ts';
 
 const MISSING_IN_NEW_KEEPER: Feature[] = [
   ...(['containers', 'ttl', 'reconfig', 'getEphemerals', 'getAllChildrenNumber', 'whoAmI'] as const),
@@ -56,7 +56,7 @@ describe('ClickHouse Keeper', () => {
             nodesPerSecondMax: null,
           }));
       const jobs = () => app.call('jobs.list', {});
-      return waitForValue('the job ends', async () =>
+      return pollUntilValueAvailable('the job ends', async () =>
         (await jobs()).find((job) => job.jobId === jobId && job.endedAtMs !== null),
       );
     };
@@ -112,7 +112,7 @@ describe('ClickHouse Keeper', () => {
     const readState = async () => (await app.call('connections.list', {}))[0]!;
     const before = await readState();
     await keeper.members.find((member) => member.connectString === before.server)!.stop();
-    await waitForValue('a new session has the watch', async () => {
+    await pollUntilValueAvailable('a new session has the watch', async () => {
       const { state, sessionId } = await readState();
       const [watch] = await app.call('watches.list', { connectionId });
       return state === 'connected' && sessionId !== before.sessionId && watch?.ended === null;

@@ -7,9 +7,9 @@ import { formatAcl, parseAcl } from '../../src/core/model/acl.ts';
 import { SERVER_FEATURES, type Feature } from '../../src/core/model/capabilities.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { toUtf8Bytes } from '../unit/app/service/service-harness.ts';
-import { createMemoryLogFolder } from '../unit/app/service/memory-logs.ts';
+import { createInMemoryLogFolder } from '../unit/app/service/memory-logs.ts';
 import { openTestConsole } from './console-support.ts';
-import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
+import { startInteropApp, pollUntilValueAvailable, type InteropTestApp } from './services-app.ts';
 import { runCliExpectingSuccess } from './transfer-support.ts';
 
 export interface ServerUnderTest {
@@ -61,7 +61,9 @@ class AppUser {
 
   async waitFor({ jobId }: TransferJob): Promise<TransferJob> {
     const isEnded = (job: TransferJob): boolean => job.jobId === jobId && job.endedAtMs !== null;
-    const job = await waitForValue('the job ends', async () => (await this.app.call('jobs.list', {})).find(isEnded));
+    const job = await pollUntilValueAvailable('the job ends', async () =>
+      (await this.app.call('jobs.list', {})).find(isEnded),
+    );
     expect(job).toMatchObject({ state: 'done', failure: null, sessionsLost: 0, counts: { fail: 0 } });
     return job;
   }
@@ -100,7 +102,7 @@ export function defineCompatibilityTests(target: CompatibilityTarget): void {
     context.server = await target.start();
     const messenger = { post: vi.fn(), hmacSha256: vi.fn(), run: vi.fn() };
     const app = startInteropApp(undefined, undefined, undefined, undefined, {
-      folder: createMemoryLogFolder(),
+      folder: createInMemoryLogFolder(),
       messenger,
     });
     context.user = new AppUser(app, await app.open(context.server.connectString, { sessionTimeoutMs: 60_000 }));

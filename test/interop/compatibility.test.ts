@@ -5,7 +5,7 @@ import type { Feature } from '../../src/core/model/capabilities.ts';
 import { startApacheRelease } from '../support/apache-maven.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { connectTestClient, waitForCondition } from './client-support.ts';
 import { defineCompatibilityTests } from './compatibility-suite.ts';
 
@@ -36,7 +36,10 @@ const findUnknownOperations = (servers: ServerGroupHandle): string[] =>
     .log()
     .match(/packet at server of (unknown )?type.*/g) ?? [];
 
-for (const version of pickRegularOrSoak({ regular: ['3.4.14', '3.9.7'], soak: Object.keys(MISSING_FEATURES) })) {
+for (const version of pickValueForRegularOrSoakRun({
+  regular: ['3.4.14', '3.9.7'],
+  soak: Object.keys(MISSING_FEATURES),
+})) {
   describeWithPrerequisites(['java', 'maven'], `Apache ZooKeeper ${version}`, () => {
     defineCompatibilityTests({
       version,

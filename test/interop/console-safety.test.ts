@@ -9,7 +9,7 @@ import { startFaultProxy } from '../support/fault-proxy.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { openTestConsole, type TestConsole } from './console-support.ts';
-import { startInteropApp, waitForValue } from './services-app.ts';
+import { startInteropApp, pollUntilValueAvailable } from './services-app.ts';
 
 describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', () => {
   const app = startInteropApp();
@@ -104,7 +104,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
         proxy.blackhole('toClient');
         return Promise.resolve('y');
       });
-      await waitForValue('the write', async () => (await main.ok('get /lost'))[0] === '{"list":[1]}');
+      await pollUntilValueAvailable('the write', async () => (await main.ok('get /lost'))[0] === '{"list":[1]}');
       proxy.cut();
       await proxy.heal();
       expect((await appending).error).toContain('may have taken effect');

@@ -6,7 +6,7 @@ import { startFaultProxy } from '../support/fault-proxy.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { openTestConsole, type TestConsole } from './console-support.ts';
-import { startInteropApp, waitForValue } from './services-app.ts';
+import { startInteropApp, pollUntilValueAvailable } from './services-app.ts';
 
 const NO_COUNTS = { create: 0, change: 0, remove: 0, same: 0, leave: 0, fail: 0 };
 const restored = (path: string, counts: Partial<typeof NO_COUNTS>) => ({ path, ...NO_COUNTS, ...counts });
@@ -61,7 +61,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'undo in the console', () => {
       proxy.blackhole('toClient');
       return Promise.resolve('y');
     });
-    await waitForValue('the transaction', async () => (await main.ok('get /one'))[0] === 'lost');
+    await pollUntilValueAvailable('the transaction', async () => (await main.ok('get /one'))[0] === 'lost');
     proxy.cut();
     await proxy.heal();
     await sending;

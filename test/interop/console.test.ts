@@ -17,13 +17,13 @@ import { startApacheStandalone } from '../support/apache.ts';
 import { prepareReconfigurableEnsemble } from '../support/reconfigurable.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { createMemoryTransferPorts } from '../unit/app/service/memory-logs.ts';
+import { createInMemoryTransferStorage } from '../unit/app/service/memory-logs.ts';
 import { openTestConsole, type TestConsole } from './console-support.ts';
-import { createProfileDraft, startInteropApp, waitForValue } from './services-app.ts';
+import { createProfileDraft, startInteropApp, pollUntilValueAvailable } from './services-app.ts';
 
 describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
   const folder = mkdtempSync(join(tmpdir(), 'zooscope-console-'));
-  const app = startInteropApp(undefined, { ...createMemoryTransferPorts(), files: createNodeExportFiles(folder) });
+  const app = startInteropApp(undefined, { ...createInMemoryTransferStorage(), files: createNodeExportFiles(folder) });
   let group: ServerGroupHandle;
   let other: TestConsole;
   let opened = 0;
@@ -354,13 +354,13 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     const { ok, events, ids } = await open();
     await ok('create /w; create /w2; watch start /w; child_watch /w2 true; create /w/a; set /w/a 1; create /w2/x');
     expect(await ok('watch stats /w; watch stop /w')).toEqual(['/w/a: 2']);
-    await waitForValue('the children', () => events.includes('/w2: 1 [x]'));
+    await pollUntilValueAvailable('the children', () => events.includes('/w2: 1 [x]'));
     const tail = app.dispatcher.call('tail', 'console.run', {
       ...ids,
       text: 'tail /w; create /w/never',
       language: 'en',
     });
-    await waitForValue('a change', () =>
+    await pollUntilValueAvailable('a change', () =>
       other.ok('set /w/a 2').then(() => events.some((event) => event.endsWith('NodeDataChanged  /w/a'))),
     );
     app.dispatcher.cancel('tail');
@@ -397,7 +397,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     expect((await app.call('node.stat', { connectionId, path: '/own' }))?.stat.numChildren).toBe(0);
     await ok('connect; create -e /own/e');
     await app.call('connections.close', { connectionId });
-    await waitForValue('the ephemeral to go', async () => (await other.ok('ls /own'))[0] === '[]');
+    await pollUntilValueAvailable('the ephemeral to go', async () => (await other.ok('ls /own'))[0] === '[]');
   });
 
   test('reproduces UI actions from the commands in the activity feed', async () => {
@@ -425,7 +425,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
         .getEvents('feed.entries')
         .flat()
         .flatMap(({ command }) => command ?? []);
-    await waitForValue('the feed', () => commands().length === 5);
+    await pollUntilValueAvailable('the feed', () => commands().length === 5);
     await ok(`mv /m /by-mouse\n${commands().join('\n')}`);
     expect(await ok('diff /m /by-mouse; ls /m')).toEqual(["[it's; here, renamed]"]);
   });
@@ -437,7 +437,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
       app,
       await app.open(ensemble.servers.map(({ connectString }) => connectString).join(), { name: 'three' }),
     );
-    const roles = await waitForValue('all to serve', async () =>
+    const roles = await pollUntilValueAvailable('all to serve', async () =>
       type('chkzk verbose=true').then(({ data, error }) => (error === null ? data : null)),
     );
     const [leader, follower] = ['leader', 'follower'].map(

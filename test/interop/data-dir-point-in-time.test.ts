@@ -13,7 +13,7 @@ import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
 import type { DataTree } from '../../src/server/tree/data-tree.ts';
-import { createAppDataDirFileSystem } from '../../src/features/data-dir/node/app-data-dir-file-system.ts';
+import { createDataDirFileSystemWithIndexCache } from '../../src/features/data-dir/node/app-data-dir-file-system.ts';
 import { OPEN_ACL } from '../../src/core/model/acl.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { joinPath } from '../../src/core/model/znode-path.ts';
@@ -25,13 +25,15 @@ import { getFastStartJvmOptions, startApacheEnsemble, startApacheStandalone } fr
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { toUtf8Bytes, connectTestClient, waitForCondition } from './client-support.ts';
 import { EXTENDED_TYPES_JVM_OPTIONS } from './disk-support.ts';
 
-const SAMPLED_ZXIDS = Number(process.env['ZOOSCOPE_MOMENTS'] ?? pickRegularOrSoak({ regular: 10, soak: 40 }));
+const SAMPLED_ZXIDS = Number(
+  process.env['ZOOSCOPE_MOMENTS'] ?? pickValueForRegularOrSoakRun({ regular: 10, soak: 40 }),
+);
 const IS_LONG = SAMPLED_ZXIDS > 40;
-const WRITES_PER_RUN = IS_LONG ? 2_000 : pickRegularOrSoak({ regular: 1_000, soak: 2_000 });
+const WRITES_PER_RUN = IS_LONG ? 2_000 : pickValueForRegularOrSoakRun({ regular: 1_000, soak: 2_000 });
 const taskOptions = { signal: new AbortController().signal };
 
 let state = Number(process.env['ZOOSCOPE_SEED'] ?? 1);
@@ -123,7 +125,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the tree at a point in time', 
         }
         const folder = join(group.servers.at(-1)?.dataDir ?? '', 'version-2');
         const dir = await DataDir.open(
-          await createAppDataDirFileSystem(home).open(folder, taskOptions.signal),
+          await createDataDirFileSystemWithIndexCache(home).open(folder, taskOptions.signal),
           taskOptions.signal,
         );
         const logged: bigint[] = [];

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
-import { createAppDataDirFileSystem } from '../../src/features/data-dir/node/app-data-dir-file-system.ts';
+import { createDataDirFileSystemWithIndexCache } from '../../src/features/data-dir/node/app-data-dir-file-system.ts';
 import { inspectDataDir } from '../../src/features/data-dir/core/inspect.ts';
 import { rebuildLatestTree } from '../../src/features/data-dir/core/point-in-time.ts';
 import { createRepairedDataDirFiles } from '../../src/features/data-dir/core/new-data-dir.ts';
@@ -20,7 +20,7 @@ import { openTestDataDir, NEVER_CANCELLED_OPTIONS, writeZooCfg } from '../suppor
 import { pickFreePorts } from '../support/ports.ts';
 import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 
 const INSTALLED = 'the installed release';
 /** The servers to test. Each entry has the Apache release, whether its data files contain digests, and JVM options. */
@@ -89,14 +89,18 @@ async function prepareDirectories(home: string, hasDigests: boolean): Promise<Ex
     // If `inspect` recommends a repaired copy but no resync from the leader, the copy must contain all the data.
     if (!remedies.includes('resync')) expect(complete, title).toBe(expectations.at(-1)?.complete);
     const dataDir = `${files.dataDir}-repaired`;
-    await createAppDataDirFileSystem(home).write(dataDir, await createRepairedDataDirFiles(dir, past), files.dataDir);
+    await createDataDirFileSystemWithIndexCache(home).write(
+      dataDir,
+      await createRepairedDataDirFiles(dir, past),
+      files.dataDir,
+    );
     expectations.push({ title: `${title}, repaired`, dataDir, complete, starts: true });
   }
   return expectations;
 }
 
 describeWithPrerequisites(['java', 'zookeeper'], 'the verdicts of inspect', () => {
-  test.for(pickRegularOrSoak({ regular: SERVERS.slice(0, 1), soak: SERVERS }))(
+  test.for(pickValueForRegularOrSoakRun({ regular: SERVERS.slice(0, 1), soak: SERVERS }))(
     'agree with %s (digests: %s)',
     { timeout: 600_000 },
     async ([release, hasDigests, ...jvm]) => {

@@ -9,13 +9,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
-import { createAppDataDirFileSystem } from '../../src/features/data-dir/node/app-data-dir-file-system.ts';
+import { createDataDirFileSystemWithIndexCache } from '../../src/features/data-dir/node/app-data-dir-file-system.ts';
 import { formatHexId } from '../../src/core/model/zxid.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { toUtf8Bytes, connectTestClient, fromUtf8Bytes } from './client-support.ts';
-import { startInteropApp, waitForValue } from './services-app.ts';
+import { startInteropApp, pollUntilValueAvailable } from './services-app.ts';
 import { runCliCommand, type CliExitResult } from './transfer-support.ts';
 
 const IP_ACL = [{ perms: 31, id: { scheme: 'ip', id: '127.0.0.1' } }];
@@ -86,7 +86,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "a server's data direc
       undefined,
       undefined,
       undefined,
-      createAppDataDirFileSystem(home),
+      createDataDirFileSystemWithIndexCache(home),
     );
     owner = await connectTestClient(group.connectString);
     const targetId = await app.open(`${group.connectString}/app`);
@@ -98,7 +98,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "a server's data direc
     });
     await app.call('connections.close', { connectionId });
     await app.call('jobs.write', { connectionId: targetId, work, previewId: null, nodesPerSecondMax: null });
-    const { operationId } = await waitForValue('the job', () =>
+    const { operationId } = await pollUntilValueAvailable('the job', () =>
       app.getEvents('jobs.changed').find(({ endedAtMs }) => endedAtMs !== null),
     );
     expect(await Promise.all(['/app', '/app/db', '/app/old', '/app/old/late'].map((path) => readValue(path)))).toEqual([
@@ -111,7 +111,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "a server's data direc
     expect((await owner.exists('/app/junk')).stat).toBeNull();
     const request = { connectionId: targetId, operationId: operationId ?? '', indexes: null };
     const undo = await app.call('history.undo', { ...request, conflicts: 'leave' });
-    await waitForValue('the undo', async () =>
+    await pollUntilValueAvailable('the undo', async () =>
       (await app.call('jobs.list', {})).some((job) => job.jobId === undo.jobId && job.endedAtMs !== null),
     );
     expect(await readValue('/app/db')).toBe('wrong');

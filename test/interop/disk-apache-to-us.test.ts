@@ -11,7 +11,7 @@ import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { connectRaw } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import {
   EXTENDED_TYPES_JVM_OPTIONS,
   readMntrMetrics,
@@ -86,7 +86,7 @@ result = len(paths)
 `;
 
 async function createAllNodeKinds(apache: ServerGroupHandle, kazoo: KazooClient): Promise<void> {
-  await kazoo.run(WORKLOAD_SCRIPT, { seed: 7, steps: pickRegularOrSoak({ regular: 800, soak: 1500 }) });
+  await kazoo.run(WORKLOAD_SCRIPT, { seed: 7, steps: pickValueForRegularOrSoakRun({ regular: 800, soak: 1500 }) });
   const [server] = apache.servers;
   if (server === undefined) throw new Error('no server');
   const raw = await connectRaw(server.host, server.clientPort);
@@ -104,7 +104,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "Apache's data directo
   // Apache's server writes nothing on SIGTERM, so a stop leaves the same files as a kill. The "stopped" case therefore
   // runs only in the soak suite.
   const killCases = ['killed', 'killed, after a restart'];
-  test.each(pickRegularOrSoak({ regular: killCases, soak: ['stopped', ...killCases] }))(
+  test.each(pickValueForRegularOrSoakRun({ regular: killCases, soak: ['stopped', ...killCases] }))(
     'has the same tree when the server was %s',
     async (shutdown) => {
       await using apache = await startApacheStandalone({ jvm: EXTENDED_TYPES_JVM_OPTIONS });

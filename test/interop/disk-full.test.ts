@@ -6,12 +6,12 @@
 
 import { expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
-import { embeddedLauncher, startEmbeddedStandalone } from '../support/embedded.ts';
+import { embeddedServerLauncher, startEmbeddedStandalone } from '../support/embedded.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
-import { connectRaw, jute, parseReply } from '../support/raw-client.ts';
+import { connectRaw, juteEncoders, parseReply } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers, type ServerGroupHandle } from '../support/server-group.ts';
-import type { ServerLauncher, ServerHandle } from '../support/server-process.ts';
+import type { ServerLaunchCommandBuilder, ServerHandle } from '../support/server-process.ts';
 import { recoverDataDir } from './disk-support.ts';
 import { requestBodyEncoders } from './server-scenario.ts';
 
@@ -21,8 +21,8 @@ const VALUE = 'v'.repeat(1000);
 const WRITES = 400;
 const IN_FLIGHT = 5;
 
-const limitedLauncher: ServerLauncher = (configFile, jvm) => {
-  const { command, args, ...rest } = embeddedLauncher(configFile, jvm);
+const limitedLauncher: ServerLaunchCommandBuilder = (configFile, jvm) => {
+  const { command, args, ...rest } = embeddedServerLauncher(configFile, jvm);
   return { command: '/bin/bash', args: ['-c', `ulimit -f ${MAX_FILE_KB}; exec "$0" "$@"`, command, ...args], ...rest };
 };
 
@@ -40,7 +40,9 @@ async function writeUntilDisconnected(server: ServerHandle): Promise<number> {
   const client = await connectRaw(server.host, server.clientPort);
   await client.connectSession({ timeoutMs: 30_000 });
   const send = (i: number): void =>
-    client.sendFrame(Buffer.concat([jute.int(i + 1), jute.int(1), requestBodyEncoders.create(`/n${i}`, VALUE)]));
+    client.sendFrame(
+      Buffer.concat([juteEncoders.int(i + 1), juteEncoders.int(1), requestBodyEncoders.create(`/n${i}`, VALUE)]),
+    );
   try {
     for (let i = 0; i < IN_FLIGHT; i++) send(i);
     for (let acknowledged = 0; ; acknowledged++) {

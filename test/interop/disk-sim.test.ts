@@ -7,11 +7,11 @@ import { runStandaloneSimulation } from '../sim/world.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { readMntrMetrics, recoverDataDir } from './disk-support.ts';
 
 describeWithPrerequisites(['java', 'zookeeper'], 'a data directory after simulated crashes', () => {
-  test.each(pickRegularOrSoak({ regular: [11, 22], soak: [11, 22, 33, 44, 55, 66] }))(
+  test.each(pickValueForRegularOrSoakRun({ regular: [11, 22], soak: [11, 22, 33, 44, 55, 66] }))(
     "is loaded completely by Apache's server (seed %i)",
     async (seed) => {
       const { disk, transactions, crashes } = await runStandaloneSimulation({ seed, steps: 1500 });

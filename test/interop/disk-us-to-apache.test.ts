@@ -14,7 +14,7 @@ import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { RandomTxnGenerator } from '../unit/server/tree/txn-generator.ts';
 import {
   EXTENDED_TYPES_JVM_OPTIONS,
@@ -74,7 +74,7 @@ async function writeDirectory(dataDir: string, seed: number, compression: Snapsh
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'our data directory, served by Apache', () => {
   // The regular suite skips the compressed variants, because disk-compression.test.ts already covers them.
-  const variants = pickRegularOrSoak<[number, SnapshotCompression][]>({
+  const variants = pickValueForRegularOrSoakRun<[number, SnapshotCompression][]>({
     regular: [[1, 'none']],
     soak: [
       [1, 'none'],

@@ -4,7 +4,7 @@
  */
 
 import { installedApacheHasChange } from '../support/apache-releases.ts';
-import { jute } from '../support/raw-client.ts';
+import { juteEncoders } from '../support/raw-client.ts';
 import type { EnsembleScenario } from './ensemble-scenarios.ts';
 import { requestBodyEncoders } from './server-scenario.ts';
 
@@ -19,12 +19,12 @@ const CREATE_TTL = 21;
 const MULTI = 14;
 const AUTH = 100;
 const AUTH_XID = -4;
-const READ_ONLY = jute.vector([jute.acl(1, 'world', 'anyone')]);
-const ALL_BUT_ADMIN = jute.vector([jute.acl(15, 'world', 'anyone')]);
-const BOB_ACL = jute.vector([jute.acl(31, 'digest', 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=')]);
-const UNKNOWN_SCHEME_ACL = jute.vector([jute.acl(31, 'nosuch', 'x')]);
-const AUTH_ACL = jute.vector([jute.acl(31, 'auth', '')]);
-const EMPTY_ACL = jute.vector([]);
+const READ_ONLY = juteEncoders.vector([juteEncoders.acl(1, 'world', 'anyone')]);
+const ALL_BUT_ADMIN = juteEncoders.vector([juteEncoders.acl(15, 'world', 'anyone')]);
+const BOB_ACL = juteEncoders.vector([juteEncoders.acl(31, 'digest', 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=')]);
+const UNKNOWN_SCHEME_ACL = juteEncoders.vector([juteEncoders.acl(31, 'nosuch', 'x')]);
+const AUTH_ACL = juteEncoders.vector([juteEncoders.acl(31, 'auth', '')]);
+const EMPTY_ACL = juteEncoders.vector([]);
 
 const REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
   ['create', CREATE, requestBodyEncoders.create('/closed/x', 'x')],
@@ -62,7 +62,7 @@ const REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
   ['what is allowed', SET, requestBodyEncoders.setData('/open', 'x')],
 ];
 
-export const EAGER_ACL_SCENARIOS: readonly EnsembleScenario[] = [
+export const EAGER_ACL_CHECK_SCENARIOS: readonly EnsembleScenario[] = [
   {
     name: 'refused, or not',
     async run(context, role) {

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { ServerHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { isSoak } from '../support/soak.ts';
+import { isSoakTestRun } from '../support/soak.ts';
 import { expectEqualTrees, createZnodesOnServer } from './ensemble-support.ts';
 import { startEnsembleLedByServer3, type ServerImplementation } from './quorum-support.ts';
 
@@ -19,7 +19,7 @@ const EPOCHS_AHEAD = 6;
 const ENSEMBLES: [ServerImplementation, ServerImplementation, ServerImplementation][] = [
   ['apache', 'embedded', 'embedded'],
 ];
-if (isSoak) ENSEMBLES.push(['embedded', 'embedded', 'embedded'], ['apache', 'apache', 'embedded']);
+if (isSoakTestRun) ENSEMBLES.push(['embedded', 'embedded', 'embedded'], ['apache', 'apache', 'embedded']);
 
 describeWithPrerequisites(['java', 'zookeeper'], 'a voter whose acceptedEpoch is ahead of the leader', () => {
   test.each(ENSEMBLES)('%s, %s, %s: rejoins the ensemble in a later epoch', async (...kinds) => {

@@ -6,11 +6,11 @@
 import { readFileSync, readdirSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { embeddedLauncher, type ServerHandle } from '../support/embedded.ts';
+import { embeddedServerLauncher, type ServerHandle } from '../support/embedded.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers, type ServerGroupHandle } from '../support/server-group.ts';
-import type { ServerLauncher } from '../support/server-process.ts';
+import type { ServerLaunchCommandBuilder } from '../support/server-process.ts';
 import { expectEqualTrees, pollUntil, waitForSameZxid, createZnodesOnServer } from './ensemble-support.ts';
 
 /** The simulated free disk space: the number of KB by which the server's largest file may still grow. */
@@ -19,8 +19,8 @@ const FREE_KB = 300;
 const fileSizeLimits = new Map<string, number>();
 
 /** Starts a server under its file size limit, so that larger writes fail as on a full disk. */
-const launcher: ServerLauncher = (configFile, jvm) => {
-  const { command, args } = embeddedLauncher(configFile, jvm);
+const launcher: ServerLaunchCommandBuilder = (configFile, jvm) => {
+  const { command, args } = embeddedServerLauncher(configFile, jvm);
   const kb = fileSizeLimits.get(configFile);
   return kb !== undefined
     ? { command: '/bin/bash', args: ['-c', `ulimit -f ${kb}; exec "$0" "$@"`, command, ...args] }

@@ -4,23 +4,23 @@
  */
 
 import { expect, test } from 'vitest';
-import { jute, connectRaw } from '../support/raw-client.ts';
+import { juteEncoders, connectRaw } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
-import { EAGER_ACL_SCENARIOS } from './eager-acl-scenarios.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
+import { EAGER_ACL_CHECK_SCENARIOS } from './eager-acl-scenarios.ts';
 import { pollUntil, readLastZxid } from './ensemble-support.ts';
-import { ALL_MIXED_ENSEMBLES, defineEnsembleComparisonTests } from './ensemble-scenarios.ts';
+import { ALL_APACHE_AND_EMBEDDED_LAYOUTS, defineEnsembleComparisonTests } from './ensemble-scenarios.ts';
 import { startEnsembleLedByServer3, type ServerImplementation } from './quorum-support.ts';
 import { requestBodyEncoders, ENCODED_OPEN_ACL } from './server-scenario.ts';
 
-const READ_ONLY_ACL = jute.vector([jute.acl(1, 'world', 'anyone')]);
-const INVALID_ACL = jute.vector([jute.acl(31, 'nosuch', 'x')]);
+const READ_ONLY_ACL = juteEncoders.vector([juteEncoders.acl(1, 'world', 'anyone')]);
+const INVALID_ACL = juteEncoders.vector([juteEncoders.acl(31, 'nosuch', 'x')]);
 
 defineEnsembleComparisonTests('members', {
   name: 'the eager check of ACLs',
   options: { jvm: ['-Dzookeeper.enableEagerACLCheck=true'], config: { extendedTypesEnabled: 'true' } },
-  scenarios: EAGER_ACL_SCENARIOS,
-  mixedEnsembles: pickRegularOrSoak({ regular: [], soak: ALL_MIXED_ENSEMBLES }),
+  scenarios: EAGER_ACL_CHECK_SCENARIOS,
+  mixedEnsembles: pickValueForRegularOrSoakRun({ regular: [], soak: ALL_APACHE_AND_EMBEDDED_LAYOUTS }),
 });
 
 describeWithPrerequisites(['java', 'zookeeper'], 'the eager ACL check', () => {

@@ -11,13 +11,13 @@ import { ZooError } from '../../src/core/model/errors.ts';
 import type { Stat } from '../../src/core/model/stat.ts';
 import {
   findLinearizabilityViolation,
-  type RegisterAction,
+  type RegisterReadOrWrite,
   type RegisterOperation,
 } from '../support/history/linearise.ts';
 import { findOrderViolations, type CompletedRequest } from '../support/history/orders.ts';
 import {
   findEphemeralViolations,
-  type EphemeralNodeRecord,
+  type EphemeralZnodeLifetime,
   type ChildListingRecord,
 } from '../support/history/presence.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
@@ -27,7 +27,8 @@ import { expectEqualTrees, readMntrMetric, pollUntil } from './ensemble-support.
 
 export const FAULT_TEST_SEED = Number(process.env['ZOOSCOPE_SEED'] ?? 1);
 /** Returns the number of fault rounds: ZOOSCOPE_KILLS if it is set, otherwise the default. */
-export const getFaultRounds = (defaultRounds: number): number => Number(process.env['ZOOSCOPE_KILLS'] ?? defaultRounds);
+export const getFaultInjectionRoundCount = (defaultRounds: number): number =>
+  Number(process.env['ZOOSCOPE_KILLS'] ?? defaultRounds);
 
 /**
  * The zoo.cfg settings for fault tests. A dead leader is detected within a second. Long sessions are allowed, so that a
@@ -55,7 +56,7 @@ const PINNED_SESSION_TIMEOUT_MS = 60_000;
 const ROAMING_SESSION_TIMEOUT_MS = 4_000;
 const ROAMING_CLIENTS = 3;
 
-export interface ContendedWorkload {
+export interface ConcurrentClientsWorkload {
   /** The number of operations that got a reply. */
   readonly answered: number;
   /** The number of acknowledged writes. It grows as long as there is a quorum. */
@@ -78,7 +79,7 @@ export interface ContendedWorkload {
 
 interface Session {
   readonly zk: ZooKeeper;
-  readonly ephemeral: EphemeralNodeRecord;
+  readonly ephemeral: EphemeralZnodeLifetime;
 }
 
 interface SequentialCreate {
@@ -92,7 +93,7 @@ class OperationHistory {
   readonly operations = new Map<string, RegisterOperation[]>(REGISTERS.map((path) => [path, []]));
   readonly replies: CompletedRequest[] = [];
   readonly sequentialCreates: SequentialCreate[] = [];
-  readonly ephemerals: EphemeralNodeRecord[] = [];
+  readonly ephemerals: EphemeralZnodeLifetime[] = [];
   readonly listings: ChildListingRecord[] = [];
   unknown = 0;
   written = 0;
@@ -222,7 +223,7 @@ class WorkloadClient {
     return true;
   }
 
-  #recordOperation(path: string, calledMs: number, answeredMs: number, action: RegisterAction): void {
+  #recordOperation(path: string, calledMs: number, answeredMs: number, action: RegisterReadOrWrite): void {
     this.#history.operations.get(path)?.push({ client: this.#name, calledMs, answeredMs, action });
   }
 
@@ -288,7 +289,7 @@ async function settleRequest<T>(call: Promise<T>): Promise<RequestOutcome<T> | n
 }
 
 /** Starts the workload, with one client pinned to each server and a few that can move between servers. */
-export async function startContendedWorkload(servers: ServerGroupHandle): Promise<ContendedWorkload> {
+export async function startConcurrentClientsWorkload(servers: ServerGroupHandle): Promise<ConcurrentClientsWorkload> {
   const setup = openTestClient(servers.connectString);
   for (const path of [...REGISTERS, SEQUENTIAL_PARENT, EPHEMERAL_PARENT]) await setup.create(path, toUtf8Bytes(''));
   await setup.close();

@@ -6,7 +6,7 @@
 
 import { test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../src/core/base/random.ts';
-import { embeddedLauncher, type ServerHandle } from '../support/embedded.ts';
+import { embeddedServerLauncher, type ServerHandle } from '../support/embedded.ts';
 import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers, type ServerGroupHandle } from '../support/server-group.ts';
@@ -16,9 +16,9 @@ import {
   waitForSyncedFollowers,
   waitForOtherLeader,
   FAULT_TEST_CONFIG,
-  getFaultRounds,
+  getFaultInjectionRoundCount,
   FAULT_TEST_SEED,
-  startContendedWorkload,
+  startConcurrentClientsWorkload,
 } from './ensemble-faults-support.ts';
 
 const LONG_MS = 60_000;
@@ -27,7 +27,7 @@ const ROUND_MS = 60_000;
 function startEnsemble(
   between?: (from: number, to: number, port: number) => Promise<number>,
 ): Promise<ServerGroupHandle> {
-  const member = { kind: 'embedded', launcher: embeddedLauncher } as const;
+  const member = { kind: 'embedded', launcher: embeddedServerLauncher } as const;
   return startServers({
     name: 'three of ours',
     members: [member, member, member],
@@ -88,12 +88,12 @@ class PeerProxies {
 }
 
 describeWithPrerequisites(['kazoo'], 'three servers under contending clients', () => {
-  const kills = getFaultRounds(4);
+  const kills = getFaultInjectionRoundCount(4);
   test(
     `stay consistent when the leader is killed ${kills} times, sometimes again while it restarts`,
     async () => {
       await using servers = await startEnsemble();
-      const workload = await startContendedWorkload(servers);
+      const workload = await startConcurrentClientsWorkload(servers);
       const random = createSeededRandom(FAULT_TEST_SEED);
       for (let round = 0; round < kills; round++) {
         const leader = await servers.leader(LONG_MS);
@@ -113,12 +113,12 @@ describeWithPrerequisites(['kazoo'], 'three servers under contending clients', (
     LONG_MS + kills * ROUND_MS,
   );
 
-  const pauses = getFaultRounds(3);
+  const pauses = getFaultInjectionRoundCount(3);
   test(
     `stay consistent when servers are paused past syncLimit and resumed ${pauses} times`,
     async () => {
       await using servers = await startEnsemble();
-      const workload = await startContendedWorkload(servers);
+      const workload = await startConcurrentClientsWorkload(servers);
       for (let round = 0; round < pauses; round++) {
         await workload.waitForProgress();
         const leader = await servers.leader(LONG_MS);
@@ -162,13 +162,13 @@ describeWithPrerequisites(['kazoo'], 'three servers under contending clients', (
     LONG_MS + pauses * ROUND_MS,
   );
 
-  const cuts = getFaultRounds(5);
+  const cuts = getFaultInjectionRoundCount(5);
   test(
     `stay consistent when a member is partitioned and reconnected ${cuts} times`,
     async () => {
       const peerProxies = new PeerProxies();
       await using servers = await startEnsemble(peerProxies.addProxy);
-      const workload = await startContendedWorkload(servers);
+      const workload = await startConcurrentClientsWorkload(servers);
       for (let round = 0; round < cuts; round++) {
         await workload.waitForProgress();
         const leader = await servers.leader(LONG_MS);

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { startMixedEnsemble } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { expectEqualTrees, pollUntil, createZnodesOnServer } from './ensemble-support.ts';
 
 type ServerKinds = readonly ('apache' | 'embedded')[];
@@ -20,7 +20,7 @@ const GROUPS = { 'group.1': '1:2:3', 'group.2': '4' };
  */
 const WEIGHTS = { 'group.1': '1:2:3', 'weight.1': '1', 'weight.2': '0', 'weight.3': '2' };
 
-const FOUR_SERVER_CASES = pickRegularOrSoak<readonly ServerKinds[]>({
+const FOUR_SERVER_CASES = pickValueForRegularOrSoakRun<readonly ServerKinds[]>({
   regular: [['embedded', 'apache', 'apache', 'embedded']],
   soak: [
     ['apache', 'apache', 'apache', 'apache'],
@@ -29,7 +29,7 @@ const FOUR_SERVER_CASES = pickRegularOrSoak<readonly ServerKinds[]>({
     ['embedded', 'apache', 'apache', 'embedded'],
   ],
 });
-const THREE_SERVER_CASES = pickRegularOrSoak<readonly ServerKinds[]>({
+const THREE_SERVER_CASES = pickValueForRegularOrSoakRun<readonly ServerKinds[]>({
   regular: [['embedded', 'apache', 'embedded']],
   soak: [
     ['apache', 'apache', 'apache'],

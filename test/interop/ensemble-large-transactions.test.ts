@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { startKazoo } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { expectEqualTrees, expectNoDigestMismatch, readMntrMetric, pollUntil } from './ensemble-support.ts';
 import { startEnsembleLedByServer3, type ServerImplementation } from './quorum-support.ts';
 
@@ -12,7 +12,7 @@ import { startEnsembleLedByServer3, type ServerImplementation } from './quorum-s
  * The number of ephemeral znodes that the session creates. Their paths add up to about 3 MB, which is three times
  * jute.maxbuffer.
  */
-const SESSION_NODES = pickRegularOrSoak({ regular: 4_000, soak: 40_000 });
+const SESSION_NODES = pickValueForRegularOrSoakRun({ regular: 4_000, soak: 40_000 });
 const NAME_LENGTH = 2_800_000 / SESSION_NODES;
 const NODES_PER_MULTI = SESSION_NODES / 40;
 

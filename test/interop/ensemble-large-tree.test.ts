@@ -8,15 +8,15 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { embeddedLauncher } from '../support/embedded.ts';
+import { embeddedServerLauncher } from '../support/embedded.ts';
 import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers } from '../support/server-group.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { expectEqualTrees, readMntrMetric, pollUntil } from './ensemble-support.ts';
 
-const NODES = pickRegularOrSoak({ regular: 90, soak: 110 });
+const NODES = pickValueForRegularOrSoakRun({ regular: 90, soak: 110 });
 const NODE_BYTES = 1_000_000;
 /** The amount of snapshot data that the leader queues in one step. */
 const MAX_QUEUED_SNAPSHOT_BYTES = 64 * 1024 * 1024;
@@ -39,7 +39,7 @@ describeWithPrerequisites(['kazoo'], 'a tree of more than 64 MB', () => {
       proxies.push({ from, to, proxy });
       return proxy.port;
     };
-    const member = { kind: 'embedded', launcher: embeddedLauncher } as const;
+    const member = { kind: 'embedded', launcher: embeddedServerLauncher } as const;
     // initLimit and syncLimit add up to 20 s, and the snapshot transfer takes longer. So the test passes only if the
     // leader notices that the learner makes progress and keeps the connection. Much shorter limits would fail on a busy
     // machine, where the leader needs seconds to serialize 64 MB.

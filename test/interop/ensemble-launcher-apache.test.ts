@@ -5,16 +5,16 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import {
-  readIdenticalTree,
+  readTreeAndExpectServersToAgree,
   isProcessRunning,
   launchEnsemble,
   findProcessesUsingDirectory,
   waitForProcessesToExit,
   writeSampleZnodes,
   type EnsembleLauncherProcess,
-  type LaunchedEnsembleTree,
+  type ZnodeContentsByPath,
 } from './ensemble-launcher-support.ts';
 import { pollUntil } from './ensemble-support.ts';
 
@@ -27,7 +27,7 @@ type Round = readonly [engine: 'embedded' | 'apache', prefix: string];
  * The rounds of the test, each with a server engine and the path prefix to write under. A round ends with SIGKILL if
  * its prefix starts with `/killed`, and with a clean stop otherwise.
  */
-const ROUNDS = pickRegularOrSoak<readonly Round[]>({
+const ROUNDS = pickValueForRegularOrSoakRun<readonly Round[]>({
   regular: [
     ['apache', '/from-apache'],
     ['embedded', '/killed-us'],
@@ -46,14 +46,14 @@ const ROUNDS = pickRegularOrSoak<readonly Round[]>({
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "zooscope ensemble with Apache's servers", () => {
   test('keeps the same tree on all servers when the engine is switched back and forth', async () => {
     const dir = createTemporaryDirectory();
-    let tree: LaunchedEnsembleTree | null = null;
+    let tree: ZnodeContentsByPath | null = null;
     for (const [engine, prefix] of ROUNDS) {
       await using launcher = start(dir, engine, ...(tree === null ? ['--client-port', '0', '--observers', '1'] : []));
       const ready = await launcher.ready();
       expect(ready.servers.map((server) => server.engine)).toEqual([engine, engine, engine, engine]);
-      if (tree !== null) expect(await readIdenticalTree(ready)).toEqual(tree);
+      if (tree !== null) expect(await readTreeAndExpectServersToAgree(ready)).toEqual(tree);
       await writeSampleZnodes(ready.connect, prefix);
-      tree = await readIdenticalTree(ready);
+      tree = await readTreeAndExpectServersToAgree(ready);
       // Some rounds kill the servers, so that the next engine starts from a log that was not closed cleanly.
       if (!prefix.startsWith('/killed')) {
         expect(await launcher.stop()).toMatchObject({ code: 0, err: '' });
@@ -71,7 +71,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "zooscope ensemble wit
     ['apache', 'embedded', '1'],
   ] as const)('serves the sample tree created under %s unchanged under %s', async (from, to, servers) => {
     const dir = createTemporaryDirectory();
-    let tree: LaunchedEnsembleTree | null = null;
+    let tree: ZnodeContentsByPath | null = null;
     for (const engine of [from, to]) {
       await using launcher = start(
         dir,
@@ -79,7 +79,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "zooscope ensemble wit
         ...(tree === null ? ['--servers', servers, '--client-port', '0', '--sample'] : []),
       );
       const ready = await launcher.ready();
-      const currentTree = await readIdenticalTree(ready);
+      const currentTree = await readTreeAndExpectServersToAgree(ready);
       if (tree !== null) expect(currentTree).toEqual(tree);
       tree = currentTree;
       expect(await launcher.stop()).toMatchObject({ code: 0, err: '' });

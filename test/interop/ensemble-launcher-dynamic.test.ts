@@ -10,7 +10,12 @@ import { expect, test } from 'vitest';
 import { killChildOnExit, createTemporaryDirectory } from '../support/process-guard.ts';
 import { sendFourLetterCommand } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { CLI_PATH, readIdenticalTree, launchEnsemble, writeSampleZnodes } from './ensemble-launcher-support.ts';
+import {
+  CLI_PATH,
+  readTreeAndExpectServersToAgree,
+  launchEnsemble,
+  writeSampleZnodes,
+} from './ensemble-launcher-support.ts';
 import { pollUntil } from './ensemble-support.ts';
 
 /** Moves the membership and the client ports into a dynamic configuration file, as an operator would. */
@@ -59,7 +64,7 @@ describeWithPrerequisites(['kazoo'], 'a dynamic configuration file', () => {
     await pollUntil('it serves', async () =>
       /^Mode: (follower|leader)/m.test(await sendFourLetterCommand('127.0.0.1', port, 'srvr', 1_000).catch(() => '')),
     );
-    expect(Object.keys(await readIdenticalTree(restarted))).toEqual(
+    expect(Object.keys(await readTreeAndExpectServersToAgree(restarted))).toEqual(
       expect.arrayContaining(['/static/n00039', '/without-three/n00039']),
     );
     child.kill('SIGTERM');

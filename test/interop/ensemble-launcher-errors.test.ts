@@ -21,14 +21,14 @@ import { connectRaw } from '../support/raw-client.ts';
 import { requestBodyEncoders } from './server-scenario.ts';
 import { pollUntil } from './ensemble-support.ts';
 import {
-  readIdenticalTree,
+  readTreeAndExpectServersToAgree,
   launchEnsemble,
   runLauncherUntilExit,
   findProcessesUsingDirectory,
   writeSampleZnodes,
   type LauncherExitResult,
-  type LauncherReadyInfo,
-  type LaunchedEnsembleTree,
+  type EnsembleReadyJsonOutput,
+  type ZnodeContentsByPath,
 } from './ensemble-launcher-support.ts';
 
 const ONE_LINE = /^zooscope: [^\n]+\n$/;
@@ -105,20 +105,20 @@ describe('creating an ensemble', () => {
 
 describeWithPrerequisites(['kazoo'], 'an existing ensemble', () => {
   let home = '';
-  let tree: LaunchedEnsembleTree = {};
+  let tree: ZnodeContentsByPath = {};
   beforeAll(async () => {
     home = createTemporaryDirectory();
     await using launcher = launchEnsemble(['--dir', join(home, 'first'), '--client-port', '0', '--json']);
     const ready = await launcher.ready();
     await writeSampleZnodes(ready.connect, '/kept', 100);
-    tree = await readIdenticalTree(ready);
+    tree = await readTreeAndExpectServersToAgree(ready);
     await launcher.stop();
   });
   const dir = (): string => join(home, 'first');
 
   async function expectIntactTree(args: readonly string[] = []): Promise<void> {
     await using launcher = launchEnsemble(['--dir', dir(), '--json', ...args]);
-    expect(await readIdenticalTree(await launcher.ready())).toEqual(tree);
+    expect(await readTreeAndExpectServersToAgree(await launcher.ready())).toEqual(tree);
   }
 
   test('does not start with one damaged server, and loses no data', async () => {
@@ -188,7 +188,7 @@ describeWithPrerequisites(['kazoo'], 'an existing ensemble', () => {
       out: '',
       err: `zooscope: ${dir()} is in use by another launcher: choose another directory with --dir, or end that one with --stop\n`,
     });
-    expect(await readIdenticalTree(ready)).toEqual(tree);
+    expect(await readTreeAndExpectServersToAgree(ready)).toEqual(tree);
   });
 
   test('reports a missing or invalid zoo.cfg', async () => {
@@ -236,7 +236,7 @@ describeWithPrerequisites(['kazoo'], 'a full disk', () => {
   }
 
   /** Writes through one server until the connection closes, and returns the number of acknowledged writes. */
-  async function writeUntilDisconnected({ servers: [server] }: LauncherReadyInfo): Promise<number> {
+  async function writeUntilDisconnected({ servers: [server] }: EnsembleReadyJsonOutput): Promise<number> {
     const client = await connectRaw('127.0.0.1', Number(server?.client.split(':')[1]));
     await client.connectSession({ timeoutMs: 30_000 });
     try {
@@ -267,7 +267,7 @@ describeWithPrerequisites(['kazoo'], 'a full disk', () => {
     expect(acknowledged).toBeGreaterThan(20);
 
     await using unlimited = launchEnsemble(['--dir', dir, '--json']);
-    const tree = await readIdenticalTree(await unlimited.ready());
+    const tree = await readTreeAndExpectServersToAgree(await unlimited.ready());
     expect(Object.keys(tree)).toEqual(
       expect.arrayContaining(Array.from({ length: acknowledged }, (_, index) => `/n${index}`)),
     );

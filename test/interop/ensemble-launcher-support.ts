@@ -14,7 +14,7 @@ import { pollUntil } from './ensemble-support.ts';
 /** The path of the built CLI. ZOOSCOPE_CLI overrides it. */
 export const CLI_PATH = process.env['ZOOSCOPE_CLI'] ?? fileURLToPath(new URL('../../bin/zooscope.js', import.meta.url));
 
-export interface LaunchedServerInfo {
+export interface LaunchedServerDescription {
   readonly id: number;
   readonly pid: number;
   readonly client: string;
@@ -23,9 +23,9 @@ export interface LaunchedServerInfo {
 }
 
 /** The JSON object that `zooscope ensemble --json` prints when the ensemble is ready. */
-export interface LauncherReadyInfo {
+export interface EnsembleReadyJsonOutput {
   readonly connect: string;
-  readonly servers: readonly LaunchedServerInfo[];
+  readonly servers: readonly LaunchedServerDescription[];
 }
 
 export interface LauncherExitResult {
@@ -41,7 +41,7 @@ export interface EnsembleLauncherProcess extends AsyncDisposable {
   /** Returns the standard error output so far. */
   err(): string;
   /** Waits for the `--json` line and parses it. Throws if the launcher exits first. */
-  ready(): Promise<LauncherReadyInfo>;
+  ready(): Promise<EnsembleReadyJsonOutput>;
   kill(signal: NodeJS.Signals): void;
   /** Sends SIGTERM and waits for the launcher to exit. */
   stop(): Promise<LauncherExitResult>;
@@ -88,7 +88,7 @@ export function launchEnsemble(
     async ready() {
       await pollUntil('the launcher is ready', () => out.includes('\n') || result !== null, 100_000);
       if (!out.includes('\n')) throw new Error(`the launcher ended: ${JSON.stringify(result)}`);
-      return JSON.parse(out.slice(0, out.indexOf('\n'))) as LauncherReadyInfo;
+      return JSON.parse(out.slice(0, out.indexOf('\n'))) as EnsembleReadyJsonOutput;
     },
     kill: (signal) => void child.kill(signal),
     stop,
@@ -150,8 +150,8 @@ export function waitForProcessesToExit(directory: string): Promise<void> {
 }
 
 /** Waits until a server reports the mode leader or standalone, and returns that server. */
-export async function waitForLaunchedLeader({ servers }: LauncherReadyInfo): Promise<LaunchedServerInfo> {
-  let leader: LaunchedServerInfo | undefined;
+export async function waitForLaunchedLeader({ servers }: EnsembleReadyJsonOutput): Promise<LaunchedServerDescription> {
+  let leader: LaunchedServerDescription | undefined;
   await pollUntil('somebody leads', async () => {
     for (const server of servers) {
       const { host, port } = parseClientAddress(server);
@@ -160,10 +160,10 @@ export async function waitForLaunchedLeader({ servers }: LauncherReadyInfo): Pro
     }
     return leader !== undefined;
   });
-  return leader as LaunchedServerInfo;
+  return leader as LaunchedServerDescription;
 }
 
-function parseClientAddress({ client }: LaunchedServerInfo): { host: string; port: number } {
+function parseClientAddress({ client }: LaunchedServerDescription): { host: string; port: number } {
   const [host = '', port = ''] = client.split(':');
   return { host, port: Number(port) };
 }
@@ -195,14 +195,16 @@ result = [tree_of(hosts) for hosts in args]`;
  * The data, stat and ACL of every znode, keyed by path. /zookeeper/config is excluded, because each member writes its
  * own version of it.
  */
-export type LaunchedEnsembleTree = Readonly<Record<string, unknown>>;
+export type ZnodeContentsByPath = Readonly<Record<string, unknown>>;
 
 /** Reads the tree of every server, checks that all are equal, and returns that tree. */
-export async function readIdenticalTree({ servers }: LauncherReadyInfo): Promise<LaunchedEnsembleTree> {
+export async function readTreeAndExpectServersToAgree({
+  servers,
+}: EnsembleReadyJsonOutput): Promise<ZnodeContentsByPath> {
   const trees = (await runKazooScript(
     READ_TREES_SCRIPT,
     servers.map(({ client }) => client),
-  )) as LaunchedEnsembleTree[];
+  )) as ZnodeContentsByPath[];
   const [first = {}, ...others] = trees;
   for (const other of others) expect(other).toEqual(first);
   return first;

@@ -13,19 +13,19 @@ import { killChildOnExit, createTemporaryDirectory } from '../support/process-gu
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import {
   CLI_PATH,
-  readIdenticalTree,
+  readTreeAndExpectServersToAgree,
   isProcessRunning,
   launchEnsemble,
   waitForLaunchedLeader,
   findProcessesUsingDirectory,
   waitForProcessesToExit,
   writeSampleZnodes,
-  type LauncherReadyInfo,
+  type EnsembleReadyJsonOutput,
 } from './ensemble-launcher-support.ts';
 import { pollUntil } from './ensemble-support.ts';
 
 const ANY_PORT_ARGS = ['--client-port', '0', '--json'];
-const expectAllExited = ({ servers }: LauncherReadyInfo): void =>
+const expectAllExited = ({ servers }: EnsembleReadyJsonOutput): void =>
   expect(servers.filter(({ pid }) => isProcessRunning(pid))).toEqual([]);
 
 describeWithPrerequisites(['kazoo'], 'zooscope ensemble', () => {
@@ -56,7 +56,7 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble', () => {
       expect(text.includes('peerType=observer')).toBe(id > 3);
     }
     await writeSampleZnodes(ready.connect, '/kept');
-    const before = await readIdenticalTree(ready);
+    const before = await readTreeAndExpectServersToAgree(ready);
     expect(await first.stop()).toEqual({ code: 0, out: `${JSON.stringify(ready)}\n`, err: '' });
     expectAllExited(ready);
     expect(findProcessesUsingDirectory(dir)).toEqual([]);
@@ -64,7 +64,7 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble', () => {
     await using second = launchEnsemble(['--dir', dir, '--json']);
     const again = await second.ready();
     expect(again.connect).toBe(ready.connect);
-    expect(await readIdenticalTree(again)).toEqual(before);
+    expect(await readTreeAndExpectServersToAgree(again)).toEqual(before);
   });
 
   test('leaves no server when killed, and keeps all acknowledged writes after an immediate restart', async () => {
@@ -84,7 +84,7 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble', () => {
     const again = await second.ready();
     expectAllExited(ready);
     expect(launchedPids.filter(isProcessRunning)).toEqual([]);
-    expect(Object.keys(await readIdenticalTree(again))).toContain('/kept/n00299');
+    expect(Object.keys(await readTreeAndExpectServersToAgree(again))).toContain('/kept/n00299');
   });
 
   test('leaves no process when killed during startup', async () => {
@@ -191,6 +191,6 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble', () => {
     );
 
     await using again = launchEnsemble(['--dir', dir, '--json']);
-    expect(Object.keys(await readIdenticalTree(await again.ready()))).toContain('/after/n00039');
+    expect(Object.keys(await readTreeAndExpectServersToAgree(await again.ready()))).toContain('/after/n00039');
   });
 });

@@ -6,7 +6,7 @@ import { startKazoo } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { isSoak } from '../support/soak.ts';
+import { isSoakTestRun } from '../support/soak.ts';
 import { pollUntil } from './ensemble-support.ts';
 import { ScenarioRecorder } from './server-scenario.ts';
 
@@ -14,7 +14,7 @@ const KINDS: (readonly ('apache' | 'embedded')[])[] = [
   ['apache', 'embedded', 'embedded'],
   ['embedded', 'apache', 'apache'],
 ];
-if (isSoak) KINDS.push(['apache', 'apache', 'apache'], ['embedded', 'embedded', 'embedded']);
+if (isSoakTestRun) KINDS.push(['apache', 'apache', 'apache'], ['embedded', 'embedded', 'embedded']);
 
 /**
  * Waits until exactly one running server does not serve clients and all other servers are followers. Returns that one

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { startKazoo } from '../support/kazoo.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { expectEqualDigests, expectEqualTrees, pollUntil } from './ensemble-support.ts';
 
 /** The result of verifying the workload. */
@@ -36,7 +36,7 @@ export interface KazooWorkload extends AsyncDisposable {
 }
 
 const WORKLOAD_SCRIPT = readFileSync(new URL('ensemble_load.py', import.meta.url), 'utf8');
-const PAUSE_SECONDS = pickRegularOrSoak({ regular: 0.05, soak: 0.004 });
+const PAUSE_SECONDS = pickValueForRegularOrSoakRun({ regular: 0.05, soak: 0.004 });
 
 /** Starts the workload. Its sessions request a timeout of 20 s, which the ensemble may reduce. */
 export async function startKazooWorkload(connectString: string, clients = 4): Promise<KazooWorkload> {

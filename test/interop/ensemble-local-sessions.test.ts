@@ -3,20 +3,27 @@
  * on mixed ensembles.
  */
 
-import { pickRegularOrSoak } from '../support/soak.ts';
-import { ALL_MIXED_ENSEMBLES, defineEnsembleComparisonTests, SMALL_MIXED_ENSEMBLES } from './ensemble-scenarios.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
+import {
+  ALL_APACHE_AND_EMBEDDED_LAYOUTS,
+  defineEnsembleComparisonTests,
+  BASIC_APACHE_AND_EMBEDDED_LAYOUTS,
+} from './ensemble-scenarios.ts';
 import { LOCAL_SESSION_SCENARIOS, SESSION_UPGRADE_SCENARIOS } from './local-session-scenarios.ts';
 
 defineEnsembleComparisonTests('local sessions', {
   name: 'with upgrades',
   options: { config: { localSessionsEnabled: 'true', localSessionsUpgradingEnabled: 'true' } },
   scenarios: [...LOCAL_SESSION_SCENARIOS, ...SESSION_UPGRADE_SCENARIOS],
-  mixedEnsembles: pickRegularOrSoak({ regular: SMALL_MIXED_ENSEMBLES, soak: ALL_MIXED_ENSEMBLES }),
+  mixedEnsembles: pickValueForRegularOrSoakRun({
+    regular: BASIC_APACHE_AND_EMBEDDED_LAYOUTS,
+    soak: ALL_APACHE_AND_EMBEDDED_LAYOUTS,
+  }),
 });
 
 defineEnsembleComparisonTests('local sessions', {
   name: 'without upgrades',
   options: { config: { localSessionsEnabled: 'true' } },
   scenarios: LOCAL_SESSION_SCENARIOS,
-  mixedEnsembles: pickRegularOrSoak({ regular: [], soak: ALL_MIXED_ENSEMBLES }),
+  mixedEnsembles: pickValueForRegularOrSoakRun({ regular: [], soak: ALL_APACHE_AND_EMBEDDED_LAYOUTS }),
 });

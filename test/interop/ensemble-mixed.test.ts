@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { startMixedEnsemble } from '../support/embedded.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { expectEqualTrees, readServerTree, pollUntil, createZnodesOnServer } from './ensemble-support.ts';
 import { startEnsembleLedByServer3 } from './quorum-support.ts';
 
@@ -17,7 +17,7 @@ const WITH_ONE_JVM: readonly ServerKinds[] = [
   ['apache', 'embedded', 'embedded'],
   ['embedded', 'embedded', 'apache'],
 ];
-const ENSEMBLE_CASES = pickRegularOrSoak<readonly ServerKinds[]>({
+const ENSEMBLE_CASES = pickValueForRegularOrSoakRun<readonly ServerKinds[]>({
   regular: WITH_ONE_JVM,
   soak: [
     ...WITH_ONE_JVM,
@@ -55,7 +55,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an ensemble of three 
 
       const [follower] = (await servers.followers()).filter(({ id }) => id !== leader.id);
       await follower?.kill();
-      await createZnodesOnServer(next, '/without-one', pickRegularOrSoak({ regular: 100, soak: 700 }));
+      await createZnodesOnServer(next, '/without-one', pickValueForRegularOrSoakRun({ regular: 100, soak: 700 }));
       await follower?.start();
       await follower?.waitServing();
       await expectEqualTrees(servers);

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { startEnsembleWithObserver, type ServerHandle } from '../support/embedded.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { startKazooWorkload } from './ensemble-load.ts';
 import { expectNoDigestMismatch, pollUntil, createZnodesOnServer } from './ensemble-support.ts';
 
@@ -47,7 +47,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an observer', () => {
       await observer.restart();
       await workload.waitForProgress();
       await observer.kill();
-      await createZnodesOnServer(await servers.leader(), '/missed', pickRegularOrSoak({ regular: 600, soak: 1_500 }));
+      await createZnodesOnServer(
+        await servers.leader(),
+        '/missed',
+        pickValueForRegularOrSoakRun({ regular: 600, soak: 1_500 }),
+      );
       await observer.start();
       expect(await observer.mode()).toBe('observer');
       await workload.waitForProgress();

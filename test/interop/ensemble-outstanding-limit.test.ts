@@ -5,7 +5,7 @@
  */
 
 import { expect, test } from 'vitest';
-import { connectRaw, jute } from '../support/raw-client.ts';
+import { connectRaw, juteEncoders } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-scenario-context.ts';
 import { readMntrMetric, pollUntil } from './ensemble-support.ts';
@@ -43,8 +43,8 @@ async function countAcceptedRequests(kind: 'apache' | 'embedded'): Promise<Reado
         for (let index = 0; index < REQUEST_COUNT; index++)
           raw.sendFrame(
             Buffer.concat([
-              jute.int(index + 1),
-              jute.int(CREATE),
+              juteEncoders.int(index + 1),
+              juteEncoders.int(CREATE),
               requestBodyEncoders.create(`/${role}-${index}`, 'x'),
             ]),
           );

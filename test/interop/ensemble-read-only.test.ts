@@ -5,14 +5,14 @@
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { apacheLauncher } from '../support/apache.ts';
-import { embeddedLauncher } from '../support/embedded.ts';
+import { embeddedServerLauncher } from '../support/embedded.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import { pickFreePorts } from '../support/ports.ts';
 import { connectRaw, encodeConnectPayload } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers, type ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { readMntrMetric, mergeExpiryBuckets, pollUntil } from './ensemble-support.ts';
+import { readMntrMetric, mergeExpiryBucketsInDumpOutput, pollUntil } from './ensemble-support.ts';
 import {
   sendEveryOperationInReadOnlySession,
   resumeReadOnlySession,
@@ -31,7 +31,7 @@ async function startFiveServers(
 ): Promise<ServerGroupHandle> {
   const admin = (i: number): Record<string, string> =>
     adminPorts[i] === undefined ? {} : { 'admin.enableServer': 'true', 'admin.serverPort': String(adminPorts[i]) };
-  const ours = { kind: 'embedded', launcher: embeddedLauncher } as const;
+  const ours = { kind: 'embedded', launcher: embeddedServerLauncher } as const;
   return startServers({
     name: 'five',
     quorum: true,
@@ -54,7 +54,7 @@ async function startFiveServers(
 
 /** Masks the values in four-letter command output that are specific to one server. */
 function maskServerDetails(text: string): string[] {
-  return mergeExpiryBuckets(text)
+  return mergeExpiryBucketsInDumpOutput(text)
     .split('\n')
     .map((line) =>
       line

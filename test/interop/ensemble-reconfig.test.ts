@@ -10,7 +10,7 @@ import {
 } from '../support/reconfigurable.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { isSoak } from '../support/soak.ts';
+import { isSoakTestRun } from '../support/soak.ts';
 import { readMntrMetric, readServerTree, pollUntil, createZnodesOnServer } from './ensemble-support.ts';
 import { startInteropApp } from './services-app.ts';
 
@@ -69,7 +69,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the app on an ensembl
 type ReconfigCase = readonly [string, readonly ServerEngineKind[]];
 
 const CASES: ReconfigCase[] = [['two of each', ['embedded', 'apache', 'embedded', 'apache']]];
-if (isSoak) {
+if (isSoakTestRun) {
   CASES.push(
     ['four of ours', ['embedded', 'embedded', 'embedded', 'embedded']],
     ['two of each, the other way round', ['apache', 'embedded', 'apache', 'embedded']],
@@ -162,7 +162,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a follower', () => {
     ['of Apache’s among ours', ['embedded', 'embedded', 'embedded', 'apache']],
     ['of ours among both', ['embedded', 'apache', 'embedded', 'embedded']],
   ];
-  if (isSoak) {
+  if (isSoakTestRun) {
     cases.push(
       ['of ours', ['embedded', 'embedded', 'embedded', 'embedded']],
       ['of Apache’s', ['apache', 'apache', 'apache', 'apache']],
@@ -201,7 +201,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an observer', () => {
     ['Apache’s among ours', ['embedded', 'embedded', 'embedded', 'apache']],
     ['ours among both', ['embedded', 'apache', 'apache', 'embedded']],
   ];
-  if (isSoak) cases.push(['ours among Apache’s', ['apache', 'apache', 'apache', 'embedded']]);
+  if (isSoakTestRun) cases.push(['ours among Apache’s', ['apache', 'apache', 'apache', 'embedded']]);
   test.each(cases)('%s: joins, is promoted to voter and demoted again, and keeps its session', async (_name, kinds) => {
     await using group = await prepareReconfigurableEnsemble({
       kinds,

@@ -4,14 +4,19 @@
  */
 
 import { expect, test } from 'vitest';
-import { SERVER_ENGINES, startMixedEnsemble, type ServerGroupHandle, type ServerHandle } from '../support/embedded.ts';
+import {
+  SERVER_IMPLEMENTATIONS,
+  startMixedEnsemble,
+  type ServerGroupHandle,
+  type ServerHandle,
+} from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { startKazooWorkload, type KazooWorkload } from './ensemble-load.ts';
 import { expectNoDigestMismatch, hasLoggedDuplicateTxn } from './ensemble-support.ts';
 import { findOutOfOrderZxids, readLoggedZxids } from './logged-zxids.ts';
 
-type EngineKind = keyof typeof SERVER_ENGINES;
+type EngineKind = keyof typeof SERVER_IMPLEMENTATIONS;
 
 /** Picks the next member to replace from the remaining ones. */
 type PickNextServer = (remaining: readonly ServerHandle[], leader: ServerHandle) => ServerHandle | undefined;
@@ -24,7 +29,7 @@ type RollingCase = readonly [string, PickNextServer, Readonly<Record<string, str
 
 /** With reconfigEnabled, members move their membership into a dynamic configuration file that they write themselves. */
 const LEADER_FIRST: RollingCase = ['the leader first, each time', leaderFirst, { reconfigEnabled: 'true' }];
-const CASES = pickRegularOrSoak<readonly RollingCase[]>({
+const CASES = pickValueForRegularOrSoakRun<readonly RollingCase[]>({
   regular: [LEADER_FIRST],
   soak: [['one after the other', byId, {}], LEADER_FIRST],
 });
@@ -56,7 +61,7 @@ async function replaceAll(
     remaining.splice(remaining.indexOf(next), 1);
     await next.stop();
     checkLogForDuplicates(next);
-    next.switchEngine(SERVER_ENGINES[kind]);
+    next.switchEngine(SERVER_IMPLEMENTATIONS[kind]);
     await next.start();
     await workload.waitForProgress();
     await expectNoDigestMismatch(servers);

@@ -5,7 +5,7 @@
 
 import { test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { isSoak } from '../support/soak.ts';
+import { isSoakTestRun } from '../support/soak.ts';
 import { EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-scenario-context.ts';
 import {
   startEnsembleLedByServer3,
@@ -48,7 +48,7 @@ export interface EnsembleScenarioSuite {
 const ROLE_PAIRS: readonly (readonly [EnsembleScenarioRole, EnsembleScenarioRole])[] = [
   ['leader', 'first'],
   ['first', 'leader'],
-  ...(isSoak ? [['second', 'first'] as const] : []),
+  ...(isSoakTestRun ? [['second', 'first'] as const] : []),
   ['observer', 'second'],
 ];
 
@@ -62,13 +62,13 @@ export type NamedEnsembleLayout = readonly [string, readonly (QuorumMemberOption
  * Two ensembles with one Apache server and two embedded servers, so each needs only one JVM. An embedded server leads
  * the first ensemble, and the Apache server leads the second.
  */
-export const SMALL_MIXED_ENSEMBLES: readonly NamedEnsembleLayout[] = [
+export const BASIC_APACHE_AND_EMBEDDED_LAYOUTS: readonly NamedEnsembleLayout[] = [
   ['ours leads Apache’s and ours', ['apache', 'embedded', 'embedded']],
   ['Apache’s leads two of ours', ['embedded', 'embedded', 'apache']],
 ];
 
-export const ALL_MIXED_ENSEMBLES: readonly NamedEnsembleLayout[] = [
-  ...SMALL_MIXED_ENSEMBLES,
+export const ALL_APACHE_AND_EMBEDDED_LAYOUTS: readonly NamedEnsembleLayout[] = [
+  ...BASIC_APACHE_AND_EMBEDDED_LAYOUTS,
   ['ours leads two of Apache’s', ['apache', 'apache', 'embedded']],
   ['Apache’s leads ours and Apache’s', ['embedded', 'apache', 'apache']],
 ];

@@ -12,7 +12,7 @@ import {
   launchEnsemble,
   runLauncherUntilExit,
   findProcessesUsingDirectory,
-  type LauncherReadyInfo,
+  type EnsembleReadyJsonOutput,
 } from './ensemble-launcher-support.ts';
 import { pollUntil } from './ensemble-support.ts';
 
@@ -50,7 +50,7 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble in a script', () => {
     const line = `R=$("$0" "$1" ensemble --detach --json --client-port 0 --dir "$2"); echo "$R"`;
     const ready = JSON.parse(
       execFileSync('/bin/sh', ['-c', line, process.execPath, CLI_PATH, dir], { encoding: 'utf8', timeout: 60_000 }),
-    ) as LauncherReadyInfo;
+    ) as EnsembleReadyJsonOutput;
     try {
       await using kazoo = await startKazoo(ready.connect);
       await kazoo.create('/there', 'x');

@@ -94,7 +94,7 @@ export async function readMntrMetric(server: ServerHandle, name: string): Promis
  * expiry queue into one. The original buckets cannot be compared between servers: they depend on timing, and Apache's
  * server also lists empty buckets.
  */
-export function mergeExpiryBuckets(dump: string): string {
+export function mergeExpiryBucketsInDumpOutput(dump: string): string {
   return dump.replace(
     /Sets \(\d+\)(\/\(\d+\):\n)((?:\d+ expire at .*\n|\t.*\n)*)/g,
     (_, total: string, body: string) => {

@@ -7,7 +7,7 @@ import { MinimalZooKeeperSession } from '../support/plain-session.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { writeSnapshot } from '../../src/server/log/snapshot-writer.ts';
 import { snapshotCodecs, recoverDataDir, openDataDirStorage } from './disk-support.ts';
 import {
@@ -104,10 +104,13 @@ type SyncCase = readonly [string, ServerKinds];
 const OURS: SyncCase = ['ours leads ours', ['embedded', 'embedded', 'embedded']];
 const OURS_LEADS: SyncCase = [
   'ours leads Apache’s',
-  [pickRegularOrSoak<ServerKinds[number]>({ regular: 'embedded', soak: 'apache' }), 'embedded', 'apache'],
+  [pickValueForRegularOrSoakRun<ServerKinds[number]>({ regular: 'embedded', soak: 'apache' }), 'embedded', 'apache'],
 ];
 const APACHE_LEADS: SyncCase = ['Apache’s leads ours', ['embedded', 'apache', 'embedded']];
-const CASES = pickRegularOrSoak({ regular: [OURS_LEADS, APACHE_LEADS], soak: [OURS, OURS_LEADS, APACHE_LEADS] });
+const CASES = pickValueForRegularOrSoakRun({
+  regular: [OURS_LEADS, APACHE_LEADS],
+  soak: [OURS, OURS_LEADS, APACHE_LEADS],
+});
 
 const loggedSync = (kinds: ServerKinds, method: string): readonly string[] =>
   kinds.slice(1).includes('apache') ? [method] : [];
@@ -143,7 +146,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a returning member', () => {
 
       await learner.kill();
       // The leader keeps only 500 transactions in memory. With more, it must read the DIFF from its log.
-      await createZnodesOnServer(leader, '/many', pickRegularOrSoak({ regular: 600, soak: 1500 }));
+      await createZnodesOnServer(leader, '/many', pickValueForRegularOrSoakRun({ regular: 600, soak: 1500 }));
       expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'DIFF'));
 
       expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'DIFF'));
@@ -155,7 +158,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a returning member', () => {
     ...CASES.map(([name, kinds]) => [`${name}: what only a lost leader had is cut off`, kinds, false] as const),
     // In the following cases, the leader must choose SNAP instead of TRUNC. The regular suite runs only the case with
     // an embedded leader. The test above already covers an embedded learner that receives a SNAP.
-    ...pickRegularOrSoak({ regular: [OURS_LEADS], soak: CASES }).map(
+    ...pickValueForRegularOrSoakRun({ regular: [OURS_LEADS], soak: CASES }).map(
       ([name, kinds]) => [`${name}: what only a lost leader had gives way to what came after`, kinds, true] as const,
     ),
   ])('%s', async (_name, kinds, writeMeanwhile) => {
@@ -175,7 +178,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a returning member', () => {
     expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'DIFF'));
   });
 
-  test.each(pickRegularOrSoak({ regular: [APACHE_LEADS], soak: [OURS, APACHE_LEADS] }))(
+  test.each(pickValueForRegularOrSoakRun({ regular: [APACHE_LEADS], soak: [OURS, APACHE_LEADS] }))(
     '%s: requests a SNAP when all its snapshots contain transactions that must be truncated',
     async (_name, kinds) => {
       await using servers = await startEnsemble(kinds);

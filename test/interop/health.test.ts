@@ -18,7 +18,7 @@ import { spawnCli } from '../e2e/cli-process.ts';
 import { startMixedEnsemble, type ServerGroupHandle } from '../support/embedded.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { waitForValue } from './services-app.ts';
+import { pollUntilValueAvailable } from './services-app.ts';
 
 const PATH_RULES = String.raw`
 in /app at least 3
@@ -212,7 +212,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health ch
     ]);
     onTestFinished(() => void run.child.kill('SIGKILL'));
 
-    await waitForValue(
+    await pollUntilValueAvailable(
       'the alarm of the probe',
       () => titles.includes(`${proxyAddress} says it serves, and delivers nothing`),
       40_000,
@@ -225,7 +225,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health ch
     expect(run.err()).toContain('/typo does not exist');
 
     await leader.kill();
-    await waitForValue(
+    await pollUntilValueAvailable(
       'the alarm of the leader',
       () =>
         readFileSync(join(home, 'paged'), 'utf8').includes(`:${leader.clientPort} is down`) &&
@@ -233,13 +233,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health ch
       40_000,
     );
     await leader.start();
-    await waitForValue('its return', () => run.out().includes('answers again'));
+    await pollUntilValueAvailable('its return', () => run.out().includes('answers again'));
     run.child.kill('SIGTERM');
     expect(await run.ended).toBe(0);
     expect(readFileSync(join(home, 'executed'), 'utf8')).toMatch(
       /^orders: Not allowed below \/app.* \{"version":1,"ensemble":"orders",.*\}$/m,
     );
-    await waitForValue(
+    await pollUntilValueAvailable(
       'no node of a probe',
       async () => (await kazoo.run("result = len(zk.retry(zk.get_children, '/app'))")) === 2,
       40_000,
@@ -258,12 +258,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health ch
       writeHomeFile('one.rules', 'in /app at least 1'),
     ]);
     onTestFinished(() => void run.child.kill('SIGKILL'));
-    const url = await waitForValue('the page', () => /http:\S+/.exec(run.err())?.[0], 40_000);
+    const url = await pollUntilValueAvailable('the page', () => /http:\S+/.exec(run.err())?.[0], 40_000);
     const scrape = async (): Promise<string> => (await fetch(url)).text();
     const hasGauges = async (): Promise<boolean> => (await scrape()).includes('zooscope_path_rule');
-    await waitForValue('the gauges', hasGauges, 40_000);
+    await pollUntilValueAvailable('the gauges', hasGauges, 40_000);
     await Promise.all(group.servers.slice(0, 2).map((server) => server.kill()));
-    await waitForValue('no gauges', async () => !(await hasGauges()), 40_000);
+    await pollUntilValueAvailable('no gauges', async () => !(await hasGauges()), 40_000);
 
     const apache = group.servers[0]!;
     const folder = join(apache.dataDir, 'version-2');
@@ -278,7 +278,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health ch
     rmSync(folder, { recursive: true });
     cpSync(join(home, 'repaired/version-2'), folder, { recursive: true });
     await apache.start();
-    await waitForValue(
+    await pollUntilValueAvailable(
       'a majority with it',
       async () => /^zooscope_up\S+ (\d)/m.exec(await scrape())?.[1] === '1',
       90_000,

@@ -16,7 +16,7 @@ import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/p
 import { logInToWebHost } from '../support/web-page.ts';
 import { restoreExtraCaCertificates } from '../support/registry.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { pickRegularOrSoak, isSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun, isSoakTestRun } from '../support/soak.ts';
 
 const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url));
 const NODE_22 = '22.24.0';
@@ -85,7 +85,7 @@ describeWithPrerequisites(['registry'], 'installation with npm', () => {
     symlinkSync(join(REPOSITORY, 'node_modules'), join(checkout, 'node_modules'));
     const [{ filename }] = JSON.parse(run('npm', ['pack', '--json', '--silent'], checkout)) as [{ filename: string }];
     tarball = join(checkout, filename);
-    if (isSoak) npm12Path = installNpm12();
+    if (isSoakTestRun) npm12Path = installNpm12();
   });
   afterAll(() => removeTemporaryDirectory(folder));
 
@@ -124,7 +124,7 @@ describeWithPrerequisites(['registry'], 'installation with npm', () => {
     expect(run('git', ['status', '--porcelain', 'package.json'], checkout)).toBe('');
   });
 
-  test.each(pickRegularOrSoak({ regular: ['11'], soak: ['11', '12'] }))(
+  test.each(pickValueForRegularOrSoakRun({ regular: ['11'], soak: ['11', '12'] }))(
     'after npm %s installs the tarball, serve, ensemble, export and import work',
     async (npm) => {
       const prefix = createEmptyDir(`packed-${npm}`);
@@ -176,7 +176,7 @@ describeWithPrerequisites(['registry'], 'installation with npm', () => {
     },
   );
 
-  if (!isSoak) return;
+  if (!isSoakTestRun) return;
 
   test.each([
     ['11', []],

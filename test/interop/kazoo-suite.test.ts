@@ -17,7 +17,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { startApacheEnsemble, startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedEnsemble, startEmbeddedStandalone } from '../support/embedded.ts';
 import { describeWithPrerequisites, findPrerequisite, hasPrerequisites } from '../support/requirements.ts';
-import { isSoak } from '../support/soak.ts';
+import { isSoakTestRun } from '../support/soak.ts';
 import { listKazooTests, runKazooTests, type KazooClusterStarter, type KazooTestOutcome } from './kazoo-suite.ts';
 
 interface RecordedResults {
@@ -58,7 +58,7 @@ const TIMING_DEPENDENT_TESTS = [
 /** Whether a kazoo test runs. The repeated modules and the timing-dependent tests run only in the soak suite. */
 function isSelected(id: string): boolean {
   if (!id.includes(only)) return false;
-  return isSoak || !(REPEATED_MODULES.includes(moduleOf(id)) || TIMING_DEPENDENT_TESTS.includes(id));
+  return isSoakTestRun || !(REPEATED_MODULES.includes(moduleOf(id)) || TIMING_DEPENDENT_TESTS.includes(id));
 }
 
 type ClusterSize = 1 | 3;

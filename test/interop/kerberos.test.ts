@@ -7,9 +7,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import { listKeytabPrincipals } from '../../src/platform/kerberos/keytab.ts';
-import { createNodeKerberos } from '../../src/platform/kerberos/node-kerberos.ts';
-import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
-import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
+import { createNodeJsKerberosAdapter } from '../../src/platform/kerberos/node-kerberos.ts';
+import { nodeJsClock } from '../../src/platform/runtime/node-clock.ts';
+import { cryptoRandomGenerator } from '../../src/platform/runtime/node-random.ts';
 import { createNodeTcpTransport } from '../../src/platform/network/node-transport.ts';
 import { spawnCli } from '../e2e/cli-process.ts';
 import { startBastion } from '../support/bastion.ts';
@@ -144,7 +144,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 
     );
     // The connect string below lists two standalone servers, which do not share sessions. That is harmless, because the
     // client has no session yet.
-    const sasl = createNodeKerberos(ROOT).login(
+    const sasl = createNodeJsKerberosAdapter(ROOT).login(
       { principal: null, keytab: realm.file('anna.keytab'), serverPrincipal: null, configFile: realm.env.KRB5_CONFIG },
       false,
     );
@@ -152,9 +152,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 
       connectString: `${toLocalhost(skewedServer)},${toLocalhost(server)}`,
       keepServerOrder: true,
       sasl,
-      transport: createNodeTcpTransport({ random: nodeRandom }),
-      clock: nodeClock,
-      random: nodeRandom,
+      transport: createNodeTcpTransport({ random: cryptoRandomGenerator }),
+      clock: nodeJsClock,
+      random: cryptoRandomGenerator,
     });
     onTestFinished(() => client.close());
     expect(await client.whoAmI()).toContainEqual({ authScheme: 'sasl', user: `anna@${KERBEROS_REALM}` });

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import { sendFourLetterCommand } from '../../src/core/client/four-letter.ts';
-import { createDirectAccess, type KubernetesAccess } from '../../src/app/contract/access.ts';
-import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
-import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { createNodeRouteFactory } from '../../src/platform/routes/node-route.ts';
+import { createPlainTcpAccessSettings, type KubectlTunnelSettings } from '../../src/app/contract/access.ts';
+import { nodeJsClock } from '../../src/platform/runtime/node-clock.ts';
+import { cryptoRandomGenerator } from '../../src/platform/runtime/node-random.ts';
+import { createNodeJsRouteFactory } from '../../src/platform/routes/node-route.ts';
 import type { ConnectionRoute } from '../../src/app/service/ports.ts';
 import { spawnCli } from '../e2e/cli-process.ts';
 import { startWebApp } from '../e2e/support/app.ts';
@@ -19,7 +19,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 
 const LONG_WAIT = { timeout: 30_000 };
-const CURRENT_CONTEXT: KubernetesAccess = { context: null, namespace: null, kubeconfig: null };
+const CURRENT_CONTEXT: KubectlTunnelSettings = { context: null, namespace: null, kubeconfig: null };
 
 describeWithPrerequisites(['java', 'zookeeper', 'kubectl'], 'connections through kubectl port-forward', () => {
   let home: string;
@@ -45,10 +45,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kubectl'], 'connections through
     vi.unstubAllEnvs();
   });
 
-  function openRoute(access: Partial<KubernetesAccess>): ConnectionRoute {
-    route = createNodeRouteFactory({ random: nodeRandom })({
+  function openRoute(access: Partial<KubectlTunnelSettings>): ConnectionRoute {
+    route = createNodeJsRouteFactory({ random: cryptoRandomGenerator })({
       name: '',
-      access: { ...createDirectAccess(), kubernetes: { ...CURRENT_CONTEXT, ...access } },
+      access: { ...createPlainTcpAccessSettings(), kubernetes: { ...CURRENT_CONTEXT, ...access } },
       secrets: {},
     });
     return route;
@@ -62,14 +62,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'kubectl'], 'connections through
     const client = connectZooKeeper({
       connectString: 'zk-0.zk-hs.orders.svc.cluster.local:2181',
       transport,
-      clock: nodeClock,
-      random: nodeRandom,
+      clock: nodeJsClock,
+      random: cryptoRandomGenerator,
     });
     await client.create('/large', new Uint8Array(900_000).fill(7));
     const { sessionId } = client;
     const replies = await Promise.all(
       [1, 2, 3, 4].map(() =>
-        sendFourLetterCommand(transport, nodeClock, client.server ?? { host: '', port: 0 }, 'ruok', {
+        sendFourLetterCommand(transport, nodeJsClock, client.server ?? { host: '', port: 0 }, 'ruok', {
           timeoutMs: 30_000,
         }),
       ),
@@ -138,7 +138,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kubectl'], 'connections through
   test('kubectl exits when the app is killed', async () => {
     const app = await startWebApp(
       server.connectString,
-      { connectString: 'zk-0:2181', access: { ...createDirectAccess(), kubernetes: CURRENT_CONTEXT } },
+      { connectString: 'zk-0:2181', access: { ...createPlainTcpAccessSettings(), kubernetes: CURRENT_CONTEXT } },
       home,
     );
     const api = await app.api();

@@ -9,9 +9,9 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
-import type { LocalEnsembleInfo, LocalEnsembleOptions } from '../../src/features/local-ensemble/contract.ts';
+import type { LocalEnsembleStatus, LocalEnsembleOptions } from '../../src/features/local-ensemble/contract.ts';
 import { queryProcessInfo } from '../../src/platform/processes/process-info.ts';
-import type { Api } from '../../src/app/view/api/api-client.ts';
+import type { BackendApiClient } from '../../src/app/view/api/api-client.ts';
 import { startWebApp, type WebAppProcess } from '../e2e/support/app.ts';
 import { spawnCli } from '../e2e/cli-process.ts';
 import { getFastStartJvmOptions } from '../support/apache.ts';
@@ -24,7 +24,7 @@ import {
 } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { launchEnsemble } from './ensemble-launcher-support.ts';
-import { waitForValue } from './services-app.ts';
+import { pollUntilValueAvailable } from './services-app.ts';
 
 let home: string;
 let app: WebAppProcess | null = null;
@@ -50,7 +50,7 @@ afterAll(() => {
 });
 
 /** Starts the app on the shared home directory. Its saved connection points to a closed port. */
-async function launchApp(): Promise<Api> {
+async function launchApp(): Promise<BackendApiClient> {
   app = await startWebApp('127.0.0.1:1', {}, home);
   return app.api();
 }
@@ -65,19 +65,22 @@ async function endApp(): Promise<void> {
   app = null;
 }
 
-async function createEnsemble(api: Api, options: Partial<LocalEnsembleOptions>): Promise<LocalEnsembleInfo> {
+async function createEnsemble(
+  api: BackendApiClient,
+  options: Partial<LocalEnsembleOptions>,
+): Promise<LocalEnsembleStatus> {
   const ensemble = await api.call('localEnsemble.create', createLocalEnsembleOptions(options));
   for (const pid of listPids(ensemble)) guardReleases.push(killPidOnExit(pid));
   return ensemble;
 }
 
-const listPids = ({ servers }: LocalEnsembleInfo): number[] => servers.flatMap(({ pid }) => pid ?? []);
+const listPids = ({ servers }: LocalEnsembleStatus): number[] => servers.flatMap(({ pid }) => pid ?? []);
 const isAlive = async (pid: number): Promise<boolean> => (await queryProcessInfo(pid)) !== null;
 const countAlive = async (pids: readonly number[]): Promise<number> =>
   (await Promise.all(pids.map(isAlive))).filter(Boolean).length;
-const findEnsemble = async (api: Api, labId: string): Promise<LocalEnsembleInfo> =>
+const findEnsemble = async (api: BackendApiClient, labId: string): Promise<LocalEnsembleStatus> =>
   (await api.call('localEnsemble.list', {})).find((ensemble) => ensemble.labId === labId)!;
-const formatRoles = (ensemble: LocalEnsembleInfo): string =>
+const formatRoles = (ensemble: LocalEnsembleStatus): string =>
   ensemble.servers
     .map(({ role }) => role)
     .toSorted()
@@ -93,7 +96,7 @@ test.each([
     const stays = await createEnsemble(before, { name: 'stays', servers: 3, stays: true });
     const temporary = await createEnsemble(before, { name: 'ends' });
     await finish();
-    await waitForValue('the other has ended', async () => (await countAlive(listPids(temporary))) === 0);
+    await pollUntilValueAvailable('the other has ended', async () => (await countAlive(listPids(temporary))) === 0);
     expect(await countAlive(listPids(stays))).toBe(3);
 
     const after = await launchApp();
@@ -101,14 +104,14 @@ test.each([
     expect(found).toMatchObject({ state: 'running', stays: true, connectString: stays.connectString });
     expect(listPids(found)).toEqual(listPids(stays));
     expect(await findEnsemble(after, temporary.labId)).toMatchObject({ state: 'stopped', stays: false });
-    await waitForValue(
+    await pollUntilValueAvailable(
       'their roles',
       async () => formatRoles(await findEnsemble(after, stays.labId)) === 'follower,follower,leader',
     );
 
     // The restarted app must be able to control the ensemble as if it had started the ensemble itself.
     const { connectionId } = await after.call('connections.open', { profileId: stays.profileId });
-    await waitForValue('connected', async () =>
+    await pollUntilValueAvailable('connected', async () =>
       (await after.call('connections.list', {})).some(
         (each) => each.connectionId === connectionId && each.state === 'connected',
       ),
@@ -116,7 +119,7 @@ test.each([
     expect(listPids(await findEnsemble(after, stays.labId))).toEqual(listPids(stays));
     const [first, second] = listPids(stays);
     await after.call('localEnsemble.pauseServer', { labId: stays.labId, serverId: 1 });
-    await waitForValue('it is paused', async () => (await queryProcessInfo(first!))?.paused === true);
+    await pollUntilValueAvailable('it is paused', async () => (await queryProcessInfo(first!))?.paused === true);
     await after.call('localEnsemble.resumeServer', { labId: stays.labId, serverId: 1 });
     const killed = await after.call('localEnsemble.killServer', { labId: stays.labId, serverId: 1 });
     expect(killed.servers[0]).toMatchObject({ state: 'killed', pid: null });
@@ -142,7 +145,7 @@ test('changing the keep-running setting takes effect immediately, also for a red
   expect(listPids(await findEnsemble(again, ensemble.labId))).toEqual(listPids(ensemble));
   await again.call('localEnsemble.setStays', { labId: ensemble.labId, stays: false });
   await killApp();
-  await waitForValue('it has ended', async () => (await countAlive(listPids(ensemble))) === 0);
+  await pollUntilValueAvailable('it has ended', async () => (await countAlive(listPids(ensemble))) === 0);
   expect(await findEnsemble(await launchApp(), ensemble.labId)).toMatchObject({ state: 'stopped', stays: false });
 }, 60_000);
 
@@ -156,7 +159,10 @@ test('a server that is paused when the app exits is found paused and can be resu
     { state: 'paused', pid: listPids(ensemble)[0] },
   ]);
   await again.call('localEnsemble.resumeServer', { labId: ensemble.labId, serverId: 1 });
-  await waitForValue('it serves', async () => formatRoles(await findEnsemble(again, ensemble.labId)) === 'standalone');
+  await pollUntilValueAvailable(
+    'it serves',
+    async () => formatRoles(await findEnsemble(again, ensemble.labId)) === 'standalone',
+  );
 }, 60_000);
 
 test('a server that died while the app was closed shows as stopped, and a process that reuses its pid is not touched', async () => {
@@ -166,7 +172,7 @@ test('a server that died while the app was closed shows as stopped, and a proces
   const record = JSON.parse(readFileSync(file, 'utf8')) as object;
   await endApp();
   process.kill(listPids(ensemble)[0]!, 'SIGKILL');
-  await waitForValue('it has ended', async () => !(await isAlive(listPids(ensemble)[0]!)));
+  await pollUntilValueAvailable('it has ended', async () => !(await isAlive(listPids(ensemble)[0]!)));
   const other = spawn(
     process.execPath,
     ['-e', 'console.log("up"); setInterval(() => {}, 1e6)', '--', join(ensemble.dataDir, 'server-1', 'zoo.cfg')],
@@ -233,7 +239,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
       ),
     ).toBe(true);
     const { connectionId } = await api.call('connections.open', { profileId });
-    await waitForValue('connected', async () =>
+    await pollUntilValueAvailable('connected', async () =>
       (await api.call('connections.list', {})).some(
         (each) => each.connectionId === connectionId && each.state === 'connected',
       ),
@@ -250,7 +256,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
     expect(listPids(await findEnsemble(again, labId))).toEqual(listPids(java));
     await again.call('localEnsemble.setStays', { labId, stays: false });
     await killApp();
-    await waitForValue('they have ended', async () => (await countAlive(listPids(java))) === 0);
+    await pollUntilValueAvailable('they have ended', async () => (await countAlive(listPids(java))) === 0);
 
     const last = await launchApp();
     expect(await last.call('localEnsemble.setEngine', { labId, engine: 'embedded', zookeeper: null })).toMatchObject({
@@ -259,7 +265,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
     const embedded = await last.call('localEnsemble.start', { labId });
     for (const pid of listPids(embedded)) guardReleases.push(killPidOnExit(pid));
     const opened = await last.call('connections.open', { profileId });
-    await waitForValue('connected', async () =>
+    await pollUntilValueAvailable('connected', async () =>
       (await last.call('connections.list', {})).some((each) => each.state === 'connected'),
     );
     expect(

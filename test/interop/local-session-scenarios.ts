@@ -1,13 +1,13 @@
 /** Protocol scenarios for local sessions. Apache's servers and ours must give the same replies in them. */
 
 import { installedApacheHasChange } from '../support/apache-releases.ts';
-import { jute } from '../support/raw-client.ts';
+import { juteEncoders } from '../support/raw-client.ts';
 import {
   EXPIRING_SESSION_TIMEOUT_MS,
   type EnsembleScenarioContext,
   type EnsembleScenarioRole,
 } from './ensemble-scenario-context.ts';
-import { mergeExpiryBuckets } from './ensemble-support.ts';
+import { mergeExpiryBucketsInDumpOutput } from './ensemble-support.ts';
 import type { EnsembleScenario } from './ensemble-scenarios.ts';
 import { requestBodyEncoders, ENCODED_OPEN_ACL, type RecordingClient } from './server-scenario.ts';
 
@@ -83,7 +83,7 @@ const EPHEMERAL_REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
   ['create2', CREATE2, requestBodyEncoders.create('/e', 'x', EPHEMERAL)],
   ['sequential', CREATE, requestBodyEncoders.create('/e-', 'x', EPHEMERAL_SEQUENTIAL)],
   ['below nothing', CREATE, requestBodyEncoders.create('/none/e', 'x', EPHEMERAL)],
-  ['without an ACL', CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL, jute.vector([]))],
+  ['without an ACL', CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL, juteEncoders.vector([]))],
   ['an unknown flag', CREATE, requestBodyEncoders.create('/e', 'x', 99)],
   // Skip the truncated request on later Apache releases, where it triggers a bug. The leader proposes the error
   // transaction with a zxid that is already in use, and the ensemble then stops replying to writes.
@@ -298,7 +298,7 @@ async function recordDump(context: EnsembleScenarioContext, role: EnsembleScenar
     [global.sessionId, 'global'],
   ]);
   const [sessions = ''] = text.split('Connections dump:');
-  const normalized = mergeExpiryBuckets(
+  const normalized = mergeExpiryBucketsInDumpOutput(
     sessions.replace(
       /0x([0-9a-f]{5,})/g,
       (_, id: string) => names.get(BigInt.asIntN(64, BigInt(`0x${id}`))) ?? 'another',

@@ -5,12 +5,12 @@
 
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { createDirectAccess } from '../../src/app/contract/access.ts';
+import { createPlainTcpAccessSettings } from '../../src/app/contract/access.ts';
 import { CONFIG_KEY_GROUPS } from '../../src/server/config/keys/key-registry.ts';
-import { createNodeLogFolder } from '../../src/platform/transfer/log-folder.ts';
-import { toAccessForm, formToAccessSettings } from '../../src/app/view/components/connection/access-form.ts';
+import { createLogFolderOnDisk } from '../../src/platform/transfer/log-folder.ts';
+import { toAccessForm, accessFormToSettings } from '../../src/app/view/components/connection/access-form.ts';
 import { startEmbeddedEnsemble, startEmbeddedStandalone } from '../support/embedded.ts';
-import { createManualSandbox, type ManualSandbox } from '../support/manual/sandbox.ts';
+import { createUserManualTestSandbox, type UserManualTestSandbox } from '../support/manual/sandbox.ts';
 import { findManualCommandPrefix, MANUAL_COMMAND_EXPECTATIONS } from '../support/manual/expected.ts';
 import {
   findFirstCodeBlock,
@@ -20,7 +20,7 @@ import {
   listCodeSpans,
   type ManualCodeBlock,
 } from '../support/manual/pages.ts';
-import { startManualFixtures, type ManualFixtures } from '../support/manual/fixtures.ts';
+import { startUserManualTestFixtures, type UserManualTestFixtures } from '../support/manual/fixtures.ts';
 import { pickFreePort } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 
@@ -35,7 +35,7 @@ const normalizeLine = (line: string): string =>
     .replace(/ +/g, ' ')
     .trim();
 
-async function runCommands(sandbox: ManualSandbox, block: ManualCodeBlock): Promise<void> {
+async function runCommands(sandbox: UserManualTestSandbox, block: ManualCodeBlock): Promise<void> {
   expect(extractShellCommands(block)).not.toEqual([]);
   for (const { line, prints } of extractShellCommands(block)) {
     const expected =
@@ -57,8 +57,8 @@ async function rememberSession({
   fixtures: {
     server: { connectString: server },
   },
-}: ManualSandbox): Promise<void> {
-  const log = createNodeLogFolder(join(folder, 'home/sessions')).log('today');
+}: UserManualTestSandbox): Promise<void> {
+  const log = createLogFolderOnDisk(join(folder, 'home/sessions')).log('today');
   await log.append([
     JSON.stringify({
       session: '0x2000a1f3c5e0003',
@@ -74,7 +74,7 @@ async function rememberSession({
 /**
  * Starts servers with these zoo.cfg lines, but with their own directory and ports, and checks that they accept a write.
  */
-async function runZooCfg(sandbox: ManualSandbox, text: string): Promise<void> {
+async function runZooCfg(sandbox: UserManualTestSandbox, text: string): Promise<void> {
   const lines = sandbox.fixtures
     .substitute(text)
     .replace('=2281', `=${await pickFreePort()}`)
@@ -101,7 +101,7 @@ async function runZooCfg(sandbox: ManualSandbox, text: string): Promise<void> {
     expect(await group.server(1).fourLetterWord(command), command).not.toMatch(/^$|not in the whitelist/);
 }
 
-type BlockRunner = (sandbox: ManualSandbox, block: ManualCodeBlock) => unknown;
+type BlockRunner = (sandbox: UserManualTestSandbox, block: ManualCodeBlock) => unknown;
 
 /** Creates a runner that saves the block as a file and runs a command that uses the file. */
 const createFileRunner =
@@ -162,7 +162,8 @@ const RUNNERS: Readonly<Record<string, BlockRunner>> = {
   // addresses, as the connection dialog does.
   addresses(_sandbox, { text }) {
     expect(
-      toAccessForm(formToAccessSettings({ ...toAccessForm(createDirectAccess()), addresses: text })).addresses,
+      toAccessForm(accessFormToSettings({ ...toAccessForm(createPlainTcpAccessSettings()), addresses: text }))
+        .addresses,
     ).toBe(text.trim());
   },
 };
@@ -171,9 +172,9 @@ describeWithPrerequisites(
   ['shell', 'openssl', 'sshd', 'kubectl', 'java', 'zookeeper'],
   'the examples of the manual',
   () => {
-    let fixtures: ManualFixtures;
+    let fixtures: UserManualTestFixtures;
     beforeAll(async () => {
-      fixtures = await startManualFixtures();
+      fixtures = await startUserManualTestFixtures();
     });
     afterAll(() => fixtures?.stop());
 
@@ -186,26 +187,26 @@ describeWithPrerequisites(
           RUNNERS[`${block.language} ${page}`] ??
           RUNNERS[block.language] ??
           expect.unreachable(`nothing runs a block in the language "${block.language}"`);
-        await runner(createManualSandbox(fixtures), block);
+        await runner(createUserManualTestSandbox(fixtures), block);
       },
     );
 
     test('every filter in the table of examples is accepted', async () => {
       const filters = listCodeSpansInColumn('docs/filter.md', 'example');
       expect(filters.length).toBeGreaterThan(30);
-      const sandbox = createManualSandbox(fixtures);
+      const sandbox = createUserManualTestSandbox(fixtures);
       sandbox.write('filter', filters.map((filter) => `(${filter})`).join(' or '));
       await sandbox.run('zooscope find zk1 / "$(cat filter)"', { says: /db\.properties/ });
     });
 
     test('every path rule in the table of examples is accepted', async () => {
-      const sandbox = createManualSandbox(fixtures);
+      const sandbox = createUserManualTestSandbox(fixtures);
       sandbox.write('a.rules', listCodeSpansInColumn('docs/alarm-rules.md', 'example').join('\n'));
       await sandbox.run('zooscope check zk1 --rules a.rules', { exitCode: 3, says: /\/services\/payment/ });
     });
 
     test('the console stores the values that its table of examples shows', async () => {
-      const sandbox = createManualSandbox(fixtures);
+      const sandbox = createUserManualTestSandbox(fixtures);
       const lines = listCodeSpansInColumn('docs/console.md', 'type').filter((line) => !line.startsWith('zooscope'));
       sandbox.write('file', 'of a file');
       sandbox.write('a.zk', ['quoting shell', 'create /a', ...lines.flatMap((line) => [line, 'get /a'])].join('\n'));

@@ -10,7 +10,7 @@ import { pickFreePort } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { pickRegularOrSoak, isSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun, isSoakTestRun } from '../support/soak.ts';
 import {
   expectEqualTrees,
   readMntrMetric,
@@ -57,7 +57,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers 
     ["Apache's at ours, which follow Apache's", ['embedded', 'embedded', 'apache'], 'apache', 'apache'],
     ["ours at Apache's, which follow ours", ['apache', 'apache', 'embedded'], 'embedded', 'embedded'],
   ];
-  if (isSoak) failovers.push(['ours at ours', ['embedded', 'embedded', 'embedded'], 'embedded', 'embedded']);
+  if (isSoakTestRun) failovers.push(['ours at ours', ['embedded', 'embedded', 'embedded'], 'embedded', 'embedded']);
   test.each(failovers)(
     '%s: serves writes, syncs and ephemerals, and fails over to the other follower',
     async (_name, voters, leaderKind, observerKind) => {
@@ -104,7 +104,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers 
   ])('%s catches up after few and after many missed writes', async (_name, voters, kind) => {
     await using servers = await startEnsemble(voters, [kind]);
     const observer = servers.server(4);
-    for (const count of pickRegularOrSoak({ regular: [20, 600], soak: [20, 200, 2000] })) {
+    for (const count of pickValueForRegularOrSoakRun({ regular: [20, 600], soak: [20, 200, 2000] })) {
       await observer.kill();
       await createZnodesOnServer(await servers.leader(), `/away-${count}`, count);
       await observer.start();

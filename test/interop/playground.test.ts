@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { PlaygroundClientInfo, PlaygroundClientId } from '../../src/features/playground/contract.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { toUtf8Bytes } from '../unit/app/service/service-harness.ts';
-import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
+import { startInteropApp, pollUntilValueAvailable, type InteropTestApp } from './services-app.ts';
 
 describe('the playground', () => {
   let servers: ServerGroupHandle;
@@ -35,7 +35,7 @@ describe('the playground', () => {
     who: PlaygroundClientId,
     state: PlaygroundClientInfo['state'],
   ): Promise<PlaygroundClientInfo> =>
-    waitForValue(`${who}: ${state}`, () => {
+    pollUntilValueAvailable(`${who}: ${state}`, () => {
       const client = getLatestState(recipe, who);
       return client?.state === state ? client : null;
     });
@@ -140,6 +140,6 @@ describe('the playground', () => {
     await app.call('connections.close', { connectionId });
     const countInstances = async (): Promise<number> =>
       (await app.call('node.read', { connectionId: other, path: '/try', watch: false })).stat.numChildren;
-    await waitForValue('the instance is gone', async () => (await countInstances()) === 0);
+    await pollUntilValueAvailable('the instance is gone', async () => (await countInstances()) === 0);
   });
 });

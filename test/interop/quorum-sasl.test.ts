@@ -8,7 +8,7 @@ import { writeFileSync } from 'node:fs';
 import { TestCertificateAuthority } from '../support/certificates.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { isSoak } from '../support/soak.ts';
+import { isSoakTestRun } from '../support/soak.ts';
 import { expectEqualTrees, pollUntil, createZnodesOnServer } from './ensemble-support.ts';
 import {
   createQuorumTlsConfig,
@@ -63,7 +63,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'SASL between member
   const mixtures: [ServerImplementation, readonly ServerImplementation[]][] = [
     ['apache', ['embedded', 'embedded', 'apache']],
   ];
-  if (isSoak)
+  if (isSoakTestRun)
     mixtures.push(
       ['embedded', ['apache', 'embedded', 'embedded']],
       ['embedded', ['embedded', 'embedded', 'embedded']],

@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { apacheLauncher } from '../support/apache.ts';
 import type { TestCertificateAuthority } from '../support/certificates.ts';
-import { embeddedLauncher } from '../support/embedded.ts';
+import { embeddedServerLauncher } from '../support/embedded.ts';
 import { startServers, type ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 
@@ -40,7 +40,7 @@ export function startQuorumMembers(
     ...options,
     members: specs.map((member) => ({
       ...member,
-      launcher: member.kind === 'apache' ? apacheLauncher : embeddedLauncher,
+      launcher: member.kind === 'apache' ? apacheLauncher : embeddedServerLauncher,
     })),
   });
 }

@@ -7,7 +7,7 @@ import { copyFileSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';
 import { TestCertificateAuthority } from '../support/certificates.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { isSoak } from '../support/soak.ts';
+import { isSoakTestRun } from '../support/soak.ts';
 import { expectEqualTrees, pollUntil, createZnodesOnServer } from './ensemble-support.ts';
 import {
   createQuorumTlsConfig,
@@ -31,7 +31,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
   const mixtures: [ServerImplementation, readonly ServerImplementation[]][] = [
     ['apache', ['embedded', 'embedded', 'apache']],
   ];
-  if (isSoak) {
+  if (isSoakTestRun) {
     mixtures.push(
       ['embedded', ['apache', 'embedded', 'embedded']],
       ['embedded', ['embedded', 'embedded', 'embedded']],
@@ -51,7 +51,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
   });
 
   const upgraded: [string, readonly ServerImplementation[]][] = [['of both', ['embedded', 'apache', 'embedded']]];
-  if (isSoak) upgraded.push(['of ours', ['embedded', 'embedded', 'embedded']]);
+  if (isSoakTestRun) upgraded.push(['of ours', ['embedded', 'embedded', 'embedded']]);
   test.each(upgraded)(
     'an ensemble %s migrates from plaintext to TLS by rolling restarts, and keeps serving',
     async (_name, kinds) => {

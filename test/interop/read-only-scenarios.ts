@@ -9,7 +9,7 @@ import {
   type ScenarioRecorder,
   type RecordingClient,
 } from './server-scenario.ts';
-import { jute } from '../support/raw-client.ts';
+import { juteEncoders } from '../support/raw-client.ts';
 
 const WRITES: readonly (readonly [string, number, Uint8Array])[] = [
   ['create', 1, requestBodyEncoders.create('/new', 'x')],
@@ -23,7 +23,16 @@ const WRITES: readonly (readonly [string, number, Uint8Array])[] = [
   ['multi', 14, requestBodyEncoders.multi([5, requestBodyEncoders.setData('/r/a', 'y')])],
   ['multi that only checks', 14, requestBodyEncoders.multi([13, requestBodyEncoders.pathInt('/r/a', 0)])],
   ['create2', 15, requestBodyEncoders.create('/new', 'x')],
-  ['reconfig', 16, Buffer.concat([jute.string(null), jute.string(null), jute.string(null), jute.long(-1n)])],
+  [
+    'reconfig',
+    16,
+    Buffer.concat([
+      juteEncoders.string(null),
+      juteEncoders.string(null),
+      juteEncoders.string(null),
+      juteEncoders.long(-1n),
+    ]),
+  ],
   ['createContainer', 19, requestBodyEncoders.create('/new', 'x', 4)],
   ['deleteContainer', 20, requestBodyEncoders.path('/r/a')],
   ['createTTL', 21, requestBodyEncoders.createTtl('/new', 1000n)],

@@ -14,7 +14,7 @@ import type { ServerGroupHandle } from '../support/server-group.ts';
 import {
   toUtf8Bytes,
   getErrorCode,
-  nodeRandom,
+  cryptoRandomGenerator,
   connectTestClient,
   fromUtf8Bytes,
   waitForCondition,
@@ -42,7 +42,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'recipes after a lost reply or 
     await proxy.close();
   });
 
-  const depsFor = (client: ZooKeeper) => ({ client, random: nodeRandom });
+  const depsFor = (client: ZooKeeper) => ({ client, random: cryptoRandomGenerator });
   const listChildren = async (path: string) => (await direct.getChildren(path)).children.toSorted();
 
   async function disconnect(): Promise<void> {

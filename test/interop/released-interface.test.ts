@@ -11,7 +11,7 @@ import * as library from '../../src/hosts/library/client.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { pickFreePort } from '../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
-import { findMissingReleasedEntries, listJsonShapeEntries } from '../support/released-interface/recording.ts';
+import { findReleasedApiEntriesNowMissing, listJsonShapeEntries } from '../support/released-interface/recording.ts';
 
 const REPOSITORY = join(import.meta.dirname, '../..');
 
@@ -135,7 +135,7 @@ test('each command keeps its exit code, its JSON keys and their types', async ()
     const keys = args.includes('--json') ? parseDocuments(stdout).flatMap((value) => listJsonShapeEntries(value)) : [];
     facts.push(`#${index} ${command} exits with ${exitCode}`, ...keys.map((key) => `#${index} ${args[0]} ${key}`));
   }
-  expect(findMissingReleasedEntries('commands', facts)).toEqual([]);
+  expect(findReleasedApiEntriesNowMissing('commands', facts)).toEqual([]);
 });
 
 function listMembers(name: string, value: object): string[] {
@@ -163,5 +163,5 @@ test('the objects of zooscope/client keep their members', async () => {
   };
   const lock = await library.takeLock(zk, '/lock');
   const facts = Object.entries(objects).flatMap(([name, value]) => listMembers(name, value));
-  expect(findMissingReleasedEntries('objects', [...facts, ...listMembers('lock', lock)])).toEqual([]);
+  expect(findReleasedApiEntriesNowMissing('objects', [...facts, ...listMembers('lock', lock)])).toEqual([]);
 });

@@ -10,19 +10,19 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
-import { createDirectAccess } from '../../src/app/contract/access.ts';
+import { createPlainTcpAccessSettings } from '../../src/app/contract/access.ts';
 import type { ProfileDraft } from '../../src/app/contract/connections.ts';
-import type { RoutePrompt } from '../../src/app/contract/route-prompts.ts';
+import type { ConnectionRoutePrompt } from '../../src/app/contract/route-prompts.ts';
 import { BASTION_KEY_PASSPHRASE, startBastion, type BastionServer, type SshHostEntry } from '../support/bastion.ts';
 import { startPasswordBastion } from '../support/password-bastion.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { createNodeRouteFactory } from '../../src/platform/routes/node-route.ts';
+import { cryptoRandomGenerator } from '../../src/platform/runtime/node-random.ts';
+import { createNodeJsRouteFactory } from '../../src/platform/routes/node-route.ts';
 import { createSshTunnelOpener } from '../../src/platform/routes/ssh/ssh-route.ts';
-import { createProfileDraft, startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
+import { createProfileDraft, startInteropApp, pollUntilValueAvailable, type InteropTestApp } from './services-app.ts';
 
 describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
   let bastion: BastionServer;
@@ -50,7 +50,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
   });
   afterEach(async () => {
     await app?.close();
-    await waitForValue(
+    await pollUntilValueAvailable(
       'nothing is left behind',
       () => listTunnelFolders().length === 0 && listTunnelProcesses().length === 0,
       5_000,
@@ -70,17 +70,22 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
       folders: [],
       shares: sharesLogin,
     });
-    app = startInteropApp(undefined, undefined, undefined, createNodeRouteFactory({ random: nodeRandom, openTunnel }));
+    app = startInteropApp(
+      undefined,
+      undefined,
+      undefined,
+      createNodeJsRouteFactory({ random: cryptoRandomGenerator, openTunnel }),
+    );
   };
-  const waitForQuestion = async (): Promise<RoutePrompt> =>
-    waitForValue('a question', async () => (await app.call('questions.list', {}))[0]);
+  const waitForQuestion = async (): Promise<ConnectionRoutePrompt> =>
+    pollUntilValueAvailable('a question', async () => (await app.call('questions.list', {}))[0]);
   const waitForReason = (code: RegExp): Promise<string> =>
-    waitForValue(`the reason ${code.source}`, async () => {
+    pollUntilValueAvailable(`the reason ${code.source}`, async () => {
       const reason = (await app.call('connections.list', {}))[0]?.reason ?? '';
       return code.test(reason) ? reason : null;
     });
   const openThrough = async (destination: string, draft: Partial<ProfileDraft> = {}): Promise<string> => {
-    const access = { ...createDirectAccess(), ssh: { destination, port: null } };
+    const access = { ...createPlainTcpAccessSettings(), ssh: { destination, port: null } };
     const profile = await app.call(
       'profiles.save',
       createProfileDraft(servers.connectString, { name: destination, access, ...draft }),
@@ -88,7 +93,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
     return (await app.call('connections.open', { profileId: profile.id })).connectionId;
   };
   const waitForConnected = (): Promise<unknown> =>
-    waitForValue('connected', async () => (await app.call('connections.list', {}))[0]?.state === 'connected');
+    pollUntilValueAvailable(
+      'connected',
+      async () => (await app.call('connections.list', {}))[0]?.state === 'connected',
+    );
 
   test.each([
     ['one login for all', true],
@@ -107,7 +115,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
         refused: false,
       });
       await app.call('questions.answer', { id: question.id, answer: 'wrong', keep: false });
-      const again = await waitForValue('asked again', async () =>
+      const again = await pollUntilValueAvailable('asked again', async () =>
         (await app.call('questions.list', {})).find(({ id }) => id !== question.id),
       );
       expect(again.refused).toBe(true);
@@ -142,13 +150,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
     await openThrough(bastion.addHost('slow', { key: 'locked' }));
     const first = await waitForQuestion();
     await app.call('questions.answer', { id: first.id, answer: 'wrong', keep: false });
-    const second = await waitForValue('asked again', async () =>
+    const second = await pollUntilValueAvailable('asked again', async () =>
       (await app.call('questions.list', {})).find(({ id }) => id !== first.id),
     );
     // Kill ssh to simulate a host that closes the connection because the login took too long (LoginGraceTime).
     for (const line of listTunnelProcesses())
       if (line.includes('ControlMaster')) process.kill(Number.parseInt(line, 10), 'SIGKILL');
-    const third = await waitForValue(
+    const third = await pollUntilValueAvailable(
       'asked anew',
       async () => (await app.call('questions.list', {})).find(({ id }) => id !== second.id),
       30_000,
@@ -167,7 +175,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
       folders: [],
       shares: true,
     });
-    app = startInteropApp(undefined, undefined, undefined, createNodeRouteFactory({ random: nodeRandom, openTunnel }));
+    app = startInteropApp(
+      undefined,
+      undefined,
+      undefined,
+      createNodeJsRouteFactory({ random: cryptoRandomGenerator, openTunnel }),
+    );
     await openThrough(shortGraceBastion.addHost('late', { key: 'locked' }));
     const question = await waitForQuestion();
     // Wait for a fixed time, because sshd logs nothing when it closes the connection.
@@ -196,7 +209,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
     const name = bastion.addHost('slow', { key: 'locked' });
     const draft = createProfileDraft(servers.connectString, {
       name,
-      access: { ...createDirectAccess(), ssh: { destination: name, port: null } },
+      access: { ...createPlainTcpAccessSettings(), ssh: { destination: name, port: null } },
       connectTimeoutMs: 1_000,
     });
     const tested = app.call('profiles.test', { testId: 't', draft });
@@ -233,7 +246,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
       const question = await waitForQuestion();
       expect(question).toMatchObject({ kind: 'password', refused: true, canKeep: true });
       await app.call('questions.answer', { id: question.id, answer: 'right', keep: true });
-      const code = await waitForValue('the code', async () =>
+      const code = await pollUntilValueAvailable('the code', async () =>
         (await app.call('questions.list', {})).find(({ kind }) => kind === 'code'),
       );
       expect(code.text).toContain('Verification code');
@@ -340,7 +353,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
     await waitForConnected();
     expect(listTunnelProcesses()).not.toEqual([]);
     await app.close();
-    await waitForValue('every ssh has ended', () => listTunnelProcesses().length === 0);
+    await pollUntilValueAvailable('every ssh has ended', () => listTunnelProcesses().length === 0);
   });
 
   test('leaves no tunnel process or folder when the app is killed', async () => {
@@ -401,7 +414,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
       (line) => line.includes('ControlMaster=yes') && !line.includes('zooscope-tunnel'),
     );
     process.kill(Number(master?.trim().split(' ')[0]), 'SIGKILL');
-    await waitForValue('another login', () => bastion.countLogins() > logins);
+    await pollUntilValueAvailable('another login', () => bastion.countLogins() > logins);
     await waitForConnected();
     const states = app.getEvents('connections.changed').filter((state) => state.connectionId === connectionId);
     expect(states.map(({ state }) => state)).toContain('connecting');

@@ -8,12 +8,16 @@ import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import { sendFourLetterCommand } from '../../src/core/client/four-letter.ts';
 import { probeHandshake } from '../support/probe.ts';
 import type { ConnectAttemptFailure, ConnectProgressStep } from '../../src/core/client/transport.ts';
-import { createDirectAccess, type AccessSettings, type TlsAccess } from '../../src/app/contract/access.ts';
-import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
-import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { createNodeRouteFactory } from '../../src/platform/routes/node-route.ts';
+import {
+  createPlainTcpAccessSettings,
+  type AccessSettings,
+  type TlsConnectionSettings,
+} from '../../src/app/contract/access.ts';
+import { nodeJsClock } from '../../src/platform/runtime/node-clock.ts';
+import { cryptoRandomGenerator } from '../../src/platform/runtime/node-random.ts';
+import { createNodeJsRouteFactory } from '../../src/platform/routes/node-route.ts';
 import { createSshTunnelOpener, type SshTunnelOpener } from '../../src/platform/routes/ssh/ssh-route.ts';
-import type { AccessSecrets, ConnectionRoute } from '../../src/app/service/ports.ts';
+import type { ConnectionAccessSecrets, ConnectionRoute } from '../../src/app/service/ports.ts';
 import { lookUpSessions } from '../../src/features/sessions/service/find-sessions.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startBastion, type BastionServer } from '../support/bastion.ts';
@@ -55,8 +59,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
   });
 
   interface Attempt {
-    readonly tls?: Partial<TlsAccess> | null;
-    readonly secrets?: AccessSecrets;
+    readonly tls?: Partial<TlsConnectionSettings> | null;
+    readonly secrets?: ConnectionAccessSecrets;
     readonly host?: string;
     readonly port?: number;
     readonly access?: Partial<AccessSettings>;
@@ -79,9 +83,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
             accepted: [],
             ...tls,
           };
-    const route = createNodeRouteFactory({ random: nodeRandom, ...(openTunnel === undefined ? {} : { openTunnel }) })({
+    const route = createNodeJsRouteFactory({
+      random: cryptoRandomGenerator,
+      ...(openTunnel === undefined ? {} : { openTunnel }),
+    })({
       name: 'test',
-      access: { ...createDirectAccess(), tls: settings, ...access },
+      access: { ...createPlainTcpAccessSettings(), tls: settings, ...access },
       secrets,
     });
     routes.push(route);
@@ -112,7 +119,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
             },
           }),
       },
-      nodeClock,
+      nodeJsClock,
       { host: options.host ?? '127.0.0.1', port: options.port ?? securePort },
       LIMITS,
     ).then(
@@ -141,7 +148,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
     });
     const imok = await sendFourLetterCommand(
       openRoute({}).transport,
-      nodeClock,
+      nodeJsClock,
       { host: 'localhost', port: securePort },
       'ruok',
       LIMITS,
@@ -178,7 +185,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
   test('explains a plaintext four-letter command sent to the TLS port, which does not reply', async () => {
     const { transport } = openRoute({ tls: null });
     await expect(
-      sendFourLetterCommand(transport, nodeClock, { host: '127.0.0.1', port: securePort }, 'ruok', LIMITS),
+      sendFourLetterCommand(transport, nodeJsClock, { host: '127.0.0.1', port: securePort }, 'ruok', LIMITS),
     ).rejects.toThrow(/takes TLS alone/);
   });
 
@@ -190,7 +197,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
       keyFile: null,
       accepted: [],
     };
-    const draft = { access: { ...createDirectAccess(), tls }, accessSecrets: { certificateFile: 'open sesame' } };
+    const draft = {
+      access: { ...createPlainTcpAccessSettings(), tls },
+      accessSecrets: { certificateFile: 'open sesame' },
+    };
     const connectionId = await app.open(`localhost:${securePort}`, draft);
     await expect(app.call('node.read', { connectionId, path: '/zookeeper', watch: false })).resolves.toBeDefined();
     const steps = await app.call('profiles.test', {
@@ -215,7 +225,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
 
   test('the connection test stops at a permanent failure and names it', async () => {
     await using app = startInteropApp();
-    const findFailedStep = async (access: ReturnType<typeof createDirectAccess>) =>
+    const findFailedStep = async (access: ReturnType<typeof createPlainTcpAccessSettings>) =>
       (
         await app.call('profiles.test', {
           testId: 't',
@@ -224,12 +234,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
       ).find(({ outcome }) => outcome === 'failed');
     // The connection test must fail without retrying. With a connect timeout of 30 seconds, retries would exceed this
     // test's time limit.
-    expect(await findFailedStep(createDirectAccess())).toMatchObject({
+    expect(await findFailedStep(createPlainTcpAccessSettings())).toMatchObject({
       step: 'session',
       failure: { code: 'SpeaksTls' },
     });
     const tls = { trustFile: ca.own.certificateFile, certificateFile: null, keyFile: null, accepted: [] };
-    expect(await findFailedStep({ ...createDirectAccess(), tls })).toMatchObject({
+    expect(await findFailedStep({ ...createPlainTcpAccessSettings(), tls })).toMatchObject({
       failure: { code: 'ClientCertificateNeeded' },
     });
   }, 30_000);
@@ -244,8 +254,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
         connectString: `127.0.0.1:${port}`,
         sessionTimeoutMs: 10_000,
         transport,
-        clock: nodeClock,
-        random: nodeRandom,
+        clock: nodeJsClock,
+        random: cryptoRandomGenerator,
       }),
     );
     try {
@@ -255,9 +265,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
       for (const { port, transport } of sides) {
         const { at, gap } = await lookUpSessions(
           {
-            clock: nodeClock,
+            clock: nodeJsClock,
             servers: [{ host: '127.0.0.1', port }],
-            ask: (server, command, options) => sendFourLetterCommand(transport, nodeClock, server, command, options),
+            ask: (server, command, options) => sendFourLetterCommand(transport, nodeJsClock, server, command, options),
             askAdmin: () => Promise.reject(new Error('This server has no AdminServer.')),
             config: () => Promise.resolve(''),
             refused: new Map(),

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { CommandParams } from '../../src/app/contract/contract.ts';
 import { CREATOR_ALL_ACL, OPEN_ACL, formatAcl } from '../../src/core/model/acl.ts';
 import { startApacheStandalone } from '../support/apache.ts';
-import { startLostCreateRequestProxy, type LostCreateRequestProxy } from '../support/create-fault-proxy.ts';
+import { startCreateRequestFaultProxy, type CreateRequestFaultProxy } from '../support/create-fault-proxy.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { toUtf8Bytes } from '../unit/app/service/service-harness.ts';
@@ -14,7 +14,7 @@ import { startInteropApp } from './services-app.ts';
 describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
   const app = startInteropApp();
   let apache: ServerGroupHandle;
-  let proxy: LostCreateRequestProxy;
+  let proxy: CreateRequestFaultProxy;
   /** The connection under test, logged in as bob. */
   let connectionId: string;
   let bob: TestConsole;
@@ -53,7 +53,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
 
   beforeAll(async () => {
     apache = await startApacheStandalone({ config: { maxClientCnxns: '0' } });
-    proxy = await startLostCreateRequestProxy(Number(apache.connectString.split(':')[1]));
+    proxy = await startCreateRequestFaultProxy(Number(apache.connectString.split(':')[1]));
     connectionId = await app.open(proxy.connectString, { name: 'bob', sessionTimeoutMs: 30_000 });
     await app.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'bob', secret: 'b' });
     bob = openTestConsole(app, connectionId);

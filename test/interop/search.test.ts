@@ -11,7 +11,7 @@ import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
+import { startInteropApp, pollUntilValueAvailable, type InteropTestApp } from './services-app.ts';
 import { runZkCliOnce } from './zkcli.ts';
 
 const TREE_SCRIPT = `
@@ -83,7 +83,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'search and bulk edit 
       indexes: null,
       conflicts: 'leave',
     });
-    await waitForValue('undone', () =>
+    await pollUntilValueAvailable('undone', () =>
       app
         .getEvents('history.operation')
         .some(({ operationId, state }) => operationId === newest!.operationId && state === 'undone'),
@@ -112,7 +112,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'search and bulk edit 
   test('pauses, resumes at another rate, and emits no more hits than the UI keeps', async () => {
     const walkId = 'below /big';
     const running = app.call('search.run', searchParams(walkId, 100));
-    await waitForValue('a first hit', () => getProgressEvents(walkId).some(({ hits }) => hits.length > 0));
+    await pollUntilValueAvailable('a first hit', () => getProgressEvents(walkId).some(({ hits }) => hits.length > 0));
     await app.call('search.steer', { walkId, paused: true, nodesPerSecondMax: null });
     await delay(700);
     expect(getProgressEvents(walkId).at(-1)?.counts.nodes).toBeLessThan(1_000);
@@ -125,7 +125,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'search and bulk edit 
   test('cancels a search when its connection closes', async () => {
     const otherId = await app.open(group.connectString, { name: 'other' });
     const running = app.callExpectingFailure('search.run', { ...searchParams('slow', 10), connectionId: otherId });
-    await waitForValue('under way', () => getProgressEvents('slow').some(({ counts }) => counts.nodes > 0));
+    await pollUntilValueAvailable('under way', () => getProgressEvents('slow').some(({ counts }) => counts.nodes > 0));
     await app.call('connections.close', { connectionId: otherId });
     expect((await running).kind).toBe('cancelled');
   });

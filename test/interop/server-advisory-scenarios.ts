@@ -4,7 +4,7 @@
  */
 
 import { installedApacheHasChange } from '../support/apache-releases.ts';
-import { jute } from '../support/raw-client.ts';
+import { juteEncoders } from '../support/raw-client.ts';
 import { requestBodyEncoders, type ServerScenario } from './server-scenario.ts';
 
 export const VALID_QUOTA_VALUES = [
@@ -34,7 +34,12 @@ const replayedEvents: ServerScenario = {
     await a.request(1, requestBodyEncoders.create('/replay-open', ''));
     await a.request(
       1,
-      requestBodyEncoders.create('/replay-secret', '', 0, jute.vector([jute.acl(30, 'world', 'anyone')])),
+      requestBodyEncoders.create(
+        '/replay-secret',
+        '',
+        0,
+        juteEncoders.vector([juteEncoders.acl(30, 'world', 'anyone')]),
+      ),
     );
     const paths = ['/replay-open', '/replay-secret', '/replay-missing'];
     await a.request(101, requestBodyEncoders.setWatches(0n, paths, paths, paths));

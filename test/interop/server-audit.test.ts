@@ -6,14 +6,14 @@ import { expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
-import { jute } from '../support/raw-client.ts';
+import { juteEncoders } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { requestBodyEncoders, ENCODED_OPEN_ACL, ScenarioRecorder } from './server-scenario.ts';
 
 const config = { 'audit.enable': 'true', tickTime: '2000' };
 const jvm = ['-Dzookeeper.DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs='];
-const CREATOR_ACL = jute.vector([jute.acl(31, 'auth', ''), jute.acl(1, 'world', 'anyone')]);
+const CREATOR_ACL = juteEncoders.vector([juteEncoders.acl(31, 'auth', ''), juteEncoders.acl(1, 'world', 'anyone')]);
 
 /** Matches the audit log lines for truncated requests, which end inside the znode path or directly after the path. */
 const TRUNCATED_REQUEST_LINE = /operation=create\tznode_type|znode=\/cut-off/;
@@ -38,7 +38,10 @@ async function runOperations(servers: ServerGroupHandle): Promise<void> {
   await a.request(2, requestBodyEncoders.delete('/zookeeper'));
   await a.request(
     7,
-    requestBodyEncoders.setAcl('/n0', jute.vector([jute.acl(5, 'world', 'anyone'), jute.acl(26, 'ip', '10.0.0.0/8')])),
+    requestBodyEncoders.setAcl(
+      '/n0',
+      juteEncoders.vector([juteEncoders.acl(5, 'world', 'anyone'), juteEncoders.acl(26, 'ip', '10.0.0.0/8')]),
+    ),
   );
   await a.request(7, requestBodyEncoders.setAcl('/n0', ENCODED_OPEN_ACL, 3));
   await a.request(
@@ -63,11 +66,16 @@ async function runOperations(servers: ServerGroupHandle): Promise<void> {
   await a.request(14, requestBodyEncoders.multi());
   await a.request(14, Buffer.from([0, 0, 0, 1]));
   await a.request(1, Buffer.from([0, 0, 0, 1]));
-  for (const type of [1, 2, 5, 7]) await a.request(type, jute.string('/cut-off'));
+  for (const type of [1, 2, 5, 7]) await a.request(type, juteEncoders.string('/cut-off'));
   await a.request(4, requestBodyEncoders.read('/m'));
   await a.request(
     16,
-    Buffer.concat([jute.string(null), jute.string(null), jute.string('server.1=x:1:2;3'), jute.long(-1n)]),
+    Buffer.concat([
+      juteEncoders.string(null),
+      juteEncoders.string(null),
+      juteEncoders.string('server.1=x:1:2;3'),
+      juteEncoders.long(-1n),
+    ]),
   );
   const b = await recorder.openSession('b');
   await b.request(100, requestBodyEncoders.auth('digest', 'bob:bobsecret'), -4);

@@ -10,7 +10,7 @@ import { startApacheStandalone } from '../support/apache.ts';
 import { TestCertificateAuthority } from '../support/certificates.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
-import { connectRaw, jute, type RawClient } from '../support/raw-client.ts';
+import { connectRaw, juteEncoders, type RawClient } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import {
@@ -20,7 +20,7 @@ import {
   createPemStoreConfig,
   sendRequestAndSummarizeReply,
   startTlsServerPair,
-  describeSessionAttempt,
+  tryOpenSessionAndDescribeResult,
 } from './tls-support.ts';
 
 const CREATE = 1;
@@ -32,8 +32,8 @@ const SASL = 102;
 const WHO_AM_I = 107;
 
 const encodeAuth = (scheme: string, credential: string): Buffer =>
-  Buffer.concat([jute.int(0), jute.string(scheme), jute.string(credential)]);
-const EXISTS_BODY = Buffer.concat([jute.string('/'), jute.bool(false)]);
+  Buffer.concat([juteEncoders.int(0), juteEncoders.string(scheme), juteEncoders.string(credential)]);
+const EXISTS_BODY = Buffer.concat([juteEncoders.string('/'), juteEncoders.bool(false)]);
 
 /** The requests of each scenario. Every scenario uses its own connection. */
 const SCENARIOS: Readonly<Record<string, (client: RawClient) => Promise<string[]>>> = {
@@ -62,12 +62,12 @@ const SCENARIOS: Readonly<Record<string, (client: RawClient) => Promise<string[]
     await sendRequestAndSummarizeReply(client, EXISTS, EXISTS_BODY),
   ],
   'a bad SASL login first': async (client) => [
-    (await sendRequestAndSummarizeReply(client, SASL, jute.string(''))).replace(/\d+ bytes/, 'bytes'),
-    await sendRequestAndSummarizeReply(client, SASL, jute.string('nonsense')),
+    (await sendRequestAndSummarizeReply(client, SASL, juteEncoders.string(''))).replace(/\d+ bytes/, 'bytes'),
+    await sendRequestAndSummarizeReply(client, SASL, juteEncoders.string('nonsense')),
     await sendRequestAndSummarizeReply(client, EXISTS, EXISTS_BODY),
   ],
   'no SASL token first': async (client) => [
-    await sendRequestAndSummarizeReply(client, SASL, jute.string(null)),
+    await sendRequestAndSummarizeReply(client, SASL, juteEncoders.string(null)),
     await sendRequestAndSummarizeReply(client, EXISTS, EXISTS_BODY),
   ],
 };
@@ -141,7 +141,7 @@ describeWithPrerequisites(
       try {
         const [apache, ours] = await Promise.all(
           pair.map(async (server) => {
-            const out = [await describeSessionAttempt(server, toTlsClientOptions(alice))];
+            const out = [await tryOpenSessionAndDescribeResult(server, toTlsClientOptions(alice))];
             const anonymous = await openTlsRawSession(server, {});
             out.push(await sendRequestAndSummarizeReply(anonymous, EXISTS, EXISTS_BODY));
             const plain = await connectRaw(server.host, server.plainPort);

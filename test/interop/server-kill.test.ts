@@ -11,7 +11,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom, type Random } from '../../src/core/base/random.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedStandalone, type ServerHandle } from '../support/embedded.ts';
-import { connectRaw, jute, parseReply, type RawClient } from '../support/raw-client.ts';
+import { connectRaw, juteEncoders, parseReply, type RawClient } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { readMntrMetrics, recoverDataDir, readDatabaseTree } from './disk-support.ts';
 import { requestBodyEncoders } from './server-scenario.ts';
@@ -67,7 +67,7 @@ async function startWriter(server: ServerHandle, state: WriterState): Promise<{ 
     const body = isChild
       ? requestBodyEncoders.create(`${state.path}/${child}`, child)
       : requestBodyEncoders.setData(state.path, String(next));
-    client.sendFrame(Buffer.concat([jute.int(xid), jute.int(isChild ? 1 : 5), body]));
+    client.sendFrame(Buffer.concat([juteEncoders.int(xid), juteEncoders.int(isChild ? 1 : 5), body]));
   };
   const run = async (): Promise<void> => {
     for (let i = 0; i < IN_FLIGHT; i++) send();

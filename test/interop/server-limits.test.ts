@@ -3,13 +3,19 @@
 import { connect, type Socket } from 'node:net';
 import { expect, test } from 'vitest';
 import { TestCertificateAuthority } from '../support/certificates.ts';
-import { connectRaw, connectRawTls, sendFourLetterCommand, jute, type RawClient } from '../support/raw-client.ts';
+import {
+  connectRaw,
+  connectRawTls,
+  sendFourLetterCommand,
+  juteEncoders,
+  type RawClient,
+} from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import {
   toTlsClientOptions,
   createPemStoreConfig,
   startTlsServerPair,
-  describeSessionAttempt,
+  tryOpenSessionAndDescribeResult,
   type TlsServerPairOptions,
   type TlsTestServer,
 } from './tls-support.ts';
@@ -18,15 +24,15 @@ const CREATE = 1;
 
 /** Returns a create request of exactly this many bytes, not counting the length prefix. */
 function createRequestOfSize(bytes: number): Buffer {
-  const open = jute.vector([jute.acl(31, 'world', 'anyone')]);
+  const open = juteEncoders.vector([juteEncoders.acl(31, 'world', 'anyone')]);
   const encode = (fill: number): Buffer =>
     Buffer.concat([
-      jute.int(1),
-      jute.int(CREATE),
-      jute.string('/large'),
-      jute.buffer(Buffer.alloc(fill)),
+      juteEncoders.int(1),
+      juteEncoders.int(CREATE),
+      juteEncoders.string('/large'),
+      juteEncoders.buffer(Buffer.alloc(fill)),
       open,
-      jute.int(0),
+      juteEncoders.int(0),
     ]);
   return encode(bytes - encode(0).length);
 }
@@ -81,7 +87,7 @@ describeWithPrerequisites(
             const client = await connectRaw(server.host, server.plainPort);
             await client.connectSession();
             // Send only the length prefix, because the server rejects an oversized request before it reads the body.
-            if (bytes > 3000) client.sendBytes(jute.int(bytes));
+            if (bytes > 3000) client.sendBytes(juteEncoders.int(bytes));
             else client.sendFrame(createRequestOfSize(bytes));
             out.push(
               `${bytes}: ${await client.readFrame().then(
@@ -167,7 +173,7 @@ describeWithPrerequisites(
       // the limit before it knows that the port is secure.
       const config = { ...createPemStoreConfig(ca, serverCertificate), 'client.portUnification': 'true' };
       const results = await expectSameOnBoth({ config, jvm }, async (server) => {
-        const tryTlsSession = (): Promise<string> => describeSessionAttempt(server, toTlsClientOptions(alice));
+        const tryTlsSession = (): Promise<string> => tryOpenSessionAndDescribeResult(server, toTlsClientOptions(alice));
         // Do one handshake first to warm up the Java server. Its first handshake is so slow that later handshakes would
         // finish before it.
         expect(await tryTlsSession()).toContain('joined');
@@ -197,7 +203,7 @@ describeWithPrerequisites(
         const out = ['refused'];
         silent[0]?.destroy();
         await expect.poll(tryTlsSession, { timeout: 8_000 }).not.toBe('refused');
-        out.push(await tryTlsSession(), await describeSessionAttempt(server, null, server.plainPort));
+        out.push(await tryTlsSession(), await tryOpenSessionAndDescribeResult(server, null, server.plainPort));
         silent[1]?.destroy();
         const exceeded = /^zk_tls_handshake_exceeded\t(\d+)/m.exec(
           await sendFourLetterCommand(server.host, server.plainPort, 'mntr'),

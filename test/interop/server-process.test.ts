@@ -7,9 +7,9 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { getEmbeddedServerEntry } from '../support/embedded.ts';
+import { getEmbeddedServerScriptPath } from '../support/embedded.ts';
 import { pickFreePort } from '../support/ports.ts';
-import { connectRaw, sendFourLetterCommand, jute } from '../support/raw-client.ts';
+import { connectRaw, sendFourLetterCommand, juteEncoders } from '../support/raw-client.ts';
 import { requestBodyEncoders } from './server-scenario.ts';
 
 let directory = '';
@@ -31,7 +31,7 @@ interface ServerRun {
 }
 
 function runServer(...args: readonly string[]): ServerRun {
-  const child = spawn(process.execPath, [getEmbeddedServerEntry(), ...args], { stdio: ['pipe', 'pipe', 'pipe'] });
+  const child = spawn(process.execPath, [getEmbeddedServerScriptPath(), ...args], { stdio: ['pipe', 'pipe', 'pipe'] });
   children.push(child);
   let out = '';
   let err = '';
@@ -150,7 +150,7 @@ describe('the command line', () => {
     );
     const client = await connectRaw('127.0.0.1', port);
     await client.connectSession();
-    const noAcl = jute.vector([jute.acl(0, 'world', 'anyone')]);
+    const noAcl = juteEncoders.vector([juteEncoders.acl(0, 'world', 'anyone')]);
     await client.request(1, requestBodyEncoders.create('/locked', 'x', 0, noAcl));
     expect((await client.request(4, requestBodyEncoders.read('/locked'))).err).toBe(-102);
     expect((await client.request(100, requestBodyEncoders.auth('digest', 'super:admin'), -4)).err).toBe(0);
@@ -249,7 +249,9 @@ describe('startup and shutdown', () => {
     const client = await connectRaw('127.0.0.1', port);
     await client.connectSession();
     for (let i = 0; i < 200; i++)
-      client.sendFrame(Buffer.concat([jute.int(i + 1), jute.int(1), requestBodyEncoders.create(`/n${i}`, '')]));
+      client.sendFrame(
+        Buffer.concat([juteEncoders.int(i + 1), juteEncoders.int(1), requestBodyEncoders.create(`/n${i}`, '')]),
+      );
     let acknowledged = 0;
     const reading = (async () => {
       for (;;) {

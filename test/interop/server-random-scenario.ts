@@ -4,7 +4,7 @@
  */
 
 import { installedApacheHasChange } from '../support/apache-releases.ts';
-import { jute } from '../support/raw-client.ts';
+import { juteEncoders } from '../support/raw-client.ts';
 import { ScenarioRandom, type OpcodeAndBody } from './scenario-random.ts';
 import {
   requestBodyEncoders,
@@ -34,11 +34,14 @@ const ACLS = [
   ENCODED_OPEN_ACL,
   ENCODED_OPEN_ACL,
   ENCODED_OPEN_ACL,
-  jute.vector([jute.acl(1, 'world', 'anyone')]),
-  jute.vector([jute.acl(31, 'auth', '')]),
-  jute.vector([jute.acl(6, 'world', 'anyone'), jute.acl(31, 'ip', '127.0.0.1')]),
-  jute.vector([]),
-  jute.vector([jute.acl(31, 'digest', 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U='), jute.acl(4, 'world', 'anyone')]),
+  juteEncoders.vector([juteEncoders.acl(1, 'world', 'anyone')]),
+  juteEncoders.vector([juteEncoders.acl(31, 'auth', '')]),
+  juteEncoders.vector([juteEncoders.acl(6, 'world', 'anyone'), juteEncoders.acl(31, 'ip', '127.0.0.1')]),
+  juteEncoders.vector([]),
+  juteEncoders.vector([
+    juteEncoders.acl(31, 'digest', 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U='),
+    juteEncoders.acl(4, 'world', 'anyone'),
+  ]),
 ];
 
 class RandomRequestGenerator extends ScenarioRandom {

@@ -4,7 +4,7 @@
  * ours get the same requests.
  */
 
-import { jute } from '../support/raw-client.ts';
+import { juteEncoders } from '../support/raw-client.ts';
 import { ScenarioRandom, type OpcodeAndBody } from './scenario-random.ts';
 import {
   requestBodyEncoders,
@@ -23,10 +23,10 @@ const LIMITS = [
   'count=-1,bytes=20',
 ];
 const RESTRICTED_ACLS = [
-  jute.vector([jute.acl(31, 'auth', '')]),
-  jute.vector([jute.acl(31, 'digest', 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=')]),
-  jute.vector([jute.acl(1, 'world', 'anyone'), jute.acl(30, 'auth', '')]),
-  jute.vector([jute.acl(12, 'world', 'anyone')]),
+  juteEncoders.vector([juteEncoders.acl(31, 'auth', '')]),
+  juteEncoders.vector([juteEncoders.acl(31, 'digest', 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=')]),
+  juteEncoders.vector([juteEncoders.acl(1, 'world', 'anyone'), juteEncoders.acl(30, 'auth', '')]),
+  juteEncoders.vector([juteEncoders.acl(12, 'world', 'anyone')]),
 ];
 const LOGINS = [
   ['digest', 'bob:bobsecret'],

@@ -9,14 +9,14 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import { createDigestMd5Login } from '../../src/core/client/sasl.ts';
-import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
-import { nodeMessageDigests } from '../../src/platform/runtime/node-digests.ts';
-import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
+import { nodeJsClock } from '../../src/platform/runtime/node-clock.ts';
+import { nodeJsMessageDigests } from '../../src/platform/runtime/node-digests.ts';
+import { cryptoRandomGenerator } from '../../src/platform/runtime/node-random.ts';
 import { createNodeTcpTransport } from '../../src/platform/network/node-transport.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
-import { connectRaw, jute, type RawClient } from '../support/raw-client.ts';
+import { connectRaw, juteEncoders, type RawClient } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 
@@ -174,11 +174,11 @@ async function tryLogin(server: ServerGroupHandle, attempt: LoginAttempt): Promi
   const client = await connectRaw(host, clientPort);
   try {
     await client.connectSession();
-    const challengeReply = await sendRequest(client, SASL, jute.string(attempt.initial ?? ''));
+    const challengeReply = await sendRequest(client, SASL, juteEncoders.string(attempt.initial ?? ''));
     const challenge = parseToken(challengeReply.body);
     const { fields, rspauth } = createDigestResponse(challenge, attempt);
     const text = attempt.raw?.(fields) ?? joinDirectives(attempt.change?.(fields) ?? fields);
-    const responseReply = await sendRequest(client, SASL, jute.string(text));
+    const responseReply = await sendRequest(client, SASL, juteEncoders.string(text));
     const token = parseToken(responseReply.body);
     const who = await sendRequest(client, WHO_AM_I, Buffer.alloc(0));
     return [
@@ -197,21 +197,21 @@ async function tryLogin(server: ServerGroupHandle, attempt: LoginAttempt): Promi
 async function connectWithRawLogin(server: ServerGroupHandle, user: string, password: string): Promise<RawClient> {
   const client = await connectRaw(server.server(1).host, server.server(1).clientPort);
   await client.connectSession();
-  const { body } = await sendRequest(client, SASL, jute.string(''));
+  const { body } = await sendRequest(client, SASL, juteEncoders.string(''));
   await sendRequest(
     client,
     SASL,
-    jute.string(joinDirectives(createDigestResponse(parseToken(body), { name: '', user, password }).fields)),
+    juteEncoders.string(joinDirectives(createDigestResponse(parseToken(body), { name: '', user, password }).fields)),
   );
   return client;
 }
 
 function encodeCreate(path: string, scheme: string, id: string, perms = 31): Buffer {
   return Buffer.concat([
-    jute.string(path),
-    jute.string('data'),
-    jute.vector([jute.acl(perms, scheme, id)]),
-    jute.int(0),
+    juteEncoders.string(path),
+    juteEncoders.string('data'),
+    juteEncoders.vector([juteEncoders.acl(perms, scheme, id)]),
+    juteEncoders.int(0),
   ]);
 }
 
@@ -228,12 +228,18 @@ async function exerciseAcls(server: ServerGroupHandle): Promise<string[]> {
     for (const client of [bobClient, aliceClient]) {
       for (const path of ['/own', '/sasl-1', `/sasl-${ids.indexOf('everybody')}`, '/sasl-0']) {
         out.push(
-          `${path} ${(await sendRequest(client, GET_DATA, Buffer.concat([jute.string(path), jute.bool(false)]))).line.slice(0, 8)}`,
+          `${path} ${(await sendRequest(client, GET_DATA, Buffer.concat([juteEncoders.string(path), juteEncoders.bool(false)]))).line.slice(0, 8)}`,
         );
       }
     }
     out.push(
-      (await sendRequest(bobClient, AUTH, Buffer.concat([jute.int(0), jute.string('sasl'), jute.string('bob')]))).line,
+      (
+        await sendRequest(
+          bobClient,
+          AUTH,
+          Buffer.concat([juteEncoders.int(0), juteEncoders.string('sasl'), juteEncoders.string('bob')]),
+        )
+      ).line,
     );
     return out;
   } finally {
@@ -244,12 +250,12 @@ async function exerciseAcls(server: ServerGroupHandle): Promise<string[]> {
 
 /** Logs in with our client. Returns the session's identities, or the error message. */
 async function loginWithOurClient(server: ServerGroupHandle, user: string, password: string): Promise<string> {
-  const sasl = createDigestMd5Login({ digests: nodeMessageDigests, random: nodeRandom, user, password });
+  const sasl = createDigestMd5Login({ digests: nodeJsMessageDigests, random: cryptoRandomGenerator, user, password });
   const client = connectZooKeeper({
     connectString: server.connectString,
-    transport: createNodeTcpTransport({ random: nodeRandom }),
-    clock: nodeClock,
-    random: nodeRandom,
+    transport: createNodeTcpTransport({ random: cryptoRandomGenerator }),
+    clock: nodeJsClock,
+    random: cryptoRandomGenerator,
     sasl,
   });
   try {

@@ -8,12 +8,12 @@ import { installedApacheHasChange } from '../support/apache-releases.ts';
 import {
   connectRaw,
   encodeConnectPayload,
-  jute,
+  juteEncoders,
   type RawClient,
   type RawConnectOptions,
 } from '../support/raw-client.ts';
 
-export const ENCODED_OPEN_ACL = jute.vector([jute.acl(31, 'world', 'anyone')]);
+export const ENCODED_OPEN_ACL = juteEncoders.vector([juteEncoders.acl(31, 'world', 'anyone')]);
 
 /** The opcodes of each multi request, keyed by its body. They are needed to format its reply. */
 const multiOpcodes = new WeakMap<Uint8Array, readonly number[]>();
@@ -21,16 +21,23 @@ const multiOpcodes = new WeakMap<Uint8Array, readonly number[]>();
 /** Functions that encode the body of a request, one for each kind of operation. */
 export const requestBodyEncoders = {
   create: (path: string | null, data: string | null, flags = 0, acl: Uint8Array = ENCODED_OPEN_ACL) =>
-    Buffer.concat([jute.string(path), jute.string(data), acl, jute.int(flags)]),
+    Buffer.concat([juteEncoders.string(path), juteEncoders.string(data), acl, juteEncoders.int(flags)]),
   createTtl: (path: string, ttl: bigint, flags = 5) =>
-    Buffer.concat([jute.string(path), jute.string('x'), ENCODED_OPEN_ACL, jute.int(flags), jute.long(ttl)]),
-  delete: (path: string, version = -1) => Buffer.concat([jute.string(path), jute.int(version)]),
+    Buffer.concat([
+      juteEncoders.string(path),
+      juteEncoders.string('x'),
+      ENCODED_OPEN_ACL,
+      juteEncoders.int(flags),
+      juteEncoders.long(ttl),
+    ]),
+  delete: (path: string, version = -1) => Buffer.concat([juteEncoders.string(path), juteEncoders.int(version)]),
   setData: (path: string, data: string | null, version = -1) =>
-    Buffer.concat([jute.string(path), jute.string(data), jute.int(version)]),
-  setAcl: (path: string, acl: Uint8Array, version = -1) => Buffer.concat([jute.string(path), acl, jute.int(version)]),
-  read: (path: string | null, watch = false) => Buffer.concat([jute.string(path), jute.bool(watch)]),
-  path: (path: string | null) => jute.string(path),
-  pathInt: (path: string, value: number) => Buffer.concat([jute.string(path), jute.int(value)]),
+    Buffer.concat([juteEncoders.string(path), juteEncoders.string(data), juteEncoders.int(version)]),
+  setAcl: (path: string, acl: Uint8Array, version = -1) =>
+    Buffer.concat([juteEncoders.string(path), acl, juteEncoders.int(version)]),
+  read: (path: string | null, watch = false) => Buffer.concat([juteEncoders.string(path), juteEncoders.bool(watch)]),
+  path: (path: string | null) => juteEncoders.string(path),
+  pathInt: (path: string, value: number) => Buffer.concat([juteEncoders.string(path), juteEncoders.int(value)]),
   multi: (...ops: readonly (readonly [number, Uint8Array])[]) => {
     const body = Buffer.concat([
       ...ops.flatMap(([type, part]) => [multiHeader(type, false), part]),
@@ -43,13 +50,16 @@ export const requestBodyEncoders = {
     return body;
   },
   setWatches: (zxid: bigint, ...lists: readonly (readonly string[])[]) =>
-    Buffer.concat([jute.long(zxid), ...lists.map((list) => jute.vector(list.map((path) => jute.string(path))))]),
+    Buffer.concat([
+      juteEncoders.long(zxid),
+      ...lists.map((list) => juteEncoders.vector(list.map((path) => juteEncoders.string(path)))),
+    ]),
   auth: (scheme: string, credential: string | null) =>
-    Buffer.concat([jute.int(0), jute.string(scheme), jute.string(credential)]),
+    Buffer.concat([juteEncoders.int(0), juteEncoders.string(scheme), juteEncoders.string(credential)]),
 } as const;
 
 function multiHeader(type: number, done: boolean): Buffer {
-  return Buffer.concat([jute.int(type), jute.bool(done), jute.int(-1)]);
+  return Buffer.concat([juteEncoders.int(type), juteEncoders.bool(done), juteEncoders.int(-1)]);
 }
 
 const PING = 11;
@@ -224,7 +234,7 @@ export class RecordingClient {
   send(type: number, body: Uint8Array = Buffer.alloc(0), xid?: number): number {
     const requestXid = xid ?? ++this.xid;
     this.#multis.set(requestXid, multiOpcodes.get(body) ?? []);
-    this.raw.sendFrame(Buffer.concat([jute.int(requestXid), jute.int(type), body]));
+    this.raw.sendFrame(Buffer.concat([juteEncoders.int(requestXid), juteEncoders.int(type), body]));
     return requestXid;
   }
 

@@ -4,7 +4,7 @@
  */
 
 import { installedApacheHasChange } from '../support/apache-releases.ts';
-import { jute } from '../support/raw-client.ts';
+import { juteEncoders } from '../support/raw-client.ts';
 import { SECURITY_ADVISORY_SCENARIOS } from './server-advisory-scenarios.ts';
 import { createRandomRequestScenario } from './server-random-scenario.ts';
 import { createRandomSessionScenario } from './server-random-session-scenario.ts';
@@ -52,7 +52,7 @@ const UNUSUAL_PATHS = [
 ];
 
 const acl = (...entries: readonly (readonly [number, string | null, string | null])[]): Uint8Array =>
-  jute.vector(entries.map(([perms, scheme, id]) => jute.acl(perms, scheme, id)));
+  juteEncoders.vector(entries.map(([perms, scheme, id]) => juteEncoders.acl(perms, scheme, id)));
 
 const BOB = 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=';
 
@@ -60,7 +60,7 @@ async function runForEach<T>(items: readonly T[], action: (item: T) => Promise<v
   for (const item of items) await action(item);
 }
 
-export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
+export const PREDEFINED_SERVER_SCENARIOS: readonly ServerScenario[] = [
   {
     name: 'nodes come, change and go',
     async run(recorder) {
@@ -147,8 +147,8 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
       const a = await recorder.openSession('a');
       await a.request(107);
       const lists = [
-        jute.vector(null),
-        jute.vector([]),
+        juteEncoders.vector(null),
+        juteEncoders.vector([]),
         acl([31, 'auth', '']),
         acl([31, 'world', 'someone']),
         acl([31, 'digest', 'x']),
@@ -202,14 +202,22 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
       await a.request(7, requestBodyEncoders.setAcl('/bob', acl([1, 'world', 'anyone'], [31, 'digest', BOB]), 0));
       await a.request(7, requestBodyEncoders.setAcl('/bob', ENCODED_OPEN_ACL, 0));
       await a.request(7, requestBodyEncoders.setAcl('/missing', ENCODED_OPEN_ACL));
-      await a.request(7, requestBodyEncoders.setAcl('/bob', jute.vector([])));
+      await a.request(7, requestBodyEncoders.setAcl('/bob', juteEncoders.vector([])));
       await a.request(1, requestBodyEncoders.create('/bobread/d', 'x'));
       const b = await recorder.openSession('b');
       await b.request(2, requestBodyEncoders.delete('/bobread/d'));
       await b.request(4, requestBodyEncoders.read('/bobread'));
       await b.request(5, requestBodyEncoders.setData('/zookeeper/config', 'x'));
       await b.request(4, requestBodyEncoders.read('/zookeeper/config'));
-      await b.request(16, Buffer.concat([jute.string(null), jute.string(null), jute.string('x'), jute.long(-1n)]));
+      await b.request(
+        16,
+        Buffer.concat([
+          juteEncoders.string(null),
+          juteEncoders.string(null),
+          juteEncoders.string('x'),
+          juteEncoders.long(-1n),
+        ]),
+      );
     },
   },
   {
@@ -350,8 +358,8 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
       const a = await recorder.openSession('a');
       const ops = [3, 4, 6, 8, 9, 12, 14, 17, 18, 22, 101, 103, 104, 105, 106];
       await runForEach(ops, (op) => a.request(op));
-      await runForEach(ops, (op) => a.request(op, jute.int(-1)));
-      await runForEach(ops, (op) => a.request(op, jute.int(0x7fff_ffff)));
+      await runForEach(ops, (op) => a.request(op, juteEncoders.int(-1)));
+      await runForEach(ops, (op) => a.request(op, juteEncoders.int(0x7fff_ffff)));
       await runForEach([1, 3, 4], (op) =>
         a.request(op, Buffer.concat([requestBodyEncoders.read('/', false), Buffer.alloc(50)])),
       );
@@ -375,7 +383,7 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
     name: 'SASL without SASL',
     async run(recorder) {
       const a = await recorder.openSession('a');
-      await a.request(102, jute.buffer(Buffer.from('x')));
+      await a.request(102, juteEncoders.buffer(Buffer.from('x')));
       await a.request(3, requestBodyEncoders.read('/'));
     },
   },
@@ -641,7 +649,7 @@ const malformedWritesScenario: ServerScenario = {
   ownZxids: installedApacheHasChange('unreadableWithoutZxid'),
   async run(recorder) {
     const a = await recorder.openSession('a');
-    for (const body of [Buffer.alloc(0), jute.int(-1), jute.int(0x7fff_ffff)])
+    for (const body of [Buffer.alloc(0), juteEncoders.int(-1), juteEncoders.int(0x7fff_ffff)])
       await runForEach([1, 2, 5, 7, 15, 19, 21], (op) => a.request(op, body));
   },
 };
@@ -649,7 +657,12 @@ const malformedWritesScenario: ServerScenario = {
 /** The scenarios to run. If ZOOSCOPE_SEEDS is set, only the random ones run. */
 export const SELECTED_SERVER_SCENARIOS =
   process.env['ZOOSCOPE_SEEDS'] === undefined
-    ? [...FIXED_SERVER_SCENARIOS, ...SECURITY_ADVISORY_SCENARIOS, ...RANDOM_SERVER_SCENARIOS, malformedWritesScenario]
+    ? [
+        ...PREDEFINED_SERVER_SCENARIOS,
+        ...SECURITY_ADVISORY_SCENARIOS,
+        ...RANDOM_SERVER_SCENARIOS,
+        malformedWritesScenario,
+      ]
     : RANDOM_SERVER_SCENARIOS;
 
 /** Runs the selected scenarios in order on one server, and returns their transcripts by name. */

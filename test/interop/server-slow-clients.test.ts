@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { startEmbeddedStandalone, type ServerHandle } from '../support/embedded.ts';
-import { connectRaw, jute, parseReply, type RawClient } from '../support/raw-client.ts';
+import { connectRaw, juteEncoders, parseReply, type RawClient } from '../support/raw-client.ts';
 import { readMntrMetrics } from './disk-support.ts';
 import { requestBodyEncoders } from './server-scenario.ts';
 
@@ -65,7 +65,7 @@ test('the server stops producing replies for a client that does not read them', 
   for (const client of slow) {
     client.socket.pause();
     for (let xid = 1; xid <= REQUESTS; xid++)
-      client.sendFrame(Buffer.concat([jute.int(xid), jute.int(4), requestBodyEncoders.read('/large')]));
+      client.sendFrame(Buffer.concat([juteEncoders.int(xid), juteEncoders.int(4), requestBodyEncoders.read('/large')]));
   }
   const repliesSent = await waitForStableValue(async () => {
     // While the slow clients are blocked, the server must still serve another client.
@@ -100,7 +100,7 @@ test('incomplete frames and silent connections use little memory and are closed'
     socket.on('error', () => undefined);
     // Send nothing, half a length prefix, or the length of a large frame with only its first bytes.
     if (i % 3 === 1) socket.write(Buffer.of(0, 0));
-    if (i % 3 === 2) socket.write(Buffer.concat([jute.int(1_000_000), Buffer.alloc(100)]));
+    if (i % 3 === 2) socket.write(Buffer.concat([juteEncoders.int(1_000_000), Buffer.alloc(100)]));
   }
   expect(Number((await readMntrMetrics(server)).get('num_alive_connections'))).toBeGreaterThan(IDLE_CLIENTS);
   expect(residentBytes(server.pid) - before).toBeLessThan(MAX_GROWTH_BYTES / 2);

@@ -7,10 +7,16 @@ import { expect, test } from 'vitest';
 import type { ConnectionOptions, TLSSocket } from 'node:tls';
 import { apacheLauncher } from '../support/apache.ts';
 import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
-import { embeddedLauncher } from '../support/embedded.ts';
+import { embeddedServerLauncher } from '../support/embedded.ts';
 import { runKazooScript } from '../support/kazoo.ts';
 import { pickFreePorts } from '../support/ports.ts';
-import { connectRaw, connectRawTls, sendFourLetterCommand, jute, type RawClient } from '../support/raw-client.ts';
+import {
+  connectRaw,
+  connectRawTls,
+  sendFourLetterCommand,
+  juteEncoders,
+  type RawClient,
+} from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers } from '../support/server-group.ts';
 import { runZkCliOnce } from './zkcli.ts';
@@ -22,7 +28,7 @@ import {
   createPemStoreConfig,
   sendRequestAndSummarizeReply,
   startTlsServerPair,
-  describeSessionAttempt,
+  tryOpenSessionAndDescribeResult,
   type TlsServerPairOptions,
   type TlsTestServer,
 } from './tls-support.ts';
@@ -65,7 +71,7 @@ describeWithPrerequisites(
           const [apache, ours] = await runOnApacheAndEmbedded(pair, async (server) => {
             const out: string[] = [];
             for (const options of [toTlsClientOptions(alice), {}, toTlsClientOptions(untrusted), null])
-              out.push(await describeSessionAttempt(server, options));
+              out.push(await tryOpenSessionAndDescribeResult(server, options));
             return out;
           });
           expect(ours).toEqual(apache);
@@ -91,7 +97,7 @@ describeWithPrerequisites(
             const out: string[] = [];
             for (const port of [server.plainPort, server.securePort]) {
               for (const options of [toTlsClientOptions(alice), {}, null])
-                out.push(await describeSessionAttempt(server, options, port));
+                out.push(await tryOpenSessionAndDescribeResult(server, options, port));
             }
             out.push(await sendFourLetterCommand(server.host, server.plainPort, 'ruok'));
             return out;
@@ -128,8 +134,8 @@ describeWithPrerequisites(
       await withPair({ config }, async (pair) => {
         const [apache, ours] = await runOnApacheAndEmbedded(pair, async (server) => {
           const out = [
-            await describeSessionAttempt(server, toTlsClientOptions(alice)),
-            await describeSessionAttempt(server, toTlsClientOptions(untrusted)),
+            await tryOpenSessionAndDescribeResult(server, toTlsClientOptions(alice)),
+            await tryOpenSessionAndDescribeResult(server, toTlsClientOptions(untrusted)),
           ];
           out.push(await negotiate(server, toTlsClientOptions(alice)));
           out.push(await negotiate(server, { ...toTlsClientOptions(alice), minVersion: 'TLSv1.3' }));
@@ -163,7 +169,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS clients of a mi
       config: { ...NETTY_FACTORY_CONFIG, ...createPemStoreConfig(ca, serverCertificate) },
       members: kinds.map((kind, index) => ({
         kind,
-        launcher: kind === 'apache' ? apacheLauncher : embeddedLauncher,
+        launcher: kind === 'apache' ? apacheLauncher : embeddedServerLauncher,
         config: { secureClientPort: String(ports[index]) },
       })),
     });
@@ -175,10 +181,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS clients of a mi
           await sendRequestAndSummarizeReply(client, 1, encodeCreateWithAcl(`/own-${index}`, 'auth', '')),
         ).toContain('err 0');
       }
-      const read = (index: number): Buffer => Buffer.concat([jute.string(`/own-${index}`), jute.bool(false)]);
+      const read = (index: number): Buffer =>
+        Buffer.concat([juteEncoders.string(`/own-${index}`), juteEncoders.bool(false)]);
       for (const [member, client] of clients.entries()) {
-        await client.request(9, jute.string('/'));
-        await bobClients[member]?.request(9, jute.string('/'));
+        await client.request(9, juteEncoders.string('/'));
+        await bobClients[member]?.request(9, juteEncoders.string('/'));
         for (const index of ports.keys()) {
           expect(
             await sendRequestAndSummarizeReply(client, 4, read(index)),

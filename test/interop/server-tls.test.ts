@@ -9,7 +9,7 @@ import {
   type TestCertificate,
   type CertificateIssueOptions,
 } from '../support/certificates.ts';
-import { connectRaw, connectRawTls, sendFourLetterCommand, jute } from '../support/raw-client.ts';
+import { connectRaw, connectRawTls, sendFourLetterCommand, juteEncoders } from '../support/raw-client.ts';
 import { pickFreePorts } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import {
@@ -21,7 +21,7 @@ import {
   createPemStoreConfig,
   sendRequestAndSummarizeReply,
   startTlsServerPair,
-  describeSessionAttempt,
+  tryOpenSessionAndDescribeResult,
   type TlsTestServer,
 } from './tls-support.ts';
 
@@ -113,7 +113,7 @@ describeWithPrerequisites(
         if (a === undefined || b === undefined || superClient === undefined) throw new Error('not joined');
         const out = [await readWhoAmIIdentities(a), await readWhoAmIIdentities(superClient)].flat();
         out.push(await sendRequestAndSummarizeReply(a, CREATE, encodeCreateWithAcl('/alice', 'auth', '')));
-        out.push((await a.request(GET_ACL, jute.string('/alice'))).body.toString('latin1').slice(0, 40));
+        out.push((await a.request(GET_ACL, juteEncoders.string('/alice'))).body.toString('latin1').slice(0, 40));
         out.push(
           await sendRequestAndSummarizeReply(a, CREATE, encodeCreateWithAcl('/bob', 'x509', 'CN=bob,O=Zoo')),
           await sendRequestAndSummarizeReply(a, CREATE, encodeCreateWithAcl('/spaced', 'x509', 'CN=alice, O=Zoo')),
@@ -121,14 +121,14 @@ describeWithPrerequisites(
         for (const path of ['/alice', '/bob', '/spaced']) {
           for (const client of [a, b, superClient, plain])
             out.push(
-              `${path} ${(await sendRequestAndSummarizeReply(client, GET_DATA, Buffer.concat([jute.string(path), jute.bool(false)]))).slice(0, 16)}`,
+              `${path} ${(await sendRequestAndSummarizeReply(client, GET_DATA, Buffer.concat([juteEncoders.string(path), juteEncoders.bool(false)]))).slice(0, 16)}`,
             );
         }
         out.push(
           await sendRequestAndSummarizeReply(
             a,
             AUTH,
-            Buffer.concat([jute.int(0), jute.string('x509'), jute.string('')]),
+            Buffer.concat([juteEncoders.int(0), juteEncoders.string('x509'), juteEncoders.string('')]),
             -4,
           ),
           ...(await readWhoAmIIdentities(a)),
@@ -138,7 +138,7 @@ describeWithPrerequisites(
           await sendRequestAndSummarizeReply(
             plain,
             AUTH,
-            Buffer.concat([jute.int(0), jute.string('x509'), jute.string('')]),
+            Buffer.concat([juteEncoders.int(0), juteEncoders.string('x509'), juteEncoders.string('')]),
             -4,
           ),
           await sendRequestAndSummarizeReply(plain, GET_DATA),
@@ -208,14 +208,14 @@ describeWithPrerequisites(
       const [apache, ours] = await runOnApacheAndEmbedded(pair, async (server) => {
         const out: string[] = [];
         for (const [name, options] of Object.entries(candidates))
-          out.push(`${name}: ${await describeSessionAttempt(server, options)}`);
+          out.push(`${name}: ${await tryOpenSessionAndDescribeResult(server, options)}`);
         return out;
       });
       expect(ours).toEqual(apache);
       expect(ours?.filter((line) => line.includes('joined'))).toHaveLength(2);
       for (const { group, name } of pair) {
         expect(
-          await describeSessionAttempt(
+          await tryOpenSessionAndDescribeResult(
             pair.find((server) => server.name === name) as TlsTestServer,
             toTlsClientOptions(good),
           ),

@@ -15,20 +15,20 @@ import type { Failure } from '../../src/app/contract/shapes.ts';
 import { silentLogger } from '../../src/core/base/logger.ts';
 import { CONFIG_NODE_PATH } from '../../src/core/model/znode-path.ts';
 import { createCallDispatcher, type CallDispatcher } from '../../src/app/node/dispatcher.ts';
-import { createNodeConsoleEnvironment } from '../../src/features/console/node/console-machine.ts';
+import { createNodeJsConsoleEnvironment } from '../../src/features/console/node/console-machine.ts';
 import { openExternalLockStore } from '../../src/features/comparisons/node/lock-stores.ts';
-import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
-import { nodeMessageDigests } from '../../src/platform/runtime/node-digests.ts';
+import { nodeJsClock } from '../../src/platform/runtime/node-clock.ts';
+import { nodeJsMessageDigests } from '../../src/platform/runtime/node-digests.ts';
 import { nodeSha1Hasher } from '../../src/platform/runtime/node-hash.ts';
-import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { createNodeResolver } from '../../src/platform/network/node-resolver.ts';
+import { cryptoRandomGenerator } from '../../src/platform/runtime/node-random.ts';
+import { createSystemDnsResolver } from '../../src/platform/network/node-resolver.ts';
 import { createNodeTcpTransport } from '../../src/platform/network/node-transport.ts';
-import { createNodeRouteFactory } from '../../src/platform/routes/node-route.ts';
+import { createNodeJsRouteFactory } from '../../src/platform/routes/node-route.ts';
 import type { LocalServerManager } from '../../src/features/local-ensemble/service/ports.ts';
-import type { DocumentStore, TransferPorts } from '../../src/app/service/ports.ts';
+import type { DocumentStore, TransferStorageAdapters } from '../../src/app/service/ports.ts';
 import type { AppServices } from '../../src/app/service/services.ts';
 import { readFile } from 'node:fs/promises';
-import { createMemoryTransferPorts } from '../unit/app/service/memory-logs.ts';
+import { createInMemoryTransferStorage } from '../unit/app/service/memory-logs.ts';
 import {
   createFakeLocalServers,
   createMemorySecretStore,
@@ -56,7 +56,7 @@ export function createProfileDraft(connectString: string, draft: Partial<Profile
 }
 
 /** Polls until the function returns something other than null, undefined or false, and returns that value. */
-export async function waitForValue<T>(
+export async function pollUntilValueAvailable<T>(
   description: string,
   read: () => T | Promise<T>,
   timeoutMs = 20_000,
@@ -78,7 +78,7 @@ export async function waitForValue<T>(
  */
 export function startInteropApp(
   localServers: LocalServerManager = createFakeLocalServers(),
-  transfer: TransferPorts = createMemoryTransferPorts(),
+  transfer: TransferStorageAdapters = createInMemoryTransferStorage(),
   openStore?: TestBackendPorts['openStore'],
   openRoute?: TestBackendPorts['openRoute'],
   monitoring?: TestBackendPorts['monitoring'],
@@ -90,21 +90,21 @@ export function startInteropApp(
     openStore: openStore ?? ((name) => (stores[name] ??= createMemoryDocumentStore())),
     secrets: createMemorySecretStore(),
     localServers,
-    transport: createNodeTcpTransport({ random: nodeRandom }),
-    openRoute: openRoute ?? createNodeRouteFactory({ random: nodeRandom }),
+    transport: createNodeTcpTransport({ random: cryptoRandomGenerator }),
+    openRoute: openRoute ?? createNodeJsRouteFactory({ random: cryptoRandomGenerator }),
     openLockStore: openExternalLockStore,
     consoleMachine: {
-      ...createNodeConsoleEnvironment({ dataDirectory: '.', folder: '.' }),
-      histories: createMemoryTransferPorts().history,
+      ...createNodeJsConsoleEnvironment({ dataDirectory: '.', folder: '.' }),
+      histories: createInMemoryTransferStorage().history,
     },
-    resolver: createNodeResolver(),
+    resolver: createSystemDnsResolver(),
     hash: nodeSha1Hasher,
-    digests: nodeMessageDigests,
-    clock: nodeClock,
-    random: nodeRandom,
+    digests: nodeJsMessageDigests,
+    clock: nodeJsClock,
+    random: cryptoRandomGenerator,
     logger: silentLogger,
     transfer,
-    sessionsFolder: createMemoryTransferPorts().sessions,
+    sessionsFolder: createInMemoryTransferStorage().sessions,
     ...(dataDisk && { dataDisk }),
     ...(monitoring && { monitoring }),
     readResource: (name) => readFile(new URL(`../../resources/${name}`, import.meta.url), 'utf8'),
@@ -137,7 +137,7 @@ export function startInteropApp(
     async open(connectString, draft = {}) {
       const { id } = await app.call('profiles.save', createProfileDraft(connectString, draft));
       const { connectionId } = await app.call('connections.open', { profileId: id });
-      await waitForValue('connected', async () =>
+      await pollUntilValueAvailable('connected', async () =>
         (await app.call('connections.list', {})).some(
           (each) => each.connectionId === connectionId && each.state.startsWith('connected'),
         ),

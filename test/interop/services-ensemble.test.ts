@@ -5,7 +5,7 @@ import { startApacheEnsemble } from '../support/apache.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { toUtf8Bytes } from '../unit/app/service/service-harness.ts';
-import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
+import { startInteropApp, pollUntilValueAvailable, type InteropTestApp } from './services-app.ts';
 
 describeWithPrerequisites(['java', 'zookeeper'], 'services on three Apache servers', () => {
   let apache: ServerGroupHandle;
@@ -61,7 +61,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'services on three Apache serve
     const leader = await apache.leader();
     expect(leaderRow?.server).toBe(leader.connectString);
     await leader.kill();
-    const after = await waitForValue(
+    const after = await pollUntilValueAvailable(
       'a new leader in the panel',
       () =>
         app
@@ -79,7 +79,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'services on three Apache serve
     const newEpoch = after.servers.find(({ role }) => role === 'leader')?.epoch ?? 0;
     expect(newEpoch).toBeGreaterThanOrEqual(leaderRow?.epoch ?? 0);
 
-    const reconnected = await waitForValue('connected again', async () => {
+    const reconnected = await pollUntilValueAvailable('connected again', async () => {
       const [each] = await app.call('connections.list', {});
       return each?.state === 'connected' && each.server !== leader.connectString ? each : null;
     });
@@ -88,13 +88,13 @@ describeWithPrerequisites(['java', 'zookeeper'], 'services on three Apache serve
     expect(await app.call('node.write', { ...target, data: toUtf8Bytes('after'), version: 0 })).toMatchObject({
       kind: 'written',
     });
-    await waitForValue('the watch', async () =>
+    await pollUntilValueAvailable('the watch', async () =>
       (await app.call('feed.history', { connectionId, afterSeq: 0 })).find(({ type }) => type === 'NodeDataChanged'),
     );
     expect((await app.call('watches.list', { connectionId }))[0]).toMatchObject({ path: '/survives', ended: null });
 
     await leader.start();
-    await waitForValue(
+    await pollUntilValueAvailable(
       'three servers up again',
       () =>
         app
@@ -115,7 +115,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'services on three Apache serve
     const leader = await apache.leader();
     const [survivor, ...others] = apache.servers.filter((server) => server !== leader);
     await Promise.all([leader, ...others].map((server) => server.kill()));
-    const status = await waitForValue(
+    const status = await pollUntilValueAvailable(
       'the survivor is silent',
       async () => {
         const { servers } = await app.call('cluster.status', { connectionId });
@@ -124,7 +124,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'services on three Apache serve
       40_000,
     );
     expect(status.failure?.message).toContain('not serving requests: it has no leader');
-    await waitForValue('connecting', async () => (await app.call('connections.list', {}))[0]?.state === 'connecting');
+    await pollUntilValueAvailable(
+      'connecting',
+      async () => (await app.call('connections.list', {}))[0]?.state === 'connecting',
+    );
     const before = (await app.call('connections.list', {}))[0]?.sessionId;
     const waiting = app.call('node.stat', { connectionId, path: '/' });
     await Promise.all([leader, ...others].map((server) => server.start()));

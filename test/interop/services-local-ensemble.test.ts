@@ -5,12 +5,12 @@
 
 import { existsSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { LocalEnsembleInfo, LocalServerInfo } from '../../src/features/local-ensemble/contract.ts';
+import type { LocalEnsembleStatus, LocalServerStatus } from '../../src/features/local-ensemble/contract.ts';
 import { createLocalServerManagerFromBuild, createLocalEnsembleOptions } from '../support/local-ensemble-options.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { toUtf8Bytes } from '../unit/app/service/service-harness.ts';
 import { launchEnsemble } from './ensemble-launcher-support.ts';
-import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
+import { startInteropApp, pollUntilValueAvailable, type InteropTestApp } from './services-app.ts';
 
 let directory: string;
 let app: InteropTestApp;
@@ -31,9 +31,9 @@ const isAlive = (pid: number | null): boolean => {
     return false;
   }
 };
-const findEnsemble = async (labId: string): Promise<LocalEnsembleInfo> =>
+const findEnsemble = async (labId: string): Promise<LocalEnsembleStatus> =>
   (await app.call('localEnsemble.list', {})).find((ensemble) => ensemble.labId === labId)!;
-const findLeader = async (labId: string): Promise<LocalServerInfo | undefined> =>
+const findLeader = async (labId: string): Promise<LocalServerStatus | undefined> =>
   (await findEnsemble(labId)).servers.find(({ role }) => role === 'leader');
 
 test('a three-server ensemble keeps a session when its leader is killed, restarts with its data, and can be deleted', async () => {
@@ -45,14 +45,14 @@ test('a three-server ensemble keeps a session when its leader is killed, restart
   expect(created).toMatchObject({ state: 'running', phase: null, failure: null });
   expect(created.servers.every(({ pid }) => isAlive(pid))).toBe(true);
   // `localEnsemble.create` returns as soon as a write succeeds, so the third server may still be catching up.
-  await waitForValue('every role', async () =>
+  await pollUntilValueAvailable('every role', async () =>
     (await findEnsemble(labId)).servers.every(({ role }) => role === 'leader' || role === 'follower'),
   );
 
   const { connectionId } = await app.call('connections.open', { profileId });
   const readConnection = async () =>
     (await app.call('connections.list', {})).find((each) => each.connectionId === connectionId)!;
-  const before = await waitForValue('connected', async () =>
+  const before = await pollUntilValueAvailable('connected', async () =>
     (await readConnection()).state === 'connected' ? readConnection() : null,
   );
   const listing = await app.call('tree.children', {
@@ -68,9 +68,9 @@ test('a three-server ensemble keeps a session when its leader is killed, restart
   expect(isAlive(leader!.pid)).toBe(false);
   expect(killed.servers[leader!.id - 1]).toMatchObject({ state: 'killed', pid: null, role: null, failure: null });
   // The app must poll the roles itself, even when no view is open.
-  const next = await waitForValue('another leader', () => findLeader(labId));
+  const next = await pollUntilValueAvailable('another leader', () => findLeader(labId));
   expect(next.id).not.toBe(leader!.id);
-  await waitForValue('connected again', async () => (await readConnection()).state === 'connected');
+  await pollUntilValueAvailable('connected again', async () => (await readConnection()).state === 'connected');
   const readme = await app.call('node.read', { connectionId, path: '/readme', watch: false });
   const written = await app.call('node.write', {
     connectionId,
@@ -84,7 +84,7 @@ test('a three-server ensemble keeps a session when its leader is killed, restart
   expect(roles.toSorted()).toEqual(['down', 'follower', 'leader']);
 
   await app.call('localEnsemble.startServer', { labId, serverId: leader!.id });
-  const rejoined = await waitForValue('it follows', async () =>
+  const rejoined = await pollUntilValueAvailable('it follows', async () =>
     (await findEnsemble(labId)).servers.find(({ id, role }) => id === leader!.id && role === 'follower'),
   );
   expect(rejoined.clientPort).toBe(leader!.clientPort);
@@ -94,7 +94,10 @@ test('a three-server ensemble keeps a session when its leader is killed, restart
   expect(rejoined.pid === null || isAlive(rejoined.pid)).toBe(false);
   const restarted = await app.call('localEnsemble.start', { labId });
   expect(restarted.connectString).toBe(created.connectString);
-  await waitForValue('connected after the pause', async () => (await readConnection()).state === 'connected');
+  await pollUntilValueAvailable(
+    'connected after the pause',
+    async () => (await readConnection()).state === 'connected',
+  );
   expect((await app.call('node.read', { connectionId, path: '/readme', watch: false })).data).toEqual(
     toUtf8Bytes('after the election'),
   );
@@ -122,7 +125,7 @@ test('an ensemble without a majority reports noQuorum, and accepts writes after 
   for (const serverId of [1, 2]) await app.call('localEnsemble.killServer', { labId, serverId });
   expect((await findEnsemble(labId)).state).toBe('noQuorum');
   expect((await app.call('localEnsemble.start', { labId })).state).toBe('running');
-  await waitForValue('connected', async () =>
+  await pollUntilValueAvailable('connected', async () =>
     (await app.call('connections.list', {})).some(
       (each) => each.connectionId === connectionId && each.state === 'connected',
     ),

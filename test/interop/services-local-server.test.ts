@@ -10,7 +10,7 @@ import { createLocalServerManagerFromBuild, createLocalEnsembleOptions } from '.
 import { pickFreePort } from '../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { createMemoryDocumentStore, toUtf8Bytes } from '../unit/app/service/service-harness.ts';
-import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
+import { startInteropApp, pollUntilValueAvailable, type InteropTestApp } from './services-app.ts';
 
 let directory: string;
 let app: InteropTestApp;
@@ -62,14 +62,17 @@ test('a killed server with the sample tree is reported as failed, and restarts w
   expect(status.servers).toMatchObject([{ reach: 'up', role: 'standalone', lag: 0, current: true, refused: [] }]);
 
   process.kill(pid!, 'SIGKILL');
-  const failed = await waitForValue('failed', async () =>
+  const failed = await pollUntilValueAvailable('failed', async () =>
     (await app.call('localEnsemble.list', {})).find(({ state }) => state === 'failed'),
   );
   expect(failed).toMatchObject({
     servers: [{ state: 'failed', pid: null }],
     failure: { code: 'LocalServerFailed', hint: 'hint.localServer' },
   });
-  await waitForValue('connecting', async () => (await app.call('connections.list', {}))[0]?.state === 'connecting');
+  await pollUntilValueAvailable(
+    'connecting',
+    async () => (await app.call('connections.list', {}))[0]?.state === 'connecting',
+  );
 
   const restarted = await app.call('localEnsemble.start', { labId });
   expect(restarted).toMatchObject({ state: 'running', connectString: server!.connectString });

@@ -1,19 +1,19 @@
 /** Tests what the app shows and does when the ensemble has lost its quorum and its last server is read-only. */
 
 import { expect, test } from 'vitest';
-import { createDirectAccess } from '../../src/app/contract/access.ts';
+import { createPlainTcpAccessSettings } from '../../src/app/contract/access.ts';
 import type { ProfileDraft } from '../../src/app/contract/connections.ts';
-import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { createNodeRouteFactory } from '../../src/platform/routes/node-route.ts';
+import { cryptoRandomGenerator } from '../../src/platform/runtime/node-random.ts';
+import { createNodeJsRouteFactory } from '../../src/platform/routes/node-route.ts';
 import { apacheLauncher } from '../support/apache.ts';
-import { embeddedLauncher } from '../support/embedded.ts';
+import { embeddedServerLauncher } from '../support/embedded.ts';
 import { TestCertificateAuthority } from '../support/certificates.ts';
 import { pickFreePorts } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { toUtf8Bytes } from '../unit/app/service/service-harness.ts';
-import { startInteropApp, waitForValue } from './services-app.ts';
+import { startInteropApp, pollUntilValueAvailable } from './services-app.ts';
 import { NETTY_FACTORY_CONFIG, createPemStoreConfig } from './tls-support.ts';
 
 const READ_ONLY_JVM_OPTIONS = ['-Dreadonlymode.enabled=true'];
@@ -25,7 +25,7 @@ const KINDS = {
     jvm: READ_ONLY_JVM_OPTIONS,
     config: { localSessionsEnabled: 'true', localSessionsUpgradingEnabled: 'true' },
   },
-  ours: { kind: 'embedded', launcher: embeddedLauncher, jvm: READ_ONLY_JVM_OPTIONS, config: {} },
+  ours: { kind: 'embedded', launcher: embeddedServerLauncher, jvm: READ_ONLY_JVM_OPTIONS, config: {} },
 } as const;
 
 interface ConnectionSetup {
@@ -37,7 +37,7 @@ interface ConnectionSetup {
 const plain: ConnectionSetup = {
   config: () => ({}),
   nameOf: (server) => server.connectString,
-  access: createDirectAccess(),
+  access: createPlainTcpAccessSettings(),
 };
 
 async function createTlsSetup(): Promise<ConnectionSetup> {
@@ -56,7 +56,7 @@ async function createTlsSetup(): Promise<ConnectionSetup> {
     }),
     nameOf: ({ id }) => `zk${id}.example:2281`,
     access: {
-      ...createDirectAccess(),
+      ...createPlainTcpAccessSettings(),
       tls: { trustFile: ca.own.certificateFile, certificateFile: null, keyFile: null, accepted: [] },
       addresses: ports.map((port, index) => ({ name: `ZK${index + 1}.example`, address: `127.0.0.1:${port}` })),
     },
@@ -83,7 +83,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on an ensem
         undefined,
         undefined,
         undefined,
-        createNodeRouteFactory({ random: nodeRandom }),
+        createNodeJsRouteFactory({ random: cryptoRandomGenerator }),
       );
       await app.call('settings.set', { clusterPollMs: 200 });
       const readConnection = async (id: string) =>
@@ -105,14 +105,17 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on an ensem
         data: null,
       });
       // A follower may lag briefly, so wait until the surviving server is sure to have the znodes.
-      await waitForValue('all have it', async () => {
+      await pollUntilValueAvailable('all have it', async () => {
         const { servers: rows } = await app.call('cluster.status', { connectionId: earlierId });
         return new Set(rows.map(({ zxid }) => zxid)).size === 1 && rows[0]?.zxid != null;
       });
       const sessionId = (await readConnection(earlierId))?.sessionId;
       await Promise.all([1, 3].map((id) => servers.server(id).kill()));
       // A former leader needs a moment to notice that it has lost the quorum, and accepts sessions until then.
-      await waitForValue('who is left knows it', async () => (await servers.server(2).mode()) === 'read-only');
+      await pollUntilValueAvailable(
+        'who is left knows it',
+        async () => (await servers.server(2).mode()) === 'read-only',
+      );
 
       const connectionId = await app.open(names.join(), draft);
       const target = { connectionId, path: '/kept' };
@@ -141,7 +144,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on an ensem
       expect(rows.find(({ current }) => current)?.server).toBe(names[1]);
 
       await Promise.all([1, 3].map((id) => servers.server(id).start()));
-      await waitForValue(
+      await pollUntilValueAvailable(
         'both connected',
         async () => (await app.call('connections.list', {})).every(({ state }) => state === 'connected'),
         40_000,
@@ -159,7 +162,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on an ensem
         ['sync', 'Ok'],
         ['getData', 'Ok'],
       ]);
-      await waitForValue('no server is read-only', async () =>
+      await pollUntilValueAvailable('no server is read-only', async () =>
         (await app.call('cluster.status', { connectionId })).servers.every(
           ({ role }) => role === 'leader' || role === 'follower',
         ),

@@ -14,9 +14,9 @@ import { pickFreePort } from '../support/ports.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { toUtf8Bytes } from '../unit/app/service/service-harness.ts';
-import { createProfileDraft, startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
+import { createProfileDraft, startInteropApp, pollUntilValueAvailable, type InteropTestApp } from './services-app.ts';
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', () => {
   let apache: ServerGroupHandle;
@@ -47,7 +47,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     const shown = await app.call('node.read', { connectionId, path: '/edit', watch: true });
     expect(shown.data).toEqual(toUtf8Bytes('one'));
     await other.set('/edit', 'theirs');
-    await waitForValue('stale', () =>
+    await pollUntilValueAvailable('stale', () =>
       app.getEvents('tree.stale').find(({ path, what }) => path === '/edit' && what === 'data'),
     );
     const write = { connectionId, path: '/edit', data: toUtf8Bytes('mine'), version: shown.stat.version };
@@ -294,7 +294,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
 
   test('a wide znode is listed only on request, and 5,000 znodes are deleted with a bounded pipeline', async () => {
     // In both the regular and the soak suite, the child names together exceed jute.maxbuffer.
-    const wide = pickRegularOrSoak({ regular: { count: 21_000, digits: 48 }, soak: { count: 100_000, digits: 8 } });
+    const wide = pickValueForRegularOrSoakRun({
+      regular: { count: 21_000, digits: 48 },
+      soak: { count: 100_000, digits: 8 },
+    });
     const { transport, clock } = app.ports;
     const writer = connectZooKeeper({
       connectString: apache.connectString,
@@ -350,7 +353,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     await other.create('/below', '');
     const recursive = await app.call('watches.add', { connectionId, path: '/below', kind: 'recursive' });
     const waitForFeedEntry = async (type: string, path: string) =>
-      waitForValue(`${type} ${path}`, async () =>
+      pollUntilValueAvailable(`${type} ${path}`, async () =>
         (await app.call('feed.history', { connectionId, afterSeq: 0 })).findLast(
           (entry) => entry.type === type && entry.path === path,
         ),
@@ -370,13 +373,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
       (await app.call('connections.list', {})).find((each) => each.connectionId === connectionId);
     const before = await readConnection();
     proxy.cut();
-    await waitForValue('gap', async () =>
+    await pollUntilValueAvailable('gap', async () =>
       (await app.call('feed.history', { connectionId, afterSeq: 0 })).find(({ kind }) => kind === 'gap'),
     );
-    await waitForValue('back', async () => (await readConnection())?.state === 'connected');
+    await pollUntilValueAvailable('back', async () => (await readConnection())?.state === 'connected');
     expect((await readConnection())?.sessionId).toBe(before?.sessionId);
     // The watches are registered again shortly after the reconnect.
-    await waitForValue('its watches are there', async () =>
+    await pollUntilValueAvailable('its watches are there', async () =>
       (await apache.servers[0]!.fourLetterWord('wchp')).includes('/below'),
     );
     await other.set('/below/child', 'after the gap');
@@ -406,12 +409,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
       await app.call('tree.children', { connectionId, path: '/both', wideAbove: null, watch: true });
       await other.set('/both', String(round));
       await other.create(`/both/${round}`, '');
-      await waitForValue(`round ${round}`, async () => {
+      await pollUntilValueAvailable(`round ${round}`, async () => {
         const feed = await app.call('feed.history', { connectionId, afterSeq: 0 });
         return feed.filter((entry) => entry.watchId === watchId).length === round * 2;
       });
     }
-    await waitForValue('both told as stale', () => {
+    await pollUntilValueAvailable('both told as stale', () => {
       const staleKinds = new Set(
         app
           .getEvents('tree.stale')
@@ -557,6 +560,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     await app.call('connections.close', { connectionId: withoutAccess });
     // Wait for the session with the rejected credentials to time out. The server dropped its connection, so the client
     // could not close it. All other sessions are already closed.
-    await waitForValue('the sessions are over', async () => (await countSessions()) === before);
+    await pollUntilValueAvailable('the sessions are over', async () => (await countSessions()) === before);
   });
 });

@@ -19,7 +19,7 @@ import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { nodeClock, nodeRandom, testTransport } from './client-support.ts';
+import { nodeJsClock, cryptoRandomGenerator, testTransport } from './client-support.ts';
 
 const terminal = {
   isTty: false,
@@ -70,8 +70,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the sessions and who commands'
       connectString,
       sessionTimeoutMs: 8_000,
       transport: testTransport,
-      clock: nodeClock,
-      random: nodeRandom,
+      clock: nodeJsClock,
+      random: cryptoRandomGenerator,
     });
     clients.push(client);
     await client.ready();

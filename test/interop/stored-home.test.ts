@@ -12,19 +12,19 @@ import { silentLogger } from '../../src/core/base/logger.ts';
 import { locateAppFiles } from '../../src/app/node/app-files.ts';
 import { openAppSecrets } from '../../src/app/node/app-secrets.ts';
 import { composeApp, type ComposedApp } from '../../src/app/node/compose.ts';
-import { serveRenderer } from '../../src/app/node/renderer-session.ts';
-import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
+import { serveRendererRpc } from '../../src/app/node/renderer-session.ts';
+import { cryptoRandomGenerator } from '../../src/platform/runtime/node-random.ts';
 import { createJsonFileStore } from '../../src/platform/files/json-file-store.ts';
 import { createMemorySecretStore } from '../../src/platform/secrets/memory-secrets.ts';
 import { planConnectionImport } from '../../src/app/service/profiles/files/import-plan.ts';
 import { parseSavedSshSecret } from '../../src/platform/routes/ssh/saved-secret.ts';
-import { createRequiredSecretsService } from '../../src/app/service/profiles/required-secrets.ts';
+import { createConnectionSecretsProvider } from '../../src/app/service/profiles/required-secrets.ts';
 import { createProfilesService } from '../../src/app/service/profiles/profiles-service.ts';
-import { createApi, type Api } from '../../src/app/view/api/api-client.ts';
+import { createBackendApiClient, type BackendApiClient } from '../../src/app/view/api/api-client.ts';
 import { createMemoryLinkPair } from '../../src/app/view/api/memory-link.ts';
-import { getEmbeddedServerEntry } from '../support/embedded.ts';
+import { getEmbeddedServerScriptPath } from '../support/embedded.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
-import { waitForValue } from './services-app.ts';
+import { pollUntilValueAvailable } from './services-app.ts';
 import { BACKEND_FEATURES } from '../../src/hosts/features.ts';
 
 const getSampleDir = (commit: string): string => join(import.meta.dirname, '../vectors/stored', commit);
@@ -36,7 +36,7 @@ describe('stored by commit 55e0064', () => {
   const ORIGINAL_HOME = '/tmp/zs-released/home';
   let folder: string;
   let app: ComposedApp;
-  let api: Api;
+  let api: BackendApiClient;
   let connectionId: string;
 
   beforeAll(async () => {
@@ -48,7 +48,7 @@ describe('stored by commit 55e0064', () => {
     );
     for (const file of filesWithPaths)
       writeFileSync(join(home, file), readFileSync(join(home, file), 'utf8').replaceAll(ORIGINAL_HOME, home));
-    const files = { ...locateAppFiles(import.meta.dirname), serverEntry: getEmbeddedServerEntry() };
+    const files = { ...locateAppFiles(import.meta.dirname), serverEntry: getEmbeddedServerScriptPath() };
     app = await composeApp({
       host: 'web',
       features: BACKEND_FEATURES,
@@ -58,8 +58,8 @@ describe('stored by commit 55e0064', () => {
       logger: silentLogger,
     });
     const { link, host } = createMemoryLinkPair();
-    serveRenderer(host, app.createDispatcher, silentLogger);
-    api = createApi(link);
+    serveRendererRpc(host, app.createDispatcher, silentLogger);
+    api = createBackendApiClient(link);
   });
   afterAll(async () => {
     await app?.close();
@@ -67,7 +67,7 @@ describe('stored by commit 55e0064', () => {
   });
 
   const waitForJob = (jobId: string) =>
-    waitForValue('the job ends', async () =>
+    pollUntilValueAvailable('the job ends', async () =>
       (await api.call('jobs.list', {})).find((job) => job.jobId === jobId && job.endedAtMs !== null),
     );
   const readText = async (path: string): Promise<string> =>
@@ -88,7 +88,7 @@ describe('stored by commit 55e0064', () => {
   test('its ensemble starts with its data', async () => {
     const [profile] = await api.call('profiles.list', {});
     ({ connectionId } = await api.call('connections.open', { profileId: profile!.id }));
-    await waitForValue(
+    await pollUntilValueAvailable(
       'connected',
       async () => (await api.call('connections.list', {}))[0]?.state === 'connected',
       30_000,
@@ -146,7 +146,7 @@ test('a connection that commit 9dc9b09 stored opens with its route and passwords
   const [profile] = await createProfilesService(
     createJsonFileStore(join(home, 'profiles.json')),
     vault,
-    nodeRandom,
+    cryptoRandomGenerator,
     notices,
     () => undefined,
   ).list();
@@ -167,7 +167,7 @@ test('a connection that commit 9dc9b09 stored opens with its route and passwords
       addresses: [{ name: 'zk-1.orders.internal', address: '10.0.3.11' }],
     },
   });
-  expect(await createRequiredSecretsService(vault).secrets(profile!)).toMatchObject({
+  expect(await createConnectionSecretsProvider(vault).secrets(profile!)).toMatchObject({
     credentials: [{ scheme: 'digest', user: 'ops', secret: 'of ops' }],
     accessSecrets: { certificateFile: 'of the file', sasl: 'of ann', ssh: 'of the host' },
   });
@@ -181,8 +181,8 @@ test('an SSH secret that commit 3950f027 stored opens with its kind', async () =
   await vault.keeping.unlock('opens the sample');
   const notices = { add: () => undefined, list: () => [] };
   const store = createJsonFileStore(join(home, 'profiles.json'));
-  const [profile] = await createProfilesService(store, vault, nodeRandom, notices, () => undefined).list();
-  const { accessSecrets } = await createRequiredSecretsService(vault).secrets(profile!);
+  const [profile] = await createProfilesService(store, vault, cryptoRandomGenerator, notices, () => undefined).list();
+  const { accessSecrets } = await createConnectionSecretsProvider(vault).secrets(profile!);
   expect(parseSavedSshSecret(accessSecrets.ssh!)).toEqual({ text: 'of the key', kind: 'passphrase' });
   removeTemporaryDirectory(home);
 });
@@ -194,7 +194,7 @@ test('a Kerberos and Kubernetes connection that commit e4e35dc stored opens, and
   const [profile] = await createProfilesService(
     createJsonFileStore(join(home, 'profiles.json')),
     createMemorySecretStore(),
-    nodeRandom,
+    cryptoRandomGenerator,
     notices,
     () => undefined,
   ).list();

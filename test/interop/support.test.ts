@@ -5,11 +5,11 @@ import { startApacheEnsemble, startApacheStandalone } from '../support/apache.ts
 import type { ServerGroupHandle } from '../support/embedded.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';
 import { runKazooScript, startKazoo } from '../support/kazoo.ts';
-import { connectRaw, jute } from '../support/raw-client.ts';
+import { connectRaw, juteEncoders } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 
 const EXISTS = 3;
-const ROOT_EXISTS_BODY = Buffer.concat([jute.string('/'), jute.bool(false)]);
+const ROOT_EXISTS_BODY = Buffer.concat([juteEncoders.string('/'), juteEncoders.bool(false)]);
 
 describeWithPrerequisites(['java', 'zookeeper'], 'Apache standalone', () => {
   let apache: ServerGroupHandle;

@@ -8,10 +8,10 @@ import { spawn } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
 import { connect, getCiphers } from 'node:tls';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { createDirectAccess, type TlsAccess } from '../../src/app/contract/access.ts';
+import { createPlainTcpAccessSettings, type TlsConnectionSettings } from '../../src/app/contract/access.ts';
 import { USES_BORINGSSL } from '../../src/platform/runtime/crypto-library.ts';
-import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { createNodeRouteFactory } from '../../src/platform/routes/node-route.ts';
+import { cryptoRandomGenerator } from '../../src/platform/runtime/node-random.ts';
+import { createNodeJsRouteFactory } from '../../src/platform/routes/node-route.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { TestCertificateAuthority, type TestCertificate, type CertificateKeyType } from '../support/certificates.ts';
 import { pickFreePort } from '../support/ports.ts';
@@ -60,11 +60,11 @@ function connectsWithDefaults(port: number): Promise<boolean> {
 function sendRuok(
   port: number,
   defaultCa: TestCertificateAuthority,
-  settings: Partial<TlsAccess> = {},
+  settings: Partial<TlsConnectionSettings> = {},
 ): Promise<string> {
   const tls = { trustFile: defaultCa.own.certificateFile, certificateFile: null, keyFile: null, accepted: [] };
-  const access = { ...createDirectAccess(), tls: { ...tls, ...settings } };
-  const route = createNodeRouteFactory({ random: nodeRandom })({ name: 'test', access, secrets: {} });
+  const access = { ...createPlainTcpAccessSettings(), tls: { ...tls, ...settings } };
+  const route = createNodeJsRouteFactory({ random: cryptoRandomGenerator })({ name: 'test', access, secrets: {} });
   return new Promise<string>((resolve) => {
     const connection = route.transport.connect(
       { host: '127.0.0.1', port },

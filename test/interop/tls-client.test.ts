@@ -7,10 +7,14 @@ import { connect, createServer as createPlainServer, type Server, type Socket } 
 import { createServer, type TlsOptions } from 'node:tls';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ConnectAttemptFailure, ConnectProgressStep } from '../../src/core/client/transport.ts';
-import { createDirectAccess, type AccessSettings, type TlsAccess } from '../../src/app/contract/access.ts';
+import {
+  createPlainTcpAccessSettings,
+  type AccessSettings,
+  type TlsConnectionSettings,
+} from '../../src/app/contract/access.ts';
 import type { TlsHandshakeReport } from '../../src/core/model/certificate.ts';
-import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { createNodeRouteFactory } from '../../src/platform/routes/node-route.ts';
+import { cryptoRandomGenerator } from '../../src/platform/runtime/node-random.ts';
+import { createNodeJsRouteFactory } from '../../src/platform/routes/node-route.ts';
 import { ProtocolProber } from '../../src/platform/routes/protocol-probe.ts';
 import { createTcpDialer } from '../../src/platform/routes/tcp-dial.ts';
 import { createTlsDialer } from '../../src/platform/routes/tls/tls-dial.ts';
@@ -19,7 +23,7 @@ import type { ConnectionRoute } from '../../src/app/service/ports.ts';
 import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 
-const ACCESS: TlsAccess = { trustFile: null, certificateFile: null, keyFile: null, accepted: [] };
+const ACCESS: TlsConnectionSettings = { trustFile: null, certificateFile: null, keyFile: null, accepted: [] };
 const NAMES = 'DNS:localhost,IP:127.0.0.1';
 const servers: Server[] = [];
 
@@ -69,14 +73,14 @@ describeWithPrerequisites(['openssl'], 'the TLS client', () => {
     for (const listener of servers) listener.close();
   });
 
-  function route(tls: Partial<TlsAccess> | null, access: Partial<AccessSettings> = {}): ConnectionRoute {
+  function route(tls: Partial<TlsConnectionSettings> | null, access: Partial<AccessSettings> = {}): ConnectionRoute {
     const settings =
       tls === null
         ? null
         : { trustFile: ca.own.certificateFile, certificateFile: null, keyFile: null, accepted: [], ...tls };
-    const created = createNodeRouteFactory({ random: nodeRandom })({
+    const created = createNodeJsRouteFactory({ random: cryptoRandomGenerator })({
       name: 'test',
-      access: { ...createDirectAccess(), tls: settings, ...access },
+      access: { ...createPlainTcpAccessSettings(), tls: settings, ...access },
       secrets: {},
     });
     routes.push(created);
@@ -86,7 +90,7 @@ describeWithPrerequisites(['openssl'], 'the TLS client', () => {
   /** Sends `ruok`, and collects the reply and the connection steps until the connection closes. */
   function sendRuok(
     port: number,
-    tls: Partial<TlsAccess> | null = {},
+    tls: Partial<TlsConnectionSettings> | null = {},
     { host = '127.0.0.1', ...access }: Partial<AccessSettings> & { host?: string } = {},
   ): Promise<RuokOutcome> {
     const { transport } = route(tls, access);
@@ -345,7 +349,7 @@ describeWithPrerequisites(['openssl'], 'the TLS client', () => {
     const port = await startPlainServer(() => undefined);
     const { files, settings } = { files: new TlsCredentialsLoader(ACCESS, {}), settings: ACCESS };
     const stream = createTlsDialer({
-      dial: createTcpDialer({ random: nodeRandom }),
+      dial: createTcpDialer({ random: cryptoRandomGenerator }),
       files,
       settings,
       prober: new ProtocolProber(),

@@ -9,9 +9,9 @@ import { connect } from 'node:tls';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { USES_BORINGSSL } from '../../src/platform/runtime/crypto-library.ts';
 import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
-import { getEmbeddedServerEntry, startEmbeddedStandalone, type ServerHandle } from '../support/embedded.ts';
+import { getEmbeddedServerScriptPath, startEmbeddedStandalone, type ServerHandle } from '../support/embedded.ts';
 import { pickFreePort } from '../support/ports.ts';
-import { connectRaw, jute } from '../support/raw-client.ts';
+import { connectRaw, juteEncoders } from '../support/raw-client.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
 import { encodeCreateWithAcl, waitForOpenPort } from './tls-support.ts';
 
@@ -40,7 +40,7 @@ describeWithPrerequisites(['openssl'], 'the algorithms of the embedded server', 
   function startRejected(config: Config): string {
     const lines = Object.entries({ dataDir: ca.file('data'), clientPort: '0', ...config });
     const file = ca.file('zoo.cfg', lines.map((line) => `${line.join('=')}\n`).join(''));
-    const { status, stderr } = spawnSync(process.execPath, [getEmbeddedServerEntry(), file], { timeout: 20_000 });
+    const { status, stderr } = spawnSync(process.execPath, [getEmbeddedServerScriptPath(), file], { timeout: 20_000 });
     return `${status} ${stderr.toString()}`;
   }
 
@@ -56,13 +56,19 @@ describeWithPrerequisites(['openssl'], 'the algorithms of the embedded server', 
       const client = await connectRaw(host, clientPort);
       onTestFinished(() => client.destroy());
       await client.connectSession();
-      await client.request(100, Buffer.concat([jute.int(0), jute.string('digest'), jute.string('bob:secret')]), -4);
+      await client.request(
+        100,
+        Buffer.concat([juteEncoders.int(0), juteEncoders.string('digest'), juteEncoders.string('bob:secret')]),
+        -4,
+      );
       const hex = ca.openssl(['dgst', '-sha3-256', '-r'], 'bob:secret').slice(0, 64);
       await client.request(
         1,
         encodeCreateWithAcl('/bob', 'digest', `bob:${Buffer.from(hex, 'hex').toString('base64')}`),
       );
-      expect((await client.request(4, Buffer.concat([jute.string('/bob'), jute.bool(false)]))).err).toBe(0);
+      expect(
+        (await client.request(4, Buffer.concat([juteEncoders.string('/bob'), juteEncoders.bool(false)]))).err,
+      ).toBe(0);
     });
   });
 

@@ -4,7 +4,7 @@ import { startApacheStandalone } from '../support/apache.ts';
 import type { TestCertificateAuthority, TestCertificate } from '../support/certificates.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { pickFreePort } from '../support/ports.ts';
-import { connectRaw, connectRawTls, jute, type RawClient } from '../support/raw-client.ts';
+import { connectRaw, connectRawTls, juteEncoders, type RawClient } from '../support/raw-client.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ConnectionOptions } from 'node:tls';
 
@@ -101,7 +101,7 @@ export async function openTlsRawSession(
  * Tries to open a session, in plaintext if `options` is null. Returns the text `joined as` followed by the session's
  * identities, or the text `refused` if any step fails.
  */
-export async function describeSessionAttempt(
+export async function tryOpenSessionAndDescribeResult(
   server: TlsTestServer,
   options: ConnectionOptions | null,
   port = server.securePort,
@@ -148,4 +148,9 @@ export async function sendRequestAndSummarizeReply(
 }
 
 export const encodeCreateWithAcl = (path: string, scheme: string, id: string, perms = 31): Buffer =>
-  Buffer.concat([jute.string(path), jute.string('data'), jute.vector([jute.acl(perms, scheme, id)]), jute.int(0)]);
+  Buffer.concat([
+    juteEncoders.string(path),
+    juteEncoders.string('data'),
+    juteEncoders.vector([juteEncoders.acl(perms, scheme, id)]),
+    juteEncoders.int(0),
+  ]);

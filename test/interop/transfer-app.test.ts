@@ -11,8 +11,8 @@ import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { createFakeLocalServers, toUtf8Bytes } from '../unit/app/service/service-harness.ts';
-import { createMemoryTransferPorts } from '../unit/app/service/memory-logs.ts';
-import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
+import { createInMemoryTransferStorage } from '../unit/app/service/memory-logs.ts';
+import { startInteropApp, pollUntilValueAvailable, type InteropTestApp } from './services-app.ts';
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "the app's transfers on an Apache server", () => {
   let apache: ServerGroupHandle;
@@ -34,7 +34,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "the app's transfers o
   });
 
   const waitForJob = (app: InteropTestApp, jobId: string): Promise<TransferJob> =>
-    waitForValue('the job ends', async () =>
+    pollUntilValueAvailable('the job ends', async () =>
       (await app.call('jobs.list', {})).find((job) => job.jobId === jobId && job.endedAtMs !== null),
     );
   const transferOptions = { ephemerals: false, acl: true };
@@ -154,7 +154,7 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
   });
 
   test('undoes an ACL change, records no History entry for a conflict, and refuses writes when the disk is full', async () => {
-    const transfer = createMemoryTransferPorts();
+    const transfer = createInMemoryTransferStorage();
     await using app = startInteropApp(createFakeLocalServers(), transfer);
     const connectionId = await app.open(apache.connectString);
     await other.create('/rights', 'one');
@@ -289,7 +289,7 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
   });
 
   test('marks the job of a closed app as interrupted, and resumes it in the next app', async () => {
-    const transfer = createMemoryTransferPorts();
+    const transfer = createInMemoryTransferStorage();
     const first = startInteropApp(createFakeLocalServers(), transfer);
     const stores = first.ports.openStore;
     const connectionId = await first.open(apache.connectString);
@@ -310,7 +310,7 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
       previewId: null,
       nodesPerSecondMax: 100,
     });
-    await waitForValue('some are copied', () =>
+    await pollUntilValueAvailable('some are copied', () =>
       first.getEvents('jobs.changed').find((job) => job.jobId === jobId && job.nodes > 20),
     );
     // Simulate a crash: keep the files as they are now, without anything that the app writes on close.

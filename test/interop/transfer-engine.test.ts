@@ -17,21 +17,21 @@ import { createFileExportInput } from '../../src/platform/transfer/export-input.
 import { createFileExportOutput } from '../../src/platform/transfer/export-output.ts';
 import type { JobSessionProvider } from '../../src/core/transfer/endpoint.ts';
 import type { NodeKindResolver } from '../../src/core/transfer/source.ts';
-import { SINGLE_CREATES_BEFORE_BATCHING } from '../../src/core/transfer/write/create-batcher.ts';
+import { SUCCESSFUL_CREATES_BEFORE_BATCHING } from '../../src/core/transfer/write/create-batcher.ts';
 import { SERVER_TOPOLOGIES, type ServerGroupHandle } from '../support/embedded.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import {
   listJobOutcomesForPath,
-  createLiveSubtreeRef,
+  createLiveEnsembleSubtreeRef,
   MemoryAppendLog,
-  runJob,
-  startJob,
+  runTransferJob,
+  startTransferJob,
 } from '../unit/core/transfer/engine-helpers.ts';
 import {
-  describeTopology,
-  nodeClock,
-  nodeRandom,
+  defineSuiteForServerTopology,
+  nodeJsClock,
+  cryptoRandomGenerator,
   connectTestClient,
   testTransport,
   waitForCondition,
@@ -64,8 +64,8 @@ function createEndpointSource(
           connectString,
           sessionTimeoutMs,
           transport: testTransport,
-          clock: nodeClock,
-          random: nodeRandom,
+          clock: nodeJsClock,
+          random: cryptoRandomGenerator,
           auth: identities.length > 0 ? [SECRET] : [],
         }),
       ),
@@ -141,7 +141,7 @@ async function createEdgeCaseTree(client: ZooKeeper, root: string): Promise<void
   }
   let deep = `${root}/deep`;
   for (let i = 0; i < 60; i++, deep += '/d') creates.push(client.create(deep, encodeUtf8(String(i))));
-  for (let i = 0; i < pickRegularOrSoak({ regular: 1, soak: 3 }); i++)
+  for (let i = 0; i < pickValueForRegularOrSoakRun({ regular: 1, soak: 3 }); i++)
     creates.push(client.create(`${root}/big-${i}`, new Uint8Array(1_048_000 - i).fill(i + 1)));
   await Promise.all(creates);
 }
@@ -153,10 +153,10 @@ const WRITE_OPTIONS = { policy: 'skip', removeExtra: false, only: null } as cons
  * The Apache topology to test. The regular suite uses a standalone server, because transfer-roundtrip.test.ts already
  * covers an ensemble.
  */
-const APACHE = pickRegularOrSoak({ regular: 'Apache standalone', soak: 'Apache 3 nodes' });
+const APACHE = pickValueForRegularOrSoakRun({ regular: 'Apache standalone', soak: 'Apache 3 nodes' });
 
 for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'embedded' || name === APACHE)) {
-  describeTopology(topology, () => {
+  defineSuiteForServerTopology(topology, () => {
     let servers: ServerGroupHandle;
     let folder: string;
     let client: ZooKeeper;
@@ -182,26 +182,33 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
       client = await connect();
       const file = join(folder, 'ugly.jsonl.gz');
       const to = createFileExportOutput({ file, compression: 'gzip', overwrite: false });
-      const exported = await runJob({ kind: 'export', from: createLiveSubtreeRef(createUserSource(), '/ugly'), to });
+      const exported = await runTransferJob({
+        kind: 'export',
+        from: createLiveEnsembleSubtreeRef(createUserSource(), '/ugly'),
+        to,
+      });
       expect(exported.end).toMatchObject({ state: 'done', changed: 0 });
       expect(exported.end.progress).toMatchObject({ nodes: before.size, nodesTotal: before.size });
-      const deleted = await runJob({ kind: 'delete', at: createLiveSubtreeRef(createUserSource(), '/ugly') });
+      const deleted = await runTransferJob({
+        kind: 'delete',
+        at: createLiveEnsembleSubtreeRef(createUserSource(), '/ugly'),
+      });
       expect(deleted.end.progress.counts).toMatchObject({ remove: before.size, fail: 0, leave: 0 });
       expect(deleted.images).toHaveLength(before.size);
       expect((await client.exists('/ugly')).stat).toBeNull();
       const input = createFileExportInput(file);
-      const imported = await runJob({
+      const imported = await runTransferJob({
         kind: 'write',
         from: { kind: 'file', input, below: '' },
-        to: createLiveSubtreeRef(createUserSource(), '/ugly'),
+        to: createLiveEnsembleSubtreeRef(createUserSource(), '/ugly'),
         ...WRITE_OPTIONS,
       });
       expect(imported.end.progress.counts).toMatchObject({ create: before.size, fail: 0, leave: 0 });
       expect(await dumpSubtree(client, '/ugly')).toEqual(before);
-      const compared = await runJob({
+      const compared = await runTransferJob({
         kind: 'compare',
         a: { kind: 'file', input, below: '' },
-        b: createLiveSubtreeRef(createUserSource(), '/ugly'),
+        b: createLiveEnsembleSubtreeRef(createUserSource(), '/ugly'),
       });
       expect(compared.end.progress.counts).toEqual({
         create: 0,
@@ -218,18 +225,18 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
       for (const path of ['/closed', '/closed/a', '/closed/a/b'])
         await client.create(path, encodeUtf8(path), { acl: [{ perms: 31, id: USER }] });
       const file = join(folder, 'closed.jsonl');
-      await runJob({
+      await runTransferJob({
         kind: 'export',
-        from: createLiveSubtreeRef(createUserSource(), '/closed'),
+        from: createLiveEnsembleSubtreeRef(createUserSource(), '/closed'),
         to: createFileExportOutput({ file, compression: 'none', overwrite: false }),
       });
       const work = {
         kind: 'write',
         from: { kind: 'file', input: createFileExportInput(file), below: '' },
-        to: createLiveSubtreeRef(createEndpointSource(servers.connectString), '/closed2'),
+        to: createLiveEnsembleSubtreeRef(createEndpointSource(servers.connectString), '/closed2'),
         ...WRITE_OPTIONS,
       } as const;
-      const { end } = await runJob(work);
+      const { end } = await runTransferJob(work);
       expect(end.progress.counts).toMatchObject({ create: 3, fail: 0 });
       expect(await dumpSubtree(client, '/closed2')).toEqual(await dumpSubtree(client, '/closed'));
     });
@@ -248,11 +255,11 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
           return path === '/kinds/ttl' ? { kind: 'ttl', ttlMs: 300n } : null;
         },
       };
-      const from = { ...createLiveSubtreeRef(createUserSource(), '/kinds'), kinds: kindResolver };
-      const { end } = await runJob({
+      const from = { ...createLiveEnsembleSubtreeRef(createUserSource(), '/kinds'), kinds: kindResolver };
+      const { end } = await runTransferJob({
         kind: 'write',
         from,
-        to: createLiveSubtreeRef(createUserSource(), '/kinds2'),
+        to: createLiveEnsembleSubtreeRef(createUserSource(), '/kinds2'),
         ...WRITE_OPTIONS,
       });
       expect(end.progress.counts).toMatchObject({ create: 4, fail: 0 });
@@ -265,10 +272,10 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
       client = await connect();
       await client.create('/long', null);
       await client.create('/long/just', new Uint8Array(1_048_575 - 100));
-      const { items, end } = await runJob({
+      const { items, end } = await runTransferJob({
         kind: 'write',
-        from: createLiveSubtreeRef(createUserSource(), '/long'),
-        to: createLiveSubtreeRef(createUserSource(), `/${'l'.repeat(200)}`),
+        from: createLiveEnsembleSubtreeRef(createUserSource(), '/long'),
+        to: createLiveEnsembleSubtreeRef(createUserSource(), `/${'l'.repeat(200)}`),
         ...WRITE_OPTIONS,
       });
       expect(listJobOutcomesForPath(items, 'just')).toEqual(['fail tooBig']);
@@ -288,11 +295,11 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
         if (cutsLeft > 0 && proxy.cut() > 0) cutsLeft--;
       }, 60);
       try {
-        const copy = await runJob(
+        const copy = await runTransferJob(
           {
             kind: 'write',
-            from: createLiveSubtreeRef(proxiedSource(), '/ugly'),
-            to: createLiveSubtreeRef(proxiedSource(), '/cut'),
+            from: createLiveEnsembleSubtreeRef(proxiedSource(), '/ugly'),
+            to: createLiveEnsembleSubtreeRef(proxiedSource(), '/cut'),
             ...WRITE_OPTIONS,
           },
           {},
@@ -301,7 +308,10 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
         expect(copy.end).toMatchObject({ state: 'done', progress: { counts: { create: before.size, fail: 0 } } });
         expect(await dumpSubtree(client, '/cut')).toEqual(before);
         cutsLeft = CUTS;
-        const deleted = await runJob({ kind: 'delete', at: createLiveSubtreeRef(proxiedSource(), '/cut') });
+        const deleted = await runTransferJob({
+          kind: 'delete',
+          at: createLiveEnsembleSubtreeRef(proxiedSource(), '/cut'),
+        });
         expect(deleted.end.progress.counts).toMatchObject({ remove: before.size, leave: 0, fail: 0 });
       } finally {
         clearInterval(cutting);
@@ -320,11 +330,11 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
         ...proxiedSource,
         open: async () => (opened.push(await proxiedSource.open()), opened[opened.length - 1] as ZooKeeper),
       };
-      const { job } = startJob(
+      const { job } = startTransferJob(
         {
           kind: 'write',
-          from: createLiveSubtreeRef(watched, '/ugly'),
-          to: createLiveSubtreeRef(watched, '/expired'),
+          from: createLiveEnsembleSubtreeRef(watched, '/ugly'),
+          to: createLiveEnsembleSubtreeRef(watched, '/expired'),
           ...WRITE_OPTIONS,
         },
         { nodesPerSecondMax: 100 },
@@ -352,18 +362,18 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
       const work = () =>
         ({
           kind: 'write',
-          from: createLiveSubtreeRef(createUserSource(), '/ugly'),
-          to: createLiveSubtreeRef(createUserSource(), '/twice'),
+          from: createLiveEnsembleSubtreeRef(createUserSource(), '/ugly'),
+          to: createLiveEnsembleSubtreeRef(createUserSource(), '/twice'),
           ...WRITE_OPTIONS,
         }) as const;
-      const [one, two] = await Promise.all([runJob(work()), runJob(work())]);
+      const [one, two] = await Promise.all([runTransferJob(work()), runTransferJob(work())]);
       expect(one.end.state).toBe('done');
       expect(two.end.state).toBe('done');
       expect(await dumpSubtree(client, '/twice')).toEqual(before);
       expect(one.end.progress.counts.fail + two.end.progress.counts.fail).toBe(0);
       const [a, b] = await Promise.all([
-        runJob({ kind: 'delete', at: createLiveSubtreeRef(createUserSource(), '/twice') }),
-        runJob({ kind: 'delete', at: createLiveSubtreeRef(createUserSource(), '/twice') }),
+        runTransferJob({ kind: 'delete', at: createLiveEnsembleSubtreeRef(createUserSource(), '/twice') }),
+        runTransferJob({ kind: 'delete', at: createLiveEnsembleSubtreeRef(createUserSource(), '/twice') }),
       ]);
       expect(a.end.progress.counts.fail + b.end.progress.counts.fail).toBe(0);
       expect((await client.exists('/twice')).stat).toBeNull();
@@ -371,7 +381,7 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
 
     test('batches small leaves, and creates all but the conflicting znode when a batch fails', async () => {
       client = await connect();
-      const leaves = SINGLE_CREATES_BEFORE_BATCHING + 500;
+      const leaves = SUCCESSFUL_CREATES_BEFORE_BATCHING + 500;
       await client.create('/leaves', null);
       await Promise.all(
         Array.from({ length: leaves }, (_, n) =>
@@ -386,11 +396,11 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
           void session.create(ops[1]!.request.path, encodeUtf8('in the way'));
           return multi(ops);
         });
-      const from = createLiveSubtreeRef(createUserSource(), '/leaves');
-      const copied = await runJob({
+      const from = createLiveEnsembleSubtreeRef(createUserSource(), '/leaves');
+      const copied = await runTransferJob({
         kind: 'write',
         from,
-        to: createLiveSubtreeRef({ ...createUserSource(), open: () => Promise.resolve(session) }, '/grouped'),
+        to: createLiveEnsembleSubtreeRef({ ...createUserSource(), open: () => Promise.resolve(session) }, '/grouped'),
         ...WRITE_OPTIONS,
       });
       expect(copied.end.progress.counts).toMatchObject({ create: leaves, leave: 1, fail: 0 });
@@ -408,10 +418,10 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
 
     test('a move copies the whole subtree and then deletes the source', async () => {
       client = await connect();
-      const { end } = await runJob({
+      const { end } = await runTransferJob({
         kind: 'move',
-        from: createLiveSubtreeRef(createUserSource(), '/ugly'),
-        to: createLiveSubtreeRef(createUserSource(), '/moved'),
+        from: createLiveEnsembleSubtreeRef(createUserSource(), '/ugly'),
+        to: createLiveEnsembleSubtreeRef(createUserSource(), '/moved'),
         policy: 'stop',
       });
       expect(end).toMatchObject({ state: 'done', failure: null });

@@ -17,7 +17,7 @@ import { sendFourLetterCommand } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import {
   runCliCommand,
   runCliExpectingSuccess,
@@ -27,15 +27,15 @@ import {
   NO_FSYNC_CONFIG,
   createEdgeCaseTreeOnServer,
   spawnCliCommand,
-  startTransferTestEnsemble,
-  startTransferTestStandalone,
+  startEnsembleForTransferTests,
+  startStandaloneForTransferTests,
   getTransferTestJvmOptions,
   dumpSubtreeWithKazoo,
   type CliProcessOptions,
   type CliExitResult,
 } from './transfer-support.ts';
 
-const NODES = pickRegularOrSoak({ regular: 1_000, soak: 3_000 });
+const NODES = pickValueForRegularOrSoakRun({ regular: 1_000, soak: 3_000 });
 /**
  * The CLI options that make a job take five seconds. Faults are triggered by progress reports, which come about once a
  * second. A fault triggered in the first half of the job therefore arrives before the job ends.
@@ -52,7 +52,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
   let proxy: FaultProxy;
 
   beforeAll(async () => {
-    servers = await startTransferTestStandalone();
+    servers = await startStandaloneForTransferTests();
     connect = servers.connectString;
     port = servers.servers[0]?.clientPort ?? 0;
     await createEdgeCaseTreeOnServer(servers, { nodes: NODES, ...FAULT_TEST_TREE_OPTIONS });
@@ -118,7 +118,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
 
   test('an import continues with the new leader when the leader is killed', async () => {
     await writeExportFile();
-    await using ensemble = await startTransferTestEnsemble();
+    await using ensemble = await startEnsembleForTransferTests();
     let killed: ServerHandle | null = null;
     const kill = async (): Promise<void> => {
       killed = await ensemble.leader();
@@ -164,7 +164,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
     beforeAll(() =>
       createEdgeCaseTreeOnServer(servers, {
         root: '/large',
-        nodes: pickRegularOrSoak({ regular: 100, soak: NODES }),
+        nodes: pickValueForRegularOrSoakRun({ regular: 100, soak: NODES }),
         depth: 20,
         big: 3,
       }),

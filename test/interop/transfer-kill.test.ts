@@ -9,15 +9,15 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import {
   runCliExpectingSuccess,
   diffTreeDumps,
   parseFinalJsonReport,
   FAULT_TEST_TREE_OPTIONS,
-  killCliAfterNodes,
+  runCliAndKillAfterZnodeCount,
   createEdgeCaseTreeOnServer,
-  startTransferTestStandalone,
+  startStandaloneForTransferTests,
   dumpSubtreeWithKazoo,
   type CliProcessOptions,
 } from './transfer-support.ts';
@@ -40,7 +40,7 @@ const SOAK: KillPlan = { nodes: 4_000, rate: 1_200, killPoints: [1, 1_500, 2_500
  * run after 1,000 znodes, when an export has written its first checkpoint and an import has started to batch its
  * writes.
  */
-const LARGE = pickRegularOrSoak<KillPlan>({
+const LARGE = pickValueForRegularOrSoakRun<KillPlan>({
   regular: { nodes: 1_800, rate: 300, killPoints: [550, 1_100] },
   soak: SOAK,
 });
@@ -48,7 +48,10 @@ const LARGE = pickRegularOrSoak<KillPlan>({
  * The kill point for all commands except export and import. It comes after 500 znodes, when a job that changes znodes
  * has written its first checkpoint.
  */
-const SMALL = pickRegularOrSoak<KillPlan>({ regular: { nodes: 800, rate: 100, killPoints: [530] }, soak: SOAK });
+const SMALL = pickValueForRegularOrSoakRun<KillPlan>({
+  regular: { nodes: 800, rate: 100, killPoints: [530] },
+  soak: SOAK,
+});
 
 describeWithPrerequisites(
   ['java', 'zookeeper', 'kazoo'],
@@ -63,7 +66,7 @@ describeWithPrerequisites(
     let referenceExport: string;
     beforeAll(async () => {
       folder = createTemporaryDirectory();
-      servers = await startTransferTestStandalone();
+      servers = await startStandaloneForTransferTests();
       connect = servers.connectString;
       await createEdgeCaseTreeOnServer(servers, { nodes: LARGE.nodes, ...FAULT_TEST_TREE_OPTIONS });
       await createEdgeCaseTreeOnServer(servers, { nodes: SMALL.nodes, ...FAULT_TEST_TREE_OPTIONS, root: '/small' });
@@ -87,7 +90,7 @@ describeWithPrerequisites(
     ): Promise<void> {
       let kills = 0;
       for (const point of killPoints) {
-        if (!(await killCliAfterNodes(point, options, ...args, '--rate', String(rate), '--resume'))) break;
+        if (!(await runCliAndKillAfterZnodeCount(point, options, ...args, '--rate', String(rate), '--resume'))) break;
         kills++;
       }
       expect(kills).toBeGreaterThanOrEqual(Math.min(2, killPoints.length));

@@ -17,7 +17,7 @@ import {
   runCliExpectingSuccess,
   diffTreeDumps,
   createEdgeCaseTreeOnServer,
-  startTransferTestStandalone,
+  startStandaloneForTransferTests,
   dumpSubtreeWithKazoo,
 } from './transfer-support.ts';
 
@@ -63,7 +63,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'containers and TTL no
   let home: string;
   let before: string[];
   beforeAll(async () => {
-    servers = await startTransferTestStandalone();
+    servers = await startStandaloneForTransferTests();
     server = servers.server(1);
     connect = servers.connectString;
     await createEdgeCaseTreeOnServer(servers, { nodes: 300, depth: 20, big: 0 });

@@ -12,20 +12,20 @@ import { startKazoo } from '../support/kazoo.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import {
   runCliCommand,
   runCliExpectingSuccess,
   diffTreeDumps,
   parseFinalJsonReport,
   createEdgeCaseTreeOnServer,
-  startTransferTestEnsemble,
-  startTransferTestStandalone,
+  startEnsembleForTransferTests,
+  startStandaloneForTransferTests,
   dumpSubtreeWithKazoo,
 } from './transfer-support.ts';
 
-const NODES = Number(process.env['ZOOSCOPE_UGLY_NODES'] ?? pickRegularOrSoak({ regular: 700, soak: 3_000 }));
-const BIG_VALUES = NODES >= 100_000 ? 20 : pickRegularOrSoak({ regular: 2, soak: 4 });
+const NODES = Number(process.env['ZOOSCOPE_UGLY_NODES'] ?? pickValueForRegularOrSoakRun({ regular: 700, soak: 3_000 }));
+const BIG_VALUES = NODES >= 100_000 ? 20 : pickValueForRegularOrSoakRun({ regular: 2, soak: 4 });
 const MINUTE_MS = 60_000;
 const TIMEOUT_MS = 3 * MINUTE_MS + (NODES / 1000) * 6_000;
 
@@ -57,7 +57,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a tree of edge cases 
   let before: string[];
 
   beforeAll(async () => {
-    servers = await startTransferTestEnsemble(pickRegularOrSoak({ regular: 2, soak: 3 }));
+    servers = await startEnsembleForTransferTests(pickValueForRegularOrSoakRun({ regular: 2, soak: 3 }));
     connect = servers.connectString;
     member = servers.server(1).connectString;
     await createEdgeCaseTreeOnServer(servers, { nodes: NODES, big: BIG_VALUES });
@@ -130,9 +130,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a tree of edge cases 
     async () => {
       await runCliExpectingSuccess({ home }, 'copy', connect, '/ugly', connect, '/copy');
       expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/copy'))).toStrictEqual([]);
-      const other = await pickRegularOrSoak({
-        regular: startTransferTestStandalone,
-        soak: startTransferTestEnsemble,
+      const other = await pickValueForRegularOrSoakRun({
+        regular: startStandaloneForTransferTests,
+        soak: startEnsembleForTransferTests,
       })();
       try {
         await runCliExpectingSuccess({ home }, 'move', connect, '/copy', other.connectString, '/moved');

@@ -11,7 +11,7 @@ import { startApacheEnsemble, startApacheStandalone } from '../support/apache.ts
 import { killChildOnExit } from '../support/process-guard.ts';
 import { requirePrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 
 const resolvePath = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const CLI = process.env['ZOOSCOPE_CLI'] ?? resolvePath('../../bin/zooscope.js');
@@ -40,9 +40,9 @@ export const getTransferTestJvmOptions = (password = 'secret'): string[] => [
  */
 export const NO_FSYNC_CONFIG = { forceSync: 'no' };
 
-export const startTransferTestEnsemble = (servers = 3): Promise<ServerGroupHandle> =>
+export const startEnsembleForTransferTests = (servers = 3): Promise<ServerGroupHandle> =>
   startApacheEnsemble({ servers, jvm: getTransferTestJvmOptions(), config: NO_FSYNC_CONFIG });
-export const startTransferTestStandalone = (): Promise<ServerGroupHandle> =>
+export const startStandaloneForTransferTests = (): Promise<ServerGroupHandle> =>
   startApacheStandalone({ jvm: getTransferTestJvmOptions(), config: NO_FSYNC_CONFIG });
 
 /** The exit status and output of a finished process. */
@@ -121,7 +121,7 @@ export async function runCliExpectingSuccess(
  *
  * @returns True if it was killed, or false if it finished first.
  */
-export async function killCliAfterNodes(
+export async function runCliAndKillAfterZnodeCount(
   nodes: number,
   options: CliProcessOptions,
   ...args: readonly string[]
@@ -154,7 +154,7 @@ export interface EdgeCaseTreeOptions {
  * large values double the cost of a transfer, so the fault tests include them only in a soak run.
  * transfer-roundtrip.test.ts always includes them.
  */
-export const FAULT_TEST_TREE_OPTIONS = pickRegularOrSoak({
+export const FAULT_TEST_TREE_OPTIONS = pickValueForRegularOrSoakRun({
   regular: { depth: 20, big: 0 },
   soak: { depth: 200, big: 2 },
 });

@@ -2,9 +2,9 @@
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import type { LocalEnsembleInfo } from '../../src/features/local-ensemble/contract.ts';
+import type { LocalEnsembleStatus } from '../../src/features/local-ensemble/contract.ts';
 import { isLoopbackPortOpen } from '../../src/platform/processes/server-process.ts';
-import { createApi, type Api } from '../../src/app/view/api/api-client.ts';
+import { createBackendApiClient, type BackendApiClient } from '../../src/app/view/api/api-client.ts';
 import { createWebSocketLink } from '../../src/app/view/api/websocket-link.ts';
 import { parsePrintedUrl } from '../e2e/cli-process.ts';
 import { closeAppPages, openAppPage, captureScreenshot } from '../e2e/support/browser.ts';
@@ -19,7 +19,7 @@ import {
   WINDOWS_WORK_DIR,
   type WineEnvironment,
 } from '../support/wine.ts';
-import { waitForValue } from './services-app.ts';
+import { pollUntilValueAvailable } from './services-app.ts';
 
 const TIMEOUT_MS = 90_000;
 
@@ -30,12 +30,16 @@ describeWithPrerequisites(['wine'], 'child processes on Node for Windows', () =>
   });
   afterAll(() => wine.stop());
 
-  async function serve(): Promise<{ html: string; api: Api; kill: () => Promise<void> }> {
+  async function serve(): Promise<{ html: string; api: BackendApiClient; kill: () => Promise<void> }> {
     const args = ['serve', '--port', String(await pickFreePort()), '--connect', `127.0.0.1:${await pickFreePort()}`];
     const app = wine.start([WINDOWS_NODE_PATH, WINDOWS_LAUNCHER_PATH, ...args]);
-    const url = await waitForValue('the app prints its address', () => parsePrintedUrl(app.stdout()), TIMEOUT_MS);
+    const url = await pollUntilValueAvailable(
+      'the app prints its address',
+      () => parsePrintedUrl(app.stdout()),
+      TIMEOUT_MS,
+    );
     const page = await logInToWebHost(url);
-    const api = createApi(createWebSocketLink(createWebSocketLinkOptions(url, () => page)));
+    const api = createBackendApiClient(createWebSocketLink(createWebSocketLinkOptions(url, () => page)));
     const kill = async (): Promise<void> => {
       api.close();
       await app.kill();
@@ -45,7 +49,7 @@ describeWithPrerequisites(['wine'], 'child processes on Node for Windows', () =>
     return { html: await response.text(), api, kill };
   }
 
-  const isListening = (ensemble: LocalEnsembleInfo): Promise<boolean> =>
+  const isListening = (ensemble: LocalEnsembleStatus): Promise<boolean> =>
     isLoopbackPortOpen(ensemble.servers[0]!.clientPort);
 
   test('serve delivers the UI, and only the server that is set to keep running survives a crash', async () => {
@@ -57,7 +61,11 @@ describeWithPrerequisites(['wine'], 'child processes on Node for Windows', () =>
     );
     const temporary = await first.api.call('localEnsemble.create', createLocalEnsembleOptions({ name: 'temporary' }));
     await first.kill();
-    await waitForValue('the guard ends the other server', async () => !(await isListening(temporary)), TIMEOUT_MS);
+    await pollUntilValueAvailable(
+      'the guard ends the other server',
+      async () => !(await isListening(temporary)),
+      TIMEOUT_MS,
+    );
     expect(await isListening(kept)).toBe(true);
 
     // The restarted app must find the running server without PowerShell, because a security policy can block
@@ -81,7 +89,7 @@ describeWithPrerequisites(['wine'], 'child processes on Node for Windows', () =>
         await app.kill();
       });
       const { page } = await openAppPage(
-        await waitForValue('the app prints its address', () => parsePrintedUrl(app.stdout()), TIMEOUT_MS),
+        await pollUntilValueAvailable('the app prints its address', () => parsePrintedUrl(app.stdout()), TIMEOUT_MS),
       );
       page.setDefaultTimeout(TIMEOUT_MS);
       for (const name of ['Learn how it works', 'Open the lab'])

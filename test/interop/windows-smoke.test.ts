@@ -6,13 +6,13 @@ import { UNDO_ID_LENGTH } from '../../src/features/console/service/writing/undo-
 import { canListenOnPort } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startWine, WINDOWS_WORK_DIR, type WineEnvironment, type WineRunResult } from '../support/wine.ts';
-import type { LauncherReadyInfo } from './ensemble-launcher-support.ts';
+import type { EnsembleReadyJsonOutput } from './ensemble-launcher-support.ts';
 
 const ENSEMBLE = `${WINDOWS_WORK_DIR}\\本地 Ensemble`;
 
 describeWithPrerequisites(['wine'], 'the command line on Node for Windows', () => {
   let wine: WineEnvironment;
-  let ready: LauncherReadyInfo;
+  let ready: EnsembleReadyJsonOutput;
   const hostPath = (name: string): string => wine.hostPath(`${WINDOWS_WORK_DIR}\\${name}`);
   const runConsole = (...lines: string[]): Promise<WineRunResult> =>
     wine.zooscope(['sh', ready.connect], { input: lines.join('\n') });
@@ -22,7 +22,7 @@ describeWithPrerequisites(['wine'], 'the command line on Node for Windows', () =
     const options = ['--servers', '3', '--dir', ENSEMBLE, '--client-port', '0', '--json', '--detach'];
     const { code, stdout, stderr } = await wine.zooscope(['ensemble', ...options]);
     expect(code, stderr).toBe(0);
-    ready = JSON.parse(stdout) as LauncherReadyInfo;
+    ready = JSON.parse(stdout) as EnsembleReadyJsonOutput;
   });
   afterAll(() => wine.stop());
 

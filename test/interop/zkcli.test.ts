@@ -5,7 +5,7 @@ import { startApacheEnsemble, startApacheStandalone } from '../support/apache.ts
 import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { startEmbeddedEnsemble, startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { makeServerLeader } from './ensemble-scenario-context.ts';
 import { ZKCLI_ONE_SHOT_COMMANDS, ZKCLI_SCRIPTS } from './zkcli-scripts.ts';
 import { runZkCliOnce, runZkCliCommands, type ZkCliReport } from './zkcli.ts';
@@ -21,7 +21,9 @@ const MATCH_APACHE_OPTIONS = [`-Dzookeeper.zooscope.existsNeedsRead=${installedA
  * soak tests. Each command starts a JVM, and none behaves differently than on a standalone server.
  */
 const selectOneShots = (members: number): typeof ZKCLI_ONE_SHOT_COMMANDS =>
-  members === 1 ? ZKCLI_ONE_SHOT_COMMANDS : pickRegularOrSoak({ regular: [], soak: ZKCLI_ONE_SHOT_COMMANDS });
+  members === 1
+    ? ZKCLI_ONE_SHOT_COMMANDS
+    : pickValueForRegularOrSoakRun({ regular: [], soak: ZKCLI_ONE_SHOT_COMMANDS });
 
 /** Runs all scripts and one-shot commands on one server, in order. */
 async function runScripts(server: string, oneShots: typeof ZKCLI_ONE_SHOT_COMMANDS): Promise<Map<string, ZkCliReport>> {

@@ -13,7 +13,7 @@ import { ChdbProcess, CHDB_VERSION } from './clickhouse/chdb.ts';
 import { ClickHouseCluster, CLICKHOUSE_REPLICAS, type ClickHouseReplicaName } from './clickhouse/cluster.ts';
 import { listSuggestedCommands, waitForSuggestedCommand, waitForFinding, waitForNoFindings } from './support/advice.ts';
 import { waitFor } from './support/processes.ts';
-import { ProductRecorder } from './support/recorder.ts';
+import { ProductZnodeRecorder } from './support/recorder.ts';
 
 const TABLES = '/clickhouse/tables/01';
 /**
@@ -25,10 +25,10 @@ const LONG_WAIT_MS = 420_000;
 let servers: ServerGroupHandle;
 let cluster: ClickHouseCluster;
 let chdb: ChdbProcess;
-let recorder: ProductRecorder;
+let recorder: ProductZnodeRecorder;
 
-const openRecorder = (product: string, root: string): Promise<ProductRecorder> =>
-  ProductRecorder.open({
+const openRecorder = (product: string, root: string): Promise<ProductZnodeRecorder> =>
+  ProductZnodeRecorder.open({
     connectString: servers.connectString,
     product,
     name: 'clickhouse',

@@ -6,7 +6,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { RecipeReport } from '../../src/features/coordination/contract.ts';
-import { isLockBreakable } from '../../src/features/coordination/view/locks/lock-rows.ts';
+import { canOfferToBreakLock } from '../../src/features/coordination/view/locks/lock-rows.ts';
 import { startInteropApp, type InteropTestApp } from '../interop/services-app.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo } from '../support/kazoo.ts';
@@ -14,7 +14,7 @@ import type { ServerGroupHandle } from '../support/server-group.ts';
 import { formatFindingLines } from '../unit/features/coordination/service/finder-helpers.ts';
 import { CURATOR_VERSION, prepareCurator, type CuratorProcess } from './curator/launcher.ts';
 import { waitFor } from './support/processes.ts';
-import { ProductRecorder } from './support/recorder.ts';
+import { ProductZnodeRecorder } from './support/recorder.ts';
 
 const POLL = { timeout: 120_000, interval: 1_000 };
 
@@ -23,7 +23,7 @@ let app: InteropTestApp;
 let connectionId = '';
 let startCurator: (name: string) => CuratorProcess;
 let curator: CuratorProcess;
-let recorder: ProductRecorder;
+let recorder: ProductZnodeRecorder;
 
 beforeAll(async () => {
   server = await startApacheStandalone({
@@ -44,8 +44,8 @@ afterAll(async () => {
   await server?.stopAll();
 });
 
-const openRecorder = (path: string): Promise<ProductRecorder> =>
-  ProductRecorder.open({
+const openRecorder = (path: string): Promise<ProductZnodeRecorder> =>
+  ProductZnodeRecorder.open({
     connectString: server.connectString,
     product: `Curator ${CURATOR_VERSION}`,
     name: 'curator',
@@ -81,7 +81,7 @@ async function expectFailure(scenario: string, findings: readonly string[]): Pro
 
 /** Deletes the znode of the first client that holds the lock, as the "Break lock" action in the UI does. */
 async function breakLock(path: string): Promise<void> {
-  const [lock] = (await find(path)).found.filter(isLockBreakable);
+  const [lock] = (await find(path)).found.filter(canOfferToBreakLock);
   await recorder.client.delete(lock!.holders[0]!.node, -1);
 }
 

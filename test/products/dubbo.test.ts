@@ -10,7 +10,7 @@ import { pickFreePort } from '../support/ports.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { startCommandDrivenJvm, type CommandDrivenJvm } from './support/command-jvm.ts';
 import { compileJava } from './support/processes.ts';
-import { ProductRecorder } from './support/recorder.ts';
+import { ProductZnodeRecorder } from './support/recorder.ts';
 
 const VERSION = '3.3.5';
 /**
@@ -22,7 +22,7 @@ const ORDERS = '/dubbo/com.shop.OrderService';
 let zookeeper: Awaited<ReturnType<typeof startApacheStandalone>>;
 let classpath: string;
 let dubbo: CommandDrivenJvm;
-let recorder: ProductRecorder;
+let recorder: ProductZnodeRecorder;
 let groupOption = '';
 const running = new Set<string>();
 const ports = new Map<string, number>();
@@ -48,7 +48,7 @@ function startJvm(name: string): CommandDrivenJvm {
 async function useRegistry(group: string | null): Promise<void> {
   groupOption = group === null ? '' : `registryGroup=${group}`;
   const root = `/${group ?? 'dubbo'}`;
-  recorder = await ProductRecorder.open({
+  recorder = await ProductZnodeRecorder.open({
     connectString: zookeeper.connectString,
     product: `Dubbo ${VERSION}`,
     name: 'dubbo',

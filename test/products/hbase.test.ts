@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { listLensProblemCodes } from '../support/products/problems.ts';
 import { readFindingCodes, readSuggestedCommands } from './hadoop/launcher.ts';
-import { HBASE_CLIENT_RETRIES, prepareHBase, type HBaseCluster } from './hbase/cluster.ts';
+import { HBASE_CLIENT_RETRIES, prepareHBaseCluster, type HBaseCluster } from './hbase/cluster.ts';
 import { waitFor } from './support/processes.ts';
 
 const START_MASTER = 'hbase-daemon.sh start master';
@@ -59,7 +59,7 @@ async function restartActiveMaster(): Promise<void> {
 
 describe('HBase 2.6', () => {
   beforeAll(async () => {
-    hbase = await prepareHBase('2.6.4');
+    hbase = await prepareHBaseCluster('2.6.4');
     const master = await start('master');
     for (let count = 0; count < 3; count++) await start('regionserver');
     await waitUntilInitialized(master);
@@ -182,7 +182,7 @@ describe('HBase 2.6', () => {
 
 describe('HBase 2.5', () => {
   beforeAll(async () => {
-    hbase = await prepareHBase('2.5.12');
+    hbase = await prepareHBaseCluster('2.5.12');
     const master = await start('master');
     await start('regionserver');
     await waitUntilInitialized(master);

@@ -14,7 +14,7 @@ import {
   type HadoopLauncher,
 } from './hadoop/launcher.ts';
 import { waitFor } from './support/processes.ts';
-import { ProductRecorder } from './support/recorder.ts';
+import { ProductZnodeRecorder } from './support/recorder.ts';
 
 const LOCK = '/hadoop-ha/lake/ActiveStandbyElectorLock';
 const GET_STATES = 'hdfs haadmin -ns lake -getAllServiceState';
@@ -24,7 +24,7 @@ const FAILING_FENCER = 'shell(sleep 3; false)';
 
 let zooKeeper: Awaited<ReturnType<typeof startApacheStandalone>>;
 let hadoop: HadoopLauncher;
-let recorder: ProductRecorder;
+let recorder: ProductZnodeRecorder;
 
 const createAddress = async (): Promise<string> => `127.0.0.1:${await pickFreePort()}`;
 
@@ -80,7 +80,7 @@ beforeAll(async () => {
   cpSync(join(folder, 'nn1'), join(folder, 'nn2'), { recursive: true });
   await hadoop.run('hdfs zkfc -formatZK');
   for (const id of ['nn1', 'nn2']) await hadoop.run(`start namenode ${id}`);
-  recorder = await ProductRecorder.open({
+  recorder = await ProductZnodeRecorder.open({
     connectString: zooKeeper.connectString,
     product: `Hadoop ${HADOOP_VERSION}`,
     name: 'hdfs',

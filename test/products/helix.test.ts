@@ -10,7 +10,7 @@ import { resolveClasspath } from '../support/maven.ts';
 import { PRODUCT_RECORDINGS_FOLDER } from '../support/products/tree-fixture.ts';
 import { compileJavaLauncher, startCommandDrivenJvm, type CommandDrivenJvm } from './support/command-jvm.ts';
 import { waitFor } from './support/processes.ts';
-import { ProductRecorder } from './support/recorder.ts';
+import { ProductZnodeRecorder } from './support/recorder.ts';
 
 const VERSION = '1.4.3';
 const CLUSTER = 'helix-shop';
@@ -19,7 +19,7 @@ const [NODE1, NODE2, NODE3] = NODES;
 
 let zookeeper: Awaited<ReturnType<typeof startApacheStandalone>>;
 let helix: CommandDrivenJvm;
-let recorder: ProductRecorder;
+let recorder: ProductZnodeRecorder;
 
 const run = (line: string) => helix.run(...line.split(' '));
 const admin = (args: string) => run(`helix-admin.sh --zkSvr ${zookeeper.connectString} ${args}`);
@@ -61,7 +61,7 @@ beforeAll(async () => {
   const { connectString } = zookeeper;
   helix = startCommandDrivenJvm('helix', classpath, ['HelixLauncher', connectString, CLUSTER]);
   const lens = { id: 'helix', root: `/${CLUSTER}` };
-  recorder = await ProductRecorder.open({ connectString, product: `Helix ${VERSION}`, name: 'helix', lens });
+  recorder = await ProductZnodeRecorder.open({ connectString, product: `Helix ${VERSION}`, name: 'helix', lens });
   await admin(`--addCluster ${CLUSTER}`);
   for (const node of NODES) await admin(`--addNode ${CLUSTER} ${node}`);
   await admin(`--addResource ${CLUSTER} orders 3 MasterSlave`);

@@ -21,14 +21,14 @@ import {
   readLiveLensReport,
   type ReadLensOptions,
 } from './support/read-lens.ts';
-import { ProductRecorder } from './support/recorder.ts';
+import { ProductZnodeRecorder } from './support/recorder.ts';
 
 const ROOT = '/kafka';
 const LATER = { afterMs: 11 * MINUTE_MS };
 const POLL = { timeout: 90_000, interval: 500 };
 
 let zookeeper: ServerGroupHandle;
-let recorder: ProductRecorder;
+let recorder: ProductZnodeRecorder;
 let kafka: KafkaCluster;
 
 const read = (options?: ReadLensOptions) => readLiveLensReport(recorder.client, lens, ROOT, options);
@@ -72,7 +72,12 @@ beforeAll(async () => {
   zookeeper = await startApacheStandalone({ config: { maxSessionTimeout: '60000' } });
   const { connectString } = zookeeper;
   const product = `Kafka ${KAFKA_VERSION}`;
-  recorder = await ProductRecorder.open({ connectString, product, name: 'kafka', lens: { id: 'kafka', root: ROOT } });
+  recorder = await ProductZnodeRecorder.open({
+    connectString,
+    product,
+    name: 'kafka',
+    lens: { id: 'kafka', root: ROOT },
+  });
   kafka = await KafkaCluster.create(`${connectString}${ROOT}`);
   for (const id of KAFKA_BROKER_IDS) await kafka.start(id);
   await kafka.createTopic('orders', '1:2:3,2:3:1,3:1:2', 2);

@@ -12,7 +12,7 @@ import type { ServerGroupHandle } from '../support/server-group.ts';
 import { PATRONI_MEMBERS, PATRONI_VERSION, PatroniCluster, type PatroniMemberName } from './patroni/cluster.ts';
 import { listSuggestedCommands, waitForSuggestedCommand, waitForFinding, waitForNoFindings } from './support/advice.ts';
 import { waitFor } from './support/processes.ts';
-import { ProductRecorder } from './support/recorder.ts';
+import { ProductZnodeRecorder } from './support/recorder.ts';
 
 const ROOT = '/service/orders';
 const FOLLOWING = /following a leader/;
@@ -20,10 +20,10 @@ const LEADING = /the leader with the lock/;
 
 let servers: ServerGroupHandle;
 let cluster: PatroniCluster;
-let recorder: ProductRecorder;
+let recorder: ProductZnodeRecorder;
 
-const openRecorder = (root: string): Promise<ProductRecorder> =>
-  ProductRecorder.open({
+const openRecorder = (root: string): Promise<ProductZnodeRecorder> =>
+  ProductZnodeRecorder.open({
     connectString: servers.connectString,
     product: `Patroni ${PATRONI_VERSION}`,
     name: 'patroni',

@@ -15,14 +15,14 @@ import {
   readLiveLensReport,
   type ReadLensOptions,
 } from './support/read-lens.ts';
-import { ProductRecorder } from './support/recorder.ts';
+import { ProductZnodeRecorder } from './support/recorder.ts';
 
 const ROOT = '/solr';
 const LATER = { afterMs: 6 * MINUTE_MS };
 const POLL = { timeout: 150_000, interval: 500 };
 
 let zookeeper: ServerGroupHandle;
-let recorder: ProductRecorder;
+let recorder: ProductZnodeRecorder;
 let solr: SolrCloud;
 
 const read = (options?: ReadLensOptions) => readLiveLensReport(recorder.client, lens, ROOT, options);
@@ -72,7 +72,12 @@ beforeAll(async () => {
   zookeeper = await startApacheStandalone({ config: { maxSessionTimeout: '120000' } });
   const { connectString } = zookeeper;
   const product = `Solr ${SOLR_VERSION}`;
-  recorder = await ProductRecorder.open({ connectString, product, name: 'solr', lens: { id: 'solr', root: ROOT } });
+  recorder = await ProductZnodeRecorder.open({
+    connectString,
+    product,
+    name: 'solr',
+    lens: { id: 'solr', root: ROOT },
+  });
   await recorder.client.create(ROOT, null);
   solr = await SolrCloud.create(`${connectString}${ROOT}`);
   for (const node of [1, 2, 3]) await solr.start(node);

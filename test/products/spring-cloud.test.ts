@@ -10,7 +10,7 @@ import {
   createMemoryTreeFromFixture,
 } from '../unit/features/coordination/service/finder-helpers.ts';
 import { compileJavaLauncher, startCommandDrivenJvm, type CommandDrivenJvm } from './support/command-jvm.ts';
-import { ProductRecorder } from './support/recorder.ts';
+import { ProductZnodeRecorder } from './support/recorder.ts';
 
 const VERSION = '4.3.0';
 const BOOT_VERSION = '3.5.0';
@@ -18,7 +18,7 @@ const BOOT_VERSION = '3.5.0';
 let zookeeper: Awaited<ReturnType<typeof startApacheStandalone>>;
 let classpath: string;
 let spring: CommandDrivenJvm;
-let recorder: ProductRecorder;
+let recorder: ProductZnodeRecorder;
 let ports: number[];
 
 const run = (line: string, jvm = spring) => jvm.run(...line.split(' '));
@@ -54,7 +54,7 @@ beforeAll(async () => {
   zookeeper = await startApacheStandalone({ config: { maxSessionTimeout: '60000' } });
   const { connectString } = zookeeper;
   const product = `Spring Cloud Zookeeper ${VERSION}`;
-  recorder = await ProductRecorder.open({ connectString, product, name: 'spring-cloud', paths: ['/services'] });
+  recorder = await ProductZnodeRecorder.open({ connectString, product, name: 'spring-cloud', paths: ['/services'] });
   ports = await pickFreePorts(2);
   spring = startJvm('spring-cloud');
   await run('start web spring.main.web-application-type=none spring.cloud.zookeeper.discovery.register=false');

@@ -18,7 +18,7 @@ import {
   type HadoopLauncher,
 } from './hadoop/launcher.ts';
 import { waitFor } from './support/processes.ts';
-import { ProductRecorder } from './support/recorder.ts';
+import { ProductZnodeRecorder } from './support/recorder.ts';
 
 const ELECTION = '/yarn-leader-election/batch';
 const APPS = '/rmstore/ZKRMStateRoot/RMAppRoot';
@@ -27,7 +27,7 @@ const ADDRESSES = ['', 'scheduler.', 'resource-tracker.', 'admin.', 'webapp.', '
 
 let zooKeeper: Awaited<ReturnType<typeof startApacheStandalone>>;
 let hadoop: HadoopLauncher;
-let recorder: ProductRecorder;
+let recorder: ProductZnodeRecorder;
 
 const start = (id: string) => hadoop.run(`start resourcemanager ${id}`);
 const stop = (id: string) => hadoop.run(`stop resourcemanager ${id}`);
@@ -87,7 +87,7 @@ beforeAll(async () => {
   await start('rm1');
   await waitForStates('active', 'Failed');
   await start('rm2');
-  recorder = await ProductRecorder.open({
+  recorder = await ProductZnodeRecorder.open({
     connectString: zooKeeper.connectString,
     product: `Hadoop ${HADOOP_VERSION}`,
     name: 'yarn',

@@ -18,13 +18,13 @@ import { pickFreePorts } from '../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { startServers, type ServerGroupHandle } from '../support/server-group.ts';
 import { FAST_START_JVM_OPTIONS } from './support/processes.ts';
-import { ProductRecorder } from './support/recorder.ts';
+import { ProductZnodeRecorder } from './support/recorder.ts';
 
 const TIMEOUT_MS = 900_000;
 const EMPTY = new Uint8Array();
 
-async function openLens(group: ServerGroupHandle, version: string): Promise<ProductRecorder> {
-  const recorder = await ProductRecorder.open({
+async function openLens(group: ServerGroupHandle, version: string): Promise<ProductZnodeRecorder> {
+  const recorder = await ProductZnodeRecorder.open({
     connectString: group.connectString,
     product: `ZooKeeper ${version}`,
     name: 'zookeeper',
@@ -34,7 +34,7 @@ async function openLens(group: ServerGroupHandle, version: string): Promise<Prod
   return recorder;
 }
 
-async function listFindings(recorder: ProductRecorder): Promise<string[] | undefined> {
+async function listFindings(recorder: ProductZnodeRecorder): Promise<string[] | undefined> {
   return (await recorder.readLive())?.findings.map(({ code, confidence }) => `${code} ${confidence}`);
 }
 

@@ -10,7 +10,7 @@ import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Api } from '../../src/app/view/api/api-client.ts';
+import type { BackendApiClient } from '../../src/app/view/api/api-client.ts';
 import { startWebApp, type WebAppProcess } from '../e2e/support/app.ts';
 import { closeAppPages, openAppPage, type AppPage } from '../e2e/support/browser.ts';
 import { waitUntilConnected } from '../e2e/support/workbench.ts';
@@ -53,7 +53,7 @@ const IDLE_CALLBACK_POLYFILL = `window.cancelIdleCallback = (id) => clearTimeout
   window.requestIdleCallback = (run) => setTimeout(() => run({ didTimeout: false, timeRemaining: () => 10 }));`;
 
 let app: WebAppProcess;
-let api: Api;
+let api: BackendApiClient;
 let bare: ServerGroupHandle;
 let kazoo: KazooClient;
 let open: AppPage;

@@ -13,7 +13,7 @@ import type { ClientSocket, SocketHandler } from '../../src/server/clients/liste
 import { parseZooCfg } from '../../src/server/config/zoo-cfg.ts';
 import { StandaloneServer } from '../../src/server/standalone-server.ts';
 import { ConnectionLostError, SessionExpiredError } from '../../src/core/model/errors.ts';
-import { nodeMessageDigests } from '../../src/platform/runtime/node-digests.ts';
+import { nodeJsMessageDigests } from '../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../src/platform/runtime/node-gzip.ts';
 import type { RecipeDeps } from '../../src/core/recipes/client/retry.ts';
 import { FakeClock, flushPromises } from '../unit/core/client/fake-clock.ts';
@@ -113,7 +113,7 @@ class SimTransport implements Transport {
  * The task of one simulated client. The simulation calls it repeatedly. If the client loses its session, the next call
  * gets a new session.
  */
-export type RecipeActor = (deps: RecipeDeps, simulation: RecipesSimulation) => Promise<void>;
+export type SimulatedRecipeClientTask = (deps: RecipeDeps, simulation: RecipesSimulation) => Promise<void>;
 
 export class RecipesSimulation {
   readonly random: Random;
@@ -141,8 +141,8 @@ export class RecipesSimulation {
    */
   async run(
     steps: number,
-    actors: readonly RecipeActor[],
-    verify: RecipeActor = () => Promise.resolve(),
+    actors: readonly SimulatedRecipeClientTask[],
+    verify: SimulatedRecipeClientTask = () => Promise.resolve(),
   ): Promise<void> {
     const starting = this.#start();
     while (this.#server === null && this.#failure === null) await this.#step();
@@ -184,13 +184,13 @@ export class RecipesSimulation {
     });
   }
 
-  async #runVerification(verify: RecipeActor): Promise<void> {
+  async #runVerification(verify: SimulatedRecipeClientTask): Promise<void> {
     const client = this.#connect();
     await verify({ client, random: this.random }, this);
     await client.close();
   }
 
-  async #runActor(actor: RecipeActor): Promise<void> {
+  async #runActor(actor: SimulatedRecipeClientTask): Promise<void> {
     let client = this.#connect();
     while (!this.#faultsStopped) {
       try {
@@ -249,7 +249,7 @@ export class RecipesSimulation {
       clock: this.clock,
       random: this.random,
       logger: silentLogger,
-      digests: nodeMessageDigests,
+      digests: nodeJsMessageDigests,
       gzip: nodeGzip,
       snapshots: storage,
       logs: storage,

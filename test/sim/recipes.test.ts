@@ -12,8 +12,8 @@ import type { Lock } from '../../src/core/recipes/client/lock-contender.ts';
 import { openQueue, type DistributedQueueEntry } from '../../src/core/recipes/client/queue.ts';
 import { registerService } from '../../src/core/recipes/client/registration.ts';
 import { retryOnConnectionLoss } from '../../src/core/recipes/client/retry.ts';
-import { pickRegularOrSoak } from '../support/soak.ts';
-import { RecipesSimulation, type RecipeActor } from './recipes-world.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
+import { RecipesSimulation, type SimulatedRecipeClientTask } from './recipes-world.ts';
 
 // The timeout is very long because the run time depends on the number of seeds. It only stops a simulation that hangs.
 vi.setConfig({ testTimeout: 3_600_000 });
@@ -22,7 +22,7 @@ const only = process.env['ZOOSCOPE_SEED'];
 const seeds =
   only === undefined
     ? Array.from(
-        { length: Number(process.env['ZOOSCOPE_SEEDS'] ?? pickRegularOrSoak({ regular: 4, soak: 40 })) },
+        { length: Number(process.env['ZOOSCOPE_SEEDS'] ?? pickValueForRegularOrSoakRun({ regular: 4, soak: 40 })) },
         (_, at) => at + 1,
       )
     : [Number(only)];
@@ -57,7 +57,7 @@ test.each([
       const simulation = new RecipesSimulation(seed);
       const holders = new Map<Lock, bigint>();
       let fence = 0n;
-      const actor: RecipeActor = async (deps) => {
+      const actor: SimulatedRecipeClientTask = async (deps) => {
         const lock = await acquire(deps, '/locks/one', {});
         for (const [other, session] of holders) {
           if (other.hold !== 'released' && simulation.isSessionAlive(session))
@@ -97,13 +97,13 @@ test('every queue entry is enqueued once and finished, even when replies and wor
       paths.set(nameOf(entry), entry.path);
     };
     let nextName = 0;
-    const producer: RecipeActor = async (deps) => {
+    const producer: SimulatedRecipeClientTask = async (deps) => {
       const name = `${nextName++}`;
       await openQueue(deps, '/queue').put(encodeUtf8(name));
       put.push(name);
       await simulation.pause(50);
     };
-    const worker: RecipeActor = async (deps) => {
+    const worker: SimulatedRecipeClientTask = async (deps) => {
       const stop = new AbortController();
       const timer = simulation.clock.after(2_000, () => stop.abort());
       const entry = await openQueue(deps, '/queue')
@@ -122,7 +122,7 @@ test('every queue entry is enqueued once and finished, even when replies and wor
     };
     // A final client takes the remaining entries. Every entry whose `put` succeeded must be delivered. If the producer
     // lost its session during `put`, the entry may or may not exist.
-    const drain: RecipeActor = async (deps) => {
+    const drain: SimulatedRecipeClientTask = async (deps) => {
       const queue = openQueue(deps, '/queue');
       while ((await deps.client.getChildren('/queue/entries')).children.length > 0) {
         const entry = await queue.take();
@@ -142,7 +142,7 @@ test('a deregistered service instance stays deleted, even if it was re-registeri
   await forEachSeed(async (seed) => {
     const simulation = new RecipesSimulation(seed);
     let nextName = 0;
-    const actor: RecipeActor = async (deps) => {
+    const actor: SimulatedRecipeClientTask = async (deps) => {
       const { client } = deps;
       const { path, close } = await registerService(
         deps,
@@ -168,7 +168,7 @@ test('a counter applies each addition exactly once', async () => {
     const simulation = new RecipesSimulation(seed);
     let confirmed = 0n;
     let lost = 0n;
-    const actor: RecipeActor = async (deps) => {
+    const actor: SimulatedRecipeClientTask = async (deps) => {
       lost++;
       await addToCounter(deps, '/counter', 1n);
       lost--;

@@ -6,7 +6,7 @@
 import { randomIntBelow, type Random } from '../../src/core/base/random.ts';
 import type { ClientSocket, SocketHandler } from '../../src/server/clients/listener.ts';
 import { requestBodyEncoders } from '../interop/server-scenario.ts';
-import { encodeConnectPayload, jute, parseReply } from '../support/raw-client.ts';
+import { encodeConnectPayload, juteEncoders, parseReply } from '../support/raw-client.ts';
 import { InvariantViolation, type DurabilityOracle } from './oracle.ts';
 
 const MAX_IN_FLIGHT = 6;
@@ -94,7 +94,7 @@ export class SimClient {
     this.#sent.push({ xid, type });
     this.#lastActivityMs = this.#nowMs();
     if (type === -11) this.#hasSentClose = true;
-    this.#socket?.sendFrame(Buffer.concat([jute.int(xid), jute.int(type), body]));
+    this.#socket?.sendFrame(Buffer.concat([juteEncoders.int(xid), juteEncoders.int(type), body]));
   }
 
   #createRequest(): readonly [number, Buffer] {
@@ -212,7 +212,7 @@ class SimSocket implements ClientSocket {
   }
 
   sendFrame(payload: Uint8Array): void {
-    if (!this.#closed) this.handler?.onData(new Uint8Array(Buffer.concat([jute.int(payload.length), payload])));
+    if (!this.#closed) this.handler?.onData(new Uint8Array(Buffer.concat([juteEncoders.int(payload.length), payload])));
   }
 
   write(bytes: Uint8Array): void {

@@ -9,14 +9,14 @@
  */
 
 import { expect, test, vi } from 'vitest';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { runStandaloneSimulation } from './world.ts';
 
 // The run time depends on the number of seeds, so this timeout is only meant to stop a simulation that hangs.
 vi.setConfig({ testTimeout: 3_600_000 });
 
 const onlySeed = process.env['ZOOSCOPE_SEED'];
-const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? pickRegularOrSoak({ regular: 12, soak: 1_500 }));
+const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? pickValueForRegularOrSoakRun({ regular: 12, soak: 1_500 }));
 const PARTS = 4;
 const STEPS = 400;
 

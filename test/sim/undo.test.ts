@@ -1,16 +1,16 @@
 /**
  * Runs every kind of write that the app offers, and then undoes it. Meanwhile the simulation loses replies and lets a
- * second client write too. UndoModel defines the rules that the results must satisfy. ZOOSCOPE_SEEDS sets the number of
+ * second client write too. UndoInvariantChecker defines the rules that the results must satisfy. ZOOSCOPE_SEEDS sets the number of
  * runs, and ZOOSCOPE_SEED repeats the run with the given seed.
  */
 
 import { expect, test } from 'vitest';
-import { pickRegularOrSoak } from '../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../support/soak.ts';
 import { WRITE_OPERATION_FACTORIES } from './undo/operations.ts';
 import { runUndoScenario } from './undo/scenario.ts';
 
 const only = process.env['ZOOSCOPE_SEED'];
-const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? pickRegularOrSoak({ regular: 40, soak: 600 }));
+const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? pickValueForRegularOrSoakRun({ regular: 40, soak: 600 }));
 const seeds = only === undefined ? Array.from({ length: count }, (_, index) => index + 1) : [Number(only)];
 
 test(

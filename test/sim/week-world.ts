@@ -12,13 +12,13 @@ import type { SocketHandler } from '../../src/server/clients/listener.ts';
 import { parseZooCfg } from '../../src/server/config/zoo-cfg.ts';
 import { StandaloneServer } from '../../src/server/standalone-server.ts';
 import { createCallDispatcher } from '../../src/app/node/dispatcher.ts';
-import { nodeMessageDigests } from '../../src/platform/runtime/node-digests.ts';
+import { nodeJsMessageDigests } from '../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../src/platform/runtime/node-gzip.ts';
 import type { LogFolder } from '../../src/app/service/ports.ts';
 import type { AppServices } from '../../src/app/service/services.ts';
 import { FakeClock, flushPromises } from '../unit/core/client/fake-clock.ts';
 import { createServiceHarness } from '../unit/app/service/service-harness.ts';
-import { createMemoryLogFolder, type MemoryLogFolder } from '../unit/app/service/memory-logs.ts';
+import { createInMemoryLogFolder, type InMemoryLogFolder } from '../unit/app/service/memory-logs.ts';
 import type { SocketAcceptor } from './sim-client.ts';
 import { SimDisk } from './sim-disk.ts';
 import { createTestServices, type TestBackendPorts } from '../support/features.ts';
@@ -35,7 +35,7 @@ const ZOO_CFG = [
 const TIMEOUT_MS = 120_000;
 
 /** One simulated UI window that calls the app's services. */
-export interface SimulatedWindow {
+export interface SimulatedUiWindow {
   /**
    * Advances the simulated time until the call returns.
    *
@@ -53,7 +53,7 @@ export class LongRunSimulation {
   readonly #random = createSeededRandom(1);
   readonly #disk = new SimDisk(this.#random);
   readonly #storage = this.#disk.open();
-  readonly #folders = new Map<string, MemoryLogFolder>();
+  readonly #folders = new Map<string, InMemoryLogFolder>();
   readonly #openLogs = new Set<object>();
   /** One function for each open connection, which drops that connection. */
   readonly #connectionClosers = new Set<() => void>();
@@ -92,7 +92,7 @@ export class LongRunSimulation {
           clock: this.clock,
           random: this.#random,
           logger: silentLogger,
-          digests: nodeMessageDigests,
+          digests: nodeJsMessageDigests,
           gzip: nodeGzip,
           snapshots: this.#storage,
           logs: this.#storage,
@@ -111,7 +111,7 @@ export class LongRunSimulation {
     );
   }
 
-  openWindow(): SimulatedWindow {
+  openWindow(): SimulatedUiWindow {
     const dispatcher = createCallDispatcher(this.services);
     dispatcher.onEvent(() => undefined);
     return {
@@ -182,7 +182,7 @@ export class LongRunSimulation {
    * Creates an in-memory log folder. As on a real disk, a log counts as open from its first append until it is closed.
    */
   #createFolder(name: string): LogFolder {
-    const folder = createMemoryLogFolder();
+    const folder = createInMemoryLogFolder();
     this.#folders.set(name, folder);
     return {
       ...folder,

@@ -11,7 +11,7 @@ import { expect, test } from 'vitest';
 import type { TransferJob } from '../../src/app/contract/jobs.ts';
 import { MS_PER_DAY, MS_PER_MINUTE, MS_PER_SECOND } from '../../src/features/health/core/units.ts';
 import { createProfileDraft, toUtf8Bytes } from '../unit/app/service/service-harness.ts';
-import { LongRunSimulation, type SimulatedWindow } from './week-world.ts';
+import { LongRunSimulation, type SimulatedUiWindow } from './week-world.ts';
 
 const AWAKE_MS = Number(process.env['ZOOSCOPE_AWAKE_MINUTES'] ?? 0) * MS_PER_MINUTE;
 const CYCLES_PER_DAY = 12;
@@ -26,12 +26,12 @@ const EXPORT_OPTIONS = { ephemerals: false, acl: true };
 
 const simulation = new LongRunSimulation();
 
-async function expectJobDone(window: SimulatedWindow, { jobId }: TransferJob): Promise<void> {
+async function expectJobDone(window: SimulatedUiWindow, { jobId }: TransferJob): Promise<void> {
   await simulation.advance(3 * MS_PER_SECOND);
   expect((await window.call('jobs.list', {})).find((job) => job.jobId === jobId)?.state).toBe('done');
 }
 
-async function expectConnected(window: SimulatedWindow, connectionId: string): Promise<void> {
+async function expectConnected(window: SimulatedUiWindow, connectionId: string): Promise<void> {
   await simulation.advance(15 * MS_PER_SECOND);
   const state = async () =>
     (await window.call('connections.list', {})).find((each) => each.connectionId === connectionId)?.state;
@@ -40,7 +40,7 @@ async function expectConnected(window: SimulatedWindow, connectionId: string): P
   expect(await state()).toBe('connected');
 }
 
-async function useReadFeatures(window: SimulatedWindow, connectionId: string, path: string): Promise<void> {
+async function useReadFeatures(window: SimulatedUiWindow, connectionId: string, path: string): Promise<void> {
   const scan = { connectionId, walkId: path, nodesPerSecondMax: null };
   await window.call('cluster.watch', { connectionId, on: true, seldom: true });
   await window.call('tree.children', { connectionId, path, wideAbove: null, watch: true });
@@ -55,7 +55,7 @@ async function useReadFeatures(window: SimulatedWindow, connectionId: string, pa
 }
 
 /** Exercises the write features on znodes below `path`, and deletes those znodes at the end. */
-async function useWriteFeatures(window: SimulatedWindow, connectionId: string, path: string): Promise<void> {
+async function useWriteFeatures(window: SimulatedUiWindow, connectionId: string, path: string): Promise<void> {
   const top = { connectionId, path };
   const leaf = { connectionId, path: `${path}/a` };
   const { watchId } = await window.call('watches.add', { ...top, kind: 'recursive' });

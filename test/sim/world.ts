@@ -8,7 +8,7 @@ import type { Clock } from '../../src/core/base/clock.ts';
 import { silentLogger } from '../../src/core/base/logger.ts';
 import { parseZooCfg } from '../../src/server/config/zoo-cfg.ts';
 import { StandaloneServer } from '../../src/server/standalone-server.ts';
-import { nodeMessageDigests } from '../../src/platform/runtime/node-digests.ts';
+import { nodeJsMessageDigests } from '../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../src/platform/runtime/node-gzip.ts';
 import { InvariantViolation, DurabilityOracle } from './oracle.ts';
 import { SimClient, type SocketAcceptor } from './sim-client.ts';
@@ -211,7 +211,7 @@ class StandaloneSimulation {
       clock: this.#clock,
       random: this.#random,
       logger: silentLogger,
-      digests: nodeMessageDigests,
+      digests: nodeJsMessageDigests,
       gzip: nodeGzip,
       snapshots: storage,
       logs: storage,

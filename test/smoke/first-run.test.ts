@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { decodeUtf8 } from '../../src/core/base/utf8.ts';
-import type { Api } from '../../src/app/view/api/api-client.ts';
+import type { BackendApiClient } from '../../src/app/view/api/api-client.ts';
 import type { WebAppProcess } from '../e2e/support/app.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 
@@ -17,7 +17,7 @@ const { startWebApp } = await import('../e2e/support/app.ts');
 const WAIT_OPTIONS = { timeout: 30_000, interval: 100 };
 
 let app: WebAppProcess;
-let api: Api;
+let api: BackendApiClient;
 let connectionId: string;
 let hosts: string;
 

@@ -6,7 +6,7 @@
 import { fileURLToPath } from 'node:url';
 import { requirePrerequisites } from './requirements.ts';
 import { startServers, type ServerGroupMemberSpec, type ServerGroupHandle } from './server-group.ts';
-import type { ServerLauncher } from './server-process.ts';
+import type { ServerLaunchCommandBuilder } from './server-process.ts';
 
 export interface TestStandaloneOptions {
   /**
@@ -52,11 +52,11 @@ export function getFastStartJvmOptions(): string[] {
 }
 
 /** Builds the command line of the installed Apache server, for `startServers` and mixed ensembles. */
-export const apacheLauncher: ServerLauncher = (configFile, jvm) =>
+export const apacheLauncher: ServerLaunchCommandBuilder = (configFile, jvm) =>
   createApacheLauncher(requirePrerequisites('zookeeper').zookeeper.classpath)(configFile, jvm);
 
 /** Returns a launcher for the Apache server on the given classpath. */
-export function createApacheLauncher(classpath: string): ServerLauncher {
+export function createApacheLauncher(classpath: string): ServerLaunchCommandBuilder {
   return (configFile, jvm) => ({
     command: requirePrerequisites('java').java.command,
     args: [

@@ -11,13 +11,13 @@ interface Fault {
   readonly meanwhile: (() => Promise<unknown>) | undefined;
 }
 
-export interface LostCreateRequestProxy {
+export interface CreateRequestFaultProxy {
   readonly connectString: string;
   loseNext(lose: Fault['lose'], meanwhile?: Fault['meanwhile']): void;
   close(): void;
 }
 
-export async function startLostCreateRequestProxy(port: number): Promise<LostCreateRequestProxy> {
+export async function startCreateRequestFaultProxy(port: number): Promise<CreateRequestFaultProxy> {
   const sockets = new Set<Socket>();
   let fault: Fault | null = null;
 

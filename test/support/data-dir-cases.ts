@@ -7,11 +7,11 @@
 import { gzipSync } from 'node:zlib';
 import {
   buildCreateTxnBody,
-  encodeOtherEnsembleTxnLog,
+  encodeTxnLogOfAnotherEnsemble,
   encodeTxnLog,
   FIXTURE_TXN_LOG_NAMES,
   FIXTURE_SNAPSHOT_NAMES,
-  toEpochOneZxid,
+  makeZxidInFirstEpoch,
   type DataDirFixture,
 } from './data-dir-files.ts';
 
@@ -104,7 +104,7 @@ const LOG_DAMAGE = [
     files.change(LAST_LOG, (log) => log.fill(0, 2_048, 4_096).fill(0, 16, 28)),
   ),
   defineCase('half a transaction at the end', 'starts confirmed logTorn', (files) => {
-    const next = encodeOtherEnsembleTxnLog(files.lastZxid + 1n, 1).subarray(16, 300);
+    const next = encodeTxnLogOfAnotherEnsemble(files.lastZxid + 1n, 1).subarray(16, 300);
     files.change(LAST_LOG, (log) => log.fill(next, dataEnd(log), dataEnd(log) + next.length));
   }),
   defineCase(
@@ -220,7 +220,7 @@ const NAMES = [
     files.remove(OLD_LOG);
   }),
   defineCase('a log of another ensemble', 'fails inferred conflictRead', (files) =>
-    files.write('log.100000015', encodeOtherEnsembleTxnLog(toEpochOneZxid(0x15), 100)),
+    files.write('log.100000015', encodeTxnLogOfAnotherEnsemble(makeZxidInFirstEpoch(0x15), 100)),
   ),
   defineCase(
     'a log without transactions that hides an earlier one',

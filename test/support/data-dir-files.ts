@@ -13,7 +13,7 @@ import type { Transaction, TxnBody } from '../../src/server/txn/transaction.ts';
 import { OPEN_ACL } from '../../src/core/model/acl.ts';
 
 /** Returns the zxid with this counter in epoch 1. */
-export const toEpochOneZxid = (counter: number): bigint => 0x1_0000_0000n + BigInt(counter);
+export const makeZxidInFirstEpoch = (counter: number): bigint => 0x1_0000_0000n + BigInt(counter);
 export const FIXTURE_TXN_LOG_NAMES = ['log.100000001', 'log.100000011', 'log.100000021'] as const;
 export const FIXTURE_SNAPSHOT_NAMES = ['snapshot.0', 'snapshot.100000010'] as const;
 const TXNS_PER_LOG = 16;
@@ -55,7 +55,7 @@ export const encodeTxnLog = (txns: readonly Transaction[], zeros = 200_000): Buf
   ]);
 
 /** Encodes a transaction log that belongs to another ensemble. */
-export const encodeOtherEnsembleTxnLog = (firstZxid: bigint, count: number, atMs = START_MS + 5): Buffer =>
+export const encodeTxnLogOfAnotherEnsemble = (firstZxid: bigint, count: number, atMs = START_MS + 5): Buffer =>
   encodeTxnLog(
     Array.from({ length: count }, (_, index) => ({
       header: { sessionId: 99n, cxid: index, zxid: firstZxid + BigInt(index), timeMs: BigInt(atMs + index), type: 1 },
@@ -94,7 +94,7 @@ export class DataDirFixture {
   }
 
   get lastZxid(): bigint {
-    return toEpochOneZxid(this.txns.length);
+    return makeZxidInFirstEpoch(this.txns.length);
   }
 
   get children(): number {
@@ -142,7 +142,7 @@ export class DataDirFixture {
   #apply(body: TxnBody): void {
     const counter = this.txns.length + 1;
     const timeMs = BigInt(START_MS + counter * 1_000);
-    const header = { sessionId: 7n, cxid: counter, zxid: toEpochOneZxid(counter), timeMs, type: body.type };
+    const header = { sessionId: 7n, cxid: counter, zxid: makeZxidInFirstEpoch(counter), timeMs, type: body.type };
     this.#database.replay({ header, body, digest: null });
     this.txns.push({ header, body, digest: this.#hasDigests ? this.#database.tree.digest : null });
   }

@@ -3,15 +3,15 @@
  * elections and does nothing else. It records the outcomes and the notifications from the other servers.
  */
 
-import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
-import { NodeElectionNetwork } from '../../src/platform/server/node-election-network.ts';
+import { nodeJsClock } from '../../src/platform/runtime/node-clock.ts';
+import { TcpElectionNetwork } from '../../src/platform/server/node-election-network.ts';
 import type { Logger } from '../../src/core/base/logger.ts';
 import {
   ElectionStateMachine,
-  type ElectionInput,
+  type ElectionStateMachineInput,
 } from '../../src/server/replication/election/election-state-machine.ts';
 import type { ElectionOutcome } from '../../src/server/replication/election/election-effects.ts';
-import type { LocalHistoryState } from '../../src/server/replication/election/election-options.ts';
+import type { LastZxidAndEpoch } from '../../src/server/replication/election/election-options.ts';
 import type { EnsembleMembership } from '../../src/server/replication/quorum/membership.ts';
 import { ElectionFrameDecoder } from '../../src/core/wire/quorum/election-frame.ts';
 import { decodeElectionNotification, type ElectionNotification } from '../../src/core/wire/quorum/notification.ts';
@@ -29,7 +29,7 @@ export interface ElectionOnlyPeer {
   readonly logged: readonly string[];
   /** The notifications that arrived on connections that this server opened. */
   readonly heard: readonly ElectionNotification[];
-  startElection(candidateState: LocalHistoryState): void;
+  startElection(candidateState: LastZxidAndEpoch): void;
   /** Resolves with the outcome of the election that was started last. */
   waitForOutcome(timeoutMs?: number): Promise<ElectionOutcome>;
   close(): Promise<void>;
@@ -61,20 +61,20 @@ export async function startElectionOnlyPeer(options: ElectionOnlyPeerOptions): P
   });
   let cancel = (): void => undefined;
   let closed = false;
-  const step = (input: ElectionInput): void => {
+  const step = (input: ElectionStateMachineInput): void => {
     if (closed) return;
     if (input.kind === 'connected') opened.set(input.link, new ElectionFrameDecoder());
     if (input.kind === 'data')
       heard.push(...(opened.get(input.link)?.push(input.bytes) ?? []).map(decodeElectionNotification));
-    const { network: effects, outcome } = peer.step(input, nodeClock.monotonicMs());
+    const { network: effects, outcome } = peer.step(input, nodeJsClock.monotonicMs());
     network.perform(effects);
     if (outcome !== null) outcomes.push(outcome);
     cancel();
     const deadlineMs = peer.deadlineMs;
     if (deadlineMs !== null)
-      cancel = nodeClock.after(Math.max(0, deadlineMs - nodeClock.monotonicMs()), () => step({ kind: 'tick' }));
+      cancel = nodeJsClock.after(Math.max(0, deadlineMs - nodeJsClock.monotonicMs()), () => step({ kind: 'tick' }));
   };
-  const network = new NodeElectionNetwork(step);
+  const network = new TcpElectionNetwork(step);
   await network.listen(ownAddress.host, ownAddress.electionPort);
   const close = async (): Promise<void> => {
     closed = true;

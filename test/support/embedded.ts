@@ -18,19 +18,19 @@ import {
 } from './apache.ts';
 import type { PrerequisiteName } from './requirements.ts';
 import { startServers, type ServerGroupHandle } from './server-group.ts';
-import type { ServerEngine, ServerLauncher } from './server-process.ts';
+import type { ServerEngine, ServerLaunchCommandBuilder } from './server-process.ts';
 
 export type { ServerGroupHandle } from './server-group.ts';
 export type { ServerHandle } from './server-process.ts';
 
 /** Returns the path of the built server's entry point. The environment variable ZOOSCOPE_SERVER overrides it. */
-export function getEmbeddedServerEntry(): string {
+export function getEmbeddedServerScriptPath(): string {
   return process.env['ZOOSCOPE_SERVER'] ?? fileURLToPath(new URL('../../out/main/server.js', import.meta.url));
 }
 
 /** Builds the command line of the embedded server. Only the JVM options of the form `-Dname=value` are passed on. */
-export const embeddedLauncher: ServerLauncher = (configFile, jvm) => {
-  const entry = getEmbeddedServerEntry();
+export const embeddedServerLauncher: ServerLaunchCommandBuilder = (configFile, jvm) => {
+  const entry = getEmbeddedServerScriptPath();
   if (!existsSync(entry)) throw new Error(`${entry} is not there: build the app first (npm run build)`);
   return {
     command: process.execPath,
@@ -47,7 +47,7 @@ export function startEmbeddedStandalone(options: TestStandaloneOptions = {}): Pr
     members: [
       {
         kind: 'embedded',
-        launcher: embeddedLauncher,
+        launcher: embeddedServerLauncher,
         ...(options.dataDir === undefined ? {} : { dataDir: options.dataDir }),
       },
     ],
@@ -60,14 +60,14 @@ export function startEmbeddedEnsemble(options: TestEnsembleOptions): Promise<Ser
     ...toServerGroupSettings(options),
     name: `embedded, ${options.servers} servers`,
     quorum: true,
-    members: createEnsembleMemberSpecs({ kind: 'embedded', launcher: embeddedLauncher }, options),
+    members: createEnsembleMemberSpecs({ kind: 'embedded', launcher: embeddedServerLauncher }, options),
   });
 }
 
 /** The Apache and embedded server implementations, for tests that switch a server between them. */
-export const SERVER_ENGINES: Readonly<Record<ServerEngine['kind'], ServerEngine>> = {
+export const SERVER_IMPLEMENTATIONS: Readonly<Record<ServerEngine['kind'], ServerEngine>> = {
   apache: { kind: 'apache', launcher: apacheLauncher },
-  embedded: { kind: 'embedded', launcher: embeddedLauncher },
+  embedded: { kind: 'embedded', launcher: embeddedServerLauncher },
 };
 
 /** Starts an ensemble that mixes Apache and embedded servers. `kinds` lists them in server id order. */
@@ -81,7 +81,7 @@ export function startMixedEnsemble(
     quorum: true,
     members: kinds.map((kind, index) => {
       const dataDir = options.dataDirs?.[index];
-      return { ...SERVER_ENGINES[kind], ...(dataDir === undefined ? {} : { dataDir }) };
+      return { ...SERVER_IMPLEMENTATIONS[kind], ...(dataDir === undefined ? {} : { dataDir }) };
     }),
   });
 }
@@ -96,7 +96,10 @@ export function startEnsembleWithObserver(
     ...toServerGroupSettings({ ...options, servers: voters.length }),
     name: `${voters.join(', ')}, observed by ${observer}`,
     quorum: true,
-    members: [...voters.map((kind) => SERVER_ENGINES[kind]), { ...SERVER_ENGINES[observer], observer: true }],
+    members: [
+      ...voters.map((kind) => SERVER_IMPLEMENTATIONS[kind]),
+      { ...SERVER_IMPLEMENTATIONS[observer], observer: true },
+    ],
   });
 }
 

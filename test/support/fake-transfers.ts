@@ -1,6 +1,11 @@
 /** Sample transfer jobs and their items, for unit tests. */
 
-import type { AnyTransferJobSpec, TransferAction, TransferItem, TransferJob } from '../../src/app/contract/jobs.ts';
+import type {
+  AnyTransferJobSpec,
+  TransferAction,
+  TransferZnodeResult,
+  TransferJob,
+} from '../../src/app/contract/jobs.ts';
 
 const transferOptions = { ephemerals: false, acl: true };
 
@@ -131,7 +136,11 @@ export function createFakeTransferJobs(): TransferJob[] {
   ];
 }
 
-const createItem = (path: string, action: TransferAction, overrides: Partial<TransferItem> = {}): TransferItem => ({
+const createItem = (
+  path: string,
+  action: TransferAction,
+  overrides: Partial<TransferZnodeResult> = {},
+): TransferZnodeResult => ({
   path,
   action,
   differences: action === 'change' ? ['data'] : [],
@@ -143,7 +152,7 @@ const createItem = (path: string, action: TransferAction, overrides: Partial<Tra
 });
 
 /** Returns the per-znode results that the job reports. */
-export function createFakeTransferItems(job: TransferJob): TransferItem[] {
+export function createFakeTransferItems(job: TransferJob): TransferZnodeResult[] {
   if (job.work.kind === 'compare' || job.dryRun) {
     return [
       createItem('database', 'change', { differences: ['data', 'acl'] }),

@@ -4,7 +4,7 @@ import type { TreeRowStat } from '../../src/app/contract/nodes.ts';
 import type { InferOutput } from 'valibot';
 import type { Acl } from '../../src/core/model/acl.ts';
 import type { Stat } from '../../src/core/model/stat.ts';
-import { nodeName, parentPath, listPathsFromRoot } from '../../src/core/model/znode-path.ts';
+import { getZnodeName, getParentPath, listPathsFromRoot } from '../../src/core/model/znode-path.ts';
 
 export interface FakeZnode {
   data: Uint8Array<ArrayBuffer> | null;
@@ -49,18 +49,18 @@ export class FakeZnodeTree {
 
   find(path: string): FakeZnode | undefined {
     let node: FakeZnode | undefined = this.root;
-    for (const part of listPathsFromRoot(path).slice(1)) node = node?.children.get(nodeName(part));
+    for (const part of listPathsFromRoot(path).slice(1)) node = node?.children.get(getZnodeName(part));
     return node;
   }
 
   /** Creates a znode and any missing parents. */
   put(path: string, data: string | Uint8Array<ArrayBuffer> | null = null, owner = 0n): FakeZnode {
     const bytes = typeof data === 'string' ? new TextEncoder().encode(data) : data;
-    const parent = parentPath(path);
+    const parent = getParentPath(path);
     if (parent === null) return this.root;
     const parentNode = this.find(parent) ?? this.put(parent);
     const node = this.#newNode(bytes, owner);
-    parentNode.children.set(nodeName(path), node);
+    parentNode.children.set(getZnodeName(path), node);
     parentNode.stat = {
       ...parentNode.stat,
       numChildren: parentNode.children.size,
@@ -86,8 +86,8 @@ export class FakeZnodeTree {
   }
 
   remove(path: string): void {
-    const parentNode = this.find(parentPath(path) ?? '/');
-    if (parentNode?.children.delete(nodeName(path)) !== true) return;
+    const parentNode = this.find(getParentPath(path) ?? '/');
+    if (parentNode?.children.delete(getZnodeName(path)) !== true) return;
     this.zxid += 1n;
     parentNode.stat = {
       ...parentNode.stat,

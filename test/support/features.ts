@@ -3,7 +3,7 @@
  * separately from the real hosts.
  */
 
-import type { LogFolder, PlatformPorts } from '../../src/app/service/ports.ts';
+import type { LogFolder, PlatformAdapters } from '../../src/app/service/ports.ts';
 import { createServices, type AppServices } from '../../src/app/service/services.ts';
 import { createBulkEditFeature } from '../../src/features/bulk-edit/service/register.ts';
 import { createComparisonsFeature } from '../../src/features/comparisons/service/register.ts';
@@ -23,15 +23,15 @@ import { createSessionsFeature } from '../../src/features/sessions/service/regis
 import type { DatabaseLockStoreFactory } from '../../src/features/comparisons/service/lock-store.ts';
 import type { ConsoleEnvironment } from '../../src/features/console/service/ports.ts';
 import type { DataDirFileSystem } from '../../src/features/data-dir/core/ports.ts';
-import type { HealthPorts } from '../../src/features/health/service/ports.ts';
+import type { HealthMonitorAdapters } from '../../src/features/health/service/ports.ts';
 import type { LocalEnsemblePlatformDeps } from '../../src/features/local-ensemble/service/ports.ts';
 
 /** The platform interfaces that the app and its features depend on. */
-export interface TestBackendPorts extends PlatformPorts, LocalEnsemblePlatformDeps {
+export interface TestBackendPorts extends PlatformAdapters, LocalEnsemblePlatformDeps {
   readonly consoleMachine: ConsoleEnvironment;
   readonly sessionsFolder: LogFolder;
   readonly dataDisk?: DataDirFileSystem;
-  readonly monitoring?: HealthPorts;
+  readonly monitoring?: HealthMonitorAdapters;
   readonly openLockStore?: DatabaseLockStoreFactory;
 }
 

@@ -3,7 +3,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DataDirInspection } from '../../src/features/data-dir/contract.ts';
-import { createAppDataDirFileSystem } from '../../src/features/data-dir/node/app-data-dir-file-system.ts';
+import { createDataDirFileSystemWithIndexCache } from '../../src/features/data-dir/node/app-data-dir-file-system.ts';
 import { DataDir } from '../../src/features/data-dir/core/data-dir.ts';
 
 export const NEVER_CANCELLED_OPTIONS = { signal: new AbortController().signal };
@@ -15,7 +15,7 @@ export const NEVER_CANCELLED_OPTIONS = { signal: new AbortController().signal };
  */
 export async function openTestDataDir(home: string, path: string): Promise<DataDir> {
   return DataDir.open(
-    await createAppDataDirFileSystem(home).open(path, NEVER_CANCELLED_OPTIONS.signal),
+    await createDataDirFileSystemWithIndexCache(home).open(path, NEVER_CANCELLED_OPTIONS.signal),
     NEVER_CANCELLED_OPTIONS.signal,
   );
 }

@@ -5,7 +5,7 @@
 
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
-import { encodeFrame, FrameDecoder, framePart } from '../../src/core/wire/framing.ts';
+import { encodeFrame, FrameDecoder, toFramePart } from '../../src/core/wire/framing.ts';
 import { decodeJute } from '../../src/core/wire/jute/encode.ts';
 import { getOperationName } from '../../src/core/wire/operations.ts';
 import { ConnectRequest, ConnectResponse, SESSION_PASSWORD_BYTES } from '../../src/core/wire/records/connect.ts';
@@ -142,7 +142,7 @@ export class FakeKeeperCluster {
     const protocolVersion = hasLeader ? 0 : REJECTED_PROTOCOL_VERSION;
     const password = new Uint8Array(SESSION_PASSWORD_BYTES);
     socket.write(
-      encodeFrame(framePart(ConnectResponse, { protocolVersion, timeoutMs, sessionId, password, readOnly: null })),
+      encodeFrame(toFramePart(ConnectResponse, { protocolVersion, timeoutMs, sessionId, password, readOnly: null })),
     );
     if (!hasLeader) {
       socket.end();

@@ -65,7 +65,7 @@ export function readFilesRecursively(folder: string): CapturedOutput[] {
  * @param exemptCommands Matches the command lines of processes whose environment the test itself has set. The
  *   environments of those processes are not captured.
  */
-export function captureProcessInfo(exemptCommands: RegExp): { stop(): CapturedOutput[] } {
+export function pollProcessArgsAndEnvironments(exemptCommands: RegExp): { stop(): CapturedOutput[] } {
   const seen = new Map<string, Buffer>();
   // The ids of this process and its known descendants. A descendant stays in the set after its parent has exited.
   const pids = new Set([String(process.pid)]);

@@ -3,10 +3,10 @@
 import { join } from 'node:path';
 import type { LocalEnsembleOptions } from '../../src/features/local-ensemble/contract.ts';
 import { locateAppFiles } from '../../src/app/node/app-files.ts';
-import { createGuardCommand } from '../../src/features/local-ensemble/node/guard-command.ts';
+import { createGuardProcessCommand } from '../../src/features/local-ensemble/node/guard-command.ts';
 import { createLocalServerManager } from '../../src/features/local-ensemble/node/local-servers.ts';
 import type { LocalServerManager } from '../../src/features/local-ensemble/service/ports.ts';
-import { getEmbeddedServerEntry } from './embedded.ts';
+import { getEmbeddedServerScriptPath } from './embedded.ts';
 
 /**
  * Returns the options for a local ensemble. The defaults are one embedded server on any free port, which has no sample
@@ -33,11 +33,11 @@ export function createLocalEnsembleOptions(options: Partial<LocalEnsembleOptions
  */
 export function createLocalServerManagerFromBuild(directory: string): LocalServerManager {
   const files = locateAppFiles(import.meta.dirname);
-  const guard = createGuardCommand(files.cliEntry);
+  const guard = createGuardProcessCommand(files.cliEntry);
   return createLocalServerManager({
     directory: join(directory, 'servers'),
     command: process.execPath,
-    entry: getEmbeddedServerEntry(),
+    entry: getEmbeddedServerScriptPath(),
     guard,
     guardDirectory: directory,
   });

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { connect, type AddressInfo } from 'node:net';
 import ssh2, { type AuthContext, type Connection } from 'ssh2';
 
-export interface PasswordBastion {
+export interface PasswordSshBastion {
   readonly port: number;
   /** The passwords and codes that clients have submitted, in order. */
   readonly given: readonly string[];
@@ -24,7 +24,7 @@ export async function startPasswordBastion(
   keyFile: string,
   password: string,
   code: string | null,
-): Promise<PasswordBastion> {
+): Promise<PasswordSshBastion> {
   const submitted: string[] = [];
   const authenticate = (context: AuthContext, verified: { password: boolean }): void => {
     if (context.method === 'password') {

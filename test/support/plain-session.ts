@@ -5,12 +5,12 @@
 
 import { createHash } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
-import { connectRaw, jute, parseReply, type RawClient } from './raw-client.ts';
+import { connectRaw, juteEncoders, parseReply, type RawClient } from './raw-client.ts';
 import type { ServerHandle } from './server-process.ts';
 
 const OP = { create: 1, getData: 4, getAcl: 6, getChildren: 8, sync: 9, closeSession: -11 } as const;
 const NODE_EXISTS = -110;
-const OPEN_ACL = jute.vector([jute.acl(31, 'world', 'anyone')]);
+const OPEN_ACL = juteEncoders.vector([juteEncoders.acl(31, 'world', 'anyone')]);
 const STAT_BYTES = 68;
 /** The offset of numChildren in a serialized Stat. */
 const NUM_CHILDREN_OFFSET = 56;
@@ -58,7 +58,7 @@ export class MinimalZooKeeperSession implements AsyncDisposable {
   }
 
   async create(path: string, data: string): Promise<void> {
-    await this.#request(OP.create, path, [jute.string(data), OPEN_ACL, jute.int(0)]);
+    await this.#request(OP.create, path, [juteEncoders.string(data), OPEN_ACL, juteEncoders.int(0)]);
   }
 
   /** Creates the path and its ancestors, unless they exist. */
@@ -66,12 +66,12 @@ export class MinimalZooKeeperSession implements AsyncDisposable {
     let ancestor = '';
     for (const name of path.split('/').slice(1)) {
       ancestor += `/${name}`;
-      await this.#request(OP.create, ancestor, [jute.string(''), OPEN_ACL, jute.int(0)], NODE_EXISTS);
+      await this.#request(OP.create, ancestor, [juteEncoders.string(''), OPEN_ACL, juteEncoders.int(0)], NODE_EXISTS);
     }
   }
 
   async getData(path: string): Promise<{ readonly data: Buffer; readonly stat: Buffer }> {
-    const body = await this.#request(OP.getData, path, [jute.bool(false)]);
+    const body = await this.#request(OP.getData, path, [juteEncoders.bool(false)]);
     return { data: body.subarray(4, -STAT_BYTES), stat: body.subarray(-STAT_BYTES) };
   }
 
@@ -101,7 +101,7 @@ export class MinimalZooKeeperSession implements AsyncDisposable {
   }
 
   async #getChildren(path: string): Promise<string[]> {
-    const body = await this.#request(OP.getChildren, path, [jute.bool(false)]);
+    const body = await this.#request(OP.getChildren, path, [juteEncoders.bool(false)]);
     let offset = 4;
     return Array.from({ length: body.readInt32BE(0) }, () => {
       const start = offset + 4;
@@ -113,7 +113,9 @@ export class MinimalZooKeeperSession implements AsyncDisposable {
   /** Sends a request whose body starts with a path, and returns the body of the reply. */
   async #request(opcode: number, path: string, rest: readonly Buffer[] = [], acceptedError = 0): Promise<Buffer> {
     const xid = ++this.#xid;
-    this.#raw.sendFrame(Buffer.concat([jute.int(xid), jute.int(opcode), jute.string(path), ...rest]));
+    this.#raw.sendFrame(
+      Buffer.concat([juteEncoders.int(xid), juteEncoders.int(opcode), juteEncoders.string(path), ...rest]),
+    );
     const reply = parseReply(await this.#raw.readFrame(TIMEOUT_MS));
     if (reply.xid !== xid) throw new Error(`expected the reply to request ${xid}, but received ${reply.xid}`);
     if (reply.err !== 0 && reply.err !== acceptedError)

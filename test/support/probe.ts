@@ -5,7 +5,7 @@
 
 import type { Clock } from '../../src/core/base/clock.ts';
 import { ConnectionLostError, WireError } from '../../src/core/model/errors.ts';
-import { encodeFrame, FrameDecoder, framePart } from '../../src/core/wire/framing.ts';
+import { encodeFrame, FrameDecoder, toFramePart } from '../../src/core/wire/framing.ts';
 import { CLOSE_SESSION_OPERATION } from '../../src/core/wire/operations/session.ts';
 import { ConnectRequest, SESSION_PASSWORD_BYTES } from '../../src/core/wire/records/connect.ts';
 import { RequestHeader } from '../../src/core/wire/records/headers.ts';
@@ -82,7 +82,7 @@ export function probeHandshake(
         readOnly: response.readOnly === true,
       };
       // Close the session explicitly, or the server would keep it until it expires.
-      write(encodeFrame(framePart(RequestHeader, { xid: 1, type: CLOSE_SESSION_OPERATION.code })));
+      write(encodeFrame(toFramePart(RequestHeader, { xid: 1, type: CLOSE_SESSION_OPERATION.code })));
     };
     return {
       opened: () => write(encodeConnectRequest(options)),
@@ -107,7 +107,7 @@ export function probeHandshake(
 
 function encodeConnectRequest(options: HandshakeProbeOptions): Uint8Array {
   return encodeFrame(
-    framePart(ConnectRequest, {
+    toFramePart(ConnectRequest, {
       protocolVersion: 0,
       lastZxidSeen: 0n,
       timeoutMs: options.sessionTimeoutMs,

@@ -30,7 +30,7 @@ export function sendFourLetterCommand(host: string, port: number, command: strin
 }
 
 /** Minimal jute encoders for building requests in tests. */
-export const jute = {
+export const juteEncoders = {
   byte: (value: number): Buffer => Buffer.of(value & 0xff),
   bool: (value: boolean): Buffer => Buffer.of(value ? 1 : 0),
   int: (value: number): Buffer => {
@@ -44,12 +44,12 @@ export const jute = {
     return bytes;
   },
   buffer: (value: Uint8Array | null): Buffer =>
-    value === null ? jute.int(-1) : Buffer.concat([jute.int(value.length), value]),
-  string: (value: string | null): Buffer => jute.buffer(value === null ? null : Buffer.from(value, 'utf8')),
+    value === null ? juteEncoders.int(-1) : Buffer.concat([juteEncoders.int(value.length), value]),
+  string: (value: string | null): Buffer => juteEncoders.buffer(value === null ? null : Buffer.from(value, 'utf8')),
   vector: (items: readonly Uint8Array[] | null): Buffer =>
-    items === null ? jute.int(-1) : Buffer.concat([jute.int(items.length), ...items]),
+    items === null ? juteEncoders.int(-1) : Buffer.concat([juteEncoders.int(items.length), ...items]),
   acl: (perms: number, scheme: string | null, id: string | null): Buffer =>
-    Buffer.concat([jute.int(perms), jute.string(scheme), jute.string(id)]),
+    Buffer.concat([juteEncoders.int(perms), juteEncoders.string(scheme), juteEncoders.string(id)]),
 } as const;
 
 export interface RawReply {
@@ -59,7 +59,7 @@ export interface RawReply {
   readonly body: Buffer;
 }
 
-export interface RawSession {
+export interface RawConnectResponse {
   readonly protocolVersion: number;
   readonly timeoutMs: number;
   readonly sessionId: bigint;
@@ -88,7 +88,7 @@ export interface RawClient {
   /** Returns the payload of the next frame. Rejects if the connection closes or no frame arrives in time. */
   readFrame(timeoutMs?: number): Promise<Buffer>;
   /** Performs the session handshake. */
-  connectSession(options?: RawConnectOptions): Promise<RawSession>;
+  connectSession(options?: RawConnectOptions): Promise<RawConnectResponse>;
   /** Sends one request and reads the next frame as its reply. The xid is generated unless it is given. */
   request(opcode: number, body?: Uint8Array, xid?: number): Promise<RawReply>;
   destroy(): void;
@@ -123,12 +123,12 @@ export function encodeConnectPayload(options: RawConnectOptions = {}): Buffer {
   const { timeoutMs = 10_000, sessionId = 0n, password = Buffer.alloc(16), lastZxidSeen = 0n } = options;
   const readOnly = options.readOnly ?? false;
   return Buffer.concat([
-    jute.int(0),
-    jute.long(lastZxidSeen),
-    jute.int(timeoutMs),
-    jute.long(sessionId),
-    jute.buffer(password),
-    ...(readOnly === 'omit' ? [] : [jute.bool(readOnly)]),
+    juteEncoders.int(0),
+    juteEncoders.long(lastZxidSeen),
+    juteEncoders.int(timeoutMs),
+    juteEncoders.long(sessionId),
+    juteEncoders.buffer(password),
+    ...(readOnly === 'omit' ? [] : [juteEncoders.bool(readOnly)]),
   ]);
 }
 
@@ -139,14 +139,14 @@ function createRawClient(socket: Socket): RawClient {
     socket,
     closed: new Promise((resolve) => socket.once('close', () => resolve())),
     sendBytes: (bytes) => void socket.write(bytes),
-    sendFrame: (payload) => void socket.write(Buffer.concat([jute.int(payload.length), payload])),
+    sendFrame: (payload) => void socket.write(Buffer.concat([juteEncoders.int(payload.length), payload])),
     readFrame: (timeoutMs = REPLY_TIMEOUT_MS) => frames.next(timeoutMs),
     async connectSession(options) {
       client.sendFrame(encodeConnectPayload(options));
       return parseConnectResponse(await client.readFrame());
     },
     async request(opcode, body = Buffer.alloc(0), xid = nextXid++) {
-      client.sendFrame(Buffer.concat([jute.int(xid), jute.int(opcode), body]));
+      client.sendFrame(Buffer.concat([juteEncoders.int(xid), juteEncoders.int(opcode), body]));
       return parseReply(await client.readFrame());
     },
     destroy: () => void socket.destroy(),
@@ -164,7 +164,7 @@ export function parseReply(payload: Buffer): RawReply {
   };
 }
 
-function parseConnectResponse(payload: Buffer): RawSession {
+function parseConnectResponse(payload: Buffer): RawConnectResponse {
   const passwordLength = Math.max(0, payload.readInt32BE(16));
   const end = 20 + passwordLength;
   return {

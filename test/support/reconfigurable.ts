@@ -6,7 +6,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { apacheLauncher } from './apache.ts';
-import { embeddedLauncher } from './embedded.ts';
+import { embeddedServerLauncher } from './embedded.ts';
 import { startKazoo } from './kazoo.ts';
 import { pickFreePorts } from './ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from './process-guard.ts';
@@ -97,7 +97,7 @@ export async function prepareReconfigurableEnsemble({
       clientPort: ports[index * 3] ?? 0,
       logFile: join(home, 'server.log'),
       jvm: [...jvm, ...(kind === 'apache' && nameOf(id) !== '127.0.0.1' ? [`-Djdk.net.hosts.file=${hosts}`] : [])],
-      launcher: kind === 'apache' ? apacheLauncher : embeddedLauncher,
+      launcher: kind === 'apache' ? apacheLauncher : embeddedServerLauncher,
     });
   });
   return {

@@ -8,7 +8,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pickFreePorts } from './ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from './process-guard.ts';
-import { createServerProcess, type ServerLauncher, type ServerHandle } from './server-process.ts';
+import { createServerProcess, type ServerLaunchCommandBuilder, type ServerHandle } from './server-process.ts';
 
 /** A running ensemble or standalone server, of either Apache or embedded servers. */
 export interface ServerGroupHandle {
@@ -31,7 +31,7 @@ export interface ServerGroupHandle {
 
 export interface ServerGroupMemberSpec {
   readonly kind: 'apache' | 'embedded';
-  readonly launcher: ServerLauncher;
+  readonly launcher: ServerLaunchCommandBuilder;
   /** Whether the server is an observer. The default is a participant. */
   readonly observer?: boolean;
   /** Settings for this server's zoo.cfg that override those of the group. */
@@ -91,7 +91,12 @@ export async function startServers(spec: ServerGroupSpec): Promise<ServerGroupHa
     const membersWithPorts = await withPorts(spec.members);
     const servers = await Promise.all(
       membersWithPorts.map(async (one) =>
-        prepareServer(spec, one, spec.quorum ? await serverLines(spec, one, membersWithPorts) : [], directory),
+        prepareServer(
+          spec,
+          one,
+          spec.quorum ? await buildServerConfigLines(spec, one, membersWithPorts) : [],
+          directory,
+        ),
       ),
     );
     const group = createGroupHandle(spec.name, servers, directory);
@@ -124,7 +129,7 @@ async function withPorts(members: readonly ServerGroupMemberSpec[]): Promise<Mem
  * A member sends its own address in its first election message. If the test uses proxies, a peer could connect to that
  * address and bypass the proxy. To prevent this, the member then lists its own address as 0.0.0.0, which peers ignore.
  */
-function serverLines(
+function buildServerConfigLines(
   { between }: ServerGroupSpec,
   from: MemberWithPorts,
   all: readonly MemberWithPorts[],
@@ -143,7 +148,7 @@ function serverLines(
 function prepareServer(
   spec: ServerGroupSpec,
   assignment: MemberWithPorts,
-  serverLines: readonly string[],
+  buildServerConfigLines: readonly string[],
   directory: string,
 ): ServerHandle {
   const { member, id, clientPort } = assignment;
@@ -151,7 +156,7 @@ function prepareServer(
   const dataDir = member.dataDir ?? join(home, 'data');
   mkdirSync(home, { recursive: true });
   mkdirSync(dataDir, { recursive: true });
-  if (serverLines.length > 0) writeFileSync(join(dataDir, 'myid'), `${id}\n`);
+  if (buildServerConfigLines.length > 0) writeFileSync(join(dataDir, 'myid'), `${id}\n`);
   const config: Record<string, string> = {
     ...DEFAULT_CONFIG,
     dataDir: toConfigPath(dataDir),
@@ -161,7 +166,9 @@ function prepareServer(
     ...spec.config,
     ...member.config,
   };
-  const text = [...Object.entries(config).map(([key, value]) => `${key}=${value}`), ...serverLines, ''].join('\n');
+  const text = [...Object.entries(config).map(([key, value]) => `${key}=${value}`), ...buildServerConfigLines, ''].join(
+    '\n',
+  );
   const configFile = join(home, 'zoo.cfg');
   writeFileSync(configFile, text);
   return createServerProcess({

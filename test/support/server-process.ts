@@ -12,7 +12,7 @@ import { killChildOnExit } from './process-guard.ts';
 import { sendFourLetterCommand } from './raw-client.ts';
 
 /** Turns a configuration file and `-Dname=value` properties into a command line. */
-export type ServerLauncher = (configFile: string, jvm: readonly string[]) => ServerLaunchCommand;
+export type ServerLaunchCommandBuilder = (configFile: string, jvm: readonly string[]) => ServerLaunchCommand;
 
 export interface ServerLaunchCommand {
   readonly command: string;
@@ -32,7 +32,7 @@ export interface ServerStartOptions {
 /** A server implementation (Apache or embedded) and its launcher. */
 export interface ServerEngine {
   readonly kind: 'apache' | 'embedded';
-  readonly launcher: ServerLauncher;
+  readonly launcher: ServerLaunchCommandBuilder;
 }
 
 /** Controls one server process in a test. */

@@ -4,7 +4,7 @@ import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 
 const SET_ACL_OPCODE = 7;
 
-export interface SetAclFault {
+export interface InjectedSetAclFault {
   readonly lose: 'request' | 'reply';
   /** The number of setACL requests that pass before the one that fails. */
   readonly after?: number;
@@ -12,10 +12,10 @@ export interface SetAclFault {
   readonly meanwhile?: () => Promise<unknown>;
 }
 
-export interface SetAclProxy {
+export interface SetAclFaultProxy {
   readonly connectString: string;
   /** Makes the proxy lose one setACL request or reply, and then close the connection. */
-  failOnce(fault: SetAclFault): void;
+  failOnce(fault: InjectedSetAclFault): void;
   close(): Promise<void>;
 }
 
@@ -37,18 +37,18 @@ function readFrames(socket: Socket, onHandshake: (frame: Buffer) => void, onFram
   });
 }
 
-export async function startSetAclProxy(upstreamPort: number): Promise<SetAclProxy> {
+export async function startSetAclFaultProxy(upstreamPort: number): Promise<SetAclFaultProxy> {
   const sockets = new Set<Socket>();
-  let fault: SetAclFault | null = null;
+  let fault: InjectedSetAclFault | null = null;
   let passed = 0;
 
   const server = createServer((client) => {
     const upstream = connect(upstreamPort, '127.0.0.1');
     const cut = (): void => [client, upstream].forEach((socket) => socket.destroy());
     for (const socket of [client, upstream]) sockets.add(socket.on('error', cut).on('close', cut));
-    let failing: { readonly xid: number; readonly fault: SetAclFault } | null = null;
+    let failing: { readonly xid: number; readonly fault: InjectedSetAclFault } | null = null;
     let isSilent = false;
-    const fail = ({ meanwhile }: SetAclFault): void => {
+    const fail = ({ meanwhile }: InjectedSetAclFault): void => {
       isSilent = true;
       void Promise.resolve(meanwhile?.()).finally(cut);
     };

@@ -3,10 +3,10 @@
  * `*.soak.test.ts` file, and every test file that imports this module.
  */
 
-/** Whether this is a soak run. Register a soak-only test with `if (isSoak)`, so that it is not reported as skipped. */
-export const isSoak = process.env['ZOOSCOPE_SOAK'] === '1';
+/** Whether this is a soak run. Register a soak-only test with `if (isSoakTestRun)`, so that it is not reported as skipped. */
+export const isSoakTestRun = process.env['ZOOSCOPE_SOAK'] === '1';
 
 /** Returns `values.soak` in a soak run, and `values.regular` otherwise. */
-export function pickRegularOrSoak<T>(values: { readonly regular: T; readonly soak: T }): T {
-  return isSoak ? values.soak : values.regular;
+export function pickValueForRegularOrSoakRun<T>(values: { readonly regular: T; readonly soak: T }): T {
+  return isSoakTestRun ? values.soak : values.regular;
 }

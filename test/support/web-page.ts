@@ -2,7 +2,7 @@
 
 import { WebSocket } from 'ws';
 import {
-  ENTRY_CODE_HASH_PREFIX,
+  ENTRY_CODE_URL_FRAGMENT_PREFIX,
   KEY_EXCHANGE_URL_PATH,
   WEBSOCKET_URL_PATH,
   formatBearerHeader,
@@ -22,7 +22,9 @@ export async function logInToWebHost(address: string): Promise<WebHostCredential
   const { origin } = new URL(address);
   const redirect = await fetch(address, { redirect: 'manual' });
   const cookie = (redirect.headers.get('set-cookie') ?? '').split(';')[0] ?? '';
-  const code = new URL(redirect.headers.get('location') ?? '', origin).hash.slice(ENTRY_CODE_HASH_PREFIX.length);
+  const code = new URL(redirect.headers.get('location') ?? '', origin).hash.slice(
+    ENTRY_CODE_URL_FRAGMENT_PREFIX.length,
+  );
   const response = await fetch(`${origin}${KEY_EXCHANGE_URL_PATH}`, {
     headers: { cookie, authorization: formatBearerHeader(code) },
   });

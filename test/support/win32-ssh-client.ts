@@ -7,7 +7,7 @@
 import childProcess from 'node:child_process';
 import { once } from 'node:events';
 import { syncBuiltinESMExports } from 'node:module';
-import { createDirectAccess } from '../../src/app/contract/access.ts';
+import { createPlainTcpAccessSettings } from '../../src/app/contract/access.ts';
 import { createLocalSshEnvironment, createSshTunnelOpener } from '../../src/platform/routes/ssh/ssh-route.ts';
 import type { RoutePromptRequest } from '../../src/app/service/ports.ts';
 
@@ -25,7 +25,7 @@ syncBuiltinESMExports();
 const questions: RoutePromptRequest[] = [];
 const route = createSshTunnelOpener({ ...createLocalSshEnvironment(process.cwd()), node: { command: askpassNode } })({
   name: 'target',
-  access: { ...createDirectAccess(), ssh: { destination: 'target', port: null } },
+  access: { ...createPlainTcpAccessSettings(), ssh: { destination: 'target', port: null } },
   secrets: { ssh: 'saved' },
   ask: (question) => Promise.resolve({ text: `回答 ${questions.push(question)}`, keep: false }),
 });

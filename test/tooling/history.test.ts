@@ -4,40 +4,40 @@ import { describe, expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom, type Random } from '../../src/core/base/random.ts';
 import {
   findLinearizabilityViolation,
-  type RegisterAction,
+  type RegisterReadOrWrite,
   type RegisterOperation,
-  type RegisterState,
+  type VersionedRegisterValue,
 } from '../support/history/linearise.ts';
 import { findOrderViolations, type CompletedRequest } from '../support/history/orders.ts';
 import { findEphemeralViolations, type ChildListingRecord } from '../support/history/presence.ts';
 
-const INITIAL_REGISTER: RegisterState = { version: 0, value: 'start' };
+const INITIAL_REGISTER: VersionedRegisterValue = { version: 0, value: 'start' };
 
-const op = (client: string, calledMs: number, answeredMs: number, action: RegisterAction): RegisterOperation => ({
+const op = (client: string, calledMs: number, answeredMs: number, action: RegisterReadOrWrite): RegisterOperation => ({
   client,
   calledMs,
   answeredMs,
   action,
 });
-const successfulWrite = (value: string, version: number, expects: number | null = null): RegisterAction => ({
+const successfulWrite = (value: string, version: number, expects: number | null = null): RegisterReadOrWrite => ({
   kind: 'write',
   value,
   expects,
   outcome: { kind: 'written', version },
 });
-const rejectedWrite = (value: string, expects: number): RegisterAction => ({
+const rejectedWrite = (value: string, expects: number): RegisterReadOrWrite => ({
   kind: 'write',
   value,
   expects,
   outcome: { kind: 'badVersion' },
 });
-const indeterminateWrite = (value: string, expects: number | null = null): RegisterAction => ({
+const indeterminateWrite = (value: string, expects: number | null = null): RegisterReadOrWrite => ({
   kind: 'write',
   value,
   expects,
   outcome: { kind: 'unknown' },
 });
-const readResult = (version: number, value: string): RegisterAction => ({ kind: 'read', saw: { version, value } });
+const readResult = (version: number, value: string): RegisterReadOrWrite => ({ kind: 'read', saw: { version, value } });
 
 describe('the linearizability checker accepts', () => {
   test.each<readonly [string, readonly RegisterOperation[]]>([
@@ -202,7 +202,7 @@ test('long random histories are accepted, and rejected after one stale read is a
   }
 });
 
-function isLinearizableByBruteForce(state: RegisterState, remaining: readonly RegisterOperation[]): boolean {
+function isLinearizableByBruteForce(state: VersionedRegisterValue, remaining: readonly RegisterOperation[]): boolean {
   if (remaining.every(({ answeredMs }) => answeredMs === Infinity)) return true;
   const deadlineMs = Math.min(...remaining.map(({ answeredMs }) => answeredMs));
   return remaining.some((one) => {
@@ -218,7 +218,10 @@ function isLinearizableByBruteForce(state: RegisterState, remaining: readonly Re
   });
 }
 
-function applyAction({ version, value }: RegisterState, action: RegisterAction): RegisterState | null {
+function applyAction(
+  { version, value }: VersionedRegisterValue,
+  action: RegisterReadOrWrite,
+): VersionedRegisterValue | null {
   if (action.kind === 'read')
     return action.saw.version === version && action.saw.value === value ? { version, value } : null;
   const { expects, outcome } = action;

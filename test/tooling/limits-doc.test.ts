@@ -15,23 +15,23 @@ import { LENS_READ_BUDGETS, type LensReadBudget } from '../../src/features/lense
 import { MAX_LENS_FILE_BYTES, MAX_LENS_FILES } from '../../src/features/lenses/node/lens-folder.ts';
 import { MAX_CONNECT_STRING_LENGTH } from '../../src/core/model/connect-string.ts';
 import { MAX_DELETION_BURSTS } from '../../src/features/data-dir/core/log/deletion-bursts.ts';
-import { MAX_SESSION_UNDO_NODES } from '../../src/features/data-dir/core/undo-session.ts';
+import { MAX_ZNODES_PER_RESTORE_JOB } from '../../src/features/data-dir/core/undo-session.ts';
 import { MAX_OPEN_CONNECTIONS } from '../../src/app/service/connections/connections-service.ts';
 import { MAX_CHILDREN_FOR_COMPLETION } from '../../src/features/console/service/completer.ts';
-import { MAX_PLANNED_DELETIONS } from '../../src/features/console/service/writing/subtree-jobs.ts';
-import { MAX_RECIPE_FIND_REQUESTS } from '../../src/features/coordination/service/recipe-finder.ts';
+import { MAX_ZNODES_PER_DELETION } from '../../src/features/console/service/writing/subtree-jobs.ts';
+import { MAX_RECIPE_SEARCH_REQUESTS } from '../../src/features/coordination/service/recipe-finder.ts';
 import { MAX_BULK_EDIT_BYTES, MAX_BULK_EDIT_NODES } from '../../src/features/bulk-edit/contract.ts';
 import { MAX_SEARCH_HITS } from '../../src/features/search/contract.ts';
 import { MAX_FILTER_LENGTH } from '../../src/core/filter/parse-filter.ts';
 import { MAX_HEALTH_EVENTS } from '../../src/features/health/core/history/timeline.ts';
 import {
-  MAX_PATH_RULES,
+  MAX_PATH_ALERT_RULES,
   MAX_ALERT_RECEIVERS,
   MAX_RULES_FILE_BYTES,
 } from '../../src/features/health/core/rules/rules-file.ts';
 import { MAX_NODES_PER_PATH_RULE } from '../../src/features/health/service/path-rules.ts';
 import { MAX_LISTED_QUOTA_NODES } from '../../src/features/quotas/service/quota-handlers.ts';
-import { MAX_SPACE_SAMPLE_NODES } from '../../src/features/search/service/sample-space.ts';
+import { MAX_ZNODES_IN_SPACE_USAGE_SAMPLE } from '../../src/features/search/service/sample-space.ts';
 import { MAX_CONCURRENT_SCANS } from '../../src/features/search/service/scan-service.ts';
 import { MAX_FOUND_RECIPES } from '../../src/features/coordination/service/full-scan.ts';
 import { MAX_HISTORY_BYTES, MAX_HISTORY_OPERATIONS } from '../../src/app/service/history/journal.ts';
@@ -52,7 +52,7 @@ import { MAX_RUNNING_JOBS } from '../../src/app/service/jobs/job-service.ts';
 import { MAX_USER_WATCHES } from '../../src/app/service/watches/watches-service.ts';
 import { MAX_INDEXED_NODES } from '../../src/core/transfer/format/index-file.ts';
 import { MAX_IN_MEMORY_EXPORT_BYTES } from '../../src/core/transfer/third-party/bytes.ts';
-import { MAX_REQUEST_WINDOW } from '../../src/core/transfer/concurrency-limiter.ts';
+import { MAX_CONCURRENT_REQUEST_LIMIT } from '../../src/core/transfer/concurrency-limiter.ts';
 import {
   MAX_VALUE_LAYERS,
   MAX_BULK_DECODED_VALUE_BYTES,
@@ -63,13 +63,13 @@ import { MAX_DECODE_DEPTH } from '../../src/core/values/readers/reader.ts';
 import { MAX_PREVIEW_DECODED_BYTES } from '../../src/features/bulk-edit/view/preview-rows.ts';
 import { MAX_JSON_TABLE_TEXT_LENGTH } from '../../src/app/view/editor/value/json-tables.ts';
 import { MAX_DELETE_PREVIEW_NODES } from '../../src/app/view/stores/node-jobs.ts';
-import { DEFAULT_CONFIG_NODE_LIMIT } from '../../src/features/configuration/view/config-loader.ts';
+import { DEFAULT_CONFIG_ZNODE_READ_LIMIT } from '../../src/features/configuration/view/config-loader.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../src/core/wire/framing.ts';
 import { MAX_ACL_SCAN_GROUPS, MAX_ACL_SCAN_NODES } from '../../src/app/contract/acl-editor.ts';
 import { MAX_CONCURRENT_ACL_SCANS } from '../../src/app/service/acl/acl-editor-handlers.ts';
 import { MAX_PATHS_PER_ACL_GROUP } from '../../src/app/service/acl/scan-acls.ts';
-import { MAX_RECORDED_SCRIPT_CREATES } from '../../src/features/console/service/commands/writing.ts';
-import { MAX_RECORDED_CREATES } from '../../src/core/transfer/write/created-journal.ts';
+import { MAX_UNDOABLE_CREATES_PER_SCRIPT } from '../../src/features/console/service/commands/writing.ts';
+import { MAX_UNDOABLE_CREATES_PER_JOB } from '../../src/core/transfer/write/created-journal.ts';
 
 const formatNumber = (value: number): string => value.toLocaleString('en');
 const formatMebibytes = (bytes: number): string => `${formatNumber(bytes / 1024 ** 2)} MiB`;
@@ -85,10 +85,10 @@ const LIMITS: Readonly<Record<string, string>> = {
     `${MAX_CONCURRENT_ACL_SCANS} scans at a time`,
   ].join(', '),
   'paths listed for one group of an ACL preview': formatNumber(MAX_PATHS_PER_ACL_GROUP),
-  'created znodes that History records': `${formatNumber(MAX_RECORDED_CREATES)} for a job, ${MAX_RECORDED_SCRIPT_CREATES} for a console script`,
+  'created znodes that History records': `${formatNumber(MAX_UNDOABLE_CREATES_PER_JOB)} for a job, ${MAX_UNDOABLE_CREATES_PER_SCRIPT} for a console script`,
   'opened files': formatNumber(MAX_OPEN_FILES),
   'deletions listed of a data directory': formatNumber(MAX_DELETION_BURSTS),
-  'nodes of a session that the window puts back': formatNumber(MAX_SESSION_UNDO_NODES),
+  'nodes of a session that the window puts back': formatNumber(MAX_ZNODES_PER_RESTORE_JOB),
   'nodes of a file that is browsed': formatNumber(MAX_INDEXED_NODES),
   'windows of `serve`': formatNumber(MAX_BROWSER_CLIENTS),
   'unpacked value of an open node': formatMebibytes(MAX_DECODED_VALUE_BYTES),
@@ -102,25 +102,25 @@ const LIMITS: Readonly<Record<string, string>> = {
   'watches of yours on one connection': formatNumber(MAX_USER_WATCHES),
   'nodes that a deletion counts and deletes by itself': formatNumber(MAX_DELETE_PREVIEW_NODES),
   'nodes that are renamed in one transaction': formatNumber(MAX_RENAME_NODES),
-  'requests of a look for locks at the usual paths': formatNumber(MAX_RECIPE_FIND_REQUESTS),
+  'requests of a look for locks at the usual paths': formatNumber(MAX_RECIPE_SEARCH_REQUESTS),
   'requests of a look for products': `${formatNumber(LENS_READ_BUDGETS.glance.requests)} unasked, ${formatNumber(LENS_READ_BUDGETS.search.requests)} in a search`,
   'first reading of a product': formatLensLimits(LENS_READ_BUDGETS.first),
   'reading all of a product': formatLensLimits(LENS_READ_BUDGETS.all),
   'lenses of your own': `${MAX_LENS_FILES} files of ${MAX_LENS_FILE_BYTES / 1_000} kB`,
   'locks that a search keeps': formatNumber(MAX_FOUND_RECIPES),
-  'nodes that the configuration view looks at unasked': formatNumber(DEFAULT_CONFIG_NODE_LIMIT),
-  'nodes of one `deleteall` in the console': formatNumber(MAX_PLANNED_DELETIONS),
+  'nodes that the configuration view looks at unasked': formatNumber(DEFAULT_CONFIG_ZNODE_READ_LIMIT),
+  'nodes of one `deleteall` in the console': formatNumber(MAX_ZNODES_PER_DELETION),
   'children that the console completes': formatNumber(MAX_CHILDREN_FOR_COMPLETION),
   "lines that the console's panel shows": formatNumber(MAX_CONSOLE_LINES),
   'searches and measurings that run at once': formatNumber(MAX_CONCURRENT_SCANS),
   filter: `${formatNumber(MAX_FILTER_LENGTH)} characters`,
   'hits that the window lists': formatNumber(MAX_SEARCH_HITS),
   'one change of values or ACLs': `${formatNumber(MAX_BULK_EDIT_NODES)} nodes, ${formatMebibytes(MAX_BULK_EDIT_BYTES)}`,
-  'nodes that a sample of Space reads': formatNumber(MAX_SPACE_SAMPLE_NODES),
+  'nodes that a sample of Space reads': formatNumber(MAX_ZNODES_IN_SPACE_USAGE_SAMPLE),
   'folders of quotas that one look lists': formatNumber(MAX_LISTED_QUOTA_NODES),
   "another program's export, or an edited one that has to be sorted": formatMebibytes(MAX_IN_MEMORY_EXPORT_BYTES),
   'nodes that a path rule reads': formatNumber(MAX_NODES_PER_PATH_RULE),
-  'rules for alarms': `${formatNumber(MAX_RULES_FILE_BYTES)} bytes, ${MAX_PATH_RULES} path rules, ${MAX_ALERT_RECEIVERS} webhooks and as many commands`,
+  'rules for alarms': `${formatNumber(MAX_RULES_FILE_BYTES)} bytes, ${MAX_PATH_ALERT_RULES} path rules, ${MAX_ALERT_RECEIVERS} webhooks and as many commands`,
   'events of Health for one connection': formatNumber(MAX_HEALTH_EVENTS),
   'file of connections': `${formatMebibytes(MAX_CONNECTION_FILE_BYTES)}, ${formatNumber(MAX_CONNECTIONS_PER_FILE)} connections`,
   'local ensembles': formatNumber(MAX_LOCAL_ENSEMBLES),
@@ -140,7 +140,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'answer to a four-letter word': formatMebibytes(DEFAULT_MAX_COMMAND_RESPONSE_BYTES),
   'requests of a session that are under way': formatNumber(DEFAULT_MAX_IN_FLIGHT),
   'requests that wait': formatNumber(DEFAULT_MAX_QUEUED_REQUESTS),
-  'requests of a job that are under way': formatNumber(MAX_REQUEST_WINDOW),
+  'requests of a job that are under way': formatNumber(MAX_CONCURRENT_REQUEST_LIMIT),
 };
 
 test('every documented limit matches its constant in the code', () => {

@@ -6,22 +6,22 @@
 import { expect, expectTypeOf, test } from 'vitest';
 import type * as client from '../../src/hosts/library/client.ts';
 import {
-  listCliInterfaceEntries,
-  listConsoleInterfaceEntries,
-  listLibraryExportEntries,
+  listCliCommandsAndOptions,
+  listConsoleCommandsAndOptions,
+  listLibraryExports,
 } from '../support/released-interface/declared.ts';
-import { findMissingReleasedEntries } from '../support/released-interface/recording.ts';
+import { findReleasedApiEntriesNowMissing } from '../support/released-interface/recording.ts';
 
 test('the command line accepts every released command, argument, flag and choice', () => {
-  expect(findMissingReleasedEntries('cli', listCliInterfaceEntries())).toEqual([]);
+  expect(findReleasedApiEntriesNowMissing('cli', listCliCommandsAndOptions())).toEqual([]);
 });
 
 test('the console accepts every released command, argument and flag', () => {
-  expect(findMissingReleasedEntries('console', listConsoleInterfaceEntries())).toEqual([]);
+  expect(findReleasedApiEntriesNowMissing('console', listConsoleCommandsAndOptions())).toEqual([]);
 });
 
 test('zooscope/client exports every released function, class and constant', () => {
-  expect(findMissingReleasedEntries('library', listLibraryExportEntries())).toEqual([]);
+  expect(findReleasedApiEntriesNowMissing('library', listLibraryExports())).toEqual([]);
 });
 
 /** This test has no effect at run time. If a type is missing, the type checker reports an error. */

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 
-export interface CheckScriptResult {
+export interface ScriptRunResult {
   readonly exitCode: number | null;
   readonly output: string;
 }
@@ -24,7 +24,7 @@ export function createTempWorkspace(files: Readonly<Record<string, string>>): st
 }
 
 /** Runs a check script on a folder, in the same way as `npm run check` runs it on the repository. */
-export function runCheckScript(script: string, root: string, ...options: readonly string[]): CheckScriptResult {
+export function runCheckScript(script: string, root: string, ...options: readonly string[]): ScriptRunResult {
   const run = spawnSync(process.execPath, [join(repository, 'scripts', script), '--root', root, ...options], {
     encoding: 'utf8',
   });

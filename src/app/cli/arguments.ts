@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
-import { errorMessage } from '../../core/base/error-info.ts';
+import { getErrorMessage } from '../../core/base/error-info.ts';
 import { unescapeDisplayText } from '../../core/model/display-escape.ts';
 import { formatConnectStringProblem, tryParseConnectString } from '../../core/model/connect-string.ts';
 import { describeInvalidPath } from '../../core/model/znode-path.ts';
@@ -90,7 +90,7 @@ function readAuthFile(file: string): readonly string[] {
   try {
     return readPasswordFileLines(file, 'the file that it names');
   } catch (error) {
-    throw new InvalidArgumentError(errorMessage(error));
+    throw new InvalidArgumentError(getErrorMessage(error));
   }
 }
 

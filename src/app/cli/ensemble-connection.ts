@@ -12,28 +12,28 @@ import { sendAdminServerCommand } from '../../core/client/admin-command.ts';
 import type { ZooKeeper } from '../../core/client/api.ts';
 import { parseConnectString } from '../../core/client/connect-string.ts';
 import { sendFourLetterCommand } from '../../core/client/four-letter.ts';
-import { createDirectAccess, type AccessSettings } from '../contract/access.ts';
+import { createPlainTcpAccessSettings, type AccessSettings } from '../contract/access.ts';
 import type { ConnectionProfile } from '../contract/connections.ts';
 import { isKeeperError, ZooError } from '../../core/model/errors.ts';
 import { toSingleLine } from '../../core/model/display-escape.ts';
-import { nodeClock } from '../../platform/runtime/node-clock.ts';
-import { nodeRandom } from '../../platform/runtime/node-random.ts';
+import { nodeJsClock } from '../../platform/runtime/node-clock.ts';
+import { cryptoRandomGenerator } from '../../platform/runtime/node-random.ts';
 import { createJsonFileStore } from '../../platform/files/json-file-store.ts';
-import { createNodeRouteFactory } from '../../platform/routes/node-route.ts';
+import { createNodeJsRouteFactory } from '../../platform/routes/node-route.ts';
 import { createLocalSshEnvironment, createSshTunnelOpener } from '../../platform/routes/ssh/ssh-route.ts';
 import { explainLoginFailure } from '../service/connection-test/clock-skew.ts';
-import type { ServerQueryContext } from '../service/server-queries/server-queries.ts';
+import type { ServerQueryDeps } from '../service/server-queries/server-queries.ts';
 import { withTimeout } from '../../core/tasks/cancel.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../core/wire/framing.ts';
 import { openAppSecrets } from '../node/app-secrets.ts';
 import { resolveEnsembleAccess } from './access/resolve-access.ts';
 import { createPasswordProviders, type EnvironmentVariables } from './access/passwords.ts';
 import { withPassphrasePrompt } from './access/passphrase-prompt.ts';
-import { startWaitReporter } from './access/wait-reporter.ts';
+import { startPrintingWaitStatus } from './access/wait-reporter.ts';
 import type { Terminal } from './terminal.ts';
 import { createCliSessionProvider, type CliSessionProviderOptions } from './ensemble-source.ts';
 import { createTerminalRoutePrompter } from './route-prompts.ts';
-import type { EnsembleTargetArguments } from './one-ensemble-options.ts';
+import type { EnsembleConnectionArguments } from './one-ensemble-options.ts';
 
 const SESSION_TIMEOUT_MS = 30_000;
 const LOGIN_PROBE_TIMEOUT_MS = 3_000;
@@ -54,7 +54,7 @@ export interface CliEnsembleConnection {
   readonly isSessionEstablished: boolean;
   /** Whether the servers require a login that the command did not provide. */
   readonly lacksLogin?: boolean;
-  readonly serverQueries: ServerQueryContext;
+  readonly serverQueries: ServerQueryDeps;
   /** The servers' jute.maxbuffer as configured in the saved connection, or the default. */
   readonly requestBytesMax: number;
   /** Returns one line that says why the ensemble is unreachable, or null if no reason is known. */
@@ -89,16 +89,16 @@ export function describeSessionFailure(ensemble: CliEnsembleConnection): string 
  * a session to a client without a login, but rejects the client's first request. Without this check, a command would
  * mistake that error for an empty tree.
  *
- * @throws The same errors as `connectEnsemble`.
+ * @throws The same errors as `connectEnsembleWithoutLoginCheck`.
  */
-export async function openEnsemble(
-  target: EnsembleTargetArguments,
+export async function connectEnsembleAndCheckLogin(
+  target: EnsembleConnectionArguments,
   deps: OpenEnsembleDeps,
 ): Promise<CliEnsembleConnection> {
-  const ensemble = await connectEnsemble(target, deps);
+  const ensemble = await connectEnsembleWithoutLoginCheck(target, deps);
   if (!ensemble.isSessionEstablished) return ensemble;
   const lacksLogin = await withTimeout(
-    nodeClock,
+    nodeJsClock,
     LOGIN_PROBE_TIMEOUT_MS,
     deps.signal,
     (signal) => ensemble.client.exists('/', { signal }).then(() => false),
@@ -116,8 +116,8 @@ export async function openEnsemble(
  * @throws UsageError if the options cannot be used.
  * @throws CancelledError if the signal is aborted.
  */
-export async function connectEnsemble(
-  target: EnsembleTargetArguments,
+export async function connectEnsembleWithoutLoginCheck(
+  target: EnsembleConnectionArguments,
   deps: OpenEnsembleDeps,
 ): Promise<CliEnsembleConnection> {
   const { logger, stderr, signal } = deps;
@@ -127,10 +127,10 @@ export async function connectEnsemble(
   const openSession = async (to: string): Promise<ZooKeeper> =>
     (await createCliSessionProvider({ ...options, connect: to }, logger)).open();
   const client = await source.open();
-  const stopReporting = startWaitReporter(
+  const stopReporting = startPrintingWaitStatus(
     client,
     () => source.describeFailure(),
-    nodeClock,
+    nodeJsClock,
     (line) => stderr(`zooscope: ${toSingleLine(line)}\n`),
   );
   // Close the session when the command is cancelled. That rejects all outstanding requests, so the command ends even if
@@ -144,7 +144,7 @@ export async function connectEnsemble(
   };
   try {
     const hasSession = await withTimeout(
-      nodeClock,
+      nodeJsClock,
       target.timeoutMs,
       signal,
       (timeoutSignal) => client.ready({ signal: timeoutSignal }).then(() => true),
@@ -157,7 +157,11 @@ export async function connectEnsemble(
     });
     const loginFailure =
       client.state === 'authFailed'
-        ? await explainLoginFailure({ transport: way.transport, clock: nodeClock, random: nodeRandom }, client, signal)
+        ? await explainLoginFailure(
+            { transport: way.transport, clock: nodeJsClock, random: cryptoRandomGenerator },
+            client,
+            signal,
+          )
         : null;
     return {
       connect,
@@ -189,7 +193,7 @@ interface ResolvedTarget {
 
 /** Combines the command's options with the saved connection, if any. The caller must close `options.way`. */
 async function resolveTarget(
-  target: EnsembleTargetArguments,
+  target: EnsembleConnectionArguments,
   { dataDirectory, env, terminal, logger }: OpenEnsembleDeps,
 ): Promise<ResolvedTarget> {
   const resolvedAccess =
@@ -204,11 +208,11 @@ async function resolveTarget(
   const connect = resolvedAccess?.profile?.connectString ?? target.connect;
   const ask = createTerminalRoutePrompter(terminal);
   const settings = {
-    ...(resolvedAccess?.route ?? { name: connect, access: createDirectAccess(), secrets: {} }),
+    ...(resolvedAccess?.route ?? { name: connect, access: createPlainTcpAccessSettings(), secrets: {} }),
     ...(ask === undefined ? {} : { ask }),
   };
-  const way = createNodeRouteFactory({
-    random: nodeRandom,
+  const way = createNodeJsRouteFactory({
+    random: cryptoRandomGenerator,
     openTunnel: createSshTunnelOpener(createLocalSshEnvironment(dataDirectory)),
   })(settings);
   const limits = {
@@ -236,12 +240,12 @@ function createServerQueryContext(
   connect: string,
   client: ZooKeeper,
   hasSession: boolean,
-): ServerQueryContext {
+): ServerQueryDeps {
   return {
-    clock: nodeClock,
+    clock: nodeJsClock,
     servers: parseConnectString(connect).servers,
-    ask: (server, command, options) => sendFourLetterCommand(transport, nodeClock, server, command, options),
-    askAdmin: (server, command, options) => sendAdminServerCommand(transport, nodeClock, server, command, options),
+    ask: (server, command, options) => sendFourLetterCommand(transport, nodeJsClock, server, command, options),
+    askAdmin: (server, command, options) => sendAdminServerCommand(transport, nodeJsClock, server, command, options),
     refused: new Map(),
     async config() {
       if (!hasSession) return '';

@@ -9,14 +9,14 @@ import { znodeExists } from '../../core/client/znode-existence.ts';
 import type { AuthInfo } from '../../core/client/api.ts';
 import { encodeUtf8 } from '../../core/base/utf8.ts';
 import type { Logger } from '../../core/base/logger.ts';
-import { isTunnelled, getKubernetesNetworkKey } from '../contract/access.ts';
+import { usesSshOrKubectlTunnel, getKubernetesClusterAndNamespaceKey } from '../contract/access.ts';
 import type { Id } from '../../core/model/acl.ts';
 import { UsageError } from '../../core/model/errors.ts';
-import { createNodeKerberos } from '../../platform/kerberos/node-kerberos.ts';
-import { nodeClock } from '../../platform/runtime/node-clock.ts';
+import { createNodeJsKerberosAdapter } from '../../platform/kerberos/node-kerberos.ts';
+import { nodeJsClock } from '../../platform/runtime/node-clock.ts';
 import { nodeSha1Hasher } from '../../platform/runtime/node-hash.ts';
-import { nodeRandom } from '../../platform/runtime/node-random.ts';
-import { nodeMessageDigests } from '../../platform/runtime/node-digests.ts';
+import { cryptoRandomGenerator } from '../../platform/runtime/node-random.ts';
+import { nodeJsMessageDigests } from '../../platform/runtime/node-digests.ts';
 import { computeDigestId } from '../service/acl/digest.ts';
 import { createSaslLogin } from '../service/connections/route.ts';
 import type { ConnectionRoute, RouteSettings } from '../service/ports.ts';
@@ -80,9 +80,9 @@ export async function createCliSessionProvider(
   let permanentFailure: string | null = null;
   const sasl = createSaslLogin(
     {
-      digests: nodeMessageDigests,
-      random: nodeRandom,
-      kerberos: createNodeKerberos(locateAppFiles(import.meta.dirname).root),
+      digests: nodeJsMessageDigests,
+      random: cryptoRandomGenerator,
+      kerberos: createNodeJsKerberosAdapter(locateAppFiles(import.meta.dirname).root),
     },
     settings,
   );
@@ -94,13 +94,13 @@ export async function createCliSessionProvider(
     auth: packets,
     sasl,
     transport,
-    clock: nodeClock,
-    random: nodeRandom,
+    clock: nodeJsClock,
+    random: cryptoRandomGenerator,
     logger,
   };
   return {
     name: connect,
-    network: getKubernetesNetworkKey(settings.access),
+    network: getKubernetesClusterAndNamespaceKey(settings.access),
     requestBytesMax,
     identities: await computeDigestIdentities(auth),
     // After a permanent failure, return null here. That failure is reported by `open`, which throws it.
@@ -116,7 +116,7 @@ export async function createCliSessionProvider(
         if (failure !== null) await client.close().catch(() => undefined);
       });
       // Wait for SSH prompts first, because the user may need longer to answer them than the connection timeout allows.
-      if (isTunnelled(settings.access)) await diagnostics.promptsDone;
+      if (usesSshOrKubectlTunnel(settings.access)) await diagnostics.promptsDone;
       return client;
     },
     close: (client) => client.close(),
@@ -149,7 +149,7 @@ async function findMissingChroot(options: Parameters<typeof connectZooKeeper>[0]
     ...getAttemptTimeoutOption(servers, CHROOT_TIMEOUT_MS, CHROOT_TIMEOUT_MS),
   });
   const probe = withTimeout(
-    nodeClock,
+    nodeJsClock,
     CHROOT_TIMEOUT_MS,
     undefined,
     (signal) => znodeExists(client, '/', { signal }),

@@ -5,7 +5,7 @@ import { delimiter, isAbsolute, join } from 'node:path';
 import { isExecutable } from '../../platform/files/executable.ts';
 
 /** The result of running a program. `code` is null if the program could not be started or was killed by a signal. */
-export interface ProgramExit {
+export interface ProgramExitStatus {
   readonly code: number | null;
   readonly signal: string | null;
   readonly ranMs: number;
@@ -23,7 +23,7 @@ export interface RunProgramOptions {
   readonly without?: readonly string[];
 }
 
-export interface HostSystem {
+export interface OperatingSystemAdapter {
   /** The value of `process.platform`. */
   readonly platform: string;
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -34,7 +34,7 @@ export interface HostSystem {
    */
   find(name: string): string | null;
   /** Runs a program and waits for it to exit. */
-  run(command: string, args: readonly string[], options: RunProgramOptions): Promise<ProgramExit>;
+  run(command: string, args: readonly string[], options: RunProgramOptions): Promise<ProgramExitStatus>;
   /**
    * Starts a detached program without waiting for it.
    *
@@ -44,7 +44,7 @@ export interface HostSystem {
 }
 
 /** Returns the adapter that finds and runs real programs. Tests use a fake adapter instead. */
-export function createHostSystem(): HostSystem {
+export function createOperatingSystemAdapter(): OperatingSystemAdapter {
   const { platform, env } = process;
   return {
     platform,
@@ -56,12 +56,12 @@ export function createHostSystem(): HostSystem {
 }
 
 /** Whether a graphical display is available. */
-export function hasDisplay({ platform, env }: Pick<HostSystem, 'platform' | 'env'>): boolean {
+export function hasDisplay({ platform, env }: Pick<OperatingSystemAdapter, 'platform' | 'env'>): boolean {
   if (platform === 'darwin' || platform === 'win32') return true;
   return [env['DISPLAY'], env['WAYLAND_DISPLAY']].some((name) => name !== undefined && name !== '');
 }
 
-function listCandidatePaths(name: string, platform: string, env: HostSystem['env']): string[] {
+function listCandidatePaths(name: string, platform: string, env: OperatingSystemAdapter['env']): string[] {
   if (isAbsolute(name)) return [name];
   const file = platform === 'win32' ? `${name}.exe` : name;
   return (env['PATH'] ?? '')
@@ -74,7 +74,7 @@ function runProgram(
   command: string,
   args: readonly string[],
   { output, onStderr, env: addedEnv, signal, without = [] }: RunProgramOptions,
-): Promise<ProgramExit> {
+): Promise<ProgramExitStatus> {
   return new Promise((resolve) => {
     const startMs = performance.now();
     const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !without.includes(name)));

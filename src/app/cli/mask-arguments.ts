@@ -29,7 +29,7 @@ export function createPasswordMasker(argv: readonly string[]): (text: string) =>
 }
 
 /** Masks the secrets in a usage error message: credentials from `argv`, and the value of an unknown option. */
-export function maskUsageError(text: string, argv: readonly string[]): string {
+export function maskSecretsInUsageError(text: string, argv: readonly string[]): string {
   let masked = text.replace(/(?<=unknown option ')[^]*(?=')/, maskUnknownOption);
   for (const argument of argv) {
     // For an argument `--option=value` with a known option, the parser's error message contains only the value. So

@@ -2,10 +2,10 @@
 
 import { Option } from 'commander';
 import {
-  createAccessOptions,
-  parseAccessOptions,
-  type RawAccessOptions,
-  type AccessArguments,
+  createConnectionCliOptions,
+  parseConnectionCliOptions,
+  type RawConnectionCliOptions,
+  type ConnectionAccessArguments,
 } from './access/access-options.ts';
 import type { EnvironmentVariables } from './access/passwords.ts';
 import {
@@ -22,20 +22,20 @@ import {
 } from './server-files/data-dir-arguments.ts';
 
 /** The parsed CLI arguments that say which ensemble a command uses, and how to connect to it. */
-export interface EnsembleTargetArguments {
+export interface EnsembleConnectionArguments {
   /** A connect string, or the absolute path of a server's files. */
   readonly connect: string;
   /** The point in time at which to read a server's files. If omitted, the latest state is read. */
   readonly moment?: PointInTimeArgument;
   /** The TLS, SASL and tunnel options, or null for plain TCP. */
-  readonly access: AccessArguments | null;
+  readonly access: ConnectionAccessArguments | null;
   readonly auth: readonly AuthArgument[];
   /** The connection timeout. */
   readonly timeoutMs: number;
   readonly json: boolean;
 }
 
-export interface RawEnsembleTargetOptions extends RawAccessOptions {
+export interface RawEnsembleConnectionOptions extends RawConnectionCliOptions {
   readonly auth?: readonly string[];
   readonly timeout?: number;
   readonly at?: PointInTimeArgument;
@@ -44,14 +44,14 @@ export interface RawEnsembleTargetOptions extends RawAccessOptions {
 
 const TIMEOUT_MS = 10_000;
 
-export const createEnsembleTargetOptions = (): Option[] => [
+export const createEnsembleConnectionOptions = (): Option[] => [
   // Do not validate the --auth value here. Commander would print an invalid value in its error message, and the value
   // may contain a password. It is validated later.
   new Option(
     '--auth <scheme:credentials>',
     'such as digest:user:password; may be given again; or ZOOSCOPE_AUTH, one a line',
   ).argParser((text: string, earlier: readonly string[] = []) => [...earlier, text]),
-  ...createAccessOptions(false),
+  ...createConnectionCliOptions(false),
   createPointInTimeOption(),
   new Option('--timeout <seconds>', 'how long to wait for a connection (10)').argParser(parseSecondsToMs),
   new Option('--json', 'print JSON, one object a line'),
@@ -62,17 +62,17 @@ export const createEnsembleTargetOptions = (): Option[] => [
  *
  * @throws InvalidArgumentError if a value is invalid or the options conflict.
  */
-export function parseEnsembleTarget(
+export function parseEnsembleConnectionArguments(
   connect: string,
-  options: RawEnsembleTargetOptions,
+  options: RawEnsembleConnectionOptions,
   env: EnvironmentVariables,
-): EnsembleTargetArguments {
+): EnsembleConnectionArguments {
   const source = parseSourceArgument(connect);
   requireDataDirForOption('--at', options.at, source);
   return {
     connect: source,
     ...(options.at && { moment: options.at }),
-    access: parseAccessOptions(options, ''),
+    access: parseConnectionCliOptions(options, ''),
     auth: options.auth === undefined ? readAuthFromEnv(env, 'ZOOSCOPE_AUTH') : parseAuthArguments(options.auth),
     timeoutMs: options.timeout ?? TIMEOUT_MS,
     json: options.json === true,

@@ -5,17 +5,17 @@ import { hasConnectionOption } from './access/access-options.ts';
 import type { EnvironmentVariables } from './access/passwords.ts';
 import { SAVED_CONNECTION_PLACEHOLDER } from './arguments.ts';
 import {
-  parseEnsembleTarget,
-  createEnsembleTargetOptions,
-  type EnsembleTargetArguments,
-  type RawEnsembleTargetOptions,
+  parseEnsembleConnectionArguments,
+  createEnsembleConnectionOptions,
+  type EnsembleConnectionArguments,
+  type RawEnsembleConnectionOptions,
 } from './one-ensemble-options.ts';
 import { looksLikeDataDirPath } from './server-files/data-dir-arguments.ts';
 
 const HELP_FOOTER =
   '\nNothing is changed. Exit codes: 0 told, 1 not known, 2 wrong use, 130 interrupted. More in docs/';
 
-export interface QueryCommandDefinition<Options, Task> {
+export interface ReadOnlySubcommandDefinition<Options, Task> {
   readonly name: string;
   /** The argument after `<connect>`, such as `[path]`. */
   readonly argument?: string;
@@ -39,12 +39,12 @@ export interface QueryCommandDefinition<Options, Task> {
  *
  * @param argv All arguments. If they contain `--connection`, the command takes no `<connect>` argument.
  */
-export function addQueryCommand<Options extends RawEnsembleTargetOptions, Task>(
+export function addReadOnlySubcommand<Options extends RawEnsembleConnectionOptions, Task>(
   program: Command,
-  onParsed: (task: Task, target: EnsembleTargetArguments) => void,
+  onParsed: (task: Task, target: EnsembleConnectionArguments) => void,
   argv: readonly string[],
   env: EnvironmentVariables,
-  query: QueryCommandDefinition<Options, Task>,
+  query: ReadOnlySubcommandDefinition<Options, Task>,
 ): void {
   const { name, argument = '', acceptsFiles = false } = query;
   const usesSavedConnection = hasConnectionOption(argv);
@@ -53,7 +53,7 @@ export function addQueryCommand<Options extends RawEnsembleTargetOptions, Task>(
     .description(query.description)
     .allowExcessArguments(false)
     .addHelpText('after', `${HELP_FOOTER}${query.page}.\n`);
-  for (const option of [...query.options, ...createEnsembleTargetOptions()])
+  for (const option of [...query.options, ...createEnsembleConnectionOptions()])
     if (acceptsFiles || option.long !== '--at') command.addOption(option);
   command.action(() => {
     const options = command.opts<Options>();
@@ -63,7 +63,7 @@ export function addQueryCommand<Options extends RawEnsembleTargetOptions, Task>(
     try {
       if (!acceptsFiles && looksLikeDataDirPath(connect))
         throw new InvalidArgumentError(`${name} asks running servers; of files, zooscope log tells who did what.`);
-      onParsed(query.readTask(argumentText, options), parseEnsembleTarget(connect, options, env));
+      onParsed(query.readTask(argumentText, options), parseEnsembleConnectionArguments(connect, options, env));
     } catch (error) {
       if (error instanceof InvalidArgumentError) command.error(`error: ${error.message}`);
       throw error;

@@ -2,7 +2,7 @@
 
 import type { Command } from 'commander';
 import type { EnvironmentVariables } from './access/passwords.ts';
-import type { RunContext } from './run-context.ts';
+import type { CliRunContext } from './run-context.ts';
 
 /** The headings in `zooscope --help` that several features share. A feature may also use a heading of its own. */
 export const HELP_GROUPS = {
@@ -49,7 +49,7 @@ export interface CommandSyntax<Parsed extends ParsedCommand> {
   suggestAlternative?(unknown: string): string | undefined;
 }
 
-export interface CliRegistration<Parsed extends ParsedCommand> extends CommandSyntax<Parsed> {
+export interface CliCommandRegistration<Parsed extends ParsedCommand> extends CommandSyntax<Parsed> {
   /** The `kind` of the parsed commands that `run` handles. It must be unique among all registrations. */
   readonly kind: Parsed['kind'];
   /**
@@ -58,5 +58,5 @@ export interface CliRegistration<Parsed extends ParsedCommand> extends CommandSy
    *
    * @returns The exit code.
    */
-  run(command: Parsed, context: RunContext): Promise<number>;
+  run(command: Parsed, context: CliRunContext): Promise<number>;
 }

@@ -6,7 +6,7 @@ import { resolveAppDataDirectory } from '../../platform/files/data-directory.ts'
 import type { AppFilePaths } from '../node/app-files.ts';
 import { parseLogLevel, createStreamLogger } from '../node/stream-logger.ts';
 import type { EnvironmentVariables } from './access/passwords.ts';
-import { createSafePrinter, createProcessTerminal, type Terminal } from './terminal.ts';
+import { createControlCharEscapingPrinter, createProcessTerminal, type Terminal } from './terminal.ts';
 
 export const EXIT_FAILED = 1;
 
@@ -17,7 +17,7 @@ interface CommandDeps {
   readonly stderr: (text: string) => void;
 }
 
-export interface RunContext {
+export interface CliRunContext {
   readonly deps: CommandDeps;
   readonly files: AppFilePaths;
   /**
@@ -31,10 +31,10 @@ export const rawOutputWriters = {
   stdout: (text: string): void => void process.stdout.write(text),
   stderr: (text: string): void => void process.stderr.write(text),
 };
-export const stdout = createSafePrinter(rawOutputWriters.stdout);
-export const stderr = createSafePrinter(rawOutputWriters.stderr);
+export const stdout = createControlCharEscapingPrinter(rawOutputWriters.stdout);
+export const stderr = createControlCharEscapingPrinter(rawOutputWriters.stderr);
 
-export function createRunContext(files: AppFilePaths, env: EnvironmentVariables): RunContext {
+export function createCliRunContext(files: AppFilePaths, env: EnvironmentVariables): CliRunContext {
   const deps: CommandDeps = {
     dataDirectory: resolveAppDataDirectory({ env: process.env, platform: process.platform, home: homedir() }),
     logger: createStreamLogger(stderr, parseLogLevel(process.env['ZOOSCOPE_LOG'])),
@@ -53,7 +53,7 @@ interface ClientCommandDeps extends CommandDeps {
  * Creates the dependencies of a command that connects to an ensemble. The environment variables and the terminal are
  * included, because the command reads passwords from them.
  */
-export const createClientCommandDeps = ({ deps, env }: RunContext): ClientCommandDeps => ({
+export const createClientCommandDeps = ({ deps, env }: CliRunContext): ClientCommandDeps => ({
   ...deps,
   env,
   terminal: createProcessTerminal(),

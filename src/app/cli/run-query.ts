@@ -8,7 +8,7 @@ import { znodeExists } from '../../core/client/znode-existence.ts';
 import { CancelledError, KeeperError, UsageError, ZooError } from '../../core/model/errors.ts';
 import { toSingleLine, escapeForDisplay } from '../../core/model/display-escape.ts';
 import { installNodeUtf8Codec } from '../../platform/runtime/node-text.ts';
-import { EXIT_USAGE, signalExitCode } from '../node/exit-codes.ts';
+import { EXIT_USAGE, getExitCodeForSignal } from '../node/exit-codes.ts';
 import type { CliEnsembleConnection, OpenEnsembleDeps } from './ensemble-connection.ts';
 
 export const EXIT_QUERY_FAILED = 1;
@@ -55,13 +55,13 @@ export async function runQueryCommand<Ensemble extends CliEnsembleConnection>(
         return EXIT_QUERY_FAILED;
       }
       const exitCode = await query.answer(ensemble, printMessage);
-      return signal.aborted ? signalExitCode('SIGINT') : exitCode;
+      return signal.aborted ? getExitCodeForSignal('SIGINT') : exitCode;
     } finally {
       await ensemble.close();
     }
   } catch (error) {
     if (error instanceof CancelledError || (signal.aborted && error instanceof ZooError))
-      return signalExitCode('SIGINT');
+      return getExitCodeForSignal('SIGINT');
     if (!(error instanceof ZooError)) throw error;
     const { path } = query;
     printMessage(

@@ -3,15 +3,15 @@
  */
 
 import type { CancelSignal } from '../../core/base/signal.ts';
-import { nodeClock } from '../../platform/runtime/node-clock.ts';
-import { TransferEndpoint } from '../../core/transfer/endpoint.ts';
+import { nodeJsClock } from '../../platform/runtime/node-clock.ts';
+import { TransferEnsembleConnection } from '../../core/transfer/endpoint.ts';
 import type { CliEnsembleConnection } from './ensemble-connection.ts';
 
 export function toTransferEndpoint(
   { connect, client, requestBytesMax }: CliEnsembleConnection,
   signal: CancelSignal,
-): TransferEndpoint {
-  return new TransferEndpoint(
+): TransferEnsembleConnection {
+  return new TransferEnsembleConnection(
     {
       name: connect,
       requestBytesMax,
@@ -19,7 +19,7 @@ export function toTransferEndpoint(
       open: () => Promise.resolve(client),
       close: () => Promise.resolve(),
     },
-    nodeClock,
+    nodeJsClock,
     signal,
   );
 }

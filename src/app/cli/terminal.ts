@@ -25,7 +25,7 @@ export interface Terminal {
  *
  * @param write Writes to the output stream.
  */
-export const createSafePrinter =
+export const createControlCharEscapingPrinter =
   (write: (text: string) => void) =>
   (text: string): void =>
     write(escapeControlCharacters(text));
@@ -36,7 +36,7 @@ export function createProcessTerminal(): Terminal {
     isTty: process.stdin.isTTY && process.stderr.isTTY,
     prompt: (question, signal) => promptLine(escapeControlCharacters(question), false, signal),
     askHidden: (question, signal) => promptLine(escapeControlCharacters(question), true, signal),
-    print: createSafePrinter((text) => void process.stderr.write(text)),
+    print: createControlCharEscapingPrinter((text) => void process.stderr.write(text)),
   };
 }
 

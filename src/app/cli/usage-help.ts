@@ -3,7 +3,7 @@
 import type { Command } from 'commander';
 import { formatConnectStringProblem } from '../../core/model/connect-string.ts';
 import { toSingleLine } from '../../core/model/display-escape.ts';
-import { PASSWORD_OPTION_ADVICE } from './access/access-options.ts';
+import { PASSWORD_INPUT_HELP_TEXT } from './access/access-options.ts';
 import type { CommandSyntax, ParsedCommand } from './registration.ts';
 
 const LOGIN_PROBLEM = formatConnectStringProblem({ what: 'login', entry: '' });
@@ -52,5 +52,5 @@ export function formatUsageError(command: Command, parserError: string): string 
 const redactPasswordOption = (text: string): string =>
   text.replace(
     /unknown option '(-[\w-]*(?:pass|pwd|secret)[\w-]*)[^]*/i,
-    (_text, name: string) => `unknown option '${name}'. ${PASSWORD_OPTION_ADVICE}\n`,
+    (_text, name: string) => `unknown option '${name}'. ${PASSWORD_INPUT_HELP_TEXT}\n`,
   );

@@ -12,7 +12,7 @@ import { escapeNonAscii } from '../../core/model/report-json.ts';
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** The shell that is probably at the other end of a pipe on Windows. */
-export type WindowsPipeShell = 'powershell5' | 'powershell7' | 'unknown';
+export type WindowsShellKind = 'powershell5' | 'powershell7' | 'unknown';
 
 const OVERRIDE_HINT = 'Set ZOOSCOPE_RAW_PIPES=1 if the pipe keeps bytes unchanged';
 const OUTPUT_WARNING =
@@ -25,7 +25,7 @@ const LOST_CHARACTERS = 'Windows PowerShell replaces non-ASCII characters in a p
  *
  * @returns null if pipes do not change bytes: on other platforms, or with ZOOSCOPE_RAW_PIPES=1.
  */
-export function guessWindowsPipeShell(platform: string, env: Environment): WindowsPipeShell | null {
+export function guessWindowsPipeShell(platform: string, env: Environment): WindowsShellKind | null {
   if (platform !== 'win32' || env['ZOOSCOPE_RAW_PIPES'] === '1') return null;
   const folders = (env['PSModulePath'] ?? '').split(';').filter((folder) => !/\\Program Files/i.test(folder));
   if (folders.some((folder) => /\\PowerShell\\Modules\\?$/i.test(folder))) return 'powershell7';
@@ -36,7 +36,7 @@ export function guessWindowsPipeShell(platform: string, env: Environment): Windo
  * Returns the shell that is probably at the other end of the stream, or null if the stream is not a pipe on Windows.
  * Redirection with `<` and `>` in cmd does not create a pipe.
  */
-export function detectWindowsPipeShell(stream: { readonly isTTY?: boolean }): WindowsPipeShell | null {
+export function detectWindowsPipeShell(stream: { readonly isTTY?: boolean }): WindowsShellKind | null {
   return stream.isTTY !== true && stream instanceof Socket
     ? guessWindowsPipeShell(process.platform, process.env)
     : null;
@@ -58,7 +58,7 @@ function isJson(text: string): boolean {
  * code page preserves ASCII. Other output cannot be escaped: if it is not ASCII and the shell is PowerShell, the filter
  * warns once.
  */
-export function createWindowsPipeFilter(shell: WindowsPipeShell, warn = printWarning): <T>(chunk: T) => T | string {
+export function createWindowsPipeFilter(shell: WindowsShellKind, warn = printWarning): <T>(chunk: T) => T | string {
   let shouldWarn = shell !== 'unknown';
   return (chunk) => {
     const isText = typeof chunk === 'string';

@@ -8,14 +8,14 @@ import { resolve } from 'node:path';
 import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import { isDeviceOrPipe, saveFileSafely } from '../../platform/files/save-file.ts';
 import { toFileError } from '../../platform/files/file-error.ts';
-import { resolveWriteTarget } from '../../platform/transfer/regular-file.ts';
+import { resolveOutputFileSymlinks } from '../../platform/transfer/regular-file.ts';
 
 /** @throws UsageError FileFailed if the write fails, or if the file exists and `overwrite` is false. */
 export async function writeOutputFile(name: string, content: string | Uint8Array, overwrite = true): Promise<void> {
   const data = Buffer.from(content);
   try {
     if (overwrite && (await isDeviceOrPipe(resolve(name)))) return await writeFile(name, data);
-    const file = await resolveWriteTarget(resolve(name), name);
+    const file = await resolveOutputFileSymlinks(resolve(name), name);
     await createFile(file, data).catch((error: unknown) => {
       if (!overwrite || getSystemErrorCode(error) !== 'EEXIST') throw error;
       return saveFileSafely(file, data);

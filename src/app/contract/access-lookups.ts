@@ -1,7 +1,7 @@
 /** Defines the lookups that fill in the connection dialog: the Kerberos ticket, and Kubernetes contexts and servers. */
 
 import * as v from 'valibot';
-import { KerberosAccess, KubernetesAccess } from './access.ts';
+import { KerberosLoginSettings, KubectlTunnelSettings } from './access.ts';
 import { defineCommand } from './define.ts';
 
 /** The Kerberos identity that a login would use. The fields are empty if it cannot be determined without logging in. */
@@ -26,11 +26,11 @@ export const KubeServerGroup = v.object({
 });
 export type KubeServerGroup = v.InferOutput<typeof KubeServerGroup>;
 
-export const accessLookupCommands = {
+export const kerberosAndKubeLookupCommands = {
   /** Reads the ticket cache or the keytab without contacting the KDC. */
-  'access.kerberosIdentity': defineCommand('read', KerberosAccess, KerberosIdentity),
+  'access.kerberosIdentity': defineCommand('read', KerberosLoginSettings, KerberosIdentity),
   /** Lists the contexts in the kubeconfig without contacting a cluster. */
-  'access.kubeContexts': defineCommand('read', KubernetesAccess, v.array(KubeContext)),
+  'access.kubeContexts': defineCommand('read', KubectlTunnelSettings, v.array(KubeContext)),
   /** Lists the ZooKeeper pods and services in the namespace. The call can be cancelled. */
-  'access.kubeServers': defineCommand('read', KubernetesAccess, v.array(KubeServerGroup)),
+  'access.kubeServers': defineCommand('read', KubectlTunnelSettings, v.array(KubeServerGroup)),
 };

@@ -10,7 +10,7 @@ import { SERVER_PRINCIPAL_PATTERN } from '../../core/model/kerberos-principal.ts
 /** An absolute path on the machine that runs the backend. */
 const FilePathSchema = v.pipe(v.string(), v.minLength(1));
 
-export const TlsAccess = v.object({
+export const TlsConnectionSettings = v.object({
   /** The file of trusted CA certificates (PEM, PKCS#12 or JKS). Null selects the system's trust store. */
   trustFile: v.nullable(FilePathSchema),
   /** The client certificate file (PEM, PKCS#12 or JKS). It also contains the private key unless `keyFile` is set. */
@@ -19,15 +19,18 @@ export const TlsAccess = v.object({
   /** Server certificates that the user accepted although they failed validation. Each applies to one server. */
   accepted: v.array(v.object({ server: v.string(), fingerprint: v.string() })),
 });
-export type TlsAccess = v.InferOutput<typeof TlsAccess>;
+export type TlsConnectionSettings = v.InferOutput<typeof TlsConnectionSettings>;
 
-export const SaslAccess = v.object({ mechanism: v.picklist(['DIGEST-MD5']), user: v.pipe(v.string(), v.minLength(1)) });
-export type SaslAccess = v.InferOutput<typeof SaslAccess>;
+export const SaslLoginSettings = v.object({
+  mechanism: v.picklist(['DIGEST-MD5']),
+  user: v.pipe(v.string(), v.minLength(1)),
+});
+export type SaslLoginSettings = v.InferOutput<typeof SaslLoginSettings>;
 
 /** A value that is passed to an external program, so it must not contain control characters. */
 const ProgramArgumentSchema = v.pipe(v.string(), v.regex(/^\P{Cc}{1,4096}$/u));
 
-export const KerberosAccess = v.object({
+export const KerberosLoginSettings = v.object({
   /** The client principal. Null selects the principal of the cached ticket, or the first one in the keytab. */
   principal: v.nullable(ProgramArgumentSchema),
   /** The keytab file. Null selects the ticket cache. */
@@ -37,23 +40,23 @@ export const KerberosAccess = v.object({
   /** The path of a krb5.conf file. Null selects the system's file. */
   configFile: v.nullable(ProgramArgumentSchema),
 });
-export type KerberosAccess = v.InferOutput<typeof KerberosAccess>;
+export type KerberosLoginSettings = v.InferOutput<typeof KerberosLoginSettings>;
 
 /** The settings for connecting through kubectl. A null field selects kubectl's default. */
-export const KubernetesAccess = v.object({
+export const KubectlTunnelSettings = v.object({
   context: v.nullable(ProgramArgumentSchema),
   namespace: v.nullable(v.pipe(v.string(), v.regex(DNS_LABEL_PATTERN))),
   kubeconfig: v.nullable(ProgramArgumentSchema),
 });
-export type KubernetesAccess = v.InferOutput<typeof KubernetesAccess>;
+export type KubectlTunnelSettings = v.InferOutput<typeof KubectlTunnelSettings>;
 
-export const SshAccess = v.object({
+export const SshTunnelSettings = v.object({
   /** The destination as `ssh` accepts it: `[user@]host`, or a host alias from ~/.ssh/config. */
   destination: v.pipe(v.string(), v.trim(), v.minLength(1), v.regex(/^[^\s-]\S*$/)),
   /** The SSH port. Null selects the port in ~/.ssh/config, or else 22. */
   port: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535))),
 });
-export type SshAccess = v.InferOutput<typeof SshAccess>;
+export type SshTunnelSettings = v.InferOutput<typeof SshTunnelSettings>;
 
 /**
  * Maps a server's name to its address, for a name that this machine cannot resolve or resolves to the wrong address.
@@ -70,28 +73,29 @@ export const AddressOverride = v.object({
 export type AddressOverride = v.InferOutput<typeof AddressOverride>;
 
 export const AccessSettings = v.object({
-  tls: v.nullable(TlsAccess),
-  sasl: v.nullable(SaslAccess),
-  ssh: v.nullable(SshAccess),
+  tls: v.nullable(TlsConnectionSettings),
+  sasl: v.nullable(SaslLoginSettings),
+  ssh: v.nullable(SshTunnelSettings),
   addresses: v.array(AddressOverride),
   /** The Kerberos login settings. They are used instead of `sasl`. */
-  kerberos: v.optional(KerberosAccess),
+  kerberos: v.optional(KerberosLoginSettings),
   /** The settings for connecting through kubectl. They are used instead of `ssh`. */
-  kubernetes: v.optional(KubernetesAccess),
+  kubernetes: v.optional(KubectlTunnelSettings),
 });
 export type AccessSettings = v.InferOutput<typeof AccessSettings>;
 
 /** Returns the access settings for a plain TCP connection. */
-export const createDirectAccess = (): AccessSettings => ({ tls: null, sasl: null, ssh: null, addresses: [] });
+export const createPlainTcpAccessSettings = (): AccessSettings => ({ tls: null, sasl: null, ssh: null, addresses: [] });
 
 /**
  * Returns whether the connection goes through SSH or kubectl. If so, its server names are resolved in the remote
  * network.
  */
-export const isTunnelled = ({ ssh, kubernetes }: AccessSettings): boolean => ssh !== null || kubernetes !== undefined;
+export const usesSshOrKubectlTunnel = ({ ssh, kubernetes }: AccessSettings): boolean =>
+  ssh !== null || kubernetes !== undefined;
 
 /** Returns a key that identifies the Kubernetes cluster and namespace, or undefined if Kubernetes is not used. */
-export const getKubernetesNetworkKey = ({ kubernetes }: AccessSettings): string | undefined =>
+export const getKubernetesClusterAndNamespaceKey = ({ kubernetes }: AccessSettings): string | undefined =>
   kubernetes && JSON.stringify([kubernetes.kubeconfig, kubernetes.context, kubernetes.namespace]);
 
 /** The server's certificate chain and its validation result, as seen in a TLS handshake. */
@@ -114,6 +118,6 @@ export const CertificateReportSchema = v.object({
 });
 
 /** The names of the passwords in the access settings: one for each TLS file, one for SASL and one for SSH. */
-export const ACCESS_SECRET_NAMES = ['trustFile', 'certificateFile', 'keyFile', 'sasl', 'ssh'] as const;
-export const AccessSecretName = v.picklist(ACCESS_SECRET_NAMES);
-export type AccessSecretName = v.InferOutput<typeof AccessSecretName>;
+export const CONNECTION_PASSWORD_NAMES = ['trustFile', 'certificateFile', 'keyFile', 'sasl', 'ssh'] as const;
+export const ConnectionPasswordName = v.picklist(CONNECTION_PASSWORD_NAMES);
+export type ConnectionPasswordName = v.InferOutput<typeof ConnectionPasswordName>;

@@ -8,8 +8,8 @@ import { BytesSchema, CountSchema } from './shapes.ts';
 export const MAX_CONNECTION_FILE_BYTES = 2 * 1024 * 1024;
 export const MAX_CONNECTIONS_PER_FILE = 1_000;
 
-export const ConnectionFileTool = v.picklist(['Zooscope', 'ZooInspector', 'PrettyZoo', 'ZooNavigator']);
-export type ConnectionFileTool = v.InferOutput<typeof ConnectionFileTool>;
+export const ConnectionFileSourceApp = v.picklist(['Zooscope', 'ZooInspector', 'PrettyZoo', 'ZooNavigator']);
+export type ConnectionFileSourceApp = v.InferOutput<typeof ConnectionFileSourceApp>;
 
 /** The file to import: either its content, or a path that `connectionFiles.installed` returned. */
 export const ConnectionImportSource = v.union([v.object({ bytes: BytesSchema }), v.object({ installed: v.string() })]);
@@ -28,7 +28,10 @@ export const ConnectionImportEntry = v.object({
 });
 export type ConnectionImportEntry = v.InferOutput<typeof ConnectionImportEntry>;
 
-export const ConnectionImportPreview = v.object({ tool: ConnectionFileTool, entries: v.array(ConnectionImportEntry) });
+export const ConnectionImportPreview = v.object({
+  tool: ConnectionFileSourceApp,
+  entries: v.array(ConnectionImportEntry),
+});
 export type ConnectionImportPreview = v.InferOutput<typeof ConnectionImportPreview>;
 
 export const connectionFileCommands = {
@@ -36,7 +39,7 @@ export const connectionFileCommands = {
   'connectionFiles.installed': defineCommand(
     'read',
     v.object({}),
-    v.array(v.object({ tool: ConnectionFileTool, file: v.string() })),
+    v.array(v.object({ tool: ConnectionFileSourceApp, file: v.string() })),
   ),
   'connectionFiles.preview': defineCommand(
     'read',

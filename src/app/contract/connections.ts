@@ -2,15 +2,15 @@
 
 import * as v from 'valibot';
 import {
-  ACCESS_SECRET_NAMES,
+  CONNECTION_PASSWORD_NAMES,
   AccessSettings,
-  AccessSecretName,
+  ConnectionPasswordName,
   CertificateReportSchema,
-  createDirectAccess,
+  createPlainTcpAccessSettings,
 } from './access.ts';
 import { defineCommand } from './define.ts';
 import { ConnectionRefSchema, CountSchema, FailureSchema, Int64Schema } from './shapes.ts';
-import { FileSourceInfo } from './sources.ts';
+import { OfflineSourceMetadata } from './sources.ts';
 
 export const PROFILE_COLOURS = ['grey', 'red', 'orange', 'yellow', 'green', 'teal', 'blue', 'purple', 'pink'] as const;
 export const PROFILE_ENVIRONMENTS = ['production', 'staging', 'development', 'local'] as const;
@@ -45,9 +45,9 @@ export const ConnectionProfile = v.object({
   juteMaxBuffer: v.pipe(v.number(), v.integer(), v.minValue(1024)),
   auth: v.array(AuthEntrySchema),
   /** The TLS, SASL and tunnel settings. Profiles saved by older releases lack this field, and default to plain TCP. */
-  access: v.optional(AccessSettings, createDirectAccess),
+  access: v.optional(AccessSettings, createPlainTcpAccessSettings),
   /** The names of the access passwords (TLS, SASL, SSH) that are stored for this profile. */
-  keptSecrets: v.optional(v.array(AccessSecretName), () => []),
+  keptSecrets: v.optional(v.array(ConnectionPasswordName), () => []),
   /** The ID of the local ensemble that this profile connects to, or null for any other profile. */
   labId: v.nullable(v.string()),
   lastOpenedMs: v.nullable(v.number()),
@@ -69,7 +69,7 @@ export const ProfileDraft = v.object({
       secret: v.optional(v.nullable(v.string())),
     }),
   ),
-  accessSecrets: v.optional(v.record(AccessSecretName, v.nullable(v.string()))),
+  accessSecrets: v.optional(v.record(ConnectionPasswordName, v.nullable(v.string()))),
 });
 export type ProfileDraft = v.InferOutput<typeof ProfileDraft>;
 
@@ -85,7 +85,7 @@ export const PROFILE_DEFAULTS = {
   canBeReadOnly: false,
   juteMaxBuffer: 1_048_575,
   auth: [],
-  access: createDirectAccess(),
+  access: createPlainTcpAccessSettings(),
 } as const;
 
 export const SessionStateSchema = v.picklist([
@@ -121,7 +121,7 @@ const EphemeralSampleSchema = v.object({ count: CountSchema, first: v.array(v.st
 export const ConnectionState = v.object({
   connectionId: v.string(),
   /** Describes the open file and its capabilities. Absent for a live ensemble. */
-  source: v.optional(FileSourceInfo),
+  source: v.optional(OfflineSourceMetadata),
   profileId: v.string(),
   name: v.string(),
   colour: v.picklist(PROFILE_COLOURS),
@@ -242,7 +242,7 @@ export const RequiredSecret = v.object({
    * The type of the secret. `auth` means a credential for addAuth. The other values name passwords in the profile's
    * access settings, such as the SASL password.
    */
-  kind: v.picklist(['auth', ...ACCESS_SECRET_NAMES]),
+  kind: v.picklist(['auth', ...CONNECTION_PASSWORD_NAMES]),
   /** The authentication scheme if `kind` is `auth`, and otherwise empty. */
   scheme: v.string(),
   /** The user name if `kind` is `auth` or `sasl`, and otherwise empty. */

@@ -1,7 +1,7 @@
 /** Lists every command that the UI can call on the backend, and every event that the backend can emit. */
 
 import type { InferOutput } from 'valibot';
-import { accessLookupCommands } from './access-lookups.ts';
+import { kerberosAndKubeLookupCommands } from './access-lookups.ts';
 import { aclEditorCommands } from './acl-editor.ts';
 import { appCommands, appEvents } from './app.ts';
 import { clusterCommands, clusterEvents } from './cluster.ts';
@@ -13,7 +13,7 @@ import { nodeCommands, nodeEvents } from './nodes.ts';
 import { routePromptCommands, routePromptEvents } from './route-prompts.ts';
 import { secretCommands, secretEvents } from './secrets.ts';
 import { transferCommands, transferEvents } from './jobs.ts';
-import { watchCommands, watchEvents } from './watches.ts';
+import { watchCommandSchemas, watchEventSchemas } from './watches.ts';
 import { windowCommands, windowEvents } from './window.ts';
 
 /**
@@ -24,11 +24,11 @@ export const APP_COMMANDS = {
   ...appCommands,
   ...connectionCommands,
   ...connectionFileCommands,
-  ...accessLookupCommands,
+  ...kerberosAndKubeLookupCommands,
   ...secretCommands,
   ...nodeCommands,
   ...aclEditorCommands,
-  ...watchCommands,
+  ...watchCommandSchemas,
   ...clusterCommands,
   ...transferCommands,
   ...historyCommands,
@@ -41,7 +41,7 @@ export const APP_EVENTS = {
   ...connectionEvents,
   ...secretEvents,
   ...nodeEvents,
-  ...watchEvents,
+  ...watchEventSchemas,
   ...clusterEvents,
   ...transferEvents,
   ...historyEvents,

@@ -2,7 +2,7 @@
 
 import type { BaseIssue, BaseSchema, InferOutput } from 'valibot';
 
-export type ContractSchema<T = unknown> = BaseSchema<unknown, T, BaseIssue<unknown>>;
+export type BackendApiSchema<T = unknown> = BaseSchema<unknown, T, BaseIssue<unknown>>;
 
 /**
  * The access level of a command.
@@ -10,25 +10,27 @@ export type ContractSchema<T = unknown> = BaseSchema<unknown, T, BaseIssue<unkno
  * - `write`: changes an ensemble, and is rejected on a read-only connection.
  * - `admin`: changes the app (settings, profiles, local servers), or opens or closes a connection.
  */
-export type CommandAccess = 'read' | 'write' | 'admin';
+export type BackendCommandAccessLevel = 'read' | 'write' | 'admin';
 
-export interface CommandDefinition<
-  P extends ContractSchema = ContractSchema,
-  R extends ContractSchema = ContractSchema,
+export interface BackendCommandDefinition<
+  P extends BackendApiSchema = BackendApiSchema,
+  R extends BackendApiSchema = BackendApiSchema,
 > {
-  readonly access: CommandAccess;
+  readonly access: BackendCommandAccessLevel;
   /** The parameters of a write command always include its `connectionId`. */
   readonly params: P;
   readonly result: R;
 }
 
-export function defineCommand<P extends ContractSchema, R extends ContractSchema>(
-  access: CommandAccess,
+export function defineCommand<P extends BackendApiSchema, R extends BackendApiSchema>(
+  access: BackendCommandAccessLevel,
   params: P,
   result: R,
-): CommandDefinition<P, R> {
+): BackendCommandDefinition<P, R> {
   return { access, params, result };
 }
 
-export type InferCommandParams<C> = C extends CommandDefinition<infer P, ContractSchema> ? InferOutput<P> : never;
-export type InferCommandResult<C> = C extends CommandDefinition<ContractSchema, infer R> ? InferOutput<R> : never;
+export type InferCommandParams<C> =
+  C extends BackendCommandDefinition<infer P, BackendApiSchema> ? InferOutput<P> : never;
+export type InferCommandResult<C> =
+  C extends BackendCommandDefinition<BackendApiSchema, infer R> ? InferOutput<R> : never;

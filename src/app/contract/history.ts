@@ -6,7 +6,7 @@
 import * as v from 'valibot';
 import { defineCommand } from './define.ts';
 import { CountSchema, NodePathSchema } from './shapes.ts';
-import { TransferJob, TransferNode } from './jobs.ts';
+import { TransferJob, TransferZnodeDetails } from './jobs.ts';
 
 /** One user action in the undo journal, such as a save, an ACL change, a deletion or a transfer job. */
 export const HistoryOperation = v.object({
@@ -72,7 +72,11 @@ export const historyCommands = {
     v.object({ entries: v.array(HistoryEntry), total: CountSchema, damaged: v.optional(CountSchema) }),
   ),
   /** Returns a znode as it was before the operation. */
-  'history.value': defineCommand('read', v.object({ operationId: v.string(), index: CountSchema }), TransferNode),
+  'history.value': defineCommand(
+    'read',
+    v.object({ operationId: v.string(), index: CountSchema }),
+    TransferZnodeDetails,
+  ),
   /**
    * Starts a job that undoes the entries in `indexes`, or all entries if `indexes` is null. `conflicts` decides what
    * happens to znodes that have changed since the operation. With `leave`, the job skips and reports these znodes. With

@@ -40,8 +40,8 @@ const FileSideSchema = v.object({
   /** Only for a data directory: the zxid to read the tree at, or a session whose changes are to be undone. */
   at: v.optional(v.union([Int64Schema, SessionChangeSelector])),
 });
-export const TransferSide = v.variant('kind', [LiveSideSchema, FileSideSchema]);
-export type TransferSide = v.InferOutput<typeof TransferSide>;
+export const TransferSourceOrTarget = v.variant('kind', [LiveSideSchema, FileSideSchema]);
+export type TransferSourceOrTarget = v.InferOutput<typeof TransferSourceOrTarget>;
 
 export const TransferConflictPolicy = v.picklist(['skip', 'unchanged', 'overwrite', 'stop']);
 export type TransferConflictPolicy = v.InferOutput<typeof TransferConflictPolicy>;
@@ -68,8 +68,8 @@ export const ExportJobSpecSchema = v.object({
 });
 export const CompareJobSpecSchema = v.object({
   kind: v.literal('compare'),
-  a: TransferSide,
-  b: TransferSide,
+  a: TransferSourceOrTarget,
+  b: TransferSourceOrTarget,
   ...includeFields,
 });
 /**
@@ -78,7 +78,7 @@ export const CompareJobSpecSchema = v.object({
  */
 export const WriteJobSpecSchema = v.object({
   kind: v.literal('write'),
-  from: TransferSide,
+  from: TransferSourceOrTarget,
   ...targetFields,
   ...includeFields,
   policy: TransferConflictPolicy,
@@ -138,7 +138,7 @@ export const TransferCountsSchema = v.object({
   fail: CountSchema,
 });
 
-export const TransferItem = v.object({
+export const TransferZnodeResult = v.object({
   /** The path relative to the job's root. Empty for the root itself. */
   path: v.string(),
   /**
@@ -157,13 +157,13 @@ export const TransferItem = v.object({
   dataLength: CountSchema,
   warnings: v.optional(v.array(v.picklist(JOB_WARNING_KINDS))),
 });
-export type TransferItem = v.InferOutput<typeof TransferItem>;
+export type TransferZnodeResult = v.InferOutput<typeof TransferZnodeResult>;
 
 /**
  * A job's state. `waiting`: the job is retrying an unreachable ensemble. `interrupted`: the app found the job
  * unfinished at startup.
  */
-export const TransferState = v.picklist([
+export const TransferJobStatus = v.picklist([
   'running',
   'paused',
   'waiting',
@@ -172,7 +172,7 @@ export const TransferState = v.picklist([
   'cancelled',
   'interrupted',
 ]);
-export type TransferState = v.InferOutput<typeof TransferState>;
+export type TransferJobStatus = v.InferOutput<typeof TransferJobStatus>;
 
 const TransferWarningSchema = v.object({
   kind: v.picklist(JOB_WARNING_KINDS),
@@ -190,7 +190,7 @@ export const TransferJob = v.object({
    */
   fromName: v.nullable(v.string()),
   toName: v.nullable(v.string()),
-  state: TransferState,
+  state: TransferJobStatus,
   phase: v.picklist(['checking', 'running', 'verifying', 'removing', 'finished']),
   startedAtMs: v.number(),
   endedAtMs: v.nullable(v.number()),
@@ -235,7 +235,7 @@ export const TransferJob = v.object({
 export type TransferJob = v.InferOutput<typeof TransferJob>;
 
 /** A znode on one side of a comparison. */
-export const TransferNode = v.object({
+export const TransferZnodeDetails = v.object({
   data: NodeDataSchema,
   /** The znode's ACL, or null if it is unknown. */
   acl: v.nullable(v.array(AclSchema)),
@@ -244,10 +244,10 @@ export const TransferNode = v.object({
   ttlMs: v.nullable(v.bigint()),
   stat: v.nullable(StatSchema),
 });
-export type TransferNode = v.InferOutput<typeof TransferNode>;
+export type TransferZnodeDetails = v.InferOutput<typeof TransferZnodeDetails>;
 
 /** The metadata at the start of an export file. */
-export const ExportFileInfo = v.object({
+export const ExportFileSummary = v.object({
   file: v.string(),
   bytes: CountSchema,
   format: v.picklist(['zooscope', 'zk_shell', 'zkui', 'zoonavigator']),
@@ -256,7 +256,7 @@ export const ExportFileInfo = v.object({
   atMs: v.nullable(v.number()),
   zxid: v.nullable(Int64Schema),
 });
-export type ExportFileInfo = v.InferOutput<typeof ExportFileInfo>;
+export type ExportFileSummary = v.InferOutput<typeof ExportFileSummary>;
 
 export const transferCommands = {
   /** Starts a job that does not write to an ensemble: an export, a comparison, or a dry run of any job. */
@@ -294,7 +294,7 @@ export const transferCommands = {
       from: CountSchema,
       count: v.pipe(CountSchema, v.maxValue(1_000)),
     }),
-    v.object({ items: v.array(TransferItem), total: CountSchema, cutAt: v.optional(CountSchema) }),
+    v.object({ items: v.array(TransferZnodeResult), total: CountSchema, cutAt: v.optional(CountSchema) }),
   ),
   /**
    * Reads the current state of one znode on both sides of a comparison. For a preview, `a` is the source and `b` is the
@@ -303,7 +303,7 @@ export const transferCommands = {
   'jobs.difference': defineCommand(
     'read',
     v.object({ jobId: v.string(), path: v.string() }),
-    v.object({ a: v.nullable(TransferNode), b: v.nullable(TransferNode) }),
+    v.object({ a: v.nullable(TransferZnodeDetails), b: v.nullable(TransferZnodeDetails) }),
   ),
   /** Pauses, resumes, cancels or removes a job. `resume` also continues a stopped, cancelled or interrupted job. */
   'jobs.control': defineCommand(
@@ -335,7 +335,7 @@ export const transferCommands = {
    * Reads the header of an export file.
    * @throws UsageError with code BadExport or FileFailed.
    */
-  'files.info': defineCommand('read', v.object({ file: v.string() }), ExportFileInfo),
+  'files.info': defineCommand('read', v.object({ file: v.string() }), ExportFileSummary),
   /** Opens the system's file dialog. `supported` is false in a browser, where the user must type the path. */
   'files.choose': defineCommand(
     'admin',

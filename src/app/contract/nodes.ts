@@ -10,7 +10,7 @@ import {
   CreatePathSchema,
   NodeDataSchema,
   Int64Schema,
-  ReadOrigin,
+  ReadServerZxidAndTime,
   StatSchema,
   NodeVersionSchema,
   NodePathSchema,
@@ -25,9 +25,15 @@ const nodeRefFields = { connectionId: v.string(), path: NodePathSchema };
  * bytes), copied once and not parsed.
  */
 export const ChildListResult = v.variant('kind', [
-  v.object({ kind: v.literal('listed'), count: CountSchema, names: BytesSchema, stat: StatSchema, read: ReadOrigin }),
+  v.object({
+    kind: v.literal('listed'),
+    count: CountSchema,
+    names: BytesSchema,
+    stat: StatSchema,
+    read: ReadServerZxidAndTime,
+  }),
   /** The znode has more children than `wideAbove`, so they were not listed. */
-  v.object({ kind: v.literal('wide'), count: CountSchema, stat: StatSchema, read: ReadOrigin }),
+  v.object({ kind: v.literal('wide'), count: CountSchema, stat: StatSchema, read: ReadServerZxidAndTime }),
 ]);
 export type ChildListResult = v.InferOutput<typeof ChildListResult>;
 
@@ -66,7 +72,7 @@ export const NodeReadResult = v.object({
   path: NodePathSchema,
   data: NodeDataSchema,
   stat: StatSchema,
-  read: ReadOrigin,
+  read: ReadServerZxidAndTime,
   /**
    * Set if the znode comes from a source, such as a file, that does not store Stats. Only the size fields of `stat` are
    * then valid.
@@ -78,7 +84,7 @@ export const NodeReadResult = v.object({
 export type NodeReadResult = v.InferOutput<typeof NodeReadResult>;
 
 export const NodeWriteOutcome = v.variant('kind', [
-  v.object({ kind: v.literal('written'), stat: StatSchema, read: ReadOrigin }),
+  v.object({ kind: v.literal('written'), stat: StatSchema, read: ReadServerZxidAndTime }),
   /** Nothing was written because the version did not match. `current` is the znode's current state. */
   v.object({ kind: v.literal('conflict'), current: NodeReadResult }),
   /** Nothing was written because the znode no longer exists. */
@@ -136,7 +142,7 @@ export const AclReadResult = v.object({
    * permission. Saving a masked ACL is rejected, because it would destroy the hashes.
    */
   masked: v.boolean(),
-  read: ReadOrigin,
+  read: ReadServerZxidAndTime,
 });
 export type AclReadResult = v.InferOutput<typeof AclReadResult>;
 
@@ -219,7 +225,7 @@ export const nodeCommands = {
   'node.stat': defineCommand(
     'read',
     v.object(nodeRefFields),
-    v.nullable(v.object({ stat: StatSchema, read: ReadOrigin })),
+    v.nullable(v.object({ stat: StatSchema, read: ReadServerZxidAndTime })),
   ),
   /**
    * Writes the znode's data if `version` matches the znode's version. Version -1 (any version) is rejected. To
@@ -261,7 +267,7 @@ export const nodeCommands = {
     v.object({
       path: v.string(),
       stat: StatSchema,
-      read: ReadOrigin,
+      read: ReadServerZxidAndTime,
       createdParents: v.array(v.string()),
       /** Whether the reply to the create request was lost, and a later check found the znode. */
       recovered: v.optional(v.boolean()),

@@ -15,7 +15,7 @@ import { defineCommand } from './define.ts';
  */
 export const ROUTE_PROMPT_KINDS = ['password', 'passphrase', 'pin', 'code', 'hostKey', 'confirm', 'notice'] as const;
 
-export const RoutePrompt = v.object({
+export const ConnectionRoutePrompt = v.object({
   id: v.string(),
   /** The name of the connection that is being opened. */
   connection: v.string(),
@@ -32,12 +32,12 @@ export const RoutePrompt = v.object({
   /** Whether the answer may be stored for later use. */
   canKeep: v.boolean(),
 });
-export type RoutePrompt = v.InferOutput<typeof RoutePrompt>;
+export type ConnectionRoutePrompt = v.InferOutput<typeof ConnectionRoutePrompt>;
 
 const PromptRefSchema = v.object({ id: v.string() });
 
 export const routePromptCommands = {
-  'questions.list': defineCommand('read', v.object({}), v.array(RoutePrompt)),
+  'questions.list': defineCommand('read', v.object({}), v.array(ConnectionRoutePrompt)),
   /**
    * Reserves a prompt for the UI window that calls this. Returns false if another window is showing the prompt, or if
    * the prompt is no longer pending.
@@ -58,5 +58,5 @@ export const routePromptEvents = {
   /**
    * Lists the pending prompts. Emitted when a prompt starts or ends, and when the UI that was showing one disconnects.
    */
-  'questions.changed': v.array(RoutePrompt),
+  'questions.changed': v.array(ConnectionRoutePrompt),
 };

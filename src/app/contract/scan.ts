@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { CountSchema } from './shapes.ts';
 
-export const ScanCounts = v.object({
+export const SubtreeScanCounters = v.object({
   nodes: CountSchema,
   found: CountSchema,
   /** The number of values that were read. */
@@ -19,9 +19,9 @@ export const ScanCounts = v.object({
    */
   ownerUnknown: v.optional(v.object({ count: CountSchema, path: v.string() })),
 });
-export type ScanCounts = v.InferOutput<typeof ScanCounts>;
+export type SubtreeScanCounters = v.InferOutput<typeof SubtreeScanCounters>;
 
-export const createEmptyScanCounts = (): ScanCounts => ({
+export const createEmptyScanCounts = (): SubtreeScanCounters => ({
   nodes: 0,
   found: 0,
   values: 0,

@@ -54,13 +54,13 @@ export const AclSchema = v.object({
 });
 
 /** The server, zxid and time at which a value was read. */
-export const ReadOrigin = v.object({
+export const ReadServerZxidAndTime = v.object({
   server: v.string(),
   zxid: Int64Schema,
   /** The time of the read, in Unix ms. */
   atMs: v.number(),
 });
-export type ReadOrigin = v.InferOutput<typeof ReadOrigin>;
+export type ReadServerZxidAndTime = v.InferOutput<typeof ReadServerZxidAndTime>;
 
 /** Identifies an open connection. */
 export const ConnectionRefSchema = v.object({ connectionId: v.string() });

@@ -8,7 +8,7 @@ import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
 import { CountSchema, Int64Schema } from './shapes.ts';
 
 /** The operations that a source supports in addition to listing and reading znodes. */
-export const SourceCapabilities = v.object({
+export const ZnodeSourceCapabilities = v.object({
   write: v.boolean(),
   /** Whether the source reports changes through watches. */
   watch: v.boolean(),
@@ -17,9 +17,14 @@ export const SourceCapabilities = v.object({
   /** Whether the source has servers that can be queried for their roles, sessions and metrics. */
   servers: v.boolean(),
 });
-export type SourceCapabilities = v.InferOutput<typeof SourceCapabilities>;
+export type ZnodeSourceCapabilities = v.InferOutput<typeof ZnodeSourceCapabilities>;
 
-export const LIVE_ENSEMBLE_CAPABILITIES: SourceCapabilities = { write: true, watch: true, acls: true, servers: true };
+export const LIVE_ENSEMBLE_CAPABILITIES: ZnodeSourceCapabilities = {
+  write: true,
+  watch: true,
+  acls: true,
+  servers: true,
+};
 
 /**
  * How accurately a tree was rebuilt from a data directory for a selected point in time.
@@ -27,16 +32,16 @@ export const LIVE_ENSEMBLE_CAPABILITIES: SourceCapabilities = { write: true, wat
  *   match.
  * - `partial`: no snapshot is older than the selected time, so the tree has only the znodes that appear in the logs.
  */
-export const ReconstructionPrecision = v.picklist(['exact', 'about', 'partial']);
-export type ReconstructionPrecision = v.InferOutput<typeof ReconstructionPrecision>;
+export const RebuiltTreeAccuracy = v.picklist(['exact', 'about', 'partial']);
+export type RebuiltTreeAccuracy = v.InferOutput<typeof RebuiltTreeAccuracy>;
 
 /**
  * Describes an export file or a data directory on the machine that runs the backend. The values are from the time when
  * it was opened.
  */
-export const FileSourceInfo = v.object({
+export const OfflineSourceMetadata = v.object({
   kind: v.literal('file'),
-  can: SourceCapabilities,
+  can: ZnodeSourceCapabilities,
   /** The absolute path of the file or directory. */
   file: v.string(),
   bytes: CountSchema,
@@ -46,7 +51,7 @@ export const FileSourceInfo = v.object({
     v.object({
       snapshots: CountSchema,
       logs: CountSchema,
-      precision: ReconstructionPrecision,
+      precision: RebuiltTreeAccuracy,
       openedMs: v.number(),
       /** The transaction logs that may belong to another server or ensemble. */
       suspectLogs: v.array(
@@ -72,4 +77,4 @@ export const FileSourceInfo = v.object({
   atMs: v.nullable(v.number()),
   zxid: v.nullable(Int64Schema),
 });
-export type FileSourceInfo = v.InferOutput<typeof FileSourceInfo>;
+export type OfflineSourceMetadata = v.InferOutput<typeof OfflineSourceMetadata>;

@@ -6,7 +6,7 @@ import { ConnectionRefSchema, CountSchema, NodeDataSchema, Int64Schema, NodePath
 
 export const WATCH_KINDS = ['data', 'children', 'exists', 'persistent', 'recursive'] as const;
 
-export const WatchInfo = v.object({
+export const UserWatchStatus = v.object({
   watchId: v.string(),
   connectionId: v.string(),
   path: NodePathSchema,
@@ -26,7 +26,7 @@ export const WatchInfo = v.object({
    */
   unread: v.optional(v.boolean()),
 });
-export type WatchInfo = v.InferOutput<typeof WatchInfo>;
+export type UserWatchStatus = v.InferOutput<typeof UserWatchStatus>;
 
 /**
  * An entry in the event feed. `seq` is consecutive within a connection. A `gap` entry means that the connection was
@@ -79,14 +79,14 @@ export type RequestLogEntry = v.InferOutput<typeof RequestLogEntry>;
 
 export const MAX_REQUEST_LOG_ENTRIES = 5_000;
 
-export const watchCommands = {
+export const watchCommandSchemas = {
   'watches.add': defineCommand(
     'read',
     v.object({ connectionId: v.string(), path: NodePathSchema, kind: v.picklist(WATCH_KINDS) }),
-    WatchInfo,
+    UserWatchStatus,
   ),
   'watches.remove': defineCommand('read', v.object({ connectionId: v.string(), watchId: v.string() }), v.null()),
-  'watches.list': defineCommand('read', ConnectionRefSchema, v.array(WatchInfo)),
+  'watches.list': defineCommand('read', ConnectionRefSchema, v.array(UserWatchStatus)),
   'feed.history': defineCommand(
     'read',
     v.object({ connectionId: v.string(), afterSeq: v.number() }),
@@ -100,10 +100,10 @@ export const watchCommands = {
 };
 
 /** Entries are emitted in batches, at most a few times per second, so that a burst of events cannot overload the UI. */
-export const watchEvents = {
+export const watchEventSchemas = {
   'feed.entries': v.array(EventFeedEntry),
   'requests.entries': v.array(RequestLogEntry),
-  'watches.changed': v.object({ connectionId: v.string(), watches: v.array(WatchInfo) }),
+  'watches.changed': v.object({ connectionId: v.string(), watches: v.array(UserWatchStatus) }),
   /**
    * Tells the UI that a displayed znode has changed and must be read again. It is emitted only if the UI read the znode
    * with `watch: true`.

@@ -8,7 +8,7 @@ import { BytesSchema, CountSchema } from './shapes.ts';
  * A request from outside the UI to show something, such as a link or a file that the operating system passed to the
  * app. The renderer only displays it. Any further action is up to the user.
  */
-export const OpenRequest = v.variant('kind', [
+export const WindowActivationRequest = v.variant('kind', [
   /** A `zk://host:port/path` link, which fills in the dialog for a new connection. */
   v.object({ kind: v.literal('link'), link: v.string() }),
   /** An export file that was opened with the app or dropped on its window. It is opened for browsing. */
@@ -18,7 +18,7 @@ export const OpenRequest = v.variant('kind', [
   /** The previous renderer crashed. `edits` is the number of unsaved edits that it had. */
   v.object({ kind: v.literal('crash'), edits: CountSchema }),
 ]);
-export type OpenRequest = v.InferOutput<typeof OpenRequest>;
+export type WindowActivationRequest = v.InferOutput<typeof WindowActivationRequest>;
 
 /** The renderer's response to `window.closing`. `asking` means that it is prompting the user and will respond again. */
 export const WindowCloseResponse = v.picklist(['asking', 'stay', 'leave']);
@@ -50,15 +50,19 @@ export type NativeMenuDefinition = v.InferOutput<typeof NativeMenuDefinition>;
  * A request to show the operating system's dialog for choosing a file or folder. `current` is the path that is already
  * in the input field.
  */
-export const PathRequest = v.object({ kind: v.picklist(['file', 'folder']), title: v.string(), current: v.string() });
-export type PathRequest = v.InferOutput<typeof PathRequest>;
+export const FilePickerRequest = v.object({
+  kind: v.picklist(['file', 'folder']),
+  title: v.string(),
+  current: v.string(),
+});
+export type FilePickerRequest = v.InferOutput<typeof FilePickerRequest>;
 
 export const windowCommands = {
   /**
    * Returns the queued requests to show something in the window, such as a `zk://` link or a file, oldest first. The
    * queue is then cleared.
    */
-  'window.arrivals': defineCommand('admin', v.object({}), v.array(OpenRequest)),
+  'window.arrivals': defineCommand('admin', v.object({}), v.array(WindowActivationRequest)),
   /** Restores and focuses the desktop app's window. The call does nothing if the app runs in a browser. */
   'window.activate': defineCommand('read', v.object({}), v.object({})),
   /** Responds to `window.closing`. */
@@ -71,7 +75,7 @@ export const windowCommands = {
    */
   'window.details': defineCommand('read', v.object({}), v.object({ text: v.nullable(v.string()) })),
   /** Shows the system's open dialog. `path` is null if the user cancels or the host has no dialogs. */
-  'window.choosePath': defineCommand('admin', PathRequest, v.object({ path: v.nullable(v.string()) })),
+  'window.choosePath': defineCommand('admin', FilePickerRequest, v.object({ path: v.nullable(v.string()) })),
   /**
    * Writes bytes to a file that the user selects. `savedAs` is the file's name, or null if the user cancels.
    *

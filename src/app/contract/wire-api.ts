@@ -44,7 +44,7 @@ export const FILE_TRANSFER_URL_PATH = '/files';
  * The prefix of the URL fragment that carries the entry code, a one-time secret with which a page gets access to the
  * web host. The code is in the fragment because browsers never send the fragment to a server.
  */
-export const ENTRY_CODE_HASH_PREFIX = '#entry=';
+export const ENTRY_CODE_URL_FRAGMENT_PREFIX = '#entry=';
 
 /** Formats the Authorization header with which a page sends its access key or entry code. */
 export const formatBearerHeader = (secret: string): string => `Bearer ${secret}`;
@@ -68,7 +68,7 @@ export const buildWebSocketProtocols = (key: string): string[] => [SOCKET_PROTOC
  *
  * @param header The Sec-WebSocket-Protocol header.
  */
-export function parseWebSocketProtocolKey(header: string): string | null {
+export function parseAccessKeyFromSubprotocols(header: string): string | null {
   const [protocol, key, ...others] = header.split(',').map((name) => name.trim());
   if (protocol !== SOCKET_PROTOCOL || key === undefined || others.length > 0) return null;
   return key.startsWith(KEY_PROTOCOL_PREFIX) ? key.slice(KEY_PROTOCOL_PREFIX.length) : null;

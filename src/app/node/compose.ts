@@ -11,39 +11,39 @@ import type { Logger } from '../../core/base/logger.ts';
 import type { AccessSettings } from '../contract/access.ts';
 import type { ProfileEnvironment } from '../contract/connections.ts';
 import { CancelledError, UsageError } from '../../core/model/errors.ts';
-import { nodeHomeFolder } from '../../platform/files/home-folder.ts';
+import { localHomeDirectoryAccess } from '../../platform/files/home-folder.ts';
 import { acquireInstanceLock } from '../../platform/files/instance-lock.ts';
-import { createNodeKerberos } from '../../platform/kerberos/node-kerberos.ts';
-import { nodeClock } from '../../platform/runtime/node-clock.ts';
-import { nodeMessageDigests } from '../../platform/runtime/node-digests.ts';
+import { createNodeJsKerberosAdapter } from '../../platform/kerberos/node-kerberos.ts';
+import { nodeJsClock } from '../../platform/runtime/node-clock.ts';
+import { nodeJsMessageDigests } from '../../platform/runtime/node-digests.ts';
 import { nodeSha1Hasher } from '../../platform/runtime/node-hash.ts';
-import { nodeRandom } from '../../platform/runtime/node-random.ts';
-import { createNodeResolver } from '../../platform/network/node-resolver.ts';
+import { cryptoRandomGenerator } from '../../platform/runtime/node-random.ts';
+import { createSystemDnsResolver } from '../../platform/network/node-resolver.ts';
 import { createJsonFileStore } from '../../platform/files/json-file-store.ts';
 import { installNodeUtf8Codec } from '../../platform/runtime/node-text.ts';
 import { createNodeTcpTransport } from '../../platform/network/node-transport.ts';
-import { kubectlDiscovery } from '../../platform/routes/kubernetes/lookups.ts';
-import { createNodeRouteFactory } from '../../platform/routes/node-route.ts';
+import { kubectlContextAndServerLister } from '../../platform/routes/kubernetes/lookups.ts';
+import { createNodeJsRouteFactory } from '../../platform/routes/node-route.ts';
 import { createLocalSshEnvironment, createSshTunnelOpener } from '../../platform/routes/ssh/ssh-route.ts';
 import { createNodeExportFiles } from '../../platform/transfer/export-files.ts';
-import { createNodeLogFolder } from '../../platform/transfer/log-folder.ts';
+import { createLogFolderOnDisk } from '../../platform/transfer/log-folder.ts';
 import { isZstdSupported } from '../../platform/transfer/zstd-members.ts';
-import { nodeTransferPlatformUtils } from '../../platform/transfer/tools.ts';
+import { nodeJsTransferPlatformUtils } from '../../platform/transfer/tools.ts';
 import type {
-  AccessSecrets,
+  ConnectionAccessSecrets,
   AppRuntimeInfo,
   ExportFileSystem,
-  HostWindow,
-  PlatformPorts,
+  NativeWindowFunctions,
+  PlatformAdapters,
   SecretStore,
 } from '../service/ports.ts';
-import type { StartupTarget } from '../service/shell/app-service.ts';
-import type { WindowBridge } from '../service/shell/window-bridge.ts';
+import type { StartupConnectionOrFile } from '../service/shell/app-service.ts';
+import type { RendererWindowBridge } from '../service/shell/window-bridge.ts';
 import { createServices, type AppServices } from '../service/services.ts';
 import type { AppFilePaths } from './app-files.ts';
 import { createCallDispatcher } from './dispatcher.ts';
 import type { FeatureHostContext, BackendFeatureFactory } from './features.ts';
-import type { DispatcherFactory } from './renderer-session.ts';
+import type { RendererDispatcherFactory } from './renderer-session.ts';
 
 export interface ComposeAppOptions {
   readonly host: AppRuntimeInfo['host'];
@@ -58,7 +58,7 @@ export interface ComposeAppOptions {
   readonly serverEnv?: Readonly<Record<string, string>>;
   /** Shows the system's file dialog. Omitted if the host has none. */
   readonly chooseFile?: ExportFileSystem['choose'];
-  readonly window?: HostWindow;
+  readonly window?: NativeWindowFunctions;
 }
 
 /** Additional options for what the app opens at startup. */
@@ -74,14 +74,14 @@ export interface StartupOptions {
   /** Called on the first run of the app, before the sample local ensemble is created. */
   readonly onFirstRun?: () => void;
   /** The passwords for the ensemble. They are used for this run only. */
-  readonly secrets?: AccessSecrets;
+  readonly secrets?: ConnectionAccessSecrets;
   /** The absolute path of an export file to open instead of an ensemble. */
   readonly file?: string;
 }
 
 export interface ComposedApp {
-  readonly createDispatcher: DispatcherFactory;
-  readonly window: WindowBridge;
+  readonly createDispatcher: RendererDispatcherFactory;
+  readonly window: RendererWindowBridge;
   /** The default folder for exports. */
   readonly exportFolder: string;
   /**
@@ -160,7 +160,7 @@ function createPorts({
   serverEnv,
   chooseFile,
   window,
-}: ComposeAppOptions): PlatformPorts {
+}: ComposeAppOptions): PlatformAdapters {
   return {
     app: {
       version: files.version,
@@ -171,25 +171,25 @@ function createPorts({
     },
     openStore: (name) => createJsonFileStore(join(dataDirectory, `${name}.json`)),
     secrets,
-    transport: createNodeTcpTransport({ random: nodeRandom }),
-    openRoute: createNodeRouteFactory({
-      random: nodeRandom,
+    transport: createNodeTcpTransport({ random: cryptoRandomGenerator }),
+    openRoute: createNodeJsRouteFactory({
+      random: cryptoRandomGenerator,
       openTunnel: createSshTunnelOpener(createLocalSshEnvironment(dataDirectory, serverEnv)),
     }),
-    kerberos: createNodeKerberos(files.root),
-    kubernetes: kubectlDiscovery,
-    home: nodeHomeFolder,
-    resolver: createNodeResolver(),
+    kerberos: createNodeJsKerberosAdapter(files.root),
+    kubernetes: kubectlContextAndServerLister,
+    home: localHomeDirectoryAccess,
+    resolver: createSystemDnsResolver(),
     hash: nodeSha1Hasher,
-    digests: nodeMessageDigests,
-    clock: nodeClock,
-    random: nodeRandom,
+    digests: nodeJsMessageDigests,
+    clock: nodeJsClock,
+    random: cryptoRandomGenerator,
     logger,
     transfer: {
-      tools: nodeTransferPlatformUtils,
+      tools: nodeJsTransferPlatformUtils,
       files: createNodeExportFiles(getExportFolder(), chooseFile),
-      jobs: createNodeLogFolder(join(dataDirectory, 'jobs')),
-      history: createNodeLogFolder(join(dataDirectory, 'history')),
+      jobs: createLogFolderOnDisk(join(dataDirectory, 'jobs')),
+      history: createLogFolderOnDisk(join(dataDirectory, 'history')),
     },
     ...(window === undefined ? {} : { window }),
   };
@@ -209,7 +209,7 @@ async function selectStartupTarget(
 ): Promise<void> {
   if (file !== undefined) return services.setStartupTarget({ profileId: null, file });
   const namedProfileId = connection === undefined ? null : await services.getProfileIdByName(connection);
-  const choose = async (onServersStarting: () => void): Promise<StartupTarget> => {
+  const choose = async (onServersStarting: () => void): Promise<StartupConnectionOrFile> => {
     try {
       const profileId =
         namedProfileId ??

@@ -7,10 +7,10 @@
 import { setMaxListeners } from 'node:events';
 import * as v from 'valibot';
 import type { CommandName, CommandParams } from '../contract/contract.ts';
-import type { CommandDefinition } from '../contract/define.ts';
+import type { BackendCommandDefinition } from '../contract/define.ts';
 import type { Failure } from '../contract/shapes.ts';
 import type { RpcCallOutcome } from '../contract/wire-api.ts';
-import type { Caller, CallContext, CommandHandler } from '../service/context.ts';
+import type { CallingRenderer, RendererCallContext, CommandHandler } from '../service/context.ts';
 import { createFailure, toFailure } from '../service/failure.ts';
 import type { AppServices } from '../service/services.ts';
 
@@ -113,9 +113,9 @@ async function invokeHandler(
   services: AppServices,
   name: CommandName,
   params: unknown,
-  context: CallContext,
+  context: RendererCallContext,
 ): Promise<RpcCallOutcome> {
-  const command: CommandDefinition = services.commands[name];
+  const command: BackendCommandDefinition = services.commands[name];
   const checked = v.safeParse(command.params, params);
   if (!checked.success) {
     const [issue] = checked.issues;
@@ -145,7 +145,7 @@ function getStringField(params: unknown, field: string): string | null {
 const connectionIdOf = (params: unknown): string | null => getStringField(params, 'connectionId');
 const pathOf = (params: unknown): string | null => getStringField(params, 'path');
 
-function createCaller(): { readonly caller: Caller; readonly gone: () => void } {
+function createCaller(): { readonly caller: CallingRenderer; readonly gone: () => void } {
   const listeners = new Set<() => void>();
   let isGone = false;
   return {
@@ -168,7 +168,7 @@ function createCaller(): { readonly caller: Caller; readonly gone: () => void } 
  * If a read has failed, marks the failure as safe to retry. A read changes nothing, so the user does not need to check
  * whether it took effect before retrying.
  */
-function adjustRetryHint(command: CommandDefinition, failure: Failure): Failure {
+function adjustRetryHint(command: BackendCommandDefinition, failure: Failure): Failure {
   const isRead = command.access === 'read' && failure.hint === 'hint.lookThenRetry';
   return isRead ? { ...failure, hint: 'hint.retry', retrySafe: true } : failure;
 }

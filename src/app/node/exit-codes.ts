@@ -18,4 +18,4 @@ export const EXIT_USAGE = 2;
 const SIGNAL_EXIT_BASE = 128;
 
 /** Returns the exit code that a shell reports for a program killed by the given signal. */
-export const signalExitCode = (name: NodeJS.Signals): number => SIGNAL_EXIT_BASE + constants.signals[name];
+export const getExitCodeForSignal = (name: NodeJS.Signals): number => SIGNAL_EXIT_BASE + constants.signals[name];

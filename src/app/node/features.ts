@@ -25,4 +25,4 @@ export function registerNodeFeature(feature: BackendFeatureFactory): void {
 }
 
 /** Returns the features in the order of their registration. */
-export const listNodeFeatures = (): readonly BackendFeatureFactory[] => [...features];
+export const listBackendFeatureFactories = (): readonly BackendFeatureFactory[] => [...features];

@@ -4,7 +4,7 @@
  */
 
 import { Decoder, Encoder } from '@msgpack/msgpack';
-import { unshareByteArrays } from './unshare-bytes.ts';
+import { copyByteArraysToOwnBuffers } from './unshare-bytes.ts';
 
 const decoder = new Decoder({ useBigInt64: true });
 
@@ -23,7 +23,7 @@ export function encodeMessagePackFrame(frame: unknown): Uint8Array {
  */
 export function decodeMessagePackFrame(bytes: Uint8Array): unknown {
   try {
-    return unshareByteArrays(decoder.decode(bytes));
+    return copyByteArraysToOwnBuffers(decoder.decode(bytes));
   } catch {
     return null;
   }

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { decodeTextFile } from '../../core/base/text-file.ts';
-import { errorMessage } from '../../core/base/error-info.ts';
+import { getErrorMessage } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { toSingleLine } from '../../core/model/display-escape.ts';
 
@@ -17,7 +17,7 @@ export function readPasswordFileLines(file: string, label: string): readonly str
   try {
     bytes = readFileSync(file);
   } catch (error) {
-    throw new UsageError('FileFailed', `${label}: ${errorMessage(error)}`);
+    throw new UsageError('FileFailed', `${label}: ${getErrorMessage(error)}`);
   }
   const { text, encoding } = decodeTextFile(bytes);
   // A file that is not valid UTF-8 was read as Latin-1. Warn the user, because that is only a guess: a password has no

@@ -9,7 +9,7 @@ const CallIdSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
 const RequestIdSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
 
 /** A birpc request for one of the host's two functions, `call` or `cancel`. A renderer never sends responses. */
-const RendererFrame = v.variant('m', [
+const RendererRpcFrame = v.variant('m', [
   v.strictObject({
     t: v.literal('q'),
     m: v.literal('call'),
@@ -18,10 +18,10 @@ const RendererFrame = v.variant('m', [
   }),
   v.strictObject({ t: v.literal('q'), m: v.literal('cancel'), a: v.strictTuple([CallIdSchema]) }),
 ]);
-export type RendererFrame = v.InferOutput<typeof RendererFrame>;
+export type RendererRpcFrame = v.InferOutput<typeof RendererRpcFrame>;
 
 /** Returns the validated frame, or null if a renderer is not allowed to send it. */
-export function parseRendererFrame(value: unknown): RendererFrame | null {
-  const parsed = v.safeParse(RendererFrame, value);
+export function parseRendererRpcFrame(value: unknown): RendererRpcFrame | null {
+  const parsed = v.safeParse(RendererRpcFrame, value);
   return parsed.success ? parsed.output : null;
 }

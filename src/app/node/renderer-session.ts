@@ -6,11 +6,11 @@
 
 import { createBirpc } from 'birpc';
 import type { Logger } from '../../core/base/logger.ts';
-import { errorMessage } from '../../core/base/error-info.ts';
+import { getErrorMessage } from '../../core/base/error-info.ts';
 import type { Failure } from '../contract/shapes.ts';
 import type { RpcCallOutcome, BackendRpcFunctions, RendererRpcFunctions } from '../contract/wire-api.ts';
-import { unshareByteArrays } from './unshare-bytes.ts';
-import { parseRendererFrame } from './renderer-frames.ts';
+import { copyByteArraysToOwnBuffers } from './unshare-bytes.ts';
+import { parseRendererRpcFrame } from './renderer-frames.ts';
 
 /** The host's end of the channel to a renderer. `send` does nothing after either side has closed the channel. */
 export interface RendererChannel {
@@ -40,7 +40,7 @@ export interface RendererDispatcher {
 }
 
 /** Creates the dispatcher for a newly connected renderer. */
-export type DispatcherFactory = () => RendererDispatcher;
+export type RendererDispatcherFactory = () => RendererDispatcher;
 
 /**
  * Serves a renderer until its channel closes.
@@ -48,15 +48,19 @@ export type DispatcherFactory = () => RendererDispatcher;
  * @param logger Receives reports of malformed frames, and of errors thrown by the dispatcher. Such an error is a bug,
  *   because a dispatcher returns failures as values.
  */
-export function serveRenderer(channel: RendererChannel, createDispatcher: DispatcherFactory, logger: Logger): void {
+export function serveRendererRpc(
+  channel: RendererChannel,
+  createDispatcher: RendererDispatcherFactory,
+  logger: Logger,
+): void {
   const dispatcher = createDispatcher();
   let open = true;
 
   const call: BackendRpcFunctions['call'] = async (callId, command, params) => {
     try {
-      return unshareByteArrays(await dispatcher.call(callId, command, params)) as RpcCallOutcome;
+      return copyByteArraysToOwnBuffers(await dispatcher.call(callId, command, params)) as RpcCallOutcome;
     } catch (error) {
-      const message = errorMessage(error);
+      const message = getErrorMessage(error);
       logger.log('error', `the call ${command} threw: ${message}`);
       return { ok: false, failure: createBugFailure(message) };
     }
@@ -86,13 +90,13 @@ export function serveRenderer(channel: RendererChannel, createDispatcher: Dispat
   );
 
   const stopEvents = dispatcher.onEvent((name, payload) => {
-    void rpc.event.asEvent(name, unshareByteArrays(payload)).catch((error: unknown) => {
+    void rpc.event.asEvent(name, copyByteArraysToOwnBuffers(payload)).catch((error: unknown) => {
       logger.log('error', `the event ${name} could not be sent to the view: ${String(error)}`);
     });
   });
   channel.onFrame((value) => {
     if (!open) return;
-    const frame = parseRendererFrame(value);
+    const frame = parseRendererRpcFrame(value);
     if (frame === null) {
       logger.log('warn', 'a view sent a malformed frame and was cut off');
       channel.close('malformed frame');

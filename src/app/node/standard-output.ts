@@ -17,7 +17,7 @@ const PIPE_CLOSED_CODES = new Set(['EPIPE', 'ECONNRESET', 'ERR_STREAM_DESTROYED'
  * @returns A function to call when the command has finished. It takes the command's exit code and returns the exit code
  *   for the process.
  */
-export function watchStandardOutput(): (exitCode: number) => Promise<number> {
+export function monitorStdoutWriteErrors(): (exitCode: number) => Promise<number> {
   const { stdout, stderr } = process;
   let failure: Error | null = null;
   let isReported = false;

@@ -14,7 +14,7 @@ export interface StaticFile {
   readonly immutable: boolean;
 }
 
-export type StaticFileTable = ReadonlyMap<string, StaticFile>;
+export type StaticFilesByUrlPath = ReadonlyMap<string, StaticFile>;
 
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
@@ -40,7 +40,7 @@ const HASHED_ASSET_PATTERN = /^\/assets\/.+-[\w-]{8,}\.\w+$/;
  *
  * @throws A system error if the folder cannot be read.
  */
-export async function listStaticFiles(folder: string): Promise<StaticFileTable> {
+export async function listStaticFiles(folder: string): Promise<StaticFilesByUrlPath> {
   const files = new Map<string, StaticFile>();
   for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
     // Symbolic links are skipped, because they could point outside the folder.

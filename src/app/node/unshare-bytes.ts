@@ -12,7 +12,7 @@ const MAX_DEPTH = 64;
  *
  * @throws RangeError if the value is nested too deeply.
  */
-export function unshareByteArrays(value: unknown): unknown {
+export function copyByteArraysToOwnBuffers(value: unknown): unknown {
   return unshare(value, 0);
 }
 

@@ -3,31 +3,31 @@
 import type { CancelSignal } from '../../core/base/signal.ts';
 import type { SaslLogin } from '../../core/client/sasl.ts';
 import type { KerberosIdentity, KubeContext, KubeServerGroup } from '../contract/access-lookups.ts';
-import type { KerberosAccess, KubernetesAccess } from '../contract/access.ts';
+import type { KerberosLoginSettings, KubectlTunnelSettings } from '../contract/access.ts';
 
-export type { KerberosAccess, KerberosIdentity, KubeContext, KubernetesAccess, KubeServerGroup };
+export type { KerberosLoginSettings, KerberosIdentity, KubeContext, KubectlTunnelSettings, KubeServerGroup };
 
-export interface KerberosPort {
+export interface KerberosLoginProvider {
   /**
    * Creates a SASL login that uses Kerberos.
    *
    * @param foreignNames Whether the servers' host names are valid only in a remote network, such as one behind a
    *   tunnel. If so, the names are used exactly as written, without a DNS lookup.
    */
-  login(access: KerberosAccess, foreignNames: boolean): SaslLogin;
-  identity(access: KerberosAccess): Promise<KerberosIdentity>;
+  login(access: KerberosLoginSettings, foreignNames: boolean): SaslLogin;
+  identity(access: KerberosLoginSettings): Promise<KerberosIdentity>;
 }
 
 /**
  * Looks up Kubernetes contexts and servers. Both methods throw CancelledError, or UsageError with a
  * KubernetesErrorCode.
  */
-export interface KubernetesPort {
-  contexts(access: KubernetesAccess, signal: CancelSignal): Promise<KubeContext[]>;
-  servers(access: KubernetesAccess, signal: CancelSignal): Promise<KubeServerGroup[]>;
+export interface KubernetesDiscovery {
+  contexts(access: KubectlTunnelSettings, signal: CancelSignal): Promise<KubeContext[]>;
+  servers(access: KubectlTunnelSettings, signal: CancelSignal): Promise<KubeServerGroup[]>;
 }
 
-export interface HomeFolderPort {
+export interface HomeFolderFiles {
   /** Replaces a leading `~/` with the home directory. Other paths are returned unchanged. */
   expand(path: string): string;
   /** Replaces a leading home directory with `~/`. */
@@ -37,8 +37,8 @@ export interface HomeFolderPort {
 }
 
 /** The optional platform interfaces for connections. A host omits those that it does not support. */
-export interface AccessPorts {
-  readonly kerberos?: KerberosPort;
-  readonly kubernetes?: KubernetesPort;
-  readonly home?: HomeFolderPort;
+export interface ConnectionPlatformAdapters {
+  readonly kerberos?: KerberosLoginProvider;
+  readonly kubernetes?: KubernetesDiscovery;
+  readonly home?: HomeFolderFiles;
 }

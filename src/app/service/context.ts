@@ -8,26 +8,26 @@ import type { CommandName, EventName, EventPayload, CommandParams, CommandResult
  * The renderer that makes a call. When the renderer disconnects, the backend releases its subscriptions and other
  * resources.
  */
-export interface Caller {
+export interface CallingRenderer {
   /** Calls `fn` once when the renderer disconnects, or immediately if it already has. */
   onGone(fn: () => void): Unsubscribe;
 }
 
-export interface CallContext {
+export interface RendererCallContext {
   readonly signal: CancelSignal;
-  readonly caller: Caller;
+  readonly caller: CallingRenderer;
 }
 
 export type CommandHandler<N extends CommandName> = (
   params: CommandParams<N>,
-  context: CallContext,
+  context: RendererCallContext,
 ) => Promise<CommandResult<N>> | CommandResult<N>;
 export type CommandHandlers = { readonly [N in CommandName]: CommandHandler<N> };
 /** The handlers for a subset of the commands, as provided by one service. */
-export type HandlersOf<N extends CommandName> = Pick<CommandHandlers, N>;
+export type CommandHandlersFor<N extends CommandName> = Pick<CommandHandlers, N>;
 
 /** Emits an event to all connected renderers. */
-export type EmitEvent = <N extends EventName>(name: N, payload: EventPayload<N>) => void;
+export type ServiceEventEmitFn = <N extends EventName>(name: N, payload: EventPayload<N>) => void;
 
 export type ServiceEvent = {
   readonly [N in EventName]: { readonly name: N; readonly payload: EventPayload<N> };

@@ -4,7 +4,7 @@
  */
 
 import { InvariantError } from '../../core/base/invariant.ts';
-import { errorMessage } from '../../core/base/error-info.ts';
+import { getErrorMessage } from '../../core/base/error-info.ts';
 import type { FailureAdvice, FailureAdviceByCode } from '../contract/failures.ts';
 import type { FailureHintKey } from '../contract/hints.ts';
 import type { Failure, FailureLayer } from '../contract/shapes.ts';
@@ -272,7 +272,7 @@ const findAdvice = (code: string): FailureAdvice | undefined => adviceByCode.get
 
 function toBugFailure(error: unknown, path: string | null): Failure {
   const name = error instanceof Error ? error.name : 'Unknown';
-  const message = errorMessage(error);
+  const message = getErrorMessage(error);
   return {
     kind: 'bug',
     code: 'Bug',

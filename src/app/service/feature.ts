@@ -2,15 +2,15 @@
 
 import type { CommandName, Commands, Events } from '../contract/contract.ts';
 import type { FailureAdviceByCode } from '../contract/failures.ts';
-import type { CommandHandlers, HandlersOf } from './context.ts';
-import type { ServiceGraph } from './service-graph.ts';
+import type { CommandHandlers, CommandHandlersFor } from './context.ts';
+import type { SharedBackendServices } from './service-graph.ts';
 
 /** The backend of one feature. Features are activated in order, so each may use the services of earlier ones. */
 export interface BackendFeature {
   readonly commands: Partial<Commands>;
   readonly events?: Partial<Events>;
   readonly failures?: FailureAdviceByCode;
-  readonly activate: (app: ServiceGraph) => Partial<CommandHandlers>;
+  readonly activate: (app: SharedBackendServices) => Partial<CommandHandlers>;
 }
 
 interface FeatureDefinition<N extends CommandName> {
@@ -19,7 +19,7 @@ interface FeatureDefinition<N extends CommandName> {
   readonly events?: Partial<Events>;
   readonly failures?: FailureAdviceByCode;
   /** Runs once at start-up. It creates the feature's services, adds its hooks and returns a handler for each call. */
-  readonly activate: (app: ServiceGraph) => NoInfer<HandlersOf<N>>;
+  readonly activate: (app: SharedBackendServices) => NoInfer<CommandHandlersFor<N>>;
 }
 
 /** Defines the backend of a feature, and checks at compile time that it handles every call that it declares. */

@@ -4,28 +4,28 @@
  */
 
 import type { APP_COMMANDS } from '../contract/contract.ts';
-import type { IdentityDeps } from './acl/identities.ts';
+import type { SessionIdentityLookupDeps } from './acl/identities.ts';
 import { createAclEditorHandlers } from './acl/acl-editor-handlers.ts';
 import { createAclHandlers } from './acl/acl-service.ts';
 import { createSecretsHandlers } from './shell/secrets-handlers.ts';
-import { createAppHandlers, type StartupTarget, type SettingsService } from './shell/app-service.ts';
-import type { NoticeService } from './shell/notices.ts';
+import { createAppHandlers, type StartupConnectionOrFile, type SettingsService } from './shell/app-service.ts';
+import type { UserNotificationService } from './shell/notices.ts';
 import type { createWindowBridge } from './shell/window-bridge.ts';
 import { createClusterHandlers, type ClusterService } from './cluster/cluster-service.ts';
 import { createConnectionHandlers, type ConnectionsService } from './connections/connections-service.ts';
-import type { HandlersOf, EmitEvent } from './context.ts';
+import type { CommandHandlersFor, ServiceEventEmitFn } from './context.ts';
 import { createHistoryHandlers } from './history/history-handlers.ts';
 import type { UndoJournal } from './history/journal.ts';
 import { createJournaledWriter } from './history/write-recorder.ts';
 import { createDeletionService } from './nodes/deletion-service.ts';
 import { createNodeHandlers } from './nodes/create-handlers.ts';
 import { createNodeWriteHandlers } from './nodes/node-write-handlers.ts';
-import type { ServerCommandSender, PlatformPorts } from './ports.ts';
+import type { MonitoringCommandSender, PlatformAdapters } from './ports.ts';
 import { createConnectionTestHandlers } from './connection-test/connection-test.ts';
 import type { RecentSshLogins } from './connection-test/recent-ssh-logins.ts';
-import { createAccessLookupHandlers } from './connection-test/access-lookups.ts';
-import { createConnectionFileHandlers } from './profiles/files/handlers.ts';
-import type { RequiredSecretsService } from './profiles/required-secrets.ts';
+import { createKerberosAndKubeLookupHandlers } from './connection-test/access-lookups.ts';
+import { createProfileImportExportHandlers } from './profiles/files/handlers.ts';
+import type { ConnectionSecretsProvider } from './profiles/required-secrets.ts';
 import { createProfileHandlers, type ProfilesService } from './profiles/profiles-service.ts';
 import { createRoutePromptHandlers, type RoutePromptService } from './prompts/prompt-service.ts';
 import { type NodeSourceRegistry, createSourceHandlers } from './sources/source-registry.ts';
@@ -34,17 +34,17 @@ import type { JobService } from './jobs/job-service.ts';
 import { createWatchHandlers } from './watches/watches-service.ts';
 
 /** The dependencies that handlers share: the platform interfaces and the services that live as long as the app. */
-export interface HandlerDeps {
-  readonly ports: PlatformPorts;
-  readonly openClient: NonNullable<PlatformPorts['openClient']>;
-  readonly askServer: ServerCommandSender;
-  readonly askAdmin: ServerCommandSender;
-  readonly emit: EmitEvent;
-  readonly start: () => StartupTarget | Promise<StartupTarget>;
-  readonly identityParts: IdentityDeps;
-  readonly notices: NoticeService;
+export interface BackendHandlerDeps {
+  readonly ports: PlatformAdapters;
+  readonly openClient: NonNullable<PlatformAdapters['openClient']>;
+  readonly askServer: MonitoringCommandSender;
+  readonly askAdmin: MonitoringCommandSender;
+  readonly emit: ServiceEventEmitFn;
+  readonly start: () => StartupConnectionOrFile | Promise<StartupConnectionOrFile>;
+  readonly identityParts: SessionIdentityLookupDeps;
+  readonly notices: UserNotificationService;
   readonly settings: SettingsService;
-  readonly needs: RequiredSecretsService;
+  readonly needs: ConnectionSecretsProvider;
   readonly questions: RoutePromptService;
   readonly window: ReturnType<typeof createWindowBridge>;
   readonly profiles: ProfilesService;
@@ -57,7 +57,7 @@ export interface HandlerDeps {
 }
 
 /** Returns a handler for each of the app's own calls. */
-export function createAllHandlers(deps: HandlerDeps): HandlersOf<keyof typeof APP_COMMANDS> {
+export function createAllHandlers(deps: BackendHandlerDeps): CommandHandlersFor<keyof typeof APP_COMMANDS> {
   const { ports, openClient, emit, profiles, needs, questions, logins, connections, sources, journal } = deps;
   const recorder = createJournaledWriter(journal, ports.transfer.tools);
   return {
@@ -66,8 +66,8 @@ export function createAllHandlers(deps: HandlerDeps): HandlersOf<keyof typeof AP
     ...deps.window.handlers,
     ...createSecretsHandlers(ports.secrets, emit),
     ...createProfileHandlers(profiles, needs),
-    ...createConnectionFileHandlers(profiles, ports.home),
-    ...createAccessLookupHandlers(ports),
+    ...createProfileImportExportHandlers(profiles, ports.home),
+    ...createKerberosAndKubeLookupHandlers(ports),
     ...createConnectionTestHandlers({ ports, openClient, needs, helpers: { profiles, questions }, logins }, emit),
     ...createConnectionHandlers(connections),
     ...createRoutePromptHandlers(questions),

@@ -8,7 +8,7 @@ export type ShutdownPhase = 'beforeConnections' | 'withConnections' | 'afterConn
 type BeforeConnectHook = (profile: ConnectionProfile) => Promise<ConnectionProfile>;
 type FirstRunHook = () => Promise<string>;
 
-export class AppHooks {
+export class AppLifecycleHooks {
   readonly #beforeConnect: BeforeConnectHook[] = [];
   readonly #shutdownTasks: { readonly phase: ShutdownPhase; readonly run: () => Promise<void> }[] = [];
   #firstRun: FirstRunHook | null = null;

@@ -9,11 +9,11 @@ import type { ServerAddress, Transport } from '../../core/client/transport.ts';
 import type { Clock } from '../../core/base/clock.ts';
 import type { Event } from '../../core/base/emitter.ts';
 import type { Logger } from '../../core/base/logger.ts';
-import type { MessageDigests } from '../../core/base/message-digests.ts';
+import type { HashFunctionProvider } from '../../core/base/message-digests.ts';
 import type { Random } from '../../core/base/random.ts';
 import type { CancelSignal } from '../../core/base/signal.ts';
-import type { AccessSettings, AccessSecretName } from '../contract/access.ts';
-import type { RoutePrompt } from '../contract/route-prompts.ts';
+import type { AccessSettings, ConnectionPasswordName } from '../contract/access.ts';
+import type { ConnectionRoutePrompt } from '../contract/route-prompts.ts';
 import type { SecretStorageState, SecretStorageRequest } from '../contract/secrets.ts';
 import type {
   AppendOnlyLog,
@@ -22,8 +22,8 @@ import type {
   ExportOutput,
   TransferPlatformUtils,
 } from '../../core/transfer/ports.ts';
-import type { HostWindow } from './window-ports.ts';
-import type { AccessPorts } from './access-ports.ts';
+import type { NativeWindowFunctions } from './window-ports.ts';
+import type { ConnectionPlatformAdapters } from './access-ports.ts';
 
 export type { SecretStorageState, SecretStorageRequest };
 
@@ -140,7 +140,7 @@ export interface ExportFileSystem {
 }
 
 /** The storage for jobs, export files and the undo journal. */
-export interface TransferPorts {
+export interface TransferStorageAdapters {
   readonly tools: TransferPlatformUtils;
   readonly files: ExportFileSystem;
   readonly jobs: LogFolder;
@@ -161,9 +161,9 @@ export interface AppRuntimeInfo {
   readonly serversMayStay: boolean;
 }
 
-export type { HostWindow };
+export type { NativeWindowFunctions };
 
-export interface ServerCommandOptions {
+export interface MonitoringCommandOptions {
   readonly timeoutMs: number;
   readonly signal?: CancelSignal | undefined;
   /** The transport with which to reach the server. Defaults to plain TCP. */
@@ -171,19 +171,19 @@ export interface ServerCommandOptions {
 }
 
 /** Sends a four-letter or AdminServer command to one server, without a session, and returns the reply. */
-export type ServerCommandSender = (
+export type MonitoringCommandSender = (
   server: ServerAddress,
   command: string,
-  options: ServerCommandOptions,
+  options: MonitoringCommandOptions,
 ) => Promise<string>;
 
-export type AccessSecrets = Readonly<Partial<Record<AccessSecretName, string>>>;
+export type ConnectionAccessSecrets = Readonly<Partial<Record<ConnectionPasswordName, string>>>;
 
 /**
  * A question for the user while a route opens, such as an SSH password prompt. The prompt service adds the id and the
  * connection name.
  */
-export type RoutePromptRequest = Omit<RoutePrompt, 'id' | 'connection'>;
+export type RoutePromptRequest = Omit<ConnectionRoutePrompt, 'id' | 'connection'>;
 
 export interface RoutePromptAnswer {
   readonly text: string;
@@ -204,11 +204,11 @@ export interface RouteSettings {
   /** The connection's name, which is shown in prompts. */
   readonly name: string;
   readonly access: AccessSettings;
-  readonly secrets: AccessSecrets;
+  readonly secrets: ConnectionAccessSecrets;
   /** Shows a prompt to the user. It is omitted if the program runs without user interaction. */
   readonly ask?: RoutePrompter;
   /** Saves a password. It is called after a successful login, if the user chose to save the password. */
-  readonly keepSecret?: (name: AccessSecretName, secret: string) => void;
+  readonly keepSecret?: (name: ConnectionPasswordName, secret: string) => void;
 }
 
 /**
@@ -221,7 +221,7 @@ export interface ConnectionRoute {
   close(): void;
 }
 
-export interface PlatformPorts extends AccessPorts {
+export interface PlatformAdapters extends ConnectionPlatformAdapters {
   readonly app: AppRuntimeInfo;
   readonly openStore: (name: string) => DocumentStore;
   readonly secrets: SecretStore;
@@ -234,18 +234,18 @@ export interface PlatformPorts extends AccessPorts {
   readonly openRoute?: (settings: RouteSettings) => ConnectionRoute;
   readonly resolver: DnsResolver;
   readonly hash: Sha1Hasher;
-  readonly digests: MessageDigests;
+  readonly digests: HashFunctionProvider;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
-  readonly transfer: TransferPorts;
-  readonly window?: HostWindow;
+  readonly transfer: TransferStorageAdapters;
+  readonly window?: NativeWindowFunctions;
   /** Opens a ZooKeeper session. Tests set this field to a fake. If it is omitted, `connectZooKeeper` is used. */
   readonly openClient?: (options: ClientOptions) => ZooKeeper;
   /** Sends a four-letter command. Tests set this field to a fake. If it is omitted, the real implementation is used. */
-  readonly askServer?: ServerCommandSender;
+  readonly askServer?: MonitoringCommandSender;
   /**
    * Sends an AdminServer command. Tests set this field to a fake. If it is omitted, the real implementation is used.
    */
-  readonly askAdmin?: ServerCommandSender;
+  readonly askAdmin?: MonitoringCommandSender;
 }

@@ -4,37 +4,37 @@ import type { Emitter, Event } from '../../core/base/emitter.ts';
 import { connectZooKeeper } from '../../core/client/connect-zookeeper.ts';
 import { sendAdminServerCommand } from '../../core/client/admin-command.ts';
 import { sendFourLetterCommand } from '../../core/client/four-letter.ts';
-import type { IdentityDeps } from './acl/identities.ts';
+import type { SessionIdentityLookupDeps } from './acl/identities.ts';
 import { createSettingsService } from './shell/app-service.ts';
-import { createNoticeService } from './shell/notices.ts';
+import { createUserNotificationService } from './shell/notices.ts';
 import { createWindowBridge } from './shell/window-bridge.ts';
 import { createClusterService } from './cluster/cluster-service.ts';
 import { createConnectionsService } from './connections/connections-service.ts';
-import type { ServiceEvent, EmitEvent } from './context.ts';
-import type { HandlerDeps } from './handlers.ts';
+import type { ServiceEvent, ServiceEventEmitFn } from './context.ts';
+import type { BackendHandlerDeps } from './handlers.ts';
 import { UndoJournal } from './history/journal.ts';
-import type { ServerCommandSender, PlatformPorts } from './ports.ts';
+import type { MonitoringCommandSender, PlatformAdapters } from './ports.ts';
 import { RecentSshLogins } from './connection-test/recent-ssh-logins.ts';
-import { createRequiredSecretsService } from './profiles/required-secrets.ts';
+import { createConnectionSecretsProvider } from './profiles/required-secrets.ts';
 import { createProfilesService } from './profiles/profiles-service.ts';
 import { createRoutePromptService } from './prompts/prompt-service.ts';
 import { NodeSourceRegistry } from './sources/source-registry.ts';
 import { JobService } from './jobs/job-service.ts';
-import { createJob } from '../../core/transfer/job.ts';
+import { createTransferJob } from '../../core/transfer/job.ts';
 import { restoreUserWatches } from './watches/watches-service.ts';
-import { AppHooks } from './hooks.ts';
+import { AppLifecycleHooks } from './hooks.ts';
 import { ServiceRegistry } from './service-registry.ts';
 
 /** The app's services, which each feature receives when it is activated. */
-export interface ServiceGraph extends Omit<HandlerDeps, 'start'> {
+export interface SharedBackendServices extends Omit<BackendHandlerDeps, 'start'> {
   readonly events: Event<ServiceEvent>;
-  readonly hooks: AppHooks;
+  readonly hooks: AppLifecycleHooks;
   readonly registry: ServiceRegistry;
 }
 
 /** The services that are needed to open a connection. All others build on them. */
 type CoreServices = Pick<
-  ServiceGraph,
+  SharedBackendServices,
   | 'ports'
   | 'openClient'
   | 'askServer'
@@ -49,9 +49,9 @@ type CoreServices = Pick<
   | 'connections'
 >;
 
-export function createServiceGraph(ports: PlatformPorts, events: Emitter<ServiceEvent>): ServiceGraph {
-  const emit: EmitEvent = (name, payload) => events.emit({ name, payload } as ServiceEvent);
-  const hooks = new AppHooks();
+export function createServiceGraph(ports: PlatformAdapters, events: Emitter<ServiceEvent>): SharedBackendServices {
+  const emit: ServiceEventEmitFn = (name, payload) => events.emit({ name, payload } as ServiceEvent);
+  const hooks = new AppLifecycleHooks();
   const core = createCoreServices(ports, emit, hooks);
   const { openClient, askServer, notices, settings, connections } = core;
   const journal = createJournal(ports, emit);
@@ -60,7 +60,7 @@ export function createServiceGraph(ports: PlatformPorts, events: Emitter<Service
     ...jobDeps,
     notices,
     emit,
-    createJob,
+    createJob: createTransferJob,
     pastTree: (...side) => sources.files.pastTree(...side),
   });
   const cluster = createClusterService({ ports, askServer, connections, settings, emit });
@@ -68,20 +68,20 @@ export function createServiceGraph(ports: PlatformPorts, events: Emitter<Service
   events.on((event) => {
     if (event.name === 'connections.changed') cluster.onConnectionStateChanged(event.payload);
   });
-  const identityDeps: IdentityDeps = { hash: ports.hash, logger: ports.logger };
+  const identityDeps: SessionIdentityLookupDeps = { hash: ports.hash, logger: ports.logger };
   const sources = new NodeSourceRegistry({ ...identityDeps, ports, connections, emit });
   const registry = new ServiceRegistry();
   return { ...core, ...jobDeps, identityParts: identityDeps, sources, transfers, cluster, events, hooks, registry };
 }
 
-function createCoreServices(ports: PlatformPorts, emit: EmitEvent, hooks: AppHooks): CoreServices {
+function createCoreServices(ports: PlatformAdapters, emit: ServiceEventEmitFn, hooks: AppLifecycleHooks): CoreServices {
   const { clock, random, logger, secrets } = ports;
   const openClient = ports.openClient ?? connectZooKeeper;
   const askServer = ports.askServer ?? createFourLetterSender(ports);
-  const notices = createNoticeService(clock, random, logger, emit);
+  const notices = createUserNotificationService(clock, random, logger, emit);
   const settings = createSettingsService(ports.openStore('settings'), notices, emit);
   const profiles = createProfilesService(ports.openStore('profiles'), secrets, random, notices, emit);
-  const needs = createRequiredSecretsService(secrets);
+  const needs = createConnectionSecretsProvider(secrets);
   const questions = createRoutePromptService(random, emit);
   const logins = new RecentSshLogins(clock);
   const window = createWindowBridge(clock, emit, ports.window);
@@ -112,7 +112,7 @@ function createCoreServices(ports: PlatformPorts, emit: EmitEvent, hooks: AppHoo
 }
 
 /** Creates the undo journal and emits its changes to all renderers. */
-function createJournal({ clock, random, logger, transfer }: PlatformPorts, emit: EmitEvent): UndoJournal {
+function createJournal({ clock, random, logger, transfer }: PlatformAdapters, emit: ServiceEventEmitFn): UndoJournal {
   return new UndoJournal({
     clock,
     random,
@@ -125,12 +125,12 @@ function createJournal({ clock, random, logger, transfer }: PlatformPorts, emit:
   });
 }
 
-function createFourLetterSender({ transport, clock }: PlatformPorts): ServerCommandSender {
+function createFourLetterSender({ transport, clock }: PlatformAdapters): MonitoringCommandSender {
   return (server, command, options) =>
     sendFourLetterCommand(options.transport ?? transport, clock, server, command, options);
 }
 
-function createAdminCommandSender({ transport, clock, askAdmin }: PlatformPorts): ServerCommandSender {
+function createAdminCommandSender({ transport, clock, askAdmin }: PlatformAdapters): MonitoringCommandSender {
   return (
     askAdmin ??
     ((server, command, options) =>

@@ -6,24 +6,24 @@
 import { Emitter, type Event } from '../../core/base/emitter.ts';
 import { InvariantError } from '../../core/base/invariant.ts';
 import type { Logger } from '../../core/base/logger.ts';
-import { createDirectAccess, type AccessSettings } from '../contract/access.ts';
+import { createPlainTcpAccessSettings, type AccessSettings } from '../contract/access.ts';
 import { PROFILE_DEFAULTS, type ProfileEnvironment } from '../contract/connections.ts';
 import { APP_COMMANDS, APP_EVENTS, type Commands, type Events } from '../contract/contract.ts';
-import type { StartupTarget } from './shell/app-service.ts';
-import type { WindowBridge } from './shell/window-bridge.ts';
+import type { StartupConnectionOrFile } from './shell/app-service.ts';
+import type { RendererWindowBridge } from './shell/window-bridge.ts';
 import type { CommandHandlers, ServiceEvent } from './context.ts';
 import { registerFailures } from './failure.ts';
 import type { BackendFeature } from './feature.ts';
 import { createAllHandlers } from './handlers.ts';
-import type { AccessSecrets, PlatformPorts } from './ports.ts';
+import type { ConnectionAccessSecrets, PlatformAdapters } from './ports.ts';
 import { normalizeConnectString, tryParseConnectString } from '../../core/model/connect-string.ts';
 import { isLoopback } from '../../core/model/server-address.ts';
-import { getProfileByName, findProfileByTarget } from './profiles/find-profile.ts';
+import { getProfileByName, findProfileByServersAndAccess } from './profiles/find-profile.ts';
 import type { ProfilesService } from './profiles/profiles-service.ts';
 import { createServiceGraph } from './service-graph.ts';
 
 /** The connection's setting that is checked before a call from the UI is allowed to write. */
-export interface ConnectionGuard {
+export interface ConnectionWritePolicy {
   readonly readOnly: boolean;
 }
 
@@ -36,9 +36,9 @@ export interface AppServices {
   /** The logger to which the dispatcher reports bugs. */
   readonly logger: Logger;
   /** The bridge to the native window. Only hosts that have a window use it. */
-  readonly window: WindowBridge;
+  readonly window: RendererWindowBridge;
   /** Returns whether a connection is read-only, as `{ readOnly }`. Returns null if the connection is not open. */
-  guard(connectionId: string): ConnectionGuard | null;
+  guard(connectionId: string): ConnectionWritePolicy | null;
   /**
    * Creates the sample local ensemble if no connection is saved yet.
    *
@@ -66,17 +66,17 @@ export interface AppServices {
    */
   getProfileIdByName(name: string): Promise<string>;
   /** Gives a connection the passwords that the user passed to the app at startup. The passwords are not stored. */
-  provideStartupSecrets(profileId: string, secrets: AccessSecrets): void;
+  provideStartupSecrets(profileId: string, secrets: ConnectionAccessSecrets): void;
   /** Sets what the UI opens at startup. If this is a promise, `app.info` waits for it. */
-  setStartupTarget(start: StartupTarget | Promise<StartupTarget>): void;
+  setStartupTarget(start: StartupConnectionOrFile | Promise<StartupConnectionOrFile>): void;
   /** Closes every session and stops every local server. Safe to call twice. */
   close(): Promise<void>;
 }
 
-export function createServices(ports: PlatformPorts, features: readonly BackendFeature[]): AppServices {
+export function createServices(ports: PlatformAdapters, features: readonly BackendFeature[]): AppServices {
   const { logger, secrets } = ports;
   const events = new Emitter<ServiceEvent>();
-  let start: StartupTarget | Promise<StartupTarget> = { profileId: null, file: null };
+  let start: StartupConnectionOrFile | Promise<StartupConnectionOrFile> = { profileId: null, file: null };
 
   for (const { failures = {} } of features) registerFailures(failures);
   const graph = createServiceGraph(ports, events);
@@ -97,7 +97,7 @@ export function createServices(ports: PlatformPorts, features: readonly BackendF
     },
     findOrCreateProfile: (
       connectString,
-      access = createDirectAccess(),
+      access = createPlainTcpAccessSettings(),
       environment = getDefaultEnvironment(connectString),
     ) => findOrCreateProfile(profiles, connectString, access, environment),
     getProfileIdByName: async (name) => getProfileByName(await profiles.list(), name).id,
@@ -144,7 +144,7 @@ async function findOrCreateProfile(
   environment: ProfileEnvironment,
 ): Promise<string> {
   const wanted = normalizeConnectString(connectString);
-  const existing = findProfileByTarget(await profiles.list(), wanted, access);
+  const existing = findProfileByServersAndAccess(await profiles.list(), wanted, access);
   if (existing !== undefined) return existing.id;
   const saved = await profiles.save({
     ...PROFILE_DEFAULTS,

@@ -1,9 +1,9 @@
 /** Declares what the services need from a host that has a native window. */
 
-import type { PathRequest } from '../contract/window.ts';
+import type { FilePickerRequest } from '../contract/window.ts';
 
 /** The functions that only the desktop app can provide, because they need a native window. */
-export interface HostWindow {
+export interface NativeWindowFunctions {
   /** Shows the log file in the system's file manager. */
   showLogs(): void;
   /**
@@ -12,7 +12,7 @@ export interface HostWindow {
    */
   details(): string;
   /** Shows the system's open dialog, and returns null if the user cancels. */
-  choosePath(request: PathRequest): Promise<string | null>;
+  choosePath(request: FilePickerRequest): Promise<string | null>;
   /** Shows the system's save dialog and writes the file. Returns the file's name, or null if the user cancels. */
   saveFile(name: string, bytes: Uint8Array): Promise<string | null>;
   readManualPage(page: string): Promise<string>;

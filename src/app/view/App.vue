@@ -6,14 +6,14 @@ import UiProviders from './components/base/UiProviders.vue';
 import ToastArea from './components/base/ToastArea.vue';
 import { useCommandHandler } from './components/base/use-command.ts';
 import HealthAnnouncer from './components/status/HealthAnnouncer.vue';
-import { useHealthText } from './components/status/use-health-text.ts';
+import { useHealthTextFormatter } from './components/status/use-health-text.ts';
 import PasswordDialogs from './components/passwords/PasswordDialogs.vue';
 import NodeDialogs from './components/node/NodeDialogs.vue';
 import RoutePromptDialog from './components/connection/RoutePromptDialog.vue';
 import AppDialogs from './components/workbench/AppDialogs.vue';
 import BackendLostBanner from './components/workbench/BackendLostBanner.vue';
 import TopBar from './components/workbench/TopBar.vue';
-import { useOpenRequestHandler } from './components/workbench/use-open-requests.ts';
+import { useOpenFileAndLinkHandler } from './components/workbench/use-open-requests.ts';
 import { useUnsavedChangesGuard } from './components/workbench/use-unload-guard.ts';
 import { useDiagnosticsCommands } from './components/workbench/use-diagnostics-commands.ts';
 import { useText } from './i18n/use-text.ts';
@@ -43,7 +43,7 @@ const workbench = useWorkbenchStore();
 const activity = useActivityStore();
 const routePrompts = useRoutePromptsStore();
 const health = useEnsembleStatusStore();
-const { formatBrief } = useHealthText();
+const { formatBrief } = useHealthTextFormatter();
 const hasMultipleConnections = computed(() => connections.list.length > 1);
 
 watchEffect(() => {
@@ -64,7 +64,7 @@ watchEffect(() => {
 });
 
 useUnsavedChangesGuard();
-useOpenRequestHandler();
+useOpenFileAndLinkHandler();
 useDiagnosticsCommands();
 
 function onKey(event: KeyboardEvent): void {

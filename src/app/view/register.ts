@@ -2,7 +2,7 @@
 
 import { Activity, Gauge, Network, ScrollText } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { hasLiveServers, isDataDirSource, registerView } from './base/views.ts';
+import { hasLiveServers, isDataDirConnection, registerView } from './base/views.ts';
 
 registerView('overview', {
   title: 'view.overview.name',
@@ -10,7 +10,7 @@ registerView('overview', {
   order: 10,
   icon: Gauge,
   place: 'tab',
-  isAvailable: (state) => hasLiveServers(state) || isDataDirSource(state),
+  isAvailable: (state) => hasLiveServers(state) || isDataDirConnection(state),
   component: defineAsyncComponent(() => import('./components/workbench/ConnectionHomeView.vue')),
 });
 

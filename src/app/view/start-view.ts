@@ -2,7 +2,7 @@
 
 import { createPinia } from 'pinia';
 import { createApp, watch, type App as VueApp } from 'vue';
-import { createApi, type HostLink } from './api/api-client.ts';
+import { createBackendApiClient, type BackendConnection } from './api/api-client.ts';
 import App from './App.vue';
 import { blockImeKeyEvents } from './base/composing-keys.ts';
 import { appStartHooks } from './base/start-hooks.ts';
@@ -11,7 +11,7 @@ import { useText } from './i18n/use-text.ts';
 import { useAppStore } from './stores/app.ts';
 import { provideBackend } from './stores/backend.ts';
 import { useActivityStore } from './stores/activity.ts';
-import { useOpenRequestsStore } from './stores/open-requests.ts';
+import { useRequestsToOpenStore } from './stores/open-requests.ts';
 import { useConnectionsStore } from './stores/connections.ts';
 import { useDialogsStore } from './stores/dialogs.ts';
 import { usePasswordStorageStore } from './stores/password-storage.ts';
@@ -33,8 +33,10 @@ import './theme/base.css';
 /**
  * Mounts the UI on an element, then shows a connection that is already open or the one requested on the command line.
  */
-export async function startUi(link: HostLink, element: Element): Promise<VueApp> {
-  provideBackend(withSecretPrompts(createApi(link), (profileId, name) => useSecretsStore().ask(profileId, name)));
+export async function startUi(link: BackendConnection, element: Element): Promise<VueApp> {
+  provideBackend(
+    withSecretPrompts(createBackendApiClient(link), (profileId, name) => useSecretsStore().ask(profileId, name)),
+  );
   applyLanguage('system');
   blockImeKeyEvents(window);
   const app = createApp(App).use(createPinia());
@@ -59,7 +61,7 @@ export async function startUi(link: HostLink, element: Element): Promise<VueApp>
   notifyInterruptedJobs();
   await showInitialPage(toasts);
   useAppStore().isStartingUp = false;
-  await useOpenRequestsStore().start();
+  await useRequestsToOpenStore().start();
   return app;
 }
 

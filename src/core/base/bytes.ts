@@ -16,7 +16,7 @@ export function concatBytes(parts: readonly Uint8Array[]): Uint8Array {
 }
 
 /** Joins the parts into one array. Returns a view without copying if the parts are adjacent in the same buffer. */
-export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
+export function joinBytesAvoidingCopy(parts: readonly Uint8Array[]): Uint8Array {
   const first = parts[0] ?? EMPTY_BYTES;
   if (parts.length <= 1) return first;
   const { buffer, byteOffset } = first;
@@ -28,7 +28,7 @@ export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
   return new Uint8Array(buffer, byteOffset, end - byteOffset);
 }
 
-export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
+export function areBytesEqual(a: Uint8Array, b: Uint8Array): boolean {
   if (a.length !== b.length) return false;
   for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
   return true;

@@ -90,7 +90,7 @@ export function crc32(bytes: Uint8Array, start = 0, from = 0, to = bytes.length)
 }
 
 /** Computes the CRC-32 of a string's UTF-8 encoding. ASCII strings, the common case, need no allocation. */
-export function crc32Text(text: string): number {
+export function computeCrc32OfText(text: string): number {
   let c = ~0;
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i);

@@ -1,7 +1,7 @@
 /** The time source. The host injects it so that tests can control time. */
 
 /** Cancels a timer. Calling it again, or after the timer has fired, has no effect. */
-export type CancelTimer = () => void;
+export type CancelTimerFn = () => void;
 
 export interface Clock {
   /** Returns monotonic time in milliseconds. Only the difference between two values is meaningful. */
@@ -9,5 +9,5 @@ export interface Clock {
   /** Returns wall-clock time in milliseconds since the Unix epoch. */
   wallMs(): number;
   /** Calls `fn` once after `delayMs` milliseconds. */
-  after(delayMs: number, fn: () => void): CancelTimer;
+  after(delayMs: number, fn: () => void): CancelTimerFn;
 }

@@ -1,7 +1,7 @@
 /** Utility functions that extract information from a thrown value of unknown type. */
 
 /** Returns the message of an Error, or the string form of any other value. */
-export const errorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+export const getErrorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** Returns the error's system code, such as ENOENT, or an empty string if it has none. */
 export function getSystemErrorCode(error: unknown): string {

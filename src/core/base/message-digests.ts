@@ -1,6 +1,6 @@
 /** Cryptographic hash functions. The platform layer provides the implementation. */
 
-export interface MessageDigests {
+export interface HashFunctionProvider {
   /**
    * Hashes the bytes.
    *

@@ -15,7 +15,7 @@ export function randomIntBelow(random: Random, bound: number): number {
 }
 
 /** Returns a copy of the list in random order (Fisher-Yates shuffle). */
-export function toShuffled<T>(random: Random, items: readonly T[]): T[] {
+export function createShuffledCopy<T>(random: Random, items: readonly T[]): T[] {
   const out = [...items];
   for (let i = out.length - 1; i > 0; i--) {
     const j = randomIntBelow(random, i + 1);

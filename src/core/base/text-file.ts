@@ -36,7 +36,7 @@ export function decodeTextFile(bytes: Uint8Array): TextFile {
  * Matches a run of non-ASCII characters that is plausible in a Western language: at most three accented letters, with a
  * few symbols before or after them.
  */
-export const WESTERN_NON_ASCII_PATTERN = /^[\xa0¡¿«„“‘’]{0,2}[À-ýŠŒŽšœž]{0,3}[\xa0£¥§©®°±²³µ·ªº»½€…“”’•–—™]{0,2}$/;
+export const WESTERN_ACCENTED_TEXT_PATTERN = /^[\xa0¡¿«„“‘’]{0,2}[À-ýŠŒŽšœž]{0,3}[\xa0£¥§©®°±²³µ·ªº»½€…“”’•–—™]{0,2}$/;
 
 /**
  * Returns whether text that was decoded as Latin-1 looks like a Western language. GBK, Big5 and Shift_JIS also decode
@@ -45,7 +45,7 @@ export const WESTERN_NON_ASCII_PATTERN = /^[\xa0¡¿«„“‘’]{0,2}[À-ýŠ
 export function isPlausibleLatin1(text: string): boolean {
   for (const { 0: run, index } of text.matchAll(/[^\0-\x7f]+/g)) {
     const isInWord = /[a-z\d]/i.test(text.charAt(index - 1) + text.charAt(index + run.length));
-    if (!WESTERN_NON_ASCII_PATTERN.test(run) || (run.length > 1 && !isInWord)) return false;
+    if (!WESTERN_ACCENTED_TEXT_PATTERN.test(run) || (run.length > 1 && !isInWord)) return false;
   }
   return true;
 }
@@ -57,7 +57,7 @@ const QUOTE_OR_COMMENT = /("[^"]*"|'[^']*')|(?:^|[ \t])(?:#|\/\/).*/g;
  *
  * @returns The 1-based numbers of the affected lines.
  */
-export function findGarbledLines({ text, encoding }: TextFile): number[] {
+export function findLinesGarbledByLatin1({ text, encoding }: TextFile): number[] {
   if (encoding !== 'latin-1') return [];
   const lines = text.split(/\r\n|\r|\n/).map((line) => line.replace(QUOTE_OR_COMMENT, '$1'));
   return lines.flatMap((line, index) => (isPlausibleLatin1(line) ? [] : [index + 1]));

@@ -5,7 +5,7 @@
  * text and must produce the same results.
  */
 
-import { equalBytes } from './bytes.ts';
+import { areBytesEqual } from './bytes.ts';
 
 export interface Utf8Codec {
   /** Decodes the range bytes[start, end). */
@@ -152,12 +152,11 @@ function encodeSlow(text: string): Uint8Array {
 export function decodeUtf8Strict(bytes: Uint8Array): string | null {
   const text = decodeUtf8(bytes);
   // If the result contains no replacement character, the input was valid and re-encoding it is unnecessary.
-  return !text.includes('\ufffd') || equalBytes(encodeUtf8(text), bytes) ? text : null;
+  return !text.includes('\ufffd') || areBytesEqual(encodeUtf8(text), bytes) ? text : null;
 }
 
 /**
  * Splits text into lines, and copies each line into a new string. Without the copy, V8 would keep the whole text in
  * memory for as long as any line is in use.
  */
-export const splitIntoCopiedLines = (text: string): string[] =>
-  JSON.parse(JSON.stringify(text.split('\n'))) as string[];
+export const splitLinesAndCopy = (text: string): string[] => JSON.parse(JSON.stringify(text.split('\n'))) as string[];

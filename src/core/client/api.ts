@@ -6,7 +6,7 @@ import type { Logger } from '../base/logger.ts';
 import type { Random } from '../base/random.ts';
 import type { CancelSignal } from '../base/signal.ts';
 import type { Acl } from '../model/acl.ts';
-import type { ServerCapabilities, ServerProbeInfo } from '../model/capabilities.ts';
+import type { ServerCapabilities, ProbedServerProperties } from '../model/capabilities.ts';
 import type { CreateMode } from '../model/create-mode.ts';
 import type { ZooError } from '../model/errors.ts';
 import type { Stat } from '../model/stat.ts';
@@ -54,7 +54,7 @@ export interface ClientOptions {
   /**
    * The known product and version of the server. Set this for an embedded server, so that the client does not probe it.
    */
-  readonly knownServer?: ServerProbeInfo | undefined;
+  readonly knownServer?: ProbedServerProperties | undefined;
   readonly transport: Transport;
   readonly clock: Clock;
   readonly random: Random;
@@ -90,7 +90,7 @@ export interface ReplyInfo {
 }
 
 /** Describes one completed request for the request log. */
-export interface RequestRecord {
+export interface CompletedRequestRecord {
   readonly xid: number;
   readonly operation: string;
   readonly path: string | null;
@@ -190,7 +190,7 @@ export interface ZooKeeper {
    */
   readonly stateChanges: Event<StateChange>;
   /** Emits a record for every completed request except pings. */
-  readonly requests: Event<RequestRecord>;
+  readonly requests: Event<CompletedRequestRecord>;
   /** Emits every watch event, immediately after its watchers have been called with the same event object. */
   readonly watchEvents: Event<WatchedEvent>;
   /** The current numbers of outstanding requests, queued requests and registered watchers. */

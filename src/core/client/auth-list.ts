@@ -3,16 +3,16 @@
  * use a reserved xid and are not ordered with other replies.
  */
 
-import { equalBytes } from '../base/bytes.ts';
+import { areBytesEqual } from '../base/bytes.ts';
 import { WireError, type ZooError } from '../model/errors.ts';
-import { encodeFrame, framePart } from '../wire/framing.ts';
+import { encodeFrame, toFramePart } from '../wire/framing.ts';
 import { AUTH_OPERATION as authOperation } from '../wire/operations/session.ts';
 import { AuthPacket, RequestHeader, ReservedXid } from '../wire/records/headers.ts';
 import type { AuthInfo } from './api.ts';
 import type { RequestPromiseCallbacks } from './call.ts';
 import { FifoQueue } from './fifo.ts';
 
-export interface AuthEntry {
+export interface SessionCredential {
   readonly info: AuthInfo;
   readonly frame: Uint8Array;
   readonly waiters: Set<RequestPromiseCallbacks>;
@@ -22,36 +22,36 @@ export interface AuthEntry {
 
 /** A credential that has been sent and is waiting for the server's reply. */
 export interface OutstandingAuthRequest {
-  readonly entry: AuthEntry;
+  readonly entry: SessionCredential;
   readonly sentAtMs: number;
 }
 
 export class SessionCredentialList {
-  readonly #entries: AuthEntry[] = [];
+  readonly #entries: SessionCredential[] = [];
   readonly #sent = new FifoQueue<OutstandingAuthRequest>();
 
   /** Stores a credential. Adding a duplicate returns the existing entry. */
-  add(info: AuthInfo): AuthEntry {
+  add(info: AuthInfo): SessionCredential {
     const existing = this.#entries.find((each) => isSameAuth(each.info, info));
     if (existing !== undefined) return existing;
     const copy = { scheme: info.scheme, auth: info.auth.slice() };
-    const entry: AuthEntry = { info: copy, frame: encodeAuthFrame(copy), waiters: new Set(), sent: false };
+    const entry: SessionCredential = { info: copy, frame: encodeAuthFrame(copy), waiters: new Set(), sent: false };
     this.#entries.push(entry);
     return entry;
   }
 
   /** Removes a credential that has never been sent. */
-  remove(entry: AuthEntry): void {
+  remove(entry: SessionCredential): void {
     const index = this.#entries.indexOf(entry);
     if (index >= 0) this.#entries.splice(index, 1);
   }
 
-  get entries(): readonly AuthEntry[] {
+  get entries(): readonly SessionCredential[] {
     return this.#entries;
   }
 
   /** Marks the credential as sent and returns the frame to write. */
-  markSent(entry: AuthEntry, nowMs: number): Uint8Array {
+  markSent(entry: SessionCredential, nowMs: number): Uint8Array {
     this.#sent.push({ entry, sentAtMs: nowMs });
     entry.sent = true;
     return entry.frame;
@@ -85,12 +85,12 @@ export class SessionCredentialList {
 }
 
 function isSameAuth(a: AuthInfo, b: AuthInfo): boolean {
-  return a.scheme === b.scheme && equalBytes(a.auth, b.auth);
+  return a.scheme === b.scheme && areBytesEqual(a.auth, b.auth);
 }
 
 function encodeAuthFrame(info: AuthInfo): Uint8Array {
   return encodeFrame(
-    framePart(RequestHeader, { xid: ReservedXid.AUTH, type: authOperation.code }),
-    framePart(AuthPacket, { type: 0, scheme: info.scheme, auth: info.auth }),
+    toFramePart(RequestHeader, { xid: ReservedXid.AUTH, type: authOperation.code }),
+    toFramePart(AuthPacket, { type: 0, scheme: info.scheme, auth: info.auth }),
   );
 }

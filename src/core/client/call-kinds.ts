@@ -38,7 +38,7 @@ import { CLOSE_SESSION_OPERATION } from '../wire/operations/session.ts';
 import { StatRecord } from '../wire/records/shared.ts';
 import type { MultiResult, ReplyInfo, WithStat } from './api.ts';
 import type { ClientCall, RequestDefinition } from './call.ts';
-import { removeChrootFromResults, withoutChroot } from './chroot.ts';
+import { removeChrootFromResults, toClientPathWithoutChroot } from './chroot.ts';
 import { MultiError } from './multi-error.ts';
 
 type CreateResult = WithStat & { readonly path: string };
@@ -93,13 +93,13 @@ const withStat = ({ stat }: { readonly stat: Stat }, _call: ClientCall, reply: R
 });
 
 const toCreateResult = ({ path, stat }: Create2Response, call: ClientCall, reply: ReplyInfo): CreateResult => ({
-  path: withoutChroot(call.chroot, path),
+  path: toClientPathWithoutChroot(call.chroot, path),
   stat,
   reply,
 });
 export const CREATE_REQUEST_DEFINITION = defineRequest(CREATE2_OPERATION, toCreateResult);
 export const CREATE_WITHOUT_STAT_REQUEST_DEFINITION = defineRequest(CREATE_OPERATION, ({ path }, call, reply) => ({
-  path: withoutChroot(call.chroot, path),
+  path: toClientPathWithoutChroot(call.chroot, path),
   stat: null,
   reply,
 }));
@@ -194,7 +194,7 @@ export const CLOSE_SESSION_REQUEST_DEFINITION = defineRawRequest(
 );
 
 export const GET_EPHEMERALS_REQUEST_DEFINITION = defineRequest(GET_EPHEMERALS_OPERATION, ({ ephemerals }, call) =>
-  ephemerals.map((path) => withoutChroot(call.chroot, path)),
+  ephemerals.map((path) => toClientPathWithoutChroot(call.chroot, path)),
 );
 export const GET_ALL_CHILDREN_NUMBER_REQUEST_DEFINITION = defineRequest(
   GET_ALL_CHILDREN_NUMBER_OPERATION,

@@ -43,7 +43,7 @@ export interface RequestPromiseCallbacks {
   reject(error: ZooError): void;
 }
 
-export interface ClientCallInit {
+export interface ClientCallOptions {
   readonly kind: RequestDefinition<unknown>;
   /** The path as the caller passed it, for error messages and the command log. */
   readonly path: string | null;
@@ -82,7 +82,7 @@ export class ClientCall {
   /** Removes the listener from the caller's abort signal. */
   removeAbortListener: (() => void) | null = null;
 
-  constructor(init: ClientCallInit, waiter: RequestPromiseCallbacks) {
+  constructor(init: ClientCallOptions, waiter: RequestPromiseCallbacks) {
     this.kind = init.kind;
     const { features = NO_FEATURES } = init.kind;
     this.features = init.features === undefined ? features : [...features, ...init.features];

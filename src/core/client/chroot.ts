@@ -8,7 +8,7 @@ import type { MultiOp, MultiReadOp, MultiResult } from '../wire/operations/multi
  *
  * @param chroot The chroot path, or an empty string if there is none.
  */
-export function withChroot(chroot: string, path: string): string {
+export function toServerPathWithChroot(chroot: string, path: string): string {
   if (chroot === '') return path;
   return path === '/' ? chroot : chroot + path;
 }
@@ -16,7 +16,7 @@ export function withChroot(chroot: string, path: string): string {
 /**
  * Converts a server path to a client path. A path outside the chroot, such as the config znode, is returned unchanged.
  */
-export function withoutChroot(chroot: string, path: string): string {
+export function toClientPathWithoutChroot(chroot: string, path: string): string {
   if (chroot === '' || !path.startsWith(chroot)) return path;
   if (path.length === chroot.length) return '/';
   return path[chroot.length] === '/' ? path.slice(chroot.length) : path;
@@ -25,7 +25,10 @@ export function withoutChroot(chroot: string, path: string): string {
 /** Adds the chroot to the path of every operation in a multi. */
 export function addChrootToOps<Op extends MultiOp | MultiReadOp>(chroot: string, ops: readonly Op[]): readonly Op[] {
   if (chroot === '') return ops;
-  return ops.map((op) => ({ ...op, request: { ...op.request, path: withChroot(chroot, op.request.path) } }));
+  return ops.map((op) => ({
+    ...op,
+    request: { ...op.request, path: toServerPathWithChroot(chroot, op.request.path) },
+  }));
 }
 
 /** Removes the chroot from the paths in the results of a multi. */
@@ -33,7 +36,7 @@ export function removeChrootFromResults(chroot: string, results: readonly MultiR
   if (chroot === '') return results;
   return results.map((result) =>
     result.type === OpCode.create || result.type === OpCode.create2
-      ? { ...result, path: withoutChroot(chroot, result.path) }
+      ? { ...result, path: toClientPathWithoutChroot(chroot, result.path) }
       : result,
   );
 }

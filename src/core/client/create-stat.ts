@@ -19,7 +19,7 @@ export interface CreatedZnode {
  * creation time is read from the server, and most other fields are already known. If that read fails, the time of the
  * create reply is used. No error is thrown, because the create itself succeeded.
  */
-export async function readCreationStat(client: ZooKeeper, znode: CreatedZnode, options: CallOptions): Promise<Stat> {
+export async function getStatAtCreation(client: ZooKeeper, znode: CreatedZnode, options: CallOptions): Promise<Stat> {
   const { path, reply, mode, dataLength } = znode;
   const current = await client.exists(path, { signal: options.signal }).then(
     ({ stat }) => stat,

@@ -15,7 +15,7 @@ import {
   type ZooError,
 } from '../model/errors.ts';
 import { KeeperState } from '../model/watch.ts';
-import { encodeFrame, framePart } from '../wire/framing.ts';
+import { encodeFrame, toFramePart } from '../wire/framing.ts';
 import { PING_OPERATION } from '../wire/operations/session.ts';
 import { ConnectRequest } from '../wire/records/connect.ts';
 import { RequestHeader, ReservedXid } from '../wire/records/headers.ts';
@@ -25,20 +25,20 @@ import type { ParsedConnectString } from '../model/connect-string.ts';
 import { formatServer } from './connect-string.ts';
 import { EventDispatcher } from './event-dispatcher.ts';
 import { RequestPipeline } from './request-pipeline.ts';
-import { FeatureGate } from './feature-gate.ts';
+import { UnsupportedRequestFilter } from './feature-gate.ts';
 import { FlushScheduler } from './flush-scheduler.ts';
 import {
   createCloseSessionCall,
   readSystemZnode,
-  createWatchRenewalCalls,
+  createSetWatchesCalls,
   renewWatches,
-  type WatchRenewalDeps,
+  type SetWatchesCallDeps,
 } from './internal-calls.ts';
 import { readHandshake } from './handshake.ts';
 import { FramedConnection } from './framed-connection.ts';
 import { SaslAuthenticator, type SaslLoginOutcome } from './sasl-authenticator.ts';
-import { ServerIdentifier } from './server-identifier.ts';
-import { SessionStateMachine, type SessionEffects, type SessionInput } from './session.ts';
+import { ServerCapabilityDetector } from './server-identifier.ts';
+import { SessionStateMachine, type SessionStateMachineActions, type SessionStateMachineInput } from './session.ts';
 import { isFinalPhase, isConnectedPhase } from './session-phase.ts';
 import { SessionTimer } from './session-timer.ts';
 import { DEFAULT_SESSION_TIMEOUT_MS } from './session-timing.ts';
@@ -51,12 +51,12 @@ export const DEFAULT_MAX_IN_FLIGHT = 128;
 export const DEFAULT_MAX_QUEUED_REQUESTS = 100_000;
 
 const encodePingFrame = (): Uint8Array =>
-  encodeFrame(framePart(RequestHeader, { xid: ReservedXid.PING, type: PING_OPERATION.code }));
+  encodeFrame(toFramePart(RequestHeader, { xid: ReservedXid.PING, type: PING_OPERATION.code }));
 const RESOLVED = Promise.resolve();
 
 export class ClientEngine {
   readonly announcer: ClientStatePublisher;
-  readonly identifier: ServerIdentifier;
+  readonly identifier: ServerCapabilityDetector;
   readonly session: SessionStateMachine;
   readonly exchange: RequestPipeline;
   readonly deliveries: EventDispatcher;
@@ -71,8 +71,8 @@ export class ClientEngine {
   readonly #sasl: SaslAuthenticator | null;
   readonly #timer: SessionTimer;
   readonly #flusher: FlushScheduler;
-  readonly #gate: FeatureGate;
-  readonly #renewal: WatchRenewalDeps;
+  readonly #gate: UnsupportedRequestFilter;
+  readonly #renewal: SetWatchesCallDeps;
   #connection: FramedConnection | null = null;
   #closing = false;
   #failure: ZooError | null = null;
@@ -119,12 +119,12 @@ export class ClientEngine {
       deliveries: this.deliveries,
     });
     this.#renewal = { exchange: this.exchange, requestBytesMax, logger };
-    this.identifier = new ServerIdentifier({
+    this.identifier = new ServerCapabilityDetector({
       ...options,
       listServers: () => this.session.servers,
       readZnode: (path) => readSystemZnode(this.exchange, path),
     });
-    this.#gate = new FeatureGate(this.exchange, this.identifier, () => this.#flush());
+    this.#gate = new UnsupportedRequestFilter(this.exchange, this.identifier, () => this.#flush());
     this.#timer = new SessionTimer(this.#clock, () => this.#step({ kind: 'tick' }));
     this.#flusher = new FlushScheduler(this.exchange.pending, this.#clock, () => this.#flush());
     this.#writableFinder = new WritableServerFinder(this.#transport, this.#clock, (server) => {
@@ -197,7 +197,7 @@ export class ClientEngine {
 
   /** Registers the watches on one znode with the server again. The path includes the chroot. */
   renewWatchesAt(path: string): void {
-    for (const call of createWatchRenewalCalls(this.#renewal, this.exchange.watches.at(path)))
+    for (const call of createSetWatchesCalls(this.#renewal, this.exchange.watches.at(path)))
       this.submit(call, undefined);
   }
 
@@ -237,18 +237,18 @@ export class ClientEngine {
     this.#step({ kind: 'lost', reason });
   }
 
-  #step(input: SessionInput): void {
+  #step(input: SessionStateMachineInput): void {
     this.session.lastZxid = this.exchange.lastZxid;
     this.#applyEffects(this.session.step(input, this.#clock.monotonicMs()));
     this.#timer.arm(this.session.wakeAtMs);
   }
 
-  #applyEffects(effects: SessionEffects): void {
+  #applyEffects(effects: SessionStateMachineActions): void {
     if (effects.drop === true) this.#disconnect();
     if (effects.lose !== undefined) this.#rejectPending(effects.lose);
     if (effects.change !== undefined) this.announcer.publish(effects.change, this.session.server);
     if (effects.connect !== undefined) this.#connect(effects.connect);
-    if (effects.greet !== undefined) this.#write(encodeFrame(framePart(ConnectRequest, effects.greet)));
+    if (effects.greet !== undefined) this.#write(encodeFrame(toFramePart(ConnectRequest, effects.greet)));
     if (effects.login === true) this.#logIn();
     if (effects.attach === true) this.#attach();
     if (effects.ping === true) this.#write(encodePingFrame());

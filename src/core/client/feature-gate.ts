@@ -9,17 +9,17 @@ import { KeeperError, ZooError } from '../model/errors.ts';
 import type { ClientCall } from './call.ts';
 import { CREATE_REQUEST_DEFINITION, CREATE_WITHOUT_STAT_REQUEST_DEFINITION } from './call-kinds.ts';
 import type { RequestPipeline } from './request-pipeline.ts';
-import type { ServerIdentifier } from './server-identifier.ts';
+import type { ServerCapabilityDetector } from './server-identifier.ts';
 
-export class FeatureGate {
+export class UnsupportedRequestFilter {
   readonly #pipeline: RequestPipeline;
-  readonly #identifier: ServerIdentifier;
+  readonly #identifier: ServerCapabilityDetector;
   readonly #resume: () => void;
   /** The request that is waiting until the server's features are known, or null if there is none. */
   #waiting: ClientCall | null = null;
 
   /** @param resume A callback that continues sending the queued requests, if the client is still connected. */
-  constructor(pipeline: RequestPipeline, identifier: ServerIdentifier, resume: () => void) {
+  constructor(pipeline: RequestPipeline, identifier: ServerCapabilityDetector, resume: () => void) {
     this.#pipeline = pipeline;
     this.#identifier = identifier;
     this.#resume = resume;

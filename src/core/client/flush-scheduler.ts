@@ -6,7 +6,7 @@
  * few are outstanding, there is no delay.
  */
 
-import type { CancelTimer, Clock } from '../base/clock.ts';
+import type { CancelTimerFn, Clock } from '../base/clock.ts';
 import type { PendingCalls } from './pending-calls.ts';
 
 /**
@@ -28,7 +28,7 @@ export class FlushScheduler {
   readonly #clock: Clock;
   readonly #flush: () => void;
   #isScheduled = false;
-  #cancelDelay: CancelTimer | null = null;
+  #cancelDelay: CancelTimerFn | null = null;
 
   /** @param flush Writes the requests that are ready to be sent to the socket, if the client is connected. */
   constructor(pending: PendingCalls, clock: Clock, flush: () => void) {

@@ -3,7 +3,7 @@
  * round-robin order, with a backoff after each round in which all attempts failed.
  */
 
-import { randomIntBelow, toShuffled, type Random } from '../base/random.ts';
+import { randomIntBelow, createShuffledCopy, type Random } from '../base/random.ts';
 import { isSameServer } from '../model/server-address.ts';
 import type { ServerAddress } from './transport.ts';
 
@@ -83,7 +83,7 @@ export class HostProvider {
   }
 
   #ordered(servers: readonly ServerAddress[]): readonly ServerAddress[] {
-    return this.#keepOrder ? [...servers] : toShuffled(this.#random, servers);
+    return this.#keepOrder ? [...servers] : createShuffledCopy(this.#random, servers);
   }
 
   #nextBackoffMs(): number {

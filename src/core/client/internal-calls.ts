@@ -16,7 +16,7 @@ import { encodeRequestFrame } from './request-frame.ts';
 import { MAX_SET_WATCHES_BYTES, buildWatchRenewalBatches } from './watch-renewal.ts';
 import type { WatchedPaths } from './zk-watch-manager.ts';
 
-export interface WatchRenewalDeps {
+export interface SetWatchesCallDeps {
   readonly exchange: RequestPipeline;
   readonly requestBytesMax: number;
   readonly logger: Logger;
@@ -26,8 +26,8 @@ export interface WatchRenewalDeps {
  * Creates the setWatches requests for the given watches. setWatches2 is used only for persistent watches, because
  * servers before 3.6 do not support it.
  */
-export function createWatchRenewalCalls(
-  { exchange: pipeline, requestBytesMax, logger }: WatchRenewalDeps,
+export function createSetWatchesCalls(
+  { exchange: pipeline, requestBytesMax, logger }: SetWatchesCallDeps,
   watches: WatchedPaths,
 ): ClientCall[] {
   const maxBytes = Math.min(MAX_SET_WATCHES_BYTES, requestBytesMax - 64);
@@ -52,15 +52,15 @@ export function createWatchRenewalCalls(
  *   those watches are not sent yet, because the server's version must be determined first.
  * @returns The requests that were not sent yet. The caller must add them to the queue.
  */
-export function renewWatches(deps: WatchRenewalDeps, mayBeOldServer: boolean): ClientCall[] {
+export function renewWatches(deps: SetWatchesCallDeps, mayBeOldServer: boolean): ClientCall[] {
   const select = (deferred: boolean): WatchedPaths => ({
     paths: (kind) =>
       (mayBeOldServer && (kind === 'persistent' || kind === 'recursive')) === deferred
         ? deps.exchange.watches.paths(kind)
         : [],
   });
-  for (const call of createWatchRenewalCalls(deps, select(false))) deps.exchange.sendNow(call);
-  return createWatchRenewalCalls(deps, select(true));
+  for (const call of createSetWatchesCalls(deps, select(false))) deps.exchange.sendNow(call);
+  return createSetWatchesCalls(deps, select(true));
 }
 
 /** Reads a znode without adding the chroot to `path`. The request is sent immediately, ahead of any queued requests. */

@@ -19,7 +19,7 @@ import type { CallOptions, WatchedEvent, Watcher } from './api.ts';
 import { ClientCall, type RequestDefinition } from './call.ts';
 import { CHECK_WATCHES_REQUEST_DEFINITION, REMOVE_WATCHES_REQUEST_DEFINITION } from './call-kinds.ts';
 import { checkPath, createNoWatcherError } from './argument-checks.ts';
-import { withChroot } from './chroot.ts';
+import { toServerPathWithChroot } from './chroot.ts';
 import type { ClientEngine } from './engine.ts';
 import { encodeRequestFrame } from './request-frame.ts';
 import type { WatchKind, ZkWatchManager } from './zk-watch-manager.ts';
@@ -55,7 +55,7 @@ export function removeWatches(
 ): Promise<void> {
   return new Promise((resolve, reject) => {
     checkPath(path);
-    const serverPath = withChroot(engine.chroot, path);
+    const serverPath = toServerPathWithChroot(engine.chroot, path);
     const { watches } = engine.exchange;
     if (!watches.has(serverPath, watch, type)) throw createNoWatcherError(path);
     const finish = (): void => {

@@ -6,7 +6,7 @@
  * registered before its reply is delivered, and a triggered watch is removed before any later reply is delivered.
  */
 
-import { joinBytes } from '../base/bytes.ts';
+import { joinBytesAvoidingCopy } from '../base/bytes.ts';
 import type { Clock } from '../base/clock.ts';
 import { Emitter } from '../base/emitter.ts';
 import type { Logger } from '../base/logger.ts';
@@ -15,10 +15,10 @@ import { AuthFailedError, CancelledError, KeeperError, WireError, ZooError } fro
 import { EventType, type KeeperState } from '../model/watch.ts';
 import { JuteReader } from '../wire/jute/jute-reader.ts';
 import { WatcherEvent, ReservedXid } from '../wire/records/headers.ts';
-import type { ReplyInfo, RequestRecord, WatchedEvent } from './api.ts';
-import { SessionCredentialList, type AuthEntry } from './auth-list.ts';
+import type { ReplyInfo, CompletedRequestRecord, WatchedEvent } from './api.ts';
+import { SessionCredentialList, type SessionCredential } from './auth-list.ts';
 import type { ClientCall } from './call.ts';
-import { withoutChroot } from './chroot.ts';
+import { toClientPathWithoutChroot } from './chroot.ts';
 import type { EventDispatcher } from './event-dispatcher.ts';
 import { PendingCalls, type PendingCallLimits } from './pending-calls.ts';
 import { toRequestRecord } from './request-record.ts';
@@ -43,7 +43,7 @@ export interface RequestPipelineOptions {
 export type ReceivedFrameOutcome = 'nothing' | 'authRefused';
 
 export class RequestPipeline {
-  readonly requests = new Emitter<RequestRecord>();
+  readonly requests = new Emitter<CompletedRequestRecord>();
   readonly watchEvents = new Emitter<WatchedEvent>();
   readonly watches = new ZkWatchManager();
   readonly auth = new SessionCredentialList();
@@ -95,12 +95,12 @@ export class RequestPipeline {
       frames.push(frame);
       bytes += frame.length;
       if (bytes >= WRITE_BATCH_BYTES) {
-        send(joinBytes(frames));
+        send(joinBytesAvoidingCopy(frames));
         frames = [];
         bytes = 0;
       }
     }
-    if (bytes > 0) send(joinBytes(frames));
+    if (bytes > 0) send(joinBytesAvoidingCopy(frames));
     return call;
   }
 
@@ -119,7 +119,7 @@ export class RequestPipeline {
   }
 
   /** Sends a credential if there is a connection, and returns whether it was sent. */
-  sendAuth(entry: AuthEntry): boolean {
+  sendAuth(entry: SessionCredential): boolean {
     if (this.#send === null) return false;
     this.#send(this.auth.markSent(entry, this.#options.clock.monotonicMs()));
     return true;
@@ -189,7 +189,12 @@ export class RequestPipeline {
   endPersistentWatches(state: KeeperState): void {
     for (const { path, watcher } of this.watches.takePersistent()) {
       const type = EventType.PersistentWatchRemoved;
-      const event: WatchedEvent = { type, state, path: withoutChroot(this.#options.chroot, path), zxid: null };
+      const event: WatchedEvent = {
+        type,
+        state,
+        path: toClientPathWithoutChroot(this.#options.chroot, path),
+        zxid: null,
+      };
       this.#options.deliveries.enqueue(() => watcher(event));
     }
   }
@@ -240,7 +245,7 @@ export class RequestPipeline {
     const event: WatchedEvent = {
       type: type as WatchedEvent['type'],
       state: state as KeeperState,
-      path: withoutChroot(this.#options.chroot, path),
+      path: toClientPathWithoutChroot(this.#options.chroot, path),
       zxid: zxid > 0n ? zxid : null,
     };
     const watchers = this.watches.fire(type, path);
@@ -274,7 +279,7 @@ export class RequestPipeline {
     this.#options.deliveries.runGuarded(() => this.requests.emit(record));
   }
 
-  #recordAuth(entry: AuthEntry, sentAtMs: number, bytesIn: number, err: number): void {
+  #recordAuth(entry: SessionCredential, sentAtMs: number, bytesIn: number, err: number): void {
     if (this.requests.size === 0) return;
     this.#options.deliveries.runGuarded(() =>
       this.requests.emit({

@@ -1,14 +1,14 @@
 /** Builds the command log entry for a completed call. */
 
-import type { RequestRecord } from './api.ts';
+import type { CompletedRequestRecord } from './api.ts';
 import type { ClientCall } from './call.ts';
 
 export type RequestOutcome = Pick<
-  RequestRecord,
+  CompletedRequestRecord,
   'bytesIn' | 'err' | 'failure' | 'zxid' | 'latencyMs' | 'server' | 'atMs'
 >;
 
-export function toRequestRecord(call: ClientCall, outcome: RequestOutcome): RequestRecord {
+export function toRequestRecord(call: ClientCall, outcome: RequestOutcome): CompletedRequestRecord {
   return {
     xid: call.xid,
     operation: call.kind.name,

@@ -5,17 +5,17 @@
 
 import { ErrorCode, describeErrorCode } from '../model/error-code.ts';
 import { WireError } from '../model/errors.ts';
-import { encodeFrame, framePart } from '../wire/framing.ts';
+import { encodeFrame, toFramePart } from '../wire/framing.ts';
 import { JuteReader } from '../wire/jute/jute-reader.ts';
 import { SASL_OPERATION as saslOperation, SaslToken } from '../wire/operations/session.ts';
 import { ReplyHeader, RequestHeader } from '../wire/records/headers.ts';
 import { formatServer } from './connect-string.ts';
 import type { SaslExchange, SaslLogin, SaslStep } from './sasl.ts';
-import type { SessionInput } from './session.ts';
+import type { SessionStateMachineInput } from './session.ts';
 import type { ServerAddress } from './transport.ts';
 
 /** The result of a SASL login, as an input for the session state machine. */
-export type SaslLoginOutcome = Extract<SessionInput, { kind: 'loggedIn' | 'authRefused' | 'lost' }>;
+export type SaslLoginOutcome = Extract<SessionStateMachineInput, { kind: 'loggedIn' | 'authRefused' | 'lost' }>;
 
 interface LoginAttempt {
   readonly exchange: SaslExchange;
@@ -92,8 +92,8 @@ export class SaslAuthenticator {
       attempt.awaitsReply = true;
       this.#write(
         encodeFrame(
-          framePart(RequestHeader, { xid: ++attempt.xid, type: saslOperation.code }),
-          framePart(SaslToken, { token: step.token }),
+          toFramePart(RequestHeader, { xid: ++attempt.xid, type: saslOperation.code }),
+          toFramePart(SaslToken, { token: step.token }),
         ),
       );
     } else {

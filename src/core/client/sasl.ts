@@ -3,7 +3,7 @@
  * request is sent. The mechanism is injected, so the session does not depend on a specific one.
  */
 
-import type { MessageDigests } from '../base/message-digests.ts';
+import type { HashFunctionProvider } from '../base/message-digests.ts';
 import type { Random } from '../base/random.ts';
 import { UsageError } from '../model/errors.ts';
 import { DigestMd5ClientExchange } from '../wire/sasl/digest-md5-client.ts';
@@ -55,7 +55,7 @@ export interface SaslLogin {
 }
 
 export interface DigestMd5Options {
-  readonly digests: MessageDigests;
+  readonly digests: HashFunctionProvider;
   readonly random: Random;
   readonly user: string;
   readonly password: string;

@@ -13,7 +13,7 @@ import {
   parseSrvrProbeInfo,
   type Feature,
   type ServerCapabilities,
-  type ServerProbeInfo,
+  type ProbedServerProperties,
   type ServerProduct,
 } from '../model/capabilities.ts';
 import { isKeeperError, ZooError } from '../model/errors.ts';
@@ -38,7 +38,7 @@ const OLD_PEER_TTL_MS = 60_000;
 type Probe = 'srvr' | 'configZnode' | 'keeperFlags' | 'peers';
 
 /** Returns the next probe that must run before support for the feature is known, or null if no probe is needed. */
-export function chooseCapabilityProbe(feature: Feature, evidence: ServerProbeInfo): Probe | null {
+export function chooseCapabilityProbe(feature: Feature, evidence: ProbedServerProperties): Probe | null {
   const { since, keeperFlag, keeperSince, replicated = false } = FEATURE_SUPPORT_RULES[feature];
   const { product, version, standalone, configZnode, keeperFlags, oldestPeerVersion } = evidence;
   if (product === 'keeper') {
@@ -59,7 +59,7 @@ export function chooseCapabilityProbe(feature: Feature, evidence: ServerProbeInf
   return deriveCapabilities(evidence).features[feature] === 'no' ? null : 'peers';
 }
 
-export interface ServerIdentifierDeps {
+export interface ServerCapabilityDetectorDeps {
   readonly transport: Transport;
   readonly clock: Clock;
   readonly listServers: () => readonly ServerAddress[];
@@ -69,7 +69,7 @@ export interface ServerIdentifierDeps {
    * Facts about the server, such as its product, if the caller already knows them. When this is set, the server is
    * never probed.
    */
-  readonly knownServer?: ServerProbeInfo | undefined;
+  readonly knownServer?: ProbedServerProperties | undefined;
 }
 
 /**
@@ -80,26 +80,26 @@ class ConnectionProbeState {
   readonly server: ServerAddress | null;
   readonly running = new Map<Probe, Promise<void>>();
   readonly cancellers = new Set<() => void>();
-  evidence: ServerProbeInfo;
+  evidence: ProbedServerProperties;
   capabilities: ServerCapabilities;
   srvrUnanswered = false;
   ended: boolean;
 
-  constructor(server: ServerAddress | null, evidence: ServerProbeInfo) {
+  constructor(server: ServerAddress | null, evidence: ProbedServerProperties) {
     this.server = server;
     this.ended = server === null;
     this.evidence = evidence;
     this.capabilities = deriveCapabilities(evidence);
   }
 
-  add(evidence: Partial<ServerProbeInfo>): void {
+  add(evidence: Partial<ProbedServerProperties>): void {
     this.evidence = { ...this.evidence, ...evidence };
     this.capabilities = deriveCapabilities(this.evidence);
   }
 }
 
-export class ServerIdentifier {
-  readonly #deps: ServerIdentifierDeps;
+export class ServerCapabilityDetector {
+  readonly #deps: ServerCapabilityDetectorDeps;
   #current: ConnectionProbeState;
   /**
    * The oldest ZooKeeper version that another ensemble member runs. The result is kept when the client reconnects, so
@@ -107,7 +107,7 @@ export class ServerIdentifier {
    */
   #peers: { readonly oldestPeerVersion: string | null; readonly atMs: number } | null = null;
 
-  constructor(deps: ServerIdentifierDeps) {
+  constructor(deps: ServerCapabilityDetectorDeps) {
     this.#deps = deps;
     this.#current = new ConnectionProbeState(null, deps.knownServer ?? { product: 'zookeeper' });
   }
@@ -117,7 +117,7 @@ export class ServerIdentifier {
     return this.#current.capabilities;
   }
 
-  get evidence(): ServerProbeInfo {
+  get evidence(): ProbedServerProperties {
     return this.#current.evidence;
   }
 
@@ -184,7 +184,7 @@ export class ServerIdentifier {
     return running;
   }
 
-  async #collect(target: ConnectionProbeState, probe: Probe): Promise<Partial<ServerProbeInfo>> {
+  async #collect(target: ConnectionProbeState, probe: Probe): Promise<Partial<ProbedServerProperties>> {
     if (probe === 'peers') return this.#queryPeers(target);
     if (probe === 'srvr') {
       const reply = await this.#querySrvr(target, target.server as ServerAddress, SRVR_TIMEOUT_MS);
@@ -202,7 +202,7 @@ export class ServerIdentifier {
     }
   }
 
-  async #queryPeers(target: ConnectionProbeState): Promise<Partial<ServerProbeInfo>> {
+  async #queryPeers(target: ConnectionProbeState): Promise<Partial<ProbedServerProperties>> {
     const own = formatServer(target.server as ServerAddress);
     const peers = this.#deps.listServers().filter((server) => formatServer(server) !== own);
     const replies = await Promise.all(

@@ -1,6 +1,6 @@
 /** The timer that triggers a session's pings and timeouts. */
 
-import type { CancelTimer, Clock } from '../base/clock.ts';
+import type { CancelTimerFn, Clock } from '../base/clock.ts';
 
 /**
  * If the timer fires more than this many milliseconds late, the process or machine was probably suspended. The tick is
@@ -12,7 +12,7 @@ const LATE_GRACE_MS = 50;
 export class SessionTimer {
   readonly #clock: Clock;
   readonly #tick: () => void;
-  #cancel: CancelTimer | null = null;
+  #cancel: CancelTimerFn | null = null;
   #atMs = Infinity;
   #usedGracePeriod = false;
 

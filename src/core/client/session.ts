@@ -45,7 +45,7 @@ export interface SessionSettings {
   readonly random: Random;
 }
 
-export type SessionInput =
+export type SessionStateMachineInput =
   /** The tunnel began or ended a wait that has its own timeout, such as a password prompt. */
   | { readonly kind: 'wayWaits'; readonly waits: boolean }
   /** The socket is connected. */
@@ -69,7 +69,7 @@ export type SessionInput =
   | { readonly kind: 'tick' };
 
 /** The actions that the state machine asks the client to perform, in the order of these fields. */
-export interface SessionEffects {
+export interface SessionStateMachineActions {
   /** Closes the current connection or connection attempt. */
   readonly drop?: true;
   /** Rejects the outstanding requests. If `unsent` is true, the queued requests are rejected too. */
@@ -85,7 +85,7 @@ export interface SessionEffects {
   readonly goodbye?: true;
 }
 
-const NO_EFFECTS: SessionEffects = {};
+const NO_EFFECTS: SessionStateMachineActions = {};
 
 export class SessionStateMachine {
   readonly #settings: SessionSettings;
@@ -176,7 +176,7 @@ export class SessionStateMachine {
   }
 
   /** @throws InvariantError if the input is not possible in the current phase. */
-  step(input: SessionInput, nowMs: number): SessionEffects {
+  step(input: SessionStateMachineInput, nowMs: number): SessionStateMachineActions {
     if (isFinalPhase(this.#phase)) return NO_EFFECTS;
     switch (input.kind) {
       case 'wayWaits':
@@ -210,7 +210,7 @@ export class SessionStateMachine {
     }
   }
 
-  #tick(nowMs: number): SessionEffects {
+  #tick(nowMs: number): SessionStateMachineActions {
     if (isConnectedPhase(this.#phase)) {
       if (nowMs >= this.#readUntilMs()) {
         return this.#onLoss(`nothing was heard for ${Math.round(nowMs - this.#receivedAtMs)} ms`, nowMs, true);
@@ -234,14 +234,14 @@ export class SessionStateMachine {
     return this.#onLoss(`${what} within ${this.#attemptMs()} ms`, nowMs, true);
   }
 
-  #open(nowMs: number): SessionEffects {
+  #open(nowMs: number): SessionStateMachineActions {
     this.#setPhase('opening');
     this.#server = this.#next;
     this.#phaseUntilMs = nowMs + this.#attemptMs();
     return { connect: this.#next };
   }
 
-  #onOpen(nowMs: number): SessionEffects {
+  #onOpen(nowMs: number): SessionStateMachineActions {
     this.#setPhase('greeting');
     this.#phaseUntilMs = nowMs + this.#attemptMs();
     return {
@@ -257,7 +257,7 @@ export class SessionStateMachine {
     };
   }
 
-  #onHandshake(response: ConnectResponse, nowMs: number): SessionEffects {
+  #onHandshake(response: ConnectResponse, nowMs: number): SessionStateMachineActions {
     invariant(this.#phase === 'greeting', `a handshake was answered while ${this.#phase}`);
     if (response.timeoutMs <= 0) return this.#end('expired', 'the server does not know the session any more');
     // ClickHouse Keeper cannot resume a session. It silently creates a new one instead.
@@ -278,7 +278,7 @@ export class SessionStateMachine {
     return { login: true };
   }
 
-  #enterConnectedPhase(nowMs: number): SessionEffects {
+  #enterConnectedPhase(nowMs: number): SessionStateMachineActions {
     // The session counts as established only now, because the server may close it if the SASL login fails.
     this.#confirmed ||= !this.#readOnly;
     this.#connectedAtMs = nowMs;
@@ -289,7 +289,7 @@ export class SessionStateMachine {
   }
 
   /** @param drop Whether the connection is still open and must be closed. */
-  #onLoss(reason: string, nowMs: number, drop: boolean): SessionEffects {
+  #onLoss(reason: string, nowMs: number, drop: boolean): SessionStateMachineActions {
     if (this.#phase === 'closing') return this.#end('closed', 'closed');
     const wasServing = isConnectedPhase(this.#phase);
     // Reset the backoff only after a stable connection. Otherwise a server that keeps dropping us is retried nonstop.
@@ -328,14 +328,14 @@ export class SessionStateMachine {
   }
 
   /** Replaces the server list without interrupting a connection attempt in progress. */
-  #updateServers(servers: readonly ServerAddress[]): SessionEffects {
+  #updateServers(servers: readonly ServerAddress[]): SessionStateMachineActions {
     const isRemoved = this.#hosts.update(servers, this.#next);
     if (this.#phase !== 'resting') this.#mustSwitch = isRemoved;
     else if (isRemoved) this.#next = this.#hosts.next().address;
     return NO_EFFECTS;
   }
 
-  #leaveReadOnly(to: ServerAddress, nowMs: number): SessionEffects {
+  #leaveReadOnly(to: ServerAddress, nowMs: number): SessionStateMachineActions {
     invariant(this.#phase === 'connectedReadOnly', `a read-only server is left while ${this.#phase}`);
     const effects = this.#onLoss('a server that takes writes was found', nowMs, true);
     this.#hosts.skipTo(to);
@@ -344,12 +344,12 @@ export class SessionStateMachine {
     return effects;
   }
 
-  #authRefused(reason: string): SessionEffects {
+  #authRefused(reason: string): SessionStateMachineActions {
     if (this.#phase === 'closing') return NO_EFFECTS;
     return this.#end('authFailed', reason);
   }
 
-  #close(nowMs: number): SessionEffects {
+  #close(nowMs: number): SessionStateMachineActions {
     if (this.#phase === 'closing') return NO_EFFECTS;
     if (!isConnectedPhase(this.#phase)) return this.#end('closed', 'closed');
     this.#setPhase('closing');
@@ -357,7 +357,7 @@ export class SessionStateMachine {
     return { goodbye: true };
   }
 
-  #end(phase: 'expired' | 'authFailed' | 'closed', reason: string): SessionEffects {
+  #end(phase: 'expired' | 'authFailed' | 'closed', reason: string): SessionStateMachineActions {
     this.#setPhase(phase);
     return { drop: true, lose: { reason, unsent: true }, change: { state: this.#state, reason } };
   }

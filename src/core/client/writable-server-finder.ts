@@ -3,7 +3,7 @@
  * time, with exponential backoff, until `stop()` is called.
  */
 
-import type { CancelTimer, Clock } from '../base/clock.ts';
+import type { CancelTimerFn, Clock } from '../base/clock.ts';
 import { sendFourLetterCommand } from './four-letter.ts';
 import type { ServerAddress, Transport } from './transport.ts';
 
@@ -23,7 +23,7 @@ export class WritableServerFinder {
   #servers: readonly ServerAddress[] = [];
   #next = 0;
   #waitMs = INITIAL_DELAY_MS;
-  #cancelTimer: CancelTimer | null = null;
+  #cancelTimer: CancelTimerFn | null = null;
   /** Incremented on every stop, so that a response from an earlier search is ignored. */
   #generation = 0;
 

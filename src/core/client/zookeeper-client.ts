@@ -22,7 +22,7 @@ import type {
   MultiResult,
   ReadOptions,
   ReplyInfo,
-  RequestRecord,
+  CompletedRequestRecord,
   ReconfigChange,
   StateChange,
   WatchedEvent,
@@ -31,7 +31,7 @@ import type {
   ZooKeeper,
 } from './api.ts';
 import { addAuth } from './add-auth.ts';
-import { ClientCall, type ClientCallInit, type RequestDefinition } from './call.ts';
+import { ClientCall, type ClientCallOptions, type RequestDefinition } from './call.ts';
 import * as kinds from './call-kinds.ts';
 import {
   checkAclArgument,
@@ -44,8 +44,8 @@ import {
   checkVersionArgument,
   checkWatcherArgument,
 } from './argument-checks.ts';
-import { addChrootToOps, withChroot } from './chroot.ts';
-import { readCreationStat } from './create-stat.ts';
+import { addChrootToOps, toServerPathWithChroot } from './chroot.ts';
+import { getStatAtCreation } from './create-stat.ts';
 import type { ClientEngine } from './engine.ts';
 import { encodeRequestFrame } from './request-frame.ts';
 import { removeWatches } from './remove-watches.ts';
@@ -62,7 +62,7 @@ export class ZooKeeperClient implements ZooKeeper {
   readonly #engine: ClientEngine;
   readonly chroot: string;
   readonly stateChanges: Event<StateChange>;
-  readonly requests: Event<RequestRecord>;
+  readonly requests: Event<CompletedRequestRecord>;
   readonly watchEvents: Event<WatchedEvent>;
 
   constructor(engine: ClientEngine) {
@@ -129,14 +129,14 @@ export class ZooKeeperClient implements ZooKeeper {
       checkAclArgument(acl);
       const ttl = checkTtl(mode, options.ttlMs);
       const { chroot } = this;
-      const serverPath = withChroot(chroot, path);
+      const serverPath = toServerPathWithChroot(chroot, path);
       const request = { path: serverPath, data, acl: [...acl], flags: mode, ttl };
       const frame = encodeRequestFrame(kind.code, kind.request, request, this.#engine.requestBytesMax);
       const onCreated = (value: unknown): void => {
         const created = value as CreateResult | (Omit<CreateResult, 'stat'> & { readonly stat: null });
         if (created.stat !== null) return resolve(created);
         const znode = { ...created, mode, dataLength: data?.length ?? 0 };
-        resolve(readCreationStat(this, znode, options).then((stat) => ({ ...created, stat })));
+        resolve(getStatAtCreation(this, znode, options).then((stat) => ({ ...created, stat })));
       };
       const init = { kind, path, serverPath, chroot, frame, watch: null, features: listFeaturesRequiredByAcl(acl) };
       this.#engine.submit(new ClientCall(init, { resolve: onCreated, reject }), options.signal);
@@ -322,7 +322,7 @@ export class ZooKeeperClient implements ZooKeeper {
     path: string,
     options: ReadOptions,
     watchKind: WatchKind,
-    serverPath = withChroot(this.chroot, path),
+    serverPath = toServerPathWithChroot(this.chroot, path),
   ): Promise<Out> {
     const { watch: watcher } = options;
     return new Promise((resolve, reject) => {
@@ -353,11 +353,11 @@ export class ZooKeeperClient implements ZooKeeper {
     path: string | null,
     options: CallOptions,
     build: (serverPath: string) => NoInfer<Req>,
-    describe?: () => Partial<Pick<ClientCallInit, 'watch' | 'partPaths' | 'features'>>,
+    describe?: () => Partial<Pick<ClientCallOptions, 'watch' | 'partPaths' | 'features'>>,
   ): Promise<Out> {
     return new Promise((resolve, reject) => {
       checkOptionsArgument(options);
-      const serverPath = path === null ? '' : withChroot(this.chroot, path);
+      const serverPath = path === null ? '' : toServerPathWithChroot(this.chroot, path);
       const frame = encodeRequestFrame(kind.code, kind.request, build(serverPath), this.#engine.requestBytesMax);
       const waiter = { resolve: resolve as (value: unknown) => void, reject };
       const call = new ClientCall(

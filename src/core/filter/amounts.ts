@@ -1,10 +1,10 @@
 /** Parses the numbers, sizes, durations and dates that users type. */
 
-import type { FilterTimePoint } from './filter.ts';
+import type { RelativeOrAbsoluteFilterTime } from './filter.ts';
 
-export type UnitFactors = ReadonlyMap<string, number>;
+export type MultipliersByUnitName = ReadonlyMap<string, number>;
 
-const toUnitFactors = (rows: Readonly<Record<string, number>>): UnitFactors =>
+const toUnitFactors = (rows: Readonly<Record<string, number>>): MultipliersByUnitName =>
   new Map(Object.entries(rows).flatMap(([names, factor]) => names.split(' ').map((name) => [name, factor] as const)));
 
 const MINUTE_MS = 60_000;
@@ -34,7 +34,7 @@ export const DURATION_UNITS = toUnitFactors({
  *
  * @returns Null if the number is invalid or the unit is unknown.
  */
-export function parseAmountWithUnit(text: string, unitFactors: UnitFactors): number | null {
+export function parseAmountWithUnit(text: string, unitFactors: MultipliersByUnitName): number | null {
   const [, digits, unit = ''] =
     /^(-?(?:\d{1,3}(?:,\d{3})+|\d+)(?:\.\d+)?)\s*([a-z]*)$/.exec(text.trim().toLowerCase()) ?? [];
   const factor = unitFactors.get(unit);
@@ -57,7 +57,7 @@ function daysSinceEpoch(year: number, month: number): number {
  *
  * @returns Null if the date is invalid.
  */
-export function parseDateTime(text: string): FilterTimePoint | null {
+export function parseDateTime(text: string): RelativeOrAbsoluteFilterTime | null {
   const parts = /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d?):(\d\d)(?::(\d\d(?:\.\d+)?))?)?(Z)?$/i.exec(text);
   if (parts === null) return null;
   const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = parts

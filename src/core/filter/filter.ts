@@ -36,7 +36,8 @@ export interface NumericComparison {
  * A point in time in a filter. `agoMs` is a time before the start of the search, and `atMs` is an absolute time. If
  * `local` is true, `atMs` is in the user's time zone and must still be converted to UTC.
  */
-export type FilterTimePoint = { readonly agoMs: number } | { readonly atMs: number; readonly local: boolean };
+export type RelativeOrAbsoluteFilterTime =
+  { readonly agoMs: number } | { readonly atMs: number; readonly local: boolean };
 
 export type FilterCondition =
   | { readonly on: 'name' | 'path' | 'value'; readonly pattern: TextPattern }
@@ -45,7 +46,7 @@ export type FilterCondition =
   | { readonly on: 'field'; readonly path: JsonPath; readonly test: TextPattern | NumericComparison | null }
   | { readonly on: 'kind'; readonly kind: (typeof FILTER_NODE_KINDS)[number] }
   | { readonly on: 'dataLength' | 'numChildren' | 'version'; readonly bound: NumericComparison }
-  | { readonly on: 'ctime' | 'mtime'; readonly before: boolean; readonly moment: FilterTimePoint }
+  | { readonly on: 'ctime' | 'mtime'; readonly before: boolean; readonly moment: RelativeOrAbsoluteFilterTime }
   | { readonly on: 'session'; readonly session: bigint }
   | { readonly on: 'machine'; readonly address: string }
   /** A condition on the ACL. It matches if an entry for the identity `who` has all permission bits in `perms`. */

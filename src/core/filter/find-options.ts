@@ -10,7 +10,7 @@ const toComparisonCondition =
   (text: string): string =>
     `${keyword} ${text.replace(/^\+/, '>').replace(/^-/, '<')}`;
 
-export const FIND_COMMAND_OPTIONS: readonly (readonly [
+export const CLI_FILTER_OPTION_DEFINITIONS: readonly (readonly [
   flags: string,
   help: string,
   words: (text: string) => string,

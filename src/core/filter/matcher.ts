@@ -8,7 +8,7 @@ import type { Stat } from '../model/stat.ts';
 import {
   decodeUrlEncodedName,
   isInSubtree,
-  nodeName,
+  getZnodeName,
   splitSequenceSuffix,
   findCommonAncestor,
 } from '../model/znode-path.ts';
@@ -35,7 +35,7 @@ export interface FilterCandidateNode {
   readonly bytes?: number | undefined;
 }
 
-export interface FilterContext {
+export interface FilterEvaluationContext {
   readonly nowMs: number;
   /** The offset of the user's time zone from UTC. */
   readonly zoneMinutes: number;
@@ -70,7 +70,7 @@ function evaluateTree(
 export const evaluateFilter = (
   filter: NodeFilter,
   node: FilterCandidateNode,
-  context: FilterContext,
+  context: FilterEvaluationContext,
 ): FilterMatchResult => evaluateTree(filter, (condition) => evaluateCondition(condition, node, context));
 
 /** Whether the znode at `path`, or any of its descendants, can match the filter. */
@@ -102,12 +102,12 @@ export function findValueMatchRange(filter: NodeFilter, text: string): TextRange
 function evaluateCondition(
   condition: FilterCondition,
   { path, kind, stat, acl, text, storedText, bytes }: FilterCandidateNode,
-  context: FilterContext,
+  context: FilterEvaluationContext,
 ): FilterMatchResult {
   switch (condition.on) {
     case 'name':
     case 'path': {
-      const name = condition.on === 'name' ? nodeName(path) : path;
+      const name = condition.on === 'name' ? getZnodeName(path) : path;
       if (condition.pattern.find(name) !== null) return true;
       const decoded = condition.pattern.how === 'differs' ? null : decodeUrlEncodedName(name);
       return decoded !== null && condition.pattern.find(decoded) !== null;
@@ -125,7 +125,7 @@ function evaluateCondition(
     }
     case 'kind':
       return condition.kind === 'sequential'
-        ? splitSequenceSuffix(nodeName(path)) !== null
+        ? splitSequenceSuffix(getZnodeName(path)) !== null
         : kind && kind === condition.kind;
     case 'dataLength':
     case 'numChildren':
@@ -157,7 +157,11 @@ function evaluateCondition(
   }
 }
 
-function isOwnedBy(machine: string, owner: bigint, { sessionsOf, listedSessions }: FilterContext): FilterMatchResult {
+function isOwnedBy(
+  machine: string,
+  owner: bigint,
+  { sessionsOf, listedSessions }: FilterEvaluationContext,
+): FilterMatchResult {
   if (owner !== 0n && listedSessions?.has(owner) === false) return null;
   return sessionsOf.get(machine)?.has(owner) === true;
 }

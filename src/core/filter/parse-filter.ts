@@ -10,7 +10,7 @@ import {
   parseDateTime,
   SIZE_UNITS,
   DURATION_UNITS,
-  type UnitFactors,
+  type MultipliersByUnitName,
 } from './amounts.ts';
 import {
   COMPARISON_OPERATORS,
@@ -21,7 +21,7 @@ import {
   type NumericComparison,
   type FilterCondition,
   type NodeFilter,
-  type FilterTimePoint,
+  type RelativeOrAbsoluteFilterTime,
   type FilterKeyword,
 } from './filter.ts';
 import { parseJsonPath } from './json-path.ts';
@@ -32,7 +32,7 @@ import {
   createGlobPattern,
   createRegexPattern,
   createNotEqualsPattern,
-  unescapeDisplayedGlob,
+  decodeUnicodeEscapesInGlob,
   type TextRange,
   type TextPattern,
 } from './text-pattern.ts';
@@ -241,7 +241,7 @@ class Parser {
       const isGlob =
         operator === 'like' || (operator === undefined && kind === 'plain' && of !== 'value' && /[*?]/.test(text));
       if (!isGlob) return createContainsPattern(text, ignoreCase);
-      return createGlobPattern(of === 'value' ? typed : unescapeDisplayedGlob(typed), ignoreCase, of === 'path');
+      return createGlobPattern(of === 'value' ? typed : decodeUnicodeEscapesInGlob(typed), ignoreCase, of === 'path');
     });
   }
 
@@ -252,15 +252,15 @@ class Parser {
     return { on: 'field', path, test: this.#atConditionEnd ? null : this.#parsePattern('value') };
   }
 
-  #parseComparison(expected: ExpectedFilterToken, units: UnitFactors): NumericComparison {
+  #parseComparison(expected: ExpectedFilterToken, units: MultipliersByUnitName): NumericComparison {
     return { is: this.#take(COMPARISON_OPERATORS) ?? '=', than: this.#parseAmount(expected, units) };
   }
 
-  #parseAmount(expected: ExpectedFilterToken, units: UnitFactors): number {
+  #parseAmount(expected: ExpectedFilterToken, units: MultipliersByUnitName): number {
     return this.#read(expected, (text) => parseAmountWithUnit(`${text} ${this.#take([...units.keys()]) ?? ''}`, units));
   }
 
-  #parseTimePoint(): FilterTimePoint {
+  #parseTimePoint(): RelativeOrAbsoluteFilterTime {
     if (!/^\d{4}-/.test(this.#next?.text ?? '')) {
       const agoMs = this.#parseAmount('moment', DURATION_UNITS);
       this.#take(['ago']);

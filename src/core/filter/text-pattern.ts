@@ -79,7 +79,7 @@ export function createRegexPattern(text: string): TextPattern | null {
  * Decodes the `\uXXXX` escapes in a glob. The UI displays special characters in znode names with these escapes. A
  * decoded backslash is doubled, so that it does not escape the next character of the glob.
  */
-export function unescapeDisplayedGlob(typed: string): string {
+export function decodeUnicodeEscapesInGlob(typed: string): string {
   return typed.replace(/\\u[\da-f]{4}|\\[^]/gi, (piece) => {
     const character = unescapeDisplayText(piece);
     return character === '\\' ? '\\\\' : character;

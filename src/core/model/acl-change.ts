@@ -43,7 +43,7 @@ export function applyAclChange(
  * Replaces each `auth` entry with the session's authenticated identities, as the server does when it stores an ACL
  * (PrepRequestProcessor.fixupACL). The entry stays if no such identity is known.
  */
-export function resolveAuthEntries(acl: readonly Acl[], identities: SessionIdentities): readonly Acl[] {
+export function expandAuthSchemeAclEntries(acl: readonly Acl[], identities: SessionIdentities): readonly Acl[] {
   const ids = listAuthenticatedIdentities(identities);
   if (ids.length === 0) return acl;
   return acl.flatMap((entry) => (entry.id.scheme === 'auth' ? ids.map((id) => ({ perms: entry.perms, id })) : entry));
@@ -55,7 +55,7 @@ export function assessAclChange(
   after: readonly Acl[],
   identities: SessionIdentities,
 ): AclChangeAssessment {
-  const resolved = resolveAuthEntries(after, identities);
+  const resolved = expandAuthSchemeAclEntries(after, identities);
   const comparison = compareAcls(before, resolved);
   const rightsBefore = getEffectivePermissions(before, identities);
   const rightsAfter = getEffectivePermissions(resolved, identities);

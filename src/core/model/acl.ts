@@ -29,7 +29,7 @@ export const CREATOR_ALL_ACL: readonly Acl[] = [{ perms: Perms.ALL, id: AUTH_ID 
  * have no authentication provider. `sasl` requires its own handshake instead of `addAuth`
  * (SASLAuthenticationProvider.handleAuthentication).
  */
-export const schemeRejectsAddAuth = (scheme: string): boolean =>
+export const isSchemeRejectedByAddAuth = (scheme: string): boolean =>
   scheme === 'world' || scheme === 'auth' || scheme === 'sasl';
 
 const PERMISSION_LETTERS: readonly (readonly [string, number])[] = [

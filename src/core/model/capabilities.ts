@@ -104,7 +104,7 @@ export const FEATURE_SUPPORT_RULES: Readonly<Record<Feature, FeatureSupportRule>
 export const SERVER_FEATURES = Object.keys(RULES) as readonly Feature[];
 
 /** What a server has revealed about itself. A field is absent until it has been read. */
-export interface ServerProbeInfo {
+export interface ProbedServerProperties {
   readonly product: ServerProduct;
   /** The version from `srvr`, such as `3.8.0`. Null if the reply had none. */
   readonly version?: string | null;
@@ -145,14 +145,14 @@ const isBefore = (version: string | null | undefined, other: string): boolean =>
  * Extracts the product, version and mode from a `srvr` reply. Returns null if the server refused the command or is not
  * serving.
  */
-export function parseSrvrProbeInfo(reply: string): ServerProbeInfo | null {
+export function parseSrvrProbeInfo(reply: string): ProbedServerProperties | null {
   const [, name, version] = /^(Zookeeper|ClickHouse Keeper) version: v?(\d+(?:\.\d+)+)/im.exec(reply) ?? [];
   if (name === undefined || version === undefined) return null;
   const product = name.toLowerCase() === 'zookeeper' ? 'zookeeper' : 'keeper';
   return { product, version, standalone: /^Mode: standalone/m.test(reply) };
 }
 
-export function deriveCapabilities(evidence: ServerProbeInfo): ServerCapabilities {
+export function deriveCapabilities(evidence: ProbedServerProperties): ServerCapabilities {
   const { product, version = null } = evidence;
   const derive = product === 'keeper' ? deriveKeeperSupport : deriveZooKeeperSupport;
   const entries = SERVER_FEATURES.map((feature) => [feature, derive(FEATURE_SUPPORT_RULES[feature], evidence)]);
@@ -160,7 +160,7 @@ export function deriveCapabilities(evidence: ServerProbeInfo): ServerCapabilitie
   return { product, version, ...SERVER_TRAITS[product], features };
 }
 
-function deriveZooKeeperSupport({ since, replicated }: FeatureSupportRule, evidence: ServerProbeInfo): Support {
+function deriveZooKeeperSupport({ since, replicated }: FeatureSupportRule, evidence: ProbedServerProperties): Support {
   const { version = null, standalone = false, configZnode, oldestPeerVersion } = evidence;
   if (since === undefined) return 'yes';
   // A missing config znode means ZooKeeper 3.4. The exception is a standalone server, which may have been upgraded and
@@ -174,7 +174,10 @@ function deriveZooKeeperSupport({ since, replicated }: FeatureSupportRule, evide
   return configZnode === 'empty' && since === '3.5' ? 'yes' : 'unknown';
 }
 
-function deriveKeeperSupport({ keeperFlag, keeperSince }: FeatureSupportRule, evidence: ServerProbeInfo): Support {
+function deriveKeeperSupport(
+  { keeperFlag, keeperSince }: FeatureSupportRule,
+  evidence: ProbedServerProperties,
+): Support {
   const { version, keeperFlags } = evidence;
   if (keeperSince !== undefined) {
     if (version === undefined) return 'unknown';
@@ -200,7 +203,7 @@ const ACL_FEATURES: readonly Feature[] = ['otherAclSchemes', 'restrictedWorldAcl
  * Returns the product and version of the server that lacks a feature, such as `ZooKeeper 3.4.14`. That server may be an
  * older member of the ensemble, and not the server that the client is connected to.
  */
-export function describeServerLackingFeature(feature: Feature, evidence: ServerProbeInfo): string {
+export function describeServerLackingFeature(feature: Feature, evidence: ProbedServerProperties): string {
   const { product, version = null, configZnode, oldestPeerVersion } = evidence;
   if (product === 'keeper') return `ClickHouse Keeper ${version ?? ''}`.trimEnd();
   const { since = '0' } = FEATURE_SUPPORT_RULES[feature];
@@ -216,7 +219,7 @@ export class UnsupportedError extends KeeperError {
   readonly feature: Feature;
   readonly reason: TranslatableMessage;
 
-  constructor(feature: Feature, evidence: ServerProbeInfo, path: string | null = null) {
+  constructor(feature: Feature, evidence: ProbedServerProperties, path: string | null = null) {
     super(ACL_FEATURES.includes(feature) ? ErrorCode.InvalidAcl : ErrorCode.Unimplemented, path);
     const server = describeServerLackingFeature(feature, evidence);
     this.feature = feature;
@@ -226,7 +229,7 @@ export class UnsupportedError extends KeeperError {
   }
 }
 
-function describeRemedy(feature: Feature, { product }: ServerProbeInfo): string {
+function describeRemedy(feature: Feature, { product }: ProbedServerProperties): string {
   const { since, keeperSince, keeperFlag, replicated } = FEATURE_SUPPORT_RULES[feature];
   if (product === 'zookeeper') return ` (${replicated === true ? 'every server needs' : 'needs'} ${since} or later)`;
   if (keeperSince !== undefined) return ` (needs ${keeperSince} or later)`;

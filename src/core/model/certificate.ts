@@ -1,7 +1,7 @@
 /** Describes a server's TLS certificates for display: names, validity dates, issuers and verification problems. */
 
 /** One certificate in a chain. */
-export interface CertificateInfo {
+export interface CertificateSummary {
   /** The subject's common name, or the full subject if it has no common name. */
   readonly subject: string;
   /** The host names and IP addresses for which the certificate is valid. */
@@ -29,7 +29,7 @@ export interface TlsHandshakeReport {
   /** The negotiated protocol, such as `TLSv1.3`. */
   readonly protocol: string;
   /** The server's certificate, followed by its issuers. */
-  readonly chain: readonly CertificateInfo[];
+  readonly chain: readonly CertificateSummary[];
   readonly problem: CertificateProblem | null;
   /** Whether the user has accepted this certificate for this server despite the problem. */
   readonly accepted: boolean;

@@ -14,7 +14,7 @@ export type Confidence = (typeof CONFIDENCE_LEVELS)[number];
  * Returns the weakest of the levels, because a conclusion is only as certain as its weakest premise. Returns
  * `confirmed` for an empty list.
  */
-export function weakestConfidence(levels: readonly Confidence[]): Confidence {
+export function getLowestConfidence(levels: readonly Confidence[]): Confidence {
   return CONFIDENCE_LEVELS.findLast((level) => levels.includes(level)) ?? 'confirmed';
 }
 
@@ -22,7 +22,7 @@ export function weakestConfidence(levels: readonly Confidence[]): Confidence {
  * Whether a finding is certain enough to recommend a dangerous action, such as one that deletes data, loses writes or
  * breaks mutual exclusion.
  */
-export function allowsDestructiveAdvice(confidence: Confidence): boolean {
+export function isCertainEnoughForDestructiveAdvice(confidence: Confidence): boolean {
   return confidence === 'confirmed';
 }
 

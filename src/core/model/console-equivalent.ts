@@ -8,7 +8,7 @@ import { quoteCommandArgument } from './command-tokenizer.ts';
 import { isContainerMode, isEphemeralMode, isSequentialMode, type CreateMode } from './create-mode.ts';
 import { QUOTA_FLAGS } from './quota-nodes.ts';
 import { escapeForDisplay } from './display-escape.ts';
-import { nodeName } from './znode-path.ts';
+import { getZnodeName } from './znode-path.ts';
 
 /**
  * The maximum size of znode data that appears directly in a displayed console command. Larger data is shown as an
@@ -34,7 +34,7 @@ const formatLocationArgument = (location: string): string =>
  * instead. In the console, `@-` means standard input, and `@` alone is literal data.
  */
 function formatFileArgument(path: string): string {
-  const name = nodeName(path);
+  const name = getZnodeName(path);
   return `@${quoteCommandArgument(name === '' || name === '-' ? 'value' : name)}`;
 }
 

@@ -52,7 +52,7 @@ export type EnsembleHealthVerdict =
   | 'unknown';
 
 /** An additional remark about specific servers, shown next to the verdict. */
-export interface EnsembleHealthNote {
+export interface ServerHealthRemark {
   /**
    * What applies to the listed servers.
    * - unseen: they are unreachable from here, but the leader counts them as in sync.
@@ -85,7 +85,7 @@ export interface EnsembleHealth {
   readonly more: number;
   /** Whether votes are weighted. If so, the quorum depends on which servers fail, and not only on how many. */
   readonly weighed: boolean;
-  readonly notes: readonly EnsembleHealthNote[];
+  readonly notes: readonly ServerHealthRemark[];
 }
 
 type Assessment = Omit<EnsembleHealth, 'confidence'>;
@@ -299,14 +299,14 @@ function buildMissingServerNotes(
   { members }: EnsemblePollResult,
   { quorum, gone: unresponsive, all }: ServerGroups,
   up: number,
-): EnsembleHealthNote[] {
+): ServerHealthRemark[] {
   const allVotersSeen = members !== null && quorum.length === all;
   const observers = unresponsive.filter(({ isObserver }) => allVotersSeen || isObserver);
   const voters = unresponsive.filter((probe) => !observers.includes(probe));
   return [...toNotes('observers', observers), ...(up === all ? toNotes('unseen', voters) : buildFailureNotes(voters))];
 }
 
-function buildFailureNotes(unresponsive: readonly ServerProbeResult[]): EnsembleHealthNote[] {
+function buildFailureNotes(unresponsive: readonly ServerProbeResult[]): ServerHealthRemark[] {
   const withOutcome = (...answers: readonly ServerProbeOutcome[]): ServerProbeResult[] =>
     unresponsive.filter(({ answer }) => answers.includes(answer));
   return [
@@ -316,7 +316,7 @@ function buildFailureNotes(unresponsive: readonly ServerProbeResult[]): Ensemble
   ];
 }
 
-function toNotes(kind: EnsembleHealthNote['kind'], poll: readonly ServerProbeResult[]): EnsembleHealthNote[] {
+function toNotes(kind: ServerHealthRemark['kind'], poll: readonly ServerProbeResult[]): ServerHealthRemark[] {
   return poll.length === 0 ? [] : [{ kind, servers: poll.map(({ server }) => server) }];
 }
 

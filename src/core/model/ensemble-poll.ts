@@ -31,7 +31,7 @@ export interface ServerProbeResult {
 }
 
 /** A member that is listed in the ensemble's configuration. */
-export interface ConfiguredMemberInfo {
+export interface ConfiguredEnsembleMember {
   readonly id: bigint;
   readonly votes: boolean;
   /** The address under which this member was polled. Null if the member cannot be matched to any polled server. */
@@ -44,7 +44,7 @@ export interface EnsemblePollResult {
    * The members in the ensemble's configuration, or null if the configuration is unknown. In that case, `servers` is
    * assumed to include all voters.
    */
-  readonly members: readonly ConfiguredMemberInfo[] | null;
+  readonly members: readonly ConfiguredEnsembleMember[] | null;
   /** The groups and weights of a hierarchical quorum. Null if all votes count equally. */
   readonly grouping: QuorumGroupConfig | null;
   /**

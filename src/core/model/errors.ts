@@ -10,7 +10,7 @@
  */
 
 import { getErrorCodeName, describeErrorCode, type ErrorCode, type ServerErrorName } from './error-code.ts';
-import type { FailureCode, NonUiErrorCode, ReleasedFeatureErrorCode } from './failure-codes.ts';
+import type { FailureCode, NonUiErrorCode, LibraryCompatibilityErrorCode } from './failure-codes.ts';
 
 export type ZooErrorKind = 'answer' | 'usage' | 'weather' | 'cancelled';
 
@@ -20,7 +20,7 @@ export abstract class ZooError extends Error {
    * A machine-readable identifier: the name of the ZooKeeper error code for server errors, and a Zooscope code
    * otherwise.
    */
-  abstract readonly code: FailureCode | NonUiErrorCode | ReleasedFeatureErrorCode | ServerErrorName;
+  abstract readonly code: FailureCode | NonUiErrorCode | LibraryCompatibilityErrorCode | ServerErrorName;
   /** True when the request certainly had no effect, so that sending it again is safe. */
   abstract readonly retrySafe: boolean;
 }
@@ -60,12 +60,12 @@ export class UsageError extends ZooError {
   override readonly name = 'UsageError';
   readonly kind = 'usage';
   readonly retrySafe = true;
-  readonly code: FailureCode | NonUiErrorCode | ReleasedFeatureErrorCode;
+  readonly code: FailureCode | NonUiErrorCode | LibraryCompatibilityErrorCode;
   readonly reason: TranslatableMessage | null;
 
   /** @param reason The translatable form of `message`. */
   constructor(
-    code: FailureCode | NonUiErrorCode | ReleasedFeatureErrorCode,
+    code: FailureCode | NonUiErrorCode | LibraryCompatibilityErrorCode,
     message: string,
     reason: TranslatableMessage | null = null,
   ) {

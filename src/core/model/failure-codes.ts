@@ -191,7 +191,7 @@ export type NonUiErrorCode =
  * in its types. The library contains no features. Without this list, a program that compares `error.code` with one of
  * these codes would no longer compile. Do not add codes to this list.
  */
-export type ReleasedFeatureErrorCode =
+export type LibraryCompatibilityErrorCode =
   | 'BadLabId'
   | 'BadLabScript'
   | 'BadSampleTree'

@@ -29,7 +29,10 @@ export function inheritAcl(ancestor: readonly Acl[] | null, identities: readonly
   if (ancestor === null) return { kind: 'unreadable', fallback: suggestAcl([], identities) };
   // The session could read this ACL, so it has the READ permission. Assume that it also has CREATE, because without
   // CREATE the create request fails anyway.
-  const acl = unmaskAcl(ancestor.length === 0 ? OPEN_ACL : ancestor, identities, [Perms.READ, Perms.CREATE]);
+  const acl = restoreOwnMaskedDigestsInAcl(ancestor.length === 0 ? OPEN_ACL : ancestor, identities, [
+    Perms.READ,
+    Perms.CREATE,
+  ]);
   return hasMaskedDigest(acl) ? { kind: 'masked', fallback: suggestAcl(acl, identities) } : { kind: 'known', acl };
 }
 
@@ -45,7 +48,7 @@ export interface ParentAcl {
  * A missing parent normally gets its previous ACL back. It gets the ACL of its own parent instead if the previous ACL
  * has masked digests, or if the previous ACL grants more access than that parent's ACL.
  */
-export function restoreParentAcls(
+export function chooseAclsForRecreatedParents(
   missing: readonly string[],
   inherited: readonly Acl[],
   previousParents: readonly ParentAcl[],
@@ -80,7 +83,7 @@ export interface ParentAclRisks {
  * @param parentAcl The ACL for the missing parents. It is the `acl` or the `fallback` in the result of
  *   `inheritAcl(ancestor)`.
  */
-export function findParentAclRisks(
+export function findAclRisksForMissingParents(
   ancestor: readonly Acl[] | null,
   parentAcl: readonly Acl[],
   identities: readonly Id[],
@@ -105,7 +108,11 @@ export function findParentAclRisks(
  *
  * @param provenPerms The permissions that the session is known to have on the znode.
  */
-export function unmaskAcl(acl: readonly Acl[], identities: readonly Id[], provenPerms: readonly number[]): Acl[] {
+export function restoreOwnMaskedDigestsInAcl(
+  acl: readonly Acl[],
+  identities: readonly Id[],
+  provenPerms: readonly number[],
+): Acl[] {
   const candidates = acl.filter(({ id }) => id.scheme !== 'digest' || findOwnDigests(id, identities).length > 0);
   const isOnlySource = (entry: Acl, perm: number): boolean =>
     (entry.perms & perm) !== 0 && candidates.every((other) => other === entry || (other.perms & perm) === 0);

@@ -6,7 +6,7 @@
 export const SERVER_EVENTS_VERSION = 1;
 
 /** A summary of a transaction or a request. */
-export interface OperationSummary {
+export interface TxnOrRequestSummary {
   readonly zxid?: string;
   readonly op?: string;
   readonly path?: string;
@@ -15,7 +15,7 @@ export interface OperationSummary {
 }
 
 /** A packet between two servers. `packet` is Apache's name for the packet type. */
-export interface QuorumPacketSummary extends OperationSummary {
+export interface QuorumPacketSummary extends TxnOrRequestSummary {
   readonly packet: string;
   /**
    * The id of the proposed leader. This field, `round` and `settled` are set only for a NOTIFICATION packet. `round` is
@@ -62,24 +62,24 @@ export type ServerEvent =
       readonly from: string;
       readonly zxid: string;
       readonly count: number;
-      readonly changes: readonly OperationSummary[];
+      readonly changes: readonly TxnOrRequestSummary[];
     }
-  | ({ readonly kind: 'proposed'; readonly zxid: string } & OperationSummary)
+  | ({ readonly kind: 'proposed'; readonly zxid: string } & TxnOrRequestSummary)
   | { readonly kind: 'logged'; readonly zxid: string }
   | ({
       readonly kind: 'quorum';
       readonly zxid: string;
       readonly acks: readonly number[];
       readonly voters: number;
-    } & OperationSummary)
-  | ({ readonly kind: 'request'; readonly session: string; readonly write: boolean } & OperationSummary)
+    } & TxnOrRequestSummary)
+  | ({ readonly kind: 'request'; readonly session: string; readonly write: boolean } & TxnOrRequestSummary)
   | ({
       readonly kind: 'reply';
       readonly session: string;
       readonly write: boolean;
       readonly ms: number;
       readonly error?: string;
-    } & OperationSummary)
+    } & TxnOrRequestSummary)
   | { readonly kind: 'attached'; readonly session: string }
   | { readonly kind: 'expired'; readonly session: string }
   | { readonly kind: 'watch'; readonly session: string; readonly type: string; readonly path: string };
@@ -88,7 +88,7 @@ export type ServerEvent =
 export type ServerEventSink = (event: ServerEvent) => void;
 
 /** An event that the Lab records itself, without help from a server. */
-export type LabObservedEvent =
+export type EventRecordedByLab =
   /**
    * The user or a script ran an action, such as killing a server. `verb` is the keyword of that action in a Lab script.
    * `parties` lists its targets, with servers given by id.
@@ -105,7 +105,7 @@ export type LabObservedEvent =
  * An event with its metadata. `at` is Unix time in fractional milliseconds. `server` is 0 if the event belongs to no
  * server. `seq` increases in order of arrival.
  */
-export type LabEvent = (ServerEvent | LabObservedEvent) & {
+export type LabEvent = (ServerEvent | EventRecordedByLab) & {
   readonly at: number;
   readonly server: number;
   readonly seq: number;

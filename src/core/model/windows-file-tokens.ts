@@ -13,7 +13,7 @@ const WINDOWS_PATH = /^(?:[-\w.]+=|@)?(?:[A-Za-z]:\\|\\\\|[\p{L}\p{N}_.-]+\\)/u;
  *
  * @param platform The operating system, as in `process.platform`.
  */
-export const tokenToLocalFileName = (token: CommandToken, platform: string): string =>
+export const getLocalFileNameFromToken = (token: CommandToken, platform: string): string =>
   platform === 'win32' ? (token.windowsText ?? token.text) : token.text;
 
 /**

@@ -86,14 +86,14 @@ export function describeInvalidCreatePath(path: string, sequential: boolean): st
 }
 
 /** Returns the path of the parent, or null for the root. */
-export function parentPath(path: string): string | null {
+export function getParentPath(path: string): string | null {
   if (path === '/' || path === '') return null;
   const slash = path.lastIndexOf('/');
   return slash <= 0 ? '/' : path.slice(0, slash);
 }
 
 /** Returns the last segment of a path, or an empty string for the root. */
-export function nodeName(path: string): string {
+export function getZnodeName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
@@ -158,7 +158,7 @@ export function formatSequenceSuffix(sequence: number): string {
 /** Returns the deepest path whose subtree contains all the given paths. */
 export function findCommonAncestor(paths: readonly string[]): string {
   let top = paths[0] ?? '/';
-  while (!paths.every((path) => isInSubtree(path, top))) top = parentPath(top) ?? '/';
+  while (!paths.every((path) => isInSubtree(path, top))) top = getParentPath(top) ?? '/';
   return top;
 }
 

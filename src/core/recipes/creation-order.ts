@@ -2,7 +2,7 @@
 
 import type { Stat } from '../model/stat.ts';
 
-export interface SequentialNodeInfo {
+export interface SequenceNumberAndStat {
   readonly sequence: number;
   readonly stat?: Stat | undefined;
 }
@@ -12,14 +12,14 @@ export interface SequentialNodeInfo {
  * order. After an overflow, the server assigns the maximum number again and again, and concurrent creates get negative
  * numbers (DataTree.createNode).
  */
-export const hasOverflowedSequence = ({ sequence }: SequentialNodeInfo): boolean =>
+export const hasOverflowedSequence = ({ sequence }: SequenceNumberAndStat): boolean =>
   sequence < 0 || sequence === 0x7fff_ffff;
 
 /**
  * Sorts znodes by sequence number. If the parent's signed 32-bit counter has overflowed, they are sorted by czxid
  * instead. If that is impossible because a stat is missing, the negative sequence numbers are placed last.
  */
-export function sortByCreationOrder<T extends SequentialNodeInfo>(nodes: readonly T[]): T[] {
+export function sortByCreationOrder<T extends SequenceNumberAndStat>(nodes: readonly T[]): T[] {
   if (!nodes.some(hasOverflowedSequence)) return nodes.toSorted((a, b) => a.sequence - b.sequence);
   const hasAllStats = nodes.every(({ stat }) => stat !== undefined);
   const sortKey = ({ sequence, stat }: T): bigint =>

@@ -40,7 +40,7 @@ const LEADER_ROLE = /^(?:leader|master|primary)$/i;
  * Whether a member's znode data says that it is the leader, either as a single word or as a JSON field such as
  * Patroni's `role`.
  */
-export function znodeDataClaimsLeadership(value: Uint8Array | null | undefined): boolean {
+export function hasLeaderRoleInZnodeData(value: Uint8Array | null | undefined): boolean {
   if (value == null || value.length > MAX_VALUE_BYTES) return false;
   const text = decodeUtf8(value).trim();
   if (!text.startsWith('{')) return LEADER_ROLE.test(text);

@@ -100,7 +100,7 @@ const NAMING_RULES: readonly RecipeNamingRule[] = [
 ];
 
 /** The paths of elections that use a single znode. The client that creates the znode is the leader. */
-export const LEADER_NODE_PATTERNS: readonly { readonly madeBy: string; readonly path: RegExp }[] = [
+export const SINGLE_ZNODE_ELECTION_PATTERNS: readonly { readonly madeBy: string; readonly path: RegExp }[] = [
   { madeBy: 'Hadoop ActiveStandbyElector', path: /\/ActiveStandbyElectorLock$/ },
   { madeBy: 'Kafka', path: /\/controller$/ },
   { madeBy: 'HBase', path: /\/hbase[^/]*\/master$/ },
@@ -123,7 +123,7 @@ const TIMESTAMP_SUFFIX = /(?<!\d)1\d{12}$/;
  * Whether the name alone proves that a recipe library created the znode. This also applies to a znode that is not
  * ephemeral.
  */
-export function isDistinctiveRecipeName(name: string): boolean {
+export function nameAloneIdentifiesRecipe(name: string): boolean {
   const namingRule = parseRecipeNodeName(name)?.row;
   return namingRule != null && (namingRule.isDistinctive || PROTECTION_PREFIX.test(name));
 }

@@ -1,10 +1,10 @@
 /** Recognizes the recipes that queue sequential znodes: locks, read-write locks and elections. */
 
 import type { Confidence } from '../model/confidence.ts';
-import { isDistinctiveRecipeName, parseRecipeNodeName, type RecipeNamingRule } from './recipe-node-names.ts';
-import type { RecipeParentNode, RecognizedParticipant, RecognizedRecipe, RecipeChildNode } from './types.ts';
+import { nameAloneIdentifiesRecipe, parseRecipeNodeName, type RecipeNamingRule } from './recipe-node-names.ts';
+import type { RecipeParentNode, RecognizedRecipeParticipant, RecognizedRecipe, RecipeChildNode } from './types.ts';
 import { sortByCreationOrder } from './creation-order.ts';
-import { znodeDataClaimsLeadership, extractParticipantIdentity } from './participant-identity.ts';
+import { hasLeaderRoleInZnodeData, extractParticipantIdentity } from './participant-identity.ts';
 
 interface ContenderNode extends RecipeChildNode {
   readonly row: RecipeNamingRule | null;
@@ -23,7 +23,7 @@ const LOCK = /(?<!(?:^|[^a-z])[bc])lock|mutex|semaphore/i;
 export const pathSuggestsLock = (path: string): boolean => LOCK.test(path) || ELECTION.test(path);
 
 /** Whether a znode is known to belong to a session. */
-export const isKnownEphemeral = ({ stat }: RecipeChildNode): boolean =>
+export const isKnownToBeEphemeral = ({ stat }: RecipeChildNode): boolean =>
   stat !== undefined && stat.ephemeralOwner !== 0n;
 
 /**
@@ -31,22 +31,22 @@ export const isKnownEphemeral = ({ stat }: RecipeChildNode): boolean =>
  * otherwise.
  */
 export const rateRecipeConfidence = (nodes: readonly RecipeChildNode[]): Confidence =>
-  nodes.some((node) => isKnownEphemeral(node) || isDistinctiveRecipeName(node.name)) ? 'confirmed' : 'inferred';
+  nodes.some((node) => isKnownToBeEphemeral(node) || nameAloneIdentifiesRecipe(node.name)) ? 'confirmed' : 'inferred';
 
 export const toRecognizedParticipant = (
   { name, stat, value }: RecipeChildNode,
   pathPrefix = '',
-  mode: RecognizedParticipant['mode'] = null,
-): RecognizedParticipant => ({
+  mode: RecognizedRecipeParticipant['mode'] = null,
+): RecognizedRecipeParticipant => ({
   node: `${pathPrefix}/${name}`,
   mode,
   stat: stat ?? null,
   who: extractParticipantIdentity(value),
-  claimsLead: znodeDataClaimsLeadership(value),
+  claimsLead: hasLeaderRoleInZnodeData(value),
 });
 
 /** Whether a znode is known not to be ephemeral. Returns false if its stat was not read. */
-export const isKnownPersistent = ({ stat }: RecipeChildNode | RecognizedParticipant): boolean =>
+export const isKnownToBePersistent = ({ stat }: RecipeChildNode | RecognizedRecipeParticipant): boolean =>
   stat != null && stat.ephemeralOwner === 0n;
 
 /**
@@ -79,7 +79,7 @@ export function recognizeLockOrElection(parent: RecipeParentNode, limit: number 
     ),
   );
   const shared = contenders.some(({ row }) => row?.role === 'read' || row?.role === 'write');
-  const toParticipant = (node: ContenderNode): RecognizedParticipant =>
+  const toParticipant = (node: ContenderNode): RecognizedRecipeParticipant =>
     toRecognizedParticipant(node, '', shared ? (node.row?.role === 'read' ? 'read' : 'write') : null);
   const libraries = [...new Set(contenders.flatMap(({ row }) => row?.madeBy ?? []))];
   return {
@@ -132,5 +132,7 @@ function resemblesLockQueue(
 ): boolean {
   if (named.length === 0)
     return sequential.length > 0 && sequential.length === children.length && pathSuggestsLock(path);
-  return !named.some(isKnownPersistent) || named.some(({ row }) => row?.role === 'exclusive') || pathSuggestsLock(path);
+  return (
+    !named.some(isKnownToBePersistent) || named.some(({ row }) => row?.role === 'exclusive') || pathSuggestsLock(path)
+  );
 }

@@ -4,7 +4,7 @@
  */
 
 import { decodeUtf8 } from '../base/utf8.ts';
-import { isKnownPersistent, toRecognizedParticipant } from './recognize-lock.ts';
+import { isKnownToBePersistent, toRecognizedParticipant } from './recognize-lock.ts';
 import { parseRecipeNodeName } from './recipe-node-names.ts';
 import {
   RECOGNIZED_RECIPE_DEFAULTS,
@@ -15,10 +15,10 @@ import {
 import { sortByCreationOrder } from './creation-order.ts';
 
 /** The names that are commonly used for the parent znode of a name table. */
-export const NAME_TABLE_PARENT_NAMES = ['dns', 'DNS', 'ddns', 'DDNS', 'names', 'naming'] as const;
+export const NAMING_SERVICE_ZNODE_NAMES = ['dns', 'DNS', 'ddns', 'DDNS', 'names', 'naming'] as const;
 export const ID_SEQUENCE_PARENT_NAMES = ['ids', 'sequence', 'sequences'] as const;
 
-const NAMING_ANCESTOR = new RegExp(`/(?:${[...NAME_TABLE_PARENT_NAMES, ...ID_SEQUENCE_PARENT_NAMES].join('|')})/`);
+const NAMING_ANCESTOR = new RegExp(`/(?:${[...NAMING_SERVICE_ZNODE_NAMES, ...ID_SEQUENCE_PARENT_NAMES].join('|')})/`);
 /**
  * Matches the path of an id generator. It matches only at the top level, because Kafka's `/brokers/ids` is not an id
  * generator.
@@ -45,11 +45,11 @@ export function parseAddressList(value: Uint8Array | null | undefined): string[]
 
 /** Whether at least one stat was read, and all stats that were read belong to persistent znodes without children. */
 const arePersistentLeaves = (nodes: readonly RecipeChildNode[]): boolean =>
-  nodes.some(isKnownPersistent) &&
+  nodes.some(isKnownToBePersistent) &&
   nodes.every(({ stat }) => stat === undefined || (stat.ephemeralOwner === 0n && stat.numChildren === 0));
 
 /** Recognizes a name table: persistent children whose values are addresses. The entries are sorted by name. */
-export function recognizeNameTable({ children }: RecipeParentNode): RecognizedRecipe | null {
+export function recognizeNameToAddressTable({ children }: RecipeParentNode): RecognizedRecipe | null {
   const filled = children.filter(({ value }) => value != null && value.length > 0);
   if (
     filled.length === 0 ||
@@ -72,7 +72,7 @@ export function recognizeNameTable({ children }: RecipeParentNode): RecognizedRe
  * Many clients delete their child znode as soon as they know its sequence number. So a parent without children is
  * recognized by its path and its cversion.
  */
-export function recognizeIdSequence({ path, stat, children }: RecipeParentNode): RecognizedRecipe | null {
+export function recognizeIdGeneratorRecipe({ path, stat, children }: RecipeParentNode): RecognizedRecipe | null {
   const base = { ...RECOGNIZED_RECIPE_DEFAULTS, kind: 'sequence', ephemeral: false } as const;
   if (children.length === 0) return TOP_LEVEL_SEQUENCE_PATH.test(path) && (stat?.cversion ?? 0) !== 0 ? base : null;
   if (!arePersistentLeaves(children)) return null;

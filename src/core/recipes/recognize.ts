@@ -7,19 +7,19 @@
 import { decodeUtf8 } from '../base/utf8.ts';
 import { parseServiceInstance } from './service-instance.ts';
 import {
-  isKnownEphemeral,
-  isKnownPersistent,
+  isKnownToBeEphemeral,
+  isKnownToBePersistent,
   toRecognizedParticipant,
   rateRecipeConfidence,
   recognizeLockOrElection,
 } from './recognize-lock.ts';
 import {
-  isDistinctiveRecipeName,
-  LEADER_NODE_PATTERNS,
+  nameAloneIdentifiesRecipe,
+  SINGLE_ZNODE_ELECTION_PATTERNS,
   parseRecipeNodeName,
   type RecipeNamingRule,
 } from './recipe-node-names.ts';
-import { recognizeNameTable, recognizeIdSequence } from './recognize-naming.ts';
+import { recognizeNameToAddressTable, recognizeIdGeneratorRecipe } from './recognize-naming.ts';
 import {
   RECOGNIZED_RECIPE_DEFAULTS,
   type RecipeParentNode,
@@ -53,13 +53,13 @@ export function recognizeRecipe(
     recognizeQueue(parent) ??
     recognizeKazooSemaphore(parent) ??
     recognizeGroup(parent) ??
-    recognizeIdSequence(parent) ??
-    recognizeNameTable(parent)
+    recognizeIdGeneratorRecipe(parent) ??
+    recognizeNameToAddressTable(parent)
   );
 }
 
 function recognizeLeaderNode({ path, stat, value }: RecipeParentNode): RecognizedRecipe | null {
-  const found = LEADER_NODE_PATTERNS.find((each) => each.path.test(path));
+  const found = SINGLE_ZNODE_ELECTION_PATTERNS.find((each) => each.path.test(path));
   // A real leader znode never has children. A znode that has ever had a child (cversion is not 0) matches the name only
   // by coincidence.
   if (found === undefined || (stat?.cversion ?? 0) !== 0) return null;
@@ -116,7 +116,7 @@ const hasOnly = (children: readonly RecipeChildNode[], ...names: readonly string
   children.length === names.length && children.every(({ name }) => names.includes(name));
 
 const rateNames = (nodes: readonly RecipeChildNode[]): RecognizedRecipe['confidence'] =>
-  nodes.some(({ name }) => isDistinctiveRecipeName(name)) ? 'confirmed' : 'inferred';
+  nodes.some(({ name }) => nameAloneIdentifiesRecipe(name)) ? 'confirmed' : 'inferred';
 
 const sortBySequence = (nodes: readonly RecipeChildNode[]): RecipeChildNode[] =>
   sortByCreationOrder(
@@ -193,7 +193,8 @@ function recognizeLockingQueue({ children, beside }: RecipeParentNode): Recogniz
 function recognizeDoubleBarrier({ children }: RecipeParentNode): RecognizedRecipe | null {
   const inside = children.filter(({ name }) => name !== 'ready');
   if (inside.length === 0 || inside.length === children.length) return null;
-  if (inside.some((node) => isKnownPersistent(node) || parseRecipeNodeName(node.name)?.sequence != null)) return null;
+  if (inside.some((node) => isKnownToBePersistent(node) || parseRecipeNodeName(node.name)?.sequence != null))
+    return null;
   return {
     ...RECOGNIZED_RECIPE_DEFAULTS,
     kind: 'barrier',
@@ -238,7 +239,11 @@ const HEX_NAME = /^[0-9a-f]{32}$/;
  * lock znode.
  */
 function recognizeKazooSemaphore({ children, value, beside, missing }: RecipeParentNode): RecognizedRecipe | null {
-  if (children.length === 0 || !children.every(({ name }) => HEX_NAME.test(name)) || children.some(isKnownPersistent))
+  if (
+    children.length === 0 ||
+    !children.every(({ name }) => HEX_NAME.test(name)) ||
+    children.some(isKnownToBePersistent)
+  )
     return null;
   const limit = value == null ? Number.NaN : Number(decodeUtf8(value));
   if (value !== undefined && !(Number.isInteger(limit) && limit > 0)) return null;
@@ -305,7 +310,8 @@ function recognizeService({ path, children }: RecipeParentNode): RecognizedRecip
 
 /** Recognizes a group, whose members are ephemeral children of one parent. */
 function recognizeGroup({ path, children }: RecipeParentNode): RecognizedRecipe | null {
-  if (children.every(({ name }) => LEADER_NODE_PATTERNS.some((each) => each.path.test(`${path}/${name}`)))) return null;
+  if (children.every(({ name }) => SINGLE_ZNODE_ELECTION_PATTERNS.some((each) => each.path.test(`${path}/${name}`))))
+    return null;
   const [named] = selectByRole(children, 'member');
   if (named !== undefined)
     return {
@@ -317,7 +323,7 @@ function recognizeGroup({ path, children }: RecipeParentNode): RecognizedRecipe 
     };
   const isGroup =
     children.length > 0 &&
-    children.every((node) => isKnownEphemeral(node) && parseRecipeNodeName(node.name)?.row?.role !== 'lease');
+    children.every((node) => isKnownToBeEphemeral(node) && parseRecipeNodeName(node.name)?.row?.role !== 'lease');
   return isGroup
     ? { ...RECOGNIZED_RECIPE_DEFAULTS, kind: 'group', holders: children.map((node) => toRecognizedParticipant(node)) }
     : null;

@@ -42,7 +42,7 @@ export const RECIPE_KINDS = [
 export type RecipeKind = (typeof RECIPE_KINDS)[number];
 
 /** A participant in a recipe, such as a lock holder or a group member. */
-export interface RecognizedParticipant {
+export interface RecognizedRecipeParticipant {
   /**
    * The participant's path relative to the parent, such as `/x-lock-0000000001`. It is empty if the parent itself is
    * the participant.
@@ -67,9 +67,9 @@ export interface RecognizedRecipe {
    */
   readonly madeBy: string | null;
   /** The current holders, leaders, members or claimed queue items, in order. */
-  readonly holders: readonly RecognizedParticipant[];
+  readonly holders: readonly RecognizedRecipeParticipant[];
   /** The waiting participants in queue order. For a service, these are its consumers. */
-  readonly waiting: readonly RecognizedParticipant[];
+  readonly waiting: readonly RecognizedRecipeParticipant[];
   /** The maximum number of concurrent holders, or null if the znodes do not reveal it. */
   readonly limit: number | null;
   /** Whether there are several holders because clients of different libraries ignore each other's znodes. */

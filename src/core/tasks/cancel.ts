@@ -103,7 +103,7 @@ export function cancellableSleep(clock: Clock, delayMs: number, signal?: CancelS
 }
 
 /** Resolves when the signal is aborted. */
-export function whenAborted(signal: CancelSignal): Promise<void> {
+export function waitForAbort(signal: CancelSignal): Promise<void> {
   return new Promise((resolve) => {
     if (signal.aborted) resolve();
     else signal.addEventListener('abort', () => resolve());

@@ -1,6 +1,6 @@
 /** Limits a function to at most one run per interval. The last request in a burst always results in a run. */
 
-import type { CancelTimer, Clock } from '../base/clock.ts';
+import type { CancelTimerFn, Clock } from '../base/clock.ts';
 
 export interface Throttle {
   /**
@@ -20,7 +20,7 @@ export interface Throttle {
  */
 export function createThrottle(clock: Clock, intervalMs: number, run: () => void): Throttle {
   let lastMs = Number.NEGATIVE_INFINITY;
-  let timer: CancelTimer | null = null;
+  let timer: CancelTimerFn | null = null;
   let stopped = false;
   const runNow = (): void => {
     timer?.();

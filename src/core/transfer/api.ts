@@ -27,14 +27,14 @@ export interface LiveSubtreeRef {
 }
 
 /** An export file or a subtree within one. The file may come from Zooscope or from another tool. */
-export interface FileSubtreeRef {
+export interface ExportFileSubtreeRef {
   readonly kind: 'file';
   readonly input: ExportInput;
   /** The path of the subtree, relative to the root of the export. Empty for the whole export. */
   readonly below: string;
 }
 
-export type SubtreeRef = LiveSubtreeRef | FileSubtreeRef;
+export type SubtreeRef = LiveSubtreeRef | ExportFileSubtreeRef;
 
 /**
  * What to do with a target znode that already exists and differs.
@@ -48,7 +48,7 @@ export const CONFLICT_POLICIES = ['skip', 'unchanged', 'overwrite', 'stop'] as c
 export type ConflictPolicy = (typeof CONFLICT_POLICIES)[number];
 
 /** A selected znode. `path` is relative to the job's root. If `below` is true, all descendants are selected too. */
-export interface NodeSelection {
+export interface SelectedTransferZnode {
   readonly path: string;
   readonly below: boolean;
   /**
@@ -74,7 +74,7 @@ export type JobSpec =
       /**
        * The znodes to export. Null or absent means all. The root is always included, because every export file has one.
        */
-      readonly only?: readonly NodeSelection[] | null | undefined;
+      readonly only?: readonly SelectedTransferZnode[] | null | undefined;
     }
   /**
    * Writes a source subtree to a target subtree. This job kind is used to import, to copy, to restore part of a tree,
@@ -88,7 +88,7 @@ export type JobSpec =
       /** Whether to delete znodes that exist only in the target. Ignored for the policies `skip` and `stop`. */
       readonly removeExtra: boolean;
       /** The znodes to write. Null means all. */
-      readonly only: readonly NodeSelection[] | null;
+      readonly only: readonly SelectedTransferZnode[] | null;
     }
   /** Copies the subtree, verifies the copy, and then deletes the source znodes that have not changed since. */
   | {
@@ -131,7 +131,7 @@ export interface JobOptions {
 
 /** What a job did with a znode, or would do in a dry run. `leave` means that the znode was skipped. */
 export const JOB_NODE_ACTIONS = ['create', 'change', 'remove', 'same', 'leave', 'fail'] as const;
-export type JobNodeAction = (typeof JOB_NODE_ACTIONS)[number];
+export type TransferZnodeAction = (typeof JOB_NODE_ACTIONS)[number];
 
 /**
  * Why a znode was skipped or failed, or a remark about it. For a failure, this is the server's error code, such as
@@ -145,14 +145,14 @@ export type JobNodeAction = (typeof JOB_NODE_ACTIONS)[number];
  * - hasChildren: the znode gained children.
  * - tooBig: the znode exceeds the target's jute.maxbuffer.
  */
-export type JobNodeReason = string;
+export type TransferZnodeActionReason = string;
 
 export interface JobNodeResult {
   /** The path relative to the job's root. */
   readonly path: string;
-  readonly action: JobNodeAction;
+  readonly action: TransferZnodeAction;
   readonly differences: readonly NodeDifference[];
-  readonly reason: JobNodeReason | null;
+  readonly reason: TransferZnodeActionReason | null;
   /** A human-readable message from the server or the client. */
   readonly message: string | null;
   readonly kind: NodeKind;
@@ -160,7 +160,7 @@ export interface JobNodeResult {
   readonly warnings?: JobWarningKind[] | undefined;
 }
 
-export type JobCounts = Readonly<Record<JobNodeAction, number>>;
+export type JobCounts = Readonly<Record<TransferZnodeAction, number>>;
 
 /**
  * The state of a job.
@@ -212,7 +212,7 @@ export interface JobProgress {
  * - sequence: a parent's sequence counter cannot be copied. So new sequential znodes in the target will sort before the
  *   copied ones, or get the same names.
  */
-export interface JobNotice {
+export interface TransferJobNotice {
   readonly kind: 'secrets' | 'sequence';
   /** The absolute path of the first affected znode. */
   readonly path: string;
@@ -232,12 +232,12 @@ export interface JobResult {
   readonly zxidAfter: bigint | null;
   /** The number of znodes that changed while they were being read. */
   readonly changed: number;
-  readonly cautions?: readonly JobNotice[];
+  readonly cautions?: readonly TransferJobNotice[];
   readonly warnings?: readonly JobWarning[];
 }
 
 /** The state of a znode before a job overwrote or deleted it, saved for undo. */
-export interface BeforeImage {
+export interface ZnodeBeforeImage {
   /** The absolute path, without the chroot. */
   readonly path: string;
   /**
@@ -270,22 +270,22 @@ export interface BeforeImage {
  * Stores before-images, which are the states of znodes before a job changes them. The promise from `save` resolves when
  * they are on disk. The job modifies the znodes only after that.
  */
-export interface BeforeImageSink {
-  save(images: readonly BeforeImage[]): Promise<void>;
+export interface UndoBeforeImageStore {
+  save(images: readonly ZnodeBeforeImage[]): Promise<void>;
   /**
    * Called if a before-image was saved, but the job now knows that the write did not happen. The image is then not
    * needed for undo.
    */
-  discard?(path: string, action: BeforeImage['action']): void;
+  discard?(path: string, action: ZnodeBeforeImage['action']): void;
 }
 
-export interface JobDeps {
+export interface TransferJobDeps {
   readonly clock: Clock;
   readonly tools: TransferPlatformUtils;
   /** The log from which the job can be resumed. Null means that it cannot be resumed after a crash. */
   readonly log: AppendOnlyLog | null;
   /** Stores the previous state of each znode that the job changes, for undo. Null disables undo. */
-  readonly before: BeforeImageSink | null;
+  readonly before: UndoBeforeImageStore | null;
   /**
    * Receives the per-znode results in batches. Unchanged znodes are reported only in a dry run or a comparison. A
    * resumed job first reports the results that it had logged, such as skipped and failed znodes.
@@ -313,4 +313,4 @@ export interface JobHandle {
 }
 
 /** Creates a job. If `deps.log` belongs to an interrupted job, the new job resumes it. */
-export type JobFactory = (spec: JobSpec, options: JobOptions, deps: JobDeps) => JobHandle;
+export type JobFactory = (spec: JobSpec, options: JobOptions, deps: TransferJobDeps) => JobHandle;

@@ -13,7 +13,7 @@ export type RequestLatencyClass = 'read' | 'bulk' | 'write';
 
 const MIN_WINDOW = 4;
 const INITIAL_WINDOW = 32;
-export const MAX_REQUEST_WINDOW = 128;
+export const MAX_CONCURRENT_REQUEST_LIMIT = 128;
 /**
  * Thresholds for the estimated number of requests that are queued on the server. The concurrency limit grows below
  * QUEUE_LOW, and shrinks above QUEUE_HIGH.
@@ -50,7 +50,7 @@ export class AdaptiveConcurrencyLimiter {
   readonly #clock: Clock;
   readonly #latencies: Record<RequestLatencyClass, LatencyStats | null> = { read: null, bulk: null, write: null };
   #window = INITIAL_WINDOW;
-  #maxWindow = MAX_REQUEST_WINDOW;
+  #maxWindow = MAX_CONCURRENT_REQUEST_LIMIT;
   #inFlight = 0;
   #shrunkAtMs = 0;
   #waiting: (() => void)[] = [];
@@ -78,7 +78,7 @@ export class AdaptiveConcurrencyLimiter {
    * the default limit.
    */
   setMaxWindow(requestsMax: number | null): void {
-    this.#maxWindow = Math.max(1, Math.min(requestsMax ?? MAX_REQUEST_WINDOW, MAX_REQUEST_WINDOW));
+    this.#maxWindow = Math.max(1, Math.min(requestsMax ?? MAX_CONCURRENT_REQUEST_LIMIT, MAX_CONCURRENT_REQUEST_LIMIT));
   }
 
   /** Runs a request immediately. The caller must check `hasRoom` first, unless the request cannot wait. */
@@ -161,7 +161,7 @@ export class AdaptiveConcurrencyLimiter {
       this.#window = Math.max(MIN_WINDOW, this.#window * 0.8);
       this.#shrunkAtMs = nowMs;
     } else if (queue < QUEUE_LOW && this.#inFlight >= this.window - 1) {
-      this.#window = Math.min(MAX_REQUEST_WINDOW, this.#window + 1 / Math.sqrt(this.#window));
+      this.#window = Math.min(MAX_CONCURRENT_REQUEST_LIMIT, this.#window + 1 / Math.sqrt(this.#window));
     }
   }
 }

@@ -4,7 +4,7 @@
  * state wakes the waiting callers.
  */
 
-import type { CancelTimer, Clock } from '../base/clock.ts';
+import type { CancelTimerFn, Clock } from '../base/clock.ts';
 import type { CancelSignal } from '../base/signal.ts';
 import { CancelledError } from '../model/errors.ts';
 import { createCancelSource } from '../tasks/cancel.ts';
@@ -118,7 +118,7 @@ export class JobController {
 
   #wait(delayMs: number | null): Promise<void> {
     return new Promise((resolve) => {
-      let stop: CancelTimer = () => undefined;
+      let stop: CancelTimerFn = () => undefined;
       const done = (): void => {
         stop();
         resolve();

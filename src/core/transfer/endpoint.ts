@@ -56,13 +56,13 @@ const RETRY_DELAY_MS = 200;
  */
 const MAX_ATTEMPTS = 8;
 
-export interface TransferEndpointOptions {
+export interface TransferEnsembleConnectionOptions {
   readonly patienceMs?: number | undefined;
   /** Called when the endpoint starts or stops waiting for a connection. */
   readonly onWaiting?: ((waiting: boolean) => void) | undefined;
 }
 
-export class TransferEndpoint {
+export class TransferEnsembleConnection {
   readonly source: JobSessionProvider;
   readonly pace: AdaptiveConcurrencyLimiter;
   readonly clock: Clock;
@@ -78,7 +78,12 @@ export class TransferEndpoint {
   /** The number of requests sent. */
   requests = 0;
 
-  constructor(source: JobSessionProvider, clock: Clock, signal: CancelSignal, options: TransferEndpointOptions = {}) {
+  constructor(
+    source: JobSessionProvider,
+    clock: Clock,
+    signal: CancelSignal,
+    options: TransferEnsembleConnectionOptions = {},
+  ) {
     this.source = source;
     this.pace = new AdaptiveConcurrencyLimiter(clock);
     this.clock = clock;

@@ -10,7 +10,7 @@ import type { JobNodeResult, JobPhase } from './api.ts';
 import { compareInTraversalOrder } from './relative-path.ts';
 import type { AppendOnlyLog } from './ports.ts';
 import { isSameNodeData, type NodeRecord } from './record.ts';
-import { MAX_LOGGED_NODE_RESULTS, type JobReportState } from './job-report.ts';
+import { MAX_ZNODE_RESULTS_IN_JOB_LOG, type SavedJobResultTotals } from './job-report.ts';
 import { matchesWrittenAcl } from './write/acl-rules.ts';
 
 const LOG_VERSION = 1;
@@ -37,7 +37,7 @@ export interface DeferredNodeAction {
   readonly blocked: boolean;
 }
 
-export interface JobCheckpoint extends JobReportState {
+export interface JobCheckpoint extends SavedJobResultTotals {
   readonly phase: JobPhase;
   /**
    * The path of the last completed znode in traversal order, or null if none is complete. All earlier znodes are
@@ -143,7 +143,7 @@ export class JobResumeLog {
     if (acl !== 1) return true;
     if (current.acl === null || desired.acl === null) return false;
     // The znode may still have a temporary ACL, which consists of the desired entries followed by extra ones (see
-    // buildInterimAcl). In that case, compare only the first entries with the desired ACL.
+    // buildTemporaryAclForOverwrite). In that case, compare only the first entries with the desired ACL.
     const start = { ...current, acl: current.acl.slice(0, desired.acl.length) };
     return (
       matchesWrittenAcl(current, desired.acl) || (intent.interim === true && matchesWrittenAcl(start, desired.acl))
@@ -206,7 +206,7 @@ export class JobResumeLog {
    */
   #applyCheckpoint(checkpoint: JobCheckpoint, items: readonly JobNodeResult[]): void {
     this.#checkpoint = checkpoint;
-    for (const item of items) if (this.#items.length < MAX_LOGGED_NODE_RESULTS) this.#items.push(item);
+    for (const item of items) if (this.#items.length < MAX_ZNODE_RESULTS_IN_JOB_LOG) this.#items.push(item);
     for (const path of this.#intents.keys()) {
       if (checkpoint.at !== null && compareInTraversalOrder(path, checkpoint.at) <= 0) this.#intents.delete(path);
     }

@@ -4,14 +4,14 @@
  */
 
 import { JOB_WARNING_KINDS, type JobWarning, type JobWarningKind } from '../model/job-warnings.ts';
-import { JOB_NODE_ACTIONS, type JobNodeAction, type JobCounts, type JobNodeResult } from './api.ts';
+import { JOB_NODE_ACTIONS, type TransferZnodeAction, type JobCounts, type JobNodeResult } from './api.ts';
 
 const BATCH_SIZE = 200;
 const MAX_WARNING_PATHS = 3;
 /** The maximum number of per-znode results in a job's log. Further results are only counted. */
-export const MAX_LOGGED_NODE_RESULTS = 10_000;
+export const MAX_ZNODE_RESULTS_IN_JOB_LOG = 10_000;
 
-export interface JobReportState {
+export interface SavedJobResultTotals {
   readonly counts: JobCounts;
   readonly leftOut: Readonly<Record<string, number>>;
   readonly changed: number;
@@ -19,9 +19,9 @@ export interface JobReportState {
   readonly warnings?: readonly JobWarning[];
 }
 
-export class JobReport {
+export class JobResultCollector {
   readonly #onItems: (items: readonly JobNodeResult[]) => void;
-  #counts: Record<JobNodeAction, number> = zeroCounts();
+  #counts: Record<TransferZnodeAction, number> = zeroCounts();
   #leftOut: Record<string, number> = {};
   #pendingItems: JobNodeResult[] = [];
   #toLog: JobNodeResult[] = [];
@@ -53,14 +53,14 @@ export class JobReport {
     this.#pendingItems.push(item);
     if (this.#pendingItems.length >= BATCH_SIZE) this.flush();
     const isNotable = item.action === 'leave' || item.action === 'fail' || item.reason !== null;
-    if (isNotable && this.#logged < MAX_LOGGED_NODE_RESULTS) {
+    if (isNotable && this.#logged < MAX_ZNODE_RESULTS_IN_JOB_LOG) {
       this.#logged++;
       this.#toLog.push(item);
     }
   }
 
   /** Adds a znode to the counts, but does not report an individual result for it. */
-  count(action: JobNodeAction, leftOut: string | null = null): void {
+  count(action: TransferZnodeAction, leftOut: string | null = null): void {
     this.#counts[action]++;
     if (leftOut !== null) this.#leftOut[leftOut] = (this.#leftOut[leftOut] ?? 0) + 1;
   }
@@ -98,12 +98,12 @@ export class JobReport {
     return items;
   }
 
-  get state(): JobReportState {
+  get state(): SavedJobResultTotals {
     return { counts: this.counts, leftOut: this.leftOut, changed: this.changed, warnings: this.warnings };
   }
 
   /** Restores the state of an interrupted job, and emits its logged results again. */
-  restore(state: JobReportState, items: readonly JobNodeResult[]): void {
+  restore(state: SavedJobResultTotals, items: readonly JobNodeResult[]): void {
     this.#counts = { ...zeroCounts(), ...state.counts };
     this.#leftOut = { ...state.leftOut };
     this.changed = state.changed;
@@ -113,6 +113,6 @@ export class JobReport {
   }
 }
 
-function zeroCounts(): Record<JobNodeAction, number> {
-  return Object.fromEntries(JOB_NODE_ACTIONS.map((action) => [action, 0])) as Record<JobNodeAction, number>;
+function zeroCounts(): Record<TransferZnodeAction, number> {
+  return Object.fromEntries(JOB_NODE_ACTIONS.map((action) => [action, 0])) as Record<TransferZnodeAction, number>;
 }

@@ -2,7 +2,7 @@
 
 import { ZooError } from '../model/errors.ts';
 import type { JobFactory, JobHandle, JobResult, JobProgress, SubtreeRef, JobSpec } from './api.ts';
-import { JobRunContext } from './run.ts';
+import { TransferJobRun } from './run.ts';
 import { runCompareJob } from './jobs/compare.ts';
 import { runDeleteJob, runSetAclJob } from './jobs/delete.ts';
 import { runExportJob } from './jobs/export.ts';
@@ -12,18 +12,18 @@ import { runWriteJob } from './jobs/write.ts';
 import type { JobCheckpoint } from './job-log.ts';
 
 /** Creates a job. It does not connect to anything until `run` is called. */
-export const createJob: JobFactory = (spec, options, deps) => {
+export const createTransferJob: JobFactory = (spec, options, deps) => {
   const usesLog = !options.dryRun && spec.kind !== 'compare';
-  const run = new JobRunContext(computeFingerprint(spec, options.acl, options.ephemerals), options, deps, usesLog);
+  const run = new TransferJobRun(computeFingerprint(spec, options.acl, options.ephemerals), options, deps, usesLog);
   return new EngineJob(spec, run, usesLog);
 };
 
 class EngineJob implements JobHandle {
   readonly #spec: JobSpec;
-  readonly #run: JobRunContext;
+  readonly #run: TransferJobRun;
   readonly #usesLog: boolean;
 
-  constructor(spec: JobSpec, run: JobRunContext, usesLog: boolean) {
+  constructor(spec: JobSpec, run: TransferJobRun, usesLog: boolean) {
     this.#spec = spec;
     this.#run = run;
     this.#usesLog = usesLog;
@@ -103,7 +103,7 @@ const NON_RESUMABLE_CODES = new Set([
   'NoNode',
 ]);
 
-function runJobSpec(run: JobRunContext, spec: JobSpec, from: JobCheckpoint | null): Promise<void> {
+function runJobSpec(run: TransferJobRun, spec: JobSpec, from: JobCheckpoint | null): Promise<void> {
   switch (spec.kind) {
     case 'export':
       return spec.format === 'zkui' ? runZkuiExportJob(run, spec) : runExportJob(run, spec, from);

@@ -5,7 +5,7 @@
 
 import { decodeUtf8 } from '../base/utf8.ts';
 import { nodeContainsSecret } from '../values/secrets.ts';
-import type { JobNotice } from './api.ts';
+import type { TransferJobNotice } from './api.ts';
 import { toAbsolutePath, isInRelativeSubtree, getRelativeParent } from './relative-path.ts';
 import type { NodeRecord } from './record.ts';
 
@@ -28,7 +28,7 @@ interface NewParent {
   highest: number;
 }
 
-export class JobNoticeCollector {
+export class TransferWarningCollector {
   /**
    * The paths of znodes that seem to contain secrets. A warning lists at most MAX_LISTED_SECRETS paths. One extra path
    * is stored here, to detect that there are more.
@@ -65,10 +65,10 @@ export class JobNoticeCollector {
   }
 
   /** Returns all notices. Call it when the job has ended. */
-  finish(): JobNotice[] {
+  finish(): TransferJobNotice[] {
     this.#closeParents(null);
     const [path, ...others] = this.#secrets.slice(0, MAX_LISTED_SECRETS);
-    const found: JobNotice[] = [];
+    const found: TransferJobNotice[] = [];
     if (path !== undefined)
       found.push({
         kind: 'secrets',

@@ -4,10 +4,10 @@ import type { ZooKeeper } from '../client/api.ts';
 import { UsageError } from '../model/errors.ts';
 import { isInSubtree } from '../model/znode-path.ts';
 
-export type SystemPathContext = Pick<ZooKeeper, 'chroot' | 'capabilities'>;
+export type ClientChrootAndCapabilities = Pick<ZooKeeper, 'chroot' | 'capabilities'>;
 
 /** Whether a path is in the server's own subtree, such as `/zookeeper`. The path is relative to the client's chroot. */
-export function isSystemPath(client: SystemPathContext, path: string): boolean {
+export function isSystemPath(client: ClientChrootAndCapabilities, path: string): boolean {
   return isInSubtree(`${client.chroot}${path}`, client.capabilities.systemPath);
 }
 
@@ -16,7 +16,7 @@ export function isSystemPath(client: SystemPathContext, path: string): boolean {
  *
  * @throws UsageError SystemPath if the path is in that subtree.
  */
-export function throwIfSystemPath(client: SystemPathContext, path: string): void {
+export function throwIfSystemPath(client: ClientChrootAndCapabilities, path: string): void {
   if (isSystemPath(client, path)) {
     throw new UsageError('SystemPath', `${path} belongs to the servers themselves: it is not written to`);
   }

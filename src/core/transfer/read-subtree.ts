@@ -1,11 +1,11 @@
 /** Reads the source or target of a job as a stream of znodes. */
 
 import { CancelledError, UsageError } from '../model/errors.ts';
-import type { NodeSelection, FileSubtreeRef, LiveSubtreeRef, SubtreeRef } from './api.ts';
+import type { SelectedTransferZnode, ExportFileSubtreeRef, LiveSubtreeRef, SubtreeRef } from './api.ts';
 import { validateExportFile } from './format/open.ts';
 import { compareInTraversalOrder, isInRelativeSubtree, toRelativePath } from './relative-path.ts';
-import { requireSubtreeRoot, type JobRunContext } from './run.ts';
-import { isSkippedEntry, type NodeRecordSource, type NodeStreamEntry } from './source.ts';
+import { throwIfSubtreeRootMissing, type TransferJobRun } from './run.ts';
+import { isSkippedEntry, type NodeRecordSource, type ZnodeRecordOrSkippedEntry } from './source.ts';
 import { LiveSubtreeWalker } from './walk/live-walk.ts';
 
 /** A subtree that is ready to be read. `nodesTotal` is null if its size is unknown. */
@@ -33,10 +33,10 @@ export interface SubtreeReadOptions {
  * Prepares a subtree for reading. For a live subtree it connects to the ensemble. For an export file it validates the
  * whole file.
  *
- * @throws UsageError BadExport, FileFailed or NotInFile, and the errors of `TransferEndpoint.prepare`.
+ * @throws UsageError BadExport, FileFailed or NotInFile, and the errors of `TransferEnsembleConnection.prepare`.
  */
-export function openSubtree(
-  run: JobRunContext,
+export function openSubtreeForReading(
+  run: TransferJobRun,
   subtree: SubtreeRef,
   options: SubtreeReadOptions,
 ): Promise<OpenedSubtree> {
@@ -44,7 +44,7 @@ export function openSubtree(
 }
 
 async function openLive(
-  run: JobRunContext,
+  run: TransferJobRun,
   subtree: LiveSubtreeRef,
   options: SubtreeReadOptions,
 ): Promise<OpenedSubtree> {
@@ -68,12 +68,12 @@ async function openLive(
     read: (after) =>
       options.needsRoot === false
         ? walk.read(after)
-        : requireSubtreeRoot(walk.read(after), subtree.path, options.needsRoot !== 'unread'),
+        : throwIfSubtreeRootMissing(walk.read(after), subtree.path, options.needsRoot !== 'unread'),
   };
   return { source, nodesTotal: await run.countSubtree(subtree) };
 }
 
-async function openFile(run: JobRunContext, subtree: FileSubtreeRef): Promise<OpenedSubtree> {
+async function openFile(run: TransferJobRun, subtree: ExportFileSubtreeRef): Promise<OpenedSubtree> {
   run.begin('checking', null);
   const checked = await validateExportFile(subtree.input, run.deps.tools, (nodes) => {
     run.meter.nodes = nodes;
@@ -94,13 +94,13 @@ async function openFile(run: JobRunContext, subtree: FileSubtreeRef): Promise<Op
  * `after` is given, the stream starts after that path.
  */
 export async function* extractSubtreeEntries(
-  batches: AsyncIterable<readonly NodeStreamEntry[]>,
+  batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
   below: string,
   after: string | null,
-): AsyncGenerator<readonly NodeStreamEntry[]> {
+): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
   let found = false;
   for await (const batch of batches) {
-    const out: NodeStreamEntry[] = [];
+    const out: ZnodeRecordOrSkippedEntry[] = [];
     for (const entry of batch) {
       if (!isInRelativeSubtree(entry.path, below)) continue;
       found = true;
@@ -115,9 +115,9 @@ export async function* extractSubtreeEntries(
 
 /** Filters a stream to the selected znodes. A null selection keeps everything. */
 export async function* filterSelectedEntries(
-  batches: AsyncIterable<readonly NodeStreamEntry[]>,
-  selection: readonly NodeSelection[] | null,
-): AsyncGenerator<readonly NodeStreamEntry[]> {
+  batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
+  selection: readonly SelectedTransferZnode[] | null,
+): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
   if (selection === null) {
     yield* batches;
     return;
@@ -140,7 +140,7 @@ export async function* filterSelectedEntries(
 
 /** Returns a predicate that accepts the selected znodes and their ancestors. Returns null if everything is selected. */
 export function createSelectionWalkFilter(
-  selection: readonly NodeSelection[] | null,
+  selection: readonly SelectedTransferZnode[] | null,
 ): ((path: string) => boolean) | null {
   if (selection === null) return null;
   const ancestors = new Set<string>();
@@ -151,7 +151,7 @@ export function createSelectionWalkFilter(
 }
 
 /** Returns a predicate that accepts a znode if it is selected directly or as part of a selected subtree. */
-function createSelectionMatcher(selection: readonly NodeSelection[]): (path: string) => boolean {
+function createSelectionMatcher(selection: readonly SelectedTransferZnode[]): (path: string) => boolean {
   const single = new Set(selection.map(({ path }) => path));
   const subtrees = new Set(selection.filter(({ below }) => below).map(({ path }) => path));
   return (path) => {

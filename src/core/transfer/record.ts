@@ -1,6 +1,6 @@
 /** Defines the record that represents a znode in a transfer, and functions to compare such records. */
 
-import { equalBytes } from '../base/bytes.ts';
+import { areBytesEqual } from '../base/bytes.ts';
 import { equalAcls, type Acl } from '../model/acl.ts';
 import { CreateMode } from '../model/create-mode.ts';
 import type { Stat } from '../model/stat.ts';
@@ -9,12 +9,12 @@ export const NODE_KINDS = ['persistent', 'ephemeral', 'container', 'ttl'] as con
 export type NodeKind = (typeof NODE_KINDS)[number];
 
 /** The kind of a znode, and its time to live if it is a TTL znode. */
-export interface NodeKindInfo {
+export interface ZnodeKindAndTtl {
   readonly kind: NodeKind;
   readonly ttlMs: bigint | null;
 }
 
-export interface NodeRecord extends NodeKindInfo {
+export interface NodeRecord extends ZnodeKindAndTtl {
   /** The path relative to the root of the transfer. Empty for the root itself. */
   readonly path: string;
   /** The znode's data. Null is distinct from empty data. */
@@ -46,7 +46,7 @@ export interface NodeRecord extends NodeKindInfo {
  * Returns whether the znode is ephemeral. A Stat shows only this distinction, and not whether a znode is a container or
  * has a TTL.
  */
-export function isEphemeralKind({ kind }: NodeKindInfo): boolean {
+export function isEphemeralKind({ kind }: ZnodeKindAndTtl): boolean {
   return kind === 'ephemeral';
 }
 
@@ -81,7 +81,7 @@ export function maskDigestHashes(acl: readonly Acl[]): readonly Acl[] {
 
 /** Whether two values have the same bytes. Null equals only null. */
 export function isSameNodeData(a: Uint8Array | null, b: Uint8Array | null): boolean {
-  return a === null || b === null ? a === b : equalBytes(a, b);
+  return a === null || b === null ? a === b : areBytesEqual(a, b);
 }
 
 /**
@@ -89,7 +89,7 @@ export function isSameNodeData(a: Uint8Array | null, b: Uint8Array | null): bool
  * with null data and others with empty data, so that difference does not matter. A znode without a stat is assumed to
  * have children.
  */
-export function areBothEmptyParents(
+export function areBothParentsWithoutData(
   a: Pick<NodeRecord, 'data' | 'stat'>,
   b: Pick<NodeRecord, 'data' | 'stat'>,
 ): boolean {

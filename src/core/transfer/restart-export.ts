@@ -3,7 +3,7 @@
 import type { ExportOutput } from './ports.ts';
 
 /** Wraps an output so that it ignores any data left by an interrupted run. */
-export function withoutPartialExport(output: ExportOutput): ExportOutput {
+export function wrapOutputToIgnorePartialExport(output: ExportOutput): ExportOutput {
   return {
     name: output.name,
     prefersAscii: output.prefersAscii,

@@ -1,33 +1,41 @@
 /** Holds the state that all components of a running job share, and emits its progress, results and checkpoints. */
 
-import type { CancelTimer } from '../base/clock.ts';
+import type { CancelTimerFn } from '../base/clock.ts';
 import { createThrottle, type Throttle } from '../tasks/throttle.ts';
 import type { ZooKeeper } from '../client/api.ts';
 import { CancelledError, KeeperError } from '../model/errors.ts';
 import { ErrorCode } from '../model/error-code.ts';
 import { formatHexId } from '../model/zxid.ts';
-import type { JobDeps, JobNodeResult, JobOptions, JobPhase, JobProgress, JobState, LiveSubtreeRef } from './api.ts';
-import { JobNoticeCollector } from './notices.ts';
+import type {
+  TransferJobDeps,
+  JobNodeResult,
+  JobOptions,
+  JobPhase,
+  JobProgress,
+  JobState,
+  LiveSubtreeRef,
+} from './api.ts';
+import { TransferWarningCollector } from './notices.ts';
 import { JobController } from './control.ts';
-import { TransferEndpoint, type JobSessionProvider } from './endpoint.ts';
+import { TransferEnsembleConnection, type JobSessionProvider } from './endpoint.ts';
 import { JobResumeLog, parseCheckpointZxid, type JobCheckpoint, type DeferredNodeAction } from './job-log.ts';
 import { JobProgressMeter } from './meter.ts';
-import { JobReport } from './job-report.ts';
-import { isSkippedEntry, type NodeStreamEntry } from './source.ts';
+import { JobResultCollector } from './job-report.ts';
+import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from './source.ts';
 
 const PROGRESS_INTERVAL_MS = 250;
 
-export class JobRunContext {
+export class TransferJobRun {
   readonly options: JobOptions;
-  readonly deps: JobDeps;
+  readonly deps: TransferJobDeps;
   readonly control: JobController;
-  readonly report: JobReport;
-  readonly cautions = new JobNoticeCollector();
+  readonly report: JobResultCollector;
+  readonly cautions = new TransferWarningCollector();
   readonly meter: JobProgressMeter;
   readonly log: JobResumeLog;
-  readonly #endpoints = new Map<JobSessionProvider, TransferEndpoint>();
+  readonly #endpoints = new Map<JobSessionProvider, TransferEnsembleConnection>();
   readonly #throttle: Throttle;
-  #tick: CancelTimer = () => undefined;
+  #tick: CancelTimerFn = () => undefined;
   #waiting = 0;
   /** Whether this run resumes an interrupted job. */
   resumed = false;
@@ -37,11 +45,11 @@ export class JobRunContext {
   zxidBefore: bigint | null = null;
   zxidAfter: bigint | null = null;
 
-  constructor(fingerprint: string, options: JobOptions, deps: JobDeps, usesLog: boolean) {
+  constructor(fingerprint: string, options: JobOptions, deps: TransferJobDeps, usesLog: boolean) {
     this.options = options;
     this.deps = deps;
     this.control = new JobController(deps.clock, options.nodesPerSecondMax, () => this.#emitProgress());
-    this.report = new JobReport(deps.onItems);
+    this.report = new JobResultCollector(deps.onItems);
     this.meter = new JobProgressMeter(deps.clock);
     this.log = new JobResumeLog(usesLog ? deps.log : null, fingerprint);
     this.#throttle = createThrottle(deps.clock, PROGRESS_INTERVAL_MS, () => this.#emitProgress());
@@ -56,7 +64,7 @@ export class JobRunContext {
   get progress(): JobProgress {
     const { meter } = this;
     const endpoints = [...this.#endpoints.values()];
-    const sum = (of: (endpoint: TransferEndpoint) => number): number =>
+    const sum = (of: (endpoint: TransferEnsembleConnection) => number): number =>
       endpoints.reduce((total, each) => total + of(each), 0);
     const latencies = endpoints.map(({ pace }) => pace.latencyMs).filter((each) => each !== null);
     return {
@@ -79,10 +87,10 @@ export class JobRunContext {
   }
 
   /** Returns the endpoint of a subtree. Subtrees with the same session provider share one endpoint. */
-  endpoint(subtree: LiveSubtreeRef): TransferEndpoint {
+  endpoint(subtree: LiveSubtreeRef): TransferEnsembleConnection {
     const known = this.#endpoints.get(subtree.source);
     if (known !== undefined) return known;
-    const endpoint = new TransferEndpoint(subtree.source, this.deps.clock, this.control.signal, {
+    const endpoint = new TransferEnsembleConnection(subtree.source, this.deps.clock, this.control.signal, {
       patienceMs: this.deps.patienceMs,
       onWaiting: (waiting) => {
         this.#waiting += waiting ? 1 : -1;
@@ -93,7 +101,7 @@ export class JobRunContext {
     return endpoint;
   }
 
-  /** Connects to a subtree's ensemble. Throws the same errors as `TransferEndpoint.prepare`. */
+  /** Connects to a subtree's ensemble. Throws the same errors as `TransferEnsembleConnection.prepare`. */
   prepare(subtree: LiveSubtreeRef): Promise<ZooKeeper> {
     return this.endpoint(subtree).prepare();
   }
@@ -202,11 +210,11 @@ export class JobRunContext {
  * @param readable Whether the root must be readable, in addition to existing.
  * @throws KeeperError NoNode if the root is missing, or NoAuth if `readable` is true and the root is unreadable.
  */
-export async function* requireSubtreeRoot(
-  entries: AsyncIterable<readonly NodeStreamEntry[]>,
+export async function* throwIfSubtreeRootMissing(
+  entries: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
   path: string,
   readable: boolean,
-): AsyncGenerator<readonly NodeStreamEntry[]> {
+): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
   for await (const batch of entries) {
     const first = batch[0];
     if (first !== undefined && first.path === '' && isSkippedEntry(first)) {

@@ -6,14 +6,14 @@
 
 import { getStatIfReadable } from '../client/znode-existence.ts';
 import type { Stat } from '../model/stat.ts';
-import { parentPath } from '../model/znode-path.ts';
+import { getParentPath } from '../model/znode-path.ts';
 import type { LiveSubtreeRef } from './api.ts';
-import { TransferEndpoint } from './endpoint.ts';
+import { TransferEnsembleConnection } from './endpoint.ts';
 import { getPathWithChroot, type SubtreeLocation } from './path-guards.ts';
 
 /** A subtree, together with the connection to its ensemble. */
-export interface SubtreeWithEndpoint {
-  readonly endpoint: TransferEndpoint;
+export interface SubtreeOnEnsemble {
+  readonly endpoint: TransferEnsembleConnection;
   readonly side: LiveSubtreeRef;
 }
 
@@ -33,7 +33,7 @@ export interface SubtreeWithEndpoint {
  *
  * @param from Must not be connected yet, unless it shares the session of `to`.
  */
-export async function isSameEnsemble(from: SubtreeWithEndpoint, to: SubtreeWithEndpoint): Promise<boolean> {
+export async function isSameEnsemble(from: SubtreeOnEnsemble, to: SubtreeOnEnsemble): Promise<boolean> {
   if (from.endpoint === to.endpoint) return true;
   const before = await readSyncedZxid(to);
   await from.endpoint.prepare();
@@ -49,10 +49,10 @@ export async function isSameEnsemble(from: SubtreeWithEndpoint, to: SubtreeWithE
   return now === between ? sessionsSeeSameZnode(from, to) : now <= (await readSyncedZxid(to));
 }
 
-const readSyncedZxid = ({ endpoint, side }: SubtreeWithEndpoint): Promise<bigint> => endpoint.getSyncedZxid(side.path);
+const readSyncedZxid = ({ endpoint, side }: SubtreeOnEnsemble): Promise<bigint> => endpoint.getSyncedZxid(side.path);
 
-async function openTemporarySession({ endpoint: { source, clock, signal } }: SubtreeWithEndpoint): Promise<void> {
-  const endpoint = new TransferEndpoint(source, clock, signal);
+async function openTemporarySession({ endpoint: { source, clock, signal } }: SubtreeOnEnsemble): Promise<void> {
+  const endpoint = new TransferEnsembleConnection(source, clock, signal);
   try {
     await endpoint.client();
   } finally {
@@ -60,13 +60,17 @@ async function openTemporarySession({ endpoint: { source, clock, signal } }: Sub
   }
 }
 
-async function sessionsSeeSameZnode(from: SubtreeWithEndpoint, to: SubtreeWithEndpoint): Promise<boolean> {
+async function sessionsSeeSameZnode(from: SubtreeOnEnsemble, to: SubtreeOnEnsemble): Promise<boolean> {
   const [a, b] = await Promise.all([getLocation(from), getLocation(to)]);
   const realA = getPathWithChroot(a);
   const realB = getPathWithChroot(b);
   // Look for a znode that both sessions can see. Start with the longer of the two paths, because only that path can be
   // inside both chroots.
-  for (let path: string | null = realA.length > realB.length ? realA : realB; path !== null; path = parentPath(path)) {
+  for (
+    let path: string | null = realA.length > realB.length ? realA : realB;
+    path !== null;
+    path = getParentPath(path)
+  ) {
     if (!isInsideChroot(a, path) || !isInsideChroot(b, path)) return true;
     const [sourceStat, targetStat] = await Promise.all([readStat(from, a, path), readStat(to, b, path)]);
     if ((sourceStat === null) !== (targetStat === null)) return false;
@@ -76,7 +80,7 @@ async function sessionsSeeSameZnode(from: SubtreeWithEndpoint, to: SubtreeWithEn
   return true;
 }
 
-const getLocation = async ({ endpoint, side }: SubtreeWithEndpoint): Promise<SubtreeLocation> => ({
+const getLocation = async ({ endpoint, side }: SubtreeOnEnsemble): Promise<SubtreeLocation> => ({
   client: await endpoint.client(),
   path: side.path,
 });
@@ -86,7 +90,7 @@ const isInsideChroot = ({ client: { chroot } }: SubtreeLocation, path: string): 
 
 /** @returns The stat, null if the znode does not exist, or undefined if the session may not see it. */
 function readStat(
-  { endpoint }: SubtreeWithEndpoint,
+  { endpoint }: SubtreeOnEnsemble,
   { client: { chroot } }: SubtreeLocation,
   path: string,
 ): Promise<Stat | null | undefined> {

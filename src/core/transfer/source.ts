@@ -37,9 +37,9 @@ export interface SkippedNodeMetadata {
   readonly aclMasked: boolean;
 }
 
-export type NodeStreamEntry = NodeRecord | SkippedNodeEntry;
+export type ZnodeRecordOrSkippedEntry = NodeRecord | SkippedNodeEntry;
 
-export function isSkippedEntry(entry: NodeStreamEntry): entry is SkippedNodeEntry {
+export function isSkippedEntry(entry: ZnodeRecordOrSkippedEntry): entry is SkippedNodeEntry {
   return 'left' in entry;
 }
 
@@ -48,8 +48,8 @@ export function isSkippedEntry(entry: NodeStreamEntry): entry is SkippedNodeEntr
  * replacement, the source and such a target would never compare as equal.
  */
 export async function* replaceNullData(
-  batches: AsyncIterable<readonly NodeStreamEntry[]>,
-): AsyncGenerator<readonly NodeStreamEntry[]> {
+  batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
+): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
   for await (const batch of batches) {
     yield batch.map((entry) =>
       isSkippedEntry(entry) || entry.data !== null ? entry : { ...entry, data: new Uint8Array(0) },
@@ -72,11 +72,11 @@ export interface NodeRecordSource {
    *
    * @throws UsageError BadExport, FileFailed or Unreachable; AuthFailedError; or CancelledError.
    */
-  read(after: string | null): AsyncIterable<readonly NodeStreamEntry[]>;
+  read(after: string | null): AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>;
 }
 
 /** The metadata of an export file in any supported format. */
-export interface ExportFileInfo {
+export interface ExportFileMetadata {
   readonly format: 'zooscope' | 'zk_shell' | 'zkui' | 'zoonavigator';
   readonly source: string | null;
   readonly root: string | null;
@@ -91,7 +91,7 @@ export interface ExportFileInfo {
 
 /** An export file that has been read completely and conforms to its format. */
 export interface ValidatedExportFile {
-  readonly facts: ExportFileInfo;
+  readonly facts: ExportFileMetadata;
   readonly nodes: number;
   readonly bytes: number;
   /**

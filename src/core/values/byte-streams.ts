@@ -4,14 +4,14 @@ import { toDataView } from '../base/bytes.ts';
 import { ValueError, assertWellFormed } from './value-error.ts';
 
 /** Converts a magic number from a string to bytes, one byte per character. */
-export const toMagicBytes = (text: string): Uint8Array => Uint8Array.from(text, (char) => char.charCodeAt(0));
+export const magicStringToBytes = (text: string): Uint8Array => Uint8Array.from(text, (char) => char.charCodeAt(0));
 
 /** Whether `bytes` contains `magic` at the given offset. */
 export const hasMagicBytes = (bytes: Uint8Array, magic: Uint8Array, at = 0): boolean =>
   bytes[at] === magic[0] && magic.every((byte, index) => bytes[at + index] === byte);
 
 /** Reads a byte array sequentially. */
-export class ByteInput {
+export class SequentialByteReader {
   readonly bytes: Uint8Array;
   at: number;
 
@@ -74,7 +74,7 @@ export class ByteInput {
  * An output buffer that grows as bytes are written. It never allocates memory in advance for a size that is declared in
  * the input, because that size may be wrong.
  */
-export class ByteOutput {
+export class GrowableByteWriter {
   readonly #maxBytes: number;
   #bytes = new Uint8Array(64);
   length = 0;

@@ -7,7 +7,7 @@
  */
 export type LayerEncodeFn = (inner: Uint8Array) => Uint8Array;
 
-export interface DecodedLayer {
+export interface DecodedValueLayer {
   readonly inner: Uint8Array;
   /**
    * Encodes new content in the same way as the original value was encoded. For example, it keeps the original header,
@@ -47,7 +47,7 @@ export interface ValueLayerCodec {
    *
    * @throws ValueError if the bytes are malformed or the result exceeds `maxBytes`.
    */
-  readonly unwrap: (outer: Uint8Array, maxBytes: number) => DecodedLayer;
+  readonly unwrap: (outer: Uint8Array, maxBytes: number) => DecodedValueLayer;
   /** Encodes a new value with default options. */
   readonly wrap: LayerEncodeFn;
 }

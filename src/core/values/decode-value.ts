@@ -4,10 +4,10 @@
  * of each layer is limited.
  */
 
-import { equalBytes } from '../base/bytes.ts';
+import { areBytesEqual } from '../base/bytes.ts';
 import { hasMagicBytes } from './byte-streams.ts';
 import { tryDecodePlainText, toUtf8Bytes } from './charsets/unicode.ts';
-import type { DecodedLayer, LayerEncodeFn } from './codec.ts';
+import type { DecodedValueLayer, LayerEncodeFn } from './codec.ts';
 import { VALUE_LAYER_CODECS, VALUE_LAYER_NAMES, type ValueLayerName } from './layers.ts';
 import { hasBinaryFormatMagic } from './readers.ts';
 import { ValueError, catchValueError } from './value-error.ts';
@@ -20,7 +20,7 @@ export const MAX_VALUE_LAYERS = 6;
 const MIN_LIKELIHOOD = 0.7;
 
 /** A layer that was found on a value, with its encoded (`outer`) and decoded (`inner`) bytes. */
-export interface DetectedValueLayer extends DecodedLayer {
+export interface DetectedValueLayer extends DecodedValueLayer {
   readonly name: ValueLayerName;
   readonly outer: Uint8Array;
 }
@@ -146,7 +146,7 @@ export function reencodeValueLayers(
   content: Uint8Array | string,
 ): Uint8Array {
   return layers.reduceRight(
-    (bytes, { name, inner, outer, wrap }) => (equalBytes(bytes, inner) ? outer : encodeLayer(name, wrap, bytes)),
+    (bytes, { name, inner, outer, wrap }) => (areBytesEqual(bytes, inner) ? outer : encodeLayer(name, wrap, bytes)),
     toBytes(content),
   );
 }
@@ -168,7 +168,7 @@ export function findNonReproducibleLayers({ layers }: Pick<DecodedValue, 'layers
   return layers
     .filter(({ inner, outer, wrap }) => {
       const reencoded = catchValueError(() => wrap(inner));
-      return reencoded instanceof ValueError || !equalBytes(reencoded, outer);
+      return reencoded instanceof ValueError || !areBytesEqual(reencoded, outer);
     })
     .map(({ name }) => name);
 }

@@ -7,10 +7,10 @@ import { decodeTextFile, isPlausibleLatin1 } from '../base/text-file.ts';
 import { hasControlCharacters, tryDecodePlainText, tryDecodeText, tryDecodeUtf8 } from './charsets/unicode.ts';
 import { VALUE_LAYER_CODECS } from './layers.ts';
 import { reencodeValueLayers, decodeValueLayers, type DecodedValue } from './decode-value.ts';
-import { nullOnValueError } from './value-error.ts';
+import { returnNullOnValueError } from './value-error.ts';
 import { formatLayerChain } from './value-text.ts';
 
-export interface DecodedTextInput {
+export interface DecodedInputText {
   readonly text: string;
   /** The encoding that was assumed because the input is not Unicode. The caller must report it. */
   readonly assumedEncoding: string | null;
@@ -31,13 +31,13 @@ export interface EditableValueText {
    * Decodes the bytes of a file whose content will replace the znode's text. Returns null if the file's encoding cannot
    * be determined.
    */
-  readonly decodeInput: (bytes: Uint8Array) => DecodedTextInput | null;
+  readonly decodeInput: (bytes: Uint8Array) => DecodedInputText | null;
 }
 
 const LEADING_MARKS = /^\ufeff*/;
 
 /** Decodes znode data for editing as text. Returns null if the data does not contain text. */
-export function openEditableText(stored: Uint8Array): EditableValueText | null {
+export function decodeValueForTextEditing(stored: Uint8Array): EditableValueText | null {
   const opened = decodeValueLayers(stored);
   const content = tryDecodePlainText(opened.bytes);
   if (content === null) return null;
@@ -59,14 +59,14 @@ export function decodeUnicodeFile(bytes: Uint8Array): string | null {
   return text?.replace(LEADING_MARKS, '') ?? null;
 }
 
-function decodeInput({ layers }: DecodedValue, bytes: Uint8Array): DecodedTextInput | null {
+function decodeInput({ layers }: DecodedValue, bytes: Uint8Array): DecodedInputText | null {
   const unicode = decodeUnicodeFile(bytes);
   if (unicode !== null) return { text: unicode, assumedEncoding: null };
   const name = layers.at(-1)?.name;
   // The input is not Unicode. If the stored value has a legacy encoding, such as GBK, assume that the input has the
   // same encoding. The input bytes are then stored unchanged.
   if (name !== undefined && VALUE_LAYER_CODECS[name].kind === 'encoding' && !name.startsWith('utf-16')) {
-    const inner = nullOnValueError(() => VALUE_LAYER_CODECS[name].unwrap(bytes, Infinity).inner);
+    const inner = returnNullOnValueError(() => VALUE_LAYER_CODECS[name].unwrap(bytes, Infinity).inner);
     const text = inner === null ? null : tryDecodePlainText(inner);
     if (text !== null) return { text, assumedEncoding: VALUE_LAYER_CODECS[name].label };
   }
@@ -79,7 +79,7 @@ function decodeInput({ layers }: DecodedValue, bytes: Uint8Array): DecodedTextIn
  * Many editors add a final line ending when they save a file. This function removes that line ending if the original
  * text had none.
  */
-export function removeAddedLineEnding(original: string, saved: string): string {
+export function removeEditorAddedLineEnding(original: string, saved: string): string {
   if (original.endsWith('\n')) return saved;
   // If the original ends with a carriage return, keep it, and remove only the added line feed.
   return saved.replace(original.endsWith('\r') ? /\n$/ : /\r?\n$/, '');

@@ -8,8 +8,8 @@ import { javaUtfReader } from './readers/java-utf.ts';
 import { messagePackReader } from './readers/message-pack.ts';
 import { bigEndianIntegerReader, littleEndianIntegerReader } from './readers/numbers.ts';
 import { protobufReader } from './readers/protobuf.ts';
-import { formatDatumAsJson, type BinaryFormatReader } from './readers/reader.ts';
-import { nullOnValueError } from './value-error.ts';
+import { formatDecodedValueAsJson, type BinaryFormatReader } from './readers/reader.ts';
+import { returnNullOnValueError } from './value-error.ts';
 
 /**
  * The readers of all binary formats, by name. The first matching format wins, so the formats that often match by
@@ -51,7 +51,7 @@ export function decodeBinaryValueAsJson(bytes: Uint8Array, requested?: BinaryFor
   for (const reader of requested === undefined
     ? [...listMatching('hasMagic'), ...listMatching('mayBe')]
     : [requested]) {
-    const text = nullOnValueError(() => formatDatumAsJson(BINARY_FORMAT_READERS[reader].read(bytes)));
+    const text = returnNullOnValueError(() => formatDecodedValueAsJson(BINARY_FORMAT_READERS[reader].read(bytes)));
     if (text !== null) return { reader, text };
   }
   return null;

@@ -52,7 +52,7 @@ export function catchValueError<T>(work: () => T): T | ValueError {
 }
 
 /** Returns the function's result, or null if it threw a ValueError. */
-export function nullOnValueError<T>(work: () => T): T | null {
+export function returnNullOnValueError<T>(work: () => T): T | null {
   const result = catchValueError(work);
   return result instanceof ValueError ? null : result;
 }

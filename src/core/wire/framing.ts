@@ -132,11 +132,11 @@ export function encodeFrame(...parts: readonly FramePart[]): Uint8Array {
 export type FramePart = (writer: JuteWriter) => void;
 
 /** Returns a frame part that encodes the value with the codec. */
-export function framePart<T>(codec: JuteCodec<T>, value: T): FramePart {
+export function toFramePart<T>(codec: JuteCodec<T>, value: T): FramePart {
   return (writer) => codec.write(writer, value);
 }
 
 /** Returns a frame part that writes the bytes unchanged. */
-export function rawFramePart(bytes: Uint8Array): FramePart {
+export function createRawFramePart(bytes: Uint8Array): FramePart {
   return (writer) => writer.raw(bytes);
 }

@@ -7,12 +7,12 @@ import type { PermissionBit } from '../model/acl.ts';
 import type { JuteCodec } from './jute/codec.ts';
 
 /** Whether the permission is checked against the ACL of the znode itself or of its parent. */
-export type PermissionTarget = 'node' | 'parent';
+export type ZnodeOrParent = 'node' | 'parent';
 
 export interface RequiredPermission {
   /** Any one of these permissions is sufficient. */
   readonly anyOf: readonly PermissionBit[];
-  readonly on: PermissionTarget;
+  readonly on: ZnodeOrParent;
 }
 
 export interface WireOperation<Req = unknown, Res = unknown, Code extends number = number> {

@@ -36,11 +36,11 @@ export type ProtocolEventKind = v.InferOutput<typeof EventKindSchema>;
  * One step of a simulated protocol run: a message between two machines, or an event on one machine. The machines are
  * numbered 1 to 3.
  */
-export const ProtocolStep = v.variant('kind', [
+export const ProtocolSimulationStep = v.variant('kind', [
   v.object({ kind: v.literal('message'), from: CountSchema, to: CountSchema, label: v.string(), lost: v.boolean() }),
   v.object({ kind: v.literal('happening'), machine: CountSchema, what: EventKindSchema }),
 ]);
-export type ProtocolStep = v.InferOutput<typeof ProtocolStep>;
+export type ProtocolSimulationStep = v.InferOutput<typeof ProtocolSimulationStep>;
 
 export const ProtocolSimulationResult = v.object({
   /**
@@ -50,7 +50,7 @@ export const ProtocolSimulationResult = v.object({
   moment: CountSchema,
   moments: CountSchema,
   worstMoment: CountSchema,
-  steps: v.array(ProtocolStep),
+  steps: v.array(ProtocolSimulationStep),
   /**
    * `meanwhile` holds each machine's decision while the leader is unavailable, and `finally` holds the decisions at the
    * end. Null means undecided.
@@ -77,7 +77,7 @@ export type LockHolderFault = v.InferOutput<typeof LockHolderFault>;
  * The result for one lock implementation. Times are in ms since the holder acquired the lock, and are null until the
  * event occurs.
  */
-export const LockTrialResult = v.object({
+export const LockBackendTestResult = v.object({
   kind: LockBackend,
   /** The name and version of the real server that provided the lock, or null if the lock was simulated. */
   program: v.nullable(v.string()),
@@ -89,14 +89,14 @@ export const LockTrialResult = v.object({
   /** Whether the first holder was notified that it had lost the lock. */
   holderTold: v.boolean(),
 });
-export type LockTrialResult = v.InferOutput<typeof LockTrialResult>;
+export type LockBackendTestResult = v.InferOutput<typeof LockBackendTestResult>;
 
 export const LockComparisonResult = v.object({
   leaseMs: CountSchema,
   holderUntilMs: CountSchema,
   totalMs: CountSchema,
   elapsedMs: v.number(),
-  trials: v.array(LockTrialResult),
+  trials: v.array(LockBackendTestResult),
 });
 export type LockComparisonResult = v.InferOutput<typeof LockComparisonResult>;
 

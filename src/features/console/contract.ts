@@ -26,12 +26,12 @@ export const ConsoleCompletions = v.object({ start: CountSchema, words: v.array(
 export type ConsoleCompletions = v.InferOutput<typeof ConsoleCompletions>;
 
 /**
- * The maximum number of output lines shown. A long line counts as several lines (see `estimateConsoleLineCost`). Older
+ * The maximum number of output lines shown. A long line counts as several lines (see `estimateConsoleLineRenderCost`). Older
  * lines are dropped.
  */
 export const MAX_CONSOLE_LINES = 2_000;
 /** Estimates the cost of rendering a line, as an equivalent number of short lines. */
-export const estimateConsoleLineCost = ({ parts }: ConsoleLine): number =>
+export const estimateConsoleLineRenderCost = ({ parts }: ConsoleLine): number =>
   Math.ceil(parts.reduce((sum, { text }) => sum + 20 + text.length, 1) / 200);
 
 /**

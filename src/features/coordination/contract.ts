@@ -14,7 +14,7 @@ import { ConnectionRefSchema, CountSchema, Int64Schema, NodePathSchema } from '.
  * A client that takes part in a recipe, such as a lock holder or a waiter. It is identified by the znode that it
  * created. A field is null if no server reports that information.
  */
-export const RecipeParticipantInfo = v.object({
+export const RecipeParticipantDetails = v.object({
   node: NodePathSchema,
   /** The session that owns the znode. */
   session: v.nullable(Int64Schema),
@@ -52,7 +52,7 @@ export const RecipeParticipantInfo = v.object({
     }),
   ),
 });
-export type RecipeParticipantInfo = v.InferOutput<typeof RecipeParticipantInfo>;
+export type RecipeParticipantDetails = v.InferOutput<typeof RecipeParticipantDetails>;
 
 export const DETECTED_RECIPE_KINDS = [
   'lock',
@@ -86,10 +86,10 @@ export const DetectedRecipe = v.object({
    */
   madeBy: v.nullable(v.string()),
   /** The lock holders, leaders, group members or service providers. The list may be truncated; see `holdersTotal`. */
-  holders: v.array(RecipeParticipantInfo),
+  holders: v.array(RecipeParticipantDetails),
   holdersTotal: CountSchema,
   /** The waiters in queue order, or the consumers of a service. The list may be truncated; see `waitingTotal`. */
-  waiting: v.array(RecipeParticipantInfo),
+  waiting: v.array(RecipeParticipantDetails),
   waitingTotal: CountSchema,
   /** The maximum number of concurrent holders, or null if the znodes do not show it. */
   limit: v.nullable(CountSchema),

@@ -5,11 +5,15 @@
 
 import * as v from 'valibot';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
-import { DATA_DIR_PROBLEMS, RECOVERY_ADVICE_MESSAGES, SKIPPED_FILE_MESSAGES } from './contract/file-problems.ts';
+import {
+  DATA_DIR_PROBLEM_MESSAGES,
+  RECOVERY_ADVICE_MESSAGES,
+  SKIPPED_FILE_MESSAGES,
+} from './contract/file-problems.ts';
 import { defineCommand } from '../../app/contract/define.ts';
 import type { FailureAdviceByCode } from '../../app/contract/failures.ts';
 import { ConnectionRefSchema, CountSchema, Int64Schema, NodePathSchema } from '../../app/contract/shapes.ts';
-import { SessionChangeSelector, TransferNode, WriteJobSpecSchema } from '../../app/contract/jobs.ts';
+import { SessionChangeSelector, TransferZnodeDetails, WriteJobSpecSchema } from '../../app/contract/jobs.ts';
 
 export const TXN_CHANGE_KINDS = [
   'create',
@@ -96,7 +100,7 @@ export type NodeHistoryEvent = v.InferOutput<typeof NodeHistoryEvent>;
  * Describes the client that owned a session found in the transaction logs. A field is null if its value could not be
  * found.
  */
-export const PastSessionInfo = v.object({
+export const LoggedSessionDetails = v.object({
   session: Int64Schema,
   address: v.nullable(v.string()),
   who: v.nullable(v.string()),
@@ -110,7 +114,7 @@ export const PastSessionInfo = v.object({
   openedMs: v.nullable(v.number()),
   closedMs: v.nullable(v.number()),
 });
-export type PastSessionInfo = v.InferOutput<typeof PastSessionInfo>;
+export type LoggedSessionDetails = v.InferOutput<typeof LoggedSessionDetails>;
 
 /**
  * A summary of one session's changes. Each entry has a kind of change, a count, and the common ancestor of the changed
@@ -139,9 +143,9 @@ export const SkippedFile = v.object({
 export type SkippedFile = v.InferOutput<typeof SkippedFile>;
 
 export const DataDirFileProblem = v.object({
-  code: v.picklist(Object.values(DATA_DIR_PROBLEMS).map(({ code }) => code)),
+  code: v.picklist(Object.values(DATA_DIR_PROBLEM_MESSAGES).map(({ code }) => code)),
   /** The cause of the problem, which is more specific than `code`. */
-  reason: v.picklist(keysOf(DATA_DIR_PROBLEMS)),
+  reason: v.picklist(keysOf(DATA_DIR_PROBLEM_MESSAGES)),
   confidence: ConfidenceSchema,
   /** The size of the record, if the problem is an oversized record. */
   bytes: v.optional(CountSchema),
@@ -236,9 +240,13 @@ export const dataDirCommands = {
   'dataDir.difference': defineCommand(
     'read',
     v.object({ ...connectionRefFields, path: NodePathSchema, zxid: Int64Schema }),
-    v.object({ before: v.nullable(TransferNode), after: v.nullable(TransferNode) }),
+    v.object({ before: v.nullable(TransferZnodeDetails), after: v.nullable(TransferZnodeDetails) }),
   ),
-  'dataDir.session': defineCommand('read', v.object({ ...connectionRefFields, session: Int64Schema }), PastSessionInfo),
+  'dataDir.session': defineCommand(
+    'read',
+    v.object({ ...connectionRefFields, session: Int64Schema }),
+    LoggedSessionDetails,
+  ),
   'dataDir.tally': defineCommand(
     'read',
     v.object({ ...connectionRefFields, session: Int64Schema }),

@@ -7,10 +7,10 @@ import * as v from 'valibot';
 import type { LabEvent } from '../../core/model/server-events.ts';
 import { defineCommand } from '../../app/contract/define.ts';
 import type { FailureAdviceByCode } from '../../app/contract/failures.ts';
-import { LocalServerInfo } from '../local-ensemble/contract.ts';
+import { LocalServerStatus } from '../local-ensemble/contract.ts';
 
 export const LabServerState = v.object({
-  ...v.pick(LocalServerInfo, ['id', 'observer', 'state', 'clientPort', 'zxid']).entries,
+  ...v.pick(LocalServerStatus, ['id', 'observer', 'state', 'clientPort', 'zxid']).entries,
   role: v.picklist(['leader', 'follower', 'observer', 'looking']),
   epoch: v.nullable(v.number()),
   /** The hexadecimal IDs of the sessions that are connected to this server. */

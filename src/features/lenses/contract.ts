@@ -91,15 +91,19 @@ const LensFinding = v.object({
 });
 export type LensFinding = v.InferOutput<typeof LensFinding>;
 
-const LensAnswer = v.object({ question: LocalizedText, answer: LocalizedText, path: v.nullable(NodePathSchema) });
-export type LensAnswer = v.InferOutput<typeof LensAnswer>;
+const LensQuestionAndAnswer = v.object({
+  question: LocalizedText,
+  answer: LocalizedText,
+  path: v.nullable(NodePathSchema),
+});
+export type LensQuestionAndAnswer = v.InferOutput<typeof LensQuestionAndAnswer>;
 
 const LensReport = v.object({
   product: DetectedProduct,
   headline: LocalizedText,
   /** The findings, most severe first. */
   findings: v.array(LensFinding),
-  answers: v.array(LensAnswer),
+  answers: v.array(LensQuestionAndAnswer),
   tables: v.array(LensTable),
   requests: CountSchema,
   /**
@@ -113,15 +117,15 @@ const LensReport = v.object({
 });
 export type LensReport = v.InferOutput<typeof LensReport>;
 
-const NodeExplanation = v.object({
+const ZnodeExplanation = v.object({
   product: DetectedProduct,
   text: LocalizedText,
   fields: FieldListSchema,
   secret: v.boolean(),
 });
-export type NodeExplanation = v.InferOutput<typeof NodeExplanation>;
+export type ZnodeExplanation = v.InferOutput<typeof ZnodeExplanation>;
 
-const ProductSearchResult = v.object({
+const ProductDetectionResult = v.object({
   products: v.array(DetectedProduct),
   /** Whether the search is incomplete, because the request budget ran out or some znodes were unreadable. */
   more: v.boolean(),
@@ -136,7 +140,7 @@ const ProductSearchResult = v.object({
     problems: v.array(v.object({ file: v.string(), problem: v.string() })),
   }),
 });
-export type ProductSearchResult = v.InferOutput<typeof ProductSearchResult>;
+export type ProductDetectionResult = v.InferOutput<typeof ProductDetectionResult>;
 
 export const lensesCommands = {
   /**
@@ -146,7 +150,7 @@ export const lensesCommands = {
   'lenses.find': defineCommand(
     'read',
     v.object({ ...ConnectionRefSchema.entries, below: v.nullable(NodePathSchema) }),
-    ProductSearchResult,
+    ProductDetectionResult,
   ),
   /**
    * Reads the znodes of one product, such as Kafka, and returns its report. Returns null if the product is not found at
@@ -165,7 +169,7 @@ export const lensesCommands = {
   'lenses.explain': defineCommand(
     'read',
     v.object({ ...ConnectionRefSchema.entries, path: NodePathSchema, known: v.array(DetectedProduct) }),
-    v.nullable(NodeExplanation),
+    v.nullable(ZnodeExplanation),
   ),
 };
 

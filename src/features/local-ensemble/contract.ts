@@ -14,7 +14,7 @@ import { CountSchema, FailureSchema, Int64Schema } from '../../app/contract/shap
 export const LOCAL_SERVER_ENGINES = ['embedded', 'apache'] as const;
 export type LocalServerEngineName = (typeof LOCAL_SERVER_ENGINES)[number];
 
-export const LocalServerInfo = v.object({
+export const LocalServerStatus = v.object({
   /** The server ID from `myid`, starting at 1. */
   id: v.pipe(v.number(), v.integer(), v.minValue(1)),
   /** Whether the server is an observer, which does not vote. */
@@ -34,9 +34,9 @@ export const LocalServerInfo = v.object({
   zxid: v.nullable(Int64Schema),
   failure: v.nullable(FailureSchema),
 });
-export type LocalServerInfo = v.InferOutput<typeof LocalServerInfo>;
+export type LocalServerStatus = v.InferOutput<typeof LocalServerStatus>;
 
-export const LocalEnsembleInfo = v.object({
+export const LocalEnsembleStatus = v.object({
   labId: v.string(),
   name: v.string(),
   engine: v.picklist(LOCAL_SERVER_ENGINES),
@@ -57,12 +57,12 @@ export const LocalEnsembleInfo = v.object({
   phase: v.nullable(v.picklist(['servers', 'write', 'sample'])),
   /** The connect string of all servers, including stopped ones. It is null if the ensemble's files cannot be read. */
   connectString: v.nullable(v.string()),
-  servers: v.array(LocalServerInfo),
+  servers: v.array(LocalServerStatus),
   dataDir: v.string(),
   profileId: v.string(),
   failure: v.nullable(FailureSchema),
 });
-export type LocalEnsembleInfo = v.InferOutput<typeof LocalEnsembleInfo>;
+export type LocalEnsembleStatus = v.InferOutput<typeof LocalEnsembleStatus>;
 
 const NameSchema = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(200));
 const FolderSchema = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(4_096));
@@ -85,7 +85,7 @@ export const LocalEnsembleOptions = v.object({
 export type LocalEnsembleOptions = v.InferOutput<typeof LocalEnsembleOptions>;
 
 /** The result of searching for the Java runtime and the Apache ZooKeeper installation. */
-export const ApacheInstallationInfo = v.object({
+export const ApacheInstallationSearchReport = v.object({
   java: v.nullable(v.object({ file: v.string(), version: v.nullable(v.string()) })),
   zookeeper: v.nullable(v.object({ folder: v.string(), version: v.nullable(v.string()) })),
   /**
@@ -95,7 +95,7 @@ export const ApacheInstallationInfo = v.object({
   javaLooked: v.array(v.string()),
   zookeeperLooked: v.array(v.string()),
 });
-export type ApacheInstallationInfo = v.InferOutput<typeof ApacheInstallationInfo>;
+export type ApacheInstallationSearchReport = v.InferOutput<typeof ApacheInstallationSearchReport>;
 
 /** The configuration and log of one local server, for display. */
 export const LocalServerConfigAndLog = v.object({
@@ -113,43 +113,43 @@ const EnsembleRefSchema = v.object({ labId: v.string() });
 const ServerRefSchema = v.object({ labId: v.string(), serverId: CountSchema });
 
 export const localEnsembleCommands = {
-  'localEnsemble.list': defineCommand('read', v.object({}), v.array(LocalEnsembleInfo)),
+  'localEnsemble.list': defineCommand('read', v.object({}), v.array(LocalEnsembleStatus)),
   /**
    * Creates the servers' files (directories, zoo.cfg and myid), starts the servers, saves a profile and optionally
    * creates the sample tree. Emits `localEnsemble.changed` for progress, and resolves when a write has succeeded.
    */
-  'localEnsemble.create': defineCommand('admin', LocalEnsembleOptions, LocalEnsembleInfo),
+  'localEnsemble.create': defineCommand('admin', LocalEnsembleOptions, LocalEnsembleStatus),
   /** Searches for Java and Apache ZooKeeper. `zookeeper` is an installation folder that the user chose. */
   'localEnsemble.findApache': defineCommand(
     'read',
     v.object({ zookeeper: v.nullable(FolderSchema) }),
-    ApacheInstallationInfo,
+    ApacheInstallationSearchReport,
   ),
   /** Sets whether the servers keep running after the app exits. It also applies to servers that are already running. */
   'localEnsemble.setStays': defineCommand(
     'admin',
     v.object({ labId: v.string(), stays: v.boolean() }),
-    LocalEnsembleInfo,
+    LocalEnsembleStatus,
   ),
   /** Switches the server implementation and keeps the data. It fails while any server is running. */
   'localEnsemble.setEngine': defineCommand(
     'admin',
     v.object({ labId: v.string(), engine: v.picklist(LOCAL_SERVER_ENGINES), zookeeper: v.nullable(FolderSchema) }),
-    LocalEnsembleInfo,
+    LocalEnsembleStatus,
   ),
   /** Starts every server that is not running. Resolves when the ensemble has accepted a test write. */
-  'localEnsemble.start': defineCommand('admin', EnsembleRefSchema, LocalEnsembleInfo),
-  'localEnsemble.stop': defineCommand('admin', EnsembleRefSchema, LocalEnsembleInfo),
+  'localEnsemble.start': defineCommand('admin', EnsembleRefSchema, LocalEnsembleStatus),
+  'localEnsemble.stop': defineCommand('admin', EnsembleRefSchema, LocalEnsembleStatus),
   /** Starts one server. Resolves when it is listening, which may be before it has found the leader. */
-  'localEnsemble.startServer': defineCommand('admin', ServerRefSchema, LocalEnsembleInfo),
-  'localEnsemble.stopServer': defineCommand('admin', ServerRefSchema, LocalEnsembleInfo),
+  'localEnsemble.startServer': defineCommand('admin', ServerRefSchema, LocalEnsembleStatus),
+  'localEnsemble.stopServer': defineCommand('admin', ServerRefSchema, LocalEnsembleStatus),
   /** Kills one server with SIGKILL, to simulate a crash. */
-  'localEnsemble.killServer': defineCommand('admin', ServerRefSchema, LocalEnsembleInfo),
-  'localEnsemble.restartServer': defineCommand('admin', ServerRefSchema, LocalEnsembleInfo),
+  'localEnsemble.killServer': defineCommand('admin', ServerRefSchema, LocalEnsembleStatus),
+  'localEnsemble.restartServer': defineCommand('admin', ServerRefSchema, LocalEnsembleStatus),
   /** Suspends one server with SIGSTOP, to simulate a long garbage collection pause. Its connections stay open. */
-  'localEnsemble.pauseServer': defineCommand('admin', ServerRefSchema, LocalEnsembleInfo),
+  'localEnsemble.pauseServer': defineCommand('admin', ServerRefSchema, LocalEnsembleStatus),
   /** Resumes a paused server with SIGCONT. */
-  'localEnsemble.resumeServer': defineCommand('admin', ServerRefSchema, LocalEnsembleInfo),
+  'localEnsemble.resumeServer': defineCommand('admin', ServerRefSchema, LocalEnsembleStatus),
   /** Returns a server's configuration and the end of its log. */
   'localEnsemble.files': defineCommand('read', ServerRefSchema, LocalServerConfigAndLog),
   /**
@@ -162,7 +162,7 @@ export const localEnsembleCommands = {
 };
 
 export const localEnsembleEvents = {
-  'localEnsemble.changed': LocalEnsembleInfo,
+  'localEnsemble.changed': LocalEnsembleStatus,
   'localEnsemble.removed': EnsembleRefSchema,
 };
 

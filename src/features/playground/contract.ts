@@ -113,12 +113,12 @@ declare module '../../app/contract/contract.ts' {
   interface Events extends Readonly<typeof playgroundEvents> {}
 }
 
-export const playgroundFailures = {
+export const playgroundFailureAdvice = {
   TooManyParticipants: { layer: 'app', hint: null },
 } as const satisfies FailureAdviceByCode;
 
 declare module '../../core/model/failure-codes.ts' {
   interface FeatureFailures {
-    playground: typeof playgroundFailures;
+    playground: typeof playgroundFailureAdvice;
   }
 }

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { defineCommand } from '../../app/contract/define.ts';
 import type { FailureAdviceByCode } from '../../app/contract/failures.ts';
 import { CountSchema, StatSchema, NodePathSchema } from '../../app/contract/shapes.ts';
-import { ScanCounts } from '../../app/contract/scan.ts';
+import { SubtreeScanCounters } from '../../app/contract/scan.ts';
 
 /** The maximum number of hits that a search reports. Further matches are only counted. */
 export const MAX_SEARCH_HITS = 10_000;
@@ -31,8 +31,8 @@ export type SubtreeSize = v.InferOutput<typeof SubtreeSize>;
  * The size of either a znode's data or its child list. These sizes matter because the server must send the data, or the
  * list, in a single reply.
  */
-export const NodeReplySize = v.object({ path: NodePathSchema, bytes: CountSchema, children: CountSchema });
-export type NodeReplySize = v.InferOutput<typeof NodeReplySize>;
+export const ZnodeDataOrChildListSize = v.object({ path: NodePathSchema, bytes: CountSchema, children: CountSchema });
+export type ZnodeDataOrChildListSize = v.InferOutput<typeof ZnodeDataOrChildListSize>;
 
 export const SpaceUsageReport = v.object({
   total: SubtreeSize,
@@ -40,11 +40,11 @@ export const SpaceUsageReport = v.object({
    * The largest subtrees by bytes and by znode count, with their ancestors. The root of the scan is in `total` instead.
    */
   subtrees: v.array(SubtreeSize),
-  values: v.array(NodeReplySize),
-  lists: v.array(NodeReplySize),
+  values: v.array(ZnodeDataOrChildListSize),
+  lists: v.array(ZnodeDataOrChildListSize),
   /** Whether the sizes were estimated from a sample of `counts.nodes` znodes. */
   estimated: v.boolean(),
-  counts: ScanCounts,
+  counts: SubtreeScanCounters,
 });
 export type SpaceUsageReport = v.InferOutput<typeof SpaceUsageReport>;
 
@@ -66,7 +66,7 @@ export const searchCommands = {
   'search.run': defineCommand(
     'read',
     v.object({ ...scanFields, filter: v.string(), zoneMinutes: v.number() }),
-    ScanCounts,
+    SubtreeScanCounters,
   ),
   /**
    * Measures the space usage of a subtree. With `sample`, only some znodes of an ensemble are read. A file is always
@@ -86,7 +86,7 @@ export const searchEvents = {
    */
   'search.progress': v.object({
     walkId: v.string(),
-    counts: ScanCounts,
+    counts: SubtreeScanCounters,
     hits: v.array(SearchHit),
     waiting: v.boolean(),
   }),

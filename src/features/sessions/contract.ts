@@ -129,7 +129,7 @@ export const SessionsReport = v.object({
 export type SessionsReport = v.InferOutput<typeof SessionsReport>;
 
 /** The sessions that own and watch a znode. */
-export const NodeOwnerAndWatchers = v.object({
+export const ZnodeOwnerAndWatchers = v.object({
   path: NodePathSchema,
   stat: StatSchema,
   /** The session that owns the znode, or null if the znode is not ephemeral. */
@@ -143,7 +143,7 @@ export const NodeOwnerAndWatchers = v.object({
   /** The zoo.cfg line that would make the missing information available. Null if nothing is missing. */
   setting: v.nullable(v.string()),
 });
-export type NodeOwnerAndWatchers = v.InferOutput<typeof NodeOwnerAndWatchers>;
+export type ZnodeOwnerAndWatchers = v.InferOutput<typeof ZnodeOwnerAndWatchers>;
 
 export const sessionsCommands = {
   /**
@@ -196,7 +196,7 @@ export const sessionsCommands = {
   'sessions.who': defineCommand(
     'read',
     v.object({ connectionId: v.string(), path: NodePathSchema, watchers: v.boolean() }),
-    NodeOwnerAndWatchers,
+    ZnodeOwnerAndWatchers,
   ),
 };
 

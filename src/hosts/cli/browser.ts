@@ -1,7 +1,7 @@
 /** Opens a URL in an app window of Chromium, Chrome or Edge, or otherwise in the system's default browser. */
 
 import { join } from 'node:path';
-import type { HostSystem } from '../../app/cli/host-system.ts';
+import type { OperatingSystemAdapter } from '../../app/cli/host-system.ts';
 
 const LINUX_BROWSERS = [
   'chromium',
@@ -27,7 +27,7 @@ const WINDOWS_BROWSERS = [
  * @param url The URL to open. Other users can see it in the process list, so any secret in it must be single-use.
  * @returns Whether a browser was started.
  */
-export async function openBrowser(machine: HostSystem, url: string): Promise<boolean> {
+export async function openBrowser(machine: OperatingSystemAdapter, url: string): Promise<boolean> {
   for (const name of listAppModeBrowsers(machine)) {
     const program = machine.find(name);
     if (program !== null && (await machine.start(program, [`--app=${url}`]))) return true;
@@ -37,7 +37,7 @@ export async function openBrowser(machine: HostSystem, url: string): Promise<boo
   return program !== null && (await machine.start(program, [...args, url]));
 }
 
-function listAppModeBrowsers({ platform, env }: HostSystem): readonly string[] {
+function listAppModeBrowsers({ platform, env }: OperatingSystemAdapter): readonly string[] {
   if (platform === 'darwin') return MAC_BROWSERS;
   if (platform !== 'win32') return LINUX_BROWSERS;
   const folders = [env['ProgramFiles'], env['ProgramFiles(x86)'], env['LOCALAPPDATA']];

@@ -3,24 +3,24 @@
 import { EXIT_USAGE } from '../../app/node/exit-codes.ts';
 import type { EnvironmentVariables } from '../../app/cli/access/passwords.ts';
 import { formatUnknownCommandError } from '../../app/cli/usage-help.ts';
-import { maskUsageError } from '../../app/cli/mask-arguments.ts';
-import type { CliRegistration, CommandSyntax } from '../../app/cli/registration.ts';
+import { maskSecretsInUsageError } from '../../app/cli/mask-arguments.ts';
+import type { CliCommandRegistration, CommandSyntax } from '../../app/cli/registration.ts';
 import { CLI_FEATURES } from './features.ts';
 import {
   openCommandRegistration,
   serveCommandRegistration,
   serverCommandSyntax,
-  type OpenCommand,
-  type ServeCommand,
-  type ServerCommand,
+  type ParsedOpenCommand,
+  type ParsedServeCommand,
+  type ParsedServerCommand,
 } from './host-commands.ts';
-import { parseCommandLineWithSyntaxes, type PrintAndExitCommand } from './program.ts';
+import { parseCommandLineArguments, type EarlyExitParseResult } from './program.ts';
 
 type FeatureCommand = Parameters<(typeof CLI_FEATURES)[number]['run']>[0];
-type RegisteredCommand = OpenCommand | ServeCommand | FeatureCommand;
-export type CliCommand = RegisteredCommand | ServerCommand | PrintAndExitCommand;
+type RegisteredCommand = ParsedOpenCommand | ParsedServeCommand | FeatureCommand;
+export type CliCommand = RegisteredCommand | ParsedServerCommand | EarlyExitParseResult;
 
-export const CLI_REGISTRATIONS: readonly CliRegistration<RegisteredCommand>[] = [
+export const CLI_REGISTRATIONS: readonly CliCommandRegistration<RegisteredCommand>[] = [
   openCommandRegistration,
   serveCommandRegistration,
   ...CLI_FEATURES,
@@ -52,8 +52,8 @@ export function parseCliArguments(
       kind: 'end',
       exitCode: EXIT_USAGE,
       out: '',
-      err: maskUsageError(formatUnknownCommandError(commandName, COMMANDS), argv),
+      err: maskSecretsInUsageError(formatUnknownCommandError(commandName, COMMANDS), argv),
     };
   }
-  return parseCommandLineWithSyntaxes(COMMANDS, argv, version, env) ?? { kind: 'open' };
+  return parseCommandLineArguments(COMMANDS, argv, version, env) ?? { kind: 'open' };
 }

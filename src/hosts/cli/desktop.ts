@@ -10,7 +10,7 @@ import { pathToFileURL } from 'node:url';
 import { EXIT_DESKTOP_FAILED } from '../../app/node/exit-codes.ts';
 import type { AppFilePaths } from '../../app/node/app-files.ts';
 import { downloadElectron, type ElectronDownloadLimits } from './electron-download.ts';
-import { hasDisplay, type HostSystem } from '../../app/cli/host-system.ts';
+import { hasDisplay, type OperatingSystemAdapter } from '../../app/cli/host-system.ts';
 
 export type DesktopLaunchResult =
   | { readonly kind: 'ended'; readonly exitCode: number }
@@ -21,7 +21,7 @@ export type DesktopLaunchResult =
   | { readonly kind: 'missing'; readonly what: string };
 
 export interface DesktopLaunchOptions {
-  readonly machine: HostSystem;
+  readonly machine: OperatingSystemAdapter;
   readonly files: AppFilePaths;
   /** Prints progress messages for slow steps. */
   readonly print: (line: string) => void;
@@ -72,7 +72,7 @@ export async function runDesktopApp(options: DesktopLaunchOptions): Promise<Desk
  * the same as in the package's install.js. The `version` file must match the package's version. The executable's name
  * comes from path.txt, which the installer writes last.
  */
-function findElectronBinary({ root }: AppFilePaths, env: HostSystem['env']): string | null {
+function findElectronBinary({ root }: AppFilePaths, env: OperatingSystemAdapter['env']): string | null {
   const folder = join(root, 'node_modules', 'electron');
   const override = env['ELECTRON_OVERRIDE_DIST_PATH'];
   try {

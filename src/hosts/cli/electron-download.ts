@@ -7,7 +7,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { getRunAsNodeEnv } from '../../platform/processes/run-as-node.ts';
-import type { HostSystem } from '../../app/cli/host-system.ts';
+import type { OperatingSystemAdapter } from '../../app/cli/host-system.ts';
 
 export interface ElectronDownloadLimits {
   readonly progressIntervalMs: number;
@@ -17,7 +17,7 @@ export interface ElectronDownloadLimits {
 }
 
 export interface ElectronDownloadOptions {
-  readonly machine: HostSystem;
+  readonly machine: OperatingSystemAdapter;
   /** The path of node_modules/electron/install.js, which verifies the checksum of what it downloads. */
   readonly installer: string;
   readonly print: (line: string) => void;

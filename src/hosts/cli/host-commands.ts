@@ -9,45 +9,45 @@ import { InvalidArgumentError, Option, type Command } from 'commander';
 import { UsageError } from '../../core/model/errors.ts';
 import { PROFILE_ENVIRONMENTS, type ProfileEnvironment } from '../../app/contract/connections.ts';
 import {
-  createAccessOptions,
-  parseAccessOptions,
-  type RawAccessOptions,
-  type AccessArguments,
+  createConnectionCliOptions,
+  parseConnectionCliOptions,
+  type RawConnectionCliOptions,
+  type ConnectionAccessArguments,
 } from '../../app/cli/access/access-options.ts';
 import { parseConnectArgument, parsePort } from '../../app/cli/arguments.ts';
-import { createHostSystem } from '../../app/cli/host-system.ts';
-import { HELP_GROUPS, type CliRegistration, type CommandSyntax } from '../../app/cli/registration.ts';
+import { createOperatingSystemAdapter } from '../../app/cli/host-system.ts';
+import { HELP_GROUPS, type CliCommandRegistration, type CommandSyntax } from '../../app/cli/registration.ts';
 import { createTerminationSignal } from '../../app/cli/run-context.ts';
 
 /** The parsed `zooscope open` command. `file` is an export file or data directory, as the user typed it. */
-export interface OpenCommand {
+export interface ParsedOpenCommand {
   readonly kind: 'open';
   readonly file?: string;
 }
 
-export interface ServeCommand {
+export interface ParsedServeCommand {
   readonly kind: 'serve';
   readonly host: string;
   readonly port: number | null;
   readonly connect: string | null;
   readonly environment?: ProfileEnvironment;
-  readonly access?: AccessArguments;
+  readonly access?: ConnectionAccessArguments;
 }
 
 /** The parsed `zooscope server` command. `argv` holds the unparsed arguments after `server`. */
-export interface ServerCommand {
+export interface ParsedServerCommand {
   readonly kind: 'server';
   readonly argv: readonly string[];
 }
 
-interface RawServeOptions extends RawAccessOptions {
+interface RawServeOptions extends RawConnectionCliOptions {
   readonly host: string;
   readonly port?: number;
   readonly connect?: string;
   readonly environment?: ProfileEnvironment;
 }
 
-export const openCommandRegistration: CliRegistration<OpenCommand> = {
+export const openCommandRegistration: CliCommandRegistration<ParsedOpenCommand> = {
   kind: 'open',
   names: ['open'],
   group: HELP_GROUPS.app,
@@ -59,13 +59,13 @@ export const openCommandRegistration: CliRegistration<OpenCommand> = {
       ...deps,
       files,
       signal: createTerminationSignal(),
-      machine: createHostSystem(),
+      machine: createOperatingSystemAdapter(),
       ...resolveFileArgument(file),
     });
   },
 };
 
-export const serveCommandRegistration: CliRegistration<ServeCommand> = {
+export const serveCommandRegistration: CliCommandRegistration<ParsedServeCommand> = {
   kind: 'serve',
   names: ['serve'],
   group: HELP_GROUPS.app,
@@ -78,7 +78,7 @@ export const serveCommandRegistration: CliRegistration<ServeCommand> = {
 };
 
 /** Adds `server` to the help. It declares no options, because the server parses its own arguments. */
-export const serverCommandSyntax: CommandSyntax<ServerCommand> = {
+export const serverCommandSyntax: CommandSyntax<ParsedServerCommand> = {
   names: ['server'],
   group: HELP_GROUPS.localServers,
   order: 690,
@@ -90,7 +90,7 @@ export const serverCommandSyntax: CommandSyntax<ServerCommand> = {
   },
 };
 
-function addOpenCommand(program: Command, onParsed: (command: OpenCommand) => void): void {
+function addOpenCommand(program: Command, onParsed: (command: ParsedOpenCommand) => void): void {
   program
     .command('open', { isDefault: true })
     .description('open the app: in its own window where that can be, else in the browser (the default)')
@@ -111,7 +111,7 @@ function resolveFileArgument(argument: string | undefined): { readonly file?: st
   return { file };
 }
 
-function addServeCommand(program: Command, onParsed: (command: ServeCommand) => void): void {
+function addServeCommand(program: Command, onParsed: (command: ParsedServeCommand) => void): void {
   const serve = program
     .command('serve')
     .description('serve the app to browsers, and print its address')
@@ -136,16 +136,16 @@ function addServeCommand(program: Command, onParsed: (command: ServeCommand) => 
         ...parseServeAccess(serve, connect, options),
       });
     });
-  for (const option of createAccessOptions(false)) serve.addOption(option);
+  for (const option of createConnectionCliOptions(false)) serve.addOption(option);
 }
 
 function parseServeAccess(
   serve: Command,
   connect: string | undefined,
-  options: RawAccessOptions,
-): { readonly access?: AccessArguments } {
+  options: RawConnectionCliOptions,
+): { readonly access?: ConnectionAccessArguments } {
   try {
-    const access = parseAccessOptions(options, '');
+    const access = parseConnectionCliOptions(options, '');
     if (access === null) return {};
     if (access.connection === null && connect === undefined)
       throw new InvalidArgumentError(

@@ -1,12 +1,12 @@
 /** The entry point of the `zooscope` command. */
 
-import { GUARD_SUBCOMMAND } from '../../features/local-ensemble/node/guard-command.ts';
-import { runAsMainProcess } from '../../app/cli/run-process.ts';
+import { GUARD_PROCESS_SUBCOMMAND } from '../../features/local-ensemble/node/guard-command.ts';
+import { runCliAndExit } from '../../app/cli/run-process.ts';
 
-runAsMainProcess(async (argv) => {
+runCliAndExit(async (argv) => {
   // This subcommand runs the cleanup process that stops a local ensemble's servers when their parent exits. It starts
   // at the same time as the servers. To start quickly, it does not load the other commands.
-  if (argv[0] === GUARD_SUBCOMMAND)
-    return (await import('../../features/local-ensemble/node/guard-main.ts')).runGuardProcess(argv.slice(1));
+  if (argv[0] === GUARD_PROCESS_SUBCOMMAND)
+    return (await import('../../features/local-ensemble/node/guard-main.ts')).runOrphanCleanupProcess(argv.slice(1));
   return (await import('./run.ts')).runCli(argv);
 });

@@ -7,15 +7,15 @@ import { UsageError } from '../../core/model/errors.ts';
 import type { WebHost } from '../web/web-host.ts';
 import { openBrowser } from './browser.ts';
 import { runDesktopApp } from './desktop.ts';
-import { hasDisplay, type HostSystem } from '../../app/cli/host-system.ts';
+import { hasDisplay, type OperatingSystemAdapter } from '../../app/cli/host-system.ts';
 import { runServeCommand, type ServeCommandOptions } from './serve.ts';
-import { readServedAddress } from './served-address.ts';
+import { readWebAppAddressFile } from './served-address.ts';
 
 export interface OpenCommandOptions extends Pick<
   ServeCommandOptions,
   'files' | 'dataDirectory' | 'logger' | 'stdout' | 'stderr' | 'signal'
 > {
-  readonly machine: HostSystem;
+  readonly machine: OperatingSystemAdapter;
   /** The absolute path of an export file to open. */
   readonly file?: string;
 }
@@ -50,12 +50,12 @@ export async function runOpenCommand(options: OpenCommandOptions): Promise<numbe
  * explains how to open the requested file in that instance.
  */
 async function addRunningAddress(error: UsageError, { dataDirectory, file }: OpenCommandOptions): Promise<UsageError> {
-  const address = await readServedAddress(dataDirectory);
+  const address = await readWebAppAddressFile(dataDirectory);
   if (address === null) return error;
   const fileHint = file === undefined ? '' : `; choose "Open a file…" there for ${file}`;
   return new UsageError(error.code, `Zooscope is already running at ${address}${fileHint}`);
 }
 
-async function openInBrowser(machine: HostSystem, host: WebHost): Promise<void> {
+async function openInBrowser(machine: OperatingSystemAdapter, host: WebHost): Promise<void> {
   if (hasDisplay(machine)) await openBrowser(machine, host.ticketUrl());
 }

@@ -4,11 +4,11 @@ import { Command, CommanderError } from 'commander';
 import { EXIT_USAGE } from '../../app/node/exit-codes.ts';
 import type { EnvironmentVariables } from '../../app/cli/access/passwords.ts';
 import { groupCommandsInHelp, formatUsageError } from '../../app/cli/usage-help.ts';
-import { maskUsageError } from '../../app/cli/mask-arguments.ts';
+import { maskSecretsInUsageError } from '../../app/cli/mask-arguments.ts';
 import type { CommandSyntax, ParsedCommand } from '../../app/cli/registration.ts';
 
 /** A parse result that only prints text and exits: the help, the version or a usage error. */
-export interface PrintAndExitCommand {
+export interface EarlyExitParseResult {
   readonly kind: 'end';
   readonly exitCode: number;
   readonly out: string;
@@ -20,12 +20,12 @@ export interface PrintAndExitCommand {
  *
  * @returns The parsed command, or undefined if no command was selected.
  */
-export function parseCommandLineWithSyntaxes<Parsed extends ParsedCommand>(
+export function parseCommandLineArguments<Parsed extends ParsedCommand>(
   syntaxes: readonly CommandSyntax<Parsed>[],
   argv: readonly string[],
   version: string,
   env: EnvironmentVariables,
-): Parsed | PrintAndExitCommand | undefined {
+): Parsed | EarlyExitParseResult | undefined {
   const printed = { out: '', err: '' };
   let command: Parsed | undefined;
   const onParsed = (parsed: Parsed): void => {
@@ -42,7 +42,7 @@ export function parseCommandLineWithSyntaxes<Parsed extends ParsedCommand>(
       writeErr: (text) => {
         printed.err += text;
       },
-      outputError: (text, write) => write(formatUsageError(each, maskUsageError(text, argv))),
+      outputError: (text, write) => write(formatUsageError(each, maskSecretsInUsageError(text, argv))),
     });
   }
   const named = syntaxes.find(({ names }) => names.includes(argv[0] ?? ''));

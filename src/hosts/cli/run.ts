@@ -6,7 +6,7 @@ import { toSingleLine } from '../../core/model/display-escape.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { locateAppFiles } from '../../app/node/app-files.ts';
 import { extractPasswordsFromEnv } from '../../app/cli/access/passwords.ts';
-import { createRunContext, EXIT_FAILED, stderr, stdout } from '../../app/cli/run-context.ts';
+import { createCliRunContext, EXIT_FAILED, stderr, stdout } from '../../app/cli/run-context.ts';
 import { parseCliArguments, CLI_REGISTRATIONS } from './command-line.ts';
 
 /**
@@ -28,13 +28,13 @@ export async function runCli(argv: readonly string[]): Promise<number> {
   }
   if (command.kind === 'server') {
     // The server handles its own signals and logging.
-    const { serverMain } = await import('../server/server-main.ts');
-    return serverMain(command.argv);
+    const { runServerMain } = await import('../server/server-main.ts');
+    return runServerMain(command.argv);
   }
   const registration = CLI_REGISTRATIONS.find(({ kind }) => kind === command.kind);
   invariant(registration !== undefined, `no registration for the command ${command.kind}`);
   try {
-    return await registration.run(command, createRunContext(files, passwords));
+    return await registration.run(command, createCliRunContext(files, passwords));
   } catch (error) {
     if (!(error instanceof UsageError) && !isSystemError(error)) throw error;
     stderr(`zooscope: ${toSingleLine(error.message)}\n`);

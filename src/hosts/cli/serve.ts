@@ -1,15 +1,15 @@
 /** Runs `zooscope serve`: composes the app, serves it with the web host, prints its address and shuts down cleanly. */
 
 import { join } from 'node:path';
-import { errorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
+import { getErrorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
 import { getRunAsNodeEnv } from '../../platform/processes/run-as-node.ts';
-import { whenAborted } from '../../core/tasks/cancel.ts';
+import { waitForAbort } from '../../core/tasks/cancel.ts';
 import { isLoopback } from '../web/access-control.ts';
 import { startWebHost, type WebHost } from '../web/web-host.ts';
 import { toAccessSettings } from '../../app/cli/access/resolve-access.ts';
 import { readPasswordsFromEnv, type EnvironmentVariables } from '../../app/cli/access/passwords.ts';
-import type { AccessArguments } from '../../app/cli/access/access-options.ts';
-import { publishServedAddress } from './served-address.ts';
+import type { ConnectionAccessArguments } from '../../app/cli/access/access-options.ts';
+import { writeWebAppAddressFile } from './served-address.ts';
 import { openAppSecrets } from '../../app/node/app-secrets.ts';
 import { composeApp, type ComposedApp, type StartupOptions } from '../../app/node/compose.ts';
 import type { AppFilePaths } from '../../app/node/app-files.ts';
@@ -36,7 +36,7 @@ export interface ServeCommandOptions {
    * The TLS, SASL and tunnel options for the ensemble in `connect`. Alternatively, these arguments name a saved
    * connection to open.
    */
-  readonly access?: AccessArguments;
+  readonly access?: ConnectionAccessArguments;
   /** The environment variables that may contain passwords. The UI prompts for any that are missing. */
   readonly env?: EnvironmentVariables;
   readonly stdout: (line: string) => void;
@@ -95,13 +95,13 @@ export async function runServeCommand(options: ServeCommandOptions): Promise<num
           ...toStartupOptions(options),
           onFirstRun: () => options.stderr(FIRST_RUN_MESSAGE),
         }),
-        whenAborted(signal),
+        waitForAbort(signal),
       ]);
       if (!signal.aborted) {
-        const removeAddress = await publishServedAddress(dataDirectory, host.url);
+        const removeAddress = await writeWebAppAddressFile(dataDirectory, host.url);
         options.stdout(`Zooscope: ${host.url}\n`);
         await options.ready?.(host);
-        await whenAborted(signal);
+        await waitForAbort(signal);
         await removeAddress();
       }
     } finally {
@@ -138,7 +138,7 @@ async function listen(
       throw error;
     });
   } catch (error) {
-    const reason = LISTEN_ERROR_MESSAGES[getSystemErrorCode(error)] ?? errorMessage(error);
+    const reason = LISTEN_ERROR_MESSAGES[getSystemErrorCode(error)] ?? getErrorMessage(error);
     options.stderr(
       `zooscope: cannot serve on ${host}${options.port === null ? '' : `, port ${options.port}`}: ${reason}\n`,
     );

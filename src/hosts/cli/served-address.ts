@@ -14,14 +14,14 @@ const getAddressFile = (dataDirectory: string): string => join(dataDirectory, 'a
  * @param url The app's URL. Only its origin is written, without the token.
  * @returns A function that removes the file.
  */
-export async function publishServedAddress(dataDirectory: string, url: string): Promise<() => Promise<void>> {
+export async function writeWebAppAddressFile(dataDirectory: string, url: string): Promise<() => Promise<void>> {
   const file = getAddressFile(dataDirectory);
   await writeFile(file, `${process.pid} ${new URL(url).origin}\n`, { mode: 0o600 }).catch(() => undefined);
   return () => rm(file, { force: true }).catch(() => undefined);
 }
 
 /** Returns the address at which the app is being served, or null if none is recorded or its process has exited. */
-export async function readServedAddress(dataDirectory: string): Promise<string | null> {
+export async function readWebAppAddressFile(dataDirectory: string): Promise<string | null> {
   const text = await readFile(getAddressFile(dataDirectory), 'utf8').catch(() => '');
   const [, pid = '', origin = ''] = /^(\d+) (http\S+)\n$/.exec(text) ?? [];
   if (pid === '') return null;

@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import type { CustomScheme } from 'electron';
 import { SECURITY_HEADERS } from '../../app/node/security-headers.ts';
-import type { StaticFileTable } from '../../app/node/static-files.ts';
+import type { StaticFilesByUrlPath } from '../../app/node/static-files.ts';
 
 export const APP_SCHEME_NAME = 'app';
 const HOST = 'zooscope';
@@ -27,7 +27,7 @@ export function isAppPageUrl(url: string): boolean {
 }
 
 /** Creates the protocol handler for the app's scheme. */
-export function createAppSchemeHandler(files: StaticFileTable): (request: Request) => Promise<Response> {
+export function createAppSchemeHandler(files: StaticFilesByUrlPath): (request: Request) => Promise<Response> {
   return async ({ url, method }) => {
     const file =
       isAppPageUrl(url) && (method === 'GET' || method === 'HEAD') ? files.get(new URL(url).pathname) : undefined;

@@ -8,7 +8,7 @@
 
 import type { EventEmitter } from 'node:events';
 import { dialog, type App, type BrowserWindow } from 'electron';
-import type { WindowBridge } from '../../app/service/shell/window-bridge.ts';
+import type { RendererWindowBridge } from '../../app/service/shell/window-bridge.ts';
 import type { MainProcessTexts } from './texts.ts';
 
 export interface CloseGuardOptions {
@@ -18,7 +18,7 @@ export interface CloseGuardOptions {
    * `shutdown` event.
    */
   readonly powerMonitor: EventEmitter;
-  readonly windowBridge: WindowBridge;
+  readonly windowBridge: RendererWindowBridge;
   /** Returns the number of jobs that would stop if the app exits. */
   readonly jobs: () => number;
   readonly texts: () => MainProcessTexts;

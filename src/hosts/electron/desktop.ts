@@ -18,29 +18,29 @@ import {
   type BrowserWindow,
 } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
-import { errorMessage } from '../../core/base/error-info.ts';
-import type { OpenRequest, NativeMenuDefinition } from '../../app/contract/window.ts';
+import { getErrorMessage } from '../../core/base/error-info.ts';
+import type { WindowActivationRequest, NativeMenuDefinition } from '../../app/contract/window.ts';
 import { createJsonFileStore } from '../../platform/files/json-file-store.ts';
-import type { WindowBridge } from '../../app/service/shell/window-bridge.ts';
+import type { RendererWindowBridge } from '../../app/service/shell/window-bridge.ts';
 import type { AppFilePaths } from '../../app/node/app-files.ts';
 import { openAppSecrets } from '../../app/node/app-secrets.ts';
 import { composeApp, type ComposedApp } from '../../app/node/compose.ts';
 import { EXIT_DESKTOP_FAILED } from '../../app/node/exit-codes.ts';
 import { listStaticFiles } from '../../app/node/static-files.ts';
 import type { RendererDispatcher } from '../../app/node/renderer-session.ts';
-import { createWindowActivator } from './activation.ts';
+import { createWindowFocusCallback } from './activation.ts';
 import { createAppSchemeHandler, isAppPageUrl, APP_SCHEME_NAME } from './app-scheme.ts';
-import { buildRelaunchArguments, parseOpenRequests } from './open-requests.ts';
+import { buildRelaunchArguments, parseLinksAndFilesToOpen } from './open-requests.ts';
 import { createFileDialogs } from './choose-file.ts';
 import { guardWindowClose } from './close-guard.ts';
 import { createHostWindow } from './host-window.ts';
 import { startIpcServer } from './ipc-server.ts';
-import { createJobIndicators } from './job-indicators.ts';
+import { createTaskbarJobIndicators } from './job-indicators.ts';
 import { listActiveJobs } from './job-status.ts';
 import { lockDownPages, lockDownElectronSession } from './lock-down.ts';
 import { createAppMenuTemplate } from './menu.ts';
 import { subscribeToJobs, subscribeToSettings } from './app-subscriptions.ts';
-import { attachRendererRecovery } from './renderer-recovery.ts';
+import { installRendererCrashRecovery } from './renderer-recovery.ts';
 import { openLegacyDesktopSecrets, createSafeStorageKeychain } from './safe-storage.ts';
 import { getMainProcessTexts, type MainProcessTexts } from './texts.ts';
 import { offerUpdate } from './updates.ts';
@@ -58,7 +58,7 @@ export interface StartDesktopOptions {
    * Registers the callback for the links and files that the operating system asks the app to open. The callback also
    * receives the requests that arrived earlier during startup.
    */
-  readonly onOpenRequest: (deliver: (request: OpenRequest) => void) => void;
+  readonly onOpenRequest: (deliver: (request: WindowActivationRequest) => void) => void;
 }
 
 /**
@@ -68,7 +68,7 @@ export async function startDesktopApp(options: StartDesktopOptions): Promise<voi
   try {
     await launch(options);
   } catch (error) {
-    const message = errorMessage(error);
+    const message = getErrorMessage(error);
     options.logger.log('error', message);
     dialog.showErrorBox('Zooscope', message);
     app.exit(1);
@@ -109,7 +109,7 @@ async function launch(options: StartDesktopOptions): Promise<void> {
     store: windowStore,
     logger,
   });
-  const activate = createWindowActivator(window);
+  const activate = createWindowFocusCallback(window);
   attachWindowHandlers(window, composed, dispatcher, { texts, logger, activate });
   options.onOpenRequest((request) => {
     composed.window.queueOpenRequest(request);
@@ -136,7 +136,7 @@ function attachWindowHandlers(
   bridge.onActivate(activate);
   const jobs = subscribeToJobs(
     dispatcher,
-    createJobIndicators(window, {
+    createTaskbarJobIndicators(window, {
       texts,
       onNotificationClick(jobId) {
         bridge.queueOpenRequest({ kind: 'job', jobId });
@@ -152,7 +152,7 @@ function attachWindowHandlers(
     activate,
     jobs: () => listActiveJobs(jobs()).length,
   });
-  attachRendererRecovery(window, {
+  installRendererCrashRecovery(window, {
     texts,
     logger,
     activate,
@@ -171,7 +171,9 @@ function attachWindowHandlers(
     if (!window.isDestroyed()) return activate();
     // The user started a second instance while this instance was quitting. The second instance has handed over its
     // arguments and exited. Relaunch the app, so that the links and files in those arguments are still opened.
-    app.relaunch({ args: buildRelaunchArguments(process.argv.slice(1), parseOpenRequests(args.slice(1), folder)) });
+    app.relaunch({
+      args: buildRelaunchArguments(process.argv.slice(1), parseLinksAndFilesToOpen(args.slice(1), folder)),
+    });
   });
 }
 
@@ -221,7 +223,7 @@ function compose(
  */
 async function syncNativeUiWithSettings(
   dispatcher: RendererDispatcher,
-  bridge: WindowBridge,
+  bridge: RendererWindowBridge,
 ): Promise<() => MainProcessTexts> {
   let texts = getMainProcessTexts('system', app.getPreferredSystemLanguages());
   let menus: readonly NativeMenuDefinition[] = [];

@@ -5,7 +5,7 @@ import { release } from 'node:os';
 import { join } from 'node:path';
 import type { Shell } from 'electron';
 import { toFileError } from '../../platform/files/file-error.ts';
-import type { HostWindow } from '../../app/service/ports.ts';
+import type { NativeWindowFunctions } from '../../app/service/ports.ts';
 
 export interface HostWindowOptions {
   readonly shell: Pick<Shell, 'showItemInFolder'>;
@@ -14,10 +14,10 @@ export interface HostWindowOptions {
   readonly version: string;
   readonly language: string;
   readonly manualDirectory: string;
-  readonly dialogs: Pick<HostWindow, 'choosePath' | 'saveFile'>;
+  readonly dialogs: Pick<NativeWindowFunctions, 'choosePath' | 'saveFile'>;
 }
 
-export function createHostWindow(options: HostWindowOptions): HostWindow {
+export function createHostWindow(options: HostWindowOptions): NativeWindowFunctions {
   const { shell, logFile, version, language, manualDirectory, dialogs } = options;
   return {
     choosePath: (request) => dialogs.choosePath(request),

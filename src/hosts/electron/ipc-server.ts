@@ -7,12 +7,16 @@
 
 import type { IpcMain, IpcMainEvent, WebContents } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
-import { serveRenderer, type DispatcherFactory, type RendererChannel } from '../../app/node/renderer-session.ts';
+import {
+  serveRendererRpc,
+  type RendererDispatcherFactory,
+  type RendererChannel,
+} from '../../app/node/renderer-session.ts';
 import { IPC_CLOSED_CHANNEL, IPC_FRAME_CHANNEL, IPC_OPEN_CHANNEL } from './channels.ts';
 
 export interface IpcServerOptions {
   readonly ipcMain: IpcMain;
-  readonly createDispatcher: DispatcherFactory;
+  readonly createDispatcher: RendererDispatcherFactory;
   readonly logger: Logger;
   /** Whether a URL belongs to the app's own renderer. */
   readonly isAppPage: (url: string) => boolean;
@@ -51,7 +55,7 @@ export function startIpcServer(options: IpcServerOptions): () => void {
     connections.get(sender.id)?.end();
     const { view, channel } = createWindowChannel(sender, isAppPage, () => connections.delete(sender.id));
     connections.set(sender.id, view);
-    serveRenderer(channel, createDispatcher, logger);
+    serveRendererRpc(channel, createDispatcher, logger);
   };
   const onFrame = (event: IpcMainEvent, frame: unknown): void => {
     if (isTrustedSender(event)) connections.get(event.sender.id)?.receive(frame);

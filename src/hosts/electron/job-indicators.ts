@@ -7,7 +7,7 @@ import { Notification, powerSaveBlocker, type BrowserWindow } from 'electron';
 import {
   shouldPreventSleep,
   findFinishedLongJobs,
-  formatJobPath,
+  formatJobZnodeOrFilePath,
   computeTaskbarProgress,
   type JobsById,
 } from './job-status.ts';
@@ -24,7 +24,7 @@ export interface JobIndicatorOptions {
  *
  * @returns A listener that must be called whenever the jobs change.
  */
-export function createJobIndicators(
+export function createTaskbarJobIndicators(
   window: BrowserWindow,
   { texts, onNotificationClick }: JobIndicatorOptions,
 ): (current: JobsById, previous: JobsById) => void {
@@ -55,6 +55,6 @@ export function createJobIndicators(
     shownProgress = progress;
     if (window.isFocused() || !Notification.isSupported()) return;
     for (const job of findFinishedLongJobs(current, previous))
-      notify(job.jobId, job.state === 'done' ? texts().jobDone : texts().jobStopped, formatJobPath(job));
+      notify(job.jobId, job.state === 'done' ? texts().jobDone : texts().jobStopped, formatJobZnodeOrFilePath(job));
   };
 }

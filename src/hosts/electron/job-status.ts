@@ -48,7 +48,7 @@ export const findFinishedLongJobs = (current: JobsById, previous: JobsById): rea
   });
 
 /** Returns the path of the znode or file that a job works on, escaped for display. */
-export function formatJobPath({ work }: TransferJob): string {
+export function formatJobZnodeOrFilePath({ work }: TransferJob): string {
   if (work.kind !== 'compare') return escapeForDisplay(work.path);
   return escapeForDisplay(work.a.kind === 'live' ? work.a.path : work.a.file);
 }

@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { app, protocol } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
 import { resolveAppDataDirectory } from '../../platform/files/data-directory.ts';
-import { importLoginPath } from '../../platform/processes/login-path.ts';
+import { startImportingLoginShellPath } from '../../platform/processes/login-path.ts';
 import { locateAppFiles } from '../../app/node/app-files.ts';
 import { parseLogLevel, createStreamLogger } from '../../app/node/stream-logger.ts';
 import { APP_SCHEME } from './app-scheme.ts';
-import { parseOpenRequests, collectOpenRequests } from './open-requests.ts';
+import { parseLinksAndFilesToOpen, collectOpenRequests } from './open-requests.ts';
 import { startDesktopApp } from './desktop.ts';
 import { applyGtkTheme } from './gtk-theme.ts';
 import { createLogFileWriter } from './log-file.ts';
@@ -41,9 +41,9 @@ if (app.requestSingleInstanceLock()) {
       toTerminal.log(...report);
     },
   };
-  importLoginPath({ platform, env, logger });
+  startImportingLoginShellPath({ platform, env, logger });
   const files = locateAppFiles(import.meta.dirname);
-  const openRequests = collectOpenRequests(app, parseOpenRequests(process.argv.slice(1), process.cwd()));
+  const openRequests = collectOpenRequests(app, parseLinksAndFilesToOpen(process.argv.slice(1), process.cwd()));
   // Not awaited: the app becomes ready only after this module has been evaluated (electron/electron#40719).
   void app
     .whenReady()

@@ -7,7 +7,7 @@
 import { isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { App } from 'electron';
-import type { OpenRequest } from '../../app/contract/window.ts';
+import type { WindowActivationRequest } from '../../app/contract/window.ts';
 
 /**
  * Extracts the links and export files from command-line arguments, and ignores all other arguments. A plain path must
@@ -16,8 +16,8 @@ import type { OpenRequest } from '../../app/contract/window.ts';
  *
  * @param workingDirectory The base for relative paths.
  */
-export function parseOpenRequests(args: readonly string[], workingDirectory: string): OpenRequest[] {
-  return args.flatMap((arg): OpenRequest[] => {
+export function parseLinksAndFilesToOpen(args: readonly string[], workingDirectory: string): WindowActivationRequest[] {
+  return args.flatMap((arg): WindowActivationRequest[] => {
     if (/^zk:\/\/[^/]/i.test(arg)) return [{ kind: 'link', link: arg }];
     if (/^file:/i.test(arg)) return [{ kind: 'file', file: fileUrlToPathOrRaw(arg) }];
     const isExport = !arg.startsWith('-') && /\.jsonl(\.gz|\.zst)?$/i.test(arg);
@@ -39,8 +39,11 @@ function fileUrlToPathOrRaw(url: string): string {
 /**
  * Returns the arguments for relaunching the app: the current ones, with their links and files replaced by `requests`.
  */
-export function buildRelaunchArguments(currentArgs: readonly string[], requests: readonly OpenRequest[]): string[] {
-  const otherArgs = currentArgs.filter((arg) => parseOpenRequests([arg], '/').length === 0);
+export function buildRelaunchArguments(
+  currentArgs: readonly string[],
+  requests: readonly WindowActivationRequest[],
+): string[] {
+  const otherArgs = currentArgs.filter((arg) => parseLinksAndFilesToOpen([arg], '/').length === 0);
   return [
     ...otherArgs,
     ...requests.flatMap((request) =>
@@ -57,16 +60,16 @@ export function buildRelaunchArguments(currentArgs: readonly string[], requests:
  */
 export function collectOpenRequests(
   app: App,
-  initial: readonly OpenRequest[],
-): (deliver: (request: OpenRequest) => void) => void {
+  initial: readonly WindowActivationRequest[],
+): (deliver: (request: WindowActivationRequest) => void) => void {
   const queued = [...initial];
-  let deliver = (request: OpenRequest): void => void queued.push(request);
+  let deliver = (request: WindowActivationRequest): void => void queued.push(request);
   app.on('second-instance', (_event, args, workingDirectory) => {
-    for (const request of parseOpenRequests(args.slice(1), workingDirectory)) deliver(request);
+    for (const request of parseLinksAndFilesToOpen(args.slice(1), workingDirectory)) deliver(request);
   });
   app.on('open-url', (event, url) => {
     event.preventDefault();
-    for (const request of parseOpenRequests([url], '/')) deliver(request);
+    for (const request of parseLinksAndFilesToOpen([url], '/')) deliver(request);
   });
   app.on('open-file', (event, file) => {
     event.preventDefault();

@@ -30,7 +30,7 @@ export interface RendererRecoveryOptions {
 }
 
 /** Handles crashes, hangs and load failures of the window's renderer. Call this before loading the page. */
-export function attachRendererRecovery(window: BrowserWindow, options: RendererRecoveryOptions): void {
+export function installRendererCrashRecovery(window: BrowserWindow, options: RendererRecoveryOptions): void {
   const { webContents } = window;
   const { logger, onNeverShown } = options;
   let wasShown = false;

@@ -8,7 +8,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { dialog, type BrowserWindow } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
-import { errorMessage } from '../../core/base/error-info.ts';
+import { getErrorMessage } from '../../core/base/error-info.ts';
 import type { MainProcessTexts } from './texts.ts';
 
 /** The parts of electron-updater that the app uses. Only the desktop packages install that module. */
@@ -25,7 +25,7 @@ export interface AutoUpdater {
   downloadUpdate(): Promise<unknown>;
 }
 
-export interface OfferUpdateOptions {
+export interface UpdatePromptOptions {
   readonly texts: () => MainProcessTexts;
   readonly logger: Logger;
   /** The package's resources directory. Defaults to `process.resourcesPath`. */
@@ -37,7 +37,7 @@ export interface OfferUpdateOptions {
  * Checks once for a newer version, asks the user, and downloads it. Failures are only logged, and the next start tries
  * again.
  */
-export async function offerUpdate(window: BrowserWindow, options: OfferUpdateOptions): Promise<void> {
+export async function offerUpdate(window: BrowserWindow, options: UpdatePromptOptions): Promise<void> {
   const { texts, logger, resources = process.resourcesPath as string | undefined, load = loadUpdater } = options;
   if (resources === undefined || !existsSync(join(resources, 'app-update.yml'))) return;
   try {
@@ -58,7 +58,7 @@ export async function offerUpdate(window: BrowserWindow, options: OfferUpdateOpt
     });
     if (response === 0) await updater.downloadUpdate();
   } catch (error) {
-    logger.log('warn', `no update: ${errorMessage(error)}`);
+    logger.log('warn', `no update: ${getErrorMessage(error)}`);
   }
 }
 

@@ -7,13 +7,13 @@ import type { Logger } from '../../core/base/logger.ts';
 import type { CancelSignal } from '../../core/base/signal.ts';
 import type { AuthInfo, ZooKeeper } from '../../core/client/api.ts';
 import { connectZooKeeper } from '../../core/client/connect-zookeeper.ts';
-import { createDirectAccess } from '../../app/contract/access.ts';
+import { createPlainTcpAccessSettings } from '../../app/contract/access.ts';
 import type { Acl } from '../../core/model/acl.ts';
 import { CancelledError } from '../../core/model/errors.ts';
-import { nodeClock } from '../../platform/runtime/node-clock.ts';
-import { nodeRandom } from '../../platform/runtime/node-random.ts';
+import { nodeJsClock } from '../../platform/runtime/node-clock.ts';
+import { cryptoRandomGenerator } from '../../platform/runtime/node-random.ts';
 import { installNodeUtf8Codec } from '../../platform/runtime/node-text.ts';
-import { createNodeRouteFactory } from '../../platform/routes/node-route.ts';
+import { createNodeJsRouteFactory } from '../../platform/routes/node-route.ts';
 import { addToCounter } from '../../core/recipes/client/counter.ts';
 import { joinElection, acquireLock, type ElectionCandidate } from '../../core/recipes/client/lock.ts';
 import type { Lock, LockOptions } from '../../core/recipes/client/lock-contender.ts';
@@ -119,10 +119,10 @@ export async function connect(
   installNodeUtf8Codec();
   const { trustFile = null, certificateFile = null, keyFile = null, passwords = {} } = tls ?? {};
   const access = {
-    ...createDirectAccess(),
+    ...createPlainTcpAccessSettings(),
     tls: tls === undefined ? null : { trustFile, certificateFile, keyFile, accepted: [] },
   };
-  const { transport } = createNodeRouteFactory({ random: nodeRandom })({
+  const { transport } = createNodeJsRouteFactory({ random: cryptoRandomGenerator })({
     name: connectString,
     access,
     secrets: passwords,
@@ -130,8 +130,8 @@ export async function connect(
   const client = connectZooKeeper({
     connectString,
     transport,
-    clock: nodeClock,
-    random: nodeRandom,
+    clock: nodeJsClock,
+    random: cryptoRandomGenerator,
     logger,
     ...options,
   });
@@ -159,7 +159,7 @@ export interface NodeOptions {
 
 const toRecipeDeps = (client: ZooKeeper, { acl }: NodeOptions): RecipeDeps => ({
   client,
-  random: nodeRandom,
+  random: cryptoRandomGenerator,
   acl,
   logger,
 });

@@ -2,10 +2,10 @@
 
 // Import the features first, so that their styles load before the theme's styles.
 import './features.ts';
-import { openHostLink } from '../../app/view/api/open-link.ts';
+import { openLinkToBackendHost } from '../../app/view/api/open-link.ts';
 import { startUi } from '../../app/view/start-view.ts';
 
 const element = document.querySelector('#app');
 if (element !== null) {
-  void openHostLink().then((link) => (link === null ? undefined : startUi(link, element)));
+  void openLinkToBackendHost().then((link) => (link === null ? undefined : startUi(link, element)));
 }

@@ -8,13 +8,13 @@ import type { QuorumTlsSettings } from '../../server/config/quorum-tls-settings.
 import { readServerSettings } from '../../server/config/server-settings.ts';
 import type { ZooCfg } from '../../server/config/zoo-cfg.ts';
 import { CRYPTO_RUNTIME_LABEL } from '../../platform/runtime/crypto-library.ts';
-import { nodeMessageDigests } from '../../platform/runtime/node-digests.ts';
+import { nodeJsMessageDigests } from '../../platform/runtime/node-digests.ts';
 import { planCipherSuites } from '../../platform/tls/cipher-suites.ts';
 
 /** @throws ConfigError if digest authentication is enabled and the runtime does not support its algorithm. */
 export function checkDigestAlgorithm({ properties }: ZooCfg): void {
   const { digestAuthEnabled, digestAlgorithm } = readServerSettings(properties);
-  if (!digestAuthEnabled || nodeMessageDigests.digest(digestAlgorithm, EMPTY_BYTES) !== null) return;
+  if (!digestAuthEnabled || nodeJsMessageDigests.digest(digestAlgorithm, EMPTY_BYTES) !== null) return;
   throw new ConfigError(
     `DigestAuthenticationProvider.digestAlg=${digestAlgorithm}: ${CRYPTO_RUNTIME_LABEL} does not support this algorithm. Use SHA1, SHA-256, SHA-384, SHA-512 or SHA3-256.`,
   );

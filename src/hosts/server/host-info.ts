@@ -2,11 +2,11 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { arch, freemem, homedir, hostname, release, tmpdir, totalmem, type, userInfo } from 'node:os';
-import type { ServerHostInfo } from '../../server/environment.ts';
+import type { HostMachineInspector } from '../../server/environment.ts';
 
 const MIB = 1024 * 1024;
 
-export const nodeHostInfo: ServerHostInfo = {
+export const nodeJsHostInfo: HostMachineInspector = {
   environment: () => [
     ['host.name', hostname()],
     // Tools that parse Apache's `envi` output expect this key.

@@ -1,11 +1,11 @@
 /** The entry point of an embedded server process. */
 
-import { watchStandardOutput } from '../../app/node/standard-output.ts';
-import { serverMain } from './server-main.ts';
+import { monitorStdoutWriteErrors } from '../../app/node/standard-output.ts';
+import { runServerMain } from './server-main.ts';
 
-const finish = watchStandardOutput();
+const finish = monitorStdoutWriteErrors();
 // Exit explicitly, so that open handles (a snapshot being written, a lingering socket) cannot keep a stopped server
 // alive.
-void serverMain(process.argv.slice(2))
+void runServerMain(process.argv.slice(2))
   .then(finish)
   .then((exitCode) => process.exit(exitCode));

@@ -6,10 +6,10 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { decodeTextFile } from '../../core/base/text-file.ts';
 import type { Logger } from '../../core/base/logger.ts';
-import { errorMessage } from '../../core/base/error-info.ts';
+import { getErrorMessage } from '../../core/base/error-info.ts';
 import { ConfigError } from '../../server/config/config-error.ts';
 import { validateJaasSyntax } from '../../server/config/jaas-file.ts';
-import { findBackslashProblems } from '../../server/config/path-backslashes.ts';
+import { findUnescapedBackslashesInPaths } from '../../server/config/path-backslashes.ts';
 import { parseJavaProperties } from '../../server/config/java-properties.ts';
 import { findKeysWithTrailingComments, appendTrailingCommentHint } from '../../server/config/trailing-comments.ts';
 import { parseZooCfg, type ZooCfg } from '../../server/config/zoo-cfg.ts';
@@ -84,7 +84,7 @@ const REQUIRED_PATHS = ['dataDir', 'dataLogDir', 'dynamicConfigFile'];
  * optional, only a warning is logged.
  */
 function checkBackslashes(text: string, configFile: string, logger: Logger): void {
-  for (const { key, value, isAbsolute, message } of findBackslashProblems(text)) {
+  for (const { key, value, isAbsolute, message } of findUnescapedBackslashesInPaths(text)) {
     if (value === null || (isAbsolute && REQUIRED_PATHS.includes(key) && !existsSync(value)))
       throw new ConfigError(message);
     logger.log('warn', `${configFile}: ${message}`);
@@ -97,7 +97,7 @@ function checkBackslashes(text: string, configFile: string, logger: Logger): voi
  * @throws UsageError if `myid` is missing or unreadable. For a missing file, the message lists the valid ids.
  * @throws ConfigError if the id or the client ports are invalid.
  */
-export async function readMemberIdentity(
+export async function readMyIdAndApplyServerLine(
   config: ZooCfg,
   { membership }: EnsembleConfig,
 ): Promise<{ readonly sid: bigint; readonly config: ZooCfg }> {
@@ -185,4 +185,4 @@ async function readDynamicConfig(text: string): Promise<DynamicConfigFile | null
 const isMissing = (error: unknown): boolean => error instanceof Error && 'code' in error && error.code === 'ENOENT';
 
 const createUnreadableError = (label: string, error: unknown): UsageError =>
-  new UsageError('ConfigFile', `${label} cannot be read: ${errorMessage(error)}`);
+  new UsageError('ConfigFile', `${label} cannot be read: ${getErrorMessage(error)}`);

@@ -10,7 +10,7 @@ import { dirname, isAbsolute, resolve } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { setNativeCrc32 } from '../../core/base/checksum.ts';
 import type { Logger } from '../../core/base/logger.ts';
-import { errorMessage } from '../../core/base/error-info.ts';
+import { getErrorMessage } from '../../core/base/error-info.ts';
 import { escapeControlCharacters, toSingleLine } from '../../core/model/display-escape.ts';
 import { ConfigError } from '../../server/config/config-error.ts';
 import { isAuditEnabled } from '../../server/config/server-settings.ts';
@@ -23,27 +23,27 @@ import type { EnsembleConfig } from '../../server/peer/ensemble-config.ts';
 import { StandaloneServer } from '../../server/standalone-server.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { openAuditFile, type AuditFile } from '../../platform/server/audit-file.ts';
-import { nodeClock } from '../../platform/runtime/node-clock.ts';
-import { nodeMessageDigests } from '../../platform/runtime/node-digests.ts';
+import { nodeJsClock } from '../../platform/runtime/node-clock.ts';
+import { nodeJsMessageDigests } from '../../platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../platform/runtime/node-gzip.ts';
 import { ListenError, listenTcpWithNode } from '../../platform/server/node-listener.ts';
-import { listenHttpWithNode } from '../../platform/server/node-http-listener.ts';
-import { createNodeQuorumNetwork } from '../../platform/server/node-quorum-network.ts';
-import { nodeRandom } from '../../platform/runtime/node-random.ts';
+import { startNodeJsHttpListener } from '../../platform/server/node-http-listener.ts';
+import { createNodeJsQuorumNetwork } from '../../platform/server/node-quorum-network.ts';
+import { cryptoRandomGenerator } from '../../platform/runtime/node-random.ts';
 import { installNodeUtf8Codec } from '../../platform/runtime/node-text.ts';
 import { QuorumTls } from '../../platform/tls/quorum-tls.ts';
 import { parseLogLevel, createStreamLogger } from '../../app/node/stream-logger.ts';
 import { checkDigestAlgorithm, warnAboutCipherSuites } from './check-algorithms.ts';
 import { createDynamicConfigFiles } from './dynamic-config-files.ts';
-import { formatServingLine, formatWaitingForQuorumLine } from './status-lines.ts';
+import { formatServerReadyMessage, formatWaitingForQuorumMessage } from './status-lines.ts';
 import { SERVER_HELP_TEXT, parseServerCommandLine, type ServerCommandLine } from './command-line.ts';
 import { openDataDirectories, type ServerDataDirectories } from './data-directories.ts';
 import { openServerEventStream } from './event-stream.ts';
-import { nodeHostInfo } from './host-info.ts';
+import { nodeJsHostInfo } from './host-info.ts';
 import {
   readServerConfiguration,
   readJaasConfig,
-  readMemberIdentity,
+  readMyIdAndApplyServerLine,
   type ServerStartupConfig,
 } from './read-configuration.ts';
 
@@ -57,7 +57,7 @@ const EXIT_USAGE = 2;
  * @param argv The arguments, without node and the script.
  * @returns 0 after a clean stop, 1 after a fatal error while running, or 2 if the server could not start.
  */
-export async function serverMain(argv: readonly string[]): Promise<number> {
+export async function runServerMain(argv: readonly string[]): Promise<number> {
   try {
     const commandLine = parseServerCommandLine(argv);
     if (commandLine === null) {
@@ -107,13 +107,15 @@ async function runServer(
     );
     // Install the handlers before printing, because a script may stop the server as soon as it reads the first line.
     listenForShutdown(commandLine.exitWithParent, stop);
-    process.stdout.write(formatWaitingForQuorumLine(server, ensemble?.membership ?? null) ?? '');
+    process.stdout.write(formatWaitingForQuorumMessage(server, ensemble?.membership ?? null) ?? '');
     if (ensemble === null) served.settle();
-    void served.promise.then(() => process.stdout.write(formatServingLine(server, directories.snapshotDirectory)));
+    void served.promise.then(() =>
+      process.stdout.write(formatServerReadyMessage(server, directories.snapshotDirectory)),
+    );
     const stopReason = await Promise.race([stopped.promise, failed.promise]);
     if (stopReason !== STOP) {
       process.stderr.write(
-        escapeControlCharacters(`zooscope: the server stops: ${toSingleLine(errorMessage(stopReason))}\n`),
+        escapeControlCharacters(`zooscope: the server stops: ${toSingleLine(getErrorMessage(stopReason))}\n`),
       );
       return EXIT_FAILED;
     }
@@ -179,20 +181,20 @@ async function startServer(
   callbacks: ServerCallbacks,
 ): Promise<StandaloneServer | QuorumPeer> {
   const ownId = async (): Promise<number> =>
-    ensemble === null ? 1 : Number((await readMemberIdentity(config, ensemble)).sid);
+    ensemble === null ? 1 : Number((await readMyIdAndApplyServerLine(config, ensemble)).sid);
   const environment = {
     events:
       commandLine.events === undefined
         ? undefined
         : await openServerEventStream(commandLine.events, await ownId(), logger),
-    clock: nodeClock,
-    random: nodeRandom,
+    clock: nodeJsClock,
+    random: cryptoRandomGenerator,
     logger,
-    digests: nodeMessageDigests,
+    digests: nodeJsMessageDigests,
     ...(audit === null ? {} : { audit }),
     listen: listenTcpWithNode,
-    listenHttp: listenHttpWithNode,
-    host: nodeHostInfo,
+    listenHttp: startNodeJsHttpListener,
+    host: nodeJsHostInfo,
     gzip: nodeGzip,
     snapshots: directories.snapshots,
     logs: directories.logs,
@@ -216,12 +218,12 @@ async function startMember(
   ensemble: EnsembleConfig,
   { configFile, proxyPort }: ServerCommandLine,
 ): Promise<QuorumPeer> {
-  const { sid, config } = await readMemberIdentity(options.config, ensemble);
+  const { sid, config } = await readMyIdAndApplyServerLine(options.config, ensemble);
   const tls = readQuorumTlsSettings(config.properties);
   if (proxyPort !== undefined && tls?.callsOverTls === true)
     throw new ConfigError('the lab’s proxy does not carry TLS between servers: switch sslQuorum off');
   warnAboutCipherSuites(config, tls, environment.logger);
-  const quorum = createNodeQuorumNetwork(
+  const quorum = createNodeJsQuorumNetwork(
     tls === null ? null : await QuorumTls.open(tls, environment.logger),
     proxyPort,
   );

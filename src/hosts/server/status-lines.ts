@@ -12,13 +12,13 @@ type Server = StandaloneServer | QuorumPeer;
 const MAX_LISTED_VOTERS = 9;
 
 /** Formats the line that announces a ready server, such as `serving on 127.0.0.1:2181, data in /data/version-2`. */
-export const formatServingLine = (server: Server, directory: string): string =>
+export const formatServerReadyMessage = (server: Server, directory: string): string =>
   escapeControlCharacters(`serving on ${formatClientAddresses(server)}, data in ${directory}\n`);
 
 /**
  * Formats the line for an ensemble member that has no quorum yet. Returns null if the server is not waiting for one.
  */
-export function formatWaitingForQuorumLine(server: Server, membership: EnsembleMembership | null): string | null {
+export function formatWaitingForQuorumMessage(server: Server, membership: EnsembleMembership | null): string | null {
   if (membership === null || !(server instanceof QuorumPeer) || server.state.mode !== 'looking') return null;
   const voters = [...membership.members.values()]
     .filter(({ role }) => role === 'participant')

@@ -13,12 +13,12 @@
 
 import type { IncomingMessage } from 'node:http';
 import {
-  ENTRY_CODE_HASH_PREFIX,
+  ENTRY_CODE_URL_FRAGMENT_PREFIX,
   FILE_TRANSFER_URL_PATH,
   KEY_EXCHANGE_URL_PATH,
   SESSION_CHECK_URL_PATH,
   formatBearerHeader,
-  parseWebSocketProtocolKey,
+  parseAccessKeyFromSubprotocols,
 } from '../../app/contract/wire-api.ts';
 import { generateSecret, secretsEqual } from './secret.ts';
 import { SingleUseTickets } from './tickets.ts';
@@ -114,7 +114,7 @@ export class WebAccessControl {
   checkUpgrade(message: IncomingMessage): WebAccessDecision {
     const refusal = this.#checkHost(message) ?? this.#checkOrigin(message, true) ?? this.#checkCookie(message);
     if (refusal !== null) return refusal;
-    const key = parseWebSocketProtocolKey(message.headers['sec-websocket-protocol'] ?? '');
+    const key = parseAccessKeyFromSubprotocols(message.headers['sec-websocket-protocol'] ?? '');
     return key !== null && secretsEqual(key, this.#key) ? ALLOWED : refused(401, NOT_AUTHENTICATED_MESSAGE);
   }
 
@@ -122,7 +122,7 @@ export class WebAccessControl {
     return {
       kind: 'enter',
       cookie: this.#setCookie(),
-      location: `/${ENTRY_CODE_HASH_PREFIX}${this.#codes.issue(true)}`,
+      location: `/${ENTRY_CODE_URL_FRAGMENT_PREFIX}${this.#codes.issue(true)}`,
     };
   }
 

@@ -19,8 +19,8 @@ import {
   MAX_RENDERER_FRAME_BYTES,
 } from '../../app/contract/wire-api.ts';
 import { SECURITY_HEADERS } from '../../app/node/security-headers.ts';
-import { listStaticFiles, type StaticFile, type StaticFileTable } from '../../app/node/static-files.ts';
-import { serveRenderer, type DispatcherFactory } from '../../app/node/renderer-session.ts';
+import { listStaticFiles, type StaticFile, type StaticFilesByUrlPath } from '../../app/node/static-files.ts';
+import { serveRendererRpc, type RendererDispatcherFactory } from '../../app/node/renderer-session.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { listenExclusively } from '../../platform/network/listen-exclusively.ts';
 import { WebAccessControl } from './access-control.ts';
@@ -30,7 +30,7 @@ import { toReachableHost } from './reachable-host.ts';
 import { DEFAULT_SOCKET_CHANNEL_LIMITS, createWebSocketChannel, type SocketChannelLimits } from './socket-channel.ts';
 
 export interface WebHostOptions {
-  readonly openDoor: DispatcherFactory;
+  readonly openDoor: RendererDispatcherFactory;
   /** The directory of the built renderer. */
   readonly folder: string;
   /** The folder for uploads and downloads. If omitted, file transfers are disabled. */
@@ -103,7 +103,7 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
       return;
     }
     sockets.handleUpgrade(message, stream, head, (socket) => {
-      serveRenderer(createWebSocketChannel(socket, limits), options.openDoor, options.logger);
+      serveRendererRpc(createWebSocketChannel(socket, limits), options.openDoor, options.logger);
     });
   });
 
@@ -128,7 +128,7 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
   };
 }
 
-async function loadStaticFiles({ folder, icon }: WebHostOptions): Promise<StaticFileTable> {
+async function loadStaticFiles({ folder, icon }: WebHostOptions): Promise<StaticFilesByUrlPath> {
   const files = await listStaticFiles(folder);
   if (icon === undefined || files.has('/favicon.ico')) return files;
   return new Map([...files, ['/favicon.ico', { file: icon, type: 'image/png', immutable: false }]]);
@@ -150,7 +150,7 @@ async function closeSockets(clients: readonly WebSocket[]): Promise<void> {
 
 interface Site {
   readonly access: WebAccessControl;
-  readonly files: StaticFileTable;
+  readonly files: StaticFilesByUrlPath;
   readonly fileTransfers: BrowserFileTransferHandler | null;
 }
 

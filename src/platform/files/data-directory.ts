@@ -2,7 +2,7 @@
 
 import { isAbsolute, join, resolve } from 'node:path';
 
-export interface UserEnvironment {
+export interface UserHomeEnvironment {
   /** The value of `process.env`. */
   readonly env: Readonly<Record<string, string | undefined>>;
   /** The value of `process.platform`. */
@@ -15,7 +15,7 @@ export interface UserEnvironment {
  * Returns the absolute path of the app's data directory, which may not exist yet. ZOOSCOPE_HOME overrides it. The
  * default is in the XDG data directory, in Application Support on macOS, or in %APPDATA% on Windows.
  */
-export function resolveAppDataDirectory({ env, platform, home }: UserEnvironment): string {
+export function resolveAppDataDirectory({ env, platform, home }: UserHomeEnvironment): string {
   const override = env['ZOOSCOPE_HOME'];
   if (override !== undefined && override !== '') return resolve(override);
   if (platform === 'darwin') return join(home, 'Library', 'Application Support', 'Zooscope');

@@ -71,7 +71,7 @@ export const isSnapshotLogOrArchiveFile = (path: string): boolean =>
 /**
  * Replaces the archive types `tar` and `zip` with `other`, because an archive inside a data directory is not opened.
  */
-export const toNonArchiveFileType = ({ kind, compression }: DetectedFileType): NonArchiveContent => ({
+export const treatArchiveAsOtherFileType = ({ kind, compression }: DetectedFileType): NonArchiveContent => ({
   kind: kind === 'tar' || kind === 'zip' ? 'other' : kind,
   compression,
 });

@@ -1,6 +1,6 @@
 /** Converts file system errors to messages for the user. */
 
-import { errorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
+import { getErrorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
 import { UsageError, type TranslatableMessage } from '../../core/model/errors.ts';
 
 const MESSAGES_BY_CODE: Readonly<Record<string, string>> = {
@@ -37,7 +37,7 @@ const REASON_KEYS_BY_CODE: Readonly<Record<string, string>> = {
 export function toFileError(name: string, error: unknown, suffix = ''): UsageError {
   if (error instanceof UsageError) return error;
   const code = getSystemErrorCode(error);
-  const reason = MESSAGES_BY_CODE[code] ?? errorMessage(error);
+  const reason = MESSAGES_BY_CODE[code] ?? getErrorMessage(error);
   const detail = code === '' || MESSAGES_BY_CODE[code] === undefined ? reason : `${reason} (${code})`;
   const key = REASON_KEYS_BY_CODE[code];
   const why: TranslatableMessage | null = key === undefined || suffix !== '' ? null : { key, params: { file: name } };

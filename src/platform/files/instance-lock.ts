@@ -70,7 +70,7 @@ async function ensurePrivateDirectory(directory: string): Promise<void> {
  * @returns `stopped` on success, `free` if the lock was not held, or `deaf` if the holder does not accept stop
  *   requests.
  */
-export async function requestLockHolderStop(directory: string): Promise<'stopped' | 'free' | 'deaf'> {
+export async function askLockHolderToStop(directory: string): Promise<'stopped' | 'free' | 'deaf'> {
   for (const path of getLockPaths(directory)) {
     if (!(await isHeld(path))) continue;
     await sendStopRequest(path);

@@ -6,7 +6,7 @@
 import { open, readFile, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { decodeTextFile } from '../../core/base/text-file.ts';
-import { errorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
+import { getErrorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
 import type { DocumentStore, DocumentLoadResult } from '../../app/service/ports.ts';
 import { syncDirectory } from './file-bytes.ts';
 import { makeDirectoryRecursive } from './make-directory.ts';
@@ -42,7 +42,7 @@ async function load(file: string): Promise<DocumentLoadResult> {
     bytes = await readFile(file);
   } catch (error) {
     if (getSystemErrorCode(error) === 'ENOENT') return { kind: 'none' };
-    return { kind: 'damaged', reason: errorMessage(error) };
+    return { kind: 'damaged', reason: getErrorMessage(error) };
   }
   const { text, encoding } = decodeTextFile(bytes);
   // The decoder falls back to Latin-1 if the file is not valid UTF-8. Do not load such a file, because the next save
@@ -51,7 +51,7 @@ async function load(file: string): Promise<DocumentLoadResult> {
   try {
     return { kind: 'document', value: JSON.parse(text) as unknown };
   } catch (error) {
-    return { kind: 'damaged', reason: describeJsonError(text, errorMessage(error)) };
+    return { kind: 'damaged', reason: describeJsonError(text, getErrorMessage(error)) };
   }
 }
 

@@ -7,8 +7,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { UsageError } from '../../core/model/errors.ts';
-import type { KerberosAccess } from '../../app/service/access-ports.ts';
-import { nodeHomeFolder } from '../files/home-folder.ts';
+import type { KerberosLoginSettings } from '../../app/service/access-ports.ts';
+import { localHomeDirectoryAccess } from '../files/home-folder.ts';
 import { listKeytabPrincipals } from './keytab.ts';
 
 const MAX_FILE_BYTES = 1024 * 1024;
@@ -35,7 +35,7 @@ export async function prepareKerberosEnvironment({
   principal,
   keytab,
   configFile,
-}: KerberosAccess): Promise<KerberosLoginEnvironment> {
+}: KerberosLoginSettings): Promise<KerberosLoginEnvironment> {
   if (process.platform === 'win32' && (principal ?? keytab ?? configFile) !== null) {
     throw createKerberosError(
       'on Windows the login is that of the Windows user: leave principal, keytab and krb5.conf empty',
@@ -44,7 +44,7 @@ export async function prepareKerberosEnvironment({
   const env: NodeJS.ProcessEnv = { ...process.env, LC_ALL: 'C' };
   if (configFile !== null) {
     await readKerberosFile(configFile, (cause) => `the Kerberos configuration ${configFile} cannot be read: ${cause}`);
-    env['KRB5_CONFIG'] = nodeHomeFolder.expand(configFile);
+    env['KRB5_CONFIG'] = localHomeDirectoryAccess.expand(configFile);
   }
   if (keytab === null) return { env, principals: principal === null ? [] : [principal] };
   const availablePrincipals =
@@ -60,13 +60,17 @@ export async function prepareKerberosEnvironment({
       `the keytab has no key for ${principal ?? ''}, only for ${availablePrincipals.slice(0, MAX_PRINCIPALS_IN_MESSAGE).join(', ')}`,
     );
   return {
-    env: { ...env, KRB5_CLIENT_KTNAME: `FILE:${nodeHomeFolder.expand(keytab)}`, KRB5CCNAME: 'MEMORY:zooscope' },
+    env: {
+      ...env,
+      KRB5_CLIENT_KTNAME: `FILE:${localHomeDirectoryAccess.expand(keytab)}`,
+      KRB5CCNAME: 'MEMORY:zooscope',
+    },
     principals: [...new Set([selected, ...availablePrincipals])],
   };
 }
 
 function readKerberosFile(file: string, formatMessage: (cause: string) => string): Promise<Uint8Array> {
-  return nodeHomeFolder.read(file, MAX_FILE_BYTES).catch((error: unknown) => {
+  return localHomeDirectoryAccess.read(file, MAX_FILE_BYTES).catch((error: unknown) => {
     throw createKerberosError(formatMessage((error as Error).message));
   });
 }

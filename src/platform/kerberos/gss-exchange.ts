@@ -4,7 +4,7 @@ import { toBase64 } from '../../core/base/base64.ts';
 import { decodeLatin1 } from '../../core/base/text-file.ts';
 import type { SaslExchange, SaslStep } from '../../core/client/sasl.ts';
 import { parseServerPrincipal } from '../../core/model/kerberos-principal.ts';
-import type { KerberosAccess } from '../../app/service/access-ports.ts';
+import type { KerberosLoginSettings } from '../../app/service/access-ports.ts';
 import { prepareKerberosEnvironment, pinKerberosHostName } from './gss-environment.ts';
 import { explainGssError, KDC_UNREACHABLE_MESSAGE, describeMissingKerberosLibrary } from './gss-failures.ts';
 import { GssHelperProcess } from './gss-process.ts';
@@ -17,7 +17,7 @@ export interface KerberosHelperPaths {
 }
 
 export interface GssExchangeOptions extends KerberosHelperPaths {
-  readonly access: KerberosAccess;
+  readonly access: KerberosLoginSettings;
   /** The server's host name as written in the connect string. */
   readonly host: string;
   readonly foreignNames: boolean;

@@ -5,7 +5,7 @@
  */
 
 import type { Context } from 'kerberos';
-import { errorMessage } from '../../core/base/error-info.ts';
+import { getErrorMessage } from '../../core/base/error-info.ts';
 import type { GssReply, GssRequest } from './gss-process.ts';
 
 type KerberosLibrary = typeof import('kerberos');
@@ -39,10 +39,10 @@ try {
   const library = await import('kerberos');
   process.on('message', (request: GssRequest) => {
     handleRequest(library, request).then(reply, (error: unknown) =>
-      reply({ kind: 'failed', message: errorMessage(error) }),
+      reply({ kind: 'failed', message: getErrorMessage(error) }),
     );
   });
   reply({ kind: 'ready' });
 } catch (error) {
-  reply({ kind: 'missing', message: errorMessage(error) });
+  reply({ kind: 'missing', message: getErrorMessage(error) });
 }

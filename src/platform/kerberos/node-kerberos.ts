@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { UsageError } from '../../core/model/errors.ts';
-import type { KerberosPort, KerberosAccess, KerberosIdentity } from '../../app/service/access-ports.ts';
+import type { KerberosLoginProvider, KerberosLoginSettings, KerberosIdentity } from '../../app/service/access-ports.ts';
 import { prepareKerberosEnvironment } from './gss-environment.ts';
 import { GssExchange, type KerberosHelperPaths } from './gss-exchange.ts';
 import {
@@ -21,7 +21,7 @@ const NO_IDENTITY: KerberosIdentity = { principals: [], untilMs: null, problem: 
  *
  * @param root The root directory of the built app.
  */
-export function createNodeKerberos(root: string): KerberosPort {
+export function createNodeJsKerberosAdapter(root: string): KerberosLoginProvider {
   const files = { root, entry: join(root, 'out', 'main', 'kerberos.js') };
   return {
     login(access, foreignNames) {
@@ -44,7 +44,10 @@ export function createNodeKerberos(root: string): KerberosPort {
   };
 }
 
-async function readIdentity(access: KerberosAccess, { entry, root }: KerberosHelperPaths): Promise<KerberosIdentity> {
+async function readIdentity(
+  access: KerberosLoginSettings,
+  { entry, root }: KerberosHelperPaths,
+): Promise<KerberosIdentity> {
   const { env, principals } = await prepareKerberosEnvironment(access);
   const helper = new GssHelperProcess(entry, env);
   const start = await helper.started.finally(() => helper.close());

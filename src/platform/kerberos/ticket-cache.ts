@@ -5,7 +5,7 @@
 
 import { execFile } from 'node:child_process';
 
-export interface KerberosTicketInfo {
+export interface CachedKerberosTicket {
   readonly principal: string;
   readonly untilMs: number | null;
 }
@@ -16,7 +16,7 @@ const KLIST_TIMEOUT_MS = 5_000;
  * Returns the default ticket, `none` if there is no ticket, or `unknown` if `klist` is missing or its output is not
  * recognized.
  */
-export function readDefaultKerberosTicket(env: NodeJS.ProcessEnv): Promise<KerberosTicketInfo | 'none' | 'unknown'> {
+export function readDefaultKerberosTicket(env: NodeJS.ProcessEnv): Promise<CachedKerberosTicket | 'none' | 'unknown'> {
   return new Promise((resolve) => {
     execFile(
       'klist',

@@ -4,7 +4,7 @@
  */
 
 import { createHash, X509Certificate, type KeyObject } from 'node:crypto';
-import { equalBytes } from '../../core/base/bytes.ts';
+import { areBytesEqual } from '../../core/base/bytes.ts';
 import { readDerElement, readDerElements, decodeDerOid } from '../../core/base/der.ts';
 import { encodePasswordUtf16Be, Unreadable, WRONG_PASSWORD_MESSAGE, type KeyFileContents } from './contents.ts';
 import { parsePrivateKey } from './private-key.ts';
@@ -30,7 +30,7 @@ export function readJks(file: Uint8Array, password: string | null): KeyFileConte
   const contents = file.subarray(0, Math.max(0, file.length - DIGEST_BYTES));
   if (
     password !== null &&
-    !equalBytes(computeDigest(password, INTEGRITY_SALT, contents), file.subarray(contents.length))
+    !areBytesEqual(computeDigest(password, INTEGRITY_SALT, contents), file.subarray(contents.length))
   ) {
     throw new Unreadable(WRONG_PASSWORD_MESSAGE, { password: true });
   }
@@ -74,7 +74,7 @@ function decryptKey(encryptedKey: Uint8Array, password: string | null): KeyObjec
     if (offset % DIGEST_BYTES === 0) mask = computeDigest(password ?? '', '', mask);
     key[offset] = (text[offset] as number) ^ (mask[offset % DIGEST_BYTES] as number);
   }
-  if (!equalBytes(computeDigest(password ?? '', '', key), octets.contents.subarray(-DIGEST_BYTES))) {
+  if (!areBytesEqual(computeDigest(password ?? '', '', key), octets.contents.subarray(-DIGEST_BYTES))) {
     throw new Unreadable('the key has another password than the file', { password: true });
   }
   return parsePrivateKey(key);

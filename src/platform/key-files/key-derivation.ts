@@ -6,7 +6,7 @@ import { encodeUtf8 } from '../../core/base/utf8.ts';
 import { encodePasswordUtf16Be } from './contents.ts';
 
 /** Derives a key with PBKDF1 (RFC 8018, section 5.1). */
-export function derivePbkdf1(digest: string, password: string, salt: Uint8Array, iterations: number): Uint8Array {
+export function derivePbkdf1Key(digest: string, password: string, salt: Uint8Array, iterations: number): Uint8Array {
   let key = concatBytes([encodeUtf8(password), salt]);
   for (let i = 0; i < iterations; i++) key = hash(digest, key, 'buffer');
   return key;

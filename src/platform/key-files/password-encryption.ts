@@ -10,7 +10,7 @@ import { CRYPTO_RUNTIME_LABEL } from '../runtime/crypto-library.ts';
 import { createDamagedKeyFileError, getDerChildren, getDerContents, getDerOid, getDerPositiveInteger } from './asn1.ts';
 import { decryptWithCipher, findCipher, type KeyEncryptionCipher } from './ciphers.ts';
 import { createWrongPasswordError, Unreadable } from './contents.ts';
-import { derivePbkdf1, derivePkcs12Key } from './key-derivation.ts';
+import { derivePbkdf1Key, derivePkcs12Key } from './key-derivation.ts';
 
 const PBES2 = '1.2.840.113549.1.5.13';
 const PBKDF2 = '1.2.840.113549.1.5.12';
@@ -79,7 +79,7 @@ export class UnsupportedEncryptionError extends Unreadable {
   }
 }
 
-export function requireCipher(name: string): KeyEncryptionCipher {
+export function getSupportedCipherOrThrow(name: string): KeyEncryptionCipher {
   const cipher = findCipher(name);
   if (cipher === null) throw new UnsupportedEncryptionError(name);
   return cipher;
@@ -134,7 +134,7 @@ function readPbes2(parameters: DerElement | undefined, password: string): Cipher
     name = RC2_VERSIONS[getDerPositiveInteger(version, 1024)] ?? 'RC2 of an unusual key length';
     iv = rc2Iv;
   }
-  const cipher = requireCipher(name);
+  const cipher = getSupportedCipherOrThrow(name);
   return { cipher, key: derivePbes2Key(derivation, password, cipher.keyBytes), iv: iv?.contents ?? new Uint8Array() };
 }
 
@@ -166,12 +166,12 @@ function deriveScryptKey(password: string, salt: Uint8Array, costs: readonly Der
  */
 function readLegacyScheme(oid: string, parameters: DerElement | undefined, password: string): CipherParameters {
   const pbes1 = PBES1_SCHEMES.get(oid);
-  const cipher = requireCipher(pbes1?.cipher ?? PKCS12_CIPHERS.get(oid) ?? oid);
+  const cipher = getSupportedCipherOrThrow(pbes1?.cipher ?? PKCS12_CIPHERS.get(oid) ?? oid);
   const [saltElement, count] = getDerChildren(parameters);
   const salt = getDerContents(saltElement);
   const iterations = getDerPositiveInteger(count, MAX_ITERATIONS);
   if (pbes1 !== undefined) {
-    const derived = derivePbkdf1(requireDigest(pbes1.digest), password, salt, iterations);
+    const derived = derivePbkdf1Key(requireDigest(pbes1.digest), password, salt, iterations);
     return { cipher, key: derived.subarray(0, 8), iv: derived.subarray(8, 16) };
   }
   return {

@@ -11,7 +11,7 @@ import { createDamagedKeyFileError } from './asn1.ts';
 import { decryptWithCipher } from './ciphers.ts';
 import { createWrongPasswordError, Unreadable, type KeyFileContents } from './contents.ts';
 import { derivePemKey } from './key-derivation.ts';
-import { requireCipher } from './password-encryption.ts';
+import { getSupportedCipherOrThrow } from './password-encryption.ts';
 import {
   checkKeyTypeSupported,
   decryptPkcs8,
@@ -110,7 +110,7 @@ function decryptTraditionalKey(
 ): KeyObject {
   const [, name, ivHex = ''] = /^DEK-Info:\s*([\w-]{1,40})\s*,\s*([0-9a-f]*)$/im.exec(headers.join('\n')) ?? [];
   if (name === undefined) throw createDamagedKeyFileError();
-  const cipher = requireCipher(name.toLowerCase());
+  const cipher = getSupportedCipherOrThrow(name.toLowerCase());
   const iv = new Uint8Array(Buffer.from(ivHex, 'hex'));
   const plain = decryptWithCipher(cipher, derivePemKey(password, iv.subarray(0, 8), cipher.keyBytes), iv, bytes);
   if (plain === null || !looksLikePrivateKeyDer(plain)) throw createWrongPasswordError();

@@ -82,7 +82,9 @@ async function bindAndClose(listen: (scratch: Server) => Promise<number>): Promi
 
 async function probeAndBind(server: Server, address: ListenAddress): Promise<number> {
   const { host, port } = address;
-  const accepted = await Promise.all(findProbeTargets(host).map((target) => acceptsConnections(target, port)));
+  const accepted = await Promise.all(
+    listAddressesToProbeBeforeBind(host).map((target) => acceptsConnections(target, port)),
+  );
   if (!accepted.includes(true)) return bind(server, address);
   throw new AddressInUseError(`listen EADDRINUSE: address already in use ${host ?? '::'}:${port}`);
 }
@@ -105,7 +107,10 @@ function bind(server: Server, { host, ...options }: ListenAddress): Promise<numb
  * they are the loopback addresses that it covers. For an address of another machine the list is empty, because binding
  * that address fails anyway.
  */
-export function findProbeTargets(ip: string | null, listOwnAddresses = listInterfaceAddresses): readonly string[] {
+export function listAddressesToProbeBeforeBind(
+  ip: string | null,
+  listOwnAddresses = listInterfaceAddresses,
+): readonly string[] {
   if (ip === null || includesAddress(['::'], ip)) return ['127.0.0.1', '::1'];
   if (ip === '0.0.0.0') return ['127.0.0.1'];
   const isLoopback = ip.startsWith('127.') || includesAddress(['::1'], ip);

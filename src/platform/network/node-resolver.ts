@@ -1,7 +1,7 @@
 /** Resolves host names to addresses with the operating system's resolver. */
 
 import { lookup } from 'node:dns/promises';
-import { errorMessage } from '../../core/base/error-info.ts';
+import { getErrorMessage } from '../../core/base/error-info.ts';
 import type { DnsLookupResult, DnsResolver } from '../../app/service/ports.ts';
 
 /** How long to wait for a DNS lookup. The operating system's own timeout is too long for an interactive user. */
@@ -21,7 +21,7 @@ export interface DnsResolverOptions {
 }
 
 /** Creates a resolver that returns each address once, in the operating system's order. */
-export function createNodeResolver(options: DnsResolverOptions = {}): DnsResolver {
+export function createSystemDnsResolver(options: DnsResolverOptions = {}): DnsResolver {
   const { resolve = (host) => lookup(host, { all: true, verbatim: true }), giveUpMs = LOOKUP_TIMEOUT_MS } = options;
   return {
     async lookup(host): Promise<DnsLookupResult> {
@@ -45,6 +45,6 @@ async function lookUpHost(host: string, resolve: NonNullable<DnsResolverOptions[
     return { ok: true, addresses: [...new Set(entries.map(({ address }) => address))] };
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : 'UNKNOWN';
-    return { ok: false, code, reason: MESSAGES_BY_CODE[code] ?? errorMessage(error) };
+    return { ok: false, code, reason: MESSAGES_BY_CODE[code] ?? getErrorMessage(error) };
   }
 }

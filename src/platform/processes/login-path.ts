@@ -6,9 +6,9 @@
 import { spawn } from 'node:child_process';
 import { basename } from 'node:path';
 import type { Logger } from '../../core/base/logger.ts';
-import { errorMessage } from '../../core/base/error-info.ts';
+import { getErrorMessage } from '../../core/base/error-info.ts';
 
-export interface LoginPathOptions {
+export interface LoginShellPathOptions {
   readonly platform: string;
   /** The environment whose PATH is changed. */
   readonly env: Record<string, string | undefined>;
@@ -32,7 +32,12 @@ let pending: Promise<void> = Promise.resolve();
  * Starts to read the login shell's PATH in the background, and then merges it into `env`. This happens only on macOS,
  * and only if the app was not started from a terminal.
  */
-export function importLoginPath({ platform, env, logger, timeoutMs = TIMEOUT_MS }: LoginPathOptions): void {
+export function startImportingLoginShellPath({
+  platform,
+  env,
+  logger,
+  timeoutMs = TIMEOUT_MS,
+}: LoginShellPathOptions): void {
   if (platform !== 'darwin' || env['TERM'] !== undefined) return;
   const shell = env['SHELL'] || '/bin/zsh';
   pending = readLoginPath(shell, env, timeoutMs).then((result) => {
@@ -46,7 +51,7 @@ export function importLoginPath({ platform, env, logger, timeoutMs = TIMEOUT_MS 
 }
 
 /** Resolves when PATH is final. Wait for this before starting a program that the user installed. Never rejects. */
-export function waitForLoginPath(): Promise<void> {
+export function waitForLoginShellPath(): Promise<void> {
   return pending;
 }
 
@@ -59,7 +64,7 @@ function mergePaths(...paths: readonly (string | undefined)[]): string {
   return [...new Set(directories)].join(':');
 }
 
-function readLoginPath(shell: string, env: LoginPathOptions['env'], timeoutMs: number): Promise<ShellResult> {
+function readLoginPath(shell: string, env: LoginShellPathOptions['env'], timeoutMs: number): Promise<ShellResult> {
   return new Promise<ShellResult>((resolve) => {
     // Use an interactive shell (-i), because many users set PATH in .zshrc, which only an interactive shell reads. Omit
     // -l for csh, which does not allow -l together with other options.
@@ -89,7 +94,7 @@ function readLoginPath(shell: string, env: LoginPathOptions['env'], timeoutMs: n
       clearTimeout(timer);
       resolve({ problem: `it exited with code ${code}` });
     });
-  }).catch((error: unknown) => ({ problem: errorMessage(error) }));
+  }).catch((error: unknown) => ({ problem: getErrorMessage(error) }));
 }
 
 function killProcessGroup(pid: number | undefined): void {

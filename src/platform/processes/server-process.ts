@@ -101,7 +101,7 @@ const children = new Set<ChildProcess>();
  * @param onExit Called once when the process exits, including after `stop()` and after a failed start.
  * @throws ProcessFailedError if the server does not start.
  */
-export async function startServerProcess(
+export async function startServerAndWaitForPort(
   server: ServerSpawnOptions,
   onExit: (exit: ServerProcessExit) => void,
 ): Promise<ServerProcess> {

@@ -13,7 +13,7 @@ export interface SpawnArguments {
   readonly options: { readonly env: Environment; readonly windowsVerbatimArguments?: true };
 }
 
-export interface SpawnContext {
+export interface SpawnEnvironment {
   readonly platform: string;
   readonly cwd: string;
   readonly env: Environment;
@@ -30,7 +30,11 @@ const LINE_VARIABLE = 'ZOOSCOPE_BATCH_COMMAND';
  *
  * @throws UsageError with code BadArguments if an argument for a batch file contains a line break or a percent sign.
  */
-export function prepareSpawnArguments(command: string, args: readonly string[], context: SpawnContext): SpawnArguments {
+export function prepareSpawnArguments(
+  command: string,
+  args: readonly string[],
+  context: SpawnEnvironment,
+): SpawnArguments {
   const { env, platform } = context;
   const file = platform === 'win32' ? findProgram(command, context) : undefined;
   if (file === undefined || !/\.(bat|cmd)$/i.test(file)) return { command, args, options: { env } };
@@ -73,7 +77,7 @@ export function locateWindowsSystemProgram(name: string, env: Environment): stri
   return win32.join(readVariable(env, 'SYSTEMROOT') ?? 'C:\\Windows', 'System32', name);
 }
 
-function findProgram(command: string, { cwd, env, isFile = isExistingFile }: SpawnContext): string | undefined {
+function findProgram(command: string, { cwd, env, isFile = isExistingFile }: SpawnEnvironment): string | undefined {
   const folders = /[\\/:]/.test(command)
     ? [cwd]
     : (readVariable(env, 'PATH') ?? '')

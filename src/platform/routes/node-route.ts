@@ -10,7 +10,7 @@ import type { Transport } from '../../core/client/transport.ts';
 import type { ConnectionRoute, RouteSettings } from '../../app/service/ports.ts';
 import { DialError, type StreamDialer, type ClosableDialer } from './dial.ts';
 import {
-  createDiagnosingTransport,
+  createFailureDiagnosingTransport,
   isHttpResponse,
   isTlsRecord,
   ProtocolProber,
@@ -27,9 +27,9 @@ import {
   CLIENT_CERTIFICATE_REFUSED_DIAGNOSIS,
   TLS_ONLY_PORT_DIAGNOSIS,
 } from './tls/tls-failures.ts';
-import { TlsCredentialsLoader, type TlsAccess } from './tls/tls-files.ts';
+import { TlsCredentialsLoader, type TlsAccessSettings } from './tls/tls-files.ts';
 
-export interface NodeRouteOptions {
+export interface NodeJsRouteFactoryOptions {
   readonly random: Random;
   /** Opens the SSH tunnel for a route that needs one. If it is omitted, such routes fail with an explanatory error. */
   readonly openTunnel?: (settings: RouteSettings) => ClosableDialer;
@@ -41,7 +41,9 @@ export interface NodeRouteOptions {
  */
 const SILENCE_BEFORE_PROBE_MS = 500;
 
-export function createNodeRouteFactory(options: NodeRouteOptions): (settings: RouteSettings) => ConnectionRoute {
+export function createNodeJsRouteFactory(
+  options: NodeJsRouteFactoryOptions,
+): (settings: RouteSettings) => ConnectionRoute {
   return (settings) => {
     const { tls, addresses } = settings.access;
     const route = withStreamTracking(createBaseRoute(settings, options));
@@ -51,7 +53,7 @@ export function createNodeRouteFactory(options: NodeRouteOptions): (settings: Ro
   };
 }
 
-function createBaseRoute(settings: RouteSettings, { random, openTunnel }: NodeRouteOptions): ClosableDialer {
+function createBaseRoute(settings: RouteSettings, { random, openTunnel }: NodeJsRouteFactoryOptions): ClosableDialer {
   if (settings.access.kubernetes !== undefined) return createKubectlRoute(settings.access.kubernetes);
   if (settings.access.ssh === null) return { dial: createTcpDialer({ random }), close: () => undefined };
   return openTunnel === undefined ? { dial: rejectingDialer, close: () => undefined } : openTunnel(settings);
@@ -89,7 +91,7 @@ const detectHttp = (chunk: Uint8Array): ConnectionDiagnosis | null =>
 
 function createPlaintextTransport(dial: StreamDialer): Transport {
   const prober = new ProtocolProber();
-  return createDiagnosingTransport(dial, {
+  return createFailureDiagnosingTransport(dial, {
     async diagnose(server) {
       if (await prober.requiresTls(dial, server)) return TLS_ONLY_PORT_DIAGNOSIS;
       return (await prober.speaksHttp(dial, server)) ? HTTP_PORT_DIAGNOSIS : null;
@@ -104,11 +106,15 @@ function createPlaintextTransport(dial: StreamDialer): Transport {
  * then close the connection without an error. When a connection closes in this way, the transport probes the server to
  * find the cause.
  */
-function createTlsTransport(dial: StreamDialer, settings: TlsAccess, secrets: RouteSettings['secrets']): Transport {
+function createTlsTransport(
+  dial: StreamDialer,
+  settings: TlsAccessSettings,
+  secrets: RouteSettings['secrets'],
+): Transport {
   const prober = new ProtocolProber();
   const files = new TlsCredentialsLoader(settings, secrets);
   const tlsDialer = createTlsDialer({ dial, files, settings, prober });
-  return createDiagnosingTransport(tlsDialer, {
+  return createFailureDiagnosingTransport(tlsDialer, {
     async diagnose(server) {
       const probeResult = await prober.sendRuok('secured', tlsDialer, server);
       if (probeResult !== 'end') return probeResult === 'http' ? HTTP_PORT_DIAGNOSIS : null;

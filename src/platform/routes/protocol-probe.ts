@@ -7,7 +7,7 @@
 import { fromHex } from '../../core/base/bytes.ts';
 import { encodeUtf8 } from '../../core/base/utf8.ts';
 import type { ServerAddress, Transport, ConnectAttemptFailure } from '../../core/client/transport.ts';
-import { nodeClock } from '../runtime/node-clock.ts';
+import { nodeJsClock } from '../runtime/node-clock.ts';
 import type { StreamDialer } from './dial.ts';
 import { createStreamTransport } from './stream-transport.ts';
 
@@ -93,7 +93,7 @@ export class ProtocolProber {
     bytes: Uint8Array,
   ): Promise<ProtocolProbeResult> {
     const key = `${name} ${host} ${port}`;
-    const nowMs = nodeClock.monotonicMs();
+    const nowMs = nodeJsClock.monotonicMs();
     const cached = this.#cache.get(key);
     if (cached !== undefined && cached.untilMs > nowMs) return cached.answer;
     const answer = runProbe(bytes, dial, { host, port });
@@ -153,7 +153,7 @@ export interface ConnectionDiagnosticHooks {
  * Creates a transport that explains why a server sent no data. It handles two cases: the server closes the connection,
  * or the server leaves it open and stays silent.
  */
-export function createDiagnosingTransport(
+export function createFailureDiagnosingTransport(
   dial: StreamDialer,
   { diagnose, silentMs, checkFirstChunk }: ConnectionDiagnosticHooks,
 ): Transport {

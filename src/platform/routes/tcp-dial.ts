@@ -5,7 +5,7 @@
 
 import { lookup as systemLookup, type LookupAddress, type LookupAllOptions } from 'node:dns';
 import { connect, type LookupFunction, type OnReadOpts } from 'node:net';
-import { toShuffled, type Random } from '../../core/base/random.ts';
+import { createShuffledCopy, type Random } from '../../core/base/random.ts';
 import type { ConnectProgressStep } from '../../core/client/transport.ts';
 import type { StreamDialer } from './dial.ts';
 
@@ -81,7 +81,7 @@ function createShuffledLookup(
         callback(error, '', 0);
         return;
       }
-      const shuffledAddresses: LookupAddress[] = toShuffled(random, addresses);
+      const shuffledAddresses: LookupAddress[] = createShuffledCopy(random, addresses);
       onStep({ layer: 'name', addresses: shuffledAddresses.map(({ address }) => address) });
       const first = shuffledAddresses[0];
       if (options.all === true || first === undefined) callback(null, shuffledAddresses);

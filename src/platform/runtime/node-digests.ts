@@ -1,7 +1,7 @@
 /** Computes message digests with Node's crypto module, using Java's algorithm names. */
 
 import { createHash, getHashes } from 'node:crypto';
-import type { MessageDigests } from '../../core/base/message-digests.ts';
+import type { HashFunctionProvider } from '../../core/base/message-digests.ts';
 import { computeSha3 } from '../../core/base/sha3.ts';
 
 /** Converts a Java algorithm name, such as SHA, SHA1, SHA-1, SHA-256, SHA-512/256, SHA3-256 or MD5, to Node's name. */
@@ -14,7 +14,7 @@ function toNodeHashName(algorithm: string): string {
 
 const supportedHashes = new Set(getHashes().map((name) => name.toLowerCase()));
 
-export const nodeMessageDigests: MessageDigests = {
+export const nodeJsMessageDigests: HashFunctionProvider = {
   digest(algorithm, bytes) {
     const name = toNodeHashName(algorithm);
     if (supportedHashes.has(name)) return Uint8Array.from(createHash(name).update(bytes).digest());

@@ -9,7 +9,7 @@ import type { Random } from '../../core/base/random.ts';
 const RANDOM_POOL = new Uint32Array(256);
 let next = RANDOM_POOL.length;
 
-export const nodeRandom: Random = {
+export const cryptoRandomGenerator: Random = {
   uint32() {
     if (next === RANDOM_POOL.length) {
       randomFillSync(RANDOM_POOL);

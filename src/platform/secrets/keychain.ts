@@ -4,7 +4,7 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { errorMessage } from '../../core/base/error-info.ts';
+import { getErrorMessage } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
 
 export interface Keychain {
@@ -70,5 +70,5 @@ function describeError(error: unknown): string {
     'code' in error &&
     ['ERR_MODULE_NOT_FOUND', 'MODULE_NOT_FOUND'].includes(String(error.code));
   if (missing) return 'the optional package @napi-rs/keyring is not installed';
-  return errorMessage(error);
+  return getErrorMessage(error);
 }

@@ -8,7 +8,7 @@
 
 import { Buffer } from 'node:buffer';
 import type { Logger } from '../../core/base/logger.ts';
-import { errorMessage } from '../../core/base/error-info.ts';
+import { getErrorMessage } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import type { Keychain } from './keychain.ts';
 import {
@@ -190,6 +190,6 @@ async function withKeychainErrors<T>({ by }: Keychain, work: () => Promise<T>): 
     return await work();
   } catch (error) {
     const keychainLabel = by === 'desktop' ? "Electron's keychain" : "the system's keychain";
-    throw new UsageError('KeychainFailed', `${keychainLabel} refused: ${errorMessage(error)}`);
+    throw new UsageError('KeychainFailed', `${keychainLabel} refused: ${getErrorMessage(error)}`);
   }
 }

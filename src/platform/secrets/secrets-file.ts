@@ -9,7 +9,7 @@
 import { randomBytes } from 'node:crypto';
 import { copyFile, link, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { errorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
+import { getErrorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { replaceFileAtomically } from '../files/json-file-store.ts';
 import { renameWithRetry } from '../files/rename.ts';
@@ -92,7 +92,7 @@ async function withStoreErrors<T>(work: () => Promise<T>): Promise<T> {
     return await work();
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    throw new UsageError('StoreFailed', `the file of the passwords: ${errorMessage(error)}`);
+    throw new UsageError('StoreFailed', `the file of the passwords: ${getErrorMessage(error)}`);
   }
 }
 

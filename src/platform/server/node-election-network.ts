@@ -7,7 +7,7 @@
  */
 
 import { createServer, type Server, type Socket } from 'node:net';
-import type { ElectionNetworkEffect, ElectionNetworkInput } from '../../server/replication/election/network.ts';
+import type { ElectionNetworkEffect, ElectionNetworkEvent } from '../../server/replication/election/network.ts';
 import { listenExclusively } from '../network/listen-exclusively.ts';
 import { ListenError } from './node-listener.ts';
 import { connectToPeer } from './peer-socket.ts';
@@ -19,8 +19,8 @@ const LINGER_MS = 1_000;
 
 type ConnectEffect = Extract<ElectionNetworkEffect, { readonly kind: 'connect' }>;
 
-export class NodeElectionNetwork {
-  readonly #onInput: (input: ElectionNetworkInput) => void;
+export class TcpElectionNetwork {
+  readonly #onInput: (input: ElectionNetworkEvent) => void;
   readonly #tls: QuorumTls | null;
   readonly #proxyPort: number | undefined;
   readonly #sockets = new Map<number, Socket>();
@@ -37,7 +37,7 @@ export class NodeElectionNetwork {
    * @param onInput Receives network events. It is never called synchronously from `perform`.
    * @param tls The quorum TLS configuration, or null for plaintext.
    */
-  constructor(onInput: (input: ElectionNetworkInput) => void, tls: QuorumTls | null = null, proxyPort?: number) {
+  constructor(onInput: (input: ElectionNetworkEvent) => void, tls: QuorumTls | null = null, proxyPort?: number) {
     this.#proxyPort = proxyPort;
     this.#onInput = onInput;
     this.#tls = tls;
@@ -146,7 +146,7 @@ export class NodeElectionNetwork {
     socket.once('close', () => clearTimeout(timer));
   }
 
-  #emit(input: ElectionNetworkInput): void {
+  #emit(input: ElectionNetworkEvent): void {
     if (this.#closed) return;
     // A connection attempt can fail synchronously inside `perform`, so that failure is reported asynchronously.
     if (input.kind === 'connectFailed') setImmediate(() => this.#closed || this.#onInput(input));

@@ -29,7 +29,7 @@ const MAX_DISCARDED_BODY_BYTES = 64 * 1024 * 1024;
  *
  * @throws ListenError if the port cannot be bound.
  */
-export const listenHttpWithNode: HttpListenerFactory = async ({ host, port, idleTimeoutMs }, handler) => {
+export const startNodeJsHttpListener: HttpListenerFactory = async ({ host, port, idleTimeoutMs }, handler) => {
   // There is no overall request timeout, because a large body can take a long time. Only the idle timeout applies.
   const options = { maxHeaderSize: MAX_HEADER_BYTES, keepAliveTimeout: idleTimeoutMs, requestTimeout: 0 };
   const server = createServer(options, (request, response) => {

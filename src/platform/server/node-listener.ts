@@ -4,7 +4,7 @@
  */
 
 import { createServer, type AddressInfo, type Socket } from 'node:net';
-import { errorMessage } from '../../core/base/error-info.ts';
+import { getErrorMessage } from '../../core/base/error-info.ts';
 import type {
   ClientSocket,
   SocketListenerFactory,
@@ -97,7 +97,7 @@ async function openTlsAcceptor(
       acceptor.updateCredentials(await loadSecureContextOptions(settings));
       handshakes.onCertificatesReloaded(null);
     } catch (error) {
-      handshakes.onCertificatesReloaded(errorMessage(error));
+      handshakes.onCertificatesReloaded(getErrorMessage(error));
     }
   });
   return {

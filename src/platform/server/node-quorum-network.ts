@@ -2,7 +2,7 @@
 
 import type { Socket } from 'node:net';
 import type { QuorumNetwork } from '../../server/peer/quorum-network.ts';
-import { NodeElectionNetwork } from './node-election-network.ts';
+import { TcpElectionNetwork } from './node-election-network.ts';
 import { attachSocketHandler, listenForSockets } from './node-listener.ts';
 import { connectToPeer } from './peer-socket.ts';
 import type { QuorumTls } from '../tls/quorum-tls.ts';
@@ -16,10 +16,10 @@ const BACKLOG = 64;
  * @param tls The quorum TLS configuration, or null for plaintext. The caller closes it when the network is no longer
  *   used.
  */
-export function createNodeQuorumNetwork(tls: QuorumTls | null, proxyPort?: number): QuorumNetwork {
+export function createNodeJsQuorumNetwork(tls: QuorumTls | null, proxyPort?: number): QuorumNetwork {
   const outgoingTls = tls?.settings.callsOverTls === true ? tls : null;
   return {
-    election: (onInput) => new NodeElectionNetwork(onInput, tls, proxyPort),
+    election: (onInput) => new TcpElectionNetwork(onInput, tls, proxyPort),
     listen({ host, port }, accept) {
       const admit = (socket: Socket): void => attachSocketHandler(socket, accept);
       const acceptor = tls?.createAcceptor('the leader port', admit) ?? null;

@@ -7,11 +7,11 @@
 import type { Socket } from 'node:net';
 import { connect, type SecureContextOptions, type TLSSocket } from 'node:tls';
 import type { Logger } from '../../core/base/logger.ts';
-import { errorMessage } from '../../core/base/error-info.ts';
+import { getErrorMessage } from '../../core/base/error-info.ts';
 import type { QuorumTlsSettings } from '../../server/config/quorum-tls-settings.ts';
 import type { HostPort } from '../../server/replication/quorum/server-spec.ts';
 import { getTlsErrorReason } from '../runtime/crypto-library.ts';
-import { nodeClock } from '../runtime/node-clock.ts';
+import { nodeJsClock } from '../runtime/node-clock.ts';
 import { describeSocketError } from '../network/socket-error.ts';
 import { verifyPeerHostname } from './host-check.ts';
 import { DeduplicatingLogger } from '../../core/base/deduplicating-logger.ts';
@@ -42,7 +42,7 @@ export class QuorumTls {
     this.settings = settings;
     this.#options = options;
     this.#logger = logger;
-    this.#throttledLog = new DeduplicatingLogger(logger, () => nodeClock.monotonicMs());
+    this.#throttledLog = new DeduplicatingLogger(logger, () => nodeJsClock.monotonicMs());
   }
 
   /**
@@ -185,7 +185,7 @@ export class QuorumTls {
       for (const acceptor of this.#acceptors) acceptor.updateCredentials(this.#options);
       this.#logger.log('info', 'keys and certificates for the ensemble were read anew', {});
     } catch (error) {
-      const reason = errorMessage(error);
+      const reason = getErrorMessage(error);
       this.#logger.log('error', 'new keys or certificates for the ensemble cannot be used; those from before stay', {
         reason,
       });

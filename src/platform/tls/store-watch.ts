@@ -20,7 +20,7 @@ export function watchKeyStoreFiles(files: readonly string[], onChange: () => Pro
   let queueTail = Promise.resolve();
   let lastSignature = '';
   const checkForChange = async (): Promise<void> => {
-    const signature = await computeFilesSignature(files);
+    const signature = await computeFileChangeFingerprint(files);
     if (stopped || signature === lastSignature) return;
     lastSignature = signature;
     await onChange();
@@ -32,7 +32,7 @@ export function watchKeyStoreFiles(files: readonly string[], onChange: () => Pro
       queueTail = queueTail.then(checkForChange);
     }, DEBOUNCE_MS);
   };
-  queueTail = computeFilesSignature(files).then((first) => {
+  queueTail = computeFileChangeFingerprint(files).then((first) => {
     lastSignature = first;
   });
   const watchers = [...new Set(files.map((file) => dirname(resolve(file))))].map((directory): FSWatcher =>
@@ -46,7 +46,7 @@ export function watchKeyStoreFiles(files: readonly string[], onChange: () => Pro
 }
 
 /** Returns a string that changes whenever one of the files is modified, replaced, created or deleted. */
-export async function computeFilesSignature(files: readonly string[]): Promise<string> {
+export async function computeFileChangeFingerprint(files: readonly string[]): Promise<string> {
   const parts = await Promise.all(
     files.map((file) =>
       stat(file).then(

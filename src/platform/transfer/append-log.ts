@@ -22,7 +22,7 @@ const OWNER_ONLY_FOLDER = 0o700;
  *
  * @param file An absolute path. Its directory is created if it is missing.
  */
-export function createFileAppendLog(file: string): AppendOnlyLog {
+export function createAppendOnlyLogFile(file: string): AppendOnlyLog {
   return new FileAppendLog(file);
 }
 

@@ -8,7 +8,7 @@ import type { FileHandle } from 'node:fs/promises';
 import { readFullyAt } from '../files/file-bytes.ts';
 
 /** Describes how gzip or zstd encodes a chunk, which is one independently compressed part of a file. */
-export interface CompressedMemberFormat {
+export interface CompressedChunkFormat {
   /**
    * The bytes with which every chunk starts. They are followed by the chunk's total length and its uncompressed length,
    * each as a 4-byte little-endian integer.
@@ -20,7 +20,7 @@ export interface CompressedMemberFormat {
   decompress(member: Uint8Array, plainBytes: number): Promise<Uint8Array>;
 }
 
-export interface CompressedMemberInfo {
+export interface CompressedChunkExtent {
   /** The position in the file at which the chunk starts. */
   readonly offset: number;
   readonly compressedBytes: number;
@@ -31,14 +31,14 @@ export interface CompressedMemberInfo {
 const LENGTHS_BYTES = 8;
 
 /** Returns the size in bytes of a chunk's header, which precedes the compressed data. */
-export function getMemberHeaderBytes(format: CompressedMemberFormat): number {
+export function getChunkHeaderSize(format: CompressedChunkFormat): number {
   return format.start.length + LENGTHS_BYTES;
 }
 
 /** Compresses bytes into one chunk, including its header. The input must be shorter than 2^32 bytes. */
-export async function compressMember(format: CompressedMemberFormat, bytes: Uint8Array): Promise<Uint8Array> {
+export async function compressChunk(format: CompressedChunkFormat, bytes: Uint8Array): Promise<Uint8Array> {
   const compressed = await format.compress(bytes);
-  const header = getMemberHeaderBytes(format);
+  const header = getChunkHeaderSize(format);
   const member = new Uint8Array(header + compressed.length);
   member.set(format.start);
   const view = new DataView(member.buffer);
@@ -49,12 +49,12 @@ export async function compressMember(format: CompressedMemberFormat, bytes: Uint
 }
 
 /** Yields the position and lengths of each complete chunk of a file, in order. Only the chunk headers are read. */
-export async function* listCompressedMembers(
-  format: CompressedMemberFormat,
+export async function* listCompressedChunks(
+  format: CompressedChunkFormat,
   handle: FileHandle,
-): AsyncGenerator<CompressedMemberInfo> {
+): AsyncGenerator<CompressedChunkExtent> {
   const { size } = await handle.stat();
-  const length = getMemberHeaderBytes(format);
+  const length = getChunkHeaderSize(format);
   for (let offset = 0; offset + length <= size;) {
     const header = await readFullyAt(handle, offset, length);
     if (!format.start.every((byte, i) => header[i] === byte)) return;
@@ -67,10 +67,10 @@ export async function* listCompressedMembers(
 }
 
 /** Returns the uncompressed content of a chunk, or null if the chunk is damaged. */
-export async function decompressMember(
-  format: CompressedMemberFormat,
+export async function decompressChunk(
+  format: CompressedChunkFormat,
   handle: FileHandle,
-  { offset, compressedBytes, uncompressedBytes }: CompressedMemberInfo,
+  { offset, compressedBytes, uncompressedBytes }: CompressedChunkExtent,
 ): Promise<Uint8Array | null> {
   try {
     const bytes = await format.decompress(await readFullyAt(handle, offset, compressedBytes), uncompressedBytes);

@@ -6,12 +6,12 @@ import type { ExportCompression } from '../../core/transfer/ports.ts';
 import { readFileHandleChunks, readFullyAt } from '../files/file-bytes.ts';
 import { gzipMemberFormat } from './gzip-members.ts';
 import {
-  listCompressedMembers,
-  compressMember,
-  decompressMember,
-  type CompressedMemberFormat,
+  listCompressedChunks,
+  compressChunk,
+  decompressChunk,
+  type CompressedChunkFormat,
 } from './compressed-members.ts';
-import { requireNodeZstd, zstdMemberFormat } from './zstd-members.ts';
+import { requireNodeZstd, zstdExportFrameFormat } from './zstd-members.ts';
 
 export interface ExportFileCodec {
   /** Decompresses and yields the content that an earlier export wrote to the file, as far as it can be reused. */
@@ -39,7 +39,7 @@ export function getExportFileCodec(compression: ExportCompression): ExportFileCo
   if (compression === 'none') return plainCodec;
   if (compression === 'gzip') return createMemberCodec(gzipMemberFormat);
   requireNodeZstd('write');
-  return createMemberCodec(zstdMemberFormat);
+  return createMemberCodec(zstdExportFrameFormat);
 }
 
 const plainCodec: ExportFileCodec = {
@@ -48,7 +48,7 @@ const plainCodec: ExportFileCodec = {
     // If the file starts with a gzip or zstd header, an earlier run wrote it with compression. This uncompressed run
     // cannot reuse any of its content.
     if (
-      [gzipMemberFormat, zstdMemberFormat].some(
+      [gzipMemberFormat, zstdExportFrameFormat].some(
         ({ start }) => first.length > 1 && first.every((byte, i) => byte === start[i]),
       )
     )
@@ -62,11 +62,11 @@ const plainCodec: ExportFileCodec = {
   encode: (parts) => Promise.resolve(concatBytes(parts)),
 };
 
-function createMemberCodec(format: CompressedMemberFormat): ExportFileCodec {
+function createMemberCodec(format: CompressedChunkFormat): ExportFileCodec {
   return {
     async *readExisting(handle) {
-      for await (const member of listCompressedMembers(format, handle)) {
-        const bytes = await decompressMember(format, handle, member);
+      for await (const member of listCompressedChunks(format, handle)) {
+        const bytes = await decompressChunk(format, handle, member);
         if (bytes === null) return;
         yield bytes;
       }
@@ -74,9 +74,9 @@ function createMemberCodec(format: CompressedMemberFormat): ExportFileCodec {
     async findResumePoint(handle, bytes) {
       let plainOffset = 0;
       let fileBytes = 0;
-      for await (const member of listCompressedMembers(format, handle)) {
+      for await (const member of listCompressedChunks(format, handle)) {
         if (plainOffset + member.uncompressedBytes > bytes) {
-          const memberContent = await decompressMember(format, handle, member);
+          const memberContent = await decompressChunk(format, handle, member);
           return memberContent === null
             ? null
             : { fileBytes: member.offset, bytesToRewrite: memberContent.slice(0, bytes - plainOffset) };
@@ -87,6 +87,6 @@ function createMemberCodec(format: CompressedMemberFormat): ExportFileCodec {
       }
       return plainOffset === bytes ? { fileBytes, bytesToRewrite: new Uint8Array(0) } : null;
     },
-    encode: (parts) => compressMember(format, concatBytes(parts)),
+    encode: (parts) => compressChunk(format, concatBytes(parts)),
   };
 }

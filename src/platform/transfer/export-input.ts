@@ -10,9 +10,9 @@ import type { ExportInput } from '../../core/transfer/ports.ts';
 import { FILE_READ_CHUNK_BYTES, readFileHandleChunks, readFullyAt } from '../files/file-bytes.ts';
 import { toFileError } from '../files/file-error.ts';
 import { gzipMemberFormat } from './gzip-members.ts';
-import { listCompressedMembers, decompressMember, type CompressedMemberFormat } from './compressed-members.ts';
+import { listCompressedChunks, decompressChunk, type CompressedChunkFormat } from './compressed-members.ts';
 import { openRegularFile } from './regular-file.ts';
-import { requireNodeZstd, zstdMemberFormat } from './zstd-members.ts';
+import { requireNodeZstd, zstdExportFrameFormat } from './zstd-members.ts';
 
 const GZIP_MAGIC = [0x1f, 0x8b];
 const ZSTD_MAGIC = [0x28, 0xb5, 0x2f, 0xfd];
@@ -58,7 +58,7 @@ export async function* readDecompressedChunks(
           0,
         ),
       );
-    } else if (startsWith(zstdMemberFormat.start, first)) {
+    } else if (startsWith(zstdExportFrameFormat.start, first)) {
       yield* skipLeadingBytes(from, readZstdMembers(handle));
     } else {
       yield* readFileHandleChunks(handle, Number.POSITIVE_INFINITY, from);
@@ -76,8 +76,8 @@ export async function* readDecompressedChunks(
 async function* readZstdMembers(handle: FileHandle): AsyncGenerator<Uint8Array> {
   requireNodeZstd('read');
   let end = 0;
-  for await (const member of listCompressedMembers(zstdMemberFormat, handle)) {
-    const bytes = await decompressMember(zstdMemberFormat, handle, member);
+  for await (const member of listCompressedChunks(zstdExportFrameFormat, handle)) {
+    const bytes = await decompressChunk(zstdExportFrameFormat, handle, member);
     if (bytes === null) throw new UsageError('BadExport', `edited: its zstd is broken behind byte ${member.offset}`);
     yield bytes;
     end = member.offset + member.compressedBytes;
@@ -90,14 +90,14 @@ async function* readZstdMembers(handle: FileHandle): AsyncGenerator<Uint8Array> 
  * in the uncompressed content. Reading can start at that member, so earlier members need not be decompressed.
  */
 async function findMemberAt(
-  format: CompressedMemberFormat,
+  format: CompressedChunkFormat,
   handle: FileHandle,
   position: number,
 ): Promise<{ readonly at: number; readonly plain: number }> {
   let found = { at: 0, plain: 0 };
   if (position === 0) return found;
   let plain = 0;
-  for await (const member of listCompressedMembers(format, handle)) {
+  for await (const member of listCompressedChunks(format, handle)) {
     if (plain > position) break;
     found = { at: member.offset, plain };
     plain += member.uncompressedBytes;

@@ -16,7 +16,7 @@ import { renameWithRetry } from '../files/rename.ts';
 import { getExportFileCodec, type ExportFileCodec } from './export-file-codec.ts';
 import { syncDirectory, writeFullyAt } from '../files/file-bytes.ts';
 import { toFileError } from '../files/file-error.ts';
-import { openRegularFile, resolveWriteTarget } from './regular-file.ts';
+import { openRegularFile, resolveOutputFileSymlinks } from './regular-file.ts';
 
 /**
  * Lines are collected up to this size and then written together. With compression, each batch is compressed separately,
@@ -131,7 +131,8 @@ class FileExportOutput implements ExportOutput {
       await this.#handle?.close();
       this.#handle = null;
       // Check the target again, because it may have been replaced by a link, a pipe or a device in the meantime.
-      if (this.#overwrite) await renameWithRetry(this.#partialPath, await resolveWriteTarget(this.#file, this.name));
+      if (this.#overwrite)
+        await renameWithRetry(this.#partialPath, await resolveOutputFileSymlinks(this.#file, this.name));
       else await this.#publishNew();
       await syncDirectory(dirname(this.#file));
     });
@@ -180,7 +181,7 @@ class FileExportOutput implements ExportOutput {
   /** Resolves the target path only once, so that a job writes to the same file from start to end. */
   async #resolveTarget(): Promise<void> {
     if (this.#isResolved) return;
-    this.#file = await resolveWriteTarget(this.#file, this.name);
+    this.#file = await resolveOutputFileSymlinks(this.#file, this.name);
     this.#isResolved = true;
   }
 

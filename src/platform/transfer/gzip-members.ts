@@ -5,7 +5,7 @@
 
 import { promisify } from 'node:util';
 import { gunzip, gzip } from 'node:zlib';
-import type { CompressedMemberFormat } from './compressed-members.ts';
+import type { CompressedChunkFormat } from './compressed-members.ts';
 
 const gzipBytes = promisify(gzip);
 const gunzipBytes = promisify(gunzip);
@@ -13,7 +13,7 @@ const gunzipBytes = promisify(gunzip);
 /** The size of the gzip header that zlib writes, which has no extra field. */
 const PLAIN_HEADER_BYTES = 10;
 
-export const gzipMemberFormat: CompressedMemberFormat = {
+export const gzipMemberFormat: CompressedChunkFormat = {
   /**
    * The header bytes: magic number, deflate, the FEXTRA flag, no timestamp, no extra flags, unknown OS, and a 12-byte
    * extra field with the id `ZS` and 8 bytes of data.

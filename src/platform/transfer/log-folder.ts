@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import type { LogFolder } from '../../app/service/ports.ts';
-import { createFileAppendLog } from './append-log.ts';
+import { createAppendOnlyLogFile } from './append-log.ts';
 import { toFileError } from '../files/file-error.ts';
 
 const LOG_NAME_PATTERN = /^[A-Za-z0-9][A-Za-z0-9.-]*$/;
@@ -15,13 +15,13 @@ const LOG_NAME_PATTERN = /^[A-Za-z0-9][A-Za-z0-9.-]*$/;
  *
  * @param folder An absolute path.
  */
-export function createNodeLogFolder(folder: string): LogFolder {
+export function createLogFolderOnDisk(folder: string): LogFolder {
   const getLogPath = (name: string): string => {
     if (!LOG_NAME_PATTERN.test(name)) throw new UsageError('FileFailed', `${name}: no name for a log`);
     return join(folder, name);
   };
   return {
-    log: (name) => createFileAppendLog(getLogPath(name)),
+    log: (name) => createAppendOnlyLogFile(getLogPath(name)),
     async names() {
       try {
         return (await readdir(folder)).filter((name) => LOG_NAME_PATTERN.test(name)).sort();

@@ -46,7 +46,7 @@ export async function readRegularFile(file: string): Promise<Buffer> {
  *   the name.
  * @throws The file system's error if the path cannot be examined.
  */
-export async function resolveWriteTarget(file: string, name: string): Promise<string> {
+export async function resolveOutputFileSymlinks(file: string, name: string): Promise<string> {
   const problem = process.platform === 'win32' ? findWindowsNameProblem(file) : null;
   if (problem !== null) {
     const reason = { key: 'reason.file.windowsName', params: { file: name } };

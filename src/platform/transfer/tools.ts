@@ -18,7 +18,7 @@ const base64: Base64Codec = {
 };
 
 /** The hashing, base64 and event loop helpers that transfers use on Node. */
-export const nodeTransferPlatformUtils: TransferPlatformUtils = {
+export const nodeJsTransferPlatformUtils: TransferPlatformUtils = {
   sha256() {
     const hash = createHash('sha256');
     return {

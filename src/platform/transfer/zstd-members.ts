@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import * as zlib from 'node:zlib';
 import type { Transform } from 'node:stream';
 import { UsageError } from '../../core/model/errors.ts';
-import { getMemberHeaderBytes, type CompressedMemberFormat } from './compressed-members.ts';
+import { getChunkHeaderSize, type CompressedChunkFormat } from './compressed-members.ts';
 
 interface NodeZstd {
   readonly compress: (bytes: Uint8Array, options: { params: Record<number, number> }) => Promise<Uint8Array>;
@@ -25,11 +25,11 @@ const WITH_CHECKSUM = { 201: 1 };
  */
 const SKIPPABLE_FRAME_HEADER = [0x50, 0x2a, 0x4d, 0x18, 8, 0, 0, 0];
 
-export const zstdMemberFormat: CompressedMemberFormat = {
+export const zstdExportFrameFormat: CompressedChunkFormat = {
   start: SKIPPABLE_FRAME_HEADER,
   compress: (bytes) => requireNodeZstd('write').compress(bytes, { params: WITH_CHECKSUM }),
   decompress: (member, plainBytes) =>
-    requireNodeZstd('read').decompress(member.subarray(getMemberHeaderBytes(zstdMemberFormat)), {
+    requireNodeZstd('read').decompress(member.subarray(getChunkHeaderSize(zstdExportFrameFormat)), {
       maxOutputLength: plainBytes + 1,
     }),
 };

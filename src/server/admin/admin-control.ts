@@ -1,6 +1,6 @@
 /** The operations through which the AdminServer can change a server. */
 
-import type { AdminView } from './admin-view.ts';
+import type { ServerStateForAdminCommands } from './admin-view.ts';
 
 /** A snapshot that was taken on request and can be streamed to the requester. */
 export interface SnapshotDownload {
@@ -10,12 +10,12 @@ export interface SnapshotDownload {
   readonly read: () => AsyncIterable<Uint8Array>;
 }
 
-export interface AdminControl {
+export interface AdminServerOperations {
   /**
    * The server state that admin commands read. A restore replaces this object. It is null while an ensemble member has
    * no leader.
    */
-  readonly view: AdminView | null;
+  readonly view: ServerStateForAdminCommands | null;
   /** Returns the monotonic time in milliseconds. */
   nowMs(): number;
   /**

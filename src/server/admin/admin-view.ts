@@ -3,16 +3,16 @@
  * to reset counters.
  */
 
-import type { EnsembleAdminView } from './ensemble-view.ts';
+import type { EnsembleAdminStatus } from './ensemble-view.ts';
 import type { ConnectionStats, ServerStats } from '../processors/server-stats.ts';
 import type { SessionExpiryBucket } from '../processors/sessions.ts';
 import type { AccessControl } from '../processors/auth/access-control.ts';
 import type { TreeReader } from '../tree/tree-reader.ts';
 import type { ZxidDigest } from '../txn/snapshot-content.ts';
-import type { ConnectionKey, ServerWatchRegistry } from '../watches/server-watches.ts';
+import type { ClientConnectionId, ServerWatchRegistry } from '../watches/server-watches.ts';
 
-export interface AdminConnectionView {
-  readonly key: ConnectionKey;
+export interface ClientConnectionAdminStatus {
+  readonly key: ClientConnectionId;
   readonly remoteAddress: string;
   readonly remotePort: number;
   /** Whether the client connected to secureClientPort. */
@@ -31,7 +31,7 @@ export interface AdminConnectionView {
 /** The connections that will be closed at the same deadline (in monotonic time) if they stay idle. */
 export interface ConnectionExpiryBucket {
   readonly deadlineMs: number;
-  readonly connections: readonly AdminConnectionView[];
+  readonly connections: readonly ClientConnectionAdminStatus[];
 }
 
 export interface DirectorySizes {
@@ -39,9 +39,9 @@ export interface DirectorySizes {
   readonly logBytes: number;
 }
 
-export interface AdminView {
+export interface ServerStateForAdminCommands {
   /** The state of the ensemble, or null on a standalone server. */
-  readonly ensemble: EnsembleAdminView | null;
+  readonly ensemble: EnsembleAdminStatus | null;
   /** One of `standalone`, `leader`, `follower`, `observer` and `read-only`. */
   readonly mode: string;
   readonly stats: ServerStats;
@@ -63,7 +63,7 @@ export interface AdminView {
   readonly uptimeMs: number;
   /** The trace mask is stored and reported for compatibility, but has no effect on this server. */
   traceMask: bigint;
-  connections(): readonly AdminConnectionView[];
+  connections(): readonly ClientConnectionAdminStatus[];
   /** Returns the expiry buckets of the global sessions that this server is responsible for expiring. */
   sessionBuckets(): readonly SessionExpiryBucket[];
   /** Returns the expiry buckets of local sessions, or null if local sessions are disabled. */

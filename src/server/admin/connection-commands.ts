@@ -1,8 +1,8 @@
 /** Implements the four-letter commands cons, crst, srst and dump (ServerCnxn.dumpConnectionInfo, ExpiryQueue.dump). */
 
 import type { SessionExpiryBucket } from '../processors/sessions.ts';
-import type { AdminView, AdminConnectionView } from './admin-view.ts';
-import { toUnsignedHex, joinTerminatedLines } from './java-format.ts';
+import type { ServerStateForAdminCommands, ClientConnectionAdminStatus } from './admin-view.ts';
+import { toUnsignedHex, joinLinesWithTrailingNewline } from './java-format.ts';
 
 /** The value of Java's SelectionKey.OP_READ. */
 const OP_READ = 1;
@@ -12,7 +12,7 @@ const OP_READ = 1;
  *
  * @param brief Whether to omit the session details, as `stat` does.
  */
-export function formatConnectionLine(connection: AdminConnectionView, brief: boolean): string {
+export function formatConnectionLine(connection: ClientConnectionAdminStatus, brief: boolean): string {
   const { stats, sessionId } = connection;
   const ops = connection.reading ? OP_READ : 0;
   const head = ` /${connection.remoteAddress}:${connection.remotePort}[${ops}]`;
@@ -27,18 +27,21 @@ export function formatConnectionLine(connection: AdminConnectionView, brief: boo
 }
 
 /** Returns the connections on the secure or the plaintext client port (ServerCnxnFactory.getConnections). */
-export function listConnectionsOnPort(view: AdminView, onSecurePort: boolean): readonly AdminConnectionView[] {
+export function listConnectionsOnPort(
+  view: ServerStateForAdminCommands,
+  onSecurePort: boolean,
+): readonly ClientConnectionAdminStatus[] {
   return view.connections().filter((connection) => connection.onSecurePort === onSecurePort);
 }
 
-export function runConsCommand(view: AdminView, onSecurePort: boolean): string {
-  return joinTerminatedLines([
+export function runConsCommand(view: ServerStateForAdminCommands, onSecurePort: boolean): string {
+  return joinLinesWithTrailingNewline([
     ...listConnectionsOnPort(view, onSecurePort).map((connection) => formatConnectionLine(connection, false)),
     '',
   ]);
 }
 
-export function runCrstCommand(view: AdminView, onSecurePort: boolean): string {
+export function runCrstCommand(view: ServerStateForAdminCommands, onSecurePort: boolean): string {
   for (const connection of listConnectionsOnPort(view, onSecurePort)) connection.stats.reset();
   return 'Connection stats reset.\n';
 }
@@ -47,13 +50,13 @@ export function runCrstCommand(view: AdminView, onSecurePort: boolean): string {
  * Resets the server statistics. Unlike the AdminServer's `stat_reset`, it also resets a leader's proposal sizes
  * (StatResetCommand, Commands.StatResetCommand).
  */
-export function runSrstCommand(view: AdminView): string {
+export function runSrstCommand(view: ServerStateForAdminCommands): string {
   view.stats.reset();
   view.ensemble?.leading?.resetProposalSizes();
   return 'Server stats reset.\n';
 }
 
-export function runDumpCommand(view: AdminView): string {
+export function runDumpCommand(view: ServerStateForAdminCommands): string {
   const local = view.localSessionBuckets();
   const known = view.knownSessions();
   const out = ['SessionTracker dump:'];
@@ -75,10 +78,14 @@ export function runDumpCommand(view: AdminView): string {
       out.push(`\tip: /${remoteAddress}:${remotePort} sessionId: 0x${toUnsignedHex(sessionId)}`);
     }
   }
-  return joinTerminatedLines(out);
+  return joinLinesWithTrailingNewline(out);
 }
 
-function formatExpiryBuckets(view: AdminView, prefix: string, buckets: readonly SessionExpiryBucket[]): string[] {
+function formatExpiryBuckets(
+  view: ServerStateForAdminCommands,
+  prefix: string,
+  buckets: readonly SessionExpiryBucket[],
+): string[] {
   const lists = buckets.flatMap(({ deadlineMs, sessions }) => [
     `${sessions.length} expire at ${view.formatDate(deadlineMs)}:`,
     ...sessions.map((id) => `\t0x${toUnsignedHex(id)}`),

@@ -11,7 +11,7 @@ export interface ProposalSizes {
 }
 
 /** The leader's statistics for one observer connection (LearnerHandler.getLearnerHandlerInfo). */
-export interface ObserverConnectionView {
+export interface ObserverConnectionStats {
   /** The observer's address, as host:port. */
   readonly remote: string;
   readonly sid: bigint;
@@ -26,7 +26,7 @@ export interface ObserverConnectionView {
   readonly lastZxid: bigint;
 }
 
-export interface LeaderAdminView {
+export interface LeaderAdminStatus {
   readonly learners: number;
   readonly syncedFollowers: number;
   readonly syncedObservers: number;
@@ -37,12 +37,12 @@ export interface LeaderAdminView {
   resetProposalSizes(): void;
   readonly uptimeMs: number;
   /** The observers that are synchronized with this leader. */
-  readonly observers: readonly ObserverConnectionView[];
+  readonly observers: readonly ObserverConnectionStats[];
   /** Resets the statistics of all observer connections. */
   resetObservers(): void;
 }
 
-export interface LearnerAdminView {
+export interface LearnerAdminStatus {
   readonly observer: boolean;
   /** The id of the server that this learner syncs from: the leader or, for an observer, possibly an observer master. */
   readonly master: bigint;
@@ -51,7 +51,7 @@ export interface LearnerAdminView {
 }
 
 /** Describes one ensemble member. Addresses have the form host:port. */
-export interface MemberAdminView {
+export interface EnsembleMemberAdminStatus {
   readonly sid: bigint;
   readonly role: string;
   readonly quorumAddresses: readonly string[];
@@ -60,10 +60,10 @@ export interface MemberAdminView {
   readonly clientAddress: string;
 }
 
-export interface EnsembleAdminView {
-  readonly voters: readonly MemberAdminView[];
+export interface EnsembleAdminStatus {
+  readonly voters: readonly EnsembleMemberAdminStatus[];
   /** This server's own entry, or null if it is not in the configuration. */
-  readonly own: MemberAdminView | null;
+  readonly own: EnsembleMemberAdminStatus | null;
   readonly sid: bigint;
   readonly initLimit: number;
   readonly syncLimit: number;
@@ -76,26 +76,26 @@ export interface EnsembleAdminView {
   /** The id and the quorum address of the current leader. */
   readonly leader: { readonly sid: bigint; readonly host: string; readonly port: number };
   /** The leader's state, or null on a learner. */
-  readonly leading: LeaderAdminView | null;
+  readonly leading: LeaderAdminStatus | null;
   /** The learner's state, or null on the leader. */
-  readonly learning: LearnerAdminView | null;
+  readonly learning: LearnerAdminStatus | null;
 }
 
 /** The mode that `srvr` reports for a server that is not connected to a quorum. */
-export const READ_ONLY_MODE = 'read-only';
+export const READ_ONLY_SERVER_MODE = 'read-only';
 
 /**
  * Returns the ensemble status, or null if the server is not part of a quorum. That is the case for a standalone or
  * read-only server.
  */
-export function getActiveEnsembleView({
+export function getEnsembleStatusIfInQuorum({
   mode,
   ensemble,
 }: {
   readonly mode: string;
-  readonly ensemble: EnsembleAdminView | null;
-}): EnsembleAdminView | null {
-  return mode === READ_ONLY_MODE ? null : ensemble;
+  readonly ensemble: EnsembleAdminStatus | null;
+}): EnsembleAdminStatus | null {
+  return mode === READ_ONLY_SERVER_MODE ? null : ensemble;
 }
 
 type Pair = readonly [string, string | number];
@@ -104,7 +104,7 @@ type Pair = readonly [string, string | number];
 const ELECTION_ALGORITHM = 3;
 
 /** Returns the entries that `conf` prints after the server id. */
-export function listEnsembleConfigEntries(view: EnsembleAdminView): Pair[] {
+export function listEnsembleConfigEntries(view: EnsembleAdminStatus): Pair[] {
   return [
     ['initLimit', view.initLimit],
     ['syncLimit', view.syncLimit],
@@ -116,7 +116,7 @@ export function listEnsembleConfigEntries(view: EnsembleAdminView): Pair[] {
 }
 
 /** Returns the ensemble metrics of `mntr`, without the `zk_` prefix. */
-export function listEnsembleMetrics(view: EnsembleAdminView, mode: string): Pair[] {
+export function listEnsembleMetrics(view: EnsembleAdminStatus, mode: string): Pair[] {
   const state: Pair[] = [
     ['peer_state', `${PEER_STATE_NAMES[mode] ?? mode} - broadcast`],
     ['quorum_size', view.quorumSize],
@@ -141,7 +141,7 @@ export function listEnsembleMetrics(view: EnsembleAdminView, mode: string): Pair
  * Returns the `mntr` metrics of a follower or an observer (FollowerZooKeeperServer.registerMetrics,
  * ObserverZooKeeperServer.dumpMonitorValues).
  */
-function listLearnerMetrics(learning: LearnerAdminView | null): Pair[] {
+function listLearnerMetrics(learning: LearnerAdminStatus | null): Pair[] {
   if (learning === null) return [];
   if (learning.observer) return [['observer_master_id', String(learning.master)]];
   return learning.syncedObservers === null ? [] : [['synced_observers', learning.syncedObservers]];
@@ -154,7 +154,7 @@ const PEER_STATE_NAMES: Readonly<Record<string, string>> = {
 };
 
 /** Returns the last line of `srvr` on a leader, or no lines on a learner. */
-export function formatProposalSizes({ leading }: EnsembleAdminView): string[] {
+export function formatProposalSizes({ leading }: EnsembleAdminStatus): string[] {
   if (leading === null) return [];
   const { last, min, max } = leading.proposalSizes;
   return [`Proposal sizes last/min/max: ${last}/${min}/${max}`];

@@ -3,9 +3,9 @@
 import { EMPTY_BYTES } from '../../core/base/bytes.ts';
 import { JuteReader } from '../../core/wire/jute/jute-reader.ts';
 import type { FourLetterCommandRequest } from '../processors/client-input-decoder.ts';
-import type { AdminView } from './admin-view.ts';
+import type { ServerStateForAdminCommands } from './admin-view.ts';
 import { runConsCommand, runCrstCommand, runDumpCommand, runSrstCommand } from './connection-commands.ts';
-import { READ_ONLY_MODE } from './ensemble-view.ts';
+import { READ_ONLY_SERVER_MODE } from './ensemble-view.ts';
 import { runMntrCommand } from './mntr.ts';
 import {
   runConfCommand,
@@ -17,7 +17,11 @@ import {
 } from './server-commands.ts';
 import { runWchcCommand, runWchpCommand, runWchsCommand } from './watch-commands.ts';
 
-type CommandHandler = (view: AdminView, onSecurePort: boolean, rest: Uint8Array) => string | Promise<string>;
+type CommandHandler = (
+  view: ServerStateForAdminCommands,
+  onSecurePort: boolean,
+  rest: Uint8Array,
+) => string | Promise<string>;
 
 const LONG_BYTES = 8;
 
@@ -37,7 +41,7 @@ const HANDLERS: Readonly<Record<string, CommandHandler>> = {
   wchp: runWchpCommand,
   wchs: runWchsCommand,
   ruok: () => 'imok',
-  isro: ({ mode }) => (mode === READ_ONLY_MODE ? 'ro' : 'rw'),
+  isro: ({ mode }) => (mode === READ_ONLY_SERVER_MODE ? 'ro' : 'rw'),
   gtmk: (view) => String(view.traceMask),
   stmk: runStmkCommand,
 };
@@ -50,7 +54,7 @@ const HANDLERS: Readonly<Record<string, CommandHandler>> = {
  */
 export async function executeFourLetterCommand(
   { word, rest = EMPTY_BYTES, onSecurePort = false }: FourLetterCommandRequest,
-  view: AdminView,
+  view: ServerStateForAdminCommands,
   allowed: ReadonlySet<string> | 'all',
 ): Promise<string> {
   if (allowed !== 'all' && !allowed.has(word)) return `${word} is not executed because it is not in the whitelist.\n`;
@@ -61,7 +65,7 @@ export async function executeFourLetterCommand(
  * Sets the trace mask, which follows the command as a 64-bit integer (NIOServerCnxn.checkFourLetterWord). The response
  * is empty if the mask is incomplete.
  */
-function runStmkCommand(view: AdminView, _onSecurePort: boolean, rest: Uint8Array): string {
+function runStmkCommand(view: ServerStateForAdminCommands, _onSecurePort: boolean, rest: Uint8Array): string {
   if (rest.length < LONG_BYTES) return '';
   view.traceMask = new JuteReader(rest).long();
   return String(view.traceMask);

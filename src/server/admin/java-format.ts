@@ -12,6 +12,6 @@ export function toUnsignedHex(id: bigint): string {
 }
 
 /** Joins the lines and ends each one, including the last, with a newline. */
-export function joinTerminatedLines(all: readonly string[]): string {
+export function joinLinesWithTrailingNewline(all: readonly string[]): string {
   return all.map((line) => `${line}\n`).join('');
 }

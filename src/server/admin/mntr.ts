@@ -4,8 +4,8 @@
  */
 
 import type { AvgMinMaxCounter } from '../processors/server-stats.ts';
-import type { AdminView } from './admin-view.ts';
-import { listEnsembleMetrics, getActiveEnsembleView } from './ensemble-view.ts';
+import type { ServerStateForAdminCommands } from './admin-view.ts';
+import { listEnsembleMetrics, getEnsembleStatusIfInQuorum } from './ensemble-view.ts';
 import { formatJavaDouble } from './java-format.ts';
 import { SERVER_VERSION } from './version.ts';
 
@@ -18,7 +18,7 @@ export interface SummaryMetric {
 }
 
 /** Returns all metrics as key-value pairs, without the `zk_` prefix. */
-export function listServerMetrics(view: AdminView): Metric[] {
+export function listServerMetrics(view: ServerStateForAdminCommands): Metric[] {
   return [
     ...listStateMetrics(view),
     ...listServerGauges(view),
@@ -27,14 +27,14 @@ export function listServerMetrics(view: AdminView): Metric[] {
   ];
 }
 
-export function runMntrCommand(view: AdminView): string {
+export function runMntrCommand(view: ServerStateForAdminCommands): string {
   return listServerMetrics(view)
     .map(([key, value]) => `zk_${key}\t${value}\n`)
     .join('');
 }
 
-function listStateMetrics(view: AdminView): Metric[] {
-  const ensemble = getActiveEnsembleView(view);
+function listStateMetrics(view: ServerStateForAdminCommands): Metric[] {
+  const ensemble = getEnsembleStatusIfInQuorum(view);
   return [
     ['version', SERVER_VERSION],
     ['server_state', view.mode],
@@ -43,12 +43,12 @@ function listStateMetrics(view: AdminView): Metric[] {
 }
 
 /** Returns the ensemble metrics that Apache's server registers as gauges. */
-export function listQuorumGauges(view: AdminView): Metric[] {
+export function listQuorumGauges(view: ServerStateForAdminCommands): Metric[] {
   return listStateMetrics(view).filter(([, value]) => typeof value === 'number');
 }
 
 /** Returns the metrics whose values can both increase and decrease. */
-export function listServerGauges(view: AdminView): Metric[] {
+export function listServerGauges(view: ServerStateForAdminCommands): Metric[] {
   const { stats, tree } = view;
   const files = view.openFiles();
   return [
@@ -81,13 +81,13 @@ export function listServerGauges(view: AdminView): Metric[] {
 }
 
 /** Returns the metrics whose values only increase. */
-export function listServerCounters(view: AdminView): Metric[] {
+export function listServerCounters(view: ServerStateForAdminCommands): Metric[] {
   return [...view.stats.counters()].map(([name, count]): Metric => {
     return [name, name === 'digest_mismatches_count' ? view.digestMismatches : count];
   });
 }
 
-export function listServerSummaries({ stats }: AdminView): SummaryMetric[] {
+export function listServerSummaries({ stats }: ServerStateForAdminCommands): SummaryMetric[] {
   return [
     { name: 'fsynctime', values: stats.fsync },
     { name: 'snapshottime', values: stats.snapshots },
@@ -99,7 +99,7 @@ export function listServerSummaries({ stats }: AdminView): SummaryMetric[] {
 }
 
 /** Returns the sum of all values in a distribution. */
-export function getSummaryTotal({ average, count }: AvgMinMaxCounter): number {
+export function getSumOfRecordedValues({ average, count }: AvgMinMaxCounter): number {
   return Math.round(average * count);
 }
 
@@ -109,6 +109,6 @@ function expandSummary({ name, values }: SummaryMetric): Metric[] {
     [`min_${name}`, values.min],
     [`max_${name}`, values.max],
     [`cnt_${name}`, values.count],
-    [`sum_${name}`, getSummaryTotal(values)],
+    [`sum_${name}`, getSumOfRecordedValues(values)],
   ];
 }

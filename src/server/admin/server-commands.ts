@@ -1,17 +1,17 @@
 /** Implements the four-letter commands srvr, stat, conf, envi, dirs and hash (StatCommand, ConfCommand, EnvCommand). */
 
-import type { AdminView } from './admin-view.ts';
+import type { ServerStateForAdminCommands } from './admin-view.ts';
 import { formatConnectionLine, listConnectionsOnPort } from './connection-commands.ts';
 import {
   listEnsembleConfigEntries,
   formatProposalSizes,
-  getActiveEnsembleView,
-  READ_ONLY_MODE,
+  getEnsembleStatusIfInQuorum,
+  READ_ONLY_SERVER_MODE,
 } from './ensemble-view.ts';
-import { toUnsignedHex, formatJavaDouble, joinTerminatedLines } from './java-format.ts';
+import { toUnsignedHex, formatJavaDouble, joinLinesWithTrailingNewline } from './java-format.ts';
 import { SERVER_VERSION } from './version.ts';
 
-function formatStatsLines(view: AdminView): string[] {
+function formatStatsLines(view: ServerStateForAdminCommands): string[] {
   const { stats, tree } = view;
   const { latency } = stats;
   return [
@@ -27,23 +27,29 @@ function formatStatsLines(view: AdminView): string[] {
   ];
 }
 
-function formatHeaderLines({ mode }: AdminView): string[] {
+function formatHeaderLines({ mode }: ServerStateForAdminCommands): string[] {
   return [
     `Zookeeper version: ${SERVER_VERSION}`,
-    ...(mode === READ_ONLY_MODE ? ['READ-ONLY mode; serving only read-only clients'] : []),
+    ...(mode === READ_ONLY_SERVER_MODE ? ['READ-ONLY mode; serving only read-only clients'] : []),
   ];
 }
 
-export function runSrvrCommand(view: AdminView): string {
-  return joinTerminatedLines([...formatHeaderLines(view), ...formatStatsLines(view)]);
+export function runSrvrCommand(view: ServerStateForAdminCommands): string {
+  return joinLinesWithTrailingNewline([...formatHeaderLines(view), ...formatStatsLines(view)]);
 }
 
-export function runStatCommand(view: AdminView, onSecurePort: boolean): string {
+export function runStatCommand(view: ServerStateForAdminCommands, onSecurePort: boolean): string {
   const clients = listConnectionsOnPort(view, onSecurePort).map((connection) => formatConnectionLine(connection, true));
-  return joinTerminatedLines([...formatHeaderLines(view), 'Clients:', ...clients, '', ...formatStatsLines(view)]);
+  return joinLinesWithTrailingNewline([
+    ...formatHeaderLines(view),
+    'Clients:',
+    ...clients,
+    '',
+    ...formatStatsLines(view),
+  ]);
 }
 
-export async function runConfCommand(view: AdminView): Promise<string> {
+export async function runConfCommand(view: ServerStateForAdminCommands): Promise<string> {
   const sizes = await view.directorySizes();
   const out: string[] = [];
   for (const [key, value] of view.configuration()) {
@@ -52,20 +58,20 @@ export async function runConfCommand(view: AdminView): Promise<string> {
     if (key === 'dataLogDir') out.push(`dataLogSize=${sizes.logBytes}`);
   }
   const { ensemble } = view;
-  if (ensemble === null) return joinTerminatedLines(out);
+  if (ensemble === null) return joinLinesWithTrailingNewline(out);
   for (const [key, value] of listEnsembleConfigEntries(ensemble)) out.push(`${key}=${value}`);
-  if (getActiveEnsembleView(view) === null) return joinTerminatedLines(out);
+  if (getEnsembleStatusIfInQuorum(view) === null) return joinLinesWithTrailingNewline(out);
   // No newline follows the last line of the membership text.
-  return `${joinTerminatedLines([...out, 'membership: '])}${ensemble.membershipText}`;
+  return `${joinLinesWithTrailingNewline([...out, 'membership: '])}${ensemble.membershipText}`;
 }
 
-export async function runDirsCommand(view: AdminView): Promise<string> {
+export async function runDirsCommand(view: ServerStateForAdminCommands): Promise<string> {
   const sizes = await view.directorySizes();
-  return joinTerminatedLines([`datadir_size: ${sizes.dataBytes}`, `logdir_size: ${sizes.logBytes}`]);
+  return joinLinesWithTrailingNewline([`datadir_size: ${sizes.dataBytes}`, `logdir_size: ${sizes.logBytes}`]);
 }
 
-export function runEnviCommand(view: AdminView): string {
-  return joinTerminatedLines([
+export function runEnviCommand(view: ServerStateForAdminCommands): string {
+  return joinLinesWithTrailingNewline([
     'Environment:',
     `zookeeper.version=${SERVER_VERSION}`,
     ...view.environment().map(([key, value]) => `${key}=${value}`),
@@ -73,6 +79,8 @@ export function runEnviCommand(view: AdminView): string {
 }
 
 /** Lists the recorded tree digests. The server records one for every 128th transaction. */
-export function runHashCommand(view: AdminView): string {
-  return joinTerminatedLines(view.digestHistory.map(({ zxid, digest }) => `${toUnsignedHex(zxid)}: ${digest}`));
+export function runHashCommand(view: ServerStateForAdminCommands): string {
+  return joinLinesWithTrailingNewline(
+    view.digestHistory.map(({ zxid, digest }) => `${toUnsignedHex(zxid)}: ${digest}`),
+  );
 }

@@ -10,7 +10,7 @@ import type { ThrottleSettings } from '../config/throttle-settings.ts';
 import { ConnectionThrottle } from '../processors/throttle/connection-throttle.ts';
 import { LargeRequestLimiter } from '../processors/throttle/large-request-limiter.ts';
 
-export class AdmissionGuards {
+export class ClientAdmissionChecks {
   readonly largeRequests: LargeRequestLimiter;
   readonly #schemes: ReadonlySet<string> | null;
   readonly #weights: ThrottleSettings['connections']['weights'];

@@ -6,11 +6,11 @@
 
 import type { Id } from '../../core/model/acl.ts';
 import type { ClientSocket, SocketHandler } from './listener.ts';
-import { ClientInputDecoder, type ClientInput } from '../processors/client-input-decoder.ts';
+import { ClientInputDecoder, type DecodedClientMessage } from '../processors/client-input-decoder.ts';
 import { ConnectionStats } from '../processors/server-stats.ts';
 import { readCertificateSubject } from '../processors/auth/x509/principal-name.ts';
 import type { DigestMd5ServerExchange } from '../../core/wire/sasl/digest-md5-server.ts';
-import type { ConnectionKey } from '../watches/server-watches.ts';
+import type { ClientConnectionId } from '../watches/server-watches.ts';
 
 /** The connection stops reading requests while it has more unsent bytes than this. */
 const OUTPUT_HIGH_WATER_BYTES = 1024 * 1024;
@@ -18,7 +18,7 @@ const OUTPUT_HIGH_WATER_BYTES = 1024 * 1024;
 const MAX_OUTPUT_BUFFER_BYTES = 256 * 1024 * 1024;
 
 export interface ClientConnectionOwner {
-  onMessage(connection: ClientConnection, message: ClientInput): void;
+  onMessage(connection: ClientConnection, message: DecodedClientMessage): void;
   onClosed(connection: ClientConnection): void;
   /** Returns whether the server has too many outstanding requests overall (globalOutstandingLimit). */
   isOverloaded(): boolean;
@@ -26,8 +26,8 @@ export interface ClientConnectionOwner {
   nowMs(): number;
 }
 
-export interface ClientConnectionInit {
-  readonly key: ConnectionKey;
+export interface ClientConnectionOptions {
+  readonly key: ClientConnectionId;
   readonly socket: ClientSocket;
   readonly owner: ClientConnectionOwner;
   readonly requestBytesMax: number;
@@ -42,7 +42,7 @@ export interface ClientConnectionInit {
 }
 
 export class ClientConnection implements SocketHandler {
-  readonly key: ConnectionKey;
+  readonly key: ClientConnectionId;
   readonly remoteAddress: string;
   readonly remotePort: number;
   readonly establishedMs: number;
@@ -72,7 +72,7 @@ export class ClientConnection implements SocketHandler {
   #isProcessing = false;
   #isFourLetterCommand = false;
 
-  constructor(init: ClientConnectionInit) {
+  constructor(init: ClientConnectionOptions) {
     const { key, socket, owner } = init;
     this.key = key;
     this.remoteAddress = socket.remoteAddress;

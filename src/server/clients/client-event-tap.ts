@@ -4,7 +4,7 @@
 
 import { getErrorCodeName } from '../../core/model/error-code.ts';
 import { WireError } from '../../core/model/errors.ts';
-import type { OperationSummary, ServerEventSink } from '../../core/model/server-events.ts';
+import type { TxnOrRequestSummary, ServerEventSink } from '../../core/model/server-events.ts';
 import { getWatchEventName, type EventType } from '../../core/model/watch.ts';
 import { formatHexId } from '../../core/model/zxid.ts';
 import { JuteReader } from '../../core/wire/jute/jute-reader.ts';
@@ -23,7 +23,7 @@ function readRequestPath(body: Uint8Array): { readonly path?: string } {
 
 function describeRequest(
   request: ServerRequest,
-): OperationSummary & { readonly session: string; readonly write: boolean } {
+): TxnOrRequestSummary & { readonly session: string; readonly write: boolean } {
   const { sessionId, cxid, type, body } = request;
   return {
     session: formatHexId(sessionId),

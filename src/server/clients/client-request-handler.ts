@@ -8,7 +8,7 @@ import type { Clock } from '../../core/base/clock.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { ErrorCode } from '../../core/model/error-code.ts';
 import { formatHexId } from '../../core/model/zxid.ts';
-import { encodeFrame, framePart } from '../../core/wire/framing.ts';
+import { encodeFrame, toFramePart } from '../../core/wire/framing.ts';
 import { encodeJute } from '../../core/wire/jute/encode.ts';
 import { intCodec } from '../../core/wire/jute/codec.ts';
 import { SaslToken } from '../../core/wire/operations/session.ts';
@@ -18,9 +18,9 @@ import { getOperationLabel } from '../../core/wire/operations.ts';
 import type { ClientConnection } from './client-connection.ts';
 import type { ClientConnectionRegistry } from './connection-registry.ts';
 import type { ClientEventTap } from './client-event-tap.ts';
-import type { AdmissionGuards } from './admission-guards.ts';
-import type { ClientInput, FourLetterCommandRequest } from '../processors/client-input-decoder.ts';
-import { buildConnectResponse, decideConnectRequest, type ConnectContext } from '../processors/connect-decision.ts';
+import type { ClientAdmissionChecks } from './admission-guards.ts';
+import type { DecodedClientMessage, FourLetterCommandRequest } from '../processors/client-input-decoder.ts';
+import { buildConnectResponse, decideConnectReply, type ConnectConditions } from '../processors/connect-decision.ts';
 import type { AccessControl } from '../processors/auth/access-control.ts';
 import type { SaslServer } from '../processors/auth/sasl/sasl-server.ts';
 import { encodeReplyFrame } from '../processors/reply/reply-frames.ts';
@@ -42,13 +42,13 @@ export interface ClientRequestHandlerDeps {
   readonly access: AccessControl;
   readonly sasl: SaslServer | null;
   readonly finalProcessor: FinalRequestProcessor;
-  readonly guards: AdmissionGuards;
+  readonly guards: ClientAdmissionChecks;
   readonly stats: ServerStats;
   /** The minimum and maximum session timeout in milliseconds. */
   readonly timeouts: { readonly min: number; readonly max: number };
   readonly lastZxid: () => bigint;
   /** Null unless this server is running in read-only mode. */
-  readonly readOnly: ConnectContext['readOnly'];
+  readonly readOnly: ConnectConditions['readOnly'];
   /** Passes a request to the first request processor. */
   readonly submit: (request: ServerRequest) => void;
   /** Returns the response to a four-letter command. */
@@ -69,7 +69,7 @@ export class ClientRequestHandler {
   }
 
   /** Handles one decoded message from a client connection. */
-  handleInput(connection: ClientConnection, input: ClientInput): void {
+  handleInput(connection: ClientConnection, input: DecodedClientMessage): void {
     const { stats } = this.#deps;
     if (input.kind !== 'close') {
       stats.packetsReceived++;
@@ -212,13 +212,13 @@ export class ClientRequestHandler {
       return;
     }
     stats.count('connection_request_count');
-    const context: ConnectContext = {
+    const context: ConnectConditions = {
       lastZxid: this.#deps.lastZxid(),
       minTimeoutMs: timeouts.min,
       maxTimeoutMs: timeouts.max,
       readOnly,
     };
-    const decision = decideConnectRequest(request, context);
+    const decision = decideConnectReply(request, context);
     if (decision.kind === 'close') {
       logger.log('info', 'connection closed', { remote: connection.remoteAddress, reason: decision.reason });
       connection.destroy();
@@ -285,7 +285,7 @@ export class ClientRequestHandler {
 
   #connectFrame({ withReadOnly }: ClientConnection, session: Parameters<typeof buildConnectResponse>[0]): Uint8Array {
     return encodeFrame(
-      framePart(ConnectResponse, buildConnectResponse(session, withReadOnly, this.#deps.readOnly !== null)),
+      toFramePart(ConnectResponse, buildConnectResponse(session, withReadOnly, this.#deps.readOnly !== null)),
     );
   }
 
@@ -338,7 +338,7 @@ export class ClientRequestHandler {
         stats.count('auth_failed_count');
         const err = saslRequired ? ErrorCode.SessionClosedRequireSaslAuth : ErrorCode.AuthFailed;
         const header = { xid, zxid: 0n, err };
-        this.#send(connection, encodeFrame(framePart(ReplyHeader, header), framePart(SaslToken, { token: null })));
+        this.#send(connection, encodeFrame(toFramePart(ReplyHeader, header), toFramePart(SaslToken, { token: null })));
         connection.end();
         return;
       }

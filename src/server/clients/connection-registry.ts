@@ -1,7 +1,7 @@
 /** Indexes a server's client connections by key, by session and by remote address. */
 
 import type { ClientConnection } from './client-connection.ts';
-import type { ConnectionKey } from '../watches/server-watches.ts';
+import type { ClientConnectionId } from '../watches/server-watches.ts';
 
 export interface ConnectionLimits {
   /** The maximum number of connections from one address, or 0 for no limit. */
@@ -23,12 +23,12 @@ const toLimitKey = ({ remoteAddress, onSecurePort }: ConnectionOrigin): string =
 
 export class ClientConnectionRegistry {
   readonly #limits: ConnectionLimits;
-  readonly #byKey = new Map<ConnectionKey, ClientConnection>();
+  readonly #byKey = new Map<ClientConnectionId, ClientConnection>();
   readonly #bySession = new Map<bigint, ClientConnection>();
   readonly #perAddress = new Map<string, number>();
   /** Closed connections whose keys cannot be reused yet, because in-flight requests still refer to them. */
-  readonly #draining = new Map<ConnectionKey, ClientConnection>();
-  readonly #freeKeys: ConnectionKey[] = [];
+  readonly #draining = new Map<ClientConnectionId, ClientConnection>();
+  readonly #freeKeys: ClientConnectionId[] = [];
   #nextKey = 1;
 
   constructor(limits: ConnectionLimits) {
@@ -43,12 +43,12 @@ export class ClientConnectionRegistry {
     return this.#byKey.values();
   }
 
-  get(key: ConnectionKey): ClientConnection | undefined {
+  get(key: ClientConnectionId): ClientConnection | undefined {
     return this.#byKey.get(key);
   }
 
   /** Returns the remote address of a connection that is open or still has requests in flight. */
-  addressOf(key: ConnectionKey): string | undefined {
+  addressOf(key: ClientConnectionId): string | undefined {
     return (this.#byKey.get(key) ?? this.#draining.get(key))?.remoteAddress;
   }
 
@@ -71,7 +71,7 @@ export class ClientConnectionRegistry {
     return perAddress === 0 || (this.#perAddress.get(toLimitKey(origin)) ?? 0) + pending.ofAddress < perAddress;
   }
 
-  allocateKey(): ConnectionKey {
+  allocateKey(): ClientConnectionId {
     return this.#freeKeys.pop() ?? this.#nextKey++;
   }
 
@@ -117,7 +117,7 @@ export class ClientConnectionRegistry {
    *
    * @returns The connection, or undefined if it has closed.
    */
-  finishRequest(key: ConnectionKey): ClientConnection | undefined {
+  finishRequest(key: ClientConnectionId): ClientConnection | undefined {
     const connection = this.#byKey.get(key);
     if (connection !== undefined) return connection;
     const draining = this.#draining.get(key);

@@ -10,7 +10,7 @@ const PATH_KEY = /(?:^data(?:Log)?Dir|^dynamicConfigFile|\.location|Path|\.login
 const DELIBERATE_ESCAPE = /\\(?:[\\:=#! ]|u[\da-fA-F]{4})/g;
 const ABSOLUTE_WINDOWS_PATH = /^(?:[A-Za-z]\\?:[\\/]|\\\\)/;
 
-export interface BackslashProblem {
+export interface UnescapedBackslashProblem {
   readonly key: string;
   /**
    * The value as Java reads it, with backslash escapes decoded. Null if an escape is invalid, such as the `\u` in
@@ -23,7 +23,7 @@ export interface BackslashProblem {
 }
 
 /** Lists the path settings in which a single backslash would be misread as an escape. */
-export function findBackslashProblems(text: string): BackslashProblem[] {
+export function findUnescapedBackslashesInPaths(text: string): UnescapedBackslashProblem[] {
   return [...listRawProperties(text)].flatMap(([key, raw]) => {
     const unexplained = raw.replace(DELIBERATE_ESCAPE, '');
     if (!PATH_KEY.test(key) || !unexplained.includes('\\')) return [];

@@ -5,7 +5,7 @@
 
 import { ConfigError } from './config-error.ts';
 import { parseJavaProperties } from './java-properties.ts';
-import { getKeyDefinition } from './keys/key-registry.ts';
+import { getConfigKeyDefinition } from './keys/key-registry.ts';
 import { parseConfigBoolean, parseConfigDurationMs, parseConfigInteger } from './value-parsers.ts';
 
 /** System properties by their Java names, such as `zookeeper.snapCount` and `jute.maxbuffer`. */
@@ -87,13 +87,13 @@ class ZooCfgReader {
   }
 
   /** Reads an integer. An unset key returns its default, or NaN if it has no default. */
-  integer(key: string, min = getKeyDefinition(key).min ?? MIN_INT32): number {
-    const text = this.string(key) ?? getKeyDefinition(key).standard;
+  integer(key: string, min = getConfigKeyDefinition(key).min ?? MIN_INT32): number {
+    const text = this.string(key) ?? getConfigKeyDefinition(key).standard;
     return text === null ? Number.NaN : parseConfigInteger(key, text, { min });
   }
 
   flag(key: string): boolean {
-    return parseConfigBoolean(key, this.string(key) ?? getKeyDefinition(key).standard ?? 'false');
+    return parseConfigBoolean(key, this.string(key) ?? getConfigKeyDefinition(key).standard ?? 'false');
   }
 
   unreadEntries(): [string, string][] {

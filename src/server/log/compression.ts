@@ -4,7 +4,7 @@
  */
 
 import { InvariantError } from '../../core/base/invariant.ts';
-import { errorMessage } from '../../core/base/error-info.ts';
+import { getErrorMessage } from '../../core/base/error-info.ts';
 import { WireError, ZooError } from '../../core/model/errors.ts';
 import { getCompressionExtension } from './file-names.ts';
 import { compressSnappyStream, decompressSnappyStream } from './snappy-stream.ts';
@@ -58,6 +58,6 @@ async function* asWireErrors(chunks: ByteChunks): AsyncIterableIterator<Uint8Arr
     yield* chunks;
   } catch (error) {
     if (error instanceof ZooError || error instanceof InvariantError) throw error;
-    throw new WireError(errorMessage(error));
+    throw new WireError(getErrorMessage(error));
   }
 }

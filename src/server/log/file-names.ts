@@ -8,7 +8,7 @@ import { formatHexId } from '../../core/model/zxid.ts';
 const LOG_PREFIX = 'log';
 const SNAPSHOT_PREFIX = 'snapshot';
 
-export interface ZxidFile {
+export interface LogOrSnapshotFile {
   readonly name: string;
   /**
    * The zxid in the file name. For a log, this is the zxid of its first transaction. For a snapshot, this is the zxid
@@ -31,12 +31,12 @@ export function formatSnapshotFileName(zxid: bigint, extension = ''): string {
 }
 
 /** Returns the transaction logs among the file names, oldest first. */
-export function filterLogFiles(names: readonly string[]): ZxidFile[] {
+export function selectTxnLogFiles(names: readonly string[]): LogOrSnapshotFile[] {
   return filterByPrefix(names, LOG_PREFIX);
 }
 
 /** Returns the snapshots among the file names, including compressed ones, oldest first. */
-export function filterSnapshotFiles(names: readonly string[]): ZxidFile[] {
+export function selectSnapshotFiles(names: readonly string[]): LogOrSnapshotFile[] {
   return filterByPrefix(names, SNAPSHOT_PREFIX);
 }
 
@@ -46,8 +46,8 @@ export function getCompressionExtension(name: string): string | null {
   return extension === undefined || extension === '' ? null : extension;
 }
 
-function filterByPrefix(names: readonly string[], prefix: string): ZxidFile[] {
-  const files: ZxidFile[] = [];
+function filterByPrefix(names: readonly string[], prefix: string): LogOrSnapshotFile[] {
+  const files: LogOrSnapshotFile[] = [];
   for (const name of names) {
     const [kind, hex] = name.split('.');
     // Apache's server parses the zxid as a signed Java long, so values of 2^63 and above are invalid. Unlike Java, this
@@ -65,7 +65,10 @@ function filterByPrefix(names: readonly string[], prefix: string): ZxidFile[] {
  *
  * @param logs The logs, oldest first.
  */
-export function selectLogsFromZxid(logs: readonly ZxidFile[], zxid: bigint): readonly ZxidFile[] {
+export function selectLogsWithTxnsAfterZxid(
+  logs: readonly LogOrSnapshotFile[],
+  zxid: bigint,
+): readonly LogOrSnapshotFile[] {
   const start = logs.findLastIndex((log) => log.zxid <= zxid);
   return logs.slice(Math.max(start, 0));
 }

@@ -6,7 +6,7 @@
 
 import { serializeSnapshotFile } from './snapshot-writer.ts';
 import { formatSnapshotFileName } from './file-names.ts';
-import { removeHistoryAfter } from './truncate-log.ts';
+import { removeTxnHistoryAfter } from './truncate-log.ts';
 import type { SnapshotSource } from '../txn/snapshot-content.ts';
 import type { DataDirStorage } from './storage.ts';
 
@@ -31,7 +31,7 @@ export async function finishSnapshotInstall(snapshots: DataDirStorage, logs: Dat
   for (const stagedName of await snapshots.list()) {
     const [, name, hex] = STAGED_SNAPSHOT_PATTERN.exec(stagedName) ?? [];
     if (name === undefined || hex === undefined) continue;
-    await removeHistoryAfter(snapshots, logs, BigInt(`0x${hex}`));
+    await removeTxnHistoryAfter(snapshots, logs, BigInt(`0x${hex}`));
     await snapshots.writeAtomically(name, snapshots.stream(stagedName));
     await snapshots.remove(stagedName);
   }

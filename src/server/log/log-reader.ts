@@ -16,7 +16,7 @@ import {
 } from './log-format.ts';
 import { isAllZero, DISK_SECTOR_BYTES } from './log-tail.ts';
 import type { DataDirStorage } from './storage.ts';
-import { readFileChunks, wrapStorageRead } from './storage-access.ts';
+import { readFileChunks, awaitStorageRead } from './storage-access.ts';
 
 /**
  * The maximum number of bytes to examine after an unreadable entry. An interrupted write cannot leave more than this,
@@ -36,7 +36,7 @@ export async function readLogFile(
   name: string,
   onEntry: (entry: TxnLogEntry) => void,
 ): Promise<LogCorruption | null> {
-  const fileBytes = await wrapStorageRead(name, storage.size(name));
+  const fileBytes = await awaitStorageRead(name, storage.size(name));
   if (fileBytes < LOG_HEADER_BYTES) return null;
   const stop = await readEntries(storage, name, fileBytes, onEntry);
   if (stop === null) return (await readTail(storage, name, 0)) === ALL_ZEROS ? null : throwInvalidLogHeader(name);

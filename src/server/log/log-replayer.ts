@@ -1,7 +1,7 @@
 /** Applies the transactions of consecutive logs to a state. Each is applied exactly once, in order and without gaps. */
 
 import { formatHexId } from '../../core/model/zxid.ts';
-import type { SnapshotTarget } from '../txn/snapshot-content.ts';
+import type { SnapshotLoadTarget } from '../txn/snapshot-content.ts';
 import {
   createLogCorruptError,
   isConsecutiveZxid,
@@ -9,11 +9,11 @@ import {
   type LogCorruption,
   type TxnLogEntry,
 } from './log-format.ts';
-import { MAX_TXNS_PER_SYNC } from './log-tail.ts';
+import { MAX_TXNS_PER_FSYNC } from './log-tail.ts';
 import { StorageError } from './storage-error.ts';
 
 export class TxnLogReplayer {
-  readonly #target: SnapshotTarget;
+  readonly #target: SnapshotLoadTarget;
   /** The zxid of the last transaction that has been applied, from the snapshot or from a log. */
   zxid: bigint;
   /** The number of transactions that have been replayed. */
@@ -36,7 +36,7 @@ export class TxnLogReplayer {
   #entryOffsets: number[] = [];
   #end = 0;
 
-  constructor(target: SnapshotTarget, zxid: bigint, requiresContinuity: boolean) {
+  constructor(target: SnapshotLoadTarget, zxid: bigint, requiresContinuity: boolean) {
     this.#target = target;
     this.zxid = zxid;
     this.#requiresContinuity = requiresContinuity;
@@ -50,13 +50,13 @@ export class TxnLogReplayer {
   replayEntry(name: string, { txn, offset, end }: TxnLogEntry): void {
     this.#end = end;
     this.#entryOffsets.push(offset);
-    if (this.#entryOffsets.length > 2 * MAX_TXNS_PER_SYNC) this.#entryOffsets.splice(0, MAX_TXNS_PER_SYNC);
+    if (this.#entryOffsets.length > 2 * MAX_TXNS_PER_FSYNC) this.#entryOffsets.splice(0, MAX_TXNS_PER_FSYNC);
     this.#apply(name, txn);
   }
 
   /** Records that a file has been read to its end or to its first unreadable entry. */
   finishFile(name: string, corruption: LogCorruption | null): void {
-    const lastBatchOffset = this.#entryOffsets.at(-MAX_TXNS_PER_SYNC) ?? this.#entryOffsets[0];
+    const lastBatchOffset = this.#entryOffsets.at(-MAX_TXNS_PER_FSYNC) ?? this.#entryOffsets[0];
     if (lastBatchOffset !== undefined) this.newestNonEmptyLog = { name, lastBatchOffset, end: this.#end };
     else if (corruption === null || corruption.torn) this.emptyLogs.push(name);
     // Remember only the most recent corruption. If a later log continued without a zxid gap, the earlier corruption
@@ -65,7 +65,7 @@ export class TxnLogReplayer {
     this.#entryOffsets = [];
   }
 
-  #apply(name: string, txn: Parameters<SnapshotTarget['replay']>[0]): void {
+  #apply(name: string, txn: Parameters<SnapshotLoadTarget['replay']>[0]): void {
     const { zxid } = txn.header;
     // Skip transactions that the snapshot or an earlier log already contained.
     if (zxid <= this.zxid) return;

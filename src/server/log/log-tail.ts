@@ -19,7 +19,7 @@ const END_OF_RECORD = 0x42;
 /** The size of a transaction header. No transaction is shorter. */
 const MIN_TXN_BYTES = 32;
 /** The log is synced at least once per this many transactions (maxBatchSize in SyncRequestProcessor). */
-export const MAX_TXNS_PER_SYNC = 1000;
+export const MAX_TXNS_PER_FSYNC = 1000;
 
 export interface LogTailDiagnosis {
   /** True for an interrupted write, and false for any other corruption. */
@@ -38,7 +38,7 @@ export function diagnoseLogTail(bytes: Uint8Array, at: number): LogTailDiagnosis
   const dataEnd = lastNonZero(bytes) + 1;
   if (dataEnd <= at) return null;
   const entriesAfter = countEntries(bytes, at + 1);
-  if (entriesAfter > MAX_TXNS_PER_SYNC) return { torn: false, entriesAfter };
+  if (entriesAfter > MAX_TXNS_PER_FSYNC) return { torn: false, entriesAfter };
   const declaredEnd = readDeclaredEnd(bytes, at);
   // Search for unwritten sectors only up to `dataEnd`. A corrupt length field may point into the zeros that are
   // preallocated after the data, and those zeros would look like an unwritten sector.

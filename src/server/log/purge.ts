@@ -7,10 +7,10 @@ import { UsageError } from '../../core/model/errors.ts';
 import type { DataDirStorage } from './storage.ts';
 import {
   getCompressionExtension,
-  selectLogsFromZxid,
-  filterLogFiles,
-  filterSnapshotFiles,
-  type ZxidFile,
+  selectLogsWithTxnsAfterZxid,
+  selectTxnLogFiles,
+  selectSnapshotFiles,
+  type LogOrSnapshotFile,
 } from './file-names.ts';
 import { hasSnapshotEndMarker, MIN_SNAPSHOT_BYTES } from './snapshot-format.ts';
 
@@ -36,11 +36,11 @@ export async function purgeOldDataFiles(
       `at least ${MIN_SNAP_RETAIN_COUNT} snapshots must be kept, not ${retainCount}`,
     );
   }
-  const snapshots = filterSnapshotFiles(await storage.list());
+  const snapshots = selectSnapshotFiles(await storage.list());
   const oldestRetained = await findOldestRetained(storage, snapshots, retainCount);
   if (oldestRetained === null) return [];
-  const allLogs = filterLogFiles(await logs.list());
-  const needed = new Set(selectLogsFromZxid(allLogs, oldestRetained.zxid).map(({ name }) => name));
+  const allLogs = selectTxnLogFiles(await logs.list());
+  const needed = new Set(selectLogsWithTxnsAfterZxid(allLogs, oldestRetained.zxid).map(({ name }) => name));
   const removed: string[] = [];
   for (const { name } of snapshots.filter(({ zxid }) => zxid < oldestRetained.zxid)) {
     await storage.remove(name);
@@ -56,13 +56,13 @@ export async function purgeOldDataFiles(
 
 async function findOldestRetained(
   storage: DataDirStorage,
-  snapshots: readonly ZxidFile[],
+  snapshots: readonly LogOrSnapshotFile[],
   retainCount: number,
-): Promise<ZxidFile | null> {
-  let oldest: ZxidFile | null = null;
+): Promise<LogOrSnapshotFile | null> {
+  let oldest: LogOrSnapshotFile | null = null;
   let completeCount = 0;
   for (let i = snapshots.length - 1; i >= 0 && completeCount < retainCount; i--) {
-    const snapshot = snapshots[i] as ZxidFile;
+    const snapshot = snapshots[i] as LogOrSnapshotFile;
     if (!(await isCompleteSnapshot(storage, snapshot.name))) continue;
     oldest = snapshot;
     completeCount++;

@@ -4,7 +4,7 @@
  */
 
 import type { Transaction } from '../txn/transaction.ts';
-import { selectLogsFromZxid, filterLogFiles } from './file-names.ts';
+import { selectLogsWithTxnsAfterZxid, selectTxnLogFiles } from './file-names.ts';
 import { readLogFile } from './log-reader.ts';
 import type { DataDirStorage } from './storage.ts';
 
@@ -21,7 +21,7 @@ export async function readLoggedTransactions(
   let transactions: Transaction[] = [];
   let bytes = 0;
   let reachesStart = false;
-  for (const { name } of selectLogsFromZxid(filterLogFiles(await logs.list()), from)) {
+  for (const { name } of selectLogsWithTxnsAfterZxid(selectTxnLogFiles(await logs.list()), from)) {
     await readLogFile(logs, name, ({ txn, bytes: { length } }) => {
       if (txn.header.zxid <= from) {
         reachesStart = true;

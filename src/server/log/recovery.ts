@@ -7,13 +7,13 @@
 import { silentLogger, type Logger } from '../../core/base/logger.ts';
 import { formatHexId } from '../../core/model/zxid.ts';
 import type { DataDirStorage } from './storage.ts';
-import type { SnapshotTarget } from '../txn/snapshot-content.ts';
+import type { SnapshotLoadTarget } from '../txn/snapshot-content.ts';
 import {
   getCompressionExtension,
-  selectLogsFromZxid,
-  filterLogFiles,
-  filterSnapshotFiles,
-  type ZxidFile,
+  selectLogsWithTxnsAfterZxid,
+  selectTxnLogFiles,
+  selectSnapshotFiles,
+  type LogOrSnapshotFile,
 } from './file-names.ts';
 import type { SnapshotCodecs } from './compression.ts';
 import type { LogCorruption } from './log-format.ts';
@@ -21,10 +21,10 @@ import { readLogFile } from './log-reader.ts';
 import { TxnLogReplayer } from './log-replayer.ts';
 import { hasSnapshotEndMarker, MIN_SNAPSHOT_BYTES } from './snapshot-format.ts';
 import { readSnapshot } from './snapshot-reader.ts';
-import { readFileChunks, wrapStorageRead, wrapStorageRepair } from './storage-access.ts';
+import { readFileChunks, awaitStorageRead, awaitRecoveryWrite } from './storage-access.ts';
 import { StorageError } from './storage-error.ts';
 
-export interface RecoveryOptions<T extends SnapshotTarget> {
+export interface RecoveryOptions<T extends SnapshotLoadTarget> {
   /**
    * Creates the empty state into which a snapshot is loaded. If a snapshot turns out to be corrupt during loading, this
    * function is called again.
@@ -66,7 +66,7 @@ interface BaseState<T> {
    * The newest snapshot file, if that file was corrupt and an older snapshot was loaded instead. The logs must then
    * reach the zxid in the corrupt file's name. Otherwise data has been lost.
    */
-  readonly newer: ZxidFile | null;
+  readonly newer: LogOrSnapshotFile | null;
 }
 
 /**
@@ -78,7 +78,7 @@ interface BaseState<T> {
  *
  * @throws StorageError if snapshots or logs are corrupt, missing or inconsistent.
  */
-export async function recoverFromDataDir<T extends SnapshotTarget>(
+export async function recoverFromDataDir<T extends SnapshotLoadTarget>(
   storage: DataDirStorage,
   options: RecoveryOptions<T>,
 ): Promise<RecoveryResult<T>> {
@@ -86,11 +86,11 @@ export async function recoverFromDataDir<T extends SnapshotTarget>(
   const startedMs = nowMs();
   const logStorage = options.logs ?? storage;
   const logger = options.logger ?? silentLogger;
-  const names = await wrapStorageRead(null, storage.list());
-  const logNames = logStorage === storage ? names : await wrapStorageRead(null, logStorage.list());
+  const names = await awaitStorageRead(null, storage.list());
+  const logNames = logStorage === storage ? names : await awaitStorageRead(null, logStorage.list());
   if (logStorage !== storage) checkFileLocations(names, logNames);
-  const snapshots = filterSnapshotFiles(names).reverse();
-  const logs = filterLogFiles(logNames);
+  const snapshots = selectSnapshotFiles(names).reverse();
+  const logs = selectTxnLogFiles(logNames);
   const base = await loadNewestValidSnapshot(storage, snapshots, logs, options, logger);
   const snapshotMs = nowMs() - startedMs;
   if (base === null) {
@@ -105,7 +105,7 @@ export async function recoverFromDataDir<T extends SnapshotTarget>(
     };
   }
   const replay = new TxnLogReplayer(base.target, base.zxid, base.snapshot !== null);
-  for (const { name } of selectLogsFromZxid(logs, base.zxid)) {
+  for (const { name } of selectLogsWithTxnsAfterZxid(logs, base.zxid)) {
     replay.finishFile(name, await readLogFile(logStorage, name, (entry) => replay.replayEntry(name, entry)));
   }
   const corruption = replay.finish(base.snapshot);
@@ -113,11 +113,11 @@ export async function recoverFromDataDir<T extends SnapshotTarget>(
   if (corruption !== null) await truncateTornWrite(logStorage, corruption, logger);
   if (replay.newestNonEmptyLog !== null) {
     const { name, end, lastBatchOffset } = replay.newestNonEmptyLog;
-    await wrapStorageRepair(name, logStorage.truncate(name, end, lastBatchOffset));
+    await awaitRecoveryWrite(name, logStorage.truncate(name, end, lastBatchOffset));
   }
   for (const name of replay.emptyLogs) {
     logger.log('warn', 'a log without a whole transaction is removed', { file: name });
-    await wrapStorageRepair(name, logStorage.remove(name));
+    await awaitRecoveryWrite(name, logStorage.remove(name));
   }
   logger.log('info', 'data recovered', { snapshot: base.snapshot, txns: replay.count, zxid: formatHexId(replay.zxid) });
   return {
@@ -136,8 +136,8 @@ export async function recoverFromDataDir<T extends SnapshotTarget>(
  * Recovery would otherwise silently ignore such a file.
  */
 function checkFileLocations(names: readonly string[], logNames: readonly string[]): void {
-  const [log] = filterLogFiles(names);
-  const [snapshot] = filterSnapshotFiles(logNames);
+  const [log] = selectTxnLogFiles(names);
+  const [snapshot] = selectSnapshotFiles(logNames);
   if (log !== undefined) {
     throw new StorageError(
       'Misplaced',
@@ -162,7 +162,7 @@ function checkFileLocations(names: readonly string[], logNames: readonly string[
 async function truncateTornWrite(storage: DataDirStorage, corruption: LogCorruption, logger: Logger): Promise<void> {
   const { file, offset, what, entriesAfter } = corruption;
   if (entriesAfter > 0) {
-    await wrapStorageRepair(
+    await awaitRecoveryWrite(
       file,
       storage.writeAtomically(`torn-end-of-${file}-at-${offset}`, readFileChunks(storage, file, offset)),
     );
@@ -173,7 +173,7 @@ async function truncateTornWrite(storage: DataDirStorage, corruption: LogCorrupt
     what,
     entriesAfter,
   });
-  await wrapStorageRepair(file, storage.truncate(file, offset));
+  await awaitRecoveryWrite(file, storage.truncate(file, offset));
 }
 
 /**
@@ -182,10 +182,10 @@ async function truncateTornWrite(storage: DataDirStorage, corruption: LogCorrupt
  * @param snapshots The snapshots, newest first.
  * @returns The loaded state, or null if the directory holds no data.
  */
-async function loadNewestValidSnapshot<T extends SnapshotTarget>(
+async function loadNewestValidSnapshot<T extends SnapshotLoadTarget>(
   storage: DataDirStorage,
-  snapshots: readonly ZxidFile[],
-  logs: readonly ZxidFile[],
+  snapshots: readonly LogOrSnapshotFile[],
+  logs: readonly LogOrSnapshotFile[],
   options: RecoveryOptions<T>,
   logger: Logger,
 ): Promise<BaseState<T> | null> {
@@ -220,7 +220,7 @@ async function loadNewestValidSnapshot<T extends SnapshotTarget>(
  */
 async function assertSnapshotComplete(storage: DataDirStorage, name: string): Promise<void> {
   if (getCompressionExtension(name) !== null) return;
-  if (!hasSnapshotEndMarker(await wrapStorageRead(name, storage.readTail(name, MIN_SNAPSHOT_BYTES)))) {
+  if (!hasSnapshotEndMarker(await awaitStorageRead(name, storage.readTail(name, MIN_SNAPSHOT_BYTES)))) {
     throw new StorageError('SnapshotCorrupt', `${name} was not written to its end`, name);
   }
 }
@@ -240,7 +240,7 @@ function noUsableSnapshotError(first: StorageError, count: number): StorageError
  * Creates the error for missing transactions: the newest snapshot is unusable, and the logs end before that snapshot's
  * zxid. In this situation, Apache's server would start anyway, without those transactions.
  */
-function logBehindSnapshotError({ name, zxid }: ZxidFile, end: bigint): StorageError {
+function logBehindSnapshotError({ name, zxid }: LogOrSnapshotFile, end: bigint): StorageError {
   return new StorageError(
     'LogGap',
     `${name} cannot be used, and without it the data ends at ${formatHexId(end)}: transactions up to ${formatHexId(zxid)} are ` +
@@ -250,7 +250,7 @@ function logBehindSnapshotError({ name, zxid }: ZxidFile, end: bigint): StorageE
   );
 }
 
-function snapshotMissingError(logs: readonly ZxidFile[]): StorageError {
+function snapshotMissingError(logs: readonly LogOrSnapshotFile[]): StorageError {
   return new StorageError(
     'SnapshotMissing',
     `there are transaction logs (from ${logs[0]?.name}) but no snapshot, so the beginning may be missing. ` +

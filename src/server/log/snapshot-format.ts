@@ -10,7 +10,7 @@ export const SNAPSHOT_END_MARKER = '/';
  * The size of the trailer that ends each section of a snapshot: an Adler-32 checksum (long) and the string "/".
  * Apache's source calls this trailer the seal.
  */
-export const SNAPSHOT_SEAL_BYTES = 13;
+export const SNAPSHOT_CHECKSUM_TRAILER_BYTES = 13;
 /** The size of the digest section: a zxid (long), the digest version (int) and the digest (long). */
 export const SNAPSHOT_DIGEST_BYTES = 20;
 /** The size of the last processed zxid, which is a long. */

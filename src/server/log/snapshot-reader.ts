@@ -13,11 +13,16 @@ import type {
   SnapshotAcl,
   SnapshotNode,
   SnapshotSession,
-  SnapshotTarget,
+  SnapshotLoadTarget,
   ZxidDigest,
 } from '../txn/snapshot-content.ts';
 import type { ByteChunks } from './stream-codec.ts';
-import { SNAPSHOT_DIGEST_BYTES, LAST_ZXID_BYTES, SNAPSHOT_SEAL_BYTES, SNAPSHOT_MAGIC } from './snapshot-format.ts';
+import {
+  SNAPSHOT_DIGEST_BYTES,
+  LAST_ZXID_BYTES,
+  SNAPSHOT_CHECKSUM_TRAILER_BYTES,
+  SNAPSHOT_MAGIC,
+} from './snapshot-format.ts';
 import { NEED_MORE_DATA, SnapshotStreamReader } from './snapshot-stream-reader.ts';
 import { StorageError } from './storage-error.ts';
 
@@ -26,9 +31,9 @@ const SLASH = 0x2f;
  * The maximum size of the optional sections at the end of a snapshot: the digest and the last zxid, each with its
  * checksum.
  */
-const MAX_TRAILER_BYTES = SNAPSHOT_DIGEST_BYTES + LAST_ZXID_BYTES + 2 * SNAPSHOT_SEAL_BYTES;
+const MAX_TRAILER_BYTES = SNAPSHOT_DIGEST_BYTES + LAST_ZXID_BYTES + 2 * SNAPSHOT_CHECKSUM_TRAILER_BYTES;
 
-type SnapshotContent = Pick<SnapshotTarget, 'addSession' | 'addAcl' | 'addNode'>;
+type SnapshotContent = Pick<SnapshotLoadTarget, 'addSession' | 'addAcl' | 'addNode'>;
 
 const aclList = defineVectorCodec(AclRecord);
 
@@ -43,7 +48,7 @@ export async function readSnapshot(
   name: string,
   zxid: bigint,
   chunks: ByteChunks,
-  target: SnapshotTarget,
+  target: SnapshotLoadTarget,
 ): Promise<void> {
   const input = new SnapshotStreamReader(chunks);
   try {
@@ -73,7 +78,7 @@ export async function readSnapshot(
  * @returns The zxid that the snapshot records (since 3.6) or the newest zxid of its znodes, whichever is higher.
  * @throws StorageError (SnapshotCorrupt) if the data is invalid.
  */
-export async function readUploadedSnapshot(chunks: ByteChunks, target: SnapshotTarget): Promise<bigint> {
+export async function readUploadedSnapshot(chunks: ByteChunks, target: SnapshotLoadTarget): Promise<bigint> {
   const input = new SnapshotStreamReader(chunks);
   let newest = 0n;
   const content: SnapshotContent = {
@@ -185,7 +190,7 @@ async function readTrailer(
   }
   let digest: ZxidDigest | null = null;
   let lastZxid: bigint | null = null;
-  if (input.remaining >= SNAPSHOT_DIGEST_BYTES + SNAPSHOT_SEAL_BYTES) {
+  if (input.remaining >= SNAPSHOT_DIGEST_BYTES + SNAPSHOT_CHECKSUM_TRAILER_BYTES) {
     digest = await input.next((reader) => ({
       zxid: reader.long(),
       digestVersion: reader.int(),
@@ -194,7 +199,7 @@ async function readTrailer(
     await checkSeal(input);
   }
   if (input.remaining > 0) {
-    if (input.remaining !== LAST_ZXID_BYTES + SNAPSHOT_SEAL_BYTES)
+    if (input.remaining !== LAST_ZXID_BYTES + SNAPSHOT_CHECKSUM_TRAILER_BYTES)
       throw new WireError(`${input.remaining} bytes too many`);
     lastZxid = await input.next((reader) => reader.long());
     await checkSeal(input);

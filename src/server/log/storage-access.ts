@@ -9,7 +9,7 @@ import { StorageError } from './storage-error.ts';
  * @param name The file name, or null for the directory itself.
  * @throws StorageError (ReadFailed) if the operation fails.
  */
-export async function wrapStorageRead<T>(name: string | null, operation: Promise<T>): Promise<T> {
+export async function awaitStorageRead<T>(name: string | null, operation: Promise<T>): Promise<T> {
   try {
     return await operation;
   } catch (error) {
@@ -22,7 +22,7 @@ export async function wrapStorageRead<T>(name: string | null, operation: Promise
  *
  * @throws StorageError (WriteFailed) if the operation fails.
  */
-export async function wrapStorageRepair<T>(name: string, operation: Promise<T>): Promise<T> {
+export async function awaitRecoveryWrite<T>(name: string, operation: Promise<T>): Promise<T> {
   try {
     return await operation;
   } catch (error) {
@@ -48,7 +48,7 @@ export async function* readFileChunks(
   const chunks = storage.stream(name, from)[Symbol.asyncIterator]();
   try {
     for (;;) {
-      const { done, value } = await wrapStorageRead(name, chunks.next());
+      const { done, value } = await awaitStorageRead(name, chunks.next());
       if (done === true) return;
       yield value;
     }

@@ -7,13 +7,18 @@
 import { getZxidCounter } from '../../core/model/zxid.ts';
 import { isConsecutiveZxid, LOG_HEADER_BYTES } from './log-format.ts';
 import type { SnapshotCodecs } from './compression.ts';
-import { selectLogsFromZxid, filterLogFiles, filterSnapshotFiles, type ZxidFile } from './file-names.ts';
+import {
+  selectLogsWithTxnsAfterZxid,
+  selectTxnLogFiles,
+  selectSnapshotFiles,
+  type LogOrSnapshotFile,
+} from './file-names.ts';
 import { readLogFile } from './log-reader.ts';
 import { readSnapshot } from './snapshot-reader.ts';
 import { readFileChunks } from './storage-access.ts';
 import { StorageError } from './storage-error.ts';
 import type { DataDirStorage } from './storage.ts';
-import type { SnapshotTarget } from '../txn/snapshot-content.ts';
+import type { SnapshotLoadTarget } from '../txn/snapshot-content.ts';
 
 /**
  * Removes all transactions after `zxid`, but only if the state at `zxid` can still be recovered afterwards. Recovery
@@ -22,13 +27,13 @@ import type { SnapshotTarget } from '../txn/snapshot-content.ts';
  *
  * @returns Whether the history was truncated.
  */
-export async function truncateHistoryAfter(
+export async function truncateTxnHistoryIfRecoverable(
   snapshots: DataDirStorage,
   logs: DataDirStorage,
   zxid: bigint,
   codecs: SnapshotCodecs,
 ): Promise<boolean> {
-  const candidates = filterSnapshotFiles(await snapshots.list()).filter((file) => file.zxid <= zxid);
+  const candidates = selectSnapshotFiles(await snapshots.list()).filter((file) => file.zxid <= zxid);
   const newest = candidates.at(-1);
   // A fuzzy snapshot may contain transactions after the zxid in its file name, so it may also contain transactions
   // after the truncation point. Only the newest candidate needs this check, because all older snapshots were finished
@@ -39,7 +44,7 @@ export async function truncateHistoryAfter(
   if (base === undefined || (await readMaxSnapshotZxid(snapshots, base, codecs)) === null) return false;
   if (!(await isLogCompleteUpTo(logs, base.zxid, zxid))) return false;
   if (tooNewSnapshot !== null) await snapshots.remove(tooNewSnapshot.name);
-  await removeHistoryAfter(snapshots, logs, zxid);
+  await removeTxnHistoryAfter(snapshots, logs, zxid);
   return true;
 }
 
@@ -48,7 +53,7 @@ async function isLogCompleteUpTo(logs: DataDirStorage, from: bigint, zxid: bigin
   let at = from;
   let next: bigint | null = null;
   let isContiguous = true;
-  for (const { name } of selectLogsFromZxid(filterLogFiles(await logs.list()), from)) {
+  for (const { name } of selectLogsWithTxnsAfterZxid(selectTxnLogFiles(await logs.list()), from)) {
     await readLogFile(logs, name, ({ txn }) => {
       const current = txn.header.zxid;
       if (current <= at || next !== null) return;
@@ -68,12 +73,12 @@ async function isLogCompleteUpTo(logs: DataDirStorage, from: bigint, zxid: bigin
 /** Returns the highest zxid that the snapshot may contain, or null if the snapshot is corrupt. */
 async function readMaxSnapshotZxid(
   snapshots: DataDirStorage,
-  { name, zxid }: ZxidFile,
+  { name, zxid }: LogOrSnapshotFile,
   codecs: SnapshotCodecs,
 ): Promise<bigint | null> {
   let maxZxid = zxid;
   const noop = (): void => undefined;
-  const target: SnapshotTarget = {
+  const target: SnapshotLoadTarget = {
     addSession: noop,
     addAcl: noop,
     addNode: noop,
@@ -95,12 +100,16 @@ async function readMaxSnapshotZxid(
 /**
  * Removes all transactions after `zxid` without checking what remains. Use it when a new snapshot replaces the history.
  */
-export async function removeHistoryAfter(snapshots: DataDirStorage, logs: DataDirStorage, zxid: bigint): Promise<void> {
-  for (const { name } of filterSnapshotFiles(await snapshots.list())
+export async function removeTxnHistoryAfter(
+  snapshots: DataDirStorage,
+  logs: DataDirStorage,
+  zxid: bigint,
+): Promise<void> {
+  for (const { name } of selectSnapshotFiles(await snapshots.list())
     .filter((file) => file.zxid > zxid)
     .reverse())
     await snapshots.remove(name);
-  const files = filterLogFiles(await logs.list());
+  const files = selectTxnLogFiles(await logs.list());
   for (const { name } of files.filter((file) => file.zxid > zxid).reverse()) await logs.remove(name);
   // After a leader change, Apache's followers may log the same transactions again in a new file, so earlier files may
   // need truncating too.

@@ -9,7 +9,7 @@ import type { DataDirStorage, StorageFile } from './storage.ts';
 import { formatLogFileName } from './file-names.ts';
 import { TxnLogBatch } from './log-batch.ts';
 import { LOG_HEADER_BYTES, encodeLogHeader } from './log-format.ts';
-import { MAX_TXNS_PER_SYNC } from './log-tail.ts';
+import { MAX_TXNS_PER_FSYNC } from './log-tail.ts';
 import { StorageError } from './storage-error.ts';
 
 export interface TxnLogOptions {
@@ -157,7 +157,7 @@ export class TxnLog {
     if (this.#pendingSegments.length === 0) this.#pendingSegments.push({ begins: null, batches: [] });
     const { batches } = this.#pendingSegments.at(-1) as Segment;
     const last = batches.at(-1);
-    if (last !== undefined && last.count < MAX_TXNS_PER_SYNC) return last;
+    if (last !== undefined && last.count < MAX_TXNS_PER_FSYNC) return last;
     const fresh = this.#spare ?? new TxnLogBatch();
     this.#spare = null;
     batches.push(fresh);

@@ -3,7 +3,7 @@
  * LearnerHandler). A peer that does not authenticate in time is disconnected.
  */
 
-import type { CancelTimer, Clock } from '../../core/base/clock.ts';
+import type { CancelTimerFn, Clock } from '../../core/base/clock.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { DeduplicatingLogger } from '../../core/base/deduplicating-logger.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
@@ -11,7 +11,7 @@ import type { QuorumNetwork } from './quorum-network.ts';
 import type {
   PeerAuthResult,
   PeerAuthExchange,
-  PeerAuthProgress,
+  PeerAuthStepResult,
   PeerAuthenticator,
 } from '../replication/quorum/peer-auth.ts';
 
@@ -86,7 +86,7 @@ class AuthenticatingHandler implements SocketHandler {
   readonly #exchange: PeerAuthExchange;
   readonly #open: (socket: ClientSocket) => SocketHandler | null;
   readonly #fail: (reason: string) => void;
-  readonly #cancelTimer: CancelTimer;
+  readonly #cancelTimer: CancelTimerFn;
   #inner: SocketHandler | null = null;
   #isSettled = false;
   /** Called when authentication has succeeded, failed or been abandoned. */
@@ -137,7 +137,7 @@ class AuthenticatingHandler implements SocketHandler {
     this.onSettled();
   }
 
-  #applyProgress({ send, end }: PeerAuthProgress): void {
+  #applyProgress({ send, end }: PeerAuthStepResult): void {
     for (const bytes of send) this.#socket.write(bytes);
     if (end !== null) this.#end(end);
   }

@@ -1,7 +1,7 @@
 /** Creates the leader state machine for one epoch from the server's settings and stored state. */
 
 import { LeaderStateMachine } from '../replication/leader/leader.ts';
-import { designateLeader } from './quorum-config-tracker.ts';
+import { chooseDesignatedLeader } from './quorum-config-tracker.ts';
 import type { PeerEpochDeps } from './peer-epoch.ts';
 
 /**
@@ -24,7 +24,7 @@ export function createLeaderStateMachine(
         configurations.pending
           ? [configurations.current.verifier, configurations.lastSeen.verifier]
           : [configurations.current.verifier],
-      designate: (_txn, acked) => designateLeader(configurations.lastSeen, configurations.current, sid, acked),
+      designate: (_txn, acked) => chooseDesignatedLeader(configurations.lastSeen, configurations.current, sid, acked),
     },
     configVersion: configurations.lastSeen.version,
     configText,

@@ -21,7 +21,7 @@ const BIND_RETRY_MS = 1_000;
  *
  * @throws ListenError if the last attempt fails.
  */
-export async function listenForElections(
+export async function bindElectionPortWithRetry(
   network: ElectionNetwork,
   { host, port, attempts }: ElectionPortOptions,
   { clock, logger }: { readonly clock: Clock; readonly logger: Logger },

@@ -1,14 +1,17 @@
 /** Connects the election state machine to the election port and the clock, and reports its results. */
 
-import type { CancelTimer } from '../../core/base/clock.ts';
+import type { CancelTimerFn } from '../../core/base/clock.ts';
 import type { PeerConfig } from '../config/server-config.ts';
 import type { ElectionOutcome } from '../replication/election/election-effects.ts';
-import { ElectionStateMachine, type ElectionInput } from '../replication/election/election-state-machine.ts';
-import { ELECTION_DEFAULTS, type LocalHistoryState } from '../replication/election/election-options.ts';
+import {
+  ElectionStateMachine,
+  type ElectionStateMachineInput,
+} from '../replication/election/election-state-machine.ts';
+import { ELECTION_DEFAULTS, type LastZxidAndEpoch } from '../replication/election/election-options.ts';
 import type { ActiveAndPendingConfigs } from '../replication/election/memberships.ts';
 import type { EnsembleMembership } from '../replication/quorum/membership.ts';
 import type { PeerAuthenticator } from '../replication/quorum/peer-auth.ts';
-import { listenForElections } from './election-port.ts';
+import { bindElectionPortWithRetry } from './election-port.ts';
 import type { ElectionNetwork } from './quorum-network.ts';
 import type { QuorumPeerEnvironment, QuorumPeerOptions } from './quorum-peer-options.ts';
 
@@ -39,7 +42,7 @@ export class ElectionRunner {
   readonly #events: ElectionRunnerEvents;
   readonly #machine: ElectionStateMachine;
   readonly #network: ElectionNetwork;
-  #cancelTick: CancelTimer = () => undefined;
+  #cancelTick: CancelTimerFn = () => undefined;
   #stopped = false;
 
   constructor(deps: ElectionRunnerDeps, events: ElectionRunnerEvents) {
@@ -77,11 +80,11 @@ export class ElectionRunner {
     if (own === undefined) return;
     const host = onAllAddresses ? null : own.host;
     const attempts = config.member.election.bindAttempts;
-    await listenForElections(this.#network, { host, port: own.electionPort, attempts }, environment);
+    await bindElectionPortWithRetry(this.#network, { host, port: own.electionPort, attempts }, environment);
   }
 
   /** Starts an election with this server's last zxid and current epoch. */
-  start(progress: LocalHistoryState): void {
+  start(progress: LastZxidAndEpoch): void {
     this.#step({ kind: 'look', standing: progress });
   }
 
@@ -111,7 +114,7 @@ export class ElectionRunner {
     return this.#network.close();
   }
 
-  #step(input: ElectionInput): void {
+  #step(input: ElectionStateMachineInput): void {
     if (this.#stopped) return;
     const { clock } = this.#deps.environment;
     const { network, outcome, adopted, looking, turned } = this.#machine.step(input, clock.monotonicMs());

@@ -4,7 +4,7 @@
  */
 
 import { getZxidEpoch } from '../../core/model/zxid.ts';
-import { filterLogFiles } from '../log/file-names.ts';
+import { selectTxnLogFiles } from '../log/file-names.ts';
 import type { DataDirStorage } from '../log/storage.ts';
 
 /**
@@ -12,7 +12,7 @@ import type { DataDirStorage } from '../log/storage.ts';
  *
  * @param announce Records the epoch. See `EpochFiles.announce`.
  */
-export function withEpochAnnouncement(
+export function wrapStorageToRecordEpochFirst(
   storage: DataDirStorage,
   announce: (epoch: number) => Promise<void>,
 ): DataDirStorage {
@@ -26,7 +26,7 @@ export function withEpochAnnouncement(
     remove: (name) => storage.remove(name),
     size: (name) => storage.size(name),
     async create(name, initialBytes) {
-      const [log] = filterLogFiles([name]);
+      const [log] = selectTxnLogFiles([name]);
       if (log !== undefined) await announce(getZxidEpoch(log.zxid));
       return storage.create(name, initialBytes);
     },

@@ -5,7 +5,7 @@
 
 import { ErrorCode } from '../../core/model/error-code.ts';
 import { makeZxid } from '../../core/model/zxid.ts';
-import type { CancelTimer } from '../../core/base/clock.ts';
+import type { CancelTimerFn } from '../../core/base/clock.ts';
 import { decodeUtf8 } from '../../core/base/utf8.ts';
 import { OpCode } from '../../core/wire/operations.ts';
 import { LeaderRole } from '../roles/leader-role.ts';
@@ -14,10 +14,10 @@ import { LeaderSessionTracker } from '../processors/leader-session-tracker.ts';
 import { LocalSessionTracker } from '../processors/local-session-tracker.ts';
 import { computeFirstSessionId, SessionTracker } from '../processors/session-tracker.ts';
 import type { LeaderEffects, LeaderEvent, ReplicationDiskTask } from '../replication/effects.ts';
-import { LeaderEventTap } from '../replication/event-taps.ts';
+import { LeaderTraceEventEmitter } from '../replication/event-taps.ts';
 import type { LeaderStateMachine } from '../replication/leader/leader.ts';
-import type { LeaderInput } from '../replication/leader/leader-input.ts';
-import type { ForwardedRequest, LearnerLinkId } from '../replication/messages.ts';
+import type { LeaderStateMachineInput } from '../replication/leader/leader-input.ts';
+import type { ForwardedRequest, LearnerConnectionId } from '../replication/messages.ts';
 import { formatMembership, withMembershipVersion } from '../replication/quorum/membership.ts';
 import { createPrepRequestProcessor } from '../prep-processor-factory.ts';
 import { ZooKeeperServer } from '../zookeeper-server.ts';
@@ -27,22 +27,22 @@ import { createLeaderStateMachine } from './create-leader.ts';
 import { LeaderMetrics } from './leader-metrics.ts';
 import { LearnerAcceptor } from './learner-acceptor.ts';
 import { LearnerSyncStats } from './learner-sync-stats.ts';
-import type { DesignatedLeader, PeerEpoch, PeerEpochDeps } from './peer-epoch.ts';
+import type { DesignatedLeader, LeaderOrLearnerEpoch, PeerEpochDeps } from './peer-epoch.ts';
 
 const NO_VOTERS: ReadonlySet<bigint> = new Set();
 
-export class LeaderEpoch implements PeerEpoch {
+export class LeaderEpochRunner implements LeaderOrLearnerEpoch {
   readonly #deps: PeerEpochDeps;
   readonly #voters: Set<bigint>;
   readonly #machine: LeaderStateMachine;
-  readonly #tap: LeaderEventTap | null;
+  readonly #tap: LeaderTraceEventEmitter | null;
   readonly #handlers: LearnerAcceptor;
   readonly #metrics: LeaderMetrics;
   #listener: SocketListener | null = null;
   #serving: ZooKeeperServer | null = null;
   #role: LeaderRole | null = null;
   #sessions: LeaderSessionTracker | null = null;
-  #cancelTick: CancelTimer = () => undefined;
+  #cancelTick: CancelTimerFn = () => undefined;
   #tasks: Promise<void> = Promise.resolve();
   /** The time at which this leader started waiting for followers. */
   #startedMs: number | null = null;
@@ -59,7 +59,7 @@ export class LeaderEpoch implements PeerEpoch {
     this.#tap =
       deps.eventSink === undefined
         ? null
-        : new LeaderEventTap(deps.eventSink, sid, () => configurations.current.verifier.voters);
+        : new LeaderTraceEventEmitter(deps.eventSink, sid, () => configurations.current.verifier.voters);
     const silenceMs = limits.initLimit * limits.tickMs;
     this.#handlers = new LearnerAcceptor(
       {
@@ -159,7 +159,7 @@ export class LeaderEpoch implements PeerEpoch {
     this.#armTick();
   }
 
-  #onLinkClosed(link: LearnerLinkId): void {
+  #onLinkClosed(link: LearnerConnectionId): void {
     this.#step({ kind: 'linkClosed', link });
     this.#handOver();
   }
@@ -184,7 +184,7 @@ export class LeaderEpoch implements PeerEpoch {
   /**
    * Steps the state machine. If an effect causes another step, the new effects wait until the current ones have run.
    */
-  #step(input: LeaderInput): void {
+  #step(input: LeaderStateMachineInput): void {
     if (this.#stopped) return;
     const stepEffects = this.#machine.step(input);
     this.#tap?.step(input, stepEffects);
@@ -334,7 +334,7 @@ export class LeaderEpoch implements PeerEpoch {
     this.#step({ kind: 'propose', txn });
   }
 
-  #forwarded(link: LearnerLinkId, { sessionId, cxid, type, body, identities }: ForwardedRequest): void {
+  #forwarded(link: LearnerConnectionId, { sessionId, cxid, type, body, identities }: ForwardedRequest): void {
     this.#serving?.submit({
       connection: null,
       sessionId,

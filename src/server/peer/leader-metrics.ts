@@ -1,9 +1,9 @@
 /** The metrics that a leader reports through `mntr` and the AdminServer: learners, proposal sizes and uptime. */
 
 import type { Clock } from '../../core/base/clock.ts';
-import type { LeaderAdminView, ObserverConnectionView, ProposalSizes } from '../admin/ensemble-view.ts';
+import type { LeaderAdminStatus, ObserverConnectionStats, ProposalSizes } from '../admin/ensemble-view.ts';
 import type { LeaderStateMachine } from '../replication/leader/leader.ts';
-import type { LearnerLinkId, QuorumRule } from '../replication/messages.ts';
+import type { LearnerConnectionId, QuorumRule } from '../replication/messages.ts';
 import type { LearnerAcceptor } from './learner-acceptor.ts';
 
 const NO_SIZES: ProposalSizes = { last: -1, min: -1, max: -1 };
@@ -35,7 +35,7 @@ export class LeaderMetrics {
    *
    * @param verifier The active quorum rule, which determines the followers that vote.
    */
-  view(verifier: QuorumRule): LeaderAdminView {
+  view(verifier: QuorumRule): LeaderAdminStatus {
     const { learners, pendingSyncs } = this.#leader;
     const serving = learners.filter((learner) => learner.serving);
     const followers = serving.filter(({ observer }) => !observer);
@@ -58,7 +58,7 @@ export class LeaderMetrics {
     };
   }
 
-  #observerView(link: LearnerLinkId, sid: bigint): ObserverConnectionView[] {
+  #observerView(link: LearnerConnectionId, sid: bigint): ObserverConnectionStats[] {
     const handler = this.#handlers.get(link);
     if (handler === undefined) return [];
     const { remote, establishedMs, queued, counts } = handler;

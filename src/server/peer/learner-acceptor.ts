@@ -5,12 +5,12 @@
 
 import type { Logger } from '../../core/base/logger.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
-import type { LeaderMessage, LearnerMessage, LearnerLinkId } from '../replication/messages.ts';
+import type { LeaderMessage, LearnerMessage, LearnerConnectionId } from '../replication/messages.ts';
 import type { ZkDatabase } from '../tree/zk-database.ts';
 import { LearnerHandler, type LearnerHandlerOptions } from './learner-handler.ts';
 
 /** The maximum number of open connections that have not sent a message yet. */
-export const MAX_SILENT_LEARNER_CONNECTIONS = 64;
+export const MAX_UNIDENTIFIED_LEARNER_CONNECTIONS = 64;
 
 export interface LearnerAcceptorDeps extends Pick<LearnerHandlerOptions, 'bufferMax' | 'syncStats'> {
   readonly clock: { wallMs(): number; monotonicMs(): number };
@@ -21,18 +21,18 @@ export interface LearnerAcceptorDeps extends Pick<LearnerHandlerOptions, 'buffer
 }
 
 export interface LearnerAcceptorEvents {
-  onMessage(link: LearnerLinkId, message: LearnerMessage): void;
+  onMessage(link: LearnerConnectionId, message: LearnerMessage): void;
   /** Called when a connection ends, unless this server closed it with `close`. */
-  onClosed(link: LearnerLinkId): void;
+  onClosed(link: LearnerConnectionId): void;
 }
 
 export class LearnerAcceptor {
   readonly #deps: LearnerAcceptorDeps;
   readonly #events: LearnerAcceptorEvents;
-  readonly #handlers = new Map<LearnerLinkId, LearnerHandler>();
+  readonly #handlers = new Map<LearnerConnectionId, LearnerHandler>();
   /** The connections that have not sent a message yet, oldest first, with the deadline of each. */
-  readonly #silent = new Map<LearnerLinkId, number>();
-  #next: LearnerLinkId = 1;
+  readonly #silent = new Map<LearnerConnectionId, number>();
+  #next: LearnerConnectionId = 1;
 
   constructor(parts: LearnerAcceptorDeps, events: LearnerAcceptorEvents) {
     this.#deps = parts;
@@ -44,7 +44,7 @@ export class LearnerAcceptor {
     return this.#handlers.size - this.#silent.size;
   }
 
-  get(link: LearnerLinkId): LearnerHandler | undefined {
+  get(link: LearnerConnectionId): LearnerHandler | undefined {
     return this.#handlers.get(link);
   }
 
@@ -74,15 +74,15 @@ export class LearnerAcceptor {
     this.#handlers.set(link, handler);
     this.#silent.set(link, clock.monotonicMs() + silenceMs);
     const [oldest] = this.#silent.keys();
-    if (this.#silent.size > MAX_SILENT_LEARNER_CONNECTIONS && oldest !== undefined) this.close(oldest);
+    if (this.#silent.size > MAX_UNIDENTIFIED_LEARNER_CONNECTIONS && oldest !== undefined) this.close(oldest);
     return handler;
   }
 
-  send(link: LearnerLinkId, message: LeaderMessage): void {
+  send(link: LearnerConnectionId, message: LeaderMessage): void {
     this.#handlers.get(link)?.send(message);
   }
 
-  close(link: LearnerLinkId): void {
+  close(link: LearnerConnectionId): void {
     this.#handlers.get(link)?.close();
     this.#remove(link);
   }
@@ -96,13 +96,13 @@ export class LearnerAcceptor {
    *
    * @returns The connections that have sent some of their buffered output since the last tick.
    */
-  tick(): LearnerLinkId[] {
+  tick(): LearnerConnectionId[] {
     const nowMs = this.#deps.clock.monotonicMs();
     for (const [link, dueMs] of this.#silent) if (nowMs >= dueMs) this.close(link);
     return [...this.#handlers].filter(([, handler]) => handler.hasMadeProgress()).map(([link]) => link);
   }
 
-  #remove(link: LearnerLinkId): void {
+  #remove(link: LearnerConnectionId): void {
     this.#handlers.delete(link);
     this.#silent.delete(link);
   }

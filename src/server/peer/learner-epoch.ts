@@ -3,29 +3,29 @@
  * to the leader and client replies that the learner state machine requests.
  */
 
-import type { CancelTimer } from '../../core/base/clock.ts';
+import type { CancelTimerFn } from '../../core/base/clock.ts';
 import { decodeUtf8 } from '../../core/base/utf8.ts';
 import { CONFIG_NODE_PATH } from '../../core/model/znode-path.ts';
 import { OpCode } from '../../core/wire/operations.ts';
-import type { LearnerAdminView } from '../admin/ensemble-view.ts';
+import type { LearnerAdminStatus } from '../admin/ensemble-view.ts';
 import { LearnerRole } from '../roles/learner-role.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
 import { LearnerSessionTracker } from '../processors/learner-session-tracker.ts';
 import { LocalSessionTracker } from '../processors/local-session-tracker.ts';
 import { computeFirstSessionId } from '../processors/session-tracker.ts';
-import type { LearnerEffects, LearnerEvent, LearnerStep, ReplicationDiskTask } from '../replication/effects.ts';
-import { emitLearnerStepEvents } from '../replication/event-taps.ts';
+import type { LearnerEffects, LearnerEvent, LearnerTxnOrEvent, ReplicationDiskTask } from '../replication/effects.ts';
+import { emitLearnerTraceEvents } from '../replication/event-taps.ts';
 import { StorageError } from '../log/storage-error.ts';
-import { LearnerStateMachine, type LearnerInput } from '../replication/learner/learner.ts';
+import { LearnerStateMachine, type LearnerStateMachineInput } from '../replication/learner/learner.ts';
 import { ZooKeeperServer } from '../zookeeper-server.ts';
-import type { ForwardedRequest, LeaderMessage, LearnerLinkId } from '../replication/messages.ts';
+import type { ForwardedRequest, LeaderMessage, LearnerConnectionId } from '../replication/messages.ts';
 import type { EnsembleMembership } from '../replication/quorum/membership.ts';
 import type { ZkDatabase } from '../tree/zk-database.ts';
 import type { Transaction } from '../txn/transaction.ts';
 import { LeaderConnector } from './leader-connector.ts';
 import { LeaderConnection } from './leader-connection.ts';
 import { ObserverMasterPort } from './observer-master-port.ts';
-import type { DesignatedLeader, PeerEpoch, PeerEpochDeps } from './peer-epoch.ts';
+import type { DesignatedLeader, LeaderOrLearnerEpoch, PeerEpochDeps } from './peer-epoch.ts';
 
 /**
  * This limit is very high because a learner must accept every transaction in the leader's log. If the learner rejected
@@ -33,14 +33,14 @@ import type { DesignatedLeader, PeerEpoch, PeerEpochDeps } from './peer-epoch.ts
  */
 const MAX_LEADER_PACKET_BYTES = 256 * 1024 * 1024;
 
-export class LearnerEpoch implements PeerEpoch {
+export class LearnerRoleForEpoch implements LeaderOrLearnerEpoch {
   readonly #deps: PeerEpochDeps;
   readonly #leader: bigint;
   #machine: LearnerStateMachine;
   readonly #observer: boolean;
   readonly #revalidating = new Map<bigint, ((valid: boolean) => void)[]>();
   /** The origin of each pending sync request, oldest first: an observer's link, or null for a local client. */
-  readonly #syncs: (LearnerLinkId | null)[] = [];
+  readonly #syncs: (LearnerConnectionId | null)[] = [];
   #observers: ObserverMasterPort | null = null;
   readonly #connector: LeaderConnector;
   #connection: LeaderConnection | null = null;
@@ -54,7 +54,7 @@ export class LearnerEpoch implements PeerEpoch {
   #sessions: LearnerSessionTracker | null = null;
   #serving: ZooKeeperServer | null = null;
   #role: LearnerRole | null = null;
-  #cancelTick: CancelTimer = () => undefined;
+  #cancelTick: CancelTimerFn = () => undefined;
   #tasks: Promise<void> = Promise.resolve();
   #stopped = false;
 
@@ -164,12 +164,12 @@ export class LearnerEpoch implements PeerEpoch {
     });
   }
 
-  #step(input: LearnerInput): void {
+  #step(input: LearnerStateMachineInput): void {
     if (this.#stopped) return;
     const effects = this.#machine.step(input);
     const { eventSink } = this.#deps;
     if (eventSink !== undefined)
-      emitLearnerStepEvents(eventSink, { master: this.#connector.master, observer: this.#observer }, input, effects);
+      emitLearnerTraceEvents(eventSink, { master: this.#connector.master, observer: this.#observer }, input, effects);
     this.#perform(effects);
   }
 
@@ -186,7 +186,7 @@ export class LearnerEpoch implements PeerEpoch {
     else this.#connection?.pause(this.#machine.waiting);
   }
 
-  #runStep(step: LearnerStep): void {
+  #runStep(step: LearnerTxnOrEvent): void {
     const { stored } = this.#deps;
     if (step.kind === 'event') {
       this.#onEvent(step.event);
@@ -228,7 +228,7 @@ export class LearnerEpoch implements PeerEpoch {
     }
   }
 
-  #synced(link: LearnerLinkId | null): void {
+  #synced(link: LearnerConnectionId | null): void {
     if (link !== null) this.#observers?.onSyncReply(link);
     else if (this.#role !== null) this.#serving?.perform(this.#role.onSyncReady());
   }
@@ -302,7 +302,7 @@ export class LearnerEpoch implements PeerEpoch {
     this.#observers.open(observerMasterPort);
   }
 
-  #learning(): LearnerAdminView {
+  #learning(): LearnerAdminStatus {
     return {
       observer: this.#observer,
       master: this.#connector.master,
@@ -311,7 +311,7 @@ export class LearnerEpoch implements PeerEpoch {
   }
 
   /** Forwards a request to the leader. `link` is the observer that sent it, or null for a local client. */
-  #forward(link: LearnerLinkId | null, request: ForwardedRequest): void {
+  #forward(link: LearnerConnectionId | null, request: ForwardedRequest): void {
     if (request.type === OpCode.sync) this.#syncs.push(link);
     this.#step({ kind: 'forward', request });
   }

@@ -1,9 +1,9 @@
 /** Implements the AdminServer's operations for an ensemble member. */
 
 import { UsageError } from '../../core/model/errors.ts';
-import type { AdminControl } from '../admin/admin-control.ts';
-import type { AdminView } from '../admin/admin-view.ts';
-import type { ServerEnvironment } from '../environment.ts';
+import type { AdminServerOperations } from '../admin/admin-control.ts';
+import type { ServerStateForAdminCommands } from '../admin/admin-view.ts';
+import type { ServerPlatformDeps } from '../environment.ts';
 import type { MemberDatabase } from './member-database.ts';
 
 /**
@@ -12,10 +12,10 @@ import type { MemberDatabase } from './member-database.ts';
  * @param view Returns the server state that admin commands read, or null while the server is not serving.
  */
 export function createMemberAdminControl(
-  { clock, logger, snapshots }: ServerEnvironment,
+  { clock, logger, snapshots }: ServerPlatformDeps,
   stored: MemberDatabase,
-  view: () => AdminView | null,
-): AdminControl {
+  view: () => ServerStateForAdminCommands | null,
+): AdminServerOperations {
   return {
     get view() {
       return view();

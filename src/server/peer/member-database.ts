@@ -6,20 +6,20 @@
 
 import { DEFAULT_LEARNER_SYNC_SETTINGS, type LearnerSyncSettings } from '../config/member-settings.ts';
 import type { ServerSettings } from '../config/server-settings.ts';
-import type { ServerEnvironment } from '../environment.ts';
-import { openSyncProcessor, type SyncRequestProcessor } from '../sync-request-processor.ts';
+import type { ServerPlatformDeps } from '../environment.ts';
+import { openSyncRequestProcessor, type SyncRequestProcessor } from '../sync-request-processor.ts';
 import { SnapshotCodecs } from '../log/compression.ts';
 import { finishSnapshotInstall, installSnapshot } from '../log/install-snapshot.ts';
 import { readLoggedTransactions } from '../log/read-committed.ts';
 import { recoverFromDataDir } from '../log/recovery.ts';
-import { filterSnapshotFiles } from '../log/file-names.ts';
-import { truncateHistoryAfter } from '../log/truncate-log.ts';
+import { selectSnapshotFiles } from '../log/file-names.ts';
+import { truncateTxnHistoryIfRecoverable } from '../log/truncate-log.ts';
 import { getZxidEpoch } from '../../core/model/zxid.ts';
 import type { ServerStats } from '../processors/server-stats.ts';
 import { CommittedLog } from '../replication/leader/committed-log.ts';
 import { ZkDatabase } from '../tree/zk-database.ts';
 import type { Transaction } from '../txn/transaction.ts';
-import { withEpochAnnouncement } from './epoch-announcing-storage.ts';
+import { wrapStorageToRecordEpochFirst } from './epoch-announcing-storage.ts';
 import { EpochFiles } from './epoch-files.ts';
 
 export interface MemberDatabaseEvents {
@@ -37,7 +37,7 @@ const SNAPSHOT_SIZE_FACTOR = 0.33;
 
 export class MemberDatabase {
   readonly epochs: EpochFiles;
-  readonly #environment: ServerEnvironment;
+  readonly #environment: ServerPlatformDeps;
   readonly #settings: ServerSettings;
   readonly #sync: LearnerSyncSettings;
   readonly #stats: ServerStats;
@@ -54,7 +54,7 @@ export class MemberDatabase {
   #minLogSyncZxid: bigint;
 
   private constructor(
-    environment: ServerEnvironment,
+    environment: ServerPlatformDeps,
     settings: ServerSettings,
     sync: LearnerSyncSettings,
     stats: ServerStats,
@@ -81,7 +81,7 @@ export class MemberDatabase {
    * @throws StorageError if recovery fails.
    */
   static async open(
-    environment: ServerEnvironment,
+    environment: ServerPlatformDeps,
     settings: ServerSettings,
     stats: ServerStats,
     events: MemberDatabaseEvents,
@@ -162,7 +162,7 @@ export class MemberDatabase {
   async truncate(zxid: bigint): Promise<boolean> {
     const { snapshots, logs, gzip } = this.#environment;
     await this.#syncProcessor.close();
-    const done = await truncateHistoryAfter(snapshots, logs, zxid, new SnapshotCodecs(gzip));
+    const done = await truncateTxnHistoryIfRecoverable(snapshots, logs, zxid, new SnapshotCodecs(gzip));
     if (done) this.#replaceState(await recoverState(this.#environment, this.#settings, this.#sync, this.#stats));
     else this.#syncProcessor = this.#openSyncProcessor();
     return done;
@@ -215,8 +215,8 @@ export class MemberDatabase {
     const state = { database: this.#database, stats: this.#stats };
     // Give the wrapped log storage only to the sync processor. Other code checks `logs === snapshots` to detect that
     // both use one directory, and that check would fail with a wrapper.
-    const logs = withEpochAnnouncement(this.#environment.logs, (epoch) => this.epochs.announce(epoch));
-    return openSyncProcessor({ ...this.#environment, logs }, this.#settings, state, {
+    const logs = wrapStorageToRecordEpochFirst(this.#environment.logs, (epoch) => this.epochs.announce(epoch));
+    return openSyncRequestProcessor({ ...this.#environment, logs }, this.#settings, state, {
       onDurable: (zxid) => this.#events.onDurable(zxid),
       onFailure: (error) => {
         this.#failure ??= { reason: error };
@@ -232,7 +232,7 @@ export class MemberDatabase {
   async #maxLogSyncBytes(): Promise<number> {
     const { snapshotSizeFactor } = this.#sync;
     const { snapshots } = this.#environment;
-    const newest = filterSnapshotFiles(await snapshots.list()).at(-1);
+    const newest = selectSnapshotFiles(await snapshots.list()).at(-1);
     const bytes = newest === undefined ? 0 : await snapshots.size(newest.name);
     return snapshotSizeFactor === null
       ? Math.max(MIN_LOG_SYNC_BYTES, bytes * SNAPSHOT_SIZE_FACTOR)
@@ -248,7 +248,7 @@ interface RecoveredState {
 }
 
 async function recoverState(
-  environment: ServerEnvironment,
+  environment: ServerPlatformDeps,
   settings: ServerSettings,
   { commitLogCount }: LearnerSyncSettings,
   stats: ServerStats,
@@ -275,12 +275,12 @@ async function recoverState(
   const { target, snapshot, fresh } = recovered;
   done = true;
   stats.recordRecovery(recovered);
-  const floor = snapshot === null ? 0n : (filterSnapshotFiles([snapshot])[0]?.zxid ?? 0n);
+  const floor = snapshot === null ? 0n : (selectSnapshotFiles([snapshot])[0]?.zxid ?? 0n);
   return { database: target, committed, floor, fresh };
 }
 
 function newDatabase(
-  { random }: ServerEnvironment,
+  { random }: ServerPlatformDeps,
   settings: ServerSettings,
   onReplay?: (txn: Transaction) => void,
 ): ZkDatabase {

@@ -1,10 +1,15 @@
 /** Collects the status of this ensemble member, which the admin commands report. */
 
-import type { EnsembleAdminView, LeaderAdminView, LearnerAdminView, MemberAdminView } from '../admin/ensemble-view.ts';
+import type {
+  EnsembleAdminStatus,
+  LeaderAdminStatus,
+  LearnerAdminStatus,
+  EnsembleMemberAdminStatus,
+} from '../admin/ensemble-view.ts';
 import { formatMembership, type EnsembleMembership } from '../replication/quorum/membership.ts';
 import type { QuorumServerSpec } from '../replication/quorum/server-spec.ts';
 
-export interface EnsembleViewInput {
+export interface EnsembleAdminStatusInput {
   readonly sid: bigint;
   readonly initLimit: number;
   readonly syncLimit: number;
@@ -12,11 +17,11 @@ export interface EnsembleViewInput {
   /** This server's client address as host:port. It is used if its `server.N` line has none. */
   readonly clientAddress: string;
   readonly leader: bigint;
-  readonly leading: LeaderAdminView | null;
-  readonly learning: LearnerAdminView | null;
+  readonly leading: LeaderAdminStatus | null;
+  readonly learning: LearnerAdminStatus | null;
 }
 
-export function buildEnsembleAdminView({
+export function buildEnsembleAdminStatus({
   sid,
   initLimit,
   syncLimit,
@@ -25,12 +30,13 @@ export function buildEnsembleAdminView({
   leader,
   leading,
   learning,
-}: EnsembleViewInput): EnsembleAdminView {
+}: EnsembleAdminStatusInput): EnsembleAdminStatus {
   const { members, verifier } = membership;
   const own = members.get(sid);
   const ports = own?.addresses[0];
   const address = members.get(leader)?.addresses[0];
-  const toView = (spec: QuorumServerSpec): MemberAdminView => toMemberView(spec, spec.sid === sid ? clientAddress : '');
+  const toView = (spec: QuorumServerSpec): EnsembleMemberAdminStatus =>
+    toMemberView(spec, spec.sid === sid ? clientAddress : '');
   return {
     sid,
     initLimit,
@@ -51,7 +57,7 @@ export function buildEnsembleAdminView({
 function toMemberView(
   { sid, role, addresses, client }: QuorumServerSpec,
   fallbackClientAddress: string,
-): MemberAdminView {
+): EnsembleMemberAdminStatus {
   return {
     sid,
     role,

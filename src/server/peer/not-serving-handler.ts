@@ -16,7 +16,10 @@ const COMMAND_BYTES = 4;
  *
  * @param isAllowed Returns whether a command is in 4lw.commands.whitelist.
  */
-export function createNotServingHandler(socket: ClientSocket, isAllowed: (command: string) => boolean): SocketHandler {
+export function createNotServingSocketHandler(
+  socket: ClientSocket,
+  isAllowed: (command: string) => boolean,
+): SocketHandler {
   let prefix = '';
   return {
     onData(chunk) {

@@ -3,11 +3,11 @@
  * observer master state machine, and forwards the observers' requests to the leader.
  */
 
-import type { CancelTimer } from '../../core/base/clock.ts';
+import type { CancelTimerFn } from '../../core/base/clock.ts';
 import type { SocketListener } from '../clients/listener.ts';
 import type { LeaderEffects, LeaderEvent, ReplicationDiskTask } from '../replication/effects.ts';
-import type { ForwardedRequest, LearnerLinkId } from '../replication/messages.ts';
-import { ObserverMaster, type ObserverMasterInput } from '../replication/observer-master/observer-master.ts';
+import type { ForwardedRequest, LearnerConnectionId } from '../replication/messages.ts';
+import { ObserverMaster, type ObserverMasterInputEvent } from '../replication/observer-master/observer-master.ts';
 import { formatMembership } from '../replication/quorum/membership.ts';
 import type { Transaction } from '../txn/transaction.ts';
 import { LearnerAcceptor } from './learner-acceptor.ts';
@@ -21,7 +21,7 @@ export interface ObserverRequestForwarder {
    *
    * @param link The connection of the observer whose client sent the request.
    */
-  forward(link: LearnerLinkId, request: ForwardedRequest): void;
+  forward(link: LearnerConnectionId, request: ForwardedRequest): void;
   revalidate(sessionId: bigint, timeoutMs: number, answer: (valid: boolean) => void): void;
   touch(sessionId: bigint, timeoutMs: number): void;
 }
@@ -32,7 +32,7 @@ export class ObserverMasterPort {
   readonly #machine: ObserverMaster;
   readonly #handlers: LearnerAcceptor;
   #opening: Promise<SocketListener | null> = Promise.resolve(null);
-  #cancelTick: CancelTimer = () => undefined;
+  #cancelTick: CancelTimerFn = () => undefined;
   #tasks: Promise<void> = Promise.resolve();
   #closed = false;
 
@@ -99,7 +99,7 @@ export class ObserverMasterPort {
   }
 
   /** Relays the leader's reply to a sync request that was forwarded for this observer. */
-  onSyncReply(link: LearnerLinkId): void {
+  onSyncReply(link: LearnerConnectionId): void {
     this.#step({ kind: 'synced', link });
   }
 
@@ -123,7 +123,7 @@ export class ObserverMasterPort {
     });
   }
 
-  #step(input: ObserverMasterInput): void {
+  #step(input: ObserverMasterInputEvent): void {
     if (!this.#closed) this.#perform(this.#machine.step(input));
   }
 

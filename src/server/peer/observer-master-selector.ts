@@ -3,7 +3,7 @@
  * random order. They all use the same observerMasterPort.
  */
 
-import { toShuffled, type Random } from '../../core/base/random.ts';
+import { createShuffledCopy, type Random } from '../../core/base/random.ts';
 import type { EnsembleMembership } from '../replication/quorum/membership.ts';
 import type { HostPort } from '../replication/quorum/server-spec.ts';
 
@@ -41,7 +41,7 @@ export class ObserverMasterSelector {
   #shuffle(membership: EnsembleMembership): void {
     this.#membership = membership;
     this.#next = 0;
-    this.#order = toShuffled(
+    this.#order = createShuffledCopy(
       this.#random,
       [...membership.members.values()].flatMap(({ sid, role, addresses }) => {
         const host = addresses[0]?.host;

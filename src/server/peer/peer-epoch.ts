@@ -4,7 +4,7 @@ import type { Logger } from '../../core/base/logger.ts';
 import type { ServerEventSink } from '../../core/model/server-events.ts';
 import type { Clock } from '../../core/base/clock.ts';
 import type { MemberSettings } from '../config/member-settings.ts';
-import type { LeaderAdminView, LearnerAdminView } from '../admin/ensemble-view.ts';
+import type { LeaderAdminStatus, LearnerAdminStatus } from '../admin/ensemble-view.ts';
 import type { ServerStats } from '../processors/server-stats.ts';
 import type { QuorumNetwork } from './quorum-network.ts';
 import type { QuorumConfigTracker } from './quorum-config-tracker.ts';
@@ -29,9 +29,9 @@ export interface DesignatedLeader {
  * Provides the leader's or the learner's state to admin commands. `leading` returns null unless this server is the
  * leader, and `learning` returns null unless it is a follower or an observer.
  */
-export interface EpochAdminView {
-  readonly leading: () => LeaderAdminView | null;
-  readonly learning: () => LearnerAdminView | null;
+export interface EpochStateForAdminCommands {
+  readonly leading: () => LeaderAdminStatus | null;
+  readonly learning: () => LearnerAdminStatus | null;
 }
 
 export interface PeerEpochEvents {
@@ -75,12 +75,12 @@ export interface PeerEpochDeps {
    * Creates the dependencies of the ZooKeeperServer for this epoch. Those of the last epoch cannot be reused, because
    * the database may have been replaced.
    */
-  createServerDeps(leader: bigint, epochView: EpochAdminView): ZooKeeperServerDeps;
+  createServerDeps(leader: bigint, epochView: EpochStateForAdminCommands): ZooKeeperServerDeps;
   readonly events: PeerEpochEvents;
 }
 
 /** The period between two elections during which this server leads, or follows one leader. */
-export interface PeerEpoch {
+export interface LeaderOrLearnerEpoch {
   readonly serving: ZooKeeperServer | null;
   start(): void;
   /** Called when all transactions up to this zxid are on disk. */

@@ -214,7 +214,7 @@ export class QuorumConfigTracker {
  * Chooses the leader for a new configuration (Leader.getDesignatedLeader). The current leader stays if it remains a
  * voter at the same address. Otherwise the voter with the highest acknowledged zxid is chosen.
  */
-export function designateLeader(
+export function chooseDesignatedLeader(
   next: EnsembleMembership,
   previous: EnsembleMembership,
   sid: bigint,

@@ -4,7 +4,7 @@
  */
 
 import type { ClientSocket, SocketListener, SocketHandler } from '../clients/listener.ts';
-import type { ElectionNetworkEffect, ElectionNetworkInput } from '../replication/election/network.ts';
+import type { ElectionNetworkEffect, ElectionNetworkEvent } from '../replication/election/network.ts';
 import type { HostPort } from '../replication/quorum/server-spec.ts';
 
 /** Sends and receives messages on the election port. */
@@ -30,7 +30,7 @@ export interface QuorumNetwork {
    *
    * @param onInput Receives network events. It is never called synchronously from `perform`.
    */
-  election(onInput: (input: ElectionNetworkInput) => void): ElectionNetwork;
+  election(onInput: (input: ElectionNetworkEvent) => void): ElectionNetwork;
   /**
    * Opens a port on which learners connect.
    *

@@ -5,7 +5,7 @@
 
 import type { PeerConfig } from '../config/server-config.ts';
 import type { ZooCfg } from '../config/zoo-cfg.ts';
-import type { ServerEnvironment } from '../environment.ts';
+import type { ServerPlatformDeps } from '../environment.ts';
 import type { EnsembleMembership } from '../replication/quorum/membership.ts';
 import type { DynamicConfigFiles } from './quorum-config-tracker.ts';
 import type { PeerEpochDeps } from './peer-epoch.ts';
@@ -34,7 +34,7 @@ export interface QuorumPeerOptions {
   readonly onServing?: () => void;
 }
 
-export interface QuorumPeerEnvironment extends ServerEnvironment {
+export interface QuorumPeerEnvironment extends ServerPlatformDeps {
   readonly quorum: QuorumNetwork;
 }
 
@@ -46,7 +46,7 @@ type EpochSettings = Pick<
 const DEFAULT_PACKET_BYTES = 2 * 0xf_ffff;
 
 /** Applies the defaults and returns the settings that are the same in every epoch. */
-export function resolveEpochSettings(
+export function resolveEpochIndependentSettings(
   options: QuorumPeerOptions,
   { tickMs, member, settings }: PeerConfig,
 ): EpochSettings {

@@ -7,7 +7,7 @@ import { ClientPorts } from '../clients/client-ports.ts';
 import { readPeerConfig, type PeerConfig } from '../config/server-config.ts';
 import type { HttpListener } from '../admin/http/http-types.ts';
 import { openAdminPorts } from '../admin-ports.ts';
-import type { EnsembleAdminView } from '../admin/ensemble-view.ts';
+import type { EnsembleAdminStatus } from '../admin/ensemble-view.ts';
 import { randomIntBelow } from '../../core/base/random.ts';
 import { decodeUtf8, encodeUtf8 } from '../../core/base/utf8.ts';
 import { CONFIG_NODE_PATH } from '../../core/model/znode-path.ts';
@@ -23,17 +23,26 @@ import { AvailabilityMetrics } from './availability-metrics.ts';
 import { ElectionRunner } from './election-runner.ts';
 import { ClientPortUpdater } from './client-port-updater.ts';
 import { createMemberAdminControl } from './member-admin-control.ts';
-import { buildEnsembleAdminView } from './member-view.ts';
-import { LeaderEpoch } from './leader-epoch.ts';
-import { LearnerEpoch } from './learner-epoch.ts';
+import { buildEnsembleAdminStatus } from './member-view.ts';
+import { LeaderEpochRunner } from './leader-epoch.ts';
+import { LearnerRoleForEpoch } from './learner-epoch.ts';
 import { ObserverMasterSelector } from './observer-master-selector.ts';
-import { resolveEpochSettings, type QuorumPeerEnvironment, type QuorumPeerOptions } from './quorum-peer-options.ts';
+import {
+  resolveEpochIndependentSettings,
+  type QuorumPeerEnvironment,
+  type QuorumPeerOptions,
+} from './quorum-peer-options.ts';
 import { ReadOnlyServer } from './read-only-server.ts';
 import { createSecuredQuorumNetwork } from './secured-network.ts';
 import { MemberDatabase } from './member-database.ts';
 import { QuorumConfigTracker, findLastSeenConfig } from './quorum-config-tracker.ts';
-import type { DesignatedLeader, EpochAdminView, PeerEpoch, PeerEpochDeps } from './peer-epoch.ts';
-import { createNotServingHandler } from './not-serving-handler.ts';
+import type {
+  DesignatedLeader,
+  EpochStateForAdminCommands,
+  LeaderOrLearnerEpoch,
+  PeerEpochDeps,
+} from './peer-epoch.ts';
+import { createNotServingSocketHandler } from './not-serving-handler.ts';
 
 export type { QuorumPeerEnvironment, QuorumPeerOptions };
 
@@ -46,7 +55,7 @@ export interface QuorumPeerState {
 
 /** A placeholder for "no leader". No real server has this id. */
 const NO_SID = -1n;
-const NO_EPOCH_VIEW: EpochAdminView = { leading: () => null, learning: () => null };
+const NO_EPOCH_VIEW: EpochStateForAdminCommands = { leading: () => null, learning: () => null };
 
 export class QuorumPeer {
   readonly #environment: QuorumPeerEnvironment;
@@ -63,7 +72,7 @@ export class QuorumPeer {
   #ports: ClientPorts | null = null;
   #reconfiguredPorts: ClientPortUpdater | null = null;
   #http: readonly HttpListener[] = [];
-  #epoch: PeerEpoch | null = null;
+  #epoch: LeaderOrLearnerEpoch | null = null;
   #stopping = false;
   /** Whether this member has ever served clients. */
   #served = false;
@@ -217,7 +226,7 @@ export class QuorumPeer {
         if (this.#stopping) return null;
         const serving = this.#servingClients;
         return serving === null
-          ? createNotServingHandler(socket, (command) => words === 'all' || words.has(command))
+          ? createNotServingSocketHandler(socket, (command) => words === 'all' || words.has(command))
           : serving.accept(socket, onSecurePort);
       },
     });
@@ -261,8 +270,8 @@ export class QuorumPeer {
     this.#availability.recordElectionEnd(state === PEER_STATE.observing);
     this.#epoch =
       state === PEER_STATE.leading
-        ? new LeaderEpoch(deps, voters)
-        : new LearnerEpoch(deps, leader, state === PEER_STATE.observing);
+        ? new LeaderEpochRunner(deps, voters)
+        : new LearnerRoleForEpoch(deps, leader, state === PEER_STATE.observing);
     this.#epoch.start();
   }
 
@@ -270,7 +279,7 @@ export class QuorumPeer {
     const { clock, logger, random, quorum: network } = this.#environment;
     const { observerConnectDelayMs: connectDelayMs } = this.#config.member;
     return {
-      ...resolveEpochSettings(this.#options, this.#config),
+      ...resolveEpochIndependentSettings(this.#options, this.#config),
       clock,
       logger,
       network,
@@ -292,7 +301,7 @@ export class QuorumPeer {
 
   #onServing(epoch: number): void {
     this.#election.setEpoch(BigInt(epoch));
-    this.#availability.recordServing(this.#epoch instanceof LeaderEpoch);
+    this.#availability.recordServing(this.#epoch instanceof LeaderEpochRunner);
     if (this.#served) return;
     this.#served = true;
     this.#epoch?.serving?.audit?.logServerStart();
@@ -347,10 +356,10 @@ export class QuorumPeer {
     this.#stored.database.tree.setConfig(encodeUtf8(formatMembership(current)), current.version, now);
   }
 
-  #ensembleView(leader: bigint, { leading, learning }: EpochAdminView): EnsembleAdminView {
+  #ensembleView(leader: bigint, { leading, learning }: EpochStateForAdminCommands): EnsembleAdminStatus {
     const { sid, initLimit, syncLimit } = this.#options;
     const clientAddress = `${this.#config.clientPortAddress ?? '0.0.0.0'}:${this.port}`;
-    return buildEnsembleAdminView({
+    return buildEnsembleAdminStatus({
       sid,
       initLimit,
       syncLimit,
@@ -362,7 +371,7 @@ export class QuorumPeer {
     });
   }
 
-  #serverDeps(leader: bigint, epochView: EpochAdminView): ZooKeeperServerDeps {
+  #serverDeps(leader: bigint, epochView: EpochStateForAdminCommands): ZooKeeperServerDeps {
     const { configText, jaas } = this.#options;
     const config = this.#config;
     this.#updateConfigZnode();

@@ -7,7 +7,7 @@ import { EMPTY_BYTES } from '../../core/base/bytes.ts';
 import { ConfigError } from '../config/config-error.ts';
 import { readJaasLogin, readJaasUsers } from '../config/jaas-file.ts';
 import type { QuorumSaslSettings } from '../config/quorum-sasl-settings.ts';
-import type { ServerEnvironment } from '../environment.ts';
+import type { ServerPlatformDeps } from '../environment.ts';
 import { WireError } from '../../core/model/errors.ts';
 import { DigestMd5ClientExchange } from '../../core/wire/sasl/digest-md5-client.ts';
 import { DigestMd5ServerExchange } from '../../core/wire/sasl/digest-md5-server.ts';
@@ -15,7 +15,7 @@ import { QUORUM_SASL_SERVICE } from '../../core/wire/sasl/digest-proof.ts';
 import type {
   PeerAuthResult,
   PeerAuthExchange,
-  PeerAuthProgress,
+  PeerAuthStepResult,
   PeerAuthenticator,
 } from '../replication/quorum/peer-auth.ts';
 import {
@@ -26,7 +26,7 @@ import {
   type QuorumAuthStatus,
 } from '../../core/wire/quorum/auth-packet.ts';
 
-const IN_PROGRESS: PeerAuthProgress = { send: [], end: null };
+const IN_PROGRESS: PeerAuthStepResult = { send: [], end: null };
 
 /**
  * Creates the authenticator from the zoo.cfg settings and the JAAS file.
@@ -37,7 +37,7 @@ const IN_PROGRESS: PeerAuthProgress = { send: [], end: null };
 export function createQuorumSaslAuth(
   settings: QuorumSaslSettings,
   jaas: string | null,
-  { random, digests, logger }: Pick<ServerEnvironment, 'random' | 'digests' | 'logger'>,
+  { random, digests, logger }: Pick<ServerPlatformDeps, 'random' | 'digests' | 'logger'>,
 ): PeerAuthenticator {
   const { callerProves, demanded: isRequired, serverSection, learnerSection } = settings;
   if (jaas === null)
@@ -85,11 +85,11 @@ class InitiatorExchange implements PeerAuthExchange {
     this.#sasl = sasl;
   }
 
-  begin(): PeerAuthProgress {
+  begin(): PeerAuthStepResult {
     return { send: [packet(QUORUM_AUTH_STATUS.inProgress, EMPTY_BYTES)], end: null };
   }
 
-  push(chunk: Uint8Array): PeerAuthProgress {
+  push(chunk: Uint8Array): PeerAuthStepResult {
     this.#reader.push(chunk);
     try {
       const next = this.#reader.next();
@@ -104,7 +104,7 @@ class InitiatorExchange implements PeerAuthExchange {
     return failed(`it did not take the proof of who this server is: ${reason}`);
   }
 
-  #handleReply({ status, token }: QuorumAuthPacket): PeerAuthProgress {
+  #handleReply({ status, token }: QuorumAuthPacket): PeerAuthStepResult {
     if (status === QUORUM_AUTH_STATUS.error)
       return {
         send: [],
@@ -143,11 +143,11 @@ class AcceptorExchange implements PeerAuthExchange {
     this.#onTolerated = onTolerated;
   }
 
-  begin(): PeerAuthProgress {
+  begin(): PeerAuthStepResult {
     return IN_PROGRESS;
   }
 
-  push(chunk: Uint8Array): PeerAuthProgress {
+  push(chunk: Uint8Array): PeerAuthStepResult {
     this.#reader.push(chunk);
     if (!this.#isAuthenticating) {
       const begins = this.#reader.nextPacketIsAuth();
@@ -168,7 +168,7 @@ class AcceptorExchange implements PeerAuthExchange {
     return this.#pass();
   }
 
-  #processTokens(): PeerAuthProgress {
+  #processTokens(): PeerAuthStepResult {
     const send: Uint8Array[] = [];
     try {
       for (let next = this.#reader.next(); next !== null; next = this.#reader.next()) {
@@ -189,7 +189,7 @@ class AcceptorExchange implements PeerAuthExchange {
    * Sends an authentication error to the peer, which then normally disconnects. If SASL is optional, this server
    * accepts the connection despite the error.
    */
-  #reject(before: readonly Uint8Array[], reason: string): PeerAuthProgress {
+  #reject(before: readonly Uint8Array[], reason: string): PeerAuthStepResult {
     const send = [...before, packet(QUORUM_AUTH_STATUS.error, EMPTY_BYTES)];
     if (this.#isRequired) return { send, end: failed(reason) };
     this.#onTolerated(reason);

@@ -4,7 +4,7 @@
  * election ends, all read-only sessions end.
  */
 
-import type { CancelTimer, Clock } from '../../core/base/clock.ts';
+import type { CancelTimerFn, Clock } from '../../core/base/clock.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { LearnerSessionTracker } from '../processors/learner-session-tracker.ts';
 import { LocalSessionTracker } from '../processors/local-session-tracker.ts';
@@ -29,7 +29,7 @@ const MIN_GRACE_PERIOD_MS = 2_000;
 export class ReadOnlyServer {
   readonly #deps: ReadOnlyServerDeps;
   #serving: ZooKeeperServer | null = null;
-  #cancel: CancelTimer = () => undefined;
+  #cancel: CancelTimerFn = () => undefined;
 
   constructor(parts: ReadOnlyServerDeps) {
     this.#deps = parts;

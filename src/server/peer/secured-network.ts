@@ -3,7 +3,7 @@
  */
 
 import type { PeerConfig } from '../config/server-config.ts';
-import type { ServerEnvironment } from '../environment.ts';
+import type { ServerPlatformDeps } from '../environment.ts';
 import type { QuorumNetwork } from './quorum-network.ts';
 import type { PeerAuthenticator } from '../replication/quorum/peer-auth.ts';
 import { withQuorumAuthentication } from './authenticated-network.ts';
@@ -22,7 +22,7 @@ export interface SecuredQuorumNetwork {
  * @throws ConfigError that names the invalid key or JAAS section.
  */
 export function createSecuredQuorumNetwork(
-  environment: ServerEnvironment & { readonly quorum: QuorumNetwork },
+  environment: ServerPlatformDeps & { readonly quorum: QuorumNetwork },
   { quorumSasl, tickMs }: PeerConfig,
   { initLimit, jaas }: { readonly initLimit: number; readonly jaas: string | null },
 ): SecuredQuorumNetwork {

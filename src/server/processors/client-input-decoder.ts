@@ -24,7 +24,7 @@ export interface FourLetterCommandRequest {
   readonly onSecurePort?: boolean;
 }
 
-export type ClientInput =
+export type DecodedClientMessage =
   | ({ readonly kind: 'word' } & FourLetterCommandRequest)
   | { readonly kind: 'connect'; readonly request: ConnectRequest }
   | { readonly kind: 'request'; readonly xid: number; readonly type: number; readonly body: Uint8Array }
@@ -75,7 +75,7 @@ const SERVER_ONLY_OPS_READ_ONLY: ReadonlySet<number> = new Set([OpCode.createSes
 const HEADER_BYTES = 8;
 const COMMAND_BYTES = 4;
 /** The input kinds that end a connection. Nothing is decoded after them. */
-const FINAL_KINDS: ReadonlySet<ClientInput['kind']> = new Set(['word', 'unknown', 'close']);
+const FINAL_KINDS: ReadonlySet<DecodedClientMessage['kind']> = new Set(['word', 'unknown', 'close']);
 
 export class ClientInputDecoder {
   readonly #decoder: FrameDecoder;
@@ -118,14 +118,14 @@ export class ClientInputDecoder {
   }
 
   /** Returns the next message, or null if no complete message is buffered or the connection accepts no more input. */
-  next(): ClientInput | null {
+  next(): DecodedClientMessage | null {
     if (this.#finished) return null;
     const input = this.#decodeNext();
     this.#finished = input !== null && FINAL_KINDS.has(input.kind);
     return input;
   }
 
-  #decodeNext(): ClientInput | null {
+  #decodeNext(): DecodedClientMessage | null {
     if (this.#first !== null) {
       const command = readCommand(this.#first);
       return command === null ? null : { kind: 'word', word: command, rest: this.#first.subarray(COMMAND_BYTES) };
@@ -145,14 +145,14 @@ export class ClientInputDecoder {
     }
   }
 
-  #decodeConnect(frame: Uint8Array): ClientInput {
+  #decodeConnect(frame: Uint8Array): DecodedClientMessage {
     const request = ConnectRequest.read(new JuteReader(frame));
     this.#connected = true;
     return { kind: 'connect', request };
   }
 }
 
-function decodeRequest(frame: Uint8Array, forbiddenOps: ReadonlySet<number>): ClientInput {
+function decodeRequest(frame: Uint8Array, forbiddenOps: ReadonlySet<number>): DecodedClientMessage {
   const reader = new JuteReader(frame);
   const xid = reader.int();
   const type = reader.int();

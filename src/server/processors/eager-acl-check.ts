@@ -16,7 +16,7 @@ import { SET_ACL_OPERATION } from '../../core/wire/operations/set-acl.ts';
 import { SET_DATA_OPERATION } from '../../core/wire/operations/set-data.ts';
 import type { TreeReader } from '../tree/tree-reader.ts';
 import type { AccessControl } from './auth/access-control.ts';
-import { decodeRequestBody, isSpecialPath, getUncheckedParentPath } from './prepare/prepare-context.ts';
+import { decodeRequestBody, isSpecialPath, getParentPathWithoutValidation } from './prepare/prepare-context.ts';
 import type { ServerRequest } from './server-request.ts';
 
 /**
@@ -61,7 +61,7 @@ function getRequiredAccess(request: ServerRequest): RequiredAccess | null {
     const { path, ...rest } = decodeRequestBody(operation.request, request);
     const required = { perms: getRequiredPerms(operation), ...('acl' in rest ? { acl: rest.acl } : {}) };
     if (operation.permission?.on !== 'parent') return { path, ...required };
-    return hasNoValidParent(path) ? null : { path: getUncheckedParentPath(path), ...required };
+    return hasNoValidParent(path) ? null : { path: getParentPathWithoutValidation(path), ...required };
   } catch (error) {
     if (error instanceof WireError) return null;
     throw error;

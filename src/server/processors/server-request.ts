@@ -3,7 +3,7 @@
 import type { Id } from '../../core/model/acl.ts';
 import type { ErrorCode } from '../../core/model/error-code.ts';
 import { OpCode, OPERATIONS_BY_CODE } from '../../core/wire/operations.ts';
-import type { ConnectionKey } from '../watches/server-watches.ts';
+import type { ClientConnectionId } from '../watches/server-watches.ts';
 
 export { OpCode };
 
@@ -12,7 +12,7 @@ export interface ServerRequest {
    * The connection that receives the reply, or null for an internal request such as session expiry or container
    * cleanup.
    */
-  readonly connection: ConnectionKey | null;
+  readonly connection: ClientConnectionId | null;
   /** The session id, or 0 for a request that the server makes on its own behalf. */
   readonly sessionId: bigint;
   readonly cxid: number;

@@ -3,7 +3,7 @@
  * java.util.Random (ZooKeeperServer.generatePasswd).
  */
 
-import { equalBytes } from '../../core/base/bytes.ts';
+import { areBytesEqual } from '../../core/base/bytes.ts';
 import { SESSION_PASSWORD_BYTES } from '../../core/wire/records/connect.ts';
 
 const SECRET = 0xb341_5c00n;
@@ -27,5 +27,5 @@ export function generateSessionPassword(sessionId: bigint): Uint8Array {
 
 /** Returns whether the password allows a client to resume the session. Session 0 can never be resumed. */
 export function isValidSessionPassword(sessionId: bigint, password: Uint8Array | null): boolean {
-  return sessionId !== 0n && password !== null && equalBytes(password, generateSessionPassword(sessionId));
+  return sessionId !== 0n && password !== null && areBytesEqual(password, generateSessionPassword(sessionId));
 }

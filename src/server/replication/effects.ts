@@ -5,7 +5,7 @@
  */
 
 import type { Transaction } from '../txn/transaction.ts';
-import type { ForwardedRequest, LeaderMessage, LearnerMessage, LearnerLinkId } from './messages.ts';
+import type { ForwardedRequest, LeaderMessage, LearnerMessage, LearnerConnectionId } from './messages.ts';
 
 /**
  * An asynchronous disk operation that the state machine requests. When the operation has finished, the state machine
@@ -19,7 +19,7 @@ export type ReplicationDiskTask =
    * On the leader, reads the log, starting with the last transaction whose zxid is at most `from`. The result is empty
    * if the log does not go back that far.
    */
-  | { readonly kind: 'readLog'; readonly link: LearnerLinkId; readonly from: bigint }
+  | { readonly kind: 'readLog'; readonly link: LearnerConnectionId; readonly from: bigint }
   /** On a learner, removes all transactions after `zxid` from the log, the snapshots and the tree. */
   | { readonly kind: 'truncate'; readonly zxid: bigint }
   /** On a learner, replaces the whole state with the received snapshot, in memory and on disk. */
@@ -33,7 +33,7 @@ export type LeaderEvent =
    * A learner has forwarded a request. The caller of the state machine must prepare a transaction for it, and pass that
    * back as a `propose` input.
    */
-  | { readonly kind: 'forwarded'; readonly link: LearnerLinkId; readonly request: ForwardedRequest }
+  | { readonly kind: 'forwarded'; readonly link: LearnerConnectionId; readonly request: ForwardedRequest }
   /** A learner has reported activity on these sessions. */
   | { readonly kind: 'touched'; readonly sessions: readonly { readonly id: bigint; readonly timeoutMs: number }[] }
   /**
@@ -42,7 +42,7 @@ export type LeaderEvent =
    */
   | {
       readonly kind: 'revalidate';
-      readonly link: LearnerLinkId;
+      readonly link: LearnerConnectionId;
       readonly sessionId: bigint;
       readonly timeoutMs: number;
     }
@@ -55,19 +55,19 @@ export type LeaderEvent =
  * A transaction to apply or an event to handle on the leader. The caller must process these in order, so that the reply
  * to a sync request is sent after earlier commits and before later ones.
  */
-export type LeaderStep =
+export type LeaderTxnOrEvent =
   { readonly kind: 'apply'; readonly txn: Transaction } | { readonly kind: 'event'; readonly event: LeaderEvent };
 
 export interface LeaderEffects {
   readonly persist: readonly Transaction[];
   readonly tasks: readonly ReplicationDiskTask[];
-  readonly send: readonly { readonly link: LearnerLinkId; readonly message: LeaderMessage }[];
-  readonly steps: readonly LeaderStep[];
+  readonly send: readonly { readonly link: LearnerConnectionId; readonly message: LeaderMessage }[];
+  readonly steps: readonly LeaderTxnOrEvent[];
   /**
    * The learner connections that the caller must close. If a connection closes for any other reason, the caller reports
    * that with a `linkClosed` input.
    */
-  readonly close: readonly LearnerLinkId[];
+  readonly close: readonly LearnerConnectionId[];
   /** The reason why this server has stopped leading and must start a new election, or null if it still leads. */
   readonly ended: string | null;
 }
@@ -96,14 +96,14 @@ export type LearnerEvent =
  * A transaction to apply or an event to handle on a learner. The caller must process these in the order of the leader's
  * messages, because later ones may depend on earlier ones.
  */
-export type LearnerStep =
+export type LearnerTxnOrEvent =
   { readonly kind: 'apply'; readonly txn: Transaction } | { readonly kind: 'event'; readonly event: LearnerEvent };
 
 export interface LearnerEffects {
   readonly persist: readonly Transaction[];
   readonly tasks: readonly ReplicationDiskTask[];
   readonly send: readonly LearnerMessage[];
-  readonly steps: readonly LearnerStep[];
+  readonly steps: readonly LearnerTxnOrEvent[];
   /** The reason why this server has stopped following and must start a new election, or null if it still follows. */
   readonly ended: string | null;
 }

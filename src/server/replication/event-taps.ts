@@ -3,20 +3,20 @@
  * changes how the state machines behave. Pings produce no events.
  */
 
-import type { OperationSummary, ServerEventSink, QuorumPacketSummary } from '../../core/model/server-events.ts';
+import type { TxnOrRequestSummary, ServerEventSink, QuorumPacketSummary } from '../../core/model/server-events.ts';
 import { formatHexId, makeZxid } from '../../core/model/zxid.ts';
 import { getOperationName } from '../../core/wire/operations.ts';
 import type { Transaction } from '../txn/transaction.ts';
 import type { LeaderEffects, LearnerEffects } from './effects.ts';
-import type { LeaderInput } from './leader/leader-input.ts';
-import type { LearnerInput } from './learner/learner.ts';
-import type { LeaderMessage, LearnerMessage, LearnerLinkId } from './messages.ts';
+import type { LeaderStateMachineInput } from './leader/leader-input.ts';
+import type { LearnerStateMachineInput } from './learner/learner.ts';
+import type { LeaderMessage, LearnerMessage, LearnerConnectionId } from './messages.ts';
 
 /** A catch-up event lists at most this many of the transactions that the learner missed. */
 const MAX_LISTED_CHANGES = 8;
 const SYNC_PACKET_NAMES = { diff: 'DIFF', trunc: 'TRUNC', snap: 'SNAP' } as const;
 
-function describeTransaction({ header, body }: Transaction): OperationSummary & { readonly zxid: string } {
+function describeTransaction({ header, body }: Transaction): TxnOrRequestSummary & { readonly zxid: string } {
   const first = 'parts' in body ? (body.parts[0] ?? body) : body;
   const path = 'path' in first ? first.path : 'paths' in first ? first.paths?.[0] : undefined;
   const op = 'err' in body ? 'error' : getOperationName(body.type);
@@ -56,10 +56,10 @@ function emitPacket(
 }
 
 /** Emits the trace events for one step of a learner. `master` is the id of the server that it is connected to. */
-export function emitLearnerStepEvents(
+export function emitLearnerTraceEvents(
   emit: ServerEventSink,
   { master, observer }: { master: bigint; observer: boolean },
-  input: LearnerInput,
+  input: LearnerStateMachineInput,
   effects: LearnerEffects,
 ): void {
   if (input.kind === 'message') emitPacket(emit, 'received', Number(master), input.message);
@@ -79,11 +79,11 @@ interface ServerProgress {
 }
 
 /** Emits the trace events for the steps of a leader during one epoch. */
-export class LeaderEventTap {
+export class LeaderTraceEventEmitter {
   readonly #emit: ServerEventSink;
   readonly #voters: () => ReadonlySet<bigint>;
   readonly #own: ServerProgress;
-  readonly #learners = new Map<LearnerLinkId, ServerProgress>();
+  readonly #learners = new Map<LearnerConnectionId, ServerProgress>();
 
   constructor(emit: ServerEventSink, sid: bigint, voters: () => ReadonlySet<bigint>) {
     this.#emit = emit;
@@ -91,7 +91,7 @@ export class LeaderEventTap {
     this.#own = { sid, from: 0n, acked: 0n };
   }
 
-  step(input: LeaderInput, effects: LeaderEffects): void {
+  step(input: LeaderStateMachineInput, effects: LeaderEffects): void {
     if (input.kind === 'message') this.#onReceived(input.link, input.message);
     else if (input.kind === 'linkClosed') this.#learners.delete(input.link);
     else if (input.kind === 'durable') {
@@ -107,7 +107,7 @@ export class LeaderEventTap {
     for (const link of effects.close) this.#learners.delete(link);
   }
 
-  #onReceived(link: LearnerLinkId, message: LearnerMessage): void {
+  #onReceived(link: LearnerConnectionId, message: LearnerMessage): void {
     if (message.kind === 'info') this.#learners.set(link, { sid: message.sid, from: 0n, acked: 0n });
     const learner = this.#learners.get(link);
     if (learner === undefined) return;
@@ -116,7 +116,7 @@ export class LeaderEventTap {
     emitPacket(this.#emit, 'received', Number(learner.sid), message);
   }
 
-  #onSent(link: LearnerLinkId, message: LeaderMessage, { send }: LeaderEffects): void {
+  #onSent(link: LearnerConnectionId, message: LeaderMessage, { send }: LeaderEffects): void {
     const learner = this.#learners.get(link);
     if (learner === undefined) return;
     const peer = Number(learner.sid);

@@ -7,10 +7,10 @@ import type { Id } from '../../core/model/acl.ts';
 import type { Transaction } from '../txn/transaction.ts';
 
 /** Identifies a learner connection on the leader. A learner that reconnects gets a new id. */
-export type LearnerLinkId = number;
+export type LearnerConnectionId = number;
 
 /** A recently active session and its timeout, as reported in a learner's ping. */
-export interface TouchedSession {
+export interface RecentlyActiveSession {
   readonly id: bigint;
   readonly timeoutMs: number;
 }
@@ -37,7 +37,7 @@ export type LearnerMessage =
   /** ACKEPOCH. `currentEpoch` is the learner's current epoch, or -1 if it had already accepted the offered epoch. */
   | { readonly kind: 'ackEpoch'; readonly lastZxid: bigint; readonly currentEpoch: number }
   | { readonly kind: 'ack'; readonly zxid: bigint }
-  | { readonly kind: 'ping'; readonly zxid: bigint; readonly sessions: readonly TouchedSession[] }
+  | { readonly kind: 'ping'; readonly zxid: bigint; readonly sessions: readonly RecentlyActiveSession[] }
   | { readonly kind: 'revalidate'; readonly sessionId: bigint; readonly timeoutMs: number }
   | { readonly kind: 'request'; readonly request: ForwardedRequest };
 

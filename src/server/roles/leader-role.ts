@@ -8,7 +8,7 @@ import {
   type CommittedWrite,
   type ServerRoleEffects,
   type ServerRole,
-  type ServerRoleInput,
+  type ServerRoleInputEvent,
 } from './server-role.ts';
 import { CommitProcessor } from '../processors/commit-processor.ts';
 import type { PrepRequestProcessor } from '../processors/prepare/prep-request-processor.ts';
@@ -31,7 +31,7 @@ export class LeaderRole implements ServerRole {
     return this.#inFlight.size + this.#syncs.length + this.#commitProcessor.heldReads;
   }
 
-  step(input: ServerRoleInput): ServerRoleEffects {
+  step(input: ServerRoleInputEvent): ServerRoleEffects {
     if (input.kind === 'applied') this.#prepProcessor.onApplied(input.zxid);
     if (input.kind !== 'request') return NO_ROLE_EFFECTS;
     const { request, wallMs, monotonicMs } = input;

@@ -9,7 +9,7 @@ import {
   type CommittedWrite,
   type ServerRoleEffects,
   type ServerRole,
-  type ServerRoleInput,
+  type ServerRoleInputEvent,
 } from './server-role.ts';
 import { CommitProcessor } from '../processors/commit-processor.ts';
 import { needsCommit, OpCode, type ServerRequest } from '../processors/server-request.ts';
@@ -31,7 +31,7 @@ export class LearnerRole implements ServerRole {
     return this.#pending + this.#commitProcessor.heldReads;
   }
 
-  step(input: ServerRoleInput): ServerRoleEffects {
+  step(input: ServerRoleInputEvent): ServerRoleEffects {
     if (input.kind !== 'request') return NO_ROLE_EFFECTS;
     const { request } = input;
     const { sessionId, type } = request;

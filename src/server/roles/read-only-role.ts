@@ -4,7 +4,7 @@
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';
-import { NO_ROLE_EFFECTS, type ServerRoleEffects, type ServerRole, type ServerRoleInput } from './server-role.ts';
+import { NO_ROLE_EFFECTS, type ServerRoleEffects, type ServerRole, type ServerRoleInputEvent } from './server-role.ts';
 import { isWriteOpcode, OpCode } from '../processors/server-request.ts';
 
 /**
@@ -19,7 +19,7 @@ export class ReadOnlyRole implements ServerRole {
   readonly mode = 'read-only';
   readonly pending = 0;
 
-  step(input: ServerRoleInput): ServerRoleEffects {
+  step(input: ServerRoleInputEvent): ServerRoleEffects {
     if (input.kind !== 'request') return NO_ROLE_EFFECTS;
     const { request } = input;
     const { type } = request;

@@ -21,7 +21,7 @@ export interface CommittedWrite {
   readonly released: readonly ServerRequest[];
 }
 
-/** A message from this server's role to other ensemble members. The class LeaderEpoch or LearnerEpoch sends it. */
+/** A message from this server's role to other ensemble members. The class LeaderEpochRunner or LearnerRoleForEpoch sends it. */
 export type ServerRoleOutboundMessage =
   /** On the leader, proposes a transaction. */
   | { readonly kind: 'propose'; readonly txn: Transaction }
@@ -42,7 +42,7 @@ export interface ServerRoleEffects {
 }
 
 /** An event that a server role (standalone, leader or learner) processes. */
-export type ServerRoleInput =
+export type ServerRoleInputEvent =
   | { readonly kind: 'request'; readonly request: ServerRequest; readonly wallMs: number; readonly monotonicMs: number }
   /** All transactions up to this zxid are on disk. */
   | { readonly kind: 'durable'; readonly zxid: bigint }
@@ -54,7 +54,7 @@ export type ServerRoleInput =
  * It only returns effects, which describe the I/O that the caller must perform.
  */
 export interface ServerRole {
-  step(input: ServerRoleInput): ServerRoleEffects;
+  step(input: ServerRoleInputEvent): ServerRoleEffects;
   /** The number of accepted requests that have no reply yet. */
   readonly pending: number;
   /** The mode that `srvr` reports. */

@@ -8,7 +8,7 @@ import {
   type CommittedWrite,
   type ServerRoleEffects,
   type ServerRole,
-  type ServerRoleInput,
+  type ServerRoleInputEvent,
 } from './server-role.ts';
 import { CommitProcessor } from '../processors/commit-processor.ts';
 import type { PrepRequestProcessor } from '../processors/prepare/prep-request-processor.ts';
@@ -34,7 +34,7 @@ export class StandaloneRole implements ServerRole {
     return this.#inFlight.length + this.#commitProcessor.heldReads;
   }
 
-  step(input: ServerRoleInput): ServerRoleEffects {
+  step(input: ServerRoleInputEvent): ServerRoleEffects {
     switch (input.kind) {
       case 'request':
         return this.#onRequest(input.request, { wallMs: input.wallMs, monotonicMs: input.monotonicMs });

@@ -11,7 +11,7 @@ import { WORLD_ANYONE_ID, equalAcls, OPEN_ACL, type Acl } from '../../core/model
 import type { SnapshotAcl } from '../txn/snapshot-content.ts';
 
 /** The slot of the open ACL (world:anyone with all permissions), which is not reference counted. */
-export const OPEN_ACL_SLOT = -1;
+export const OPEN_ACL_CACHE_INDEX = -1;
 const OPEN_KEY = -1n;
 
 /**
@@ -33,7 +33,7 @@ export class AclCache {
   readonly #keys = new Map<bigint, number>();
   #lastKey = 0n;
   /** The most recently acquired slot. It is checked first, because consecutive creates usually share an ACL. */
-  #recent = OPEN_ACL_SLOT;
+  #recent = OPEN_ACL_CACHE_INDEX;
 
   /** The highest key assigned so far. */
   get lastKey(): bigint {
@@ -59,18 +59,18 @@ export class AclCache {
 
   /** Decrements the slot's reference count, and removes the ACL if it reaches 0. */
   release(slot: number): void {
-    if (slot === OPEN_ACL_SLOT) return;
+    if (slot === OPEN_ACL_CACHE_INDEX) return;
     const entry = this.#entry(slot);
     entry.users--;
     if (entry.users <= 0) this.#drop(slot, entry);
   }
 
   acl(slot: number): readonly Acl[] {
-    return slot === OPEN_ACL_SLOT ? OPEN_ACL : this.#entry(slot).acl;
+    return slot === OPEN_ACL_CACHE_INDEX ? OPEN_ACL : this.#entry(slot).acl;
   }
 
   key(slot: number): bigint {
-    return slot === OPEN_ACL_SLOT ? OPEN_KEY : this.#entry(slot).key;
+    return slot === OPEN_ACL_CACHE_INDEX ? OPEN_KEY : this.#entry(slot).key;
   }
 
   /** Returns all current ACLs with their keys. */
@@ -95,7 +95,7 @@ export class AclCache {
    * its index (slot) in the cache.
    */
   acquireByKey(key: bigint): number {
-    if (key === OPEN_KEY) return OPEN_ACL_SLOT;
+    if (key === OPEN_KEY) return OPEN_ACL_CACHE_INDEX;
     const slot = this.#keys.get(key) ?? this.#add(key, DENY_ALL_ACL);
     this.#entry(slot).users++;
     return slot;
@@ -115,7 +115,7 @@ export class AclCache {
     this.#slots.clear();
     this.#keys.clear();
     this.#lastKey = 0n;
-    this.#recent = OPEN_ACL_SLOT;
+    this.#recent = OPEN_ACL_CACHE_INDEX;
   }
 
   #add(key: bigint, acl: readonly Acl[]): number {
@@ -134,7 +134,7 @@ export class AclCache {
     this.#keys.delete(entry.key);
     const text = toLookupKey(entry.acl);
     if (this.#slots.get(text) === slot) this.#slots.delete(text);
-    if (this.#recent === slot) this.#recent = OPEN_ACL_SLOT;
+    if (this.#recent === slot) this.#recent = OPEN_ACL_CACHE_INDEX;
   }
 
   #entry(slot: number): Entry {

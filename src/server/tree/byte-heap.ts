@@ -11,7 +11,7 @@ import { invariant } from '../../core/base/invariant.ts';
  * A reference to a byte string that the allocator stores. 0 is the empty string. A negative value refers to a long
  * string, which has its own array.
  */
-export type ByteHeapRef = number;
+export type ByteBlockRef = number;
 
 const UNIT_SHIFT = 3;
 const CHUNK_SHIFT = 18;
@@ -20,14 +20,14 @@ const CHUNK_UNITS_MASK = (1 << CHUNK_UNITS_SHIFT) - 1;
 const CHUNK_BYTES = 1 << CHUNK_SHIFT;
 /** Strings longer than this get their own array. */
 const MAX_SHORT_BYTES = 1024;
-const CLASS_BYTES = classSizes();
-const CLASS_OF_UNITS = classOfUnits();
+const CLASS_BYTES = computeSizeClasses();
+const CLASS_OF_UNITS = buildSizeClassLookup();
 
 /**
  * Returns the block sizes that the allocator uses. Up to 128 bytes, the sizes grow in steps of 8 bytes. Above that,
  * there are eight sizes between each power of two and the next. So at most an eighth of such a block is wasted.
  */
-function classSizes(): number[] {
+function computeSizeClasses(): number[] {
   const sizes: number[] = [];
   for (let bytes = 8; bytes <= MAX_SHORT_BYTES; bytes += Math.max(8, 2 ** (Math.floor(Math.log2(bytes)) - 3))) {
     sizes.push(bytes);
@@ -35,7 +35,7 @@ function classSizes(): number[] {
   return sizes;
 }
 
-function classOfUnits(): Uint8Array {
+function buildSizeClassLookup(): Uint8Array {
   const classes = new Uint8Array((MAX_SHORT_BYTES >> UNIT_SHIFT) + 1);
   for (let units = 0, at = 0; units < classes.length; units++) {
     if (units << UNIT_SHIFT > (CLASS_BYTES[at] as number)) at++;
@@ -44,7 +44,7 @@ function classOfUnits(): Uint8Array {
   return classes;
 }
 
-export class ByteHeap {
+export class ByteBlockAllocator {
   readonly #chunks: Uint8Array[] = [];
   readonly #long: (Uint8Array | undefined)[] = [];
   readonly #longFree: number[] = [];
@@ -64,7 +64,7 @@ export class ByteHeap {
   }
 
   /** Stores a copy of bytes[from, to). */
-  put(bytes: Uint8Array, from = 0, to = bytes.length): ByteHeapRef {
+  put(bytes: Uint8Array, from = 0, to = bytes.length): ByteBlockRef {
     const length = to - from;
     if (length === 0) return 0;
     if (length > MAX_SHORT_BYTES) return this.#putLong(bytes.slice(from, to));
@@ -81,7 +81,7 @@ export class ByteHeap {
    *
    * @param length The length of the stored string.
    */
-  copy(ref: ByteHeapRef, length: number): Uint8Array {
+  copy(ref: ByteBlockRef, length: number): Uint8Array {
     if (length === 0) return EMPTY_BYTES;
     // A negative ref denotes a long byte string, which has its own array. That array is never modified, so no copy is
     // needed.
@@ -91,7 +91,7 @@ export class ByteHeap {
   }
 
   /** Returns a view of the stored bytes, which is valid until the string is freed. */
-  view(ref: ByteHeapRef, length: number): Uint8Array {
+  view(ref: ByteBlockRef, length: number): Uint8Array {
     if (length === 0) return EMPTY_BYTES;
     const at = this.offsetOf(ref);
     return this.chunkOf(ref).subarray(at, at + length);
@@ -101,12 +101,12 @@ export class ByteHeap {
    * Returns the underlying array that contains the byte string. With this array, a caller can compare the string
    * without copying it.
    */
-  chunkOf(ref: ByteHeapRef): Uint8Array {
+  chunkOf(ref: ByteBlockRef): Uint8Array {
     return ref < 0 ? this.#longOf(ref) : (this.#chunks[ref >>> CHUNK_UNITS_SHIFT] ?? EMPTY_BYTES);
   }
 
   /** Returns the string's offset in the array that `chunkOf` returns. */
-  offsetOf(ref: ByteHeapRef): number {
+  offsetOf(ref: ByteBlockRef): number {
     return ref < 0 ? 0 : (ref & CHUNK_UNITS_MASK) << UNIT_SHIFT;
   }
 
@@ -115,7 +115,7 @@ export class ByteHeap {
    *
    * @param length The length of the stored string.
    */
-  free(ref: ByteHeapRef, length: number): void {
+  free(ref: ByteBlockRef, length: number): void {
     if (length === 0) return;
     if (ref < 0) {
       this.#long[-ref - 1] = undefined;
@@ -127,19 +127,19 @@ export class ByteHeap {
     this.#free[sizeClass] = ref;
   }
 
-  #putLong(copy: Uint8Array): ByteHeapRef {
+  #putLong(copy: Uint8Array): ByteBlockRef {
     const at = this.#longFree.pop() ?? this.#long.length;
     this.#long[at] = copy;
     return -at - 1;
   }
 
-  #longOf(ref: ByteHeapRef): Uint8Array {
+  #longOf(ref: ByteBlockRef): Uint8Array {
     const bytes = this.#long[-ref - 1];
     invariant(bytes !== undefined, `long string ${ref} was freed`);
     return bytes;
   }
 
-  #allocate(sizeClass: number): ByteHeapRef {
+  #allocate(sizeClass: number): ByteBlockRef {
     const free = this.#free[sizeClass] as number;
     if (free !== 0) {
       this.#free[sizeClass] = readRef(this.chunkOf(free), this.offsetOf(free));

@@ -14,12 +14,12 @@ import type {
   TxnApplyResult,
   NodeSummary,
   NodeWithData,
-  NodeForReply,
+  ZnodeFieldsForReadReply,
   MutableTree,
 } from './tree-reader.ts';
 import type { TreeChange } from './tree-change.ts';
-import { NodeFieldOffset, NO_NODE_ID, ROOT_NODE_ID, type NodeRecordId } from './node-records.ts';
-import { TreeState, type TreeChangeContext } from './tree-state.ts';
+import { NODE_RECORD_FIELD_OFFSETS, NO_NODE_ID, ROOT_NODE_ID, type NodeRecordId } from './node-records.ts';
+import { TreeState, type TreeTransactionContext } from './tree-state.ts';
 
 export interface DataTreeOptions {
   /** Whether TTL znodes are enabled (zookeeper.extendedTypesEnabled). */
@@ -86,16 +86,16 @@ export class DataTree implements MutableTree {
     return {
       data: store.data(id),
       acl: this.state.acl(id),
-      czxid: store.long(id, NodeFieldOffset.czxid),
-      mzxid: store.long(id, NodeFieldOffset.mzxid),
-      pzxid: store.long(id, NodeFieldOffset.pzxid),
-      ctime: store.long(id, NodeFieldOffset.ctime),
-      mtime: store.long(id, NodeFieldOffset.mtime),
-      version: store.int(id, NodeFieldOffset.version),
-      cversion: store.int(id, NodeFieldOffset.cversion),
-      aversion: store.int(id, NodeFieldOffset.aversion),
-      ephemeralOwner: store.long(id, NodeFieldOffset.owner),
-      childCount: store.int(id, NodeFieldOffset.childCount),
+      czxid: store.long(id, NODE_RECORD_FIELD_OFFSETS.czxid),
+      mzxid: store.long(id, NODE_RECORD_FIELD_OFFSETS.mzxid),
+      pzxid: store.long(id, NODE_RECORD_FIELD_OFFSETS.pzxid),
+      ctime: store.long(id, NODE_RECORD_FIELD_OFFSETS.ctime),
+      mtime: store.long(id, NODE_RECORD_FIELD_OFFSETS.mtime),
+      version: store.int(id, NODE_RECORD_FIELD_OFFSETS.version),
+      cversion: store.int(id, NODE_RECORD_FIELD_OFFSETS.cversion),
+      aversion: store.int(id, NODE_RECORD_FIELD_OFFSETS.aversion),
+      ephemeralOwner: store.long(id, NODE_RECORD_FIELD_OFFSETS.owner),
+      childCount: store.int(id, NODE_RECORD_FIELD_OFFSETS.childCount),
     };
   }
 
@@ -108,16 +108,16 @@ export class DataTree implements MutableTree {
       dataBytes: Math.max(store.dataLength(id), 0),
       content: store.content(id),
       acl: this.state.acl(id),
-      czxid: store.long(id, NodeFieldOffset.czxid),
-      mzxid: store.long(id, NodeFieldOffset.mzxid),
-      pzxid: store.long(id, NodeFieldOffset.pzxid),
-      ctime: store.long(id, NodeFieldOffset.ctime),
-      mtime: store.long(id, NodeFieldOffset.mtime),
-      version: store.int(id, NodeFieldOffset.version),
-      cversion: store.int(id, NodeFieldOffset.cversion),
-      aversion: store.int(id, NodeFieldOffset.aversion),
-      ephemeralOwner: store.long(id, NodeFieldOffset.owner),
-      childCount: store.int(id, NodeFieldOffset.childCount),
+      czxid: store.long(id, NODE_RECORD_FIELD_OFFSETS.czxid),
+      mzxid: store.long(id, NODE_RECORD_FIELD_OFFSETS.mzxid),
+      pzxid: store.long(id, NODE_RECORD_FIELD_OFFSETS.pzxid),
+      ctime: store.long(id, NODE_RECORD_FIELD_OFFSETS.ctime),
+      mtime: store.long(id, NODE_RECORD_FIELD_OFFSETS.mtime),
+      version: store.int(id, NODE_RECORD_FIELD_OFFSETS.version),
+      cversion: store.int(id, NODE_RECORD_FIELD_OFFSETS.cversion),
+      aversion: store.int(id, NODE_RECORD_FIELD_OFFSETS.aversion),
+      ephemeralOwner: store.long(id, NODE_RECORD_FIELD_OFFSETS.owner),
+      childCount: store.int(id, NODE_RECORD_FIELD_OFFSETS.childCount),
       digest: -1,
     };
   }
@@ -127,7 +127,7 @@ export class DataTree implements MutableTree {
     return id === NO_NODE_ID ? undefined : this.#stat(id);
   }
 
-  getNodeForReply(path: string): NodeForReply | undefined {
+  getNodeForReply(path: string): ZnodeFieldsForReadReply | undefined {
     const id = this.state.find(path);
     return id === NO_NODE_ID
       ? undefined
@@ -181,7 +181,7 @@ export class DataTree implements MutableTree {
 
   apply(txn: Transaction): AppliedTxn {
     const changes: TreeChange[] = [];
-    const context: TreeChangeContext = { zxid: txn.header.zxid, timeMs: txn.header.timeMs, changes };
+    const context: TreeTransactionContext = { zxid: txn.header.zxid, timeMs: txn.header.timeMs, changes };
     const result = this.#apply(txn.header, txn.body, context);
     this.#advanceZxid(txn.header.zxid);
     return { result, changes };
@@ -208,7 +208,7 @@ export class DataTree implements MutableTree {
     if (zxid > this.lastZxid) this.lastZxid = zxid;
   }
 
-  #apply(header: TxnHeader, body: TxnBody, context: TreeChangeContext): TxnApplyResult {
+  #apply(header: TxnHeader, body: TxnBody, context: TreeTransactionContext): TxnApplyResult {
     switch (body.type) {
       case 1:
       case 15:
@@ -242,7 +242,7 @@ export class DataTree implements MutableTree {
     }
   }
 
-  #create(header: TxnHeader, body: CreateBody, context: TreeChangeContext): TxnApplyResult {
+  #create(header: TxnHeader, body: CreateBody, context: TreeTransactionContext): TxnApplyResult {
     const { path, data, acl, parentCVersion } = body;
     const owner = getStoredEphemeralOwner(header, body);
     const id = this.state.create({ path, data, acl, owner, parentCVersion }, context);
@@ -256,7 +256,7 @@ export class DataTree implements MutableTree {
     path: string,
     id: number,
     data: Uint8Array | null,
-    context: TreeChangeContext,
+    context: TreeTransactionContext,
   ): TxnApplyResult {
     if (id < 0) return { type: -1, err: id };
     if (context.changes === null) return REPLAY_RESULT;
@@ -268,7 +268,7 @@ export class DataTree implements MutableTree {
    * every operation is an error result. The operations before the failed one get the code 0, and those after it get
    * RuntimeInconsistency.
    */
-  #multi(header: TxnHeader, parts: readonly TxnBody[], context: TreeChangeContext): TxnApplyResult {
+  #multi(header: TxnHeader, parts: readonly TxnBody[], context: TreeTransactionContext): TxnApplyResult {
     if (!parts.some((part) => part.type === -1)) {
       return { type: 14, err: 0, parts: parts.map((part) => this.#apply(header, part, context)) };
     }
@@ -287,26 +287,26 @@ export class DataTree implements MutableTree {
    * Deletes the listed paths in order, and then any ephemeral znodes that the session still owns
    * (DataTree.killSession).
    */
-  #closeSession(sessionId: bigint, paths: readonly string[] | null, context: TreeChangeContext): void {
+  #closeSession(sessionId: bigint, paths: readonly string[] | null, context: TreeTransactionContext): void {
     for (const path of paths ?? []) this.state.delete(path, context);
     for (const path of this.ephemeralsOf(sessionId)) this.state.delete(path, context);
   }
 
   #stat(id: NodeRecordId): Stat {
     const { store } = this.state;
-    const numChildren = store.int(id, NodeFieldOffset.childCount);
+    const numChildren = store.int(id, NODE_RECORD_FIELD_OFFSETS.childCount);
     return {
-      czxid: store.long(id, NodeFieldOffset.czxid),
-      mzxid: store.long(id, NodeFieldOffset.mzxid),
-      ctime: store.long(id, NodeFieldOffset.ctime),
-      mtime: store.long(id, NodeFieldOffset.mtime),
-      version: store.int(id, NodeFieldOffset.version),
-      cversion: (store.int(id, NodeFieldOffset.cversion) * 2 - numChildren) | 0,
-      aversion: store.int(id, NodeFieldOffset.aversion),
-      ephemeralOwner: this.state.owners.toClientVisibleOwner(store.long(id, NodeFieldOffset.owner)),
+      czxid: store.long(id, NODE_RECORD_FIELD_OFFSETS.czxid),
+      mzxid: store.long(id, NODE_RECORD_FIELD_OFFSETS.mzxid),
+      ctime: store.long(id, NODE_RECORD_FIELD_OFFSETS.ctime),
+      mtime: store.long(id, NODE_RECORD_FIELD_OFFSETS.mtime),
+      version: store.int(id, NODE_RECORD_FIELD_OFFSETS.version),
+      cversion: (store.int(id, NODE_RECORD_FIELD_OFFSETS.cversion) * 2 - numChildren) | 0,
+      aversion: store.int(id, NODE_RECORD_FIELD_OFFSETS.aversion),
+      ephemeralOwner: this.state.owners.toClientVisibleOwner(store.long(id, NODE_RECORD_FIELD_OFFSETS.owner)),
       dataLength: Math.max(store.dataLength(id), 0),
       numChildren,
-      pzxid: store.long(id, NodeFieldOffset.pzxid),
+      pzxid: store.long(id, NODE_RECORD_FIELD_OFFSETS.pzxid),
     };
   }
 

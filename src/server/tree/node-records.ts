@@ -8,9 +8,9 @@ import { crc32 } from '../../core/base/checksum.ts';
 import { invariant } from '../../core/base/invariant.ts';
 import { decodeUtf8 } from '../../core/base/utf8.ts';
 import { JuteWriter } from '../../core/wire/jute/jute-writer.ts';
-import { ByteHeap } from './byte-heap.ts';
+import { ByteBlockAllocator } from './byte-heap.ts';
 import { ChildrenCache } from './children-cache.ts';
-import { RecordSlab } from './record-slab.ts';
+import { FixedSizeRecordAllocator } from './record-slab.ts';
 
 /** The index of a znode's record. It is reused after the znode is deleted. */
 export type NodeRecordId = number;
@@ -22,7 +22,7 @@ export const ROOT_NODE_ID: NodeRecordId = 0;
 const EXT = 64;
 
 /** The byte offsets of a znode's fields. Fields from EXT upward are stored only if they are not the default. */
-export const NodeFieldOffset = {
+export const NODE_RECORD_FIELD_OFFSETS = {
   czxid: 0,
   ctime: 8,
   aclSlot: 16,
@@ -36,8 +36,8 @@ export const NodeFieldOffset = {
   childCount: 108,
 } as const;
 
-export type NodeLongFieldOffset = 0 | 8 | 64 | 72 | 80 | 88;
-export type NodeIntFieldOffset = 16 | 96 | 100 | 104 | 108;
+export type NodeRecordInt64Offset = 0 | 8 | 64 | 72 | 80 | 88;
+export type NodeRecordInt32Offset = 16 | 96 | 100 | 104 | 108;
 
 const PARENT = 20;
 const NEXT = 24;
@@ -68,9 +68,9 @@ const digested = new Uint8Array(60);
 const digestedView = new DataView(digested.buffer);
 
 export class NodeRecordStore {
-  readonly #heap = new ByteHeap();
-  readonly #nodes = new RecordSlab(NODE_BYTES, CHUNK_SHIFT);
-  readonly #ext = new RecordSlab(EXT_BYTES, CHUNK_SHIFT);
+  readonly #heap = new ByteBlockAllocator();
+  readonly #nodes = new FixedSizeRecordAllocator(NODE_BYTES, CHUNK_SHIFT);
+  readonly #ext = new FixedSizeRecordAllocator(EXT_BYTES, CHUNK_SHIFT);
   readonly #lists = new ChildrenCache();
   readonly #seed: number;
   #buckets = new Int32Array(MIN_BUCKETS).fill(NO_NODE_ID);
@@ -92,26 +92,29 @@ export class NodeRecordStore {
     return this.#nodes.heldBytes + this.#ext.heldBytes + this.#buckets.byteLength + this.#heap.heldBytes;
   }
 
-  long(id: NodeRecordId, field: NodeLongFieldOffset): bigint {
+  long(id: NodeRecordId, field: NodeRecordInt64Offset): bigint {
     if (field < EXT) return this.#nodes.long(id, field);
     const ext = this.#nodes.int(id, EXT_ID);
     if (ext !== 0) return this.#ext.long(ext - 1, field - EXT);
-    if (field === NodeFieldOffset.owner) return 0n;
-    return this.#nodes.long(id, field === NodeFieldOffset.mtime ? NodeFieldOffset.ctime : NodeFieldOffset.czxid);
+    if (field === NODE_RECORD_FIELD_OFFSETS.owner) return 0n;
+    return this.#nodes.long(
+      id,
+      field === NODE_RECORD_FIELD_OFFSETS.mtime ? NODE_RECORD_FIELD_OFFSETS.ctime : NODE_RECORD_FIELD_OFFSETS.czxid,
+    );
   }
 
   /** Sets a 64-bit field. Set czxid and ctime first, because mzxid, pzxid and mtime default to them. */
-  setLong(id: NodeRecordId, field: NodeLongFieldOffset, value: bigint): void {
+  setLong(id: NodeRecordId, field: NodeRecordInt64Offset, value: bigint): void {
     if (field < EXT) this.#nodes.setLong(id, field, value);
     else if (this.#nodes.int(id, EXT_ID) !== 0 || this.long(id, field) !== value)
       this.#ext.setLong(this.#ensureExt(id), field - EXT, value);
   }
 
-  int(id: NodeRecordId, field: NodeIntFieldOffset): number {
+  int(id: NodeRecordId, field: NodeRecordInt32Offset): number {
     return field < EXT ? this.#nodes.int(id, field) : this.#extInt(id, field);
   }
 
-  setInt(id: NodeRecordId, field: Exclude<NodeIntFieldOffset, 108>, value: number): void {
+  setInt(id: NodeRecordId, field: Exclude<NodeRecordInt32Offset, 108>, value: number): void {
     if (field < EXT) this.#nodes.setInt(id, field, value);
     else if (this.#extInt(id, field) !== value) this.#ext.setInt(this.#ensureExt(id), field - EXT, value);
   }
@@ -199,7 +202,7 @@ export class NodeRecordStore {
   encodedChildren(parent: NodeRecordId): Uint8Array {
     const cached = this.firstChild(parent) === NO_NODE_ID ? NO_CHILDREN : this.#lists.get(parent);
     if (cached !== undefined) return cached;
-    listWriter.int(this.int(parent, NodeFieldOffset.childCount));
+    listWriter.int(this.int(parent, NODE_RECORD_FIELD_OFFSETS.childCount));
     for (let id = this.firstChild(parent); id !== NO_NODE_ID; id = this.nextSibling(id))
       listWriter.buffer(this.nameBytes(id));
     const list = listWriter.take();
@@ -244,23 +247,23 @@ export class NodeRecordStore {
   /** Computes the znode's unsigned 32-bit digest from its stat and its stored CRC-32 (DigestCalculator). */
   digest(id: NodeRecordId): number {
     const nodes = this.#nodes;
-    nodes.copyLong(id, NodeFieldOffset.czxid, digestedView, 0);
-    nodes.copyLong(id, NodeFieldOffset.ctime, digestedView, 24);
+    nodes.copyLong(id, NODE_RECORD_FIELD_OFFSETS.czxid, digestedView, 0);
+    nodes.copyLong(id, NODE_RECORD_FIELD_OFFSETS.ctime, digestedView, 24);
     const extId = nodes.int(id, EXT_ID);
     if (extId === 0) {
-      nodes.copyLong(id, NodeFieldOffset.czxid, digestedView, 8);
-      nodes.copyLong(id, NodeFieldOffset.czxid, digestedView, 16);
-      nodes.copyLong(id, NodeFieldOffset.ctime, digestedView, 32);
+      nodes.copyLong(id, NODE_RECORD_FIELD_OFFSETS.czxid, digestedView, 8);
+      nodes.copyLong(id, NODE_RECORD_FIELD_OFFSETS.czxid, digestedView, 16);
+      nodes.copyLong(id, NODE_RECORD_FIELD_OFFSETS.ctime, digestedView, 32);
       digested.fill(0, 40);
     } else {
       const ext = this.#ext;
-      ext.copyLong(extId - 1, NodeFieldOffset.mzxid - EXT, digestedView, 8);
-      ext.copyLong(extId - 1, NodeFieldOffset.pzxid - EXT, digestedView, 16);
-      ext.copyLong(extId - 1, NodeFieldOffset.mtime - EXT, digestedView, 32);
-      digestedView.setInt32(40, ext.int(extId - 1, NodeFieldOffset.version - EXT));
-      digestedView.setInt32(44, ext.int(extId - 1, NodeFieldOffset.cversion - EXT));
-      digestedView.setInt32(48, ext.int(extId - 1, NodeFieldOffset.aversion - EXT));
-      ext.copyLong(extId - 1, NodeFieldOffset.owner - EXT, digestedView, 52);
+      ext.copyLong(extId - 1, NODE_RECORD_FIELD_OFFSETS.mzxid - EXT, digestedView, 8);
+      ext.copyLong(extId - 1, NODE_RECORD_FIELD_OFFSETS.pzxid - EXT, digestedView, 16);
+      ext.copyLong(extId - 1, NODE_RECORD_FIELD_OFFSETS.mtime - EXT, digestedView, 32);
+      digestedView.setInt32(40, ext.int(extId - 1, NODE_RECORD_FIELD_OFFSETS.version - EXT));
+      digestedView.setInt32(44, ext.int(extId - 1, NODE_RECORD_FIELD_OFFSETS.cversion - EXT));
+      digestedView.setInt32(48, ext.int(extId - 1, NODE_RECORD_FIELD_OFFSETS.aversion - EXT));
+      ext.copyLong(extId - 1, NODE_RECORD_FIELD_OFFSETS.owner - EXT, digestedView, 52);
     }
     return crc32(digested, this.#nodes.int(id, CONTENT));
   }
@@ -276,10 +279,14 @@ export class NodeRecordStore {
     const extId = this.#nodes.int(id, EXT_ID);
     if (extId !== 0) return extId - 1;
     const ext = this.#ext.allocate();
-    const czxid = this.#nodes.long(id, NodeFieldOffset.czxid);
-    this.#ext.setLong(ext, NodeFieldOffset.mzxid - EXT, czxid);
-    this.#ext.setLong(ext, NodeFieldOffset.pzxid - EXT, czxid);
-    this.#ext.setLong(ext, NodeFieldOffset.mtime - EXT, this.#nodes.long(id, NodeFieldOffset.ctime));
+    const czxid = this.#nodes.long(id, NODE_RECORD_FIELD_OFFSETS.czxid);
+    this.#ext.setLong(ext, NODE_RECORD_FIELD_OFFSETS.mzxid - EXT, czxid);
+    this.#ext.setLong(ext, NODE_RECORD_FIELD_OFFSETS.pzxid - EXT, czxid);
+    this.#ext.setLong(
+      ext,
+      NODE_RECORD_FIELD_OFFSETS.mtime - EXT,
+      this.#nodes.long(id, NODE_RECORD_FIELD_OFFSETS.ctime),
+    );
     this.#ext.setInt(ext, FIRST - EXT, NO_NODE_ID);
     this.#nodes.setInt(id, EXT_ID, ext + 1);
     return ext;
@@ -313,7 +320,11 @@ export class NodeRecordStore {
       this.#nodes.setInt(id, PREV, last);
       this.#nodes.setInt(first, PREV, id);
     }
-    this.#ext.setInt(ext, NodeFieldOffset.childCount - EXT, this.#ext.int(ext, NodeFieldOffset.childCount - EXT) + 1);
+    this.#ext.setInt(
+      ext,
+      NODE_RECORD_FIELD_OFFSETS.childCount - EXT,
+      this.#ext.int(ext, NODE_RECORD_FIELD_OFFSETS.childCount - EXT) + 1,
+    );
   }
 
   #unlink(id: NodeRecordId): void {
@@ -325,7 +336,11 @@ export class NodeRecordStore {
     else this.#nodes.setInt(prev, NEXT, next);
     if (next !== NO_NODE_ID) this.#nodes.setInt(next, PREV, prev);
     else if (first !== id) this.#nodes.setInt(first, PREV, prev);
-    this.#ext.setInt(ext, NodeFieldOffset.childCount - EXT, this.#ext.int(ext, NodeFieldOffset.childCount - EXT) - 1);
+    this.#ext.setInt(
+      ext,
+      NODE_RECORD_FIELD_OFFSETS.childCount - EXT,
+      this.#ext.int(ext, NODE_RECORD_FIELD_OFFSETS.childCount - EXT) - 1,
+    );
   }
 
   /** Returns the name's bucket: FNV-1a seeded with the parent's id, then mixed to improve the low bits. */

@@ -1,9 +1,9 @@
 /** Finds the quota that applies to a znode (Apache's PathTrie). */
 
-import { parentPath } from '../../core/model/znode-path.ts';
+import { getParentPath } from '../../core/model/znode-path.ts';
 
 /** The paths that have a quota, that is, a `zookeeper_limits` znode below /zookeeper/quota. */
-export class QuotaRootSet {
+export class QuotaRootPaths {
   readonly #paths = new Set<string>();
 
   get size(): number {
@@ -25,7 +25,7 @@ export class QuotaRootSet {
   /** Returns the path itself or its closest ancestor that has a quota. */
   findQuotaRoot(path: string): string | undefined {
     if (this.#paths.size === 0) return undefined;
-    for (let at: string | null = path; at !== null && at !== '/'; at = parentPath(at)) {
+    for (let at: string | null = path; at !== null && at !== '/'; at = getParentPath(at)) {
       if (this.#paths.has(at)) return at;
     }
     return undefined;

@@ -13,19 +13,19 @@ import {
   encodeQuotaStats,
   getQuotaStatsPath,
 } from '../../core/model/quota-nodes.ts';
-import { QuotaRootSet } from './quota-paths.ts';
+import { QuotaRootPaths } from './quota-paths.ts';
 
-export interface QuotaNodeSource {
+export interface ZnodeLookupForQuotas {
   readonly store: NodeRecordStore;
   find(path: string): NodeRecordId;
   pathOf(id: NodeRecordId): string;
 }
 
 export class QuotaTracker {
-  readonly #nodes: QuotaNodeSource;
-  readonly #paths = new QuotaRootSet();
+  readonly #nodes: ZnodeLookupForQuotas;
+  readonly #paths = new QuotaRootPaths();
 
-  constructor(nodes: QuotaNodeSource) {
+  constructor(nodes: ZnodeLookupForQuotas) {
     this.#nodes = nodes;
   }
 

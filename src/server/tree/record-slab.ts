@@ -1,17 +1,17 @@
 /** A slab allocator for fixed-size records. Records live in large buffers, so they add no garbage collection cost. */
 
 /** The index of a record, starting at 0. It is reused after the record is freed. */
-export type SlabRecordId = number;
+export type AllocatedRecordId = number;
 
 const NO_RECORD = -1;
 
-export class RecordSlab {
+export class FixedSizeRecordAllocator {
   readonly #recordBytes: number;
   readonly #shift: number;
   readonly #mask: number;
   readonly #views: DataView[] = [];
   #top = 0;
-  #freeHead: SlabRecordId = NO_RECORD;
+  #freeHead: AllocatedRecordId = NO_RECORD;
 
   /**
    * @param recordBytes The record size, which must be a multiple of 4.
@@ -33,7 +33,7 @@ export class RecordSlab {
   }
 
   /** Allocates a record that is filled with zeros. */
-  allocate(): SlabRecordId {
+  allocate(): AllocatedRecordId {
     const free = this.#freeHead;
     if (free !== NO_RECORD) {
       this.#freeHead = this.int(free, 0);
@@ -47,32 +47,32 @@ export class RecordSlab {
   }
 
   /** Frees a record. Its first four bytes are overwritten, and the rest is unchanged until it is reused. */
-  free(id: SlabRecordId): void {
+  free(id: AllocatedRecordId): void {
     this.setInt(id, 0, this.#freeHead);
     this.#freeHead = id;
   }
 
-  int(id: SlabRecordId, field: number): number {
+  int(id: AllocatedRecordId, field: number): number {
     return (this.#views[id >>> this.#shift] as DataView).getInt32((id & this.#mask) * this.#recordBytes + field);
   }
 
-  setInt(id: SlabRecordId, field: number, value: number): void {
+  setInt(id: AllocatedRecordId, field: number, value: number): void {
     (this.#views[id >>> this.#shift] as DataView).setInt32((id & this.#mask) * this.#recordBytes + field, value);
   }
 
-  long(id: SlabRecordId, field: number): bigint {
+  long(id: AllocatedRecordId, field: number): bigint {
     return (this.#views[id >>> this.#shift] as DataView).getBigInt64((id & this.#mask) * this.#recordBytes + field);
   }
 
   /** Copies an 8-byte field to another buffer without allocating a bigint. */
-  copyLong(id: SlabRecordId, field: number, to: DataView, at: number): void {
+  copyLong(id: AllocatedRecordId, field: number, to: DataView, at: number): void {
     const view = this.#views[id >>> this.#shift] as DataView;
     const from = (id & this.#mask) * this.#recordBytes + field;
     to.setInt32(at, view.getInt32(from));
     to.setInt32(at + 4, view.getInt32(from + 4));
   }
 
-  setLong(id: SlabRecordId, field: number, value: bigint): void {
+  setLong(id: AllocatedRecordId, field: number, value: bigint): void {
     (this.#views[id >>> this.#shift] as DataView).setBigInt64((id & this.#mask) * this.#recordBytes + field, value);
   }
 }

@@ -2,10 +2,10 @@
 
 import { WireError } from '../../core/model/errors.ts';
 import type { SnapshotAcl, SnapshotNode } from '../txn/snapshot-content.ts';
-import { NodeFieldOffset, NO_NODE_ID, ROOT_NODE_ID, type NodeRecordId } from './node-records.ts';
+import { NODE_RECORD_FIELD_OFFSETS, NO_NODE_ID, ROOT_NODE_ID, type NodeRecordId } from './node-records.ts';
 import type { TreeState } from './tree-state.ts';
 
-export class TreeLoader {
+export class SnapshotTreeLoader {
   readonly #state: TreeState;
   #started = false;
   #hasRoot = false;
@@ -29,16 +29,16 @@ export class TreeLoader {
     const { path, store } = this.#state;
     path.setBytes(node.path);
     const id = path.length === 0 ? this.#root() : this.#child();
-    store.setLong(id, NodeFieldOffset.czxid, node.czxid);
-    store.setLong(id, NodeFieldOffset.ctime, node.ctime);
-    store.setLong(id, NodeFieldOffset.mzxid, node.mzxid);
-    store.setLong(id, NodeFieldOffset.pzxid, node.pzxid);
-    store.setLong(id, NodeFieldOffset.mtime, node.mtime);
-    store.setInt(id, NodeFieldOffset.version, node.version);
-    store.setInt(id, NodeFieldOffset.cversion, node.cversion);
-    store.setInt(id, NodeFieldOffset.aversion, node.aversion);
-    store.setLong(id, NodeFieldOffset.owner, node.ephemeralOwner);
-    store.setInt(id, NodeFieldOffset.aclSlot, this.#state.acls.acquireByKey(node.aclKey));
+    store.setLong(id, NODE_RECORD_FIELD_OFFSETS.czxid, node.czxid);
+    store.setLong(id, NODE_RECORD_FIELD_OFFSETS.ctime, node.ctime);
+    store.setLong(id, NODE_RECORD_FIELD_OFFSETS.mzxid, node.mzxid);
+    store.setLong(id, NODE_RECORD_FIELD_OFFSETS.pzxid, node.pzxid);
+    store.setLong(id, NODE_RECORD_FIELD_OFFSETS.mtime, node.mtime);
+    store.setInt(id, NODE_RECORD_FIELD_OFFSETS.version, node.version);
+    store.setInt(id, NODE_RECORD_FIELD_OFFSETS.cversion, node.cversion);
+    store.setInt(id, NODE_RECORD_FIELD_OFFSETS.aversion, node.aversion);
+    store.setLong(id, NODE_RECORD_FIELD_OFFSETS.owner, node.ephemeralOwner);
+    store.setInt(id, NODE_RECORD_FIELD_OFFSETS.aclSlot, this.#state.acls.acquireByKey(node.aclKey));
     store.setData(id, node.data);
     this.#state.startDigest(id, node.data);
     if (id !== ROOT_NODE_ID) this.#state.owners.add(id, node.ephemeralOwner);

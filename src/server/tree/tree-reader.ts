@@ -29,7 +29,7 @@ export interface NodeWithData extends PersistedNodeFields {
 }
 
 /** The znode fields that are needed to reply to a read request. */
-export interface NodeForReply {
+export interface ZnodeFieldsForReadReply {
   readonly path: string;
   /** A view of the znode's data, which is valid until the next transaction. */
   readonly data: Uint8Array | null;
@@ -86,7 +86,7 @@ export interface TreeReader {
   summary(path: string): NodeSummary | undefined;
   /** Returns a znode's Stat as it is sent to clients, and not as it is stored. */
   stat(path: string): Stat | undefined;
-  getNodeForReply(path: string): NodeForReply | undefined;
+  getNodeForReply(path: string): ZnodeFieldsForReadReply | undefined;
   children(path: string): readonly string[] | undefined;
   /** Returns the child names of an existing znode, encoded as a Jute vector of strings. */
   encodedChildren(path: string): Uint8Array;

@@ -6,7 +6,7 @@
 
 import { invariant } from '../../core/base/invariant.ts';
 import type { SnapshotAcl, SnapshotNode } from '../txn/snapshot-content.ts';
-import { NodeFieldOffset, NO_NODE_ID, ROOT_NODE_ID, type NodeRecordId } from './node-records.ts';
+import { NODE_RECORD_FIELD_OFFSETS, NO_NODE_ID, ROOT_NODE_ID, type NodeRecordId } from './node-records.ts';
 import { Utf8PathBuffer } from './path-buffer.ts';
 import type { TreeState } from './tree-state.ts';
 
@@ -20,7 +20,7 @@ interface Level {
 
 type ScannedNode = { -readonly [K in keyof SnapshotNode]: SnapshotNode[K] };
 
-export class FuzzyTreeScan {
+export class FuzzySnapshotTreeWalk {
   readonly acls: readonly SnapshotAcl[];
   readonly #state: TreeState;
   readonly #zxid: bigint;
@@ -62,7 +62,7 @@ export class FuzzyTreeScan {
       const id = level.children[level.next++] as NodeRecordId;
       // Skip a znode that was deleted during the walk. Its id may have been reused for a new znode, which the czxid
       // check also skips.
-      if (!store.isChildOf(id, level.parent) || store.long(id, NodeFieldOffset.czxid) > this.#zxid) continue;
+      if (!store.isChildOf(id, level.parent) || store.long(id, NODE_RECORD_FIELD_OFFSETS.czxid) > this.#zxid) continue;
       this.#path.length = level.pathLength;
       this.#path.push(store.nameBytes(id));
       const childLevel = store.firstChild(id) === NO_NODE_ID ? null : this.#level(id);
@@ -73,7 +73,7 @@ export class FuzzyTreeScan {
 
   #level(parent: NodeRecordId): Level {
     const { store } = this.#state;
-    const children = new Int32Array(store.int(parent, NodeFieldOffset.childCount));
+    const children = new Int32Array(store.int(parent, NODE_RECORD_FIELD_OFFSETS.childCount));
     let at = 0;
     for (let id = store.firstChild(parent); id !== NO_NODE_ID; id = store.nextSibling(id)) children[at++] = id;
     return { parent, pathLength: this.#path.length, children, next: 0 };
@@ -81,19 +81,19 @@ export class FuzzyTreeScan {
 
   #fill(node: ScannedNode, id: NodeRecordId): SnapshotNode {
     const { store, acls } = this.#state;
-    const key = acls.key(store.int(id, NodeFieldOffset.aclSlot));
+    const key = acls.key(store.int(id, NODE_RECORD_FIELD_OFFSETS.aclSlot));
     node.path = this.#path.bytes.subarray(0, this.#path.length);
     node.data = store.dataView(id);
     node.aclKey = key <= this.#lastKey ? key : this.#oldKey(id);
-    node.czxid = store.long(id, NodeFieldOffset.czxid);
-    node.mzxid = store.long(id, NodeFieldOffset.mzxid);
-    node.pzxid = store.long(id, NodeFieldOffset.pzxid);
-    node.ctime = store.long(id, NodeFieldOffset.ctime);
-    node.mtime = store.long(id, NodeFieldOffset.mtime);
-    node.version = store.int(id, NodeFieldOffset.version);
-    node.cversion = store.int(id, NodeFieldOffset.cversion);
-    node.aversion = store.int(id, NodeFieldOffset.aversion);
-    node.ephemeralOwner = store.long(id, NodeFieldOffset.owner);
+    node.czxid = store.long(id, NODE_RECORD_FIELD_OFFSETS.czxid);
+    node.mzxid = store.long(id, NODE_RECORD_FIELD_OFFSETS.mzxid);
+    node.pzxid = store.long(id, NODE_RECORD_FIELD_OFFSETS.pzxid);
+    node.ctime = store.long(id, NODE_RECORD_FIELD_OFFSETS.ctime);
+    node.mtime = store.long(id, NODE_RECORD_FIELD_OFFSETS.mtime);
+    node.version = store.int(id, NODE_RECORD_FIELD_OFFSETS.version);
+    node.cversion = store.int(id, NODE_RECORD_FIELD_OFFSETS.cversion);
+    node.aversion = store.int(id, NODE_RECORD_FIELD_OFFSETS.aversion);
+    node.ephemeralOwner = store.long(id, NODE_RECORD_FIELD_OFFSETS.owner);
     return node;
   }
 

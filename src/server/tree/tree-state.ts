@@ -8,10 +8,16 @@ import { crc32 } from '../../core/base/checksum.ts';
 import { READ_ACL, type Acl } from '../../core/model/acl.ts';
 import { ErrorCode } from '../../core/model/error-code.ts';
 import { CONFIG_NODE_PATH } from '../../core/model/znode-path.ts';
-import { AclCache, OPEN_ACL_SLOT } from './acl-cache.ts';
+import { AclCache, OPEN_ACL_CACHE_INDEX } from './acl-cache.ts';
 import type { TreeChange } from './tree-change.ts';
 import { TreeDigestSum } from './digest-sum.ts';
-import { NodeFieldOffset, NodeRecordStore, NO_NODE_ID, ROOT_NODE_ID, type NodeRecordId } from './node-records.ts';
+import {
+  NODE_RECORD_FIELD_OFFSETS,
+  NodeRecordStore,
+  NO_NODE_ID,
+  ROOT_NODE_ID,
+  type NodeRecordId,
+} from './node-records.ts';
 import { EphemeralOwnerIndex } from './owner-index.ts';
 import { Utf8PathBuffer } from './path-buffer.ts';
 import { QuotaTracker } from './quota-tracker.ts';
@@ -36,7 +42,7 @@ export interface NodeCreateParams {
 /**
  * The transaction that a change belongs to. `changes` collects the changes for watches, and is null during log replay.
  */
-export interface TreeChangeContext {
+export interface TreeTransactionContext {
   readonly zxid: bigint;
   readonly timeMs: bigint;
   readonly changes: TreeChange[] | null;
@@ -71,7 +77,7 @@ export class TreeState {
     this.digest = new TreeDigestSum(options.digestEnabled);
     this.#store = new NodeRecordStore(options.hashSeed);
     this.quotas = new QuotaTracker(this);
-    this.#store.setInt(ROOT_NODE_ID, NodeFieldOffset.aclSlot, OPEN_ACL_SLOT);
+    this.#store.setInt(ROOT_NODE_ID, NODE_RECORD_FIELD_OFFSETS.aclSlot, OPEN_ACL_CACHE_INDEX);
     this.#store.setData(ROOT_NODE_ID, NO_DATA);
     this.path.set('/');
     this.startDigest(ROOT_NODE_ID, NO_DATA);
@@ -120,7 +126,7 @@ export class TreeState {
   }
 
   acl(id: NodeRecordId): readonly Acl[] {
-    return this.acls.acl(this.#store.int(id, NodeFieldOffset.aclSlot));
+    return this.acls.acl(this.#store.int(id, NODE_RECORD_FIELD_OFFSETS.aclSlot));
   }
 
   /**
@@ -128,7 +134,7 @@ export class TreeState {
    *
    * @returns The znode's id, or a negative error code: NoNode if the parent is missing, NodeExists if the znode exists.
    */
-  create(creation: NodeCreateParams, context: TreeChangeContext): number {
+  create(creation: NodeCreateParams, context: TreeTransactionContext): number {
     const { path } = this;
     path.set(creation.path);
     const slash = path.lastSlash();
@@ -156,16 +162,16 @@ export class TreeState {
    *
    * @returns 0, or the error code NoNode.
    */
-  delete(nodePath: string, context: TreeChangeContext): number {
+  delete(nodePath: string, context: TreeTransactionContext): number {
     const { path } = this;
     path.set(nodePath);
     const slash = path.lastSlash();
     const parent = slash < 0 ? NO_NODE_ID : this.locate(slash);
     if (parent === NO_NODE_ID) return ErrorCode.NoNode;
     const store = this.#store;
-    if (context.zxid > store.long(parent, NodeFieldOffset.pzxid)) {
+    if (context.zxid > store.long(parent, NODE_RECORD_FIELD_OFFSETS.pzxid)) {
       const before = this.#digestOf(parent, slash);
-      store.setLong(parent, NodeFieldOffset.pzxid, context.zxid);
+      store.setLong(parent, NODE_RECORD_FIELD_OFFSETS.pzxid, context.zxid);
       this.#updateDigest(before, parent);
     }
     const id = store.find(parent, path.bytes, slash + 1, path.length);
@@ -178,8 +184,8 @@ export class TreeState {
     const before = this.#digestOf(id, path.length);
     if (before !== UNDIGESTED) this.digest.replace(before, 0);
     const bytes = Math.max(store.dataLength(id), 0);
-    this.owners.remove(id, store.long(id, NodeFieldOffset.owner));
-    this.acls.release(store.int(id, NodeFieldOffset.aclSlot));
+    this.owners.remove(id, store.long(id, NODE_RECORD_FIELD_OFFSETS.owner));
+    this.acls.release(store.int(id, NODE_RECORD_FIELD_OFFSETS.aclSlot));
     store.remove(id);
     this.addToSize(-nodePath.length, -bytes);
     this.quotas.onDeleted(nodePath, bytes);
@@ -188,16 +194,16 @@ export class TreeState {
   }
 
   /** Replaces a znode's data (DataTree.setData). Returns the znode's id, or the error code NoNode. */
-  setData(nodePath: string, data: Uint8Array | null, version: number, context: TreeChangeContext): number {
+  setData(nodePath: string, data: Uint8Array | null, version: number, context: TreeTransactionContext): number {
     const id = this.find(nodePath);
     if (id === NO_NODE_ID) return ErrorCode.NoNode;
     const store = this.#store;
     const before = this.#digestOf(id, this.path.length);
     const sizeDelta = (data === null ? 0 : data.length) - Math.max(store.dataLength(id), 0);
     store.setData(id, data);
-    store.setLong(id, NodeFieldOffset.mtime, context.timeMs);
-    store.setLong(id, NodeFieldOffset.mzxid, context.zxid);
-    store.setInt(id, NodeFieldOffset.version, version);
+    store.setLong(id, NODE_RECORD_FIELD_OFFSETS.mtime, context.timeMs);
+    store.setLong(id, NODE_RECORD_FIELD_OFFSETS.mzxid, context.zxid);
+    store.setInt(id, NODE_RECORD_FIELD_OFFSETS.version, version);
     if (before !== UNDIGESTED) {
       this.digest.replace(before, 0);
       this.startDigest(id, data);
@@ -213,7 +219,7 @@ export class TreeState {
     const id = this.find(nodePath);
     if (id === NO_NODE_ID) return ErrorCode.NoNode;
     const before = this.#digestOf(id, this.path.length);
-    this.#store.setInt(id, NodeFieldOffset.aversion, version);
+    this.#store.setInt(id, NODE_RECORD_FIELD_OFFSETS.aversion, version);
     this.#replaceAcl(id, this.acls.acquire(acl));
     this.#updateDigest(before, id);
     return id;
@@ -229,12 +235,12 @@ export class TreeState {
 
   /** Creates any missing system znodes (DataTree's constructor and addConfigNode). */
   addSystemNodes(): void {
-    const initialContext: TreeChangeContext = { zxid: 0n, timeMs: 0n, changes: null };
+    const initialContext: TreeTransactionContext = { zxid: 0n, timeMs: 0n, changes: null };
     for (const path of SYSTEM_PATHS) {
       if (this.find(path) !== NO_NODE_ID) continue;
       const slash = this.path.lastSlash();
       const creation: NodeCreateParams = { path, data: NO_DATA, acl: [], owner: 0n, parentCVersion: 0 };
-      this.#insertNode(this.locate(slash), slash, OPEN_ACL_SLOT, creation, initialContext);
+      this.#insertNode(this.locate(slash), slash, OPEN_ACL_CACHE_INDEX, creation, initialContext);
       this.addToSize(path.length, 0);
       if (path === CONFIG_NODE_PATH) this.setAcl(path, READ_ACL, -1);
     }
@@ -254,7 +260,7 @@ export class TreeState {
    * Deletes all descendants of a znode, deepest first. Recursion is avoided, because clients can create a tree that is
    * deep enough to overflow the stack.
    */
-  #deleteDescendants(top: NodeRecordId, context: TreeChangeContext): void {
+  #deleteDescendants(top: NodeRecordId, context: TreeTransactionContext): void {
     const store = this.#store;
     const descendants: NodeRecordId[] = [];
     for (let id = store.firstChild(top); id !== NO_NODE_ID; id = store.nextInSubtree(id, top)) descendants.push(id);
@@ -267,15 +273,15 @@ export class TreeState {
     slash: number,
     slot: number,
     creation: NodeCreateParams,
-    context: TreeChangeContext,
+    context: TreeTransactionContext,
   ): NodeRecordId {
     const store = this.#store;
     const id = store.add(parent, this.path.bytes, slash + 1, this.path.length);
     // mzxid and pzxid default to czxid, and mtime defaults to ctime, so they are not set here.
-    store.setLong(id, NodeFieldOffset.czxid, context.zxid);
-    store.setLong(id, NodeFieldOffset.ctime, context.timeMs);
-    store.setLong(id, NodeFieldOffset.owner, creation.owner);
-    store.setInt(id, NodeFieldOffset.aclSlot, slot);
+    store.setLong(id, NODE_RECORD_FIELD_OFFSETS.czxid, context.zxid);
+    store.setLong(id, NODE_RECORD_FIELD_OFFSETS.ctime, context.timeMs);
+    store.setLong(id, NODE_RECORD_FIELD_OFFSETS.owner, creation.owner);
+    store.setInt(id, NODE_RECORD_FIELD_OFFSETS.aclSlot, slot);
     store.setData(id, creation.data);
     this.startDigest(id, creation.data);
     this.owners.add(id, creation.owner);
@@ -284,20 +290,20 @@ export class TreeState {
 
   #raiseCVersion(parent: NodeRecordId, slash: number, cversion: number, zxid: bigint): void {
     const store = this.#store;
-    const current = store.int(parent, NodeFieldOffset.cversion);
+    const current = store.int(parent, NODE_RECORD_FIELD_OFFSETS.cversion);
     const next = cversion === -1 ? (current + 1) | 0 : cversion;
     if (next <= current) return;
     const before = this.#digestOf(parent, slash);
-    store.setInt(parent, NodeFieldOffset.cversion, next);
-    store.setLong(parent, NodeFieldOffset.pzxid, zxid);
+    store.setInt(parent, NODE_RECORD_FIELD_OFFSETS.cversion, next);
+    store.setLong(parent, NODE_RECORD_FIELD_OFFSETS.pzxid, zxid);
     this.#updateDigest(before, parent);
   }
 
   #replaceAcl(id: NodeRecordId, slot: number): void {
-    const old = this.#store.int(id, NodeFieldOffset.aclSlot);
+    const old = this.#store.int(id, NODE_RECORD_FIELD_OFFSETS.aclSlot);
     for (const listener of this.aclListeners) listener(id, this.acls.key(old));
     this.acls.release(old);
-    this.#store.setInt(id, NodeFieldOffset.aclSlot, slot);
+    this.#store.setInt(id, NODE_RECORD_FIELD_OFFSETS.aclSlot, slot);
   }
 
   /** Returns the digest of the znode whose path is the first `end` bytes of `this.path`. */
@@ -310,7 +316,7 @@ export class TreeState {
   }
 
   #recordChange(
-    context: TreeChangeContext,
+    context: TreeTransactionContext,
     kind: TreeChange['kind'],
     path: string,
     acl: readonly Acl[],

@@ -9,23 +9,23 @@ import type {
   SnapshotNode,
   SnapshotSession,
   SnapshotSource,
-  SnapshotTarget,
+  SnapshotLoadTarget,
   ZxidDigest,
 } from '../txn/snapshot-content.ts';
 import type { Transaction } from '../txn/transaction.ts';
 import type { AppliedTxn } from './tree-reader.ts';
 import { DataTree, type DataTreeOptions } from './data-tree.ts';
 import { SessionTable } from './session-table.ts';
-import { TreeLoader } from './tree-loader.ts';
-import { FuzzyTreeScan } from './tree-scan.ts';
+import { SnapshotTreeLoader } from './tree-loader.ts';
+import { FuzzySnapshotTreeWalk } from './tree-scan.ts';
 
 const DIGEST_HISTORY_INTERVAL = 128n;
 const MAX_DIGEST_HISTORY = 1024;
 
-export class ZkDatabase implements SnapshotTarget {
+export class ZkDatabase implements SnapshotLoadTarget {
   readonly tree: DataTree;
   readonly sessions = new SessionTable();
-  readonly #loader: TreeLoader;
+  readonly #loader: SnapshotTreeLoader;
   readonly #history: ZxidDigest[] = [];
   readonly #digestEnabled: boolean;
   /**
@@ -44,7 +44,7 @@ export class ZkDatabase implements SnapshotTarget {
   constructor(options: DataTreeOptions) {
     this.tree = new DataTree(options);
     this.#digestEnabled = options.digestEnabled;
-    this.#loader = new TreeLoader(this.tree.state);
+    this.#loader = new SnapshotTreeLoader(this.tree.state);
   }
 
   /** The number of transactions and snapshots whose digest did not match the tree. */
@@ -108,7 +108,7 @@ export class ZkDatabase implements SnapshotTarget {
   snapshot(): SnapshotSource {
     const { tree } = this;
     const zxid = tree.lastZxid;
-    const scan = new FuzzyTreeScan(tree.state, zxid);
+    const scan = new FuzzySnapshotTreeWalk(tree.state, zxid);
     return {
       zxid,
       sessions: Array.from(this.sessions.entries(), ([id, timeoutMs]) => ({ id, timeoutMs })),

@@ -64,7 +64,7 @@ export interface SnapshotSource {
  * Receives the contents of a snapshot. The receiver starts empty, loads the snapshot, and then replays the transactions
  * that follow it.
  */
-export interface SnapshotTarget {
+export interface SnapshotLoadTarget {
   addSession(session: SnapshotSession): void;
   addAcl(acl: SnapshotAcl): void;
   /**

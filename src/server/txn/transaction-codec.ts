@@ -37,13 +37,13 @@ let lastEncoded: { readonly txn: Transaction; readonly bytes: Uint8Array } | nul
 /** Encodes a transaction for a log entry or a proposal. The caller must not modify the result. */
 export function encodeTransaction(txn: Transaction): Uint8Array {
   if (lastEncoded?.txn === txn) return lastEncoded.bytes;
-  const bytes = encodeTransactionNoCopy(txn).slice();
+  const bytes = encodeTransactionIntoSharedBuffer(txn).slice();
   lastEncoded = { txn, bytes };
   return bytes;
 }
 
 /** Like `encodeTransaction`, but without a copy. The result is valid only until the next transaction is encoded. */
-export function encodeTransactionNoCopy(txn: Transaction): Uint8Array {
+export function encodeTransactionIntoSharedBuffer(txn: Transaction): Uint8Array {
   if (lastEncoded?.txn === txn) return lastEncoded.bytes;
   // A `check` operation (type 13) may be logged only inside a multi. Apache's server fails to start if its log contains
   // a standalone `check` (ZOOKEEPER-2623).

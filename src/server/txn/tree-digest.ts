@@ -3,7 +3,7 @@
  * independent of order, so a transaction updates it by subtracting the old znode digests and adding the new ones.
  */
 
-import { crc32, crc32Text } from '../../core/base/checksum.ts';
+import { crc32, computeCrc32OfText } from '../../core/base/checksum.ts';
 
 export const TREE_DIGEST_VERSION = 2;
 
@@ -50,7 +50,7 @@ export function isIncludedInDigest(path: string): boolean {
  * @param path The znode's path. The root may be given as '' or '/'.
  */
 export function computeNodeContentChecksum(path: string, data: Uint8Array | null): number {
-  const pathChecksum = path === '/' ? 0 : crc32Text(path);
+  const pathChecksum = path === '/' ? 0 : computeCrc32OfText(path);
   return data === null ? pathChecksum : crc32(data, pathChecksum);
 }
 

@@ -6,9 +6,9 @@
 import type { Acl } from '../../core/model/acl.ts';
 import { EventType, WatcherType } from '../../core/model/watch.ts';
 import type { TreeChange } from '../tree/tree-change.ts';
-import { WatcherMode, WatchManager, type ConnectionKey } from './watch-manager.ts';
+import { WatcherMode, WatchManager, type ClientConnectionId } from './watch-manager.ts';
 
-export type { ConnectionKey };
+export type { ClientConnectionId };
 
 /**
  * `data` is set by getData, `exist` by exists and `child` by getChildren. `persistent` and `recursive` are the two
@@ -18,7 +18,7 @@ export type ServerWatchKind = 'data' | 'exist' | 'child' | 'persistent' | 'recur
 
 /** A watch event for one connection. */
 export interface WatchNotification {
-  readonly connection: ConnectionKey;
+  readonly connection: ClientConnectionId;
   readonly type: EventType;
   readonly path: string;
   /** The transaction that triggered the event, or -1 for an event from `setWatches`. */
@@ -31,7 +31,7 @@ export interface WatchNotification {
 }
 
 /** The watches that a client registers again after it reconnects (setWatches, setWatches2). */
-export interface SetWatchesLists {
+export interface SetWatchesPathLists {
   readonly dataWatches: readonly string[];
   readonly existWatches: readonly string[];
   readonly childWatches: readonly string[];
@@ -40,7 +40,7 @@ export interface SetWatchesLists {
 }
 
 /** Gives `setWatches` the zxids and the ACL of a znode. `TreeReader` implements this interface. */
-export interface NodeStatSource {
+export interface ZnodeStatLookup {
   summary(path: string): { readonly mzxid: bigint; readonly pzxid: bigint; readonly acl: readonly Acl[] } | undefined;
 }
 
@@ -63,7 +63,7 @@ export class ServerWatchRegistry {
     this.#onFired = onFired;
   }
 
-  add(connection: ConnectionKey, path: string, kind: ServerWatchKind): void {
+  add(connection: ClientConnectionId, path: string, kind: ServerWatchKind): void {
     switch (kind) {
       case 'data':
       case 'exist':
@@ -82,7 +82,7 @@ export class ServerWatchRegistry {
   }
 
   /** Implements removeWatches. Returns false if no watch matched, in which case the reply is NoWatcher. */
-  remove(connection: ConnectionKey, path: string, type: WatcherType): boolean {
+  remove(connection: ClientConnectionId, path: string, type: WatcherType): boolean {
     switch (type) {
       case WatcherType.Children:
         return this.#child.remove(connection, path, WatcherMode.ONCE);
@@ -100,7 +100,7 @@ export class ServerWatchRegistry {
   }
 
   /** Implements checkWatches. Returns whether a matching watch exists. */
-  check(connection: ConnectionKey, path: string, type: WatcherType): boolean {
+  check(connection: ClientConnectionId, path: string, type: WatcherType): boolean {
     switch (type) {
       case WatcherType.Children:
         return this.#child.has(connection, path, WatcherMode.ONCE);
@@ -116,7 +116,7 @@ export class ServerWatchRegistry {
   }
 
   /** Removes all watches of a closed connection. */
-  removeConnection(connection: ConnectionKey): void {
+  removeConnection(connection: ClientConnectionId): void {
     this.#data.removeConnection(connection);
     this.#child.removeConnection(connection);
   }
@@ -155,10 +155,10 @@ export class ServerWatchRegistry {
    * @param relativeZxid The last zxid that the client has seen.
    */
   setWatches(
-    connection: ConnectionKey,
+    connection: ClientConnectionId,
     relativeZxid: bigint,
-    lists: SetWatchesLists,
-    nodes: NodeStatSource,
+    lists: SetWatchesPathLists,
+    nodes: ZnodeStatLookup,
   ): WatchNotification[] {
     const out: WatchNotification[] = [];
     const emit = (type: EventType, path: string, acl: readonly Acl[] | null): void => {
@@ -197,12 +197,12 @@ export class ServerWatchRegistry {
   }
 
   /** Returns the data watches grouped by connection, for `wchc`. */
-  byConnection(): IterableIterator<readonly [ConnectionKey, readonly string[]]> {
+  byConnection(): IterableIterator<readonly [ClientConnectionId, readonly string[]]> {
     return this.#data.byConnection();
   }
 
   /** Returns the data watches grouped by path, for `wchp`. */
-  byPath(): IterableIterator<readonly [string, readonly ConnectionKey[]]> {
+  byPath(): IterableIterator<readonly [string, readonly ClientConnectionId[]]> {
     return this.#data.byPath();
   }
 
@@ -215,12 +215,12 @@ export class ServerWatchRegistry {
 
   #addNotifications(
     out: WatchNotification[],
-    connections: ReadonlySet<ConnectionKey> | null,
+    connections: ReadonlySet<ClientConnectionId> | null,
     type: EventType,
     change: TreeChange,
     path: string,
     acl: readonly Acl[],
-    except: ReadonlySet<ConnectionKey> | null = null,
+    except: ReadonlySet<ClientConnectionId> | null = null,
   ): void {
     if (connections === null || connections.size === 0) return;
     this.#onFired(type, connections.size);

@@ -7,7 +7,7 @@
  * The server's id for a client connection, a non-negative integer. An id is reused only after its connection has been
  * removed.
  */
-export type ConnectionKey = number;
+export type ClientConnectionId = number;
 
 /** The bit flags that describe how a connection watches a path. */
 export const WatcherMode = { ONCE: 1, PERSISTENT: 2, RECURSIVE: 4 } as const;
@@ -21,11 +21,11 @@ type ModeMask = number;
  * The watchers of one path. For a single connection, this is one number that packs the connection's id and its watch
  * modes. For several connections, this is a map from connection id to watch modes.
  */
-type Watchers = number | Map<ConnectionKey, ModeMask>;
+type Watchers = number | Map<ClientConnectionId, ModeMask>;
 
 export class WatchManager {
   readonly #watchers = new Map<string, Watchers>();
-  readonly #paths = new Map<ConnectionKey, Set<string>>();
+  readonly #paths = new Map<ClientConnectionId, Set<string>>();
   #size = 0;
   #recursive = 0;
 
@@ -42,14 +42,14 @@ export class WatchManager {
     return this.#watchers.size;
   }
 
-  add(connection: ConnectionKey, path: string, mode: WatcherMode): void {
+  add(connection: ClientConnectionId, path: string, mode: WatcherMode): void {
     const before = this.#modes(path, connection);
     if ((before & mode) !== 0) return;
     this.#set(path, connection, before, before | mode);
   }
 
   /** Removes a watch mode, or all modes if `mode` is null. Returns whether anything was removed. */
-  remove(connection: ConnectionKey, path: string, mode: WatcherMode | null): boolean {
+  remove(connection: ClientConnectionId, path: string, mode: WatcherMode | null): boolean {
     const before = this.#modes(path, connection);
     const after = before & ~(mode ?? ANY_MODE);
     if (after === before) return false;
@@ -62,11 +62,11 @@ export class WatchManager {
    *
    * @param mode The mode to look for, or null to match any mode.
    */
-  has(connection: ConnectionKey, path: string, mode: WatcherMode | null): boolean {
+  has(connection: ClientConnectionId, path: string, mode: WatcherMode | null): boolean {
     return (this.#modes(path, connection) & (mode ?? ANY_MODE)) !== 0;
   }
 
-  removeConnection(connection: ConnectionKey): void {
+  removeConnection(connection: ClientConnectionId): void {
     for (const path of [...(this.#paths.get(connection) ?? [])]) this.remove(connection, path, null);
   }
 
@@ -75,25 +75,25 @@ export class WatchManager {
    * to notify, or null if there are none. Connections that watch `path` itself come first, followed by those with
    * recursive watches on its ancestors, nearest ancestor first.
    */
-  fire(path: string): Set<ConnectionKey> | null {
+  fire(path: string): Set<ClientConnectionId> | null {
     if (this.#size === 0) return null;
-    const triggered = new Set<ConnectionKey>();
+    const triggered = new Set<ClientConnectionId>();
     this.#fireAt(path, triggered);
     if (this.#recursive > 0) this.#fireAbove(path, triggered);
     return triggered.size === 0 ? null : triggered;
   }
 
-  *byConnection(): IterableIterator<readonly [ConnectionKey, readonly string[]]> {
+  *byConnection(): IterableIterator<readonly [ClientConnectionId, readonly string[]]> {
     for (const [connection, paths] of this.#paths) yield [connection, [...paths]];
   }
 
-  *byPath(): IterableIterator<readonly [string, readonly ConnectionKey[]]> {
+  *byPath(): IterableIterator<readonly [string, readonly ClientConnectionId[]]> {
     for (const [path, watchers] of this.#watchers) {
       yield [path, typeof watchers === 'number' ? [Math.floor(watchers / MODE_RADIX)] : [...watchers.keys()]];
     }
   }
 
-  #fireAt(path: string, triggered: Set<ConnectionKey>): void {
+  #fireAt(path: string, triggered: Set<ClientConnectionId>): void {
     const watchers = this.#watchers.get(path);
     if (watchers === undefined) return;
     if (typeof watchers === 'number') {
@@ -107,11 +107,11 @@ export class WatchManager {
     }
   }
 
-  #consumeOneTimeWatch(path: string, connection: ConnectionKey, modes: ModeMask): void {
+  #consumeOneTimeWatch(path: string, connection: ClientConnectionId, modes: ModeMask): void {
     if ((modes & WatcherMode.ONCE) !== 0) this.#set(path, connection, modes, modes & ~WatcherMode.ONCE);
   }
 
-  #fireAbove(path: string, triggered: Set<ConnectionKey>): void {
+  #fireAbove(path: string, triggered: Set<ClientConnectionId>): void {
     for (
       let end = path.lastIndexOf('/');
       end >= 0 && path !== '/';
@@ -127,21 +127,21 @@ export class WatchManager {
     }
   }
 
-  #modes(path: string, connection: ConnectionKey): ModeMask {
+  #modes(path: string, connection: ClientConnectionId): ModeMask {
     const watchers = this.#watchers.get(path);
     if (watchers === undefined) return 0;
     if (typeof watchers !== 'number') return watchers.get(connection) ?? 0;
     return Math.floor(watchers / MODE_RADIX) === connection ? watchers % MODE_RADIX : 0;
   }
 
-  #set(path: string, connection: ConnectionKey, before: ModeMask, after: ModeMask): void {
+  #set(path: string, connection: ClientConnectionId, before: ModeMask, after: ModeMask): void {
     this.#recursive += ((after & WatcherMode.RECURSIVE) - (before & WatcherMode.RECURSIVE)) / WatcherMode.RECURSIVE;
     if (after === 0) this.#unlink(path, connection);
     else this.#link(path, connection, after);
     if (before === 0) this.#indexByConnection(path, connection);
   }
 
-  #link(path: string, connection: ConnectionKey, modes: ModeMask): void {
+  #link(path: string, connection: ClientConnectionId, modes: ModeMask): void {
     const watchers = this.#watchers.get(path);
     if (typeof watchers === 'object') watchers.set(connection, modes);
     else if (watchers === undefined || Math.floor(watchers / MODE_RADIX) === connection) {
@@ -157,14 +157,14 @@ export class WatchManager {
     }
   }
 
-  #indexByConnection(path: string, connection: ConnectionKey): void {
+  #indexByConnection(path: string, connection: ClientConnectionId): void {
     this.#size++;
     const paths = this.#paths.get(connection);
     if (paths === undefined) this.#paths.set(connection, new Set([path]));
     else paths.add(path);
   }
 
-  #unlink(path: string, connection: ConnectionKey): void {
+  #unlink(path: string, connection: ClientConnectionId): void {
     this.#size--;
     const watchers = this.#watchers.get(path);
     if (typeof watchers === 'object') {

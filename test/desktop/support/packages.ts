@@ -72,7 +72,7 @@ export async function unpackApp(packages: string): Promise<UnpackedApp> {
   return locate(directory, 'zooscope-desktop', 'resources/bin/zooscope');
 }
 
-export interface ProcessInfo {
+export interface LinuxProcessDetails {
   readonly pid: number;
   readonly commandLine: string;
   /** The content of /proc/PID/status. */
@@ -80,7 +80,7 @@ export interface ProcessInfo {
 }
 
 /** Lists a process and its descendants, on Linux. The list is empty once the process has exited. */
-export function listProcessTree(rootPid: number): ProcessInfo[] {
+export function listProcessTree(rootPid: number): LinuxProcessDetails[] {
   const all = readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .flatMap((pid) => {

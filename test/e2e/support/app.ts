@@ -4,7 +4,7 @@
 
 import { expect, vi } from 'vitest';
 import { PROFILE_DEFAULTS, type ProfileDraft } from '../../../src/app/contract/connections.ts';
-import { createApi, type Api } from '../../../src/app/view/api/api-client.ts';
+import { createBackendApiClient, type BackendApiClient } from '../../../src/app/view/api/api-client.ts';
 import { createWebSocketLink } from '../../../src/app/view/api/websocket-link.ts';
 import { canListenOnPort, pickFreePort } from '../../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
@@ -19,7 +19,7 @@ export interface WebAppProcess {
   /** Returns the app's stdout and stderr so far. */
   getOutput(): string;
   /** Opens an API client outside the browser, logged in like a page. */
-  api(): Promise<Api>;
+  api(): Promise<BackendApiClient>;
   /** Sends SIGKILL, and resolves when the process has exited. */
   kill(): Promise<void>;
   /** Sends SIGTERM for a clean shutdown, and resolves with the exit code. */
@@ -56,7 +56,7 @@ export async function startWebApp(
   const port = await pickPort();
   const run = spawnCli(home, ['serve', '--port', String(port), ...(connect === null ? [] : ['--connect', connect])]);
   void run.ended.then(() => releasedPorts.push(port));
-  const apis: Api[] = [];
+  const apis: BackendApiClient[] = [];
   const end = async (): Promise<number | string> => {
     for (const api of apis.splice(0)) api.close();
     run.child.kill('SIGTERM');
@@ -113,7 +113,7 @@ export async function startWebApp(
   };
 }
 
-async function connectApi(url: string): Promise<Api> {
+async function connectApi(url: string): Promise<BackendApiClient> {
   const page = await logInToWebHost(url);
-  return createApi(createWebSocketLink(createWebSocketLinkOptions(url, () => page)));
+  return createBackendApiClient(createWebSocketLink(createWebSocketLinkOptions(url, () => page)));
 }

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium, type Browser, type Page } from 'playwright-core';
 import { afterEach } from 'vitest';
-import type { Api } from '../../../src/app/view/api/api-client.ts';
+import type { BackendApiClient } from '../../../src/app/view/api/api-client.ts';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
 import { requirePrerequisites } from '../../support/requirements.ts';
 
@@ -188,7 +188,11 @@ export async function captureScreenshot(page: Page, name: string): Promise<void>
 }
 
 /** Saves screenshots of the page in both themes and both languages if ZOOSCOPE_SHOTS is set. */
-export async function captureScreenshotVariants(app: { api(): Promise<Api> }, page: Page, name: string): Promise<void> {
+export async function captureScreenshotVariants(
+  app: { api(): Promise<BackendApiClient> },
+  page: Page,
+  name: string,
+): Promise<void> {
   if (!process.env['ZOOSCOPE_SHOTS']) return;
   const api = await app.api();
   for (const language of ['zh-CN', 'en'] as const) {

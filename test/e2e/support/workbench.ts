@@ -95,11 +95,11 @@ export async function navigateToNode(page: Page, path: string): Promise<void> {
   const bar = page.getByRole('navigation', { name: 'Path' }).getByRole('combobox', { name: 'Path' });
   await bar.fill(path);
   await bar.press('Enter');
-  await getNodeView(page, path).waitFor();
+  await getZnodeDetailPane(page, path).waitFor();
 }
 
 /** Locates the pane that shows the details of an open znode. */
-export const getNodeView = (page: Page, path: string): Locator =>
+export const getZnodeDetailPane = (page: Page, path: string): Locator =>
   page.getByRole('region', { name: `Node ${path}`, exact: true });
 
 /** Selects a tab of the open znode, such as Data, Stat, ACL or Watch. */
@@ -114,7 +114,7 @@ export const getValueEditor = (page: Page, path: string): Locator =>
  * Returns the text in a znode's editor. It works only for small values, because Monaco renders only the visible lines.
  */
 export async function readEditorText(page: Page, path: string): Promise<string> {
-  const lines = getNodeView(page, path).locator('.view-lines .view-line');
+  const lines = getZnodeDetailPane(page, path).locator('.view-lines .view-line');
   const positionedLines = await lines.evaluateAll((all) =>
     // Skip the hidden editor that holds the same value in another layout.
     all
@@ -133,11 +133,11 @@ export async function waitForEditorText(
   text: string | RegExp,
   timeout?: number,
 ): Promise<void> {
-  const field = getNodeView(page, path).getByRole('textbox', { name: `Data of ${path}` });
+  const field = getZnodeDetailPane(page, path).getByRole('textbox', { name: `Data of ${path}` });
   await retryUntilPasses(async () => {
     // A znode with children and no value opens on its Children tab.
     if (
-      await getNodeView(page, path)
+      await getZnodeDetailPane(page, path)
         .getByRole('tab', { name: /^Children/, selected: true })
         .isVisible()
     )
@@ -160,7 +160,7 @@ export async function pasteIntoEditor(page: Page, path: string, text: string): P
 }
 
 export const getSaveButton = (page: Page, path: string): Locator =>
-  getNodeView(page, path).getByRole('button', { name: 'Save', exact: true });
+  getZnodeDetailPane(page, path).getByRole('button', { name: 'Save', exact: true });
 
 /** Clicks Save, and waits until the save is confirmed. */
 export async function saveNodeValue(page: Page, path: string): Promise<void> {
@@ -171,7 +171,7 @@ export async function saveNodeValue(page: Page, path: string): Promise<void> {
 
 /** Locates the "Edited" label, which marks unsaved changes. */
 export const getEditedBadge = (page: Page, path: string): Locator =>
-  getNodeView(page, path).getByText('Edited', { exact: true });
+  getZnodeDetailPane(page, path).getByText('Edited', { exact: true });
 
 export const getToast = (page: Page, text: string): Locator =>
   page.getByRole('list', { name: 'Notifications' }).getByText(text);

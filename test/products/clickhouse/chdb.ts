@@ -7,7 +7,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
-import { startProcess, type ProductProcess } from '../support/processes.ts';
+import { startProcess, type ThirdPartyProductProcess } from '../support/processes.ts';
 import { installPythonPackages } from '../support/python.ts';
 import { formatClickHouseZooKeeperXml } from './cluster.ts';
 
@@ -27,10 +27,10 @@ os._exit(0)
 `;
 
 export class ChdbProcess {
-  readonly #process: ProductProcess;
+  readonly #process: ThirdPartyProductProcess;
   #requests = 0;
 
-  private constructor(child: ProductProcess) {
+  private constructor(child: ThirdPartyProductProcess) {
     this.#process = child;
   }
 

@@ -4,7 +4,7 @@ import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pickFreePorts } from '../../support/ports.ts';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
-import { startProcess, waitFor, type ProductProcess } from '../support/processes.ts';
+import { startProcess, waitFor, type ThirdPartyProductProcess } from '../support/processes.ts';
 
 const SERVER = '/usr/sbin/clickhouse-server';
 export const CLICKHOUSE_REPLICAS = ['ch1', 'ch2'] as const;
@@ -18,7 +18,7 @@ export function formatClickHouseZooKeeperXml(connectString: string): string {
 
 export class ClickHouseCluster {
   readonly #folder = createTemporaryDirectory();
-  readonly #processes = new Map<ClickHouseReplicaName, ProductProcess>();
+  readonly #processes = new Map<ClickHouseReplicaName, ThirdPartyProductProcess>();
   readonly #connectString: string;
   readonly #ports: readonly number[];
   #starts = 0;

@@ -2,11 +2,11 @@
 
 import { delimiter, join } from 'node:path';
 import { resolveClasspath } from '../../support/maven.ts';
-import { compileJava, startJava, type ProductProcess } from '../support/processes.ts';
+import { compileJava, startJava, type ThirdPartyProductProcess } from '../support/processes.ts';
 
 export const CURATOR_VERSION = '5.9.0';
 
-export interface CuratorProcess extends Pick<ProductProcess, 'stop'> {
+export interface CuratorProcess extends Pick<ThirdPartyProductProcess, 'stop'> {
   /** Runs one command of Recipes.java as the given client, and returns the comma-separated items of its result. */
   run(command: string, client: string, path: string): Promise<string[]>;
 }

@@ -3,15 +3,15 @@
 import { mkdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { resolveClasspath } from '../../support/maven.ts';
-import { compileJava, startJava, type ProductProcess } from '../support/processes.ts';
-import type { ProductRecorder } from '../support/recorder.ts';
+import { compileJava, startJava, type ThirdPartyProductProcess } from '../support/processes.ts';
+import type { ProductZnodeRecorder } from '../support/recorder.ts';
 
 export const HADOOP_VERSION = '3.4.3';
 const FOLDER = 'test/products/hadoop';
 const OPENED_PACKAGES = ['java.lang', 'java.nio', 'java.util', 'sun.nio.ch', 'jdk.internal.misc'];
 
 export interface HadoopLauncher {
-  readonly process: ProductProcess;
+  readonly process: ThirdPartyProductProcess;
   /** The first folder of the classpath. A configuration file in this folder overrides those in the libraries. */
   readonly classes: string;
   /** Runs a command, whose arguments are separated by spaces, and returns its output. Rejects if the command fails. */
@@ -79,13 +79,13 @@ export async function startHadoop(name: string): Promise<HadoopLauncher> {
  * Returns the shell commands that the product's report (lens) currently suggests for a finding. A test can then run
  * exactly what a user would copy from the UI.
  */
-export async function readSuggestedCommands(recorder: ProductRecorder, code: string): Promise<string[]> {
+export async function readSuggestedCommands(recorder: ProductZnodeRecorder, code: string): Promise<string[]> {
   const finding = (await recorder.readLive())?.findings.find((each) => each.code === code);
   if (finding === undefined) throw new Error(`The lens does not report ${code}.`);
   return finding.steps.flatMap(({ command }) => command ?? []);
 }
 
 /** Returns the codes of all findings, including those that are only informational. */
-export async function readFindingCodes(recorder: ProductRecorder): Promise<string[]> {
+export async function readFindingCodes(recorder: ProductZnodeRecorder): Promise<string[]> {
   return (await recorder.readLive())?.findings.map(({ code }) => code) ?? [];
 }

@@ -4,18 +4,18 @@ import { startApacheStandalone } from '../../support/apache.ts';
 import { resolveClasspath } from '../../support/maven.ts';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
 import { startHadoopLauncher, type HadoopLauncher } from '../hadoop/launcher.ts';
-import { ProductRecorder } from '../support/recorder.ts';
+import { ProductZnodeRecorder } from '../support/recorder.ts';
 
 export const HBASE_CLIENT_RETRIES = 9;
 
 export interface HBaseCluster extends HadoopLauncher {
-  readonly recorder: ProductRecorder;
+  readonly recorder: ProductZnodeRecorder;
   readonly connectString: string;
   close(): Promise<void>;
 }
 
 /** Starts ZooKeeper and the launcher JVM, and configures HBase. The caller starts the HBase servers. */
-export async function prepareHBase(version: string): Promise<HBaseCluster> {
+export async function prepareHBaseCluster(version: string): Promise<HBaseCluster> {
   const libraries = await resolveClasspath([`org.apache.hbase:hbase-server:${version}-hadoop3`]);
   const zooKeeper = await startApacheStandalone({ config: { maxSessionTimeout: '90000', maxClientCnxns: '0' } });
   const { connectString } = zooKeeper;
@@ -46,7 +46,7 @@ export async function prepareHBase(version: string): Promise<HBaseCluster> {
     'hbase.client.retries.number': HBASE_CLIENT_RETRIES,
     'replication.source.maxretriesmultiplier': 3,
   });
-  const recorder = await ProductRecorder.open({
+  const recorder = await ProductZnodeRecorder.open({
     connectString,
     product: `HBase ${version}`,
     name: 'hbase',

@@ -6,7 +6,7 @@ import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { pickFreePorts } from '../../support/ports.ts';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
-import { startProcess, type ProductProcess } from '../support/processes.ts';
+import { startProcess, type ThirdPartyProductProcess } from '../support/processes.ts';
 import { installPythonPackages } from '../support/python.ts';
 
 export const PATRONI_VERSION = '4.1.5';
@@ -33,7 +33,7 @@ export class PatroniCluster {
   readonly #binaries = findPostgresBinaries();
   readonly #user = findUnprivilegedUser();
   readonly #folder = createTemporaryDirectory();
-  readonly #processes = new Map<PatroniMemberName, ProductProcess>();
+  readonly #processes = new Map<PatroniMemberName, ThirdPartyProductProcess>();
   readonly #connectString: string;
   readonly #ports: readonly number[];
   #starts = 0;
@@ -70,7 +70,7 @@ export class PatroniCluster {
    *
    * @param settings Additional top-level settings for patroni.yml.
    */
-  start(name: PatroniMemberName, settings: object = {}): ProductProcess {
+  start(name: PatroniMemberName, settings: object = {}): ThirdPartyProductProcess {
     const configFile = join(this.#folder, `${name}.yml`);
     writeFileSync(configFile, JSON.stringify({ ...this.#createConfig(name), ...settings }));
     const python = join(this.#folder, 'venv', 'bin', 'python');

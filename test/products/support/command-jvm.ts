@@ -4,10 +4,10 @@
  */
 
 import { delimiter } from 'node:path';
-import { compileJava, startJava, type ProductProcess } from './processes.ts';
+import { compileJava, startJava, type ThirdPartyProductProcess } from './processes.ts';
 
 export interface CommandDrivenJvm {
-  readonly process: ProductProcess;
+  readonly process: ThirdPartyProductProcess;
   /**
    * Runs a command of the launcher and returns its result. Rejects with the text of the Java exception if the command
    * fails.

@@ -15,7 +15,7 @@ const LOG_FOLDER = resolve('out/product-logs');
  */
 export const FAST_START_JVM_OPTIONS = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData', '-Xmx512m'];
 
-export interface ProductProcess {
+export interface ThirdPartyProductProcess {
   readonly pid: number;
   readonly isRunning: boolean;
   readLog(): string;
@@ -56,7 +56,7 @@ export function startProcess(
   command: string,
   args: readonly string[],
   options: SpawnOptions = {},
-): ProductProcess {
+): ThirdPartyProductProcess {
   mkdirSync(LOG_FOLDER, { recursive: true });
   const logFile = join(LOG_FOLDER, `${name}.log`);
   const log = openSync(logFile, 'w');
@@ -98,7 +98,7 @@ export function startJava(
   classpath: string,
   args: readonly string[],
   options: SpawnOptions = {},
-): ProductProcess {
+): ThirdPartyProductProcess {
   return startProcess(name, 'java', [...FAST_START_JVM_OPTIONS, '-cp', classpath, ...args], options);
 }
 

@@ -6,14 +6,14 @@
 import type { LensFinding, LensReport } from '../../../src/features/lenses/contract.ts';
 import type { ZooKeeper } from '../../../src/hosts/library/client.ts';
 import type { Lens } from '../../../src/features/lenses/core/kit/lens.ts';
-import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
+import { LENS_READ_BUDGETS, LensReader, type LensZnodeSource } from '../../../src/features/lenses/core/kit/reader.ts';
 import { readLensReport } from '../../../src/features/lenses/core/read-report.ts';
 import { createCancelSource } from '../../../src/core/tasks/cancel.ts';
 
 export interface ReadLensOptions {
   /** The report is created as if the current znodes had stayed unchanged for this much longer. */
   readonly afterMs?: number;
-  readonly owners?: LensSource['owners'];
+  readonly owners?: LensZnodeSource['owners'];
 }
 
 export function readLiveLensReport(
@@ -22,7 +22,7 @@ export function readLiveLensReport(
   root: string,
   { afterMs = 0, owners = () => Promise.resolve(new Map()) }: ReadLensOptions = {},
 ): Promise<LensReport | null> {
-  const source: LensSource = {
+  const source: LensZnodeSource = {
     stat: async (path) => (await client.exists(path)).stat,
     listChildren: async (path) => (await client.getChildren(path)).children,
     read: (path) => client.getData(path),

@@ -9,7 +9,7 @@ import { expect } from 'vitest';
 import type { LensReport } from '../../../src/features/lenses/contract.ts';
 import { connect, type ZooKeeper } from '../../../src/hosts/library/client.ts';
 import { BUILT_IN_LENSES } from '../../../src/features/lenses/core/built-in.ts';
-import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
+import { LENS_READ_BUDGETS, LensReader, type LensZnodeSource } from '../../../src/features/lenses/core/kit/reader.ts';
 import { readLensReport } from '../../../src/features/lenses/core/read-report.ts';
 import { isKeeperError } from '../../../src/core/model/errors.ts';
 import { joinPath } from '../../../src/core/model/znode-path.ts';
@@ -25,7 +25,7 @@ import {
 
 const POLL_INTERVAL_MS = 500;
 
-export interface ProductRecorderOptions {
+export interface ProductZnodeRecorderOptions {
   readonly connectString: string;
   /** The product's name and version, such as `Kafka 3.9.2`. */
   readonly product: string;
@@ -40,17 +40,17 @@ export interface ProductRecorderOptions {
   readonly paths?: readonly string[];
 }
 
-export class ProductRecorder {
+export class ProductZnodeRecorder {
   readonly client: ZooKeeper;
-  readonly #options: ProductRecorderOptions;
+  readonly #options: ProductZnodeRecorderOptions;
 
-  private constructor(client: ZooKeeper, options: ProductRecorderOptions) {
+  private constructor(client: ZooKeeper, options: ProductZnodeRecorderOptions) {
     this.client = client;
     this.#options = options;
   }
 
-  static async open(options: ProductRecorderOptions): Promise<ProductRecorder> {
-    return new ProductRecorder(await connect(options.connectString), options);
+  static async open(options: ProductZnodeRecorderOptions): Promise<ProductZnodeRecorder> {
+    return new ProductZnodeRecorder(await connect(options.connectString), options);
   }
 
   close(): Promise<void> {
@@ -112,7 +112,7 @@ export class ProductRecorder {
     writeFileSync(`${PRODUCT_RECORDINGS_FOLDER}/${name}-${scenario}.jsonl`, text);
   }
 
-  #readReport(source: LensSource): Promise<LensReport | null> {
+  #readReport(source: LensZnodeSource): Promise<LensReport | null> {
     const options = this.#options.lens;
     const lens = BUILT_IN_LENSES.find(({ id }) => id === options?.id);
     if (options === undefined || lens === undefined) throw new Error(`${this.#options.product} has no lens.`);

@@ -7,10 +7,10 @@
 import { silentLogger } from '../../../src/core/base/logger.ts';
 import {
   ElectionStateMachine,
-  type ElectionInput,
+  type ElectionStateMachineInput,
 } from '../../../src/server/replication/election/election-state-machine.ts';
 import type { ElectionOutcome } from '../../../src/server/replication/election/election-effects.ts';
-import type { LocalHistoryState } from '../../../src/server/replication/election/election-options.ts';
+import type { LastZxidAndEpoch } from '../../../src/server/replication/election/election-options.ts';
 import type { ActiveAndPendingConfigs } from '../../../src/server/replication/election/memberships.ts';
 import type { ElectionNetworkEffect } from '../../../src/server/replication/election/network.ts';
 import type { EnsembleMembership } from '../../../src/server/replication/quorum/membership.ts';
@@ -24,7 +24,7 @@ import type { SimSocketHandler, SimNetwork, SimSocket } from './sim-network.ts';
  */
 export interface ElectionActivityListener {
   readonly event: ServerEventSink;
-  onCandidacy(candidateState: LocalHistoryState): void;
+  onCandidacy(candidateState: LastZxidAndEpoch): void;
   onWrite(bytes: Uint8Array): void;
 }
 
@@ -90,7 +90,7 @@ export class SimElectionPeer {
     });
   }
 
-  startElection(candidateState: LocalHistoryState): void {
+  startElection(candidateState: LastZxidAndEpoch): void {
     this.#options.witness?.onCandidacy(candidateState);
     this.#step({ kind: 'look', standing: candidateState });
   }
@@ -105,7 +105,7 @@ export class SimElectionPeer {
     return this.#scheduler.nowMs * this.#options.clockRate;
   }
 
-  #step(input: ElectionInput): void {
+  #step(input: ElectionStateMachineInput): void {
     if (!this.#alive) return;
     const { network, outcome, adopted } = this.peer.step(input, this.#nowMs());
     if (adopted !== null) this.#events.onAdopted(adopted);

@@ -5,7 +5,7 @@
  */
 
 import { describe, expect, test, vi } from 'vitest';
-import { pickRegularOrSoak } from '../../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../../support/soak.ts';
 import { ElectionSimulation, type ElectionSimulationOptions } from './election-world.ts';
 
 // The run time depends on the number of seeds, so this timeout is only meant to stop a simulation that hangs.
@@ -13,7 +13,7 @@ vi.setConfig({ testTimeout: 3_600_000 });
 
 const onlySeed = process.env['SIM_SEED'];
 const faults = process.env['SIM_FAULTS'];
-const seeds = Number(process.env['SIM_SEEDS'] ?? pickRegularOrSoak({ regular: 20, soak: 2_000 }));
+const seeds = Number(process.env['SIM_SEEDS'] ?? pickValueForRegularOrSoakRun({ regular: 20, soak: 2_000 }));
 
 function runSeed(options: ElectionSimulationOptions): ElectionSimulation {
   const simulation = new ElectionSimulation(options);

@@ -4,11 +4,11 @@
  */
 
 import { expect, test } from 'vitest';
-import { pickRegularOrSoak } from '../../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../../support/soak.ts';
 import { OLD_RELEASE_SOURCE_PATCHES } from './planted.ts';
 import { runSimulator } from './run-simulator.ts';
 
-const defaultSeeds = pickRegularOrSoak({ regular: 100, soak: 700 });
+const defaultSeeds = pickValueForRegularOrSoakRun({ regular: 100, soak: 700 });
 const seeds = process.env['SIM_SEED'] === undefined ? Number(process.env['SIM_SEEDS'] ?? defaultSeeds) : 1;
 
 test(`an ensemble keeps every guarantee under faults and converges after they stop, with ${seeds} seeds`, async () => {
@@ -28,7 +28,7 @@ test(`an ensemble keeps every guarantee under faults and converges after they st
 });
 
 test('a member that cannot parse the committed configuration does not block the others, and the ensemble converges', async () => {
-  const count = pickRegularOrSoak({ regular: 15, soak: 60 });
+  const count = pickValueForRegularOrSoakRun({ regular: 15, soak: 60 });
   const { code, output } = await runSimulator(['--seeds', String(count)], OLD_RELEASE_SOURCE_PATCHES, {
     SIM_OLD: '1',
     SIM_SEED: undefined,

@@ -8,7 +8,7 @@ import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
 import { parseZooCfg } from '../../../src/server/config/zoo-cfg.ts';
-import { pickRegularOrSoak } from '../../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../../support/soak.ts';
 import { createSimMembership } from './ensemble/member-network.ts';
 import { SimEnsembleMember } from './ensemble/sim-member.ts';
 import { SimScheduler } from './scheduler.ts';
@@ -57,7 +57,7 @@ async function startEnsemble(seed: number): Promise<{ readonly elapsedMs: number
 }
 
 test('every server of a new ensemble serves long before initLimit, whenever the last one starts', async () => {
-  const seeds = Number(process.env['SIM_SEEDS'] ?? pickRegularOrSoak({ regular: 200, soak: 5_000 }));
+  const seeds = Number(process.env['SIM_SEEDS'] ?? pickValueForRegularOrSoakRun({ regular: 200, soak: 5_000 }));
   let abandonedElections = 0;
   for (let seed = 1; seed <= seeds; seed++) {
     const { elapsedMs, trace } = await startEnsemble(seed);

@@ -42,7 +42,7 @@ export const INJECTED_BUGS: readonly InjectedBug[] = [
     changes: [
       {
         file: 'src/server/replication/leader/epoch-agreement.ts',
-        find: 'if (isMoreRecentState(summary, this.#own)) return false;',
+        find: 'if (hasMoreRecentHistory(summary, this.#own)) return false;',
         replace: '',
       },
       {

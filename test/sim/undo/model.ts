@@ -3,7 +3,7 @@
  * journal. It determines what an operation did from the changes that were observed on the server.
  */
 
-import { isInSubtree, parentPath } from '../../../src/core/model/znode-path.ts';
+import { isInSubtree, getParentPath } from '../../../src/core/model/znode-path.ts';
 import { ALICE_DIGEST_ID, OPEN_ACL_TEXT } from './choices.ts';
 import type { ExpectedZnodes } from './operations.ts';
 import type { ZnodeChange, ZnodeStatesByPath, ZnodeState } from './world.ts';
@@ -38,7 +38,7 @@ function check(condition: boolean, message: string): void {
   if (!condition) throw new Error(message);
 }
 
-export class UndoModel {
+export class UndoInvariantChecker {
   /**
    * For each znode that an undo has recreated, the czxid of the original znode. The key consists of the new czxid and
    * the path.
@@ -191,18 +191,18 @@ function isSkipJustified(path: string, reason: string, { operation, undo, histor
   if (reason === 'sourceNotRestored') return others.some(([, why]) => why !== reason && why !== 'ephemeral');
   const related = (other: string): boolean => isInSubtree(other, path) || isInSubtree(path, other);
   if (reason === 'hasChildren') {
-    const hasChild = [...undo.tree.keys()].some((other) => parentPath(other) === path);
+    const hasChild = [...undo.tree.keys()].some((other) => getParentPath(other) === path);
     return hasChild || history.some((change) => change.author === 'other' && related(change.path));
   }
   if (reason === 'parentMissing') {
-    return !undo.tree.has(parentPath(path) ?? '/') || others.some(([other]) => related(other));
+    return !undo.tree.has(getParentPath(path) ?? '/') || others.some(([other]) => related(other));
   }
   const statesAt = (at: string | null): (ZnodeState | undefined)[] => [
     undo.tree.get(at ?? '/'),
     ...history.filter((change) => change.path === at).flatMap(({ before, after }) => [before, after]),
   ];
   if (reason === 'ephemeral') return statesAt(path).some((znode) => znode?.ephemeral === true);
-  if ([...statesAt(path), ...statesAt(parentPath(path))].some(restrictsApp)) return true;
+  if ([...statesAt(path), ...statesAt(getParentPath(path))].some(restrictsApp)) return true;
   // Undo may skip a path that another client has changed. If a later operation of the app was not fully undone, its
   // changes also count as another client's changes.
   return history.some((change) => change.author === 'other' && change.path === path);

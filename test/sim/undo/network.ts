@@ -8,7 +8,7 @@ import type { SocketHandler } from '../../../src/server/clients/listener.ts';
 import type { SocketAcceptor } from '../sim-client.ts';
 
 /** `app` is Zooscope, and `other` is the client that interferes with it. */
-export type WriteAuthor = 'app' | 'other';
+export type WritingClient = 'app' | 'other';
 
 const WRITE_OPCODES = new Map([
   [1, 'create'],
@@ -34,7 +34,7 @@ export interface WriteRequest {
 }
 
 export class InMemoryConnection {
-  readonly author: WriteAuthor;
+  readonly author: WritingClient;
   /** Requests that the server has not received yet. */
   readonly frames: Buffer[] = [];
   /** The number of chunks that the server has sent. */
@@ -47,7 +47,7 @@ export class InMemoryConnection {
   #partial = Buffer.alloc(0);
   #delivered = 0;
 
-  constructor(author: WriteAuthor, events: ConnectionEvents) {
+  constructor(author: WritingClient, events: ConnectionEvents) {
     this.author = author;
     this.#events = events;
   }
@@ -107,7 +107,7 @@ export class InMemoryNetwork {
   accept: SocketAcceptor | null = null;
   #links: InMemoryConnection[] = [];
 
-  transportFor(author: WriteAuthor): Transport {
+  transportFor(author: WritingClient): Transport {
     return {
       connect: (_address, events) => {
         const link = new InMemoryConnection(author, events);
@@ -122,7 +122,7 @@ export class InMemoryNetwork {
    * Returns a connection that has an undelivered request. If `author` is given, only that client's connections are
    * considered.
    */
-  findPending(author?: WriteAuthor): InMemoryConnection | undefined {
+  findPending(author?: WritingClient): InMemoryConnection | undefined {
     return this.#links.find((link) => link.frames.length > 0 && (author ?? link.author) === link.author);
   }
 }

@@ -4,7 +4,7 @@
  */
 
 import type { TransferJobSpec } from '../../../src/app/contract/jobs.ts';
-import { isInSubtree, joinPath, parentPath } from '../../../src/core/model/znode-path.ts';
+import { isInSubtree, joinPath, getParentPath } from '../../../src/core/model/znode-path.ts';
 import { toUtf8Bytes } from '../../unit/app/service/service-harness.ts';
 import { ALICE_DIGEST_ID, parseAclList, type RandomScenarioGenerator } from './choices.ts';
 import type { ZnodeStatesByPath, UndoSimulation, ZnodeState } from './world.ts';
@@ -15,15 +15,15 @@ export type ExpectedZnodes = readonly (readonly [
   znode: Partial<Pick<ZnodeState, 'data' | 'acl'>> | null,
 ])[];
 
-export interface WriteOperation {
+export interface UndoScenarioWrite {
   readonly title: string;
   readonly promised: ExpectedZnodes;
   /** @returns Whether the app reported complete success, and what the console printed. */
   run(): Promise<{ readonly succeeded: boolean; readonly output?: string }>;
 }
-type OperationFactory = (simulation: UndoSimulation, choices: RandomScenarioGenerator) => WriteOperation;
+type OperationFactory = (simulation: UndoSimulation, choices: RandomScenarioGenerator) => UndoScenarioWrite;
 
-export const SCENARIO_EXPORT_PATH = '/exports/t.jsonl';
+export const UNDO_SCENARIO_EXPORT_FILE = '/exports/t.jsonl';
 const JOB_OPTIONS = { ephemerals: false, acl: true };
 
 const expandAuth = (acl: string): string => acl.replace('auth:', ALICE_DIGEST_ID);
@@ -41,7 +41,11 @@ function expectCopied(tree: ZnodeStatesByPath, from: string, to: string): Expect
   return sources.map(([path, { data }]) => [to + path.slice(from.length), { data }]);
 }
 
-function createUiOperation(title: string, expectedZnodes: ExpectedZnodes, run: () => Promise<boolean>): WriteOperation {
+function createUiOperation(
+  title: string,
+  expectedZnodes: ExpectedZnodes,
+  run: () => Promise<boolean>,
+): UndoScenarioWrite {
   return { title, promised: expectedZnodes, run: async () => ({ succeeded: await run() }) };
 }
 
@@ -49,7 +53,7 @@ function createConsoleOperation(
   simulation: UndoSimulation,
   title: string,
   expectedZnodes: ExpectedZnodes,
-): WriteOperation {
+): UndoScenarioWrite {
   const run = async () => {
     const { failed, output } = await simulation.runConsole(title);
     return { succeeded: !failed && !output.includes('Left as it is'), output };
@@ -62,7 +66,7 @@ function createJobOperation(
   title: string,
   expectedZnodes: ExpectedZnodes,
   work: TransferJobSpec,
-): WriteOperation {
+): UndoScenarioWrite {
   return createUiOperation(`${title} (job)`, expectedZnodes, async () => {
     const params = { connectionId: simulation.connectionId, work, previewId: null, nodesPerSecondMax: null };
     const { state, counts } = await simulation.awaitJob(await simulation.call('jobs.write', params));
@@ -121,7 +125,7 @@ const UI_OPERATIONS: Record<string, OperationFactory> = {
   },
   rename(simulation, choices) {
     const path = choices.path(simulation.tree);
-    const to = joinPath(parentPath(path) ?? '/', choices.pick(['c', 'd', 'e']));
+    const to = joinPath(getParentPath(path) ?? '/', choices.pick(['c', 'd', 'e']));
     const expectedZnodes = [...expectDeleted(simulation.tree, path), ...expectCopied(simulation.tree, path, to)];
     return createUiOperation(`rename ${path} ${to}`, expectedZnodes, async () => {
       await simulation.call('node.rename', { connectionId: simulation.connectionId, path, to });
@@ -172,7 +176,7 @@ const JOB_OPERATIONS: Record<string, OperationFactory> = {
     const removeExtra = policy === 'overwrite' && choices.chance(50);
     return createJobOperation(simulation, `import ${path} ${policy} removeExtra=${removeExtra}`, [], {
       kind: 'write',
-      from: { kind: 'file', file: SCENARIO_EXPORT_PATH, below: '' },
+      from: { kind: 'file', file: UNDO_SCENARIO_EXPORT_FILE, below: '' },
       connectionId: simulation.connectionId,
       path,
       policy,

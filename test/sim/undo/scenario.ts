@@ -10,9 +10,9 @@ import { KeeperError } from '../../../src/core/model/errors.ts';
 import { joinPath } from '../../../src/core/model/znode-path.ts';
 import { formatConsoleText, isConsoleTextKey } from '../../../src/features/console/service/texts/texts.ts';
 import { RandomScenarioGenerator, OPEN_ACL_TEXT, parseAclList } from './choices.ts';
-import { formatZnodeState, UndoModel, type ObservedOperation } from './model.ts';
+import { formatZnodeState, UndoInvariantChecker, type ObservedOperation } from './model.ts';
 import type { WriteRequest } from './network.ts';
-import { SCENARIO_EXPORT_PATH, WRITE_OPERATION_FACTORIES } from './operations.ts';
+import { UNDO_SCENARIO_EXPORT_FILE, WRITE_OPERATION_FACTORIES } from './operations.ts';
 import { CallFailed, UndoSimulation, type ZnodeChange, type InjectedWriteFault } from './world.ts';
 
 const ROUNDS = 8;
@@ -59,7 +59,7 @@ class Scenario {
   readonly #simulation: UndoSimulation;
   readonly #choices: RandomScenarioGenerator;
   readonly #counts: Map<string, number>;
-  readonly #model = new UndoModel();
+  readonly #model = new UndoInvariantChecker();
   #trace: string[] = [];
   #traced = 0;
   #faults = 0;
@@ -113,7 +113,7 @@ class Scenario {
     const work = {
       kind: 'export',
       ...target,
-      file: SCENARIO_EXPORT_PATH,
+      file: UNDO_SCENARIO_EXPORT_FILE,
       compression: 'none',
       overwriteFile: true,
     } as const;

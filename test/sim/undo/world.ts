@@ -14,13 +14,13 @@ import { StandaloneServer } from '../../../src/server/standalone-server.ts';
 import { createCallDispatcher, type CallDispatcher } from '../../../src/app/node/dispatcher.ts';
 import { formatAcl } from '../../../src/core/model/acl.ts';
 import { joinPath } from '../../../src/core/model/znode-path.ts';
-import { nodeMessageDigests } from '../../../src/platform/runtime/node-digests.ts';
+import { nodeJsMessageDigests } from '../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../src/platform/runtime/node-gzip.ts';
 import { FakeClock, flushPromises } from '../../unit/core/client/fake-clock.ts';
 import { createServiceHarness, createProfileDraft } from '../../unit/app/service/service-harness.ts';
-import { createMemoryTransferPorts } from '../../unit/app/service/memory-logs.ts';
+import { createInMemoryTransferStorage } from '../../unit/app/service/memory-logs.ts';
 import { SimDisk } from '../sim-disk.ts';
-import { InMemoryNetwork, type WriteAuthor, type InMemoryConnection, type WriteRequest } from './network.ts';
+import { InMemoryNetwork, type WritingClient, type InMemoryConnection, type WriteRequest } from './network.ts';
 import { createTestServices, type TestBackendPorts } from '../../support/features.ts';
 
 const ZOO_CFG = 'tickTime=2000\ndataDir=/data\nclientPort=2181\npreAllocSize=0\n4lw.commands.whitelist=*';
@@ -39,7 +39,7 @@ export type ZnodeStatesByPath = ReadonlyMap<string, ZnodeState>;
 
 /** What one request did to one znode. */
 export interface ZnodeChange {
-  readonly author: WriteAuthor;
+  readonly author: WritingClient;
   readonly path: string;
   readonly before: ZnodeState | undefined;
   readonly after: ZnodeState | undefined;
@@ -59,7 +59,7 @@ export class CallFailed extends Error {
 
 export class UndoSimulation {
   readonly clock = new FakeClock();
-  readonly transfer = createMemoryTransferPorts();
+  readonly transfer = createInMemoryTransferStorage();
   readonly changes: ZnodeChange[] = [];
   /** Called for each write request of the app, before the request reaches the server. Returns the fault to inject. */
   beforeWrite: (request: WriteRequest) => InjectedWriteFault | Promise<InjectedWriteFault> = () => 'none';
@@ -139,14 +139,14 @@ export class UndoSimulation {
    *
    * @param author If given, only this client's requests are delivered in the meantime.
    */
-  async run<T>(work: Promise<T>, author?: WriteAuthor): Promise<T> {
+  async run<T>(work: Promise<T>, author?: WritingClient): Promise<T> {
     let done = false;
     void Promise.allSettled([work]).then(() => (done = true));
     await this.#runUntil(() => done, author);
     return work;
   }
 
-  async #runUntil(isDone: () => boolean, author?: WriteAuthor): Promise<void> {
+  async #runUntil(isDone: () => boolean, author?: WritingClient): Promise<void> {
     const deadlineMs = this.clock.nowMs + TIMEOUT_MS;
     for (await this.#drainDisk(); !isDone(); await this.#drainDisk()) {
       if (this.clock.nowMs > deadlineMs) throw new Error(`not finished within ${TIMEOUT_MS} ms`);
@@ -178,7 +178,7 @@ export class UndoSimulation {
     if (link.losesReplies && link.frames.length === 0) link.close();
   }
 
-  #logChanges(author: WriteAuthor): void {
+  #logChanges(author: WritingClient): void {
     const tree = this.#readTree();
     for (const path of new Set([...this.tree.keys(), ...tree.keys()])) {
       const before = this.tree.get(path);
@@ -221,7 +221,7 @@ export class UndoSimulation {
           clock: this.clock,
           random: createSeededRandom(3),
           logger: silentLogger,
-          digests: nodeMessageDigests,
+          digests: nodeJsMessageDigests,
           gzip: nodeGzip,
           snapshots: storage,
           logs: storage,

@@ -5,10 +5,10 @@ import { parseConnectString } from '../../../src/core/client/connect-string.ts';
 import { connect } from '../../../src/hosts/library/client.ts';
 import { ConnectionLostError } from '../../../src/core/model/errors.ts';
 import { DEFAULT_ALERT_RULES } from '../../../src/features/health/core/rules/rules.ts';
-import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
+import { nodeJsClock } from '../../../src/platform/runtime/node-clock.ts';
 import { pollAllServers, createClusterPollState } from '../../../src/app/service/cluster/cluster-poll.ts';
 import { runHealthCheck } from '../../../src/features/health/service/run-health-check.ts';
-import type { ServerQueryContext } from '../../../src/app/service/server-queries/server-queries.ts';
+import type { ServerQueryDeps } from '../../../src/app/service/server-queries/server-queries.ts';
 import { createCancelSource, ignoreZooErrorUnlessCancelled } from '../../../src/core/tasks/cancel.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../../src/core/wire/framing.ts';
 import { sendFourLetterCommand } from '../raw-client.ts';
@@ -17,8 +17,8 @@ import { summarizeHealthCheckReport } from './simulated-checkup.ts';
 export async function runLiveHealthCheck(connectString: string): Promise<Record<string, string>> {
   const client = await connect(connectString);
   const unused = (): Promise<never> => Promise.reject(new Error('The check-up does not use this on a local server.'));
-  const queryContext: ServerQueryContext = {
-    clock: nodeClock,
+  const queryContext: ServerQueryDeps = {
+    clock: nodeJsClock,
     refused: new Map(),
     servers: parseConnectString(connectString).servers,
     ask: ({ host, port }, command) =>
@@ -40,7 +40,7 @@ export async function runLiveHealthCheck(connectString: string): Promise<Record<
   const cancel = createCancelSource();
   const pollState = createClusterPollState(cancel);
   const connection = { ...queryContext, id: '', client, profile: { connectString } };
-  const round = () => pollAllServers({ clock: nodeClock, askServer: queryContext.ask }, connection, pollState, true);
+  const round = () => pollAllServers({ clock: nodeJsClock, askServer: queryContext.ask }, connection, pollState, true);
   try {
     return summarizeHealthCheckReport(
       await runHealthCheck({ target, rules: DEFAULT_ALERT_RULES, round, requests: () => 0 }, cancel.signal),

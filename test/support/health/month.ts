@@ -4,7 +4,7 @@
  */
 
 import { MS_PER_DAY, MS_PER_HOUR, MS_PER_MINUTE } from '../../../src/features/health/core/units.ts';
-import { createNodeLogFolder } from '../../../src/platform/transfer/log-folder.ts';
+import { createLogFolderOnDisk } from '../../../src/platform/transfer/log-folder.ts';
 import { StoredHealthTimeline } from '../../../src/features/health/service/stored-timeline.ts';
 import { createSimulatedHealthMonitor, SimulatedHealthEnsemble } from './simulated-servers.ts';
 
@@ -12,7 +12,7 @@ const [folder = '', key = ''] = process.argv.slice(2);
 const DAYS = 31;
 const servers = new SimulatedHealthEnsemble(5);
 const { read, clock } = createSimulatedHealthMonitor(servers, undefined, Date.now() - DAYS * MS_PER_DAY);
-const stored = new StoredHealthTimeline(createNodeLogFolder(folder), key);
+const stored = new StoredHealthTimeline(createLogFolderOnDisk(folder), key);
 
 function measureHeapMegabytes(): number {
   globalThis.gc?.();
@@ -51,7 +51,7 @@ const points = Object.values(stored.timeline.getTimeSeries(0, Infinity, Infinity
   .flat(2)
   .filter((value) => value !== null).length;
 const cpu = process.cpuUsage();
-await new StoredHealthTimeline(createNodeLogFolder(folder), key).load();
+await new StoredHealthTimeline(createLogFolderOnDisk(folder), key).load();
 console.log(
   `${points} points are kept; read back in ${Math.round(process.cpuUsage(cpu).user / 1000)} ms of processor time`,
 );

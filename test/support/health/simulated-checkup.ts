@@ -11,7 +11,7 @@ import { DEFAULT_ALERT_RULES } from '../../../src/features/health/core/rules/rul
 import { formatHealthCheckReport } from '../../../src/features/health/core/messages/format-findings.ts';
 import { pollAllServers, createClusterPollState } from '../../../src/app/service/cluster/cluster-poll.ts';
 import { runHealthCheck } from '../../../src/features/health/service/run-health-check.ts';
-import type { ServerQueryContext } from '../../../src/app/service/server-queries/server-queries.ts';
+import type { ServerQueryDeps } from '../../../src/app/service/server-queries/server-queries.ts';
 import { createCancelSource } from '../../../src/core/tasks/cancel.ts';
 import { createSimulatedHealthMonitor, type SimulatedHealthEnsemble } from './simulated-servers.ts';
 
@@ -73,7 +73,7 @@ export async function simulateHealthCheck(servers: SimulatedHealthEnsemble, scen
       return () => undefined;
     },
   };
-  const queryContext: ServerQueryContext = {
+  const queryContext: ServerQueryDeps = {
     ...base.asking,
     clock,
     servers: base.asking.servers.filter((_server, index) => scenario.listed?.includes(index + 1) ?? true),

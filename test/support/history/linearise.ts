@@ -10,12 +10,12 @@
  * possible. A write with an unknown outcome is placed only if no other write can have created the next version.
  */
 
-export interface RegisterState {
+export interface VersionedRegisterValue {
   readonly version: number;
   readonly value: string;
 }
 
-export type RegisterAction =
+export type RegisterReadOrWrite =
   /**
    * A write. `value` must differ from that of every other write. `expects` is the expected version, or null for any
    * version.
@@ -27,7 +27,7 @@ export type RegisterAction =
       readonly outcome: RegisterWriteOutcome;
     }
   /** A completed read. Reads without a reply are omitted, because they give no information. */
-  | { readonly kind: 'read'; readonly saw: RegisterState };
+  | { readonly kind: 'read'; readonly saw: VersionedRegisterValue };
 
 export type RegisterWriteOutcome =
   | { readonly kind: 'written'; readonly version: number }
@@ -40,7 +40,7 @@ export interface RegisterOperation {
   readonly calledMs: number;
   /** The time of the reply, or Infinity if no reply arrived. */
   readonly answeredMs: number;
-  readonly action: RegisterAction;
+  readonly action: RegisterReadOrWrite;
 }
 
 /**
@@ -49,13 +49,13 @@ export interface RegisterOperation {
  * @returns Null if an order exists. Otherwise, a message that names the operations that cannot be placed.
  */
 export function findLinearizabilityViolation(
-  initial: RegisterState,
+  initial: VersionedRegisterValue,
   operations: readonly RegisterOperation[],
 ): string | null {
   return new Linearizer(initial, operations).findViolation();
 }
 
-type WriteAction = Extract<RegisterAction, { kind: 'write' }>;
+type WriteAction = Extract<RegisterReadOrWrite, { kind: 'write' }>;
 
 interface UnknownWrite {
   readonly calledMs: number;
@@ -72,10 +72,10 @@ class Linearizer {
   /** Maps each znode version that was read to the value that the read returned. */
   readonly #readValuesByVersion = new Map<number, string>();
   readonly #seenValues = new Set<string>();
-  #state: RegisterState;
+  #state: VersionedRegisterValue;
   #count = 0;
 
-  constructor(initial: RegisterState, operations: readonly RegisterOperation[]) {
+  constructor(initial: VersionedRegisterValue, operations: readonly RegisterOperation[]) {
     this.#state = initial;
     for (const operation of [...operations].sort((a, b) => a.calledMs - b.calledMs)) {
       const { action, calledMs } = operation;
@@ -158,7 +158,7 @@ class Linearizer {
 }
 
 /** Returns the state after the action, or null if the action's result is impossible in this state. */
-function apply(state: RegisterState, action: RegisterAction): RegisterState | null {
+function apply(state: VersionedRegisterValue, action: RegisterReadOrWrite): VersionedRegisterValue | null {
   if (action.kind === 'read')
     return action.saw.version === state.version && action.saw.value === state.value ? state : null;
   const { expects, outcome, value } = action;

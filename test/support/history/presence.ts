@@ -3,7 +3,7 @@
  * while its session is alive, and must not reappear after it has been deleted.
  */
 
-export interface EphemeralNodeRecord {
+export interface EphemeralZnodeLifetime {
   readonly name: string;
   /** The time in milliseconds at which the create was acknowledged, or Infinity if it never was. */
   readonly createdMs: number;
@@ -27,7 +27,7 @@ export interface ChildListingRecord {
  * @param listings The child listings of one reader, in chronological order.
  */
 export function findEphemeralViolations(
-  ephemerals: readonly EphemeralNodeRecord[],
+  ephemerals: readonly EphemeralZnodeLifetime[],
   listings: readonly ChildListingRecord[],
 ): string[] {
   const violations: string[] = [];

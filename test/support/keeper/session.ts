@@ -7,7 +7,7 @@ import { ErrorCode } from '../../../src/core/model/error-code.ts';
 import { KeeperError } from '../../../src/core/model/errors.ts';
 import { AddWatchMode, EventType, KeeperState, WatcherType } from '../../../src/core/model/watch.ts';
 import { listPathsFromRoot } from '../../../src/core/model/znode-path.ts';
-import { encodeFrame, framePart, type FramePart } from '../../../src/core/wire/framing.ts';
+import { encodeFrame, toFramePart, type FramePart } from '../../../src/core/wire/framing.ts';
 import { JuteReader } from '../../../src/core/wire/jute/jute-reader.ts';
 import { OpCode, OPERATIONS_BY_CODE } from '../../../src/core/wire/operations.ts';
 import {
@@ -54,9 +54,9 @@ const WRITES: readonly number[] = [
   OpCode.check,
   OpCode.sync,
 ];
-const MULTI_END = framePart(MultiHeader, { type: -1, done: true, err: -1 });
+const MULTI_END = toFramePart(MultiHeader, { type: -1, done: true, err: -1 });
 
-export interface KeeperSessionContext {
+export interface FakeKeeperSessionDeps {
   readonly release: KeeperRelease;
   readonly storage: FakeKeeperStorage;
   readonly broadcast: (events: readonly KeeperTreeEvent[]) => void;
@@ -72,9 +72,9 @@ export class FakeKeeperSession {
   /** The session's watches, each as the string `kind path`. */
   readonly watches = new Set<string>();
   received = 0;
-  readonly #context: KeeperSessionContext;
+  readonly #context: FakeKeeperSessionDeps;
 
-  constructor(id: bigint, socket: Socket, timeoutMs: number, context: KeeperSessionContext) {
+  constructor(id: bigint, socket: Socket, timeoutMs: number, context: FakeKeeperSessionDeps) {
     this.id = id;
     this.socket = socket;
     this.timeoutMs = timeoutMs;
@@ -103,7 +103,7 @@ export class FakeKeeperSession {
       if (!(error instanceof KeeperError)) throw error;
       err = error.number;
     }
-    this.socket.write(encodeFrame(framePart(ReplyHeader, { xid, zxid: storage.zxid, err }), ...body));
+    this.socket.write(encodeFrame(toFramePart(ReplyHeader, { xid, zxid: storage.zxid, err }), ...body));
   }
 
   notify({ type, path }: KeeperTreeEvent): void {
@@ -115,8 +115,8 @@ export class FakeKeeperSession {
       !isChildEvent && listPathsFromRoot(path).some((ancestor) => this.watches.has(`recursive ${ancestor}`)),
     ];
     if (!hits.includes(true) || !this.socket.writable) return;
-    const header = framePart(ReplyHeader, { xid: ReservedXid.NOTIFICATION, zxid: -1n, err: 0 });
-    this.socket.write(encodeFrame(header, framePart(WatcherEvent, { type, state: KeeperState.SyncConnected, path })));
+    const header = toFramePart(ReplyHeader, { xid: ReservedXid.NOTIFICATION, zxid: -1n, err: 0 });
+    this.socket.write(encodeFrame(header, toFramePart(WatcherEvent, { type, state: KeeperState.SyncConnected, path })));
   }
 
   #transact(write: () => FramePart[]): FramePart[] {
@@ -128,7 +128,7 @@ export class FakeKeeperSession {
   #run(type: number, request: Request): FramePart[] {
     const result = this.#execute(type, request);
     const codec = OPERATIONS_BY_CODE.get(type)?.response ?? null;
-    return result === null || codec === null ? [] : [framePart(codec, result)];
+    return result === null || codec === null ? [] : [toFramePart(codec, result)];
   }
 
   /** Executes one operation. Returns the fields of the reply, or null for a reply without a body. */
@@ -193,7 +193,7 @@ export class FakeKeeperSession {
       const runPart = ({ type, request }: MultiOperations[number]): FramePart[] => {
         const body = this.#run(type, request);
         applied++;
-        return [framePart(MultiHeader, { type, done: false, err: 0 }), ...body];
+        return [toFramePart(MultiHeader, { type, done: false, err: 0 }), ...body];
       };
       return this.#transact(() => [...operations.flatMap(runPart), MULTI_END]);
     } catch (error) {
@@ -203,8 +203,8 @@ export class FakeKeeperSession {
         index < applied ? 0 : index === applied ? error.number : ErrorCode.RuntimeInconsistency,
       );
       const results = codes.flatMap((err) => [
-        framePart(MultiHeader, { type: -1, done: false, err }),
-        framePart(ErrorResponse, { err }),
+        toFramePart(MultiHeader, { type: -1, done: false, err }),
+        toFramePart(ErrorResponse, { err }),
       ]);
       return [...results, MULTI_END];
     }
@@ -217,10 +217,10 @@ export class FakeKeeperSession {
   #runMultiRead(operations: MultiOperations): FramePart[] {
     const results = operations.flatMap(({ type, request }) => {
       try {
-        return [framePart(MultiHeader, { type, done: false, err: 0 }), ...this.#run(type, request)];
+        return [toFramePart(MultiHeader, { type, done: false, err: 0 }), ...this.#run(type, request)];
       } catch (error) {
         if (!(error instanceof KeeperError)) throw error;
-        return [framePart(MultiHeader, { type, done: false, err: error.number })];
+        return [toFramePart(MultiHeader, { type, done: false, err: error.number })];
       }
     });
     return [...results, MULTI_END];

@@ -5,7 +5,7 @@ import { ErrorCode } from '../../../src/core/model/error-code.ts';
 import { KeeperError } from '../../../src/core/model/errors.ts';
 import type { Stat } from '../../../src/core/model/stat.ts';
 import { EventType } from '../../../src/core/model/watch.ts';
-import { formatSequenceSuffix, isInSubtree, nodeName, parentPath } from '../../../src/core/model/znode-path.ts';
+import { formatSequenceSuffix, isInSubtree, getZnodeName, getParentPath } from '../../../src/core/model/znode-path.ts';
 import { encodeKeeperFeatureFlags, type KeeperRelease } from './releases.ts';
 
 export interface KeeperZnode {
@@ -96,7 +96,7 @@ export class FakeKeeperStorage {
     flags: number,
     caller: KeeperClientIdentity,
   ): string {
-    const parent = this.read(parentPath(`${path}0`) ?? '/', caller, Perms.CREATE);
+    const parent = this.read(getParentPath(`${path}0`) ?? '/', caller, Perms.CREATE);
     if (parent.stat.ephemeralOwner !== 0n) throw new KeeperError(ErrorCode.NoChildrenForEphemerals);
     const created = (flags & SEQUENTIAL_FLAG) === 0 ? path : path + formatSequenceSuffix(parent.nextSequence);
     assertNotSystemPath(created);
@@ -109,11 +109,11 @@ export class FakeKeeperStorage {
   /** Deletes a znode. Unlike ZooKeeper, Keeper leaves the parent's `pzxid` unchanged. */
   delete(path: string, version: number, caller: KeeperClientIdentity | null): void {
     assertNotSystemPath(path);
-    const parent = parentPath(path) ?? '/';
+    const parent = getParentPath(path) ?? '/';
     if (caller !== null) this.read(parent, caller, Perms.DELETE);
     if (this.check(path, version).children.length > 0) throw new KeeperError(ErrorCode.NotEmpty);
     this.znodes.delete(path);
-    const children = this.znodes.get(parent)!.children.filter((name) => name !== nodeName(path));
+    const children = this.znodes.get(parent)!.children.filter((name) => name !== getZnodeName(path));
     this.#update(parent, { children }, ({ cversion }) => ({ cversion: cversion + 1, numChildren: children.length }));
     this.#events.push({ type: EventType.NodeDeleted, path }, { type: EventType.NodeChildrenChanged, path: parent });
   }
@@ -124,7 +124,7 @@ export class FakeKeeperStorage {
     this.read(path, caller, Perms.WRITE);
     this.check(path, version);
     const data = copyData(value);
-    const parent = parentPath(path);
+    const parent = getParentPath(path);
     if (parent !== null) this.#update(parent, {}, ({ cversion }) => ({ cversion: cversion + 1 }));
     this.#events.push({ type: EventType.NodeDataChanged, path });
     const change = { mzxid: this.zxid, mtime: BigInt(Date.now()), dataLength: data.length };
@@ -150,10 +150,10 @@ export class FakeKeeperStorage {
   }
 
   #insert(path: string, znode: KeeperZnode): void {
-    const parent = parentPath(path)!;
+    const parent = getParentPath(path)!;
     const { children, nextSequence } = this.znodes.get(parent)!;
     this.znodes.set(path, znode);
-    this.#update(parent, { children: [...children, nodeName(path)], nextSequence: nextSequence + 1 }, (stat) => ({
+    this.#update(parent, { children: [...children, getZnodeName(path)], nextSequence: nextSequence + 1 }, (stat) => ({
       cversion: stat.cversion + 1,
       numChildren: stat.numChildren + 1,
       pzxid: this.zxid,

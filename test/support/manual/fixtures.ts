@@ -21,7 +21,7 @@ import { createManualExampleTree, MANUAL_SESSION_TIMEOUT_MS } from './tree.ts';
 
 const PASSWORD = 'of the manual';
 
-export interface ManualFixtures {
+export interface UserManualTestFixtures {
   readonly server: ServerHandle;
   /** The folder of keys and certificates, which have the file names that the manual uses. */
   readonly keys: string;
@@ -33,7 +33,7 @@ export interface ManualFixtures {
   stop(): Promise<void>;
 }
 
-export async function startManualFixtures(): Promise<ManualFixtures> {
+export async function startUserManualTestFixtures(): Promise<UserManualTestFixtures> {
   const ca = new TestCertificateAuthority();
   const [secure, admin, metrics] = await pickFreePorts(3);
   const jaas = ca.file(

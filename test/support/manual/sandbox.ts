@@ -11,13 +11,13 @@ import { expect, onTestFinished } from 'vitest';
 import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../process-guard.ts';
 import type { ManualCommandExpectation } from './expected.ts';
 import { findFirstCodeBlock, REPOSITORY_ROOT } from './pages.ts';
-import type { ManualFixtures } from './fixtures.ts';
+import type { UserManualTestFixtures } from './fixtures.ts';
 
 const COMMAND_TIMEOUT_MS = 120_000;
 
-export interface ManualSandbox {
+export interface UserManualTestSandbox {
   readonly folder: string;
-  readonly fixtures: ManualFixtures;
+  readonly fixtures: UserManualTestFixtures;
   /** Writes a file, after replacing the manual's example hosts and paths with those of the fixtures. */
   write(name: string, text: string): void;
   /**
@@ -29,7 +29,7 @@ export interface ManualSandbox {
 }
 
 /** Creates a sandbox for the current test, and removes it when the test finishes. It must be called inside a test. */
-export function createManualSandbox(fixtures: ManualFixtures): ManualSandbox {
+export function createUserManualTestSandbox(fixtures: UserManualTestFixtures): UserManualTestSandbox {
   const folder = createTemporaryDirectory();
   onTestFinished(() => removeTemporaryDirectory(folder));
   const env = {
@@ -65,7 +65,7 @@ export function createManualSandbox(fixtures: ManualFixtures): ManualSandbox {
     return printed;
   }
 
-  const sandbox: ManualSandbox = {
+  const sandbox: UserManualTestSandbox = {
     folder,
     fixtures,
     write(name, text) {
@@ -85,7 +85,7 @@ export function createManualSandbox(fixtures: ManualFixtures): ManualSandbox {
 }
 
 /** Creates the files that the manual's examples refer to. */
-function createExampleFiles(sandbox: ManualSandbox): void {
+function createExampleFiles(sandbox: UserManualTestSandbox): void {
   const { folder, fixtures } = sandbox;
   cpSync(fixtures.keys, folder, { recursive: true });
   sandbox.write(

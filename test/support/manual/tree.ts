@@ -2,9 +2,14 @@
 
 import { connect, CreateMode, type ZooKeeper } from '../../../src/hosts/library/client.ts';
 import { listPathsFromRoot } from '../../../src/core/model/znode-path.ts';
-import { ephemeralZnode, createSequentialZnodes, persistentZnode, type TreeFixture } from '../products/tree-fixture.ts';
+import {
+  createEphemeralZnodeFixture,
+  createSequentialZnodeFixtures,
+  createPersistentZnodeFixture,
+  type TreeFixture,
+} from '../products/tree-fixture.ts';
 import { CANAL_TREE, HEALTHY_PRODUCT_TREES } from '../products/trees.ts';
-import { connectRaw, jute } from '../raw-client.ts';
+import { connectRaw, juteEncoders } from '../raw-client.ts';
 import type { ServerHandle } from '../server-process.ts';
 
 export const MANUAL_SESSION_TIMEOUT_MS = 1_800_000;
@@ -12,9 +17,9 @@ const CREATE = 1;
 const EPHEMERAL = 1;
 
 const ZNODES_TO_DELETE: TreeFixture = {
-  ...createSequentialZnodes('/catalogue/item-1', 20),
-  '/catalogue': persistentZnode(),
-  '/app/old': persistentZnode(),
+  ...createSequentialZnodeFixtures('/catalogue/item-1', 20),
+  '/catalogue': createPersistentZnodeFixture(),
+  '/app/old': createPersistentZnodeFixture(),
 };
 
 /** The znodes that each client creates, with one entry per client. */
@@ -24,26 +29,26 @@ const TREES_BY_CLIENT: readonly TreeFixture[] = [
     ...HEALTHY_PRODUCT_TREES.solr,
     ...CANAL_TREE,
     ...ZNODES_TO_DELETE,
-    '/clickhouse/tables/01': persistentZnode('events'),
-    '/app/config': persistentZnode('{"port": 8080}'),
-    '/app-new/config': persistentZnode('{"port": 9090}'),
-    '/app-new/log': persistentZnode('debug'),
-    '/config/db.properties': persistentZnode('host=db-7'),
-    '/large': persistentZnode('x'.repeat(600_000)),
-    '/brokers/ids/1': persistentZnode(),
-    '/queue': persistentZnode(),
-    '/monitoring': persistentZnode(),
-    '/services/payment': persistentZnode(),
+    '/clickhouse/tables/01': createPersistentZnodeFixture('events'),
+    '/app/config': createPersistentZnodeFixture('{"port": 8080}'),
+    '/app-new/config': createPersistentZnodeFixture('{"port": 9090}'),
+    '/app-new/log': createPersistentZnodeFixture('debug'),
+    '/config/db.properties': createPersistentZnodeFixture('host=db-7'),
+    '/large': createPersistentZnodeFixture('x'.repeat(600_000)),
+    '/brokers/ids/1': createPersistentZnodeFixture(),
+    '/queue': createPersistentZnodeFixture(),
+    '/monitoring': createPersistentZnodeFixture(),
+    '/services/payment': createPersistentZnodeFixture(),
   },
   {
-    '/locks/invoices/lock-0000000412': ephemeralZnode('worker-3'),
-    '/services/worker/worker-3': ephemeralZnode('worker-3'),
+    '/locks/invoices/lock-0000000412': createEphemeralZnodeFixture('worker-3'),
+    '/services/worker/worker-3': createEphemeralZnodeFixture('worker-3'),
   },
   {
-    '/election/scheduler/n_0000000001': ephemeralZnode('scheduler-a'),
-    '/locks/nightly-report/lock-0000000002': ephemeralZnode('worker-4'),
+    '/election/scheduler/n_0000000001': createEphemeralZnodeFixture('scheduler-a'),
+    '/locks/nightly-report/lock-0000000002': createEphemeralZnodeFixture('worker-4'),
   },
-  { '/election/scheduler/n_0000000002': ephemeralZnode('scheduler-b') },
+  { '/election/scheduler/n_0000000002': createEphemeralZnodeFixture('scheduler-b') },
 ];
 
 export interface ManualExampleTree {
@@ -77,14 +82,14 @@ export async function createManualExampleTree(server: ServerHandle): Promise<Man
 async function createDisconnectedLockHolder({ host, clientPort }: ServerHandle): Promise<void> {
   const raw = await connectRaw(host, clientPort);
   await raw.connectSession({ timeoutMs: MANUAL_SESSION_TIMEOUT_MS });
-  const acl = jute.vector([jute.acl(31, 'world', 'anyone')]);
+  const acl = juteEncoders.vector([juteEncoders.acl(31, 'world', 'anyone')]);
   await raw.request(
     CREATE,
     Buffer.concat([
-      jute.string('/locks/nightly-report/lock-0000000001'),
-      jute.string('worker-7'),
+      juteEncoders.string('/locks/nightly-report/lock-0000000001'),
+      juteEncoders.string('worker-7'),
       acl,
-      jute.int(EPHEMERAL),
+      juteEncoders.int(EPHEMERAL),
     ]),
   );
   raw.destroy();

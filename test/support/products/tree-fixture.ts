@@ -4,11 +4,11 @@
  */
 
 import { readFileSync } from 'node:fs';
-import type { LensSource, SessionOwnerInfo } from '../../../src/features/lenses/core/kit/reader.ts';
+import type { LensZnodeSource, SessionClientConnection } from '../../../src/features/lenses/core/kit/reader.ts';
 import { ErrorCode } from '../../../src/core/model/error-code.ts';
 import { KeeperError } from '../../../src/core/model/errors.ts';
 import type { Stat } from '../../../src/core/model/stat.ts';
-import { isInSubtree, nodeName, parentPath, listPathsFromRoot } from '../../../src/core/model/znode-path.ts';
+import { isInSubtree, getZnodeName, getParentPath, listPathsFromRoot } from '../../../src/core/model/znode-path.ts';
 import type { KazooClient } from '../kazoo.ts';
 
 export interface ZnodeFixture {
@@ -27,22 +27,26 @@ export type TreeFixture = Readonly<Record<string, ZnodeFixture>>;
 export const FIXTURE_NOW_MS = 1_800_000_000_000;
 
 /** Returns a persistent znode. A value that is neither text nor bytes is stored as JSON. */
-export const persistentZnode = (value: unknown = '', overrides: Partial<ZnodeFixture> = {}): ZnodeFixture => ({
+export const createPersistentZnodeFixture = (
+  value: unknown = '',
+  overrides: Partial<ZnodeFixture> = {},
+): ZnodeFixture => ({
   data:
     value instanceof Uint8Array
       ? value
       : new TextEncoder().encode(typeof value === 'string' ? value : JSON.stringify(value)),
   ...overrides,
 });
-export const ephemeralZnode = (value: unknown = '', session = 1n): ZnodeFixture => persistentZnode(value, { session });
+export const createEphemeralZnodeFixture = (value: unknown = '', session = 1n): ZnodeFixture =>
+  createPersistentZnodeFixture(value, { session });
 export const prefixPaths = (root: string, tree: TreeFixture): TreeFixture =>
   Object.fromEntries(Object.entries(tree).map(([path, each]) => [root + path, each]));
 export const omitSubtrees = (tree: TreeFixture, ...paths: string[]): TreeFixture =>
   Object.fromEntries(Object.entries(tree).filter(([path]) => !paths.some((removed) => isInSubtree(path, removed))));
 /** Returns `count` empty znodes whose paths are `prefix` followed by a sequence number. */
-export const createSequentialZnodes = (prefix: string, count: number): TreeFixture =>
+export const createSequentialZnodeFixtures = (prefix: string, count: number): TreeFixture =>
   Object.fromEntries(
-    Array.from({ length: count }, (_, at) => [prefix + String(at).padStart(10, '0'), persistentZnode()]),
+    Array.from({ length: count }, (_, at) => [prefix + String(at).padStart(10, '0'), createPersistentZnodeFixture()]),
   );
 
 /** The first line of a file in test/vectors/products. */
@@ -80,7 +84,7 @@ export function toTreeFixture(znodes: readonly RecordedZnode[], atMs: number): T
   return Object.fromEntries(
     znodes.map(([path, value, session, ctime, mtime, cversion, version = 0]) => [
       path,
-      persistentZnode(Buffer.from(value, 'latin1'), {
+      createPersistentZnodeFixture(Buffer.from(value, 'latin1'), {
         session: BigInt(session),
         ageMs: atMs - ctime,
         unchangedMs: atMs - mtime,
@@ -104,25 +108,25 @@ export function loadProductRecording<ToolOutput = readonly Record<string, string
 }
 
 export interface FixtureLensSourceOptions extends Partial<
-  Pick<LensSource, 'hasEphemerals' | 'isPartial' | 'atMs' | 'signal'>
+  Pick<LensZnodeSource, 'hasEphemerals' | 'isPartial' | 'atMs' | 'signal'>
 > {
   readonly denied?: (path: string) => boolean;
-  readonly owners?: ReadonlyMap<bigint, SessionOwnerInfo>;
+  readonly owners?: ReadonlyMap<bigint, SessionClientConnection>;
 }
 
 export function createFixtureLensSource(
   tree: TreeFixture,
   { denied, owners = new Map(), ...rest }: FixtureLensSourceOptions = {},
-): LensSource {
+): LensZnodeSource {
   const children = new Map<string, string[]>();
   for (const path of new Set(['/', ...Object.keys(tree).flatMap(listPathsFromRoot)])) {
     if (rest.hasEphemerals === false && tree[path]?.session) continue;
     children.set(path, []);
-    children.get(parentPath(path) ?? '')?.push(nodeName(path));
+    children.get(getParentPath(path) ?? '')?.push(getZnodeName(path));
   }
   const statOf = (path: string): Stat => {
     const numChildren = children.get(path)?.length ?? 0;
-    const znode = tree[path] ?? persistentZnode();
+    const znode = tree[path] ?? createPersistentZnodeFixture();
     const { data, session = 0n, ageMs = 60_000, unchangedMs = ageMs, cversion = numChildren, version = 0 } = znode;
     return {
       czxid: 1n,

@@ -4,9 +4,9 @@
  */
 
 import {
-  ephemeralZnode,
-  createSequentialZnodes,
-  persistentZnode,
+  createEphemeralZnodeFixture,
+  createSequentialZnodeFixtures,
+  createPersistentZnodeFixture,
   loadProductRecording,
   prefixPaths,
   omitSubtrees,
@@ -30,7 +30,7 @@ export function createKafkaTopicTree(
   overrides = {},
 ): TreeFixture {
   return prefixPaths(`/kafka/brokers/topics/${name}`, {
-    '': persistentZnode({
+    '': createPersistentZnodeFixture({
       version: 3,
       partitions: { ...partitions.map(([replicas]) => replicas) },
       adding_replicas: {},
@@ -40,7 +40,7 @@ export function createKafkaTopicTree(
     ...Object.fromEntries(
       partitions.map(([, leader, isr], at) => [
         `/partitions/${at}/state`,
-        persistentZnode({ controller_epoch: 4, leader, version: 1, leader_epoch: 2, isr }),
+        createPersistentZnodeFixture({ controller_epoch: 4, leader, version: 1, leader_epoch: 2, isr }),
       ]),
     ),
   });
@@ -48,20 +48,25 @@ export function createKafkaTopicTree(
 
 const kafka: TreeFixture = {
   ...prefixPaths('/kafka', {
-    '/controller': ephemeralZnode({ version: 2, brokerid: 1, timestamp: '1799000000000', kraftControllerEpoch: -1 }),
-    '/controller_epoch': persistentZnode('4'),
-    '/cluster/id': persistentZnode({ version: '1', id: 'q1Sh-9_ISia_zwGINzRvyQ' }),
-    '/admin/delete_topics': persistentZnode(),
-    '/isr_change_notification': persistentZnode(),
-    '/brokers/seqid': persistentZnode(),
-    '/brokers/ids/1': ephemeralZnode(createKafkaBrokerRegistration(1)),
-    '/brokers/ids/2': ephemeralZnode(createKafkaBrokerRegistration(2), 2n),
-    '/brokers/ids/3': ephemeralZnode(createKafkaBrokerRegistration(3), 3n),
-    '/config/topics/orders': persistentZnode({
+    '/controller': createEphemeralZnodeFixture({
+      version: 2,
+      brokerid: 1,
+      timestamp: '1799000000000',
+      kraftControllerEpoch: -1,
+    }),
+    '/controller_epoch': createPersistentZnodeFixture('4'),
+    '/cluster/id': createPersistentZnodeFixture({ version: '1', id: 'q1Sh-9_ISia_zwGINzRvyQ' }),
+    '/admin/delete_topics': createPersistentZnodeFixture(),
+    '/isr_change_notification': createPersistentZnodeFixture(),
+    '/brokers/seqid': createPersistentZnodeFixture(),
+    '/brokers/ids/1': createEphemeralZnodeFixture(createKafkaBrokerRegistration(1)),
+    '/brokers/ids/2': createEphemeralZnodeFixture(createKafkaBrokerRegistration(2), 2n),
+    '/brokers/ids/3': createEphemeralZnodeFixture(createKafkaBrokerRegistration(3), 3n),
+    '/config/topics/orders': createPersistentZnodeFixture({
       version: 1,
       config: { 'min.insync.replicas': '2', 'retention.ms': '604800000' },
     }),
-    '/config/users/billing': persistentZnode({
+    '/config/users/billing': createPersistentZnodeFixture({
       version: 1,
       config: { 'SCRAM-SHA-512': 'salt=not-for-all-eyes,stored_key=a,server_key=b,iterations=4096' },
     }),
@@ -85,13 +90,14 @@ const dubbo: TreeFixture = {
     'providers',
     '10.0.3.17:20880',
     'application=orders&timestamp=1799000000000&token=not-for-all-eyes&version=1.0.0',
-  )]: ephemeralZnode('10.0.3.17'),
+  )]: createEphemeralZnodeFixture('10.0.3.17'),
   [buildDubboUrlPath('OrderService', 'consumers', '10.0.3.40', 'application=web&version=1.0.0')]:
-    ephemeralZnode('10.0.3.40'),
-  '/dubbo/com.shop.OrderService/configurators': persistentZnode(),
-  [buildDubboUrlPath('CartService', 'consumers', '10.0.3.40', 'application=web')]: ephemeralZnode('10.0.3.40'),
-  '/dubbo/mapping/com.shop.CartService': persistentZnode('carts'),
-  '/services/carts/10.0.3.21:50051': ephemeralZnode({
+    createEphemeralZnodeFixture('10.0.3.40'),
+  '/dubbo/com.shop.OrderService/configurators': createPersistentZnodeFixture(),
+  [buildDubboUrlPath('CartService', 'consumers', '10.0.3.40', 'application=web')]:
+    createEphemeralZnodeFixture('10.0.3.40'),
+  '/dubbo/mapping/com.shop.CartService': createPersistentZnodeFixture('carts'),
+  '/services/carts/10.0.3.21:50051': createEphemeralZnodeFixture({
     name: 'carts',
     id: '10.0.3.21:50051',
     address: '10.0.3.21',
@@ -99,7 +105,7 @@ const dubbo: TreeFixture = {
     serviceType: 'DYNAMIC',
     payload: { metadata: { 'dubbo.metadata.revision': 'r1' } },
   }),
-  '/dubbo/metadata/carts/r1': persistentZnode({
+  '/dubbo/metadata/carts/r1': createPersistentZnodeFixture({
     services: { cart: { name: 'com.shop.CartService', protocol: 'tri' } },
   }),
 };
@@ -135,7 +141,7 @@ export function createSolrCollectionTree(
       ] as const,
   );
   return {
-    [`/solr/collections/${name}/state.json`]: persistentZnode({
+    [`/solr/collections/${name}/state.json`]: createPersistentZnodeFixture({
       [name]: { configName, router: { name: 'compositeId' }, shards: Object.fromEntries(slices) },
     }),
   };
@@ -143,13 +149,13 @@ export function createSolrCollectionTree(
 
 const solr: TreeFixture = {
   ...prefixPaths('/solr', {
-    '/live_nodes/solr-1:8983_solr': ephemeralZnode(),
-    '/live_nodes/solr-2:8983_solr': ephemeralZnode(),
-    '/overseer/queue': persistentZnode(),
-    '/configs/shop/solrconfig.xml': persistentZnode('<config/>'),
-    '/overseer_elect/leader': ephemeralZnode({ id: '72067905854767104-solr-1:8983_solr-n_0000000003' }),
-    '/aliases.json': persistentZnode({ collection: { catalogue: 'products' } }),
-    '/security.json': persistentZnode({ authentication: { credentials: { solr: 'not-for-all-eyes' } } }),
+    '/live_nodes/solr-1:8983_solr': createEphemeralZnodeFixture(),
+    '/live_nodes/solr-2:8983_solr': createEphemeralZnodeFixture(),
+    '/overseer/queue': createPersistentZnodeFixture(),
+    '/configs/shop/solrconfig.xml': createPersistentZnodeFixture('<config/>'),
+    '/overseer_elect/leader': createEphemeralZnodeFixture({ id: '72067905854767104-solr-1:8983_solr-n_0000000003' }),
+    '/aliases.json': createPersistentZnodeFixture({ collection: { catalogue: 'products' } }),
+    '/security.json': createPersistentZnodeFixture({ authentication: { credentials: { solr: 'not-for-all-eyes' } } }),
   }),
   ...createSolrCollectionTree(
     'products',
@@ -180,22 +186,27 @@ export const encodeProtobufMessage = (...fields: (string | number)[]): Uint8Arra
 const nameNode = (service: string, id: string): Uint8Array =>
   encodeProtobufMessage(service, id, `${id}.${service}.internal`, 8020, 8019);
 const createElectionTree = (path: string, lock: Uint8Array, crumb = lock): TreeFixture =>
-  prefixPaths(path, { '/ActiveStandbyElectorLock': ephemeralZnode(lock), '/ActiveBreadCrumb': persistentZnode(crumb) });
+  prefixPaths(path, {
+    '/ActiveStandbyElectorLock': createEphemeralZnodeFixture(lock),
+    '/ActiveBreadCrumb': createPersistentZnodeFixture(crumb),
+  });
 
 export const YARN_APP_ROOT = '/rmstore/ZKRMStateRoot/RMAppRoot';
 const yarn: TreeFixture = {
   ...loadProductRecording('yarn-healthy').scene,
-  [`${YARN_APP_ROOT}/application_1799000000000_0001`]: persistentZnode(encodeProtobufMessage('not-for-all-eyes')),
+  [`${YARN_APP_ROOT}/application_1799000000000_0001`]: createPersistentZnodeFixture(
+    encodeProtobufMessage('not-for-all-eyes'),
+  ),
 };
 
 export const createQuotaTree = (path: string, limits: string, stats: string): TreeFixture =>
   prefixPaths(`/zookeeper/quota${path}`, {
-    '/zookeeper_limits': persistentZnode(limits),
-    '/zookeeper_stats': persistentZnode(stats),
+    '/zookeeper_limits': createPersistentZnodeFixture(limits),
+    '/zookeeper_stats': createPersistentZnodeFixture(stats),
   });
 export const createEnsembleConfigTree = (...lines: string[]): TreeFixture => ({
-  '/zookeeper/quota': persistentZnode(),
-  '/zookeeper/config': persistentZnode(
+  '/zookeeper/quota': createPersistentZnodeFixture(),
+  '/zookeeper/config': createPersistentZnodeFixture(
     `${lines.map((line, at) => `server.${at + 1}=${line.replace(' ', ':2888:3888:')};0.0.0.0:2181\n`).join('')}version=0`,
   ),
 });
@@ -212,13 +223,13 @@ export const HEALTHY_PRODUCT_TREES = {
   helix: loadProductRecording('helix-healthy').scene,
   zookeeper: {
     ...createEnsembleConfigTree('zk1 participant', 'zk2 participant', 'zk3 participant'),
-    '/app': persistentZnode(),
+    '/app': createPersistentZnodeFixture(),
     ...createQuotaTree('/app', 'count=100,bytes=-1', 'count=1,bytes=0'),
   },
 } satisfies Record<string, TreeFixture>;
 export type LensId = keyof typeof HEALTHY_PRODUCT_TREES;
 
-export const PRODUCT_ROOTS: Record<LensId, string> = {
+export const ROOT_PATH_BY_PRODUCT: Record<LensId, string> = {
   kafka: '/kafka',
   clickhouse: '/clickhouse',
   dubbo: '/dubbo',
@@ -240,7 +251,7 @@ export const BROKEN_PRODUCT_TREES: Record<LensId, TreeFixture> = {
       [[3, 1, 2], 3, [3, 1]],
     ]),
     ...createKafkaTopicTree('carts-v1', [[[2, 3], -2, [3]]]),
-    '/kafka/admin/delete_topics/carts-v1': persistentZnode('', { ageMs: 9 * 86_400_000 }),
+    '/kafka/admin/delete_topics/carts-v1': createPersistentZnodeFixture('', { ageMs: 9 * 86_400_000 }),
     ...createKafkaTopicTree(
       'payment-events',
       Array.from({ length: 12 }, (_, at) => (at % 2 === 0 ? [[1, 3], 1, [1, 3]] : [[3, 1], 3, [3, 1]])),
@@ -254,10 +265,11 @@ export const BROKEN_PRODUCT_TREES: Record<LensId, TreeFixture> = {
       'providers',
       '10.0.3.17:20880',
       'application=orders&dynamic=false&timestamp=1798000000000&version=1.0.0',
-    )]: persistentZnode('10.0.3.17'),
-    [buildDubboUrlPath('OrderService', 'consumers', '10.0.3.41', 'application=mobile&version=2.0.0')]: ephemeralZnode(),
-    [buildDubboUrlPath('StockService', 'consumers', '10.0.3.17', 'application=orders')]: ephemeralZnode(),
-    '/dubbo/com.shop.StockService/providers': persistentZnode(),
+    )]: createPersistentZnodeFixture('10.0.3.17'),
+    [buildDubboUrlPath('OrderService', 'consumers', '10.0.3.41', 'application=mobile&version=2.0.0')]:
+      createEphemeralZnodeFixture(),
+    [buildDubboUrlPath('StockService', 'consumers', '10.0.3.17', 'application=orders')]: createEphemeralZnodeFixture(),
+    '/dubbo/com.shop.StockService/providers': createPersistentZnodeFixture(),
   },
   solr: {
     ...solr,
@@ -265,23 +277,23 @@ export const BROKEN_PRODUCT_TREES: Record<LensId, TreeFixture> = {
       [3, 'active'],
       [1, 'recovering'],
     ]),
-    ...createSequentialZnodes('/solr/overseer/queue/qn-', 150),
+    ...createSequentialZnodeFixtures('/solr/overseer/queue/qn-', 150),
   },
   hdfs: {
-    '/hadoop-ha/lake/ActiveBreadCrumb': persistentZnode(nameNode('lake', 'nn1')),
+    '/hadoop-ha/lake/ActiveBreadCrumb': createPersistentZnodeFixture(nameNode('lake', 'nn1')),
     ...createElectionTree('/hadoop-ha/logs', nameNode('logs', 'nn2'), nameNode('logs', 'nn1')),
-    '/hadoop-ha/new': persistentZnode(),
+    '/hadoop-ha/new': createPersistentZnodeFixture(),
   },
   yarn: {
     ...omitSubtrees(yarn, '/yarn-leader-election/batch/ActiveStandbyElectorLock'),
-    [`${YARN_APP_ROOT}/application_1799000000000_0002`]: persistentZnode('x'.repeat(950_000)),
+    [`${YARN_APP_ROOT}/application_1799000000000_0002`]: createPersistentZnodeFixture('x'.repeat(950_000)),
   },
   hbase: loadProductRecording('hbase-meta-server-down').scene,
   patroni: loadProductRecording('patroni-behind').scene,
   helix: loadProductRecording('helix-broken').scene,
   zookeeper: {
     ...createEnsembleConfigTree('0.0.0.0 participant', 'zk2 participant', 'zk3 observer'),
-    ...createSequentialZnodes('/app/job-', 5),
+    ...createSequentialZnodeFixtures('/app/job-', 5),
     ...createQuotaTree('/app', 'count=4,bytes=-1', 'count=6,bytes=0'),
     ...createQuotaTree('/old', 'count=10,bytes=-1', 'count=0,bytes=0'),
   },
@@ -290,56 +302,58 @@ export const BROKEN_PRODUCT_TREES: Record<LensId, TreeFixture> = {
 /** Subtrees that use the znode names of a product but do not belong to that product. */
 export const PRODUCT_LOOKALIKE_TREE: TreeFixture = {
   ...prefixPaths('/kafka', {
-    '/brokers/ids/smith': persistentZnode('an insurance broker'),
-    '/brokers/topics/cars': persistentZnode(),
-    '/config': persistentZnode('a=b'),
-    '/admin': persistentZnode(),
-    '/cluster/id': persistentZnode('north'),
+    '/brokers/ids/smith': createPersistentZnodeFixture('an insurance broker'),
+    '/brokers/topics/cars': createPersistentZnodeFixture(),
+    '/config': createPersistentZnodeFixture('a=b'),
+    '/admin': createPersistentZnodeFixture(),
+    '/cluster/id': createPersistentZnodeFixture('north'),
   }),
   ...prefixPaths('/clickhouse/tables/t', {
-    '/replicas/a/host': persistentZnode('a'),
-    '/blocks': persistentZnode(),
-    '/log': persistentZnode(),
-    '/metadata': persistentZnode('{}'),
-    '/columns': persistentZnode('a,b'),
-    '/mutations': persistentZnode(),
+    '/replicas/a/host': createPersistentZnodeFixture('a'),
+    '/blocks': createPersistentZnodeFixture(),
+    '/log': createPersistentZnodeFixture(),
+    '/metadata': createPersistentZnodeFixture('{}'),
+    '/columns': createPersistentZnodeFixture('a,b'),
+    '/mutations': createPersistentZnodeFixture(),
   }),
-  '/dubbo/com.shop.Notes/providers/acme': persistentZnode(),
-  '/dubbo/com.shop.Notes/configurators': persistentZnode(),
+  '/dubbo/com.shop.Notes/providers/acme': createPersistentZnodeFixture(),
+  '/dubbo/com.shop.Notes/configurators': createPersistentZnodeFixture(),
   ...prefixPaths('/solr', {
-    '/live_nodes/web-1': ephemeralZnode(),
-    '/collections/spring/state.json': persistentZnode({ open: true }),
-    '/overseer': persistentZnode(),
-    '/overseer_elect': persistentZnode(),
+    '/live_nodes/web-1': createEphemeralZnodeFixture(),
+    '/collections/spring/state.json': createPersistentZnodeFixture({ open: true }),
+    '/overseer': createPersistentZnodeFixture(),
+    '/overseer_elect': createPersistentZnodeFixture(),
   }),
-  '/hadoop-ha/notes/ActiveBreadCrumb': persistentZnode('ask Ann'),
-  '/yarn-leader-election/wool/leader': persistentZnode('red'),
-  '/rmstore/shelf': persistentZnode(),
+  '/hadoop-ha/notes/ActiveBreadCrumb': createPersistentZnodeFixture('ask Ann'),
+  '/yarn-leader-election/wool/leader': createPersistentZnodeFixture('red'),
+  '/rmstore/shelf': createPersistentZnodeFixture(),
   ...prefixPaths('/hbase', {
-    '/hbaseid': persistentZnode('north'),
-    '/rs/a': ephemeralZnode(),
-    '/master': ephemeralZnode('a'),
+    '/hbaseid': createPersistentZnodeFixture('north'),
+    '/rs/a': createEphemeralZnodeFixture(),
+    '/master': createEphemeralZnodeFixture('a'),
   }),
   ...prefixPaths('/service/club', {
-    '/members/ann': ephemeralZnode({ role: 'master' }),
-    '/leader': ephemeralZnode('ann'),
-    '/config': persistentZnode({ ttl: 30 }),
-    '/initialize': persistentZnode('yes'),
+    '/members/ann': createEphemeralZnodeFixture({ role: 'master' }),
+    '/leader': createEphemeralZnodeFixture('ann'),
+    '/config': createPersistentZnodeFixture({ ttl: 30 }),
+    '/initialize': createPersistentZnodeFixture('yes'),
   }),
   ...prefixPaths('/helix-notes', {
-    '/CONFIGS/CLUSTER/readme': persistentZnode('how we name things'),
-    '/CONTROLLER': persistentZnode(),
-    '/EXTERNALVIEW': persistentZnode(),
-    '/IDEALSTATES': persistentZnode(),
-    '/LIVEINSTANCES': persistentZnode(),
+    '/CONFIGS/CLUSTER/readme': createPersistentZnodeFixture('how we name things'),
+    '/CONTROLLER': createPersistentZnodeFixture(),
+    '/EXTERNALVIEW': createPersistentZnodeFixture(),
+    '/IDEALSTATES': createPersistentZnodeFixture(),
+    '/LIVEINSTANCES': createPersistentZnodeFixture(),
   }),
-  '/backup/zookeeper/quota': persistentZnode(),
+  '/backup/zookeeper/quota': createPersistentZnodeFixture(),
 };
 
 /** A tree for the example lens in docs/writing-a-lens.md. */
 export const CANAL_TREE: TreeFixture = prefixPaths('/otter/canal', {
-  '/cluster/10.0.6.1:11111': ephemeralZnode(),
-  '/destinations/orders/running': ephemeralZnode({ active: true, address: '10.0.6.1:11111' }),
-  '/destinations/orders/1001/cursor': persistentZnode({ postion: { journalName: 'mysql-bin.000042', position: 4 } }),
-  '/destinations/stock/cluster': persistentZnode(),
+  '/cluster/10.0.6.1:11111': createEphemeralZnodeFixture(),
+  '/destinations/orders/running': createEphemeralZnodeFixture({ active: true, address: '10.0.6.1:11111' }),
+  '/destinations/orders/1001/cursor': createPersistentZnodeFixture({
+    postion: { journalName: 'mysql-bin.000042', position: 4 },
+  }),
+  '/destinations/stock/cluster': createPersistentZnodeFixture(),
 });

@@ -4,14 +4,14 @@ import { Command } from 'commander';
 import { vi } from 'vitest';
 import { parseCliArguments } from '../../../src/hosts/cli/command-line.ts';
 import * as library from '../../../src/hosts/library/client.ts';
-import { parseUsage } from '../../../src/features/console/service/arguments.ts';
+import { parseCommandUsage } from '../../../src/features/console/service/arguments.ts';
 import { ALL_CONSOLE_COMMANDS } from '../../../src/features/console/service/commands/registry.ts';
 
 /**
  * Lists the CLI's commands and options. Hidden options and aliases are included, because a renamed flag remains as a
  * hidden alias.
  */
-export function listCliInterfaceEntries(): string[] {
+export function listCliCommandsAndOptions(): string[] {
   const parse = vi.spyOn(Command.prototype, 'parse');
   try {
     parseCliArguments(['--version'], '0');
@@ -42,9 +42,9 @@ function listCommandEntries(command: Command, prefix: string): string[] {
   return entries;
 }
 
-export function listConsoleInterfaceEntries(): string[] {
+export function listConsoleCommandsAndOptions(): string[] {
   return ALL_CONSOLE_COMMANDS.flatMap(({ name, command }) => {
-    const { flags, slots } = parseUsage(command);
+    const { flags, slots } = parseCommandUsage(command);
     const entries = [
       ...[...flags].map(([flag, takesValue]) => (takesValue ? `${flag} <value>` : flag)),
       ...slots.map((_slot, index) => `argument ${index + 1}`),
@@ -55,7 +55,7 @@ export function listConsoleInterfaceEntries(): string[] {
   });
 }
 
-export function listLibraryExportEntries(): string[] {
+export function listLibraryExports(): string[] {
   return Object.entries(library).flatMap(([name, value]) => {
     if (typeof value === 'function') return [`${name}()`];
     return Object.entries(value).map(([member, each]) => {

@@ -12,7 +12,7 @@ const DIRECTORY = join(import.meta.dirname, '../../vectors/interface/30fd990d');
  * Checks backward compatibility. It compares `entries` with the recorded public interface of the released version, and
  * returns the recorded entries that are now missing. test/vectors/README.md explains how to make the recording.
  */
-export function findMissingReleasedEntries(name: string, entries: readonly string[]): string[] {
+export function findReleasedApiEntriesNowMissing(name: string, entries: readonly string[]): string[] {
   const file = join(DIRECTORY, `${name}.txt`);
   const current = new Set(entries);
   if (process.env['ZOOSCOPE_RECORD_INTERFACE'] === '1') {

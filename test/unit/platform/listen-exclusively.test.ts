@@ -13,14 +13,14 @@ import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } fro
 import { silentLogger } from '../../../src/core/base/logger.ts';
 import { startMetricsServer } from '../../../src/features/health/cli/monitor.ts';
 import { startWebHost } from '../../../src/hosts/web/web-host.ts';
-import { NodeLabNetwork } from '../../../src/features/lab/node/lab-network.ts';
+import { NodeJsLabNetwork } from '../../../src/features/lab/node/lab-network.ts';
 import { isPortFree } from '../../../src/features/local-ensemble/node/ports.ts';
-import { findProbeTargets, listenExclusively } from '../../../src/platform/network/listen-exclusively.ts';
+import { listAddressesToProbeBeforeBind, listenExclusively } from '../../../src/platform/network/listen-exclusively.ts';
 import { findFreeLoopbackPort } from '../../../src/platform/processes/server-process.ts';
-import { NodeElectionNetwork } from '../../../src/platform/server/node-election-network.ts';
-import { listenHttpWithNode } from '../../../src/platform/server/node-http-listener.ts';
+import { TcpElectionNetwork } from '../../../src/platform/server/node-election-network.ts';
+import { startNodeJsHttpListener } from '../../../src/platform/server/node-http-listener.ts';
 import { listenTcpWithNode } from '../../../src/platform/server/node-listener.ts';
-import { createNodeQuorumNetwork } from '../../../src/platform/server/node-quorum-network.ts';
+import { createNodeJsQuorumNetwork } from '../../../src/platform/server/node-quorum-network.ts';
 import type { HealthMonitor } from '../../../src/features/health/service/health-monitor.ts';
 
 const LOOPBACK = '127.0.0.1';
@@ -107,7 +107,7 @@ test.each([
   ['192.0.2.2', []],
   ['2001:db8::2', []],
 ])('the local probe targets for %s are %j', (ip, targets) => {
-  expect(findProbeTargets(ip, () => ['192.0.2.1', '2001:db8::1', 'fe80::1'])).toEqual(targets);
+  expect(listAddressesToProbeBeforeBind(ip, () => ['192.0.2.1', '2001:db8::1', 'fe80::1'])).toEqual(targets);
 });
 
 describe.each(['darwin', 'win32'] as const)('on emulated %s', (platform) => {
@@ -153,12 +153,13 @@ describe.each(['darwin', 'win32'] as const)('on emulated %s', (platform) => {
 
   test('the client, quorum, election and admin ports report the conflict', async () => {
     const address = { host: LOOPBACK, port: await occupyPort('0.0.0.0') };
-    const network = createNodeQuorumNetwork(null);
+    const network = createNodeJsQuorumNetwork(null);
     for (const listen of [
       () => listenTcpWithNode({ ...address, backlog: -1 }, () => null),
       () => network.listen(address, () => null),
       () => network.election(() => undefined).listen(address.host, address.port),
-      () => listenHttpWithNode({ ...address, idleTimeoutMs: 1000 }, () => Promise.reject(new Error('not expected'))),
+      () =>
+        startNodeJsHttpListener({ ...address, idleTimeoutMs: 1000 }, () => Promise.reject(new Error('not expected'))),
     ]) {
       await expect(listen()).rejects.toMatchObject({ name: 'ListenError', ...IN_USE });
     }
@@ -183,7 +184,7 @@ describe.each(['darwin', 'win32'] as const)('on emulated %s', (platform) => {
   test('a lab proxy gets another port if the system assigns an occupied one', async () => {
     const occupied = await occupyPort('0.0.0.0');
     automaticPorts = [occupied];
-    const network = new NodeLabNetwork();
+    const network = new NodeJsLabNetwork();
     onTestFinished(() => network.close());
     const { port } = await network.openSocksProxy(() => null);
     expect(probes.map((probe) => probe.port)).toEqual([occupied, port]);
@@ -191,8 +192,8 @@ describe.each(['darwin', 'win32'] as const)('on emulated %s', (platform) => {
   });
 
   test('closing a network during the probe leaves no listener', async () => {
-    const election = new NodeElectionNetwork(() => undefined);
-    const lab = new NodeLabNetwork();
+    const election = new TcpElectionNetwork(() => undefined);
+    const lab = new NodeJsLabNetwork();
     const starting = [election.listen(LOOPBACK, 0), lab.openSocksProxy(() => null)];
     lab.close();
     await Promise.all([election.close(), ...starting]);

@@ -4,9 +4,9 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import {
-  importLoginPath,
-  waitForLoginPath,
-  type LoginPathOptions,
+  startImportingLoginShellPath,
+  waitForLoginShellPath,
+  type LoginShellPathOptions,
 } from '../../../src/platform/processes/login-path.ts';
 import { runKubectlJson } from '../../../src/platform/routes/kubernetes/kubectl.ts';
 import { createLocalSshEnvironment, createSshTunnelOpener } from '../../../src/platform/routes/ssh/ssh-route.ts';
@@ -18,7 +18,7 @@ const FALLBACK_PATH = `${FINDER_PATH}:/opt/homebrew/bin:/usr/local/bin`;
 
 describe.skipIf(process.platform === 'win32')('the PATH of the login shell', () => {
   let home: string;
-  let env: LoginPathOptions['env'];
+  let env: LoginShellPathOptions['env'];
   let warnings: string[];
 
   beforeEach(() => {
@@ -28,11 +28,11 @@ describe.skipIf(process.platform === 'win32')('the PATH of the login shell', () 
   });
   afterEach(() => removeTemporaryDirectory(home));
 
-  function start(profile: string, options: Partial<LoginPathOptions> = {}): Promise<void> {
+  function start(profile: string, options: Partial<LoginShellPathOptions> = {}): Promise<void> {
     writeFileSync(join(home, '.bash_profile'), profile);
     const logger = { log: (_level: string, message: string) => void warnings.push(message) };
-    importLoginPath({ platform: 'darwin', env, logger, timeoutMs: 15_000, ...options });
-    return waitForLoginPath();
+    startImportingLoginShellPath({ platform: 'darwin', env, logger, timeoutMs: 15_000, ...options });
+    return waitForLoginShellPath();
   }
 
   /** Installs a program that is only on the login shell's PATH, then imports that PATH as the app does at startup. */

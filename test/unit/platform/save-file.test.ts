@@ -7,12 +7,12 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { createNodeConsoleEnvironment } from '../../../src/features/console/node/console-machine.ts';
+import { createNodeJsConsoleEnvironment } from '../../../src/features/console/node/console-machine.ts';
 
 function setUp(writesToDevices = false) {
   const folder = fs.mkdtempSync(join(tmpdir(), 'zooscope-save-'));
   onTestFinished(() => fs.rmSync(folder, { recursive: true }));
-  const machine = createNodeConsoleEnvironment({ dataDirectory: folder, folder, writesToDevices });
+  const machine = createNodeJsConsoleEnvironment({ dataDirectory: folder, folder, writesToDevices });
   const file = join(folder, 'file');
   fs.writeFileSync(file, 'old content');
   return { folder, file, save: (name: string, text: string) => machine.writeFile(name, Buffer.from(text)) };

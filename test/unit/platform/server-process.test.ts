@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import {
   findFreeLoopbackPort,
-  startServerProcess,
+  startServerAndWaitForPort,
   type ServerProcessExit,
 } from '../../../src/platform/processes/server-process.ts';
 import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
@@ -25,7 +25,7 @@ const LISTENER_SCRIPT = `
   process.on('SIGTERM', () => process.exit(0));
 `;
 
-const buildCommand = (script: string, port: number): Parameters<typeof startServerProcess>[0] => {
+const buildCommand = (script: string, port: number): Parameters<typeof startServerAndWaitForPort>[0] => {
   const file = join(folder, 'child.cjs');
   writeFileSync(file, script);
   return {
@@ -48,7 +48,7 @@ const isAlive = (pid: number): boolean => {
 test('starts and stops a server process', async () => {
   const exits: ServerProcessExit[] = [];
   const port = await findFreeLoopbackPort(0);
-  const server = await startServerProcess(buildCommand(LISTENER_SCRIPT, port), (exit) => exits.push(exit));
+  const server = await startServerAndWaitForPort(buildCommand(LISTENER_SCRIPT, port), (exit) => exits.push(exit));
   expect(isAlive(server.pid)).toBe(true);
   await Promise.all([server.stop(), server.stop()]);
   expect(isAlive(server.pid)).toBe(false);
@@ -59,7 +59,9 @@ test('starts and stops a server process', async () => {
 test('includes the end of the log in the error when a server fails to start', async () => {
   const exits: ServerProcessExit[] = [];
   const script = `for (let i = 0; i < 1000; i++) console.log('line ' + i); console.error('bad dataDir'); process.exitCode = 2;`;
-  const started = startServerProcess(buildCommand(script, await findFreeLoopbackPort(0)), (exit) => exits.push(exit));
+  const started = startServerAndWaitForPort(buildCommand(script, await findFreeLoopbackPort(0)), (exit) =>
+    exits.push(exit),
+  );
   await expect(started).rejects.toMatchObject({
     name: 'ProcessFailedError',
     message: expect.stringMatching(/^it ended with exit code 2: line [^]*bad dataDir$/),
@@ -70,12 +72,12 @@ test('includes the end of the log in the error when a server fails to start', as
 
 test('fails with ENOENT when the program does not exist', async () => {
   const command = { ...buildCommand('', await findFreeLoopbackPort(0)), command: join(folder, 'missing') };
-  await expect(startServerProcess(command, () => undefined)).rejects.toThrow(/ENOENT/);
+  await expect(startServerAndWaitForPort(command, () => undefined)).rejects.toThrow(/ENOENT/);
 });
 
 test('reports the exit when a running server is killed', async () => {
   const exits: ServerProcessExit[] = [];
-  const server = await startServerProcess(buildCommand(LISTENER_SCRIPT, await findFreeLoopbackPort(0)), (exit) =>
+  const server = await startServerAndWaitForPort(buildCommand(LISTENER_SCRIPT, await findFreeLoopbackPort(0)), (exit) =>
     exits.push(exit),
   );
   process.kill(server.pid, 'SIGKILL');

@@ -9,9 +9,9 @@ import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { toHex } from '../../../src/core/base/bytes.ts';
 import { resolveAppDataDirectory } from '../../../src/platform/files/data-directory.ts';
-import { requestLockHolderStop, acquireInstanceLock } from '../../../src/platform/files/instance-lock.ts';
+import { askLockHolderToStop, acquireInstanceLock } from '../../../src/platform/files/instance-lock.ts';
 import { nodeSha1Hasher } from '../../../src/platform/runtime/node-hash.ts';
-import { createNodeResolver } from '../../../src/platform/network/node-resolver.ts';
+import { createSystemDnsResolver } from '../../../src/platform/network/node-resolver.ts';
 import { createMemorySecretStore } from '../../../src/platform/secrets/memory-secrets.ts';
 import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
 
@@ -63,16 +63,16 @@ describe('the lock on a data directory', () => {
   });
 
   test('can ask its holder to stop, and reports whether the holder released it', async () => {
-    expect(await requestLockHolderStop(folder)).toBe('free');
+    expect(await askLockHolderToStop(folder)).toBe('free');
     let stopRequests = 0;
     const lock = await acquireInstanceLock(folder, () => {
       stopRequests++;
       setTimeout(() => void lock?.release(), 50);
     });
-    expect(await requestLockHolderStop(folder)).toBe('stopped');
+    expect(await askLockHolderToStop(folder)).toBe('stopped');
     expect(stopRequests).toBe(1);
     const unresponsiveLock = await acquireInstanceLock(folder);
-    expect(await requestLockHolderStop(folder)).toBe('deaf');
+    expect(await askLockHolderToStop(folder)).toBe('deaf');
     await unresponsiveLock?.release();
   });
 
@@ -94,15 +94,15 @@ describe('the lock on a data directory', () => {
 
 describe('the resolver', () => {
   test('returns IP addresses unchanged and resolves host names', async () => {
-    expect(await createNodeResolver().lookup('127.0.0.1')).toStrictEqual({ ok: true, addresses: ['127.0.0.1'] });
-    expect(await createNodeResolver().lookup('::1')).toStrictEqual({ ok: true, addresses: ['::1'] });
-    expect(await createNodeResolver().lookup('localhost')).toMatchObject({ ok: true });
+    expect(await createSystemDnsResolver().lookup('127.0.0.1')).toStrictEqual({ ok: true, addresses: ['127.0.0.1'] });
+    expect(await createSystemDnsResolver().lookup('::1')).toStrictEqual({ ok: true, addresses: ['::1'] });
+    expect(await createSystemDnsResolver().lookup('localhost')).toMatchObject({ ok: true });
   });
 
   test('reports the error code and a reason when a lookup fails', async () => {
     const resolve = (): Promise<never> =>
       Promise.reject(Object.assign(new TypeError('getaddrinfo'), { code: 'ENOTFOUND' }));
-    expect(await createNodeResolver({ resolve }).lookup('x')).toStrictEqual({
+    expect(await createSystemDnsResolver({ resolve }).lookup('x')).toStrictEqual({
       ok: false,
       code: 'ENOTFOUND',
       reason: 'the name is not known',
@@ -111,7 +111,7 @@ describe('the resolver', () => {
 
   test('times out if a lookup never finishes', async () => {
     const resolve = (): Promise<never> => new Promise(() => undefined);
-    expect(await createNodeResolver({ resolve, giveUpMs: 5 }).lookup('x')).toMatchObject({
+    expect(await createSystemDnsResolver({ resolve, giveUpMs: 5 }).lookup('x')).toMatchObject({
       ok: false,
       code: 'ETIMEOUT',
     });
@@ -120,7 +120,7 @@ describe('the resolver', () => {
   test('removes duplicate addresses', async () => {
     const resolve = (): Promise<{ address: string }[]> =>
       Promise.resolve([{ address: 'a' }, { address: 'b' }, { address: 'a' }]);
-    expect(await createNodeResolver({ resolve }).lookup('x')).toStrictEqual({ ok: true, addresses: ['a', 'b'] });
+    expect(await createSystemDnsResolver({ resolve }).lookup('x')).toStrictEqual({ ok: true, addresses: ['a', 'b'] });
   });
 });
 

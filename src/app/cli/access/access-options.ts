@@ -12,7 +12,7 @@ import { SERVER_PRINCIPAL_PATTERN } from '../../../core/model/kerberos-principal
 import { validateSshDestination } from '../../../platform/routes/ssh/ssh-command.ts';
 
 /** The parsed access options for one ensemble. File paths are absolute. This type never contains passwords. */
-export type AccessArguments =
+export type ConnectionAccessArguments =
   | { readonly connection: string }
   | ({
       readonly connection: null;
@@ -38,9 +38,11 @@ const OPTION_NAMES = [
   'connection',
 ] as const;
 type OptionName = (typeof OPTION_NAMES)[number];
-export type AccessOptionSuffix = '' | 'From' | 'To';
+export type SourceOrTargetOptionSuffix = '' | 'From' | 'To';
 /** The access options as commander collects them, before validation. */
-export type RawAccessOptions = Readonly<Partial<Record<`${OptionName}${AccessOptionSuffix}`, string | true>>>;
+export type RawConnectionCliOptions = Readonly<
+  Partial<Record<`${OptionName}${SourceOrTargetOptionSuffix}`, string | true>>
+>;
 type SideOptions = Readonly<Partial<Record<OptionName, string | true>>>;
 
 const OPTION_DEFINITIONS: readonly (readonly [flags: string, what: string])[] = [
@@ -63,7 +65,7 @@ const OPTION_DEFINITIONS: readonly (readonly [flags: string, what: string])[] = 
 ];
 
 /** Explains why passwords cannot be passed as options, and how to provide them instead. */
-export const PASSWORD_OPTION_ADVICE =
+export const PASSWORD_INPUT_HELP_TEXT =
   'Passwords are no options, since every process can read those: they are asked for at the terminal, ' +
   'or come from the environment (ZOOSCOPE_SASL_PASSWORD, or ZOOSCOPE_SASL_PASSWORD_FILE with the name of a file; docs/connections.md has all).';
 
@@ -72,7 +74,7 @@ export const PASSWORD_OPTION_ADVICE =
  *
  * @param hasTwoEnsembles Whether to add hidden -from and -to variants of each option.
  */
-export function createAccessOptions(hasTwoEnsembles: boolean): Option[] {
+export function createConnectionCliOptions(hasTwoEnsembles: boolean): Option[] {
   const all = OPTION_DEFINITIONS.map(([flags, description]) =>
     new Option(flags, description).helpGroup('How the ensemble is reached:'),
   );
@@ -101,7 +103,10 @@ export const hasConnectionOption = (argv: readonly string[]): boolean =>
  * @returns null if none of these options was given, which means plain TCP.
  * @throws InvalidArgumentError if the options are invalid or conflict.
  */
-export function parseAccessOptions(options: RawAccessOptions, suffix: AccessOptionSuffix): AccessArguments | null {
+export function parseConnectionCliOptions(
+  options: RawConnectionCliOptions,
+  suffix: SourceOrTargetOptionSuffix,
+): ConnectionAccessArguments | null {
   const shared = pickSideOptions(options, '');
   const sideOptions = suffix === '' ? {} : pickSideOptions(options, suffix);
   const replaces =
@@ -196,7 +201,7 @@ function parseKubernetesOptions(mergedOptions: SideOptions): Pick<AccessSettings
  */
 function checkSaslUser(user: string): void {
   if (user === '') throw new InvalidArgumentError('--sasl needs the name of a user.');
-  if (user.includes(':')) throw new InvalidArgumentError(`--sasl takes the user alone. ${PASSWORD_OPTION_ADVICE}`);
+  if (user.includes(':')) throw new InvalidArgumentError(`--sasl takes the user alone. ${PASSWORD_INPUT_HELP_TEXT}`);
 }
 
 /** @throws InvalidArgumentError if the destination is not `[USER@]HOST` or contains a password. */
@@ -207,12 +212,12 @@ function checkSshDestination(destination: string): void {
     .slice(0, -1)
     .join('@');
   if (user.includes(':'))
-    throw new InvalidArgumentError(`--ssh takes [USER@]HOST, without a password. ${PASSWORD_OPTION_ADVICE}`);
+    throw new InvalidArgumentError(`--ssh takes [USER@]HOST, without a password. ${PASSWORD_INPUT_HELP_TEXT}`);
   const problem = validateSshDestination(destination);
   if (problem !== null) throw new InvalidArgumentError(`--ssh must be [USER@]HOST: ${problem}.`);
 }
 
-function pickSideOptions(options: RawAccessOptions, suffix: AccessOptionSuffix): SideOptions {
+function pickSideOptions(options: RawConnectionCliOptions, suffix: SourceOrTargetOptionSuffix): SideOptions {
   return Object.fromEntries(
     OPTION_NAMES.flatMap((name) => {
       const value = options[`${name}${suffix}`];

@@ -51,7 +51,7 @@ export function createConnectionFailureTracker(): ConnectionFailureTracker {
  *
  * @param hasTwoEnsembles If true, the text says which ensemble each failure belongs to.
  */
-export function combineEnsembleFailures(
+export function joinFailureTextsOfTwoEnsembles(
   first: string | null,
   second: string | null,
   hasTwoEnsembles: boolean,

@@ -3,16 +3,16 @@
  * names, or from a terminal prompt, but never from an argument.
  */
 
-import { ACCESS_SECRET_NAMES, type AccessSecretName } from '../../contract/access.ts';
+import { CONNECTION_PASSWORD_NAMES, type ConnectionPasswordName } from '../../contract/access.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { AccessSecrets } from '../../service/ports.ts';
+import type { ConnectionAccessSecrets } from '../../service/ports.ts';
 import { readPasswordFile } from '../../node/password-file.ts';
 import type { Terminal } from '../terminal.ts';
 
 export type EnvironmentVariables = Readonly<Record<string, string | undefined>>;
-export type TransferSideName = 'FROM' | 'TO';
+export type TransferSourceOrTargetLabel = 'FROM' | 'TO';
 
-const PASSWORD_VARIABLES: Readonly<Record<AccessSecretName, string>> = {
+const PASSWORD_VARIABLES: Readonly<Record<ConnectionPasswordName, string>> = {
   trustFile: 'ZOOSCOPE_CA_PASSWORD',
   certificateFile: 'ZOOSCOPE_CERT_PASSWORD',
   keyFile: 'ZOOSCOPE_KEY_PASSWORD',
@@ -28,24 +28,24 @@ export interface PasswordProvider {
    *
    * @throws UsageError FileFailed if the password file cannot be read.
    */
-  readFromEnv(name: AccessSecretName): string | null;
+  readFromEnv(name: ConnectionPasswordName): string | null;
   /**
    * Prompts the user for a password.
    *
    * @throws UsageError SecretsMissing if there is no terminal or the answer is empty.
    */
-  prompt(name: AccessSecretName | null, what: string): Promise<string>;
+  prompt(name: ConnectionPasswordName | null, what: string): Promise<string>;
 }
 
 /** Returns the name of the environment variable that holds a password. */
-export const getPasswordVariableName = (name: AccessSecretName): string => PASSWORD_VARIABLES[name];
+export const getPasswordVariableName = (name: ConnectionPasswordName): string => PASSWORD_VARIABLES[name];
 
 /**
  * A password that is required but was not provided. `name` is null if the password is for addAuth credentials. The user
  * supplies those in the environment variable ZOOSCOPE_AUTH.
  */
 export interface MissingPassword {
-  readonly name: AccessSecretName | null;
+  readonly name: ConnectionPasswordName | null;
   readonly what: string;
 }
 
@@ -79,7 +79,7 @@ export function createMissingPasswordsError(missing: readonly MissingPassword[])
 export function createPasswordProviders(
   env: EnvironmentVariables,
   terminal: Terminal,
-): (side: TransferSideName) => PasswordProvider {
+): (side: TransferSourceOrTargetLabel) => PasswordProvider {
   // Cache the first line of each file, because the file may be a pipe that can be read only once.
   const lines = new Map<string, string>();
   const answers = new Map<string, string>();
@@ -113,10 +113,10 @@ export function createPasswordProviders(
  *
  * @throws UsageError FileFailed if a password file cannot be read.
  */
-export function readPasswordsFromEnv(env: EnvironmentVariables): AccessSecrets {
+export function readPasswordsFromEnv(env: EnvironmentVariables): ConnectionAccessSecrets {
   const passwords = createPasswordProviders(env, NON_INTERACTIVE_TERMINAL)('FROM');
   return Object.fromEntries(
-    ACCESS_SECRET_NAMES.flatMap((name) => {
+    CONNECTION_PASSWORD_NAMES.flatMap((name) => {
       const secret = passwords.readFromEnv(name);
       return secret === null ? [] : [[name, secret]];
     }),

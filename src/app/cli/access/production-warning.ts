@@ -4,15 +4,15 @@
  */
 
 import { join } from 'node:path';
-import { createDirectAccess, type AccessSettings } from '../../contract/access.ts';
+import { createPlainTcpAccessSettings, type AccessSettings } from '../../contract/access.ts';
 import type { ConnectionProfile } from '../../contract/connections.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { toSingleLine } from '../../../core/model/display-escape.ts';
 import { createJsonFileStore } from '../../../platform/files/json-file-store.ts';
-import { findProductionProfile } from '../../service/profiles/production-match.ts';
+import { findMatchingProductionProfile } from '../../service/profiles/production-match.ts';
 import { readProfiles } from '../../service/profiles/profiles-service.ts';
 
-export interface ProductionCheckTarget {
+export interface EnsembleToCheckForProduction {
   /** The connect string from the command line. It is ignored if `profile` is set. */
   readonly connect: string;
   readonly access?: AccessSettings | undefined;
@@ -30,16 +30,16 @@ export interface ProductionCheckResult {
  * Checks whether a saved connection marks the target's servers as production. A damaged profiles.json causes a warning,
  * not an error.
  */
-export async function checkProductionTarget(
+export async function checkIfEnsembleIsProduction(
   dataDirectory: string,
-  { connect, access = createDirectAccess(), profile }: ProductionCheckTarget,
+  { connect, access = createPlainTcpAccessSettings(), profile }: EnsembleToCheckForProduction,
   stderr: (text: string) => void,
 ): Promise<ProductionCheckResult> {
   let match: ConnectionProfile | undefined;
   let warning: string | null = null;
   try {
     const saved = await readProfiles(createJsonFileStore(join(dataDirectory, 'profiles.json')));
-    match = findProductionProfile(saved, { connectString: profile?.connectString ?? connect, access, profile });
+    match = findMatchingProductionProfile(saved, { connectString: profile?.connectString ?? connect, access, profile });
     if (match !== undefined) warning = describeMatch(profile ? `'${profile.name}'` : connect, match);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;

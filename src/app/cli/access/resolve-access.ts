@@ -5,7 +5,11 @@
  */
 
 import { decodeUtf8 } from '../../../core/base/utf8.ts';
-import { createDirectAccess, type AccessSettings, type AccessSecretName } from '../../contract/access.ts';
+import {
+  createPlainTcpAccessSettings,
+  type AccessSettings,
+  type ConnectionPasswordName,
+} from '../../contract/access.ts';
 import type { RequiredSecret, ConnectionProfile } from '../../contract/connections.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { Unreadable } from '../../../platform/key-files/contents.ts';
@@ -13,10 +17,10 @@ import { readKeyFile } from '../../../platform/key-files/key-file.ts';
 import { readRegularFile } from '../../../platform/transfer/regular-file.ts';
 import { rethrowDialErrorAsUsageError, resolveKubernetesContext } from '../../../platform/routes/kubernetes/lookups.ts';
 import { TlsFileError, TlsCredentialsLoader } from '../../../platform/routes/tls/tls-files.ts';
-import type { AccessSecrets, SecretStore, DocumentStore, RouteSettings } from '../../service/ports.ts';
+import type { ConnectionAccessSecrets, SecretStore, DocumentStore, RouteSettings } from '../../service/ports.ts';
 import { toAuthInfo } from '../../service/profiles/credentials.ts';
 import { getProfileByName } from '../../service/profiles/find-profile.ts';
-import { createRequiredSecretsService } from '../../service/profiles/required-secrets.ts';
+import { createConnectionSecretsProvider } from '../../service/profiles/required-secrets.ts';
 import { readProfiles } from '../../service/profiles/profiles-service.ts';
 import type { AuthArgument } from '../arguments.ts';
 import {
@@ -25,7 +29,7 @@ import {
   type PasswordProvider,
   type MissingPassword,
 } from './passwords.ts';
-import type { AccessArguments } from './access-options.ts';
+import type { ConnectionAccessArguments } from './access-options.ts';
 
 /** The settings and credentials with which a command connects to one ensemble. */
 export interface ResolvedEnsembleAccess {
@@ -35,7 +39,7 @@ export interface ResolvedEnsembleAccess {
   readonly route: RouteSettings;
 }
 
-export interface ResolveAccessDeps {
+export interface ResolveEnsembleAccessDeps {
   /** The store of the saved connections. */
   readonly store: Pick<DocumentStore, 'load' | 'name'>;
   readonly secrets: SecretStore;
@@ -54,9 +58,9 @@ export interface ResolveAccessDeps {
  *   KubeConfig.
  */
 export async function resolveEnsembleAccess(
-  args: AccessArguments,
+  args: ConnectionAccessArguments,
   connect: string,
-  deps: ResolveAccessDeps,
+  deps: ResolveEnsembleAccessDeps,
 ): Promise<ResolvedEnsembleAccess> {
   if (args.connection !== null) return resolveSavedConnection(args.connection, deps);
   const access = await pinKubernetesContext(toAccessSettings(args));
@@ -99,9 +103,9 @@ export function toAccessSettings({
   ssh,
   kerberos,
   kubernetes,
-}: Extract<AccessArguments, { connection: null }>): AccessSettings {
+}: Extract<ConnectionAccessArguments, { connection: null }>): AccessSettings {
   return {
-    ...createDirectAccess(),
+    ...createPlainTcpAccessSettings(),
     tls: tls ? { trustFile: ca, certificateFile: cert, keyFile: key, accepted: [] } : null,
     sasl: sasl === null ? null : { mechanism: 'DIGEST-MD5', user: sasl },
     ssh: ssh === null ? null : { destination: ssh, port: null },
@@ -110,10 +114,10 @@ export function toAccessSettings({
   };
 }
 
-async function resolveSavedConnection(name: string, deps: ResolveAccessDeps): Promise<ResolvedEnsembleAccess> {
+async function resolveSavedConnection(name: string, deps: ResolveEnsembleAccessDeps): Promise<ResolvedEnsembleAccess> {
   const { store, secrets, passwords, hasAuth } = deps;
   const profile = getProfileByName(await readProfiles(store), name);
-  const requiredSecrets = createRequiredSecretsService(secrets);
+  const requiredSecrets = createConnectionSecretsProvider(secrets);
   const answers: { id: string; secret: string | null }[] = [];
   const missing = await requiredSecrets.missing(profile);
   if (!passwords.canAsk && !(await isSecretStoreLocked(secrets, missing))) {
@@ -154,7 +158,7 @@ async function resolveSavedConnection(name: string, deps: ResolveAccessDeps): Pr
 async function obtainSecret(
   need: RequiredSecret,
   profile: ConnectionProfile,
-  { secrets, passwords }: ResolveAccessDeps,
+  { secrets, passwords }: ResolveEnsembleAccessDeps,
 ): Promise<string> {
   const given = need.kind === 'auth' ? null : passwords.readFromEnv(need.kind);
   if (given !== null) return given;
@@ -196,7 +200,7 @@ function rejectIfSeveralMissing(missingPasswords: readonly MissingPassword[]): v
  */
 async function findMissingFilePasswords(
   { tls }: AccessSettings,
-  saved: readonly AccessSecretName[],
+  saved: readonly ConnectionPasswordName[],
   passwords: PasswordProvider,
 ): Promise<MissingPassword[]> {
   const named = (['trustFile', 'certificateFile', 'keyFile'] as const).flatMap((name) =>
@@ -230,11 +234,11 @@ const SECRET_LABELS = {
 /** Adds the missing passwords. A SASL user always needs one, and a TLS file needs one only if it is encrypted. */
 async function completeSecrets(
   { tls, sasl, ssh }: AccessSettings,
-  known: AccessSecrets,
+  known: ConnectionAccessSecrets,
   passwords: PasswordProvider,
-): Promise<AccessSecrets> {
-  const secrets: Partial<Record<AccessSecretName, string>> = { ...known };
-  const fill = (name: AccessSecretName): void => {
+): Promise<ConnectionAccessSecrets> {
+  const secrets: Partial<Record<ConnectionPasswordName, string>> = { ...known };
+  const fill = (name: ConnectionPasswordName): void => {
     const given = secrets[name] ?? passwords.readFromEnv(name);
     if (given !== null) secrets[name] = given;
   };

@@ -12,7 +12,7 @@ import type {
   ConnectAttemptFailure,
 } from '../../../core/client/transport.ts';
 import type { FailureCode } from '../../../core/model/failure-codes.ts';
-import { nodeClock } from '../../../platform/runtime/node-clock.ts';
+import { nodeJsClock } from '../../../platform/runtime/node-clock.ts';
 import { watchForPermanentFailures, requiresUserAction } from '../../service/connections/route.ts';
 import { createConnectionFailureTracker, type ConnectionFailureTracker } from './connection-failures.ts';
 
@@ -126,7 +126,7 @@ function connectAndTrack(
   let hasReceivedData = false;
   let opened = false;
   const startTimer = (): (() => void) =>
-    nodeClock.after(NO_RESPONSE_AFTER_MS, () =>
+    nodeJsClock.after(NO_RESPONSE_AFTER_MS, () =>
       failures.recordFailure(
         formatServer(server),
         opened ? 'connected, and no answer yet' : 'no connection yet',

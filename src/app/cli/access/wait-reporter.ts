@@ -21,7 +21,7 @@ const SILENT_POLLS_PER_REPORT = 10;
  * @param describeFailure Returns why the ensemble is unreachable, or null if the reason is unknown.
  * @returns A function that stops the reporting.
  */
-export function startWaitReporter(
+export function startPrintingWaitStatus(
   client: Pick<ZooKeeper, 'state' | 'load' | 'requests'>,
   describeFailure: () => string | null,
   clock: Clock,

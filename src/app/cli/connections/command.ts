@@ -2,7 +2,7 @@
 
 import type { Command } from 'commander';
 
-export interface ImportConnectionsTask {
+export interface ConnectionImportArguments {
   readonly verb: 'import';
   /**
    * The file to import, or `-` for standard input. If null, the connection files that other ZooKeeper tools keep in the
@@ -13,7 +13,7 @@ export interface ImportConnectionsTask {
   readonly passwords: boolean;
 }
 
-export interface ExportConnectionsTask {
+export interface ConnectionExportArguments {
   readonly verb: 'export';
   /** The connections or groups to export. An empty list exports all connections. */
   readonly names: readonly string[];
@@ -21,13 +21,17 @@ export interface ExportConnectionsTask {
   readonly overwriteFile: boolean;
 }
 
-export interface ConnectionsCommand {
+export interface ParsedConnectionsCliCommand {
   readonly kind: 'connections';
-  readonly task: { readonly verb: 'list'; readonly json: boolean } | ImportConnectionsTask | ExportConnectionsTask;
+  readonly task:
+    { readonly verb: 'list'; readonly json: boolean } | ConnectionImportArguments | ConnectionExportArguments;
 }
 
-export function addConnectionsCommand(program: Command, onParsed: (command: ConnectionsCommand) => void): void {
-  const run = (task: ConnectionsCommand['task']): void => onParsed({ kind: 'connections', task });
+export function addConnectionsCommand(
+  program: Command,
+  onParsed: (command: ParsedConnectionsCliCommand) => void,
+): void {
+  const run = (task: ParsedConnectionsCliCommand['task']): void => onParsed({ kind: 'connections', task });
   const connections = program
     .command('connections')
     .description('list, import and export the saved connections')

@@ -1,10 +1,10 @@
 /** Registers `zooscope connections`. */
 
-import { HELP_GROUPS, type CliRegistration } from '../registration.ts';
+import { HELP_GROUPS, type CliCommandRegistration } from '../registration.ts';
 import { createProcessTerminal } from '../terminal.ts';
-import { addConnectionsCommand, type ConnectionsCommand } from './command.ts';
+import { addConnectionsCommand, type ParsedConnectionsCliCommand } from './command.ts';
 
-export const connectionsCli: CliRegistration<ConnectionsCommand> = {
+export const connectionsCli: CliCommandRegistration<ParsedConnectionsCliCommand> = {
   kind: 'connections',
   names: ['connections'],
   group: HELP_GROUPS.app,

@@ -11,14 +11,14 @@ import { MAX_CONNECTION_FILE_BYTES } from '../../contract/connection-files.ts';
 import type { ConnectionProfile, ProfileDraft } from '../../contract/connections.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { toSingleLine } from '../../../core/model/display-escape.ts';
-import { nodeHomeFolder } from '../../../platform/files/home-folder.ts';
+import { localHomeDirectoryAccess } from '../../../platform/files/home-folder.ts';
 import { acquireInstanceLock } from '../../../platform/files/instance-lock.ts';
-import { nodeRandom } from '../../../platform/runtime/node-random.ts';
+import { cryptoRandomGenerator } from '../../../platform/runtime/node-random.ts';
 import { createJsonFileStore } from '../../../platform/files/json-file-store.ts';
 import type { SecretVault } from '../../../platform/secrets/vault.ts';
 import { getProfileByName } from '../../service/profiles/find-profile.ts';
 import { selectDraftsToSave, planConnectionImport } from '../../service/profiles/files/import-plan.ts';
-import { findInstalledConnectionFiles } from '../../service/profiles/files/installed.ts';
+import { findConnectionFilesOfOtherTools } from '../../service/profiles/files/installed.ts';
 import { formatTeamConnectionFile } from '../../service/profiles/files/team-file.ts';
 import { createProfilesService, readProfiles, type ProfilesService } from '../../service/profiles/profiles-service.ts';
 import { openAppSecrets } from '../../node/app-secrets.ts';
@@ -28,10 +28,10 @@ import type { Terminal } from '../terminal.ts';
 import { checkPipedInput } from '../windows-pipes.ts';
 import { writeOutputFile } from '../write-output-file.ts';
 import { formatTextTable } from '../table.ts';
-import type { ConnectionsCommand, ExportConnectionsTask, ImportConnectionsTask } from './command.ts';
+import type { ParsedConnectionsCliCommand, ConnectionExportArguments, ConnectionImportArguments } from './command.ts';
 
-export interface RunConnectionsOptions {
-  readonly command: ConnectionsCommand;
+export interface ConnectionsCommandOptions {
+  readonly command: ParsedConnectionsCliCommand;
   readonly dataDirectory: string;
   readonly logger: Logger;
   readonly terminal: Terminal;
@@ -39,7 +39,7 @@ export interface RunConnectionsOptions {
   readonly stderr: (text: string) => void;
 }
 
-type ImportDeps = RunConnectionsOptions & { readonly profiles: ProfilesService; readonly vault: SecretVault };
+type ImportDeps = ConnectionsCommandOptions & { readonly profiles: ProfilesService; readonly vault: SecretVault };
 
 interface InputFile {
   readonly file: string;
@@ -50,7 +50,7 @@ interface InputFile {
  * @returns The exit code, which is 1 if an imported file contains an unusable connection.
  * @throws UsageError if the command cannot be run.
  */
-export async function runConnectionsCommand(options: RunConnectionsOptions): Promise<number> {
+export async function runConnectionsCommand(options: ConnectionsCommandOptions): Promise<number> {
   const {
     command: { task },
     dataDirectory,
@@ -67,7 +67,7 @@ export async function runConnectionsCommand(options: RunConnectionsOptions): Pro
   const profiles = createProfilesService(
     store,
     vault,
-    nodeRandom,
+    cryptoRandomGenerator,
     { add: () => undefined, list: () => [] },
     () => undefined,
   );
@@ -107,9 +107,9 @@ function toTableCells(draft: ProfileDraft): string[] {
 }
 
 async function runExport(
-  { names, output, overwriteFile }: ExportConnectionsTask,
+  { names, output, overwriteFile }: ConnectionExportArguments,
   saved: readonly ConnectionProfile[],
-  { stdout, stderr }: RunConnectionsOptions,
+  { stdout, stderr }: ConnectionsCommandOptions,
 ): Promise<void> {
   const named = names.flatMap((name) =>
     saved.some(({ group }) => group === name)
@@ -119,7 +119,7 @@ async function runExport(
   const selected = names.length === 0 ? saved : [...new Set(named)];
   if (selected.length === 0)
     throw new UsageError('UnknownProfile', 'no connection is saved here, apart from local ensembles');
-  const text = formatTeamConnectionFile(selected, nodeHomeFolder);
+  const text = formatTeamConnectionFile(selected, localHomeDirectoryAccess);
   if (output === null) return stdout(text);
   if (!overwriteFile && existsSync(output))
     throw new UsageError('FileExists', `${output} exists: --overwrite-file replaces it`);
@@ -127,7 +127,7 @@ async function runExport(
   stderr(`zooscope: ${selected.length} exported to ${toSingleLine(output)}, without passwords\n`);
 }
 
-async function runImport(task: ImportConnectionsTask, deps: ImportDeps): Promise<number> {
+async function runImport(task: ConnectionImportArguments, deps: ImportDeps): Promise<number> {
   const files = await readInputFiles(task.file);
   if (task.file === null)
     deps.stderr('zooscope: only the usual places of PrettyZoo and ZooInspector were looked at: name any other file\n');
@@ -149,10 +149,10 @@ async function runImport(task: ImportConnectionsTask, deps: ImportDeps): Promise
 /** @returns The number of unusable connections in the file. */
 async function importFile(
   { file, bytes }: InputFile,
-  { dryRun, passwords }: ImportConnectionsTask,
+  { dryRun, passwords }: ConnectionImportArguments,
   { profiles, vault, stdout, stderr }: ImportDeps,
 ): Promise<number> {
-  const { tool, entries } = planConnectionImport(bytes, await profiles.list(), nodeHomeFolder);
+  const { tool, entries } = planConnectionImport(bytes, await profiles.list(), localHomeDirectoryAccess);
   const hasPasswordsToImport =
     !dryRun && passwords && entries.some((entry) => entry.state === 'new' && entry.passwords > 0);
   const storesPasswords = hasPasswordsToImport && (await vault.keeping.state()).kind !== 'memory';
@@ -176,12 +176,12 @@ async function importFile(
 async function readInputFiles(file: string | null): Promise<InputFile[]> {
   if (file === '-') return [{ file: 'standard input', bytes: await readStandardInput() }];
   if (file !== null) {
-    const bytes = await nodeHomeFolder.read(file, MAX_CONNECTION_FILE_BYTES).catch((error: unknown) => {
+    const bytes = await localHomeDirectoryAccess.read(file, MAX_CONNECTION_FILE_BYTES).catch((error: unknown) => {
       throw new UsageError('FileFailed', `${file}: ${(error as Error).message}`);
     });
     return [{ file, bytes }];
   }
-  const found = await findInstalledConnectionFiles(nodeHomeFolder);
+  const found = await findConnectionFilesOfOtherTools(localHomeDirectoryAccess);
   if (found.length === 0)
     throw new UsageError('FileFailed', 'there are no connections in ~/.prettyZoo or ~/.zooinspector: name a file');
   return found;

@@ -36,7 +36,7 @@ const isFolder = (path: string): boolean => existsSync(path) && statSync(path).i
  * Returns whether a parsed `<connect>` argument refers to a server's files. After parsing, a file path is always
  * absolute, and a connect string never looks like an absolute path.
  */
-export const isDataDirSource = (connect: string): boolean => isAbsolute(connect);
+export const isDataDirConnectArgument = (connect: string): boolean => isAbsolute(connect);
 
 /**
  * Parses a zxid or a time.
@@ -78,7 +78,7 @@ export const createPointInTimeOption = (): Option =>
  * @throws InvalidArgumentError if the option is set and `connect` is a connect string.
  */
 export function requireDataDirForOption(option: string, value: unknown, connect: string): void {
-  if (value !== undefined && !isDataDirSource(connect))
+  if (value !== undefined && !isDataDirConnectArgument(connect))
     throw new InvalidArgumentError(
       `${option} goes with a data directory in place of the connect string, written as a path: ./data.`,
     );

@@ -6,14 +6,14 @@
 import type { ClusterStatus, ServerStatus } from '../../contract/cluster.ts';
 import type {
   ServerProbeOutcome,
-  ConfiguredMemberInfo,
+  ConfiguredEnsembleMember,
   EnsemblePollResult,
   ServerProbeResult,
 } from '../../../core/model/ensemble-poll.ts';
 import type { QuorumGroupConfig } from '../../../core/model/quorum.ts';
 
 /** A server that this app runs. The app knows the state of its process without querying it. */
-export interface LocalServerInfo {
+export interface ManagedServerStatus {
   readonly id: number;
   readonly observer: boolean;
   readonly state: 'stopped' | 'starting' | 'running' | 'paused' | 'killed' | 'failed';
@@ -21,12 +21,12 @@ export interface LocalServerInfo {
   readonly role: ServerProbeResult['role'];
 }
 
-export interface LocalEnsembleInfo {
+export interface ManagedEnsembleStatus {
   readonly name: string;
   /** The ID of the saved connection for this local ensemble. */
   readonly profileId: string;
   readonly state: 'stopped' | 'starting' | 'running' | 'noQuorum' | 'failed';
-  readonly servers: readonly LocalServerInfo[];
+  readonly servers: readonly ManagedServerStatus[];
 }
 
 /**
@@ -37,7 +37,7 @@ export interface LocalEnsembleInfo {
  */
 export function toEnsemblePollResult(
   { servers, members, takesWrites }: ClusterStatus,
-  localEnsemble: LocalEnsembleInfo | undefined,
+  localEnsemble: ManagedEnsembleStatus | undefined,
 ): EnsemblePollResult {
   const getLocalOutcome = (address: string): ServerProbeOutcome | null => {
     const server = localEnsemble?.servers.find((each) => getLocalAddress(each) === address);
@@ -76,7 +76,7 @@ export function toEnsemblePollResult(
  * Builds a poll result from the process states of a local ensemble. It is used when no open connection is polling the
  * ensemble. Returns null if none of the servers is running.
  */
-export function toLocalEnsemblePollResult({ servers }: LocalEnsembleInfo): EnsemblePollResult | null {
+export function toLocalEnsemblePollResult({ servers }: ManagedEnsembleStatus): EnsemblePollResult | null {
   if (!servers.some(({ state }) => state === 'running' || state === 'paused')) return null;
   return {
     servers: servers.map((server): ServerProbeResult => ({
@@ -89,7 +89,7 @@ export function toLocalEnsemblePollResult({ servers }: LocalEnsembleInfo): Ensem
     members:
       servers.length === 1
         ? null
-        : servers.map((server): ConfiguredMemberInfo => ({
+        : servers.map((server): ConfiguredEnsembleMember => ({
             id: BigInt(server.id),
             votes: !server.observer,
             server: getLocalAddress(server),
@@ -100,9 +100,9 @@ export function toLocalEnsemblePollResult({ servers }: LocalEnsembleInfo): Ensem
   };
 }
 
-const getLocalAddress = ({ clientPort }: LocalServerInfo): string => `127.0.0.1:${clientPort}`;
+const getLocalAddress = ({ clientPort }: ManagedServerStatus): string => `127.0.0.1:${clientPort}`;
 
-function classifyLocalServer({ state, role }: LocalServerInfo): ServerProbeOutcome {
+function classifyLocalServer({ state, role }: ManagedServerStatus): ServerProbeOutcome {
   if (state === 'paused') return 'hangs';
   if (state !== 'running') return 'refuses';
   return role === null ? 'leaderless' : 'serves';

@@ -11,7 +11,7 @@ const MAX_NAMESPACES = 12;
  * A top-level znode with more children than this limit does not count as an application's namespace. Its children are
  * not searched.
  */
-export const MAX_NAMESPACE_CHILDREN = 2_000;
+export const MAX_CHILDREN_OF_APP_NAMESPACE = 2_000;
 const WELL_KNOWN_NAMES: readonly string[] = Object.values(WELL_KNOWN_NODE_NAMES).flat();
 /**
  * The top-level znode names that are not application namespaces. Most belong to known products, such as Kafka or HBase.

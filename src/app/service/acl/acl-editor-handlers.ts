@@ -5,13 +5,13 @@ import type { CommandParams } from '../../contract/contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { createCancelSource, type CancelSource } from '../../../core/tasks/cancel.ts';
 import { createThrottle } from '../../../core/tasks/throttle.ts';
-import { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
+import { TransferEnsembleConnection } from '../../../core/transfer/endpoint.ts';
 import { throwIfSystemPath } from '../../../core/transfer/path-guards.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { HandlersOf, EmitEvent } from '../context.ts';
+import type { CommandHandlersFor, ServiceEventEmitFn } from '../context.ts';
 import { openLiveScanSource } from '../scan/scan-source.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../jobs/job-sessions.ts';
-import { getSessionIdentities, type IdentityDeps } from './identities.ts';
+import { getSessionIdentities, type SessionIdentityLookupDeps } from './identities.ts';
 import { groupZnodesByAcl } from './scan-acls.ts';
 
 export const MAX_CONCURRENT_ACL_SCANS = 4;
@@ -19,8 +19,8 @@ const PROGRESS_INTERVAL_MS = 150;
 
 export interface AclEditorDeps extends JobSessionDeps {
   readonly connections: ConnectionsService;
-  readonly identityParts: IdentityDeps;
-  readonly emit: EmitEvent;
+  readonly identityParts: SessionIdentityLookupDeps;
+  readonly emit: ServiceEventEmitFn;
 }
 
 async function scanSubtree(
@@ -31,7 +31,7 @@ async function scanSubtree(
   const { clock } = deps.ports;
   const connection = deps.connections.get(connectionId);
   throwIfSystemPath(connection.client, path);
-  const endpoint = new TransferEndpoint(await createJobSessionProvider(deps, connection), clock, scan.signal);
+  const endpoint = new TransferEnsembleConnection(await createJobSessionProvider(deps, connection), clock, scan.signal);
   let done = 0;
   const progress = createThrottle(clock, PROGRESS_INTERVAL_MS, () => {
     deps.emit('node.progress', { jobId, done, total: null });
@@ -53,7 +53,7 @@ async function scanSubtree(
 }
 
 /** Creates the handlers. A scan ends when its caller cancels it or its connection closes. */
-export function createAclEditorHandlers(deps: AclEditorDeps): HandlersOf<'acl.scan' | 'acl.identities'> {
+export function createAclEditorHandlers(deps: AclEditorDeps): CommandHandlersFor<'acl.scan' | 'acl.identities'> {
   const connectionIdByScan = new Map<CancelSource, string>();
   deps.connections.onClosed((closedId) => {
     for (const [scan, connectionId] of connectionIdByScan) if (connectionId === closedId) scan.cancel();

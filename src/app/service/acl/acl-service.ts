@@ -3,7 +3,7 @@
 import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { CommandParams, CommandResult } from '../../contract/contract.ts';
-import { resolveAuthEntries } from '../../../core/model/acl-change.ts';
+import { expandAuthSchemeAclEntries } from '../../../core/model/acl-change.ts';
 import { getEffectivePermissions } from '../../../core/model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
 import { consoleCommandFormatters } from '../../../core/model/console-equivalent.ts';
@@ -11,14 +11,14 @@ import { UsageError, isKeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { ReplyInfo } from '../../../core/client/api.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
-import { toReadOrigin } from '../connections/read-info.ts';
-import type { HandlersOf } from '../context.ts';
+import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
+import { getServerZxidAndTimeOfReply } from '../connections/read-info.ts';
+import type { CommandHandlersFor } from '../context.ts';
 import type { JournaledWriter } from '../history/write-recorder.ts';
 import { isWriteConflict } from '../nodes/read-write.ts';
 import { computeDigestId } from './digest.ts';
-import { getSessionIdentities, type IdentityDeps } from './identities.ts';
-import { setAclOnce } from './set-acl-once.ts';
+import { getSessionIdentities, type SessionIdentityLookupDeps } from './identities.ts';
+import { setAclAtMostOnce } from './set-acl-once.ts';
 
 type AclValue = CommandResult<'acl.read'>;
 
@@ -28,8 +28,8 @@ type AclValue = CommandResult<'acl.read'>;
  * @throws KeeperError NoNode, or NoAuth if the session has neither READ nor ADMIN permission.
  */
 export async function readAclWithRights(
-  deps: IdentityDeps,
-  connection: OpenConnection,
+  deps: SessionIdentityLookupDeps,
+  connection: ActiveEnsembleConnection,
   path: string,
   signal: CancelSignal,
 ): Promise<AclValue> {
@@ -38,8 +38,8 @@ export async function readAclWithRights(
 }
 
 async function toAclValue(
-  deps: IdentityDeps,
-  connection: OpenConnection,
+  deps: SessionIdentityLookupDeps,
+  connection: ActiveEnsembleConnection,
   path: string,
   acl: readonly Acl[],
   stat: Stat,
@@ -56,7 +56,7 @@ async function toAclValue(
     // The server hides digest hashes only from sessions without ADMIN permission. With ADMIN, an id that looks hidden
     // is the real id.
     masked: rights.admin !== true && hasMaskedDigest(acl),
-    read: toReadOrigin(reply),
+    read: getServerZxidAndTimeOfReply(reply),
   };
 }
 
@@ -67,8 +67,8 @@ async function toAclValue(
  * @throws KeeperError such as InvalidAcl or NoAuth, or a transient connection error.
  */
 async function writeAcl(
-  deps: IdentityDeps & { readonly clock: Clock },
-  connection: OpenConnection,
+  deps: SessionIdentityLookupDeps & { readonly clock: Clock },
+  connection: ActiveEnsembleConnection,
   recorder: JournaledWriter,
   { path, acl, aversion, shown }: CommandParams<'acl.write'>,
   signal: CancelSignal,
@@ -85,9 +85,9 @@ async function writeAcl(
     }
     const identities = await getSessionIdentities(deps, connection);
     const request = { path, acl, aversion, czxid: shown?.czxid, identities };
-    const change = { action: 'setAcl', aversion, shown, acl: resolveAuthEntries(acl, identities) } as const;
+    const change = { action: 'setAcl', aversion, shown, acl: expandAuthSchemeAclEntries(acl, identities) } as const;
     const { stat, reply } = await recorder.recordAndWrite(connection, path, change, signal, () =>
-      setAclOnce(client, deps.clock, request, signal),
+      setAclAtMostOnce(client, deps.clock, request, signal),
     );
     connection.feed.addWrite(
       'setACL',
@@ -115,8 +115,8 @@ async function writeAcl(
  * denies this session access, returns the ACL that was sent.
  */
 async function readBack(
-  deps: IdentityDeps,
-  connection: OpenConnection,
+  deps: SessionIdentityLookupDeps,
+  connection: ActiveEnsembleConnection,
   path: string,
   acl: readonly Acl[],
   stat: Stat,
@@ -133,10 +133,10 @@ async function readBack(
 /** Creates the handlers for `acl.write` and `acl.digest`. The sources service handles `acl.read`. */
 export function createAclHandlers(
   connections: ConnectionsService,
-  deps: IdentityDeps,
+  deps: SessionIdentityLookupDeps,
   recorder: JournaledWriter,
   clock: Clock,
-): HandlersOf<'acl.write' | 'acl.digest'> {
+): CommandHandlersFor<'acl.write' | 'acl.digest'> {
   return {
     'acl.write': (params, { signal }) =>
       writeAcl({ ...deps, clock }, connections.get(params.connectionId), recorder, params, signal),

@@ -5,18 +5,21 @@
 
 import type { Id } from '../../../core/model/acl.ts';
 import type { CachedSessionIdentities } from '../connections/connection-cache.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
+import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
 import type { Logger } from '../../../core/base/logger.ts';
 import type { Sha1Hasher } from '../ports.ts';
 import { computeDigestId } from './digest.ts';
 
-export interface IdentityDeps {
+export interface SessionIdentityLookupDeps {
   readonly hash: Sha1Hasher;
   readonly logger: Logger;
 }
 
 /** Returns the session's identities. The result is cached until credentials are added or the session changes. */
-export function getSessionIdentities(deps: IdentityDeps, connection: OpenConnection): Promise<CachedSessionIdentities> {
+export function getSessionIdentities(
+  deps: SessionIdentityLookupDeps,
+  connection: ActiveEnsembleConnection,
+): Promise<CachedSessionIdentities> {
   const { notes } = connection;
   if (notes.identities !== null) return notes.identities;
   const lookup = lookUpIdentities(deps, connection).then(({ identities, settled }) => {
@@ -34,7 +37,10 @@ interface IdentityLookup {
   readonly settled: boolean;
 }
 
-async function lookUpIdentities(deps: IdentityDeps, connection: OpenConnection): Promise<IdentityLookup> {
+async function lookUpIdentities(
+  deps: SessionIdentityLookupDeps,
+  connection: ActiveEnsembleConnection,
+): Promise<IdentityLookup> {
   const own: Id[] = [];
   for (const { scheme, user, secret } of connection.credentials) {
     if (scheme === 'digest') own.push({ scheme, id: await computeDigestId(deps.hash, user, secret) });
@@ -49,7 +55,7 @@ async function lookUpIdentities(deps: IdentityDeps, connection: OpenConnection):
   }
 }
 
-async function whoAmI(connection: OpenConnection): Promise<Id[]> {
+async function whoAmI(connection: ActiveEnsembleConnection): Promise<Id[]> {
   const infos = await connection.client.whoAmI();
   return infos.map(({ authScheme, user }) => ({ scheme: authScheme, id: user }));
 }

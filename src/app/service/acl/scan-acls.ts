@@ -11,7 +11,7 @@ import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import { findExcludedAncestors } from '../../../core/model/path-exclusions.ts';
 import { toAbsolutePath } from '../../../core/transfer/relative-path.ts';
-import { isSkippedEntry, type NodeStreamEntry } from '../../../core/transfer/source.ts';
+import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../../../core/transfer/source.ts';
 
 export const MAX_PATHS_PER_ACL_GROUP = 200;
 /**
@@ -41,7 +41,7 @@ const DEFAULT_LIMITS: AclScanLimits = { nodes: MAX_ACL_SCAN_NODES, groups: MAX_A
  */
 export async function groupZnodesByAcl(
   root: string,
-  batches: AsyncIterable<readonly NodeStreamEntry[]>,
+  batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
   onProgress: (scanned: number) => void,
   { limits = DEFAULT_LIMITS, excludePaths }: AclScanOptions = {},
 ): Promise<AclScanResult> {
@@ -64,7 +64,7 @@ export async function groupZnodesByAcl(
    * Returns the group for a znode's ACL, and creates the group if needed. Returns null if that would exceed the maximum
    * number of groups.
    */
-  function findGroup(entry: NodeStreamEntry): PathSample | null {
+  function findGroup(entry: ZnodeRecordOrSkippedEntry): PathSample | null {
     if (isSkippedEntry(entry)) return unreadable;
     if (entry.acl === null || entry.aclMasked) return masked;
     const key = toCanonicalAclKey(entry.acl);

@@ -3,7 +3,7 @@
 import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ReplyInfo, ZooKeeper } from '../../../core/client/api.ts';
-import { toCanonicalAclKey, resolveAuthEntries } from '../../../core/model/acl-change.ts';
+import { toCanonicalAclKey, expandAuthSchemeAclEntries } from '../../../core/model/acl-change.ts';
 import { getEffectivePermissions, type SessionIdentities } from '../../../core/model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
@@ -42,7 +42,7 @@ interface ObservedAcl extends SetAclResult {
  * @throws KeeperError if the request was not applied. The code is BadVersion if another client wrote first.
  * @throws ConnectionLostError if the connection stays lost. Its `retrySafe` is false if the outcome is unknown.
  */
-export async function setAclOnce(
+export async function setAclAtMostOnce(
   client: ZooKeeper,
   clock: Clock,
   request: SetAclRequest,
@@ -83,7 +83,7 @@ async function readAclOrStat(client: ZooKeeper, path: string, signal: CancelSign
  * this cannot be determined.
  */
 function matchesRequest(observed: readonly Acl[] | null, { acl, identities }: SetAclRequest): boolean | null {
-  const expected = resolveAuthEntries(acl, identities);
+  const expected = expandAuthSchemeAclEntries(acl, identities);
   if (expected.some(({ id }) => id.scheme === 'auth')) return null;
   if (observed === null) {
     const { read, admin } = getEffectivePermissions(expected, identities);

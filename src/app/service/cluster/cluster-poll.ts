@@ -4,8 +4,8 @@ import type { Clock } from '../../../core/base/clock.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ClusterStatus, ServerStatus } from '../../contract/cluster.ts';
 import { ZooError } from '../../../core/model/errors.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
-import type { ServerCommandSender } from '../ports.ts';
+import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
+import type { MonitoringCommandSender } from '../ports.ts';
 import { ignoreZooErrorUnlessCancelled, withTimeout, type CancelSource } from '../../../core/tasks/cancel.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import { parseEnsembleConfig } from './parse-config.ts';
@@ -45,8 +45,8 @@ export interface ClusterPollState {
   availabilitySummary: string;
 }
 
-/** The fields of a connection that a poll needs. CLI commands supply them without an `OpenConnection`. */
-export type ClusterPollTarget = Pick<OpenConnection, 'id' | 'client' | 'servers' | 'config'> & {
+/** The fields of a connection that a poll needs. CLI commands supply them without an `ActiveEnsembleConnection`. */
+export type ConnectionForClusterPolling = Pick<ActiveEnsembleConnection, 'id' | 'client' | 'servers' | 'config'> & {
   readonly profile: { readonly connectString: string };
 };
 
@@ -71,8 +71,8 @@ export const createClusterPollState = (cancel: CancelSource): ClusterPollState =
  * @throws CancelledError if the poll is cancelled.
  */
 export async function pollAllServers(
-  deps: { readonly clock: Clock; readonly askServer: ServerCommandSender },
-  connection: ClusterPollTarget,
+  deps: { readonly clock: Clock; readonly askServer: MonitoringCommandSender },
+  connection: ConnectionForClusterPolling,
   pollState: ClusterPollState,
   withMetrics: boolean,
 ): Promise<ClusterStatus> {
@@ -128,8 +128,8 @@ export async function pollAllServers(
  * server is asked for its ID with `conf`. The ID is cached until the server restarts.
  */
 async function identifyServers(
-  askServer: ServerCommandSender,
-  connection: ClusterPollTarget,
+  askServer: MonitoringCommandSender,
+  connection: ConnectionForClusterPolling,
   pollState: ClusterPollState,
   statuses: readonly ServerStatus[],
 ): Promise<void> {
@@ -182,7 +182,11 @@ export function updateAvailabilitySummary(
  * Updates the list of ensemble members from the ensemble's configuration. No request is sent, because the connection
  * already watches the configuration. If the session is lost, the previous list is kept.
  */
-async function readMembers(connection: ClusterPollTarget, pollState: ClusterPollState, clock: Clock): Promise<void> {
+async function readMembers(
+  connection: ConnectionForClusterPolling,
+  pollState: ClusterPollState,
+  clock: Clock,
+): Promise<void> {
   const config = await withTimeout(
     clock,
     SERVER_QUERY_TIMEOUT_MS,
@@ -206,10 +210,10 @@ async function readMembers(connection: ClusterPollTarget, pollState: ClusterPoll
  * every request that the app sends.
  */
 export function withRequestLogging(
-  sendCommand: ServerCommandSender,
-  connection: OpenConnection,
+  sendCommand: MonitoringCommandSender,
+  connection: ActiveEnsembleConnection,
   clock: Clock,
-): ServerCommandSender {
+): MonitoringCommandSender {
   return async (server, command, options) => {
     const base = {
       xid: 0,

@@ -4,13 +4,13 @@
  * session loss.
  */
 
-import type { CancelTimer } from '../../../core/base/clock.ts';
+import type { CancelTimerFn } from '../../../core/base/clock.ts';
 import type { ClusterStatus } from '../../contract/cluster.ts';
 import type { ConnectionState } from '../../contract/connections.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
-import type { Caller, HandlersOf, EmitEvent } from '../context.ts';
-import type { ServerCommandSender, PlatformPorts } from '../ports.ts';
+import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
+import type { CallingRenderer, CommandHandlersFor, ServiceEventEmitFn } from '../context.ts';
+import type { MonitoringCommandSender, PlatformAdapters } from '../ports.ts';
 import type { SettingsService } from '../shell/app-service.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
 import type { HostAddressOverride } from '../../../core/model/server-address.ts';
@@ -55,9 +55,9 @@ interface PolledConnection extends ClusterPollState {
   reader: ClusterMetricsConsumer | null;
   /** The monotonic time at which the last poll with metrics ended. */
   lastMetricsAtMs: number;
-  readonly callers: Map<Caller, Subscription>;
+  readonly callers: Map<CallingRenderer, Subscription>;
   runningPoll: { readonly answer: Promise<ClusterStatus>; readonly figures: boolean } | null;
-  timer: CancelTimer | null;
+  timer: CancelTimerFn | null;
   /** Whether another poll was requested while the current one was running. */
   needsRepoll: boolean;
   /** Whether the last poll found a change in reachability or roles. */
@@ -76,7 +76,7 @@ export interface ClusterService {
    *
    * @param seldom If true, slow polling is enough, because the caller only needs to know which servers are up.
    */
-  watch(connectionId: string, on: boolean, seldom: boolean, caller: Caller): void;
+  watch(connectionId: string, on: boolean, seldom: boolean, caller: CallingRenderer): void;
   /** Sends the connection's metrics to a consumer until the connection is closed. */
   monitor(connectionId: string, consumer: ClusterMetricsConsumer): void;
   /**
@@ -94,11 +94,11 @@ export interface ClusterService {
 }
 
 export interface ClusterDeps {
-  readonly ports: Pick<PlatformPorts, 'clock' | 'logger'>;
-  readonly askServer: ServerCommandSender;
+  readonly ports: Pick<PlatformAdapters, 'clock' | 'logger'>;
+  readonly askServer: MonitoringCommandSender;
   readonly connections: ConnectionsService;
   readonly settings: SettingsService;
-  readonly emit: EmitEvent;
+  readonly emit: ServiceEventEmitFn;
 }
 
 /** Creates the service that supplies the cluster panel and all health information about an ensemble. */
@@ -128,7 +128,7 @@ class ClusterPoller implements ClusterService {
     return status;
   }
 
-  watch(connectionId: string, on: boolean, seldom: boolean, caller: Caller): void {
+  watch(connectionId: string, on: boolean, seldom: boolean, caller: CallingRenderer): void {
     this.#deps.connections.get(connectionId);
     if (!on) {
       this.#unwatch(connectionId, caller);
@@ -213,7 +213,7 @@ class ClusterPoller implements ClusterService {
    * Returns the result of the running poll, or starts a new poll. If the caller needs metrics and the running poll does
    * not read them, a new poll starts when the running one has ended.
    */
-  #joinOrStartPoll(connection: OpenConnection, withMetrics: boolean): Promise<ClusterStatus> {
+  #joinOrStartPoll(connection: ActiveEnsembleConnection, withMetrics: boolean): Promise<ClusterStatus> {
     const entry = this.#getOrCreateEntry(connection.id);
     const running = entry.runningPoll;
     if (running !== null && (running.figures || !withMetrics)) return running.answer;
@@ -279,7 +279,7 @@ class ClusterPoller implements ClusterService {
     entry.timer = waitMs === 0 ? null : ports.clock.after(waitMs, () => void this.#poll(connectionId));
   }
 
-  #unwatch(connectionId: string, caller: Caller): void {
+  #unwatch(connectionId: string, caller: CallingRenderer): void {
     const entry = this.#watched.get(connectionId);
     entry?.callers.get(caller)?.stopListening();
     entry?.callers.delete(caller);
@@ -333,7 +333,7 @@ function getConsumerDelayMs(
 /** Creates the handlers for the `cluster.*` calls. */
 export function createClusterHandlers(
   cluster: ClusterService,
-): HandlersOf<'cluster.status' | 'cluster.watch' | 'cluster.places'> {
+): CommandHandlersFor<'cluster.status' | 'cluster.watch' | 'cluster.places'> {
   return {
     'cluster.status': ({ connectionId }) => cluster.status(connectionId),
     'cluster.places': ({ connectionId }) => cluster.findMemberAddresses(connectionId),

@@ -9,8 +9,8 @@ import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { HostAddressOverride } from '../../../core/model/server-address.ts';
 import { ZooError } from '../../../core/model/errors.ts';
 import { parseConfigMembers } from '../connections/ensemble-servers.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
-import type { ServerCommandSender } from '../ports.ts';
+import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
+import type { MonitoringCommandSender } from '../ports.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import { withRequestLogging } from './cluster-poll.ts';
 import { parseEnsembleConfig } from './parse-config.ts';
@@ -26,8 +26,8 @@ const MAX_CONCURRENT_SERVERS = 16;
  * @returns One entry for each unresolved name. `address` is empty if the member could not be identified.
  */
 export async function findMemberAddresses(
-  connection: OpenConnection,
-  askServer: ServerCommandSender,
+  connection: ActiveEnsembleConnection,
+  askServer: MonitoringCommandSender,
   clock: Clock,
 ): Promise<HostAddressOverride[]> {
   const { servers } = connection;
@@ -63,7 +63,7 @@ export async function findMemberAddresses(
 }
 
 /** Reads a server's ID with `conf`. Returns null if the server does not report it. */
-async function queryServerId(server: ServerAddress, sendCommand: ServerCommandSender): Promise<bigint | null> {
+async function queryServerId(server: ServerAddress, sendCommand: MonitoringCommandSender): Promise<bigint | null> {
   try {
     return parseServerId(await sendCommand(server, 'conf', { timeoutMs: SERVER_QUERY_TIMEOUT_MS }));
   } catch (error) {

@@ -13,7 +13,7 @@ import {
   type EnsembleMember,
   type HostPort,
 } from '../../../core/model/server-address.ts';
-import { parseClickHouseKeeperMember } from './parse-keeper.ts';
+import { parseClickHouseKeeperConfigLine } from './parse-keeper.ts';
 
 const GROUP_PATTERN = /^group\.(\d{1,19})=([\d:]+)$/;
 const WEIGHT_PATTERN = /^weight\.(\d{1,19})=(\d{1,18})$/;
@@ -27,7 +27,7 @@ const splitLines = (text: string): string[] => text.split(/\r?\n/).map((line) =>
 export function parseMemberList(text: string): EnsembleMember[] {
   const members = splitLines(text)
     .filter((line) => line.startsWith('server.'))
-    .map((line) => parseClickHouseKeeperMember(line)[0] ?? parseMemberConfigLine(line)[0]);
+    .map((line) => parseClickHouseKeeperConfigLine(line)[0] ?? parseMemberConfigLine(line)[0]);
   return members.every((member) => member !== undefined) ? members : [];
 }
 

@@ -12,7 +12,7 @@ const MEMBER_PATTERN = /^server\.(\d{1,19})=(.+):\d+;(participant|learner)(?:;\d
  *
  * @returns An empty list if the line is not in Keeper's format.
  */
-export function parseClickHouseKeeperMember(line: string): EnsembleMember[] {
+export function parseClickHouseKeeperConfigLine(line: string): EnsembleMember[] {
   const [, id, host = '', type] = MEMBER_PATTERN.exec(line) ?? [];
   if (id === undefined) return [];
   return [{ id: BigInt(id), votes: type === 'participant', hosts: [normalizeHost(host)], client: null, secure: null }];

@@ -13,7 +13,7 @@ import { WireError, ZooError } from '../../../core/model/errors.ts';
 import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
 import { pickHealthMetrics } from '../../core/cluster/mntr-metrics.ts';
 import { createFailure, toFailure } from '../failure.ts';
-import type { ServerCommandSender } from '../ports.ts';
+import type { MonitoringCommandSender } from '../ports.ts';
 import { cancellableSleep, ignoreZooErrorUnlessCancelled } from '../../../core/tasks/cancel.ts';
 import { parseClickHouseKeeperLag } from './parse-keeper.ts';
 import {
@@ -35,7 +35,7 @@ const RETRY_DELAY_MS = 100;
 
 export interface ServerQueryDeps {
   readonly clock: Clock;
-  readonly askServer: ServerCommandSender;
+  readonly askServer: MonitoringCommandSender;
   /**
    * The four-letter commands that this server has refused. An optional command in this set is not sent again.
    * `queryServerStatus` updates the set.

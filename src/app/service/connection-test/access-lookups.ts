@@ -1,13 +1,15 @@
 /** Handles the `access.*` calls, which look up Kerberos identities and Kubernetes contexts and servers. */
 
-import type { AccessPorts } from '../access-ports.ts';
-import type { HandlersOf } from '../context.ts';
+import type { ConnectionPlatformAdapters } from '../access-ports.ts';
+import type { CommandHandlersFor } from '../context.ts';
 
 /** Creates the handlers. They return empty results on a host without Kerberos or kubectl support. */
-export function createAccessLookupHandlers({
+export function createKerberosAndKubeLookupHandlers({
   kerberos,
   kubernetes,
-}: AccessPorts): HandlersOf<'access.kerberosIdentity' | 'access.kubeContexts' | 'access.kubeServers'> {
+}: ConnectionPlatformAdapters): CommandHandlersFor<
+  'access.kerberosIdentity' | 'access.kubeContexts' | 'access.kubeServers'
+> {
   return {
     'access.kerberosIdentity': async (access) =>
       (await kerberos?.identity(access)) ?? { principals: [], untilMs: null, problem: null },

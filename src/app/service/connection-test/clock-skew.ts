@@ -12,13 +12,13 @@ import { sendFourLetterCommand } from '../../../core/client/four-letter.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import { CancelledError, ZooError } from '../../../core/model/errors.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
-import type { PlatformPorts } from '../ports.ts';
+import type { PlatformAdapters } from '../ports.ts';
 
 const TIMEOUT_MS = 5_000;
 /** The default value of `clockskew` in krb5.conf. */
 const MAX_SKEW_MINUTES = 5;
 
-type ClockSkewDeps = Pick<PlatformPorts, 'transport' | 'clock' | 'random'>;
+type ClockSkewDeps = Pick<PlatformAdapters, 'transport' | 'clock' | 'random'>;
 
 /**
  * Returns the reason why a client's login failed. If the SASL error names the server's clock as a possible cause, this

@@ -11,13 +11,13 @@ import type {
   ConnectProgressStep,
 } from '../../../core/client/transport.ts';
 
-export type ConnectionLayer = ConnectProgressStep['layer'];
+export type ConnectionNetworkLayer = ConnectProgressStep['layer'];
 
 /**
  * The result of one network layer (tunnel, name lookup, socket or TLS) in a connection attempt: success, or the reason
  * for the failure.
  */
-export type ConnectionLayerResult =
+export type NetworkLayerCheckResult =
   /**
    * This network layer succeeded. `step` holds the details, or null if the transport reports no progress for this
    * layer.
@@ -27,12 +27,12 @@ export type ConnectionLayerResult =
 
 type AttemptOutcome = 'open' | { readonly reason: string; readonly failure: ConnectAttemptFailure | undefined };
 
-const LAYER_ORDER: readonly ConnectionLayer[] = ['tunnel', 'name', 'socket', 'tls'];
+const LAYER_ORDER: readonly ConnectionNetworkLayer[] = ['tunnel', 'name', 'socket', 'tls'];
 
 export class ConnectionAttemptTrace {
   readonly #connection: Connection;
-  readonly #stepsByLayer = new Map<ConnectionLayer, ConnectProgressStep>();
-  readonly #waiting = new Map<ConnectionLayer, (end: ConnectionLayerResult) => void>();
+  readonly #stepsByLayer = new Map<ConnectionNetworkLayer, ConnectProgressStep>();
+  readonly #waiting = new Map<ConnectionNetworkLayer, (end: NetworkLayerCheckResult) => void>();
   #outcome: AttemptOutcome | null = null;
 
   constructor(transport: Transport, server: ServerAddress) {
@@ -49,7 +49,7 @@ export class ConnectionAttemptTrace {
   }
 
   /** Resolves when the attempt has passed the layer, or has failed in this layer or an earlier one. */
-  waitForLayer(layer: ConnectionLayer): Promise<ConnectionLayerResult> {
+  waitForLayer(layer: ConnectionNetworkLayer): Promise<NetworkLayerCheckResult> {
     return new Promise((resolve) => {
       this.#waiting.set(layer, resolve);
       this.#resolveWaiters();
@@ -74,7 +74,7 @@ export class ConnectionAttemptTrace {
     }
   }
 
-  #getLayerResult(layer: ConnectionLayer): ConnectionLayerResult | null {
+  #getLayerResult(layer: ConnectionNetworkLayer): NetworkLayerCheckResult | null {
     const ended = this.#outcome;
     // Check for a failure first. The transport reports a TLS step even if the handshake is rejected, so a reported step
     // does not prove success.
@@ -88,7 +88,7 @@ export class ConnectionAttemptTrace {
    * Returns whether the steps reported so far show that the attempt got through this network layer. For TLS the result
    * is always false, because the TLS step is reported before the certificate is verified.
    */
-  #hasPassed(layer: ConnectionLayer): boolean {
+  #hasPassed(layer: ConnectionNetworkLayer): boolean {
     return (
       layer !== 'tls' && LAYER_ORDER.slice(LAYER_ORDER.indexOf(layer)).some((each) => this.#stepsByLayer.has(each))
     );

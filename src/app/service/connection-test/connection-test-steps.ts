@@ -12,7 +12,7 @@ import type { FailureCode } from '../../../core/model/failure-codes.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { parseIpAddress } from '../../../core/model/ip-address.ts';
 import { createFailure, toFailure } from '../failure.ts';
-import type { PlatformPorts } from '../ports.ts';
+import type { PlatformAdapters } from '../ports.ts';
 import { toAuthInfo, type AuthCredentials } from '../profiles/credentials.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
 import type { ConnectionTestStepResult } from './connection-test-report.ts';
@@ -25,7 +25,7 @@ function failed(code: FailureCode, message: string): ConnectionTestStepResult {
 
 /** Checks that the host name resolves to an address. */
 export async function checkNameResolution(
-  { resolver, clock }: PlatformPorts,
+  { resolver, clock }: PlatformAdapters,
   { host }: ServerAddress,
   timeoutMs: number,
   signal: CancelSignal,
@@ -50,7 +50,7 @@ export interface PermanentConnectFailure {
  */
 export async function checkSessionEstablished(
   client: ZooKeeper,
-  { clock }: PlatformPorts,
+  { clock }: PlatformAdapters,
   {
     timeoutMs,
     misfit: permanentFailure,
@@ -90,7 +90,7 @@ export async function checkSessionEstablished(
  */
 export async function checkCredentialsAccepted(
   client: ZooKeeper,
-  { clock }: PlatformPorts,
+  { clock }: PlatformAdapters,
   { found: credentials, unknown }: { readonly found: readonly AuthCredentials[]; readonly unknown: readonly string[] },
   timeoutMs: number,
   signal: CancelSignal,
@@ -128,7 +128,7 @@ export async function checkCredentialsAccepted(
  */
 export async function checkRootReadable(
   client: ZooKeeper,
-  { clock }: PlatformPorts,
+  { clock }: PlatformAdapters,
   timeoutMs: number,
   signal: CancelSignal,
 ): Promise<ConnectionTestStepResult> {

@@ -19,11 +19,11 @@ import {
   createSaslLogin,
   type RoutePromptDeps,
 } from '../connections/route.ts';
-import type { HandlersOf, EmitEvent } from '../context.ts';
+import type { CommandHandlersFor, ServiceEventEmitFn } from '../context.ts';
 import { createFailure } from '../failure.ts';
-import type { PlatformPorts } from '../ports.ts';
+import type { PlatformAdapters } from '../ports.ts';
 import { resolveDraftAccessSecrets, resolveDraftCredentials } from '../profiles/credentials.ts';
-import type { RequiredSecretsService } from '../profiles/required-secrets.ts';
+import type { ConnectionSecretsProvider } from '../profiles/required-secrets.ts';
 import { ConnectionTestReport, type ConnectionTestStepResult } from './connection-test-report.ts';
 import {
   checkCredentialsAccepted,
@@ -40,8 +40,8 @@ const REQUEST_TIMEOUT_MS = 10_000;
 const MAX_SESSION_WAIT_MS = 60_000;
 
 export interface ConnectionTestDeps {
-  readonly needs: Pick<RequiredSecretsService, 'getProvided'>;
-  readonly ports: PlatformPorts;
+  readonly needs: Pick<ConnectionSecretsProvider, 'getProvided'>;
+  readonly ports: PlatformAdapters;
   readonly openClient: (options: ClientOptions) => ZooKeeper;
   readonly helpers: RoutePromptDeps;
   readonly logins: RecentSshLogins;
@@ -132,7 +132,7 @@ async function runTestSteps(
 type KnownCredentials = Awaited<ReturnType<typeof resolveDraftCredentials>> & WithLogin;
 
 interface SessionTestDeps {
-  readonly ports: PlatformPorts;
+  readonly ports: PlatformAdapters;
   readonly report: ConnectionTestReport;
   readonly client: ZooKeeper;
   readonly misfit: Promise<PermanentConnectFailure>;
@@ -187,7 +187,7 @@ async function runSessionSteps(
 }
 
 async function describeKerberosFailure(
-  ports: PlatformPorts,
+  ports: PlatformAdapters,
   client: ZooKeeper,
   signal: CancelSignal,
 ): Promise<ConnectionTestStepResult> {
@@ -196,7 +196,10 @@ async function describeKerberosFailure(
 }
 
 /** Creates the handler for `profiles.test`. */
-export function createConnectionTestHandlers(deps: ConnectionTestDeps, emit: EmitEvent): HandlersOf<'profiles.test'> {
+export function createConnectionTestHandlers(
+  deps: ConnectionTestDeps,
+  emit: ServiceEventEmitFn,
+): CommandHandlersFor<'profiles.test'> {
   return {
     'profiles.test': ({ testId, draft }, { signal }) =>
       testConnection(deps, draft, signal, (index, step) => emit('profiles.testStep', { testId, index, step })),

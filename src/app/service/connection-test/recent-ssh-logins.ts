@@ -3,14 +3,14 @@
  * logging in again. All of these logins are closed when the app closes.
  */
 
-import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
+import type { CancelTimerFn, Clock } from '../../../core/base/clock.ts';
 import type { ConnectionRoute } from '../ports.ts';
 
 const KEEP_OPEN_MS = 30_000;
 
 export class RecentSshLogins {
   readonly #clock: Clock;
-  readonly #routes = new Map<ConnectionRoute, CancelTimer>();
+  readonly #routes = new Map<ConnectionRoute, CancelTimerFn>();
 
   constructor(clock: Clock) {
     this.#clock = clock;

@@ -7,16 +7,16 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import { sendFourLetterCommand } from '../../../core/client/four-letter.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
-import { isTunnelled, type AccessSettings } from '../../contract/access.ts';
+import { usesSshOrKubectlTunnel, type AccessSettings } from '../../contract/access.ts';
 import { observeTransport } from '../connections/route.ts';
 import { createFailure } from '../failure.ts';
-import type { PlatformPorts } from '../ports.ts';
+import type { PlatformAdapters } from '../ports.ts';
 import { createCancelSource, throwIfCancelled, withTimeout } from '../../../core/tasks/cancel.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import {
   ConnectionAttemptTrace,
-  type ConnectionLayer,
-  type ConnectionLayerResult,
+  type ConnectionNetworkLayer,
+  type NetworkLayerCheckResult,
 } from './connection-attempt-trace.ts';
 import type { ConnectionTestStepResult, ConnectionTestReport } from './connection-test-report.ts';
 import { checkNameResolution } from './connection-test-steps.ts';
@@ -30,7 +30,7 @@ const TUNNEL_TIMEOUT_MS = 120_000;
 const TIMED_OUT = Symbol('late');
 
 export interface ReachabilityDeps {
-  readonly ports: PlatformPorts;
+  readonly ports: PlatformAdapters;
   readonly report: ConnectionTestReport;
   readonly access: AccessSettings;
   readonly timeoutMs: number;
@@ -66,15 +66,15 @@ async function testServer(
   signal: CancelSignal,
 ): Promise<boolean> {
   const address = formatServer(server);
-  const layers: ConnectionLayer[] = [
-    ...(isTunnelled(access) ? ['tunnel' as const] : []),
+  const layers: ConnectionNetworkLayer[] = [
+    ...(usesSshOrKubectlTunnel(access) ? ['tunnel' as const] : []),
     'socket',
     ...(access.tls === null ? [] : ['tls' as const]),
   ];
   // Skip the DNS lookup if the name is resolved at the remote end of a tunnel, or if the connection's settings map the
   // name to another address.
   const isMapped = access.addresses.some(({ name }) => name === server.host || name === address);
-  if (!isTunnelled(access) && !isMapped) {
+  if (!usesSshOrKubectlTunnel(access) && !isMapped) {
     const name = await report.run('name', address, () => checkNameResolution(ports, server, timeoutMs, signal));
     if (name.outcome === 'failed') {
       for (const layer of layers) report.skip(layer, address, 'noAddress');
@@ -96,7 +96,9 @@ async function testServer(
         // The TLS files are read before anything is sent. So a TLS file error can occur while an earlier layer, such as
         // the tunnel, is being tested. Report that earlier layer as skipped, not as failed.
         const failedInLaterLayer =
-          !end.ok && end.failure !== undefined && layers.slice(at + 1).includes(end.failure.layer as ConnectionLayer);
+          !end.ok &&
+          end.failure !== undefined &&
+          layers.slice(at + 1).includes(end.failure.layer as ConnectionNetworkLayer);
         return failedInLaterLayer
           ? { outcome: 'skipped', said: { key: 'notTried', values: {} } }
           : toStepResult(layer, end);
@@ -118,12 +120,12 @@ async function testServer(
  * @throws CancelledError if the signal is aborted.
  */
 async function detectPodRefusal(
-  { transport, clock }: PlatformPorts,
+  { transport, clock }: PlatformAdapters,
   server: ServerAddress,
   timeoutMs: number,
   signal: CancelSignal,
-): Promise<ConnectionLayerResult | undefined> {
-  let refusal: ConnectionLayerResult | undefined;
+): Promise<NetworkLayerCheckResult | undefined> {
+  let refusal: NetworkLayerCheckResult | undefined;
   const observedTransport = observeTransport(transport, (failure, reason) => {
     if (failure.layer === 'tunnel') refusal = { ok: false, reason, failure };
   });
@@ -133,7 +135,7 @@ async function detectPodRefusal(
   return refusal;
 }
 
-function toTimeoutResult(layer: ConnectionLayer, address: string, limitMs: number): ConnectionTestStepResult {
+function toTimeoutResult(layer: ConnectionNetworkLayer, address: string, limitMs: number): ConnectionTestStepResult {
   const detail =
     layer === 'tls'
       ? `no TLS handshake with ${address} in ${limitMs} ms`
@@ -141,7 +143,7 @@ function toTimeoutResult(layer: ConnectionLayer, address: string, limitMs: numbe
   return { outcome: 'failed', detail, failure: createFailure('weather', 'SocketTimeout', detail) };
 }
 
-function toStepResult(layer: ConnectionLayer, end: ConnectionLayerResult): ConnectionTestStepResult {
+function toStepResult(layer: ConnectionNetworkLayer, end: NetworkLayerCheckResult): ConnectionTestStepResult {
   if (!end.ok) {
     const { reason, failure } = end;
     const certificate = failure?.report;

@@ -6,7 +6,7 @@
  * The UI therefore receives complete entries in order.
  */
 
-import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
+import type { CancelTimerFn, Clock } from '../../../core/base/clock.ts';
 import type { ReplyInfo } from '../../../core/client/api.ts';
 import { MAX_EVENT_FEED_ENTRIES, type EventFeedEntry } from '../../contract/watches.ts';
 import { SequencedRingBuffer } from '../util/ring-buffer.ts';
@@ -15,14 +15,14 @@ import { formatServer } from '../../../core/client/connect-string.ts';
 /** How long an event may be withheld from the UI while the znode's values for that event are being read. */
 const MAX_HOLD_MS = 1_000;
 
-export type NewFeedEntry = Pick<EventFeedEntry, 'kind' | 'type'> &
+export type EventFeedEntryInput = Pick<EventFeedEntry, 'kind' | 'type'> &
   Partial<Omit<EventFeedEntry, 'connectionId' | 'seq' | 'kind' | 'type'>>;
 
-export class ActivityFeed {
+export class ConnectionEventFeed {
   readonly #connectionId: string;
   readonly #clock: Clock;
   readonly #ring = new SequencedRingBuffer<EventFeedEntry>(MAX_EVENT_FEED_ENTRIES);
-  readonly #held = new Map<number, CancelTimer>();
+  readonly #held = new Map<number, CancelTimerFn>();
   readonly #onNew: () => void;
 
   /** @param onNew Called when there are entries to send. */
@@ -32,7 +32,7 @@ export class ActivityFeed {
     this.#onNew = onNew;
   }
 
-  add(entry: NewFeedEntry): EventFeedEntry {
+  add(entry: EventFeedEntryInput): EventFeedEntry {
     const added = this.#push(entry);
     this.#onNew();
     return added;
@@ -60,7 +60,7 @@ export class ActivityFeed {
    * Adds an entry, but does not send it to the UI yet. It is sent when `complete` is called for it, or after
    * `MAX_HOLD_MS`.
    */
-  addHeld(entry: NewFeedEntry): EventFeedEntry {
+  addHeld(entry: EventFeedEntryInput): EventFeedEntry {
     const added = this.#push(entry);
     this.#held.set(
       added.seq,
@@ -94,7 +94,7 @@ export class ActivityFeed {
     this.#held.clear();
   }
 
-  #push(entry: NewFeedEntry): EventFeedEntry {
+  #push(entry: EventFeedEntryInput): EventFeedEntry {
     return this.#ring.push((seq) => ({
       atMs: this.#clock.wallMs(),
       path: null,

@@ -4,7 +4,7 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { RequestRecord, ZooKeeper } from '../../../core/client/api.ts';
+import type { CompletedRequestRecord, ZooKeeper } from '../../../core/client/api.ts';
 import { formatConnectString } from '../../../core/client/connect-string.ts';
 import type { ParsedConnectString } from '../../../core/model/connect-string.ts';
 import { CreateMode } from '../../../core/model/create-mode.ts';
@@ -14,9 +14,9 @@ import { inheritAcl } from '../../../core/model/inherited-acl.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
 import { listDigestIds } from './own-digests.ts';
 import { readNearestAncestor, createUnknownAclError, type NearestAncestor } from '../nodes/ancestors.ts';
-import type { CreateSessionContext } from '../nodes/create-once.ts';
+import type { ZnodeCreationDeps } from '../nodes/create-once.ts';
 import { createWithParents, type NodeAndParentAcls } from '../nodes/create-with-parents.ts';
-import type { PlatformPorts } from '../ports.ts';
+import type { PlatformAdapters } from '../ports.ts';
 import type { AuthCredentials } from '../profiles/credentials.ts';
 
 const TIMEOUT_MS = 15_000;
@@ -26,7 +26,7 @@ const TIMEOUT_MS = 15_000;
  *
  * @returns null if the request says nothing about the chroot.
  */
-export function indicatesMissingChroot({ path, err }: Pick<RequestRecord, 'path' | 'err'>): boolean | null {
+export function indicatesMissingChroot({ path, err }: Pick<CompletedRequestRecord, 'path' | 'err'>): boolean | null {
   if (path !== '/') return null;
   return err === ErrorCode.NoNode ? true : err === 0 ? false : null;
 }
@@ -36,7 +36,7 @@ export interface CreateChrootOptions {
   readonly credentials: readonly AuthCredentials[];
   /** Opens a session with the connection's settings but a different connect string. */
   readonly openSession: (connectString: string) => ZooKeeper;
-  readonly log: (record: RequestRecord) => void;
+  readonly log: (record: CompletedRequestRecord) => void;
 }
 
 /**
@@ -45,8 +45,8 @@ export interface CreateChrootOptions {
  * @throws UsageError MaskedAcl if that ACL is masked or unreadable.
  * @throws ConnectionLostError on a timeout, KeeperError if the server rejects a request, or CancelledError.
  */
-export async function createChroot(
-  { clock, hash }: Pick<PlatformPorts, 'clock' | 'hash'>,
+export async function createChrootZnode(
+  { clock, hash }: Pick<PlatformAdapters, 'clock' | 'hash'>,
   { target, credentials, openSession, log }: CreateChrootOptions,
   signal: CancelSignal,
 ): Promise<void> {
@@ -64,7 +64,7 @@ export async function createChroot(
   }
 }
 
-async function createPath(session: CreateSessionContext, path: string): Promise<true> {
+async function createPath(session: ZnodeCreationDeps, path: string): Promise<true> {
   const chooseAcls = (ancestor: NearestAncestor): NodeAndParentAcls => {
     const inherited = inheritAcl(ancestor.acl, session.identities);
     if (inherited.kind !== 'known') throw createUnknownAclError(ancestor.path);

@@ -15,7 +15,7 @@ export interface CachedSessionIdentities {
   readonly reported: readonly Id[] | null;
 }
 
-export interface CachedAccessDenial {
+export interface CachedAccessDeniedCheck {
   /**
    * The `czxid` and `aversion` that the znode had when its permissions were checked. The cached result is valid as long
    * as both are unchanged.
@@ -53,7 +53,7 @@ export class ConnectionCache {
    * For each path, whether the znode's ACL denies access to this session. The tree shows a lock icon for a znode that
    * the session cannot access.
    */
-  readonly locks = new LruMap<string, CachedAccessDenial>(MAX_PATHS);
+  readonly locks = new LruMap<string, CachedAccessDeniedCheck>(MAX_PATHS);
   /**
    * The last ACL read for each path. An entry stays after its znode is deleted, so that the znode can be recreated with
    * the same ACL.

@@ -6,25 +6,25 @@ import { formatConnectString } from '../../../core/client/connect-string.ts';
 import type { ConnectAttemptFailure } from '../../../core/client/transport.ts';
 import type { ConnectionState, ConnectionProfile, SessionCloseImpact } from '../../contract/connections.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { HandlersOf, EmitEvent } from '../context.ts';
-import type { PlatformPorts, ConnectionRoute, RouteSettings } from '../ports.ts';
+import type { CommandHandlersFor, ServiceEventEmitFn } from '../context.ts';
+import type { PlatformAdapters, ConnectionRoute, RouteSettings } from '../ports.ts';
 import { toAuthInfo, type AuthCredentials } from '../profiles/credentials.ts';
-import type { RequiredSecretsService } from '../profiles/required-secrets.ts';
+import type { ConnectionSecretsProvider } from '../profiles/required-secrets.ts';
 import type { ProfilesService } from '../profiles/profiles-service.ts';
 import type { RoutePromptService } from '../prompts/prompt-service.ts';
 import { createRandomId } from '../util/ids.ts';
-import { createChroot } from './chroot.ts';
-import { OpenConnection, type SessionSettings } from './open-connection.ts';
+import { createChrootZnode } from './chroot.ts';
+import { ActiveEnsembleConnection, type SessionSettings } from './open-connection.ts';
 import { summarizeSessionEphemerals } from './session-ephemerals.ts';
-import { isSessionOutdated } from './outdated.ts';
+import { haveSessionSettingsChanged } from './outdated.ts';
 import { observeTransport, createRoutePromptCallbacks, openProfileRoute, createSaslLogin } from './route.ts';
 
 export const MAX_OPEN_CONNECTIONS = 64;
 
 export interface ConnectionsService {
   /** @throws UsageError UnknownConnection if no open connection has this id. */
-  get(connectionId: string): OpenConnection;
-  find(connectionId: string): OpenConnection | undefined;
+  get(connectionId: string): ActiveEnsembleConnection;
+  find(connectionId: string): ActiveEnsembleConnection | undefined;
   /**
    * Opens a saved connection. If it is already open, it is reused, and it gets a new session if its session has ended.
    *
@@ -55,24 +55,24 @@ export interface ConnectionsService {
 }
 
 export interface ConnectionsDeps {
-  readonly ports: PlatformPorts;
+  readonly ports: PlatformAdapters;
   readonly openClient: (options: ClientOptions) => ZooKeeper;
   readonly profiles: ProfilesService;
-  readonly needs: RequiredSecretsService;
+  readonly needs: ConnectionSecretsProvider;
   readonly questions: RoutePromptService;
-  readonly emit: EmitEvent;
+  readonly emit: ServiceEventEmitFn;
   /** Starts the profile's local server, if it has one, before a session opens. @returns The updated profile. */
   readonly beforeOpen: (profile: ConnectionProfile) => Promise<ConnectionProfile>;
   /** Called after a connection's session has been replaced with a new one. */
-  readonly afterReopen: (connection: OpenConnection) => Promise<void>;
+  readonly afterReopen: (connection: ActiveEnsembleConnection) => Promise<void>;
 }
 
 /** The platform interfaces that a ZooKeeper client needs. */
-export type ZooKeeperClientPorts = Pick<PlatformPorts, 'transport' | 'clock' | 'random' | 'logger'>;
+export type ZooKeeperClientPlatformDeps = Pick<PlatformAdapters, 'transport' | 'clock' | 'random' | 'logger'>;
 
 /** Builds the client options for a profile. The connection test uses the same options. */
 export function toClientOptions(
-  ports: ZooKeeperClientPorts,
+  ports: ZooKeeperClientPlatformDeps,
   profile: Pick<
     ConnectionProfile,
     'connectString' | 'sessionTimeoutMs' | 'connectTimeoutMs' | 'canBeReadOnly' | 'juteMaxBuffer'
@@ -100,7 +100,7 @@ export function createConnectionsService(deps: ConnectionsDeps): ConnectionsServ
 
 class Connections implements ConnectionsService {
   readonly #deps: ConnectionsDeps;
-  readonly #open = new Map<string, OpenConnection>();
+  readonly #open = new Map<string, ActiveEnsembleConnection>();
   /** The connections being opened, by profile id. Concurrent requests (two clicks, two windows) share one promise. */
   readonly #opening = new Map<string, Promise<ConnectionState>>();
   readonly #closedListeners: ((connectionId: string) => void)[] = [];
@@ -127,14 +127,14 @@ class Connections implements ConnectionsService {
       if (connection.profile.id === profileId) connection.updateServers(connectString);
   }
 
-  get(connectionId: string): OpenConnection {
+  get(connectionId: string): ActiveEnsembleConnection {
     const connection = this.#open.get(connectionId);
     if (connection === undefined)
       throw new UsageError('UnknownConnection', `there is no open connection ${connectionId}`);
     return connection;
   }
 
-  find(connectionId: string): OpenConnection | undefined {
+  find(connectionId: string): ActiveEnsembleConnection | undefined {
     return this.#open.get(connectionId);
   }
 
@@ -173,7 +173,7 @@ class Connections implements ConnectionsService {
     const openSession = (connectString: string): ZooKeeper =>
       this.#openExtraSession(connection, { connectString, canBeReadOnly: false });
     const { credentials } = connection;
-    await createChroot(
+    await createChrootZnode(
       this.#deps.ports,
       { target: { servers, chroot }, credentials, openSession, log: (record) => connection.logRequest(record) },
       signal,
@@ -203,7 +203,7 @@ class Connections implements ConnectionsService {
 
   /** Opens another session with a connection's route and credentials. The caller must close it. */
   #openExtraSession(
-    { transport, profile, credentials, routeSettings }: OpenConnection,
+    { transport, profile, credentials, routeSettings }: ActiveEnsembleConnection,
     overrides: Partial<ConnectionProfile>,
   ): ZooKeeper {
     const { ports, openClient } = this.#deps;
@@ -258,7 +258,7 @@ class Connections implements ConnectionsService {
     }
     const { settings, leftOut: skippedCredentials } = await this.#prepare(profileId);
     const saved = await profiles.list();
-    const connection = new OpenConnection(
+    const connection = new ActiveEnsembleConnection(
       {
         id: createRandomId(ports.random),
         ports,
@@ -310,17 +310,22 @@ class Connections implements ConnectionsService {
   }
 
   /** Marks the connection as outdated if its saved settings differ from those of its session. */
-  async #updateOutdated(connection: OpenConnection): Promise<boolean> {
+  async #updateOutdated(connection: ActiveEnsembleConnection): Promise<boolean> {
     const { profiles, needs } = this.#deps;
     const saved = (await profiles.list()).find(({ id }) => id === connection.profile.id);
     const outdated =
       saved !== undefined &&
-      isSessionOutdated(connection.settings, connection.added, saved, await needs.secrets(saved).catch(missingAsNull));
+      haveSessionSettingsChanged(
+        connection.settings,
+        connection.added,
+        saved,
+        await needs.secrets(saved).catch(missingAsNull),
+      );
     connection.setOutdated(outdated);
     return outdated;
   }
 
-  async #reopen(connection: OpenConnection): Promise<ConnectionState> {
+  async #reopen(connection: ActiveEnsembleConnection): Promise<ConnectionState> {
     const { settings, leftOut: skippedCredentials } = await this.#prepare(connection.profile.id);
     await connection.reopen(settings);
     await this.#matchProduction();
@@ -354,7 +359,7 @@ function missingAsNull(error: unknown): null {
   throw error;
 }
 
-function reportSkippedCredentials(connection: OpenConnection, skippedCredentials: readonly string[]): void {
+function reportSkippedCredentials(connection: ActiveEnsembleConnection, skippedCredentials: readonly string[]): void {
   for (const entry of skippedCredentials) {
     connection.feed.add({
       kind: 'session',
@@ -367,7 +372,7 @@ function reportSkippedCredentials(connection: OpenConnection, skippedCredentials
 /** Creates the `connections.*` handlers that need a ZooKeeper session. Listing and closing are handled elsewhere. */
 export function createConnectionHandlers(
   connections: ConnectionsService,
-): HandlersOf<
+): CommandHandlersFor<
   | 'connections.open'
   | 'connections.reopen'
   | 'connections.makeChroot'

@@ -18,7 +18,7 @@ import {
   type EnsembleMember,
 } from '../../../core/model/server-address.ts';
 
-export interface ServerListContext {
+export interface ServerListReconcileInput {
   /** The connection's current server list. */
   readonly servers: readonly ServerAddress[];
   readonly access: Pick<AccessSettings, 'tls' | 'addresses'>;
@@ -53,7 +53,7 @@ export function parseConfigMembers(config: string): EnsembleMember[] {
  */
 export function listMemberHostNames(
   members: readonly EnsembleMember[],
-  { tls, addresses }: ServerListContext['access'],
+  { tls, addresses }: ServerListReconcileInput['access'],
 ): string[] {
   const clientAddresses = members.flatMap(
     (member) => getClientAddress(member, tls !== null && member.secure !== null) ?? [],
@@ -72,7 +72,7 @@ export function listMemberHostNames(
  */
 export function reconcileServerList(
   members: readonly EnsembleMember[],
-  context: ServerListContext,
+  context: ServerListReconcileInput,
 ): ReconciledServerList | null {
   const { servers, access, unknownNames, wereMembers } = context;
   const mapAddress = (server: ServerAddress): ServerAddress => applyAddressOverrides(server, access.addresses);

@@ -10,17 +10,17 @@ import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 const SEND_INTERVAL_MS = 200;
 const MAX_BATCH_ENTRIES = 500;
 
-export interface SequencedEntrySource<T> {
+export interface NumberedLogEntryReader<T> {
   after(seq: number): readonly T[];
 }
 
-export class EntryBatchSender<T extends { readonly seq: number }> {
+export class LogEntryBatchSender<T extends { readonly seq: number }> {
   readonly #throttle: Throttle;
-  readonly #source: SequencedEntrySource<T>;
+  readonly #source: NumberedLogEntryReader<T>;
   readonly #send: (entries: T[]) => void;
   #sentSeq = 0;
 
-  constructor(clock: Clock, source: SequencedEntrySource<T>, send: (entries: T[]) => void) {
+  constructor(clock: Clock, source: NumberedLogEntryReader<T>, send: (entries: T[]) => void) {
     this.#source = source;
     this.#send = send;
     this.#throttle = createThrottle(clock, SEND_INTERVAL_MS, () => this.#sendNow());

@@ -5,28 +5,28 @@
  */
 
 import type { Unsubscribe } from '../../../core/base/emitter.ts';
-import type { RequestRecord, StateChange, WatchedEvent, ZooKeeper } from '../../../core/client/api.ts';
+import type { CompletedRequestRecord, StateChange, WatchedEvent, ZooKeeper } from '../../../core/client/api.ts';
 import type { ConnectionState, ConnectionProfile } from '../../contract/connections.ts';
 import type { EventFeedEntry, RequestLogEntry } from '../../contract/watches.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { EventType } from '../../../core/model/watch.ts';
-import type { EmitEvent } from '../context.ts';
-import type { PlatformPorts, ConnectionRoute, RouteSettings } from '../ports.ts';
+import type { ServiceEventEmitFn } from '../context.ts';
+import type { PlatformAdapters, ConnectionRoute, RouteSettings } from '../ports.ts';
 import { isSameAuthUser, type AuthCredentials } from '../profiles/credentials.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 import { UserWatchRegistry } from '../watches/user-watches.ts';
 import { indicatesMissingChroot } from './chroot.ts';
 import { diffEnsembleAgainstProfile } from './ensemble-servers.ts';
 import { EnsembleConfigWatcher } from './ensemble-config-watcher.ts';
-import { EntryBatchSender } from './entry-batch-sender.ts';
-import { ActivityFeed } from './activity-feed.ts';
+import { LogEntryBatchSender } from './entry-batch-sender.ts';
+import { ConnectionEventFeed } from './activity-feed.ts';
 import { ConnectionCache, summarizeEphemeralPaths } from './connection-cache.ts';
-import { ProductionAliasTracker } from './production-alias.ts';
+import { ProductionServerMatchTracker } from './production-alias.ts';
 import { SessionRenewer } from './session-renewer.ts';
 import { requiresUserAction } from './route.ts';
 import { RequestLog } from './request-log.ts';
-import { SessionFeedRecorder } from './session-feed.ts';
-import { StaleNodeNotifier } from './stale-notifier.ts';
+import { SessionStateFeedRecorder } from './session-feed.ts';
+import { ChangedZnodeNotifier } from './stale-notifier.ts';
 import { formatServer, parseConnectString } from '../../../core/client/connect-string.ts';
 import type { ServerAddress, Transport, ConnectAttemptFailure } from '../../../core/client/transport.ts';
 import { recordWatchEvent } from './watch-feed.ts';
@@ -37,8 +37,8 @@ const STATE_INTERVAL_MS = 250;
 
 export interface OpenConnectionDeps {
   readonly id: string;
-  readonly ports: Pick<PlatformPorts, 'clock' | 'logger' | 'resolver'>;
-  readonly emit: EmitEvent;
+  readonly ports: Pick<PlatformAdapters, 'clock' | 'logger' | 'resolver'>;
+  readonly emit: ServiceEventEmitFn;
   /** Opens the route to the servers. `onFailure` is called for each failed connection attempt. */
   readonly openRoute: (settings: RouteSettings, onFailure: (failure: ConnectAttemptFailure) => void) => ConnectionRoute;
   readonly openSession: (transport: Transport, settings: SessionSettings) => ZooKeeper;
@@ -53,20 +53,20 @@ export interface SessionSettings {
   readonly way: RouteSettings;
 }
 
-export class OpenConnection {
+export class ActiveEnsembleConnection {
   readonly id: string;
-  readonly feed: ActivityFeed;
+  readonly feed: ConnectionEventFeed;
   readonly requests: RequestLog;
   readonly watches: UserWatchRegistry;
   /** Notifies the UI when a znode that it has read changes. */
-  readonly stale: StaleNodeNotifier;
+  readonly stale: ChangedZnodeNotifier;
   readonly notes = new ConnectionCache();
   readonly writePermit: TemporaryWritePermit;
   readonly #deps: OpenConnectionDeps;
   readonly #stateThrottle: Throttle;
-  readonly #sessionFeed: SessionFeedRecorder;
-  readonly #feedSender: EntryBatchSender<EventFeedEntry>;
-  readonly #requestSender: EntryBatchSender<RequestLogEntry>;
+  readonly #sessionFeed: SessionStateFeedRecorder;
+  readonly #feedSender: LogEntryBatchSender<EventFeedEntry>;
+  readonly #requestSender: LogEntryBatchSender<RequestLogEntry>;
   /** The profile that opened the session, plus later edits that apply without a new session. */
   #profile: ConnectionProfile;
   /** The profile as it is currently saved. */
@@ -88,7 +88,7 @@ export class OpenConnection {
   #needsUserAction = false;
   #chrootMissing = false;
   readonly #renewal: SessionRenewer;
-  readonly productionAlias = new ProductionAliasTracker(() => this.#stateThrottle.request());
+  readonly productionAlias = new ProductionServerMatchTracker(() => this.#stateThrottle.request());
   /** The ephemeral znodes that were lost when the session expired. */
   #lostEphemerals: readonly string[] = [];
 
@@ -103,8 +103,8 @@ export class OpenConnection {
     this.#routeSettings = route;
     this.#route = deps.openRoute(route, this.#onRouteFailure);
     this.#sinceMs = clock.wallMs();
-    this.feed = new ActivityFeed(id, clock, () => this.#feedSender.scheduleSend());
-    this.#sessionFeed = new SessionFeedRecorder(this.feed);
+    this.feed = new ConnectionEventFeed(id, clock, () => this.#feedSender.scheduleSend());
+    this.#sessionFeed = new SessionStateFeedRecorder(this.feed);
     this.requests = new RequestLog(id);
     this.watches = new UserWatchRegistry(
       id,
@@ -112,9 +112,9 @@ export class OpenConnection {
       (watches) => emit('watches.changed', { connectionId: id, watches }),
       (path) => this.stale.onWatchRemoved(path),
     );
-    this.stale = new StaleNodeNotifier(id, this.watches, clock, emit);
-    this.#feedSender = new EntryBatchSender(clock, this.feed, (entries) => emit('feed.entries', entries));
-    this.#requestSender = new EntryBatchSender(clock, this.requests, (entries) => emit('requests.entries', entries));
+    this.stale = new ChangedZnodeNotifier(id, this.watches, clock, emit);
+    this.#feedSender = new LogEntryBatchSender(clock, this.feed, (entries) => emit('feed.entries', entries));
+    this.#requestSender = new LogEntryBatchSender(clock, this.requests, (entries) => emit('requests.entries', entries));
     this.#stateThrottle = createThrottle(clock, STATE_INTERVAL_MS, () => emit('connections.changed', this.state()));
     this.writePermit = new TemporaryWritePermit(clock, () => this.#stateThrottle.request());
     this.#renewal = new SessionRenewer({
@@ -129,7 +129,7 @@ export class OpenConnection {
   /**
    * Adds a finished request to the request log. It may be a request outside the session, such as a four-letter command.
    */
-  logRequest(record: RequestRecord): void {
+  logRequest(record: CompletedRequestRecord): void {
     this.requests.add(record);
     this.#requestSender.scheduleSend();
     this.#stateThrottle.request();

@@ -14,7 +14,7 @@ import type { SessionSettings } from './open-connection.ts';
  * @param added The credentials that were added to the session after it was opened.
  * @param secrets The current secrets. If null, because some are missing, only the settings are compared.
  */
-export function isSessionOutdated(
+export function haveSessionSettingsChanged(
   open: SessionSettings,
   added: readonly AuthCredentials[],
   saved: ConnectionProfile,

@@ -4,9 +4,9 @@
  */
 
 import type { ConnectionState, ConnectionProfile } from '../../contract/connections.ts';
-import { findProductionProfile } from '../profiles/production-match.ts';
+import { findMatchingProductionProfile } from '../profiles/production-match.ts';
 
-export class ProductionAliasTracker {
+export class ProductionServerMatchTracker {
   readonly #onChange: () => void;
   #name: string | undefined;
 
@@ -24,7 +24,7 @@ export class ProductionAliasTracker {
    * @param profile The settings that the open session uses. They may differ from the saved settings.
    */
   update(saved: readonly ConnectionProfile[], profile: ConnectionProfile): void {
-    const name = findProductionProfile(saved, { ...profile, profile })?.name;
+    const name = findMatchingProductionProfile(saved, { ...profile, profile })?.name;
     if (name === this.#name) return;
     this.#name = name;
     this.#onChange();

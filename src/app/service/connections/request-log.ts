@@ -1,12 +1,12 @@
 /** Records the finished requests of one connection, and their total count and size. */
 
-import type { RequestRecord } from '../../../core/client/api.ts';
+import type { CompletedRequestRecord } from '../../../core/client/api.ts';
 import { MAX_REQUEST_LOG_ENTRIES, type RequestLogEntry } from '../../contract/watches.ts';
 import { getErrorCodeName } from '../../../core/model/error-code.ts';
 import { SequencedRingBuffer } from '../util/ring-buffer.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 
-export interface RequestTotals {
+export interface RequestAndByteTotals {
   readonly requests: number;
   readonly bytesOut: number;
   readonly bytesIn: number;
@@ -15,13 +15,13 @@ export interface RequestTotals {
 export class RequestLog {
   readonly #connectionId: string;
   readonly #ring = new SequencedRingBuffer<RequestLogEntry>(MAX_REQUEST_LOG_ENTRIES);
-  #totals: RequestTotals = { requests: 0, bytesOut: 0, bytesIn: 0 };
+  #totals: RequestAndByteTotals = { requests: 0, bytesOut: 0, bytesIn: 0 };
 
   constructor(connectionId: string) {
     this.#connectionId = connectionId;
   }
 
-  add(record: RequestRecord): void {
+  add(record: CompletedRequestRecord): void {
     const { requests, bytesOut, bytesIn } = this.#totals;
     this.#totals = {
       requests: requests + 1,
@@ -51,7 +51,7 @@ export class RequestLog {
     return this.#ring.lastSeq;
   }
 
-  get totals(): RequestTotals {
+  get totals(): RequestAndByteTotals {
     return this.#totals;
   }
 }

@@ -2,14 +2,14 @@
 
 import { formatServer } from '../../../core/client/connect-string.ts';
 import { createDigestMd5Login, type SaslLogin } from '../../../core/client/sasl.ts';
-import { isTunnelled } from '../../contract/access.ts';
+import { usesSshOrKubectlTunnel } from '../../contract/access.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { PlatformPorts, ConnectionRoute, RouteSettings } from '../ports.ts';
+import type { PlatformAdapters, ConnectionRoute, RouteSettings } from '../ports.ts';
 import type { ServerAddress, Transport, ConnectAttemptFailure } from '../../../core/client/transport.ts';
 import type { ProfilesService } from '../profiles/profiles-service.ts';
 import type { RoutePromptService } from '../prompts/prompt-service.ts';
 
-export type RoutePorts = Pick<PlatformPorts, 'transport' | 'openRoute'>;
+export type RouteAdapters = Pick<PlatformAdapters, 'transport' | 'openRoute'>;
 
 /**
  * Creates the SASL login (Kerberos or DIGEST-MD5) for a route's settings, or returns undefined if none is configured.
@@ -18,12 +18,12 @@ export type RoutePorts = Pick<PlatformPorts, 'transport' | 'openRoute'>;
  *   Kerberos.
  */
 export function createSaslLogin(
-  { digests, random, kerberos }: Pick<PlatformPorts, 'digests' | 'random' | 'kerberos'>,
+  { digests, random, kerberos }: Pick<PlatformAdapters, 'digests' | 'random' | 'kerberos'>,
   { access, secrets }: RouteSettings,
 ): SaslLogin | undefined {
   if (access.kerberos !== undefined) {
     if (kerberos === undefined) throw new UsageError('KerberosFailed', 'this app cannot log in by Kerberos');
-    return kerberos.login(access.kerberos, isTunnelled(access) || access.addresses.length > 0);
+    return kerberos.login(access.kerberos, usesSshOrKubectlTunnel(access) || access.addresses.length > 0);
   }
   return access.sasl === null
     ? undefined
@@ -134,6 +134,9 @@ export function watchForPermanentFailures<Refusal>(
  * Opens the route to a connection's servers. If `openRoute` is not available, the default transport is used. The caller
  * must close the returned route.
  */
-export function openProfileRoute({ transport, openRoute: open }: RoutePorts, settings: RouteSettings): ConnectionRoute {
+export function openProfileRoute(
+  { transport, openRoute: open }: RouteAdapters,
+  settings: RouteSettings,
+): ConnectionRoute {
   return open === undefined ? { transport, close: () => undefined } : open(settings);
 }

@@ -7,7 +7,7 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { Clock } from '../../../core/base/clock.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
 import { summarizeEphemeralPaths } from './connection-cache.ts';
-import type { OpenConnection } from './open-connection.ts';
+import type { ActiveEnsembleConnection } from './open-connection.ts';
 
 /**
  * The time allowed for listing the ephemeral znodes. It is short because the user is waiting to close the connection.
@@ -20,7 +20,7 @@ const TIMEOUT_MS = 2_000;
  */
 export async function summarizeSessionEphemerals(
   clock: Clock,
-  connection: OpenConnection,
+  connection: ActiveEnsembleConnection,
   signal: CancelSignal,
 ): Promise<SessionCloseImpact['ephemerals']> {
   const { client, notes, ended } = connection;
@@ -43,7 +43,7 @@ function fallBackToCreated(error: unknown, created: readonly string[]): readonly
 }
 
 async function queryEphemerals(
-  connection: OpenConnection,
+  connection: ActiveEnsembleConnection,
   created: readonly string[],
   signal: CancelSignal,
 ): Promise<readonly string[]> {

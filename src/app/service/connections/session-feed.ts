@@ -5,14 +5,14 @@
 
 import type { StateChange } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
-import type { ActivityFeed } from './activity-feed.ts';
+import type { ConnectionEventFeed } from './activity-feed.ts';
 
-export class SessionFeedRecorder {
-  readonly #feed: ActivityFeed;
+export class SessionStateFeedRecorder {
+  readonly #feed: ConnectionEventFeed;
   /** When the session lost its connection. Null while it is connected, and before it first connects. */
   #lostAtMs: number | null = null;
 
-  constructor(feed: ActivityFeed) {
+  constructor(feed: ConnectionEventFeed) {
     this.#feed = feed;
   }
 

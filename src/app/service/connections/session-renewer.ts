@@ -3,7 +3,7 @@
  * expires every session immediately is not flooded.
  */
 
-import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
+import type { CancelTimerFn, Clock } from '../../../core/base/clock.ts';
 import type { Logger } from '../../../core/base/logger.ts';
 
 /**
@@ -24,7 +24,7 @@ export interface SessionRenewerDeps {
 export class SessionRenewer {
   readonly #deps: SessionRenewerDeps;
   #lastMs = Number.NEGATIVE_INFINITY;
-  #timer: CancelTimer | null = null;
+  #timer: CancelTimerFn | null = null;
   #running = false;
 
   constructor(deps: SessionRenewerDeps) {

@@ -13,8 +13,8 @@ import type { Clock } from '../../../core/base/clock.ts';
 import type { WatchedEvent, Watcher } from '../../../core/client/api.ts';
 import type { EventPayload } from '../../contract/contract.ts';
 import { EventType } from '../../../core/model/watch.ts';
-import { parentPath } from '../../../core/model/znode-path.ts';
-import type { EmitEvent } from '../context.ts';
+import { getParentPath } from '../../../core/model/znode-path.ts';
+import type { ServiceEventEmitFn } from '../context.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 import type { UserWatchRegistry } from '../watches/user-watches.ts';
 
@@ -33,14 +33,14 @@ const CHANGE_KIND_BY_EVENT_TYPE: Partial<Record<number, ChangeKind>> = {
  */
 const THROTTLE_INTERVAL_MS = 200;
 
-export class StaleNodeNotifier {
+export class ChangedZnodeNotifier {
   readonly #connectionId: string;
   readonly #watches: UserWatchRegistry;
-  readonly #emit: EmitEvent;
+  readonly #emit: ServiceEventEmitFn;
   readonly #throttle: Throttle;
   #pending = new Map<string, Set<ChangeKind>>();
 
-  constructor(connectionId: string, watches: UserWatchRegistry, clock: Clock, emit: EmitEvent) {
+  constructor(connectionId: string, watches: UserWatchRegistry, clock: Clock, emit: ServiceEventEmitFn) {
     this.#connectionId = connectionId;
     this.#watches = watches;
     this.#emit = emit;
@@ -66,7 +66,7 @@ export class StaleNodeNotifier {
     if (this.#watches.covers(path)) this.#add(path, what);
     if (what !== 'created' && what !== 'deleted') return;
     // A recursive watch gets no NodeChildrenChanged events, only NodeCreated and NodeDeleted for the children.
-    const parent = parentPath(path);
+    const parent = getParentPath(path);
     if (parent !== null && this.#watches.covers(parent)) this.#add(parent, 'children');
   }
 

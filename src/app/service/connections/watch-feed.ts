@@ -3,14 +3,14 @@
 import type { WatchedEvent, ZooKeeper } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import { EventType, getWatchEventName } from '../../../core/model/watch.ts';
-import { asContractData } from '../util/plain-bytes.ts';
+import { asArrayBufferBytesOrNull } from '../util/plain-bytes.ts';
 import type { UserWatchRegistry } from '../watches/user-watches.ts';
-import type { ActivityFeed } from './activity-feed.ts';
+import type { ConnectionEventFeed } from './activity-feed.ts';
 import type { ConnectionCache } from './connection-cache.ts';
 
 export interface WatchFeedDeps {
   readonly client: ZooKeeper;
-  readonly feed: ActivityFeed;
+  readonly feed: ConnectionEventFeed;
   readonly watches: UserWatchRegistry;
   readonly notes: ConnectionCache;
 }
@@ -41,7 +41,11 @@ export function recordWatchEvent(connection: WatchFeedDeps, event: WatchedEvent,
  * Adds a data change to the event feed immediately. It then reads the znode's new value, and adds the old and new
  * values to the feed entry.
  */
-function addDataChange(connection: WatchFeedDeps, path: string, entry: Parameters<ActivityFeed['addHeld']>[0]): void {
+function addDataChange(
+  connection: WatchFeedDeps,
+  path: string,
+  entry: Parameters<ConnectionEventFeed['addHeld']>[0],
+): void {
   const read = connection.watches.readValue(connection.client, path);
   if (read === null) {
     connection.feed.add(entry);
@@ -57,8 +61,8 @@ function addDataChange(connection: WatchFeedDeps, path: string, entry: Parameter
     connection.notes.values.set(path, value);
     connection.feed.complete({
       ...added,
-      after: asContractData(value.data),
-      ...(before === undefined ? {} : { before: asContractData(before.data) }),
+      after: asArrayBufferBytesOrNull(value.data),
+      ...(before === undefined ? {} : { before: asArrayBufferBytesOrNull(before.data) }),
     });
   });
 }

@@ -3,7 +3,7 @@
  * minutes.
  */
 
-import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
+import type { CancelTimerFn, Clock } from '../../../core/base/clock.ts';
 import { TEMPORARY_WRITE_ACCESS_MINUTES } from '../../contract/connections.ts';
 
 const PERMIT_DURATION_MS = TEMPORARY_WRITE_ACCESS_MINUTES * 60_000;
@@ -12,7 +12,7 @@ export class TemporaryWritePermit {
   readonly #clock: Clock;
   readonly #changed: () => void;
   #untilMs = 0;
-  #cancel: CancelTimer | undefined;
+  #cancel: CancelTimerFn | undefined;
 
   constructor(clock: Clock, changed: () => void) {
     this.#clock = clock;

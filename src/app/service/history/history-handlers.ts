@@ -4,17 +4,17 @@ import type { HistoryOperation } from '../../contract/history.ts';
 import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { HandlersOf } from '../context.ts';
-import type { PlatformPorts } from '../ports.ts';
+import type { CommandHandlersFor } from '../context.ts';
+import type { PlatformAdapters } from '../ports.ts';
 import type { JobService } from '../jobs/job-service.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../jobs/job-sessions.ts';
-import { asContractData } from '../util/plain-bytes.ts';
+import { asArrayBufferBytesOrNull } from '../util/plain-bytes.ts';
 import { findUndoObstacle } from './read-before-image.ts';
 import type { UndoJournal } from './journal.ts';
-import { createUndoJob, findUndoRoot } from './undo-job.ts';
+import { createUndoJob, findCommonRootOfOperation } from './undo-job.ts';
 
 export interface HistoryDeps extends JobSessionDeps {
-  readonly ports: PlatformPorts;
+  readonly ports: PlatformAdapters;
   readonly connections: ConnectionsService;
   readonly journal: UndoJournal;
   readonly transfers: JobService;
@@ -22,7 +22,7 @@ export interface HistoryDeps extends JobSessionDeps {
 
 type HistoryCommandName = 'history.list' | 'history.entries' | 'history.value' | 'history.undo' | 'history.forget';
 
-export function createHistoryHandlers(deps: HistoryDeps): HandlersOf<HistoryCommandName> {
+export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<HistoryCommandName> {
   const { journal } = deps;
   return {
     'history.list': async ({ profileId, path, below, from, count }) => {
@@ -54,7 +54,7 @@ export function createHistoryHandlers(deps: HistoryDeps): HandlersOf<HistoryComm
       for await (const { index: at, data, acl, aclMasked, kind, ttlMs, stat } of journal.entries(operationId)) {
         if (at !== index) continue;
         return {
-          data: asContractData(data),
+          data: asArrayBufferBytesOrNull(data),
           acl: acl === null ? null : acl.map((entry) => ({ ...entry, id: { ...entry.id } })),
           aclMasked,
           kind,
@@ -103,7 +103,7 @@ async function startUndo(
     throw new UsageError('OtherEnsemble', `this was done on ${operation.ensemble}: undo it on that connection`);
   }
   const source = await createJobSessionProvider(deps, connection);
-  const path = findUndoRoot(operation);
+  const path = findCommonRootOfOperation(operation);
   const undoOperation = await journal.begin({ ensemble: profile.name, profileId: profile.id, kind: 'undo', path });
   return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, (listeners) => ({
     operation: undoOperation,

@@ -4,10 +4,10 @@
  */
 
 import * as v from 'valibot';
-import { crc32Text } from '../../../core/base/checksum.ts';
+import { computeCrc32OfText } from '../../../core/base/checksum.ts';
 import { AclSchema } from '../../contract/shapes.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { BeforeImage } from '../../../core/transfer/api.ts';
+import type { ZnodeBeforeImage } from '../../../core/transfer/api.ts';
 import type { Base64Codec } from '../../../core/transfer/ports.ts';
 
 const Int64Schema = v.pipe(
@@ -50,7 +50,7 @@ const EntrySchema = v.object({
 const CHECKSUM_FIELD = ',"crc":';
 
 /** The state of one znode before a write, as recorded in the undo journal. */
-export interface JournalEntry extends BeforeImage {
+export interface JournalEntry extends ZnodeBeforeImage {
   /** The hash of the new data or ACL that the write stored, or null if it is unknown. */
   readonly after: string | null;
   /**
@@ -75,7 +75,7 @@ export function formatJournalEntry(image: JournalEntry, base64: Base64Codec): st
     ttlMs: ttlMs === null ? null : ttlMs.toString(),
     stat: plain,
   }).slice(0, -1);
-  return `${fields}${CHECKSUM_FIELD}${crc32Text(fields)}}`;
+  return `${fields}${CHECKSUM_FIELD}${computeCrc32OfText(fields)}}`;
 }
 
 /**
@@ -87,7 +87,7 @@ export function parseJournalEntry(text: string, base64: Base64Codec): JournalEnt
   const damaged = (): UsageError => new UsageError('HistoryDamaged', 'the journal of this operation cannot be read');
   const checksumAt = text.lastIndexOf(CHECKSUM_FIELD);
   const checksum = text.slice(checksumAt + CHECKSUM_FIELD.length, -1);
-  if (checksumAt >= 0 && checksum !== String(crc32Text(text.slice(0, checksumAt)))) throw damaged();
+  if (checksumAt >= 0 && checksum !== String(computeCrc32OfText(text.slice(0, checksumAt)))) throw damaged();
   let value: unknown;
   try {
     value = JSON.parse(text);

@@ -17,7 +17,7 @@ import { createRandomId } from '../util/ids.ts';
 import { parseJournalEntry, type JournalEntry } from './journal-entry.ts';
 import { JournalOperationWriter } from './operation-writer.ts';
 
-export type { OpenJournalOperation } from './operation-writer.ts';
+export type { InProgressJournalOperation } from './operation-writer.ts';
 
 /**
  * The size limit for all operations together. Above it, the oldest operations are evicted, but never the newest one.
@@ -37,7 +37,7 @@ const MIN_LINES_FOR_COMPACTION = 1_000;
 type Operation = HistoryOperation;
 
 /** The metadata that is needed to begin an operation in the journal. */
-export type HistoryOperationInfo = Pick<
+export type NewHistoryOperationFields = Pick<
   Operation,
   'ensemble' | 'profileId' | 'kind' | 'path' | 'below' | 'renamedTo' | 'job'
 >;
@@ -86,7 +86,7 @@ export class UndoJournal {
    *
    * @throws UsageError FileFailed if the journal cannot be read. The caller must not overwrite anything in that case.
    */
-  async begin(info: HistoryOperationInfo): Promise<JournalOperationWriter> {
+  async begin(info: NewHistoryOperationFields): Promise<JournalOperationWriter> {
     await this.#load();
     return new JournalOperationWriter(this, {
       ...info,

@@ -2,7 +2,7 @@
 
 import type { HistoryOperation } from '../../contract/history.ts';
 import { ZooError } from '../../../core/model/errors.ts';
-import type { BeforeImage, BeforeImageSink } from '../../../core/transfer/api.ts';
+import type { ZnodeBeforeImage, UndoBeforeImageStore } from '../../../core/transfer/api.ts';
 import type { AppendOnlyLog, Base64Codec } from '../../../core/transfer/ports.ts';
 import { formatJournalEntry, parseJournalEntry } from './journal-entry.ts';
 
@@ -13,7 +13,7 @@ import { formatJournalEntry, parseJournalEntry } from './journal-entry.ts';
 const MAX_REWRITE_BYTES = 32 * 1024 * 1024;
 
 /** A journal operation that is still recording. Each entry is a before-image: the state of a znode before a write. */
-export interface OpenJournalOperation extends BeforeImageSink {
+export interface InProgressJournalOperation extends UndoBeforeImageStore {
   readonly operationId: string;
   /** The number of znodes recorded so far. */
   readonly nodes: number;
@@ -22,12 +22,12 @@ export interface OpenJournalOperation extends BeforeImageSink {
    *
    * @param after The hash of the new value (see JournalEntry). It applies to each image that has no `after` field.
    */
-  save(images: readonly BeforeImage[], after?: string | null): Promise<void>;
+  save(images: readonly ZnodeBeforeImage[], after?: string | null): Promise<void>;
   /**
    * Marks a journal entry for removal. The entry is removed when the operation ends. Call this if the write did not
    * happen, so that the History tab does not list the znode as changed.
    */
-  discard(path: string, action: BeforeImage['action']): void;
+  discard(path: string, action: ZnodeBeforeImage['action']): void;
   /**
    * Ends the operation. An operation without entries is not retained. Repeated calls do nothing, and the promise never
    * rejects.
@@ -42,7 +42,7 @@ interface OperationStore {
   finish(log: AppendOnlyLog, operation: HistoryOperation, fileBytes: number): Promise<void>;
 }
 
-export class JournalOperationWriter implements OpenJournalOperation {
+export class JournalOperationWriter implements InProgressJournalOperation {
   readonly #journal: OperationStore;
   #operation: HistoryOperation;
   #log: Promise<AppendOnlyLog> | null = null;
@@ -81,7 +81,7 @@ export class JournalOperationWriter implements OpenJournalOperation {
     this.#operation = { ...this.#operation, path };
   }
 
-  async save(images: readonly BeforeImage[], after: string | null = null): Promise<void> {
+  async save(images: readonly ZnodeBeforeImage[], after: string | null = null): Promise<void> {
     if (images.length === 0) return;
     const log = await this.open();
     const lines = images.map((image) =>
@@ -94,7 +94,7 @@ export class JournalOperationWriter implements OpenJournalOperation {
     this.#operation = { ...this.#operation, nodes: this.nodes + images.length, bytes: this.#operation.bytes + bytes };
   }
 
-  discard(path: string, action: BeforeImage['action']): void {
+  discard(path: string, action: ZnodeBeforeImage['action']): void {
     if (this.#fileBytes <= MAX_REWRITE_BYTES) this.#discarded.add(`${action} ${path}`);
   }
 

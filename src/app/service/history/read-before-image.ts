@@ -8,7 +8,7 @@ import type { ZooKeeper } from '../../../core/client/api.ts';
 import { hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
 import { isKeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import type { BeforeImage } from '../../../core/transfer/api.ts';
+import type { ZnodeBeforeImage } from '../../../core/transfer/api.ts';
 import { readNodeWithDataAndAcl } from '../nodes/full-node.ts';
 
 /**
@@ -45,9 +45,9 @@ export const UNKNOWN_STAT: Stat = {
 export async function readBeforeImage(
   client: ZooKeeper,
   path: string,
-  action: BeforeImage['action'],
+  action: ZnodeBeforeImage['action'],
   signal: CancelSignal,
-): Promise<BeforeImage | null> {
+): Promise<ZnodeBeforeImage | null> {
   const image = await readImage(client, path, action, signal);
   return image === UNREADABLE ? null : image;
 }
@@ -61,27 +61,27 @@ export async function readBeforeImage(
 export async function readBeforeImageOrPlaceholder(
   client: ZooKeeper,
   path: string,
-  action: BeforeImage['action'],
+  action: ZnodeBeforeImage['action'],
   signal: CancelSignal,
-): Promise<BeforeImage | null> {
+): Promise<ZnodeBeforeImage | null> {
   const image = await readImage(client, path, action, signal);
   if (image !== UNREADABLE) return image;
   try {
     const { stat } = await client.exists(path, { signal });
-    return stat === null ? null : toPlaceholderImage(path, action, stat);
+    return stat === null ? null : createPlaceholderBeforeImage(path, action, stat);
   } catch (error) {
     // Since ZooKeeper 3.9.2, `exists` needs READ too.
-    if (isKeeperError(error, 'NoAuth')) return toPlaceholderImage(path, action, UNKNOWN_STAT);
+    if (isKeeperError(error, 'NoAuth')) return createPlaceholderBeforeImage(path, action, UNKNOWN_STAT);
     throw error;
   }
 }
 
-export const isPlaceholderImage = (image: BeforeImage): boolean => image.after === UNREADABLE;
+export const isPlaceholderBeforeImage = (image: ZnodeBeforeImage): boolean => image.after === UNREADABLE;
 
 /** Returns the reason why undo cannot restore this journal entry, or null if it can. */
-export function findUndoObstacle(image: BeforeImage): 'notRecorded' | 'ephemeral' | 'aclMasked' | null {
+export function findUndoObstacle(image: ZnodeBeforeImage): 'notRecorded' | 'ephemeral' | 'aclMasked' | null {
   if (image.action === 'delete' && image.kind === 'ephemeral') return 'ephemeral';
-  if (isPlaceholderImage(image)) return 'notRecorded';
+  if (isPlaceholderBeforeImage(image)) return 'notRecorded';
   if (image.action === 'create' || image.action === 'setData') return null;
   return image.acl === null || image.aclMasked ? 'aclMasked' : null;
 }
@@ -90,11 +90,15 @@ export function findUndoObstacle(image: BeforeImage): 'notRecorded' | 'ephemeral
  * Builds an undo journal entry for a znode that could not be read. The entry records only that the znode was changed,
  * so the change cannot be undone.
  */
-export function toPlaceholderImage(path: string, action: BeforeImage['action'], stat: Stat): BeforeImage {
+export function createPlaceholderBeforeImage(
+  path: string,
+  action: ZnodeBeforeImage['action'],
+  stat: Stat,
+): ZnodeBeforeImage {
   return { ...toAclImage(path, null, stat), action, aclMasked: true, after: UNREADABLE };
 }
 
-function toAclImage(path: string, acl: readonly Acl[] | null, stat: Stat): BeforeImage {
+function toAclImage(path: string, acl: readonly Acl[] | null, stat: Stat): ZnodeBeforeImage {
   const kind = stat.ephemeralOwner === 0n ? 'persistent' : 'ephemeral';
   return {
     path,
@@ -111,9 +115,9 @@ function toAclImage(path: string, acl: readonly Acl[] | null, stat: Stat): Befor
 async function readImage(
   client: ZooKeeper,
   path: string,
-  action: BeforeImage['action'],
+  action: ZnodeBeforeImage['action'],
   signal: CancelSignal,
-): Promise<BeforeImage | typeof UNREADABLE | null> {
+): Promise<ZnodeBeforeImage | typeof UNREADABLE | null> {
   try {
     const node = await readNodeWithDataAndAcl(client, path, signal);
     return node === null ? null : { path, action, ...node };
@@ -127,7 +131,7 @@ async function readAclImage(
   client: ZooKeeper,
   path: string,
   signal: CancelSignal,
-): Promise<BeforeImage | typeof UNREADABLE | null> {
+): Promise<ZnodeBeforeImage | typeof UNREADABLE | null> {
   try {
     const { acl, stat } = await client.getACL(path, { signal });
     return toAclImage(path, acl, stat);

@@ -3,11 +3,11 @@
 import type { Acl } from '../../../core/model/acl.ts';
 import { ZooError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import type { BeforeImage } from '../../../core/transfer/api.ts';
+import type { ZnodeBeforeImage } from '../../../core/transfer/api.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
 import { hashNodeData } from '../../../core/transfer/hashes.ts';
-import { toPlaceholderImage, UNKNOWN_STAT } from './read-before-image.ts';
-import type { UndoJournal, OpenJournalOperation, HistoryOperationInfo } from './journal.ts';
+import { createPlaceholderBeforeImage, UNKNOWN_STAT } from './read-before-image.ts';
+import type { UndoJournal, InProgressJournalOperation, NewHistoryOperationFields } from './journal.ts';
 
 /**
  * A placeholder for the ten-digit sequence number of a znode. It is used when the create reply was lost, so that the
@@ -28,12 +28,12 @@ export interface CreatedZnode {
   /** The ACL that was requested. Undo uses it to detect another client's ACL change. */
   readonly acl?: readonly Acl[] | null;
   /** The kind of the znode. Defaults to `persistent`. */
-  readonly kind?: BeforeImage['kind'];
+  readonly kind?: ZnodeBeforeImage['kind'];
   readonly ttlMs?: bigint | null;
 }
 
 /** Collects the znodes of one create operation. */
-export interface CreateRecorder {
+export interface CreatedZnodeRecorder {
   readonly operationId: string;
   /** Records a created znode. Call this after each successful create, and after a create whose reply was lost. */
   add(znode: CreatedZnode): void;
@@ -45,10 +45,10 @@ export interface CreateRecorder {
  * Adds journal entries for a write that has already succeeded. A disk error is only logged, because throwing would make
  * the caller repeat the write.
  */
-export async function recordImagesAfterWrite(
+export async function saveJournalEntriesAfterWrite(
   journal: UndoJournal,
-  operation: OpenJournalOperation,
-  images: readonly BeforeImage[],
+  operation: InProgressJournalOperation,
+  images: readonly ZnodeBeforeImage[],
 ): Promise<void> {
   try {
     await operation.save(images);
@@ -59,7 +59,7 @@ export async function recordImagesAfterWrite(
 }
 
 /** Builds the journal entry for a created znode. */
-export function toCreateImage(tools: TransferPlatformUtils, znode: CreatedZnode): BeforeImage {
+export function toCreatedZnodeJournalEntry(tools: TransferPlatformUtils, znode: CreatedZnode): ZnodeBeforeImage {
   const { path, data, stat, acl = null, kind = 'persistent', ttlMs = null } = znode;
   const after = hashNodeData(tools, data);
   const base = { path, action: 'create', data: null, acl, aclMasked: false } as const;
@@ -70,8 +70,8 @@ export function toCreateImage(tools: TransferPlatformUtils, znode: CreatedZnode)
  * Builds the journal entry for a sequential create whose reply was lost. The unknown sequence number is shown as `#`
  * characters.
  */
-export function toUnnamedCreateImage(prefix: string): BeforeImage {
-  return toPlaceholderImage(prefix + UNKNOWN_SEQUENCE_SUFFIX, 'create', UNKNOWN_STAT);
+export function toUnknownSequenceJournalEntry(prefix: string): ZnodeBeforeImage {
+  return createPlaceholderBeforeImage(prefix + UNKNOWN_SEQUENCE_SUFFIX, 'create', UNKNOWN_STAT);
 }
 
 /**
@@ -82,21 +82,21 @@ export function toUnnamedCreateImage(prefix: string): BeforeImage {
  */
 export async function recordCreatesInJournal<T>(
   { journal, tools }: { readonly journal: UndoJournal; readonly tools: TransferPlatformUtils },
-  info: Pick<HistoryOperationInfo, 'ensemble' | 'profileId' | 'path'>,
-  create: (recorder: CreateRecorder) => Promise<T>,
+  info: Pick<NewHistoryOperationFields, 'ensemble' | 'profileId' | 'path'>,
+  create: (recorder: CreatedZnodeRecorder) => Promise<T>,
 ): Promise<T> {
   const operation = await journal.begin({ ...info, kind: 'create' });
   // Open the journal file before creating any znode. If the disk fails, nothing is created. All other writes follow the
   // same rule.
   await operation.open();
-  const images: BeforeImage[] = [];
-  const add = (znode: CreatedZnode): void => void images.push(toCreateImage(tools, znode));
-  const addUnnamed = (prefix: string): void => void images.push(toUnnamedCreateImage(prefix));
+  const images: ZnodeBeforeImage[] = [];
+  const add = (znode: CreatedZnode): void => void images.push(toCreatedZnodeJournalEntry(tools, znode));
+  const addUnnamed = (prefix: string): void => void images.push(toUnknownSequenceJournalEntry(prefix));
   try {
     return await create({ operationId: operation.operationId, add, addUnnamed });
   } finally {
     operation.setPath(images[0]?.path ?? info.path);
-    await recordImagesAfterWrite(journal, operation, images);
+    await saveJournalEntriesAfterWrite(journal, operation, images);
     await operation.end();
   }
 }

@@ -6,25 +6,29 @@ import { Op } from '../../../core/client/op.ts';
 import type { Acl } from '../../../core/model/acl.ts';
 import { CreateMode, isSequentialMode } from '../../../core/model/create-mode.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import type { BeforeImage } from '../../../core/transfer/api.ts';
+import type { ZnodeBeforeImage } from '../../../core/transfer/api.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
 import { hashNodeData } from '../../../core/transfer/hashes.ts';
-import { readBeforeImageOrPlaceholder, isPlaceholderImage, UNKNOWN_STAT } from './read-before-image.ts';
-import type { UndoJournal, HistoryOperationInfo } from './journal.ts';
-import { mayWriteHaveApplied } from './write-recorder.ts';
-import { recordImagesAfterWrite, toCreateImage, toUnnamedCreateImage } from './record-creates.ts';
+import { readBeforeImageOrPlaceholder, isPlaceholderBeforeImage, UNKNOWN_STAT } from './read-before-image.ts';
+import type { UndoJournal, NewHistoryOperationFields } from './journal.ts';
+import { isFailedWriteOutcomeUnknown } from './write-recorder.ts';
+import {
+  saveJournalEntriesAfterWrite,
+  toCreatedZnodeJournalEntry,
+  toUnknownSequenceJournalEntry,
+} from './record-creates.ts';
 
 const MAX_CONCURRENT_READS = 16;
 
 type MultiReply = Awaited<ReturnType<ZooKeeper['multi']>>;
 
-export interface PreparedTransaction {
+export interface PreparedUndoableMulti {
   readonly ops: readonly MultiOp[];
   /** The existing znodes that the transaction overwrites or deletes. */
-  readonly images: readonly BeforeImage[];
+  readonly images: readonly ZnodeBeforeImage[];
 }
 
-export interface RecordedMultiDeps {
+export interface UndoableMultiDeps {
   readonly journal: UndoJournal;
   readonly tools: TransferPlatformUtils;
   readonly client: ZooKeeper;
@@ -37,10 +41,10 @@ export interface RecordedMultiDeps {
  * If an operation has version -1 (any version), it gets the version that was just read. Otherwise the multi could
  * overwrite a value that another client writes after this read, and undo could not restore that value.
  */
-export async function prepareTransaction(
-  { client, tools, signal }: Omit<RecordedMultiDeps, 'journal'>,
+export async function prepareUndoableMulti(
+  { client, tools, signal }: Omit<UndoableMultiDeps, 'journal'>,
   ops: readonly MultiOp[],
-): Promise<PreparedTransaction> {
+): Promise<PreparedUndoableMulti> {
   const effects = new Map<string, { action: 'setData' | 'delete'; after: string | null }>();
   const created = new Set<string>();
   for (const op of ops) {
@@ -57,11 +61,11 @@ export async function prepareTransaction(
     signal,
     async ([path, { action, after }]) => {
       const image = await readBeforeImageOrPlaceholder(client, path, action, signal);
-      return image === null || isPlaceholderImage(image) ? image : { ...image, after };
+      return image === null || isPlaceholderBeforeImage(image) ? image : { ...image, after };
     },
   );
   const images = read.filter((image) => image !== null);
-  const readable = images.filter((image) => !isPlaceholderImage(image));
+  const readable = images.filter((image) => !isPlaceholderBeforeImage(image));
   const versions = new Map(readable.map(({ path, stat }) => [path, stat.version]));
   const pinned = ops.map((op): MultiOp => {
     if (op.type !== 2 && op.type !== 5) return op;
@@ -82,10 +86,10 @@ export async function prepareTransaction(
  *   reply was lost.
  * @throws UsageError FileFailed if the journal cannot be written. Nothing has been sent in that case.
  */
-export async function sendRecordedMulti(
-  { journal, tools, client, signal }: RecordedMultiDeps,
-  info: HistoryOperationInfo,
-  { ops, images }: PreparedTransaction,
+export async function sendUndoableMulti(
+  { journal, tools, client, signal }: UndoableMultiDeps,
+  info: NewHistoryOperationFields,
+  { ops, images }: PreparedUndoableMulti,
   onRecorded?: (operationId: string) => void,
 ): Promise<MultiReply> {
   const operation = await journal.begin(info);
@@ -98,10 +102,10 @@ export async function sendRecordedMulti(
       response = await client.multi(ops, { signal });
       return response;
     } catch (error) {
-      isRejected = !mayWriteHaveApplied(error);
+      isRejected = !isFailedWriteOutcomeUnknown(error);
       throw error;
     } finally {
-      if (!isRejected) await recordImagesAfterWrite(journal, operation, listCreated(tools, ops, response));
+      if (!isRejected) await saveJournalEntriesAfterWrite(journal, operation, listCreated(tools, ops, response));
     }
   } finally {
     await operation.end();
@@ -129,9 +133,9 @@ function listCreated(
   tools: TransferPlatformUtils,
   ops: readonly MultiOp[],
   response: MultiReply | null,
-): BeforeImage[] {
-  const created = new Map<string, { data: Uint8Array | null; acl: readonly Acl[]; kind: BeforeImage['kind'] }>();
-  const unnamed: BeforeImage[] = [];
+): ZnodeBeforeImage[] {
+  const created = new Map<string, { data: Uint8Array | null; acl: readonly Acl[]; kind: ZnodeBeforeImage['kind'] }>();
+  const unnamed: ZnodeBeforeImage[] = [];
   for (const [index, op] of ops.entries()) {
     const existing = created.get(op.request.path);
     if (isCreate(op)) {
@@ -139,7 +143,7 @@ function listCreated(
       const result = response?.results[index];
       // The name of a sequential znode is known only from the reply.
       if (result === undefined && isSequentialCreate(op)) {
-        unnamed.push(toUnnamedCreateImage(path));
+        unnamed.push(toUnknownSequenceJournalEntry(path));
         continue;
       }
       const ephemeral = flags === CreateMode.EPHEMERAL || flags === CreateMode.EPHEMERAL_SEQUENTIAL;
@@ -150,5 +154,8 @@ function listCreated(
   }
   // The reply contains the zxid of the multi. That zxid is also the czxid of every znode that the multi created.
   const stat = response === null ? null : { ...UNKNOWN_STAT, czxid: response.reply.zxid };
-  return [...unnamed, ...[...created].map(([path, znode]) => toCreateImage(tools, { path, stat, ...znode }))];
+  return [
+    ...unnamed,
+    ...[...created].map(([path, znode]) => toCreatedZnodeJournalEntry(tools, { path, stat, ...znode })),
+  ];
 }

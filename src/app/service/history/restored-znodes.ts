@@ -11,13 +11,17 @@ import type { UndoJournal } from './journal.ts';
  * Returns whether the znode at `path` was created by an undo, to replace a deleted znode. `current` is the czxid of the
  * existing znode, and `original` is the czxid of the deleted one.
  */
-export type RestoredZnodeCheck = (path: string, current: bigint, original: bigint) => Promise<boolean>;
+export type RestoredByUndoPredicate = (path: string, current: bigint, original: bigint) => Promise<boolean>;
 
 /**
  * Creates the function that recognizes restored znodes, for one operation in the undo journal. The journal is read only
  * when that function is first called.
  */
-export function createRestoredZnodeCheck(journal: UndoJournal, operationId: string, root: string): RestoredZnodeCheck {
+export function createRestoredByUndoPredicate(
+  journal: UndoJournal,
+  operationId: string,
+  root: string,
+): RestoredByUndoPredicate {
   let loading: Promise<Map<string, string>> | null = null;
   return async (path, current, original) => {
     const origins = await (loading ??= readOrigins(journal, operationId, root));

@@ -9,20 +9,20 @@ import { CancelledError, ZooError } from '../../../core/model/errors.ts';
 import { findCommonAncestor } from '../../../core/model/znode-path.ts';
 import type { JobHandle, JobResult, JobNodeResult, JobProgress, JobState } from '../../../core/transfer/api.ts';
 import { JobController } from '../../../core/transfer/control.ts';
-import { TransferEndpoint, type JobSessionProvider } from '../../../core/transfer/endpoint.ts';
+import { TransferEnsembleConnection, type JobSessionProvider } from '../../../core/transfer/endpoint.ts';
 import { JobProgressMeter } from '../../../core/transfer/meter.ts';
 import { isInRelativeSubtree, toRelativePath } from '../../../core/transfer/relative-path.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
-import { JobReport } from '../../../core/transfer/job-report.ts';
+import { JobResultCollector } from '../../../core/transfer/job-report.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 import type { JournalEntry } from './journal-entry.ts';
-import type { UndoJournal, OpenJournalOperation } from './journal.ts';
-import { createRestoredZnodeCheck } from './restored-znodes.ts';
+import type { UndoJournal, InProgressJournalOperation } from './journal.ts';
+import { createRestoredByUndoPredicate } from './restored-znodes.ts';
 import { undoJournalEntry, type UndoContext } from './undo-node.ts';
-import { loadUndoImages, planUndo, type PlannedUndoEntry, type UndoPlan } from './undo-plan.ts';
+import { loadBeforeImagesForUndo, planUndo, type PlannedUndoEntry, type UndoPlan } from './undo-plan.ts';
 import { UndoRecorder } from './undo-recorder.ts';
 import {
-  isRestoredOutcome,
+  didUndoRestoreZnode,
   createUndoSkippedOutcome,
   createUndoSuccessOutcome,
   type UndoOutcome,
@@ -37,7 +37,7 @@ export interface UndoJobRequest {
   readonly indexes: ReadonlySet<number> | null;
   readonly conflicts: 'leave' | 'overwrite';
   /** The undo is itself recorded in the journal. This journal operation stores the values that the undo overwrites. */
-  readonly own: OpenJournalOperation;
+  readonly own: InProgressJournalOperation;
   readonly source: JobSessionProvider;
 }
 
@@ -46,14 +46,14 @@ export interface UndoJobDeps {
   readonly tools: TransferPlatformUtils;
   readonly onItems: (items: readonly JobNodeResult[]) => void;
   readonly onProgress: (progress: JobProgress) => void;
-  readonly observer?: UndoObserver;
+  readonly observer?: UndoDetailsListener;
 }
 
 /**
  * Receives extra information during an undo: the plan, and the outcome for each created znode. The job's normal results
  * include neither.
  */
-export interface UndoObserver {
+export interface UndoDetailsListener {
   onPlan(plan: UndoPlan): void;
   /**
    * Receives the undo outcome of each znode that the original operation created. The znode is also reported through
@@ -72,7 +72,7 @@ const PROGRESS_INTERVAL_MS = 250;
 const ACL_DEPENDENT_REASONS = ['NoAuth', 'parentMissing', 'hasChildren', 'sourceNotRestored', 'exists'];
 
 /** Returns the root of the subtree that contains every znode of an operation. */
-export function findUndoRoot({ path, renamedTo }: HistoryOperation): string {
+export function findCommonRootOfOperation({ path, renamedTo }: HistoryOperation): string {
   return renamedTo === undefined ? path : findCommonAncestor([path, renamedTo]);
 }
 
@@ -84,12 +84,12 @@ export function createUndoJob(request: UndoJobRequest, deps: UndoJobDeps): JobHa
 class UndoJob implements JobHandle {
   readonly #request: UndoJobRequest;
   readonly #control: JobController;
-  readonly #endpoint: TransferEndpoint;
+  readonly #endpoint: TransferEnsembleConnection;
   readonly #meter: JobProgressMeter;
-  readonly #report: JobReport;
+  readonly #report: JobResultCollector;
   readonly #throttle: Throttle;
   readonly #tools: TransferPlatformUtils;
-  readonly #observer: UndoObserver | undefined;
+  readonly #observer: UndoDetailsListener | undefined;
   #waiting = false;
   #ended: JobResult['state'] | null = null;
   readonly #undone: number[] = [];
@@ -116,14 +116,14 @@ class UndoJob implements JobHandle {
     this.#recorder = new UndoRecorder(request.own);
     this.#throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, () => onProgress(this.progress));
     this.#control = new JobController(clock, null, () => onProgress(this.progress));
-    this.#endpoint = new TransferEndpoint(request.source, clock, this.#control.signal, {
+    this.#endpoint = new TransferEnsembleConnection(request.source, clock, this.#control.signal, {
       onWaiting: (waiting) => {
         this.#waiting = waiting;
         this.#throttle.request();
       },
     });
     this.#meter = new JobProgressMeter(clock);
-    this.#report = new JobReport(onItems);
+    this.#report = new JobResultCollector(onItems);
   }
 
   get progress(): JobProgress {
@@ -218,7 +218,7 @@ class UndoJob implements JobHandle {
       conflicts,
       contentPending: false,
       recorder: this.#recorder,
-      wasRestored: createRestoredZnodeCheck(journal, operationId, path),
+      wasRestored: createRestoredByUndoPredicate(journal, operationId, path),
       startZxid: await this.#endpoint.getSyncedZxid(path),
     };
     const contentPending = plan.entries.some(({ stage }) => stage !== 'restoreAcl');
@@ -239,7 +239,11 @@ class UndoJob implements JobHandle {
     const failures: unknown[] = [];
     let previous: PlannedUndoEntry | null = null;
     try {
-      for await (const { entry, image } of loadUndoImages(this.#request.journal, this.#request.operationId, entries)) {
+      for await (const { entry, image } of loadBeforeImagesForUndo(
+        this.#request.journal,
+        this.#request.operationId,
+        entries,
+      )) {
         if (entry.stage !== previous?.stage || entry.depth !== previous.depth) await Promise.all(running);
         previous = entry;
         await this.#control.acquire(1);
@@ -269,7 +273,7 @@ class UndoJob implements JobHandle {
     const outcome = isLastCopy ? createUndoSkippedOutcome('sourceNotRestored') : await undoJournalEntry(context, image);
     if (outcome === 'defer') return void this.#deferredAcls.push(entry);
     if (image.action === 'delete' && image.kind !== 'ephemeral') {
-      if (isRestoredOutcome(outcome)) this.#missingOriginals.delete(entry.index);
+      if (didUndoRestoreZnode(outcome)) this.#missingOriginals.delete(entry.index);
       else this.#missingOriginals.add(entry.index);
     }
     const mayRetry = context.contentPending && this.#deferredAcls.length > 0 && entry.stage !== 'restoreAcl';
@@ -289,7 +293,7 @@ class UndoJob implements JobHandle {
     const dataLength = data?.length ?? 0;
     this.#report.add({ path: relative, differences: [], kind, dataLength, ...outcome });
     if (action === 'create') this.#observer?.onCreatedZnode(outcome);
-    if (isRestoredOutcome(outcome) && !this.#undoneEarlier.has(index)) this.#undone.push(index);
+    if (didUndoRestoreZnode(outcome) && !this.#undoneEarlier.has(index)) this.#undone.push(index);
     this.#meter.count(relative, dataLength);
     this.#throttle.request();
   }

@@ -7,31 +7,31 @@
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { isKeeperError, KeeperError, UsageError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import type { BeforeImage } from '../../../core/transfer/api.ts';
-import { isRetryableError, type TransferEndpoint } from '../../../core/transfer/endpoint.ts';
+import type { ZnodeBeforeImage } from '../../../core/transfer/api.ts';
+import { isRetryableError, type TransferEnsembleConnection } from '../../../core/transfer/endpoint.ts';
 import { hashAcl, hashNodeData } from '../../../core/transfer/hashes.ts';
 import { toCreateMode } from '../../../core/transfer/record.ts';
 import { cancellableSleep } from '../../../core/tasks/cancel.ts';
 import type { JournalEntry } from './journal-entry.ts';
-import { findUndoObstacle, readBeforeImageOrPlaceholder, isPlaceholderImage } from './read-before-image.ts';
-import { mayWriteHaveApplied } from './write-recorder.ts';
-import { toCreateImage } from './record-creates.ts';
-import type { RestoredZnodeCheck } from './restored-znodes.ts';
+import { findUndoObstacle, readBeforeImageOrPlaceholder, isPlaceholderBeforeImage } from './read-before-image.ts';
+import { isFailedWriteOutcomeUnknown } from './write-recorder.ts';
+import { toCreatedZnodeJournalEntry } from './record-creates.ts';
+import type { RestoredByUndoPredicate } from './restored-znodes.ts';
 import type { UndoRecorder } from './undo-recorder.ts';
 import {
   decideUndo,
-  isRestoredOutcome,
+  didUndoRestoreZnode,
   createUndoSkippedOutcome,
   createUndoSuccessOutcome,
-  type UndoTargetZnode,
+  type CurrentZnodeAtUndoPath,
   type UndoOutcome,
-  type UndoDecisionContext,
+  type UndoDecisionInput,
 } from './undo-rules.ts';
 
-export interface UndoContext extends UndoDecisionContext {
-  readonly endpoint: TransferEndpoint;
+export interface UndoContext extends UndoDecisionInput {
+  readonly endpoint: TransferEnsembleConnection;
   readonly recorder: UndoRecorder;
-  readonly wasRestored: RestoredZnodeCheck;
+  readonly wasRestored: RestoredByUndoPredicate;
   /** The zxid of the last transaction before the undo began. */
   readonly startZxid: bigint;
 }
@@ -125,12 +125,12 @@ class NodeUndo {
    */
   async #backOff(error: unknown, state: string): Promise<void> {
     const { clock, signal } = this.#context.endpoint;
-    if (mayWriteHaveApplied(error)) this.#stateBeforeLostWrite = state;
+    if (isFailedWriteOutcomeUnknown(error)) this.#stateBeforeLostWrite = state;
     if (++this.#transientErrors === MAX_ATTEMPTS) throw error;
     if (this.#transientErrors > 1) await cancellableSleep(clock, BACKOFF_MS * this.#transientErrors, signal);
   }
 
-  async #readCurrent(): Promise<UndoTargetZnode | null> {
+  async #readCurrent(): Promise<CurrentZnodeAtUndoPath | null> {
     const { endpoint, wasRestored } = this.#context;
     const { path, action, stat } = this.#entry;
     const inverse = action === 'create' ? 'delete' : action;
@@ -141,7 +141,7 @@ class NodeUndo {
     const { czxid } = image.stat;
     // In a placeholder image, the czxid 0 means "unknown". Otherwise 0 is a real czxid: the znodes that a new server
     // starts with have it.
-    const isKnown = czxid !== 0n || !isPlaceholderImage(image);
+    const isKnown = czxid !== 0n || !isPlaceholderBeforeImage(image);
     if (isKnown && czxid === stat.czxid) return { image, identity: 'same' };
     return { image, identity: (await wasRestored(path, czxid, stat.czxid)) ? 'restored' : 'other' };
   }
@@ -150,7 +150,7 @@ class NodeUndo {
    * Returns the outcome for a znode that is already in the state that the undo would restore. If the reply to an
    * earlier undo write was lost, that write counts as successful.
    */
-  #confirm(current: UndoTargetZnode | null): UndoOutcome {
+  #confirm(current: CurrentZnodeAtUndoPath | null): UndoOutcome {
     if (this.#stateBeforeLostWrite === null) return createUndoSuccessOutcome('same');
     if (this.#entry.action === 'delete' && current !== null) {
       // Undo sends its first create without checking whether the znode exists. If the znode's czxid is from before this
@@ -161,7 +161,7 @@ class NodeUndo {
     return createUndoSuccessOutcome(INVERSE_ACTIONS[this.#entry.action]);
   }
 
-  async #record(current: BeforeImage | undefined): Promise<void> {
+  async #record(current: ZnodeBeforeImage | undefined): Promise<void> {
     if (current === undefined) return;
     const entry = this.#entry;
     const { tools, recorder } = this.#context;
@@ -177,7 +177,7 @@ class NodeUndo {
     await recorder.save(this.#recorded);
   }
 
-  async #write(current: BeforeImage | undefined): Promise<UndoOutcome> {
+  async #write(current: ZnodeBeforeImage | undefined): Promise<UndoOutcome> {
     const { endpoint } = this.#context;
     const entry = this.#entry;
     if (current === undefined) {
@@ -194,7 +194,7 @@ class NodeUndo {
 
   #recordRecreation(stat: Stat): void {
     const { tools, recorder } = this.#context;
-    const image = toCreateImage(tools, { ...this.#entry, stat });
+    const image = toCreatedZnodeJournalEntry(tools, { ...this.#entry, stat });
     recorder.addCreated({ ...image, after: image.after ?? null, restores: String(this.#entry.stat.czxid) });
   }
 
@@ -206,11 +206,11 @@ class NodeUndo {
     const restore = (action: 'setAcl' | 'setData', contentPending: boolean): Promise<UndoOutcome | 'defer'> =>
       undoJournalEntry({ ...this.#context, contentPending }, { ...this.#entry, action });
     const early = await restore('setAcl', true);
-    if (early !== 'defer' && !isRestoredOutcome(early)) return early;
+    if (early !== 'defer' && !didUndoRestoreZnode(early)) return early;
     let data = await restore('setData', false);
     const acl = early === 'defer' ? await restore('setAcl', false) : early;
     if (early === 'defer' && data !== 'defer' && data.reason === 'NoAuth') data = await restore('setData', false);
-    for (const outcome of [acl, data]) if (outcome !== 'defer' && !isRestoredOutcome(outcome)) return outcome;
+    for (const outcome of [acl, data]) if (outcome !== 'defer' && !didUndoRestoreZnode(outcome)) return outcome;
     return createUndoSuccessOutcome('change');
   }
 }
@@ -225,7 +225,7 @@ function sendInverse(client: ZooKeeper, { action, path, data, acl }: JournalEntr
  * Returns a string that changes if the znode is recreated or modified. It contains the czxid, and either the ACL
  * version (for a setAcl entry) or the data version.
  */
-function getStateKey(entry: JournalEntry, current: BeforeImage | undefined): string {
+function getStateKey(entry: JournalEntry, current: ZnodeBeforeImage | undefined): string {
   if (current === undefined) return 'absent';
   const { czxid, version, aversion } = current.stat;
   return `${czxid} ${entry.action === 'setAcl' ? aversion : version}`;

@@ -3,7 +3,7 @@
  * recorded znode states) in that order, within a memory limit.
  */
 
-import { parentPath } from '../../../core/model/znode-path.ts';
+import { getParentPath } from '../../../core/model/znode-path.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal } from './journal.ts';
 
@@ -82,7 +82,7 @@ export async function planUndo(
  * Yields each planned entry in the given order, together with its recorded znode state (`image`). `image` is null if
  * the entry's line in the journal file was damaged after the plan was made.
  */
-export async function* loadUndoImages(
+export async function* loadBeforeImagesForUndo(
   journal: UndoJournal,
   operationId: string,
   entries: readonly PlannedUndoEntry[],
@@ -127,7 +127,7 @@ function toPlannedEntry({ index, path, action, bytes }: ScannedEntry, replaced: 
 
 function isAtOrBelowAny(path: string, roots: ReadonlySet<string>): boolean {
   if (roots.size === 0) return false;
-  for (let ancestor: string | null = path; ancestor !== null; ancestor = parentPath(ancestor)) {
+  for (let ancestor: string | null = path; ancestor !== null; ancestor = getParentPath(ancestor)) {
     if (roots.has(ancestor)) return true;
   }
   return false;

@@ -1,13 +1,13 @@
 /** Records the writes of an undo in the journal, so that the undo can itself be undone. */
 
 import type { JournalEntry } from './journal-entry.ts';
-import type { OpenJournalOperation } from './journal.ts';
+import type { InProgressJournalOperation } from './journal.ts';
 
 /** When an undo recreates znodes, it records them in the journal afterwards, in batches of this size. */
 const CREATED_BATCH_SIZE = 256;
 
 export class UndoRecorder {
-  readonly #operation: OpenJournalOperation;
+  readonly #operation: InProgressJournalOperation;
   readonly #created: JournalEntry[] = [];
   /**
    * The journal entries that are collected while the previous disk write is running. They are then written together,
@@ -16,7 +16,7 @@ export class UndoRecorder {
   #next: { readonly images: JournalEntry[]; readonly written: Promise<void> } | null = null;
   #previous: Promise<unknown> = Promise.resolve();
 
-  constructor(operation: OpenJournalOperation) {
+  constructor(operation: InProgressJournalOperation) {
     this.#operation = operation;
   }
 

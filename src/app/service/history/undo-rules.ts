@@ -7,24 +7,24 @@
 import { widensAccess } from '../../../core/model/acl-comparison.ts';
 import type { Acl, Id } from '../../../core/model/acl.ts';
 import { QUOTA_ROOT } from '../../../core/model/quota-nodes.ts';
-import { isInSubtree, nodeName } from '../../../core/model/znode-path.ts';
-import type { BeforeImage, JobNodeAction } from '../../../core/transfer/api.ts';
+import { isInSubtree, getZnodeName } from '../../../core/model/znode-path.ts';
+import type { ZnodeBeforeImage, TransferZnodeAction } from '../../../core/transfer/api.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
 import { hashNodeData } from '../../../core/transfer/hashes.ts';
 import {
-  areBothEmptyParents,
+  areBothParentsWithoutData,
   isSameNodeData,
   areAclsEquivalent,
   type NodeDifference,
 } from '../../../core/transfer/record.ts';
 import { getEffectivePermissions } from '../../../core/model/acl-rights.ts';
 import type { JournalEntry } from './journal-entry.ts';
-import { findUndoObstacle, isPlaceholderImage } from './read-before-image.ts';
+import { findUndoObstacle, isPlaceholderBeforeImage } from './read-before-image.ts';
 import { matchesAclHash, matchesRequestedAcl } from './written-acl.ts';
 
 /** The result of undoing one entry. */
 export interface UndoOutcome {
-  readonly action: JobNodeAction;
+  readonly action: TransferZnodeAction;
   readonly reason: string | null;
   readonly message: string | null;
   /** If `reason` is `exists`, lists how the existing znode differs from the deleted one. */
@@ -40,7 +40,7 @@ export interface UndoOutcome {
  */
 export type UndoDecision = UndoOutcome | 'write' | 'replace' | 'defer';
 
-export interface UndoDecisionContext {
+export interface UndoDecisionInput {
   readonly tools: TransferPlatformUtils;
   readonly identities: readonly Id[];
   /** The user's choice for znodes that another client has changed since the operation. */
@@ -50,9 +50,9 @@ export interface UndoDecisionContext {
 }
 
 /** The znode that currently exists at a journal entry's path. */
-export interface UndoTargetZnode {
+export interface CurrentZnodeAtUndoPath {
   /** The znode's current state, or a placeholder if it cannot be read. */
-  readonly image: BeforeImage;
+  readonly image: ZnodeBeforeImage;
   /**
    * How the current znode relates to the znode in the journal entry:
    * - `same`: it is the same znode.
@@ -62,13 +62,13 @@ export interface UndoTargetZnode {
   readonly identity: 'same' | 'restored' | 'other';
 }
 
-export const createUndoSuccessOutcome = (action: JobNodeAction): UndoOutcome => ({
+export const createUndoSuccessOutcome = (action: TransferZnodeAction): UndoOutcome => ({
   action,
   reason: null,
   message: null,
 });
 export const createUndoSkippedOutcome = (reason: string): UndoOutcome => ({ action: 'leave', reason, message: null });
-export const isRestoredOutcome = ({ action }: UndoOutcome): boolean => action !== 'leave' && action !== 'fail';
+export const didUndoRestoreZnode = ({ action }: UndoOutcome): boolean => action !== 'leave' && action !== 'fail';
 const NO_AUTH: UndoOutcome = { action: 'fail', reason: 'NoAuth', message: null };
 
 /**
@@ -77,18 +77,18 @@ const NO_AUTH: UndoOutcome = { action: 'fail', reason: 'NoAuth', message: null }
  * @param current Null if the znode does not exist.
  */
 export function decideUndo(
-  rules: UndoDecisionContext,
+  rules: UndoDecisionInput,
   entry: JournalEntry,
-  current: UndoTargetZnode | null,
+  current: CurrentZnodeAtUndoPath | null,
 ): UndoDecision {
-  if (entry.action === 'create' && isPlaceholderImage(entry)) return createUndoSkippedOutcome('unconfirmed');
+  if (entry.action === 'create' && isPlaceholderBeforeImage(entry)) return createUndoSkippedOutcome('unconfirmed');
   if (entry.action === 'create')
     return current === null ? createUndoSuccessOutcome('same') : decideRemoval(rules, entry, current);
   if (entry.action === 'delete') return decideRecreation(rules, entry, current);
   const obstacle = findUndoObstacle(entry);
   if (obstacle !== null) return createUndoSkippedOutcome(obstacle);
   if (current === null) return createUndoSkippedOutcome('vanished');
-  if (isPlaceholderImage(current.image)) return NO_AUTH;
+  if (isPlaceholderBeforeImage(current.image)) return NO_AUTH;
   return entry.action === 'setData' ? decideData(rules, entry, current) : decideAcl(rules, entry, current);
 }
 
@@ -98,33 +98,33 @@ export function wouldAclBlockRestore(acl: readonly Acl[], identities: readonly I
   return [rights.read, rights.write, rights.create, rights.delete].includes(false);
 }
 
-function decideRemoval(rules: UndoDecisionContext, entry: JournalEntry, current: UndoTargetZnode): UndoDecision {
+function decideRemoval(rules: UndoDecisionInput, entry: JournalEntry, current: CurrentZnodeAtUndoPath): UndoDecision {
   if (rules.conflicts === 'leave') {
     if (entry.stat.czxid === 0n) return createUndoSkippedOutcome('unconfirmed');
     if (current.identity === 'other') return createUndoSkippedOutcome('changed');
     if (!hasCreatedData(rules, entry, current) || !hasCreatedAcl(rules, entry, current)) {
-      return isPlaceholderImage(current.image) ? NO_AUTH : createUndoSkippedOutcome('changed');
+      return isPlaceholderBeforeImage(current.image) ? NO_AUTH : createUndoSkippedOutcome('changed');
     }
   }
   return current.image.stat.numChildren > 0 ? createUndoSkippedOutcome('hasChildren') : 'write';
 }
 
 function hasCreatedData(
-  { tools }: UndoDecisionContext,
+  { tools }: UndoDecisionInput,
   entry: JournalEntry,
-  { image, identity }: UndoTargetZnode,
+  { image, identity }: CurrentZnodeAtUndoPath,
 ): boolean {
   // The server itself updates the data of a quota's `zookeeper_stats` znode. Such an update does not count as a change
   // by another client.
-  const isQuotaUsage = isInSubtree(entry.path, QUOTA_ROOT) && nodeName(entry.path) === 'zookeeper_stats';
+  const isQuotaUsage = isInSubtree(entry.path, QUOTA_ROOT) && getZnodeName(entry.path) === 'zookeeper_stats';
   if (image.stat.version === 0 && (identity === 'same' || isQuotaUsage)) return true;
-  return !isPlaceholderImage(image) && entry.after === hashNodeData(tools, image.data);
+  return !isPlaceholderBeforeImage(image) && entry.after === hashNodeData(tools, image.data);
 }
 
 function hasCreatedAcl(
-  { identities }: UndoDecisionContext,
+  { identities }: UndoDecisionInput,
   entry: JournalEntry,
-  { image, identity }: UndoTargetZnode,
+  { image, identity }: CurrentZnodeAtUndoPath,
 ): boolean {
   // Journal entries from older releases do not record the ACL. In that case, assume that the ACL is unchanged.
   if (entry.acl === null || (identity === 'same' && image.stat.aversion === 0)) return true;
@@ -132,9 +132,9 @@ function hasCreatedAcl(
 }
 
 function decideRecreation(
-  rules: UndoDecisionContext,
+  rules: UndoDecisionInput,
   entry: JournalEntry,
-  current: UndoTargetZnode | null,
+  current: CurrentZnodeAtUndoPath | null,
 ): UndoDecision {
   // The original znode or a restored copy exists. So either the deletion never happened, or it has already been undone.
   if (current !== null && current.identity !== 'other') return createUndoSuccessOutcome('same');
@@ -149,7 +149,7 @@ function decideRecreation(
   const hasSameData = isSameNodeData(image.data, entry.data);
   if (hasSameAcl && hasSameData) return createUndoSuccessOutcome('same');
   if (rules.conflicts === 'overwrite') return 'replace';
-  if (hasSameAcl && areBothEmptyParents(image, entry)) return createUndoSuccessOutcome('same');
+  if (hasSameAcl && areBothParentsWithoutData(image, entry)) return createUndoSuccessOutcome('same');
   // The znode is unreadable, so its differences cannot be listed.
   if (image.acl === null) return createUndoSkippedOutcome('exists');
   const differences: NodeDifference[] = hasSameData ? [] : ['data'];
@@ -157,7 +157,7 @@ function decideRecreation(
   return { ...createUndoSkippedOutcome('exists'), differences };
 }
 
-function decideData(rules: UndoDecisionContext, entry: JournalEntry, current: UndoTargetZnode): UndoDecision {
+function decideData(rules: UndoDecisionInput, entry: JournalEntry, current: CurrentZnodeAtUndoPath): UndoDecision {
   const { data, stat } = current.image;
   if (isSameNodeData(data, entry.data)) return createUndoSuccessOutcome('same');
   const isOwnWrite =
@@ -167,7 +167,7 @@ function decideData(rules: UndoDecisionContext, entry: JournalEntry, current: Un
   return isOwnWrite || rules.conflicts === 'overwrite' ? 'write' : createUndoSkippedOutcome('changed');
 }
 
-function decideAcl(rules: UndoDecisionContext, entry: JournalEntry, current: UndoTargetZnode): UndoDecision {
+function decideAcl(rules: UndoDecisionInput, entry: JournalEntry, current: CurrentZnodeAtUndoPath): UndoDecision {
   const { acl, aclMasked, stat } = current.image;
   const original = entry.acl ?? [];
   // If the ACL is unreadable or has masked digests, this session lacks the ADMIN permission and cannot set the ACL.

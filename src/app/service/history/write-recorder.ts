@@ -5,11 +5,11 @@ import type { Acl } from '../../../core/model/acl.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError, UsageError, ZooError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
+import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
 import { hashAcl, hashNodeData } from '../../../core/transfer/hashes.ts';
-import { readBeforeImageOrPlaceholder, isPlaceholderImage } from './read-before-image.ts';
-import type { UndoJournal, OpenJournalOperation } from './journal.ts';
+import { readBeforeImageOrPlaceholder, isPlaceholderBeforeImage } from './read-before-image.ts';
+import type { UndoJournal, InProgressJournalOperation } from './journal.ts';
 
 /** A change that is about to be written, with the identity and version of the znode that it expects to replace. */
 export type PendingZnodeChange = { readonly shown?: Pick<Stat, 'czxid' | 'ctime'> | undefined } & (
@@ -29,7 +29,7 @@ export interface JournaledWriter {
    * @throws OtherNode, KeeperError NoNode or NoAuth, or UsageError NotUndoable or FileFailed, before the write is sent.
    */
   recordAndWrite<T>(
-    connection: OpenConnection,
+    connection: ActiveEnsembleConnection,
     path: string,
     change: PendingZnodeChange,
     signal: CancelSignal,
@@ -41,7 +41,7 @@ export interface JournaledWriter {
  * Whether a failed write may still have been applied. A server error means that nothing changed, but after a lost
  * connection the outcome can be unknown.
  */
-export const mayWriteHaveApplied = (error: unknown): boolean =>
+export const isFailedWriteOutcomeUnknown = (error: unknown): boolean =>
   !(error instanceof KeeperError || (error instanceof ZooError && error.retrySafe));
 
 /**
@@ -51,7 +51,7 @@ export const mayWriteHaveApplied = (error: unknown): boolean =>
 export async function runJournaledWrite<T>(
   journal: UndoJournal,
   info: Parameters<UndoJournal['begin']>[0],
-  recordImages: (operation: OpenJournalOperation) => Promise<unknown>,
+  recordImages: (operation: InProgressJournalOperation) => Promise<unknown>,
   write: () => Promise<T>,
 ): Promise<T> {
   const operation = await journal.begin(info);
@@ -61,7 +61,7 @@ export async function runJournaledWrite<T>(
     undoable = true;
     return await write();
   } catch (error) {
-    undoable &&= mayWriteHaveApplied(error);
+    undoable &&= isFailedWriteOutcomeUnknown(error);
     throw error;
   } finally {
     await operation.end();
@@ -76,7 +76,7 @@ export function createJournaledWriter(journal: UndoJournal, tools: TransferPlatf
       const { profile, client } = connection;
       const image = await readBeforeImageOrPlaceholder(client, path, change.action, signal);
       if (image === null) throw new KeeperError(ErrorCode.NoNode, path);
-      if (isPlaceholderImage(image)) {
+      if (isPlaceholderBeforeImage(image)) {
         // If the session cannot read the ACL, it lacks ADMIN permission. The server would then reject setACL too, so
         // throw the same NoAuth error.
         if (change.action === 'setAcl') throw new KeeperError(ErrorCode.NoAuth, path);

@@ -1,8 +1,8 @@
 /** Reads the metadata of export files, and suggests names for new ones. */
 
-import type { ExportFileInfo } from '../../contract/jobs.ts';
+import type { ExportFileSummary } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { ExportFileSystem, TransferPorts } from '../ports.ts';
+import type { ExportFileSystem, TransferStorageAdapters } from '../ports.ts';
 import { normalizeTextStream } from '../../../core/transfer/format/normalize-text.ts';
 import { validateExportFile } from '../../../core/transfer/format/open.ts';
 import { ExportReader } from '../../../core/transfer/format/read.ts';
@@ -17,7 +17,10 @@ const MAX_STEM_LENGTH = 60;
  *
  * @throws UsageError BadFileName, FileFailed or BadExport.
  */
-export async function readExportFileInfo({ files, tools }: TransferPorts, file: string): Promise<ExportFileInfo> {
+export async function readExportFileMetadata(
+  { files, tools }: TransferStorageAdapters,
+  file: string,
+): Promise<ExportFileSummary> {
   if (!files.isAbsolute(file)) throw new UsageError('BadFileName', `${file} is no absolute path`);
   const bytes = await files.bytes(file);
   const input = { ...files.input(file), edited: true };

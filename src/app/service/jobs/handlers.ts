@@ -1,12 +1,12 @@
 /** Handles the `jobs.*` and `files.*` calls. */
 
-import type { HandlersOf } from '../context.ts';
+import type { CommandHandlersFor } from '../context.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { PlatformPorts } from '../ports.ts';
+import type { PlatformAdapters } from '../ports.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { NodeSourceRegistry } from '../sources/source-registry.ts';
-import { readNodeDifference } from './node-difference.ts';
-import { readExportFileInfo, suggestExportFileName } from './export-info.ts';
+import { readZnodeFromBothJobSides } from './node-difference.ts';
+import { readExportFileMetadata, suggestExportFileName } from './export-info.ts';
 import type { JobService } from './job-service.ts';
 
 const MAX_LISTED_FILES = 200;
@@ -28,8 +28,8 @@ export function createJobHandlers(
   service: JobService,
   connections: ConnectionsService,
   sources: NodeSourceRegistry,
-  ports: PlatformPorts,
-): HandlersOf<JobCommandName> {
+  ports: PlatformAdapters,
+): CommandHandlersFor<JobCommandName> {
   const { files, tools } = ports.transfer;
   return {
     'jobs.read': ({ work, dryRun, nodesPerSecondMax = null }) => {
@@ -48,7 +48,12 @@ export function createJobHandlers(
     'jobs.list': () => service.list(),
     'jobs.items': ({ jobId, actions, from, count }) => service.items(jobId, actions, from, count),
     'jobs.difference': async ({ jobId, path }, { signal }) =>
-      readNodeDifference({ connections, files, tools, opened: sources.files }, await service.get(jobId), path, signal),
+      readZnodeFromBothJobSides(
+        { connections, files, tools, opened: sources.files },
+        await service.get(jobId),
+        path,
+        signal,
+      ),
     'jobs.control': async ({ jobId, action }) => {
       await service.control(jobId, action);
       return {};
@@ -69,7 +74,7 @@ export function createJobHandlers(
       const found = [...(await files.list())].sort((a, b) => b.atMs - a.atMs);
       return { folder: files.folder, files: found.slice(0, MAX_LISTED_FILES).map((file) => ({ ...file })) };
     },
-    'files.info': ({ file }) => readExportFileInfo(ports.transfer, file),
+    'files.info': ({ file }) => readExportFileMetadata(ports.transfer, file),
     'files.choose': ({ mode, suggested }) => files.choose(mode, suggested),
   };
 }

@@ -3,20 +3,25 @@
 import type { AnyTransferJobSpec, TransferJobSpec } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { PlatformPorts } from '../ports.ts';
+import type { PlatformAdapters } from '../ports.ts';
 import { createRandomId } from '../util/ids.ts';
-import type { JobStartInfo } from './job-record.ts';
-import { getJobConnectionIds, getJobFiles, replaceConnectionIds, listWrittenConnectionIds } from './job-work.ts';
+import type { InitialJobFields } from './job-record.ts';
+import {
+  getJobConnectionIds,
+  getJobSourceAndTargetFiles,
+  replaceConnectionIds,
+  listConnectionIdsModifiedByJob,
+} from './job-work.ts';
 
 /** Assigns a new job its ID and start time, and looks up the names of its source and target. */
-export function createJobInfo(
-  { ports, connections }: { readonly ports: PlatformPorts; readonly connections: ConnectionsService },
+export function createJobStartInfo(
+  { ports, connections }: { readonly ports: PlatformAdapters; readonly connections: ConnectionsService },
   work: AnyTransferJobSpec,
   dryRun: boolean,
   nodesPerSecondMax: number | null,
-): JobStartInfo {
+): InitialJobFields {
   const ids = getJobConnectionIds(work);
-  const files = getJobFiles(work);
+  const files = getJobSourceAndTargetFiles(work);
   const nameOf = (id: string | null, file: string | null): string | null =>
     id === null ? file : connections.get(id).profile.name;
   return {
@@ -42,7 +47,7 @@ export function mapJobConnectionsToProfiles(
 
 /** @throws UsageError ReadOnlyConnection if the job would write to a read-only connection. */
 export function assertJobTargetsWritable(connections: ConnectionsService, work: AnyTransferJobSpec): void {
-  for (const connectionId of listWrittenConnectionIds(work)) {
+  for (const connectionId of listConnectionIdsModifiedByJob(work)) {
     const { readOnly, profile } = connections.get(connectionId);
     if (readOnly) throw new UsageError('ReadOnlyConnection', `${profile.name} is read-only: nothing is written there`);
   }

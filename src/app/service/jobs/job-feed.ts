@@ -1,14 +1,14 @@
 /** Builds the entries that report a finished job in the event feed of each connection that the job used. */
 
 import { getTransferJobKind, countWrittenNodes, type TransferJob } from '../../contract/jobs.ts';
-import type { NewFeedEntry } from '../connections/activity-feed.ts';
+import type { EventFeedEntryInput } from '../connections/activity-feed.ts';
 import { getJobConnectionIds } from './job-work.ts';
 
 /**
  * Returns one event feed entry for each connection that a job used. The entry summarizes the job's requests. Its kind
  * is `write` if the job changed znodes on that connection.
  */
-export function createJobFeedEntries(job: TransferJob): [connectionId: string, entry: NewFeedEntry][] {
+export function createEventFeedEntriesForJob(job: TransferJob): [connectionId: string, entry: EventFeedEntryInput][] {
   const { work, dryRun } = job;
   const { from, to } = getJobConnectionIds(work);
   const kind = getTransferJobKind(work);
@@ -16,7 +16,7 @@ export function createJobFeedEntries(job: TransferJob): [connectionId: string, e
   const wrote = !dryRun && work.kind !== 'compare' && countWrittenNodes(job) > 0;
   const detail = (nodes: number): string =>
     `${kind}${dryRun ? ' (preview)' : ''}: ${nodes} nodes, ${job.requests} requests, ${job.state}`;
-  const write = (type: string, at: string): NewFeedEntry => ({
+  const write = (type: string, at: string): EventFeedEntryInput => ({
     kind: 'write',
     type,
     path: at,

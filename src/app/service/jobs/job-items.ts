@@ -3,19 +3,19 @@
  * action.
  */
 
-import type { TransferAction, TransferItem } from '../../contract/jobs.ts';
+import type { TransferAction, TransferZnodeResult } from '../../contract/jobs.ts';
 import { compareInTraversalOrder } from '../../../core/transfer/relative-path.ts';
 
 /** The maximum number of items of one job in memory. Further items appear only in the job's counts. */
 export const MAX_JOB_ITEMS = 200_000;
 
-export class JobItemList {
-  #items: TransferItem[] = [];
+export class TransferJobItemList {
+  #items: TransferZnodeResult[] = [];
   #isTruncated = false;
-  #sorted: TransferItem[] | null = null;
-  #byActions: { readonly key: string; readonly items: readonly TransferItem[] } | null = null;
+  #sorted: TransferZnodeResult[] | null = null;
+  #byActions: { readonly key: string; readonly items: readonly TransferZnodeResult[] } | null = null;
 
-  add(items: readonly TransferItem[]): void {
+  add(items: readonly TransferZnodeResult[]): void {
     this.#isTruncated ||= this.#items.length + items.length > MAX_JOB_ITEMS;
     for (const item of items) if (this.#items.length < MAX_JOB_ITEMS) this.#items.push(item);
     this.#sorted = null;
@@ -33,7 +33,7 @@ export class JobItemList {
     actions: readonly TransferAction[] | null,
     from: number,
     count: number,
-  ): { items: TransferItem[]; total: number; cutAt?: number } {
+  ): { items: TransferZnodeResult[]; total: number; cutAt?: number } {
     const items = this.#filterByActions(actions);
     return {
       items: items.slice(from, from + count),
@@ -43,11 +43,11 @@ export class JobItemList {
   }
 
   /** Returns up to `max` skipped and failed items, in tree order. */
-  listSkippedAndFailed(max: number): readonly TransferItem[] {
+  listSkippedAndFailed(max: number): readonly TransferZnodeResult[] {
     return this.#filterByActions(['leave', 'fail']).slice(0, max);
   }
 
-  #filterByActions(actions: readonly TransferAction[] | null): readonly TransferItem[] {
+  #filterByActions(actions: readonly TransferAction[] | null): readonly TransferZnodeResult[] {
     this.#sorted ??= [...this.#items].sort((a, b) => compareInTraversalOrder(a.path, b.path));
     if (actions === null) return this.#sorted;
     const key = [...actions].sort().join();

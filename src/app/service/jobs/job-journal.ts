@@ -3,15 +3,15 @@
 import { getTransferJobKind, type TransferJobSpec } from '../../contract/jobs.ts';
 import { findCommonAncestor } from '../../../core/model/znode-path.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { UndoJournal, OpenJournalOperation } from '../history/journal.ts';
+import type { UndoJournal, InProgressJournalOperation } from '../history/journal.ts';
 import { mapJobConnectionsToProfiles } from './job-connections.ts';
-import { combineMoveOperations } from './split-operation.ts';
+import { combineUndoRecordsOfMove } from './split-operation.ts';
 
 /** Starts the job's operation in the undo journal. Returns null for a job that does not write to an ensemble. */
 export async function beginJournalOperation(
   { connections, journal }: { readonly connections: ConnectionsService; readonly journal: UndoJournal },
   work: TransferJobSpec,
-): Promise<OpenJournalOperation | null> {
+): Promise<InProgressJournalOperation | null> {
   if (work.kind === 'export' || work.kind === 'compare') return null;
   const begin = ({
     connectionId,
@@ -19,7 +19,7 @@ export async function beginJournalOperation(
   }: {
     readonly connectionId: string;
     readonly path: string;
-  }): Promise<OpenJournalOperation> => {
+  }): Promise<InProgressJournalOperation> => {
     const { profile } = connections.get(connectionId);
     const kindFields =
       work.kind === 'delete'
@@ -30,5 +30,5 @@ export async function beginJournalOperation(
   if (work.kind !== 'move') return begin(work);
   const profiles = new Set(Object.values(mapJobConnectionsToProfiles(connections, work)));
   if (profiles.size === 1) return begin({ ...work, path: findCommonAncestor([work.from.path, work.path]) });
-  return combineMoveOperations(await begin(work.from), await begin(work));
+  return combineUndoRecordsOfMove(await begin(work.from), await begin(work));
 }

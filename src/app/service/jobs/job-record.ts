@@ -4,12 +4,12 @@
  */
 
 import * as v from 'valibot';
-import { TransferItem, TransferJob, type AnyTransferJobSpec } from '../../contract/jobs.ts';
+import { TransferZnodeResult, TransferJob, type AnyTransferJobSpec } from '../../contract/jobs.ts';
 import type { JobResult, JobProgress } from '../../../core/transfer/api.ts';
 import { toFailure } from '../failure.ts';
 
 /** The fields of a job that are known when it starts. */
-export interface JobStartInfo {
+export interface InitialJobFields {
   readonly jobId: string;
   readonly work: AnyTransferJobSpec;
   readonly dryRun: boolean;
@@ -20,7 +20,7 @@ export interface JobStartInfo {
 }
 
 /** Returns the initial record of a new job. */
-export function createJobRecord(info: JobStartInfo): TransferJob {
+export function createJobRecord(info: InitialJobFields): TransferJob {
   return {
     ...info,
     state: 'running',
@@ -119,9 +119,9 @@ export function parseStoredJob(text: string): StoredJob | null {
 }
 
 /** Parses one stored item of a job's report. Returns null if the line is not valid. */
-export function parseStoredJobItem(text: string): TransferItem | null {
+export function parseStoredJobItem(text: string): TransferZnodeResult | null {
   try {
-    const parsed = v.safeParse(TransferItem, JSON.parse(text));
+    const parsed = v.safeParse(TransferZnodeResult, JSON.parse(text));
     return parsed.success ? parsed.output : null;
   } catch {
     return null;

@@ -6,31 +6,31 @@
 import type {
   AnyTransferJobSpec,
   TransferAction,
-  TransferItem,
+  TransferZnodeResult,
   TransferJob,
   TransferJobSpec,
 } from '../../contract/jobs.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { EmitEvent } from '../context.ts';
+import type { ServiceEventEmitFn } from '../context.ts';
 import { toFailure } from '../failure.ts';
-import type { UndoJournal, OpenJournalOperation } from '../history/journal.ts';
-import type { PlatformPorts } from '../ports.ts';
-import type { NoticeService } from '../shell/notices.ts';
+import type { UndoJournal, InProgressJournalOperation } from '../history/journal.ts';
+import type { PlatformAdapters } from '../ports.ts';
+import type { UserNotificationService } from '../shell/notices.ts';
 import type { JobFactory, JobHandle, JobResult, JobNodeResult, JobProgress } from '../../../core/transfer/api.ts';
 import {
-  createJobInfo,
+  createJobStartInfo,
   mapJobConnectionsToProfiles,
   reopenJobConnections,
   assertJobTargetsWritable,
 } from './job-connections.ts';
-import { createJobFeedEntries } from './job-feed.ts';
-import { JobItemList } from './job-items.ts';
+import { createEventFeedEntriesForJob } from './job-feed.ts';
+import { TransferJobItemList } from './job-items.ts';
 import { beginJournalOperation } from './job-journal.ts';
-import { createJobRecord, withJobResult, withJobProgress, type JobStartInfo } from './job-record.ts';
+import { createJobRecord, withJobResult, withJobProgress, type InitialJobFields } from './job-record.ts';
 import { JobStore, MAX_STORED_PROBLEM_ITEMS } from './job-store.ts';
 import type { JobSessionDeps } from './job-sessions.ts';
-import { toEngineJobSpec, toJobOptions, type EngineJobSpecDeps } from './job-work.ts';
+import { toTransferEngineJobSpec, toJobOptions, type JobSpecConversionDeps } from './job-work.ts';
 
 /** The maximum number of concurrent jobs. Each job has up to two sessions and adds load to the servers. */
 export const MAX_RUNNING_JOBS = 4;
@@ -39,33 +39,33 @@ const MAX_FINISHED_JOBS = 100;
 const MAX_PREVIEWS = 16;
 
 export interface JobServiceDeps extends JobSessionDeps {
-  readonly ports: PlatformPorts;
+  readonly ports: PlatformAdapters;
   readonly connections: ConnectionsService;
   readonly journal: UndoJournal;
-  readonly notices: NoticeService;
-  readonly emit: EmitEvent;
+  readonly notices: UserNotificationService;
+  readonly emit: ServiceEventEmitFn;
   readonly createJob: JobFactory;
-  readonly pastTree: EngineJobSpecDeps['pastTree'];
+  readonly pastTree: JobSpecConversionDeps['pastTree'];
 }
 
 interface JobEntry {
   record: TransferJob;
   /** Maps connection ids to profile ids. */
   profiles: Readonly<Record<string, string>>;
-  readonly items: JobItemList;
+  readonly items: TransferJobItemList;
   /** Whether the job ran before the app was restarted, and its per-znode results are not loaded from disk yet. */
   itemsOnDisk: boolean;
   job: JobHandle | null;
   /** Resolves when the job has ended and its result is saved. */
   finished: Promise<void>;
-  operation: OpenJournalOperation | null;
+  operation: InProgressJournalOperation | null;
 }
 
 /** Creates a job that does not run on the transfer engine, such as an undo. */
-export type CustomJobFactory = (tools: {
+export type NonTransferJobFactory = (tools: {
   readonly onItems: (items: readonly JobNodeResult[]) => void;
   readonly onProgress: (progress: JobProgress) => void;
-}) => { readonly job: JobHandle; readonly operation: OpenJournalOperation | null };
+}) => { readonly job: JobHandle; readonly operation: InProgressJournalOperation | null };
 
 export class JobService {
   readonly #deps: JobServiceDeps;
@@ -103,15 +103,15 @@ export class JobService {
   async start(work: TransferJobSpec, dryRun: boolean, nodesPerSecondMax: number | null): Promise<TransferJob> {
     await this.#load();
     if (!dryRun) assertJobTargetsWritable(this.#deps.connections, work);
-    const entry = this.#newEntry(createJobInfo(this.#deps, work, dryRun, nodesPerSecondMax));
+    const entry = this.#newEntry(createJobStartInfo(this.#deps, work, dryRun, nodesPerSecondMax));
     await this.#withJobSlot(() => this.#launch(entry, work, false));
     return entry.record;
   }
 
   /** Starts a job that does not use the transfer engine. @throws UsageError TooManyJobs or FileFailed. */
-  async startCustomJob(work: AnyTransferJobSpec, createCustomJob: CustomJobFactory): Promise<TransferJob> {
+  async startCustomJob(work: AnyTransferJobSpec, createCustomJob: NonTransferJobFactory): Promise<TransferJob> {
     await this.#load();
-    const entry = this.#newEntry(createJobInfo(this.#deps, work, false, null));
+    const entry = this.#newEntry(createJobStartInfo(this.#deps, work, false, null));
     await this.#withJobSlot(() => {
       const { job, operation } = createCustomJob(this.#listeners(entry));
       entry.operation = operation;
@@ -125,7 +125,7 @@ export class JobService {
     actions: readonly TransferAction[] | null,
     from: number,
     count: number,
-  ): Promise<{ items: TransferItem[]; total: number; cutAt?: number }> {
+  ): Promise<{ items: TransferZnodeResult[]; total: number; cutAt?: number }> {
     const entry = await this.#entry(jobId);
     if (entry.itemsOnDisk) {
       entry.itemsOnDisk = false;
@@ -157,7 +157,7 @@ export class JobService {
     await Promise.all([...this.#entries.values()].map(({ finished }) => finished));
   }
 
-  get #engineDeps(): EngineJobSpecDeps {
+  get #engineDeps(): JobSpecConversionDeps {
     const { ports, connections } = this.#deps;
     return {
       ...this.#deps,
@@ -191,7 +191,7 @@ export class JobService {
   async #buildJob(entry: JobEntry, work: TransferJobSpec, isResume: boolean): Promise<JobHandle> {
     const { ports, createJob } = this.#deps;
     const { record } = entry;
-    const engine = await toEngineJobSpec(this.#engineDeps, work, isResume);
+    const engine = await toTransferEngineJobSpec(this.#engineDeps, work, isResume);
     const operation = record.dryRun ? null : await beginJournalOperation(this.#deps, work);
     entry.operation = operation;
     const persisted = isPersisted(record);
@@ -238,7 +238,7 @@ export class JobService {
       if (!(error instanceof ZooError)) throw error;
       notices.add('error', error.code, `What became of a transfer could not be written down: ${error.message}`);
     }
-    for (const [connectionId, feedEntry] of createJobFeedEntries(entry.record))
+    for (const [connectionId, feedEntry] of createEventFeedEntriesForJob(entry.record))
       this.#deps.connections.find(connectionId)?.feed.add(feedEntry);
     if (!this.#closed) emit('jobs.changed', entry.record);
   }
@@ -288,7 +288,7 @@ export class JobService {
     await this.#begin(entry, job);
   }
 
-  #listeners(entry: JobEntry): Parameters<CustomJobFactory>[0] {
+  #listeners(entry: JobEntry): Parameters<NonTransferJobFactory>[0] {
     return {
       onItems: (items) => entry.items.add(items.map((item) => ({ ...item, differences: [...item.differences] }))),
       onProgress: (progress) => {
@@ -305,11 +305,11 @@ export class JobService {
     if (!this.#closed) this.#deps.emit('jobs.changed', record);
   }
 
-  #newEntry(info: JobStartInfo): JobEntry {
+  #newEntry(info: InitialJobFields): JobEntry {
     return {
       record: createJobRecord(info),
       profiles: mapJobConnectionsToProfiles(this.#deps.connections, info.work),
-      items: new JobItemList(),
+      items: new TransferJobItemList(),
       itemsOnDisk: false,
       job: null,
       finished: Promise.resolve(),
@@ -337,7 +337,7 @@ export class JobService {
       const entry: JobEntry = {
         record,
         profiles,
-        items: new JobItemList(),
+        items: new TransferJobItemList(),
         itemsOnDisk: true,
         job: null,
         finished: Promise.resolve(),

@@ -7,17 +7,20 @@ import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
 import type { Id } from '../../../core/model/acl.ts';
 import { computeDigestId } from '../acl/digest.ts';
 import { toClientOptions } from '../connections/connections-service.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
-import { getKubernetesNetworkKey } from '../../contract/access.ts';
+import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
+import { getKubernetesClusterAndNamespaceKey } from '../../contract/access.ts';
 import { openProfileRoute, createSaslLogin } from '../connections/route.ts';
-import type { ServerCommandSender, PlatformPorts, ConnectionRoute } from '../ports.ts';
+import type { MonitoringCommandSender, PlatformAdapters, ConnectionRoute } from '../ports.ts';
 import type { AuthCredentials } from '../profiles/credentials.ts';
 import type { JobSessionProvider } from '../../../core/transfer/endpoint.ts';
 
 export interface JobSessionDeps {
-  readonly ports: Pick<PlatformPorts, 'transport' | 'openRoute' | 'digests' | 'clock' | 'random' | 'logger' | 'hash'>;
+  readonly ports: Pick<
+    PlatformAdapters,
+    'transport' | 'openRoute' | 'digests' | 'clock' | 'random' | 'logger' | 'hash'
+  >;
   readonly openClient: (options: ClientOptions) => ZooKeeper;
-  readonly askServer: ServerCommandSender;
+  readonly askServer: MonitoringCommandSender;
 }
 
 /** The client's limit on outstanding requests. A job limits its own concurrency, and always stays below this value. */
@@ -29,7 +32,7 @@ const MAX_IN_FLIGHT = 512;
  */
 export async function createJobSessionProvider(
   deps: JobSessionDeps,
-  connection: OpenConnection,
+  connection: ActiveEnsembleConnection,
 ): Promise<JobSessionProvider> {
   const { ports, openClient } = deps;
   const { profile, credentials } = connection;
@@ -49,7 +52,7 @@ export async function createJobSessionProvider(
   };
   return {
     name: profile.name,
-    network: getKubernetesNetworkKey(settings.access),
+    network: getKubernetesClusterAndNamespaceKey(settings.access),
     requestBytesMax: profile.juteMaxBuffer,
     identities: await computeDigestIdentities(ports, credentials),
     open: () => Promise.resolve(open()),

@@ -4,7 +4,7 @@
  */
 
 import type { Logger } from '../../../core/base/logger.ts';
-import type { TransferItem, TransferJob } from '../../contract/jobs.ts';
+import type { TransferZnodeResult, TransferJob } from '../../contract/jobs.ts';
 import type { LogFolder } from '../ports.ts';
 import type { AppendOnlyLog } from '../../../core/transfer/ports.ts';
 import { parseStoredJobItem, parseStoredJob, serializeStoredJob, type StoredJob } from './job-record.ts';
@@ -64,15 +64,15 @@ export class JobStore {
   }
 
   /** @throws UsageError FileFailed if the items cannot be written. */
-  async saveProblemItems(jobId: string, items: readonly TransferItem[]): Promise<void> {
+  async saveProblemItems(jobId: string, items: readonly TransferZnodeResult[]): Promise<void> {
     if (items.length === 0) return;
     const log = this.#folder.log(jobId + ITEMS_SUFFIX);
     await log.replace(items.map((item) => JSON.stringify(item)));
     await log.close();
   }
 
-  async loadProblemItems(jobId: string): Promise<TransferItem[]> {
-    const items: TransferItem[] = [];
+  async loadProblemItems(jobId: string): Promise<TransferZnodeResult[]> {
+    const items: TransferZnodeResult[] = [];
     const log = this.#folder.log(jobId + ITEMS_SUFFIX);
     for await (const line of log.read()) {
       const item = parseStoredJobItem(line);

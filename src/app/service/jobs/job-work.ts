@@ -1,19 +1,19 @@
 /** Converts a job request from the UI into the input of the job engine: sessions, files and options. */
 
-import type { AnyTransferJobSpec, TransferSide, TransferJobSpec } from '../../contract/jobs.ts';
+import type { AnyTransferJobSpec, TransferSourceOrTarget, TransferJobSpec } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
+import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
 import type { ExportFileSystem } from '../ports.ts';
 import type { JobOptions, LiveSubtreeRef, SubtreeRef, JobSpec } from '../../../core/transfer/api.ts';
-import { withoutPartialExport } from '../../../core/transfer/restart-export.ts';
+import { wrapOutputToIgnorePartialExport } from '../../../core/transfer/restart-export.ts';
 import type { OpenFileRegistry } from '../sources/opened-files.ts';
 import { createJobSessionProvider, type JobSessionDeps } from './job-sessions.ts';
 
-export interface EngineJobSpecDeps extends JobSessionDeps {
+export interface JobSpecConversionDeps extends JobSessionDeps {
   readonly files: ExportFileSystem;
   readonly pastTree: OpenFileRegistry['pastTree'];
   /** @throws UsageError UnknownConnection if the connection is not open. */
-  readonly connection: (connectionId: string) => OpenConnection;
+  readonly connection: (connectionId: string) => ActiveEnsembleConnection;
 }
 
 /** Returns the ids of a job's source and target connections. An id is null if that side is not a connection. */
@@ -21,7 +21,7 @@ export function getJobConnectionIds(work: AnyTransferJobSpec): {
   readonly from: string | null;
   readonly to: string | null;
 } {
-  const idOf = (side: TransferSide): string | null => (side.kind === 'live' ? side.connectionId : null);
+  const idOf = (side: TransferSourceOrTarget): string | null => (side.kind === 'live' ? side.connectionId : null);
   switch (work.kind) {
     case 'export':
       return { from: work.from === undefined ? work.connectionId : null, to: null };
@@ -38,15 +38,18 @@ export function getJobConnectionIds(work: AnyTransferJobSpec): {
 }
 
 /** Returns the source and target files of a job. A name is null if that side is not a file. */
-export function getJobFiles(work: AnyTransferJobSpec): { readonly from: string | null; readonly to: string | null } {
-  const fileOf = (side: TransferSide): string | null => (side.kind === 'file' ? side.file : null);
+export function getJobSourceAndTargetFiles(work: AnyTransferJobSpec): {
+  readonly from: string | null;
+  readonly to: string | null;
+} {
+  const fileOf = (side: TransferSourceOrTarget): string | null => (side.kind === 'file' ? side.file : null);
   if (work.kind === 'export') return { from: work.from?.file ?? null, to: work.file };
   if (work.kind === 'compare') return { from: fileOf(work.a), to: fileOf(work.b) };
   return { from: work.kind === 'write' ? fileOf(work.from) : null, to: null };
 }
 
 /** Returns the ids of the connections whose ensembles a job modifies. */
-export function listWrittenConnectionIds(work: AnyTransferJobSpec): readonly string[] {
+export function listConnectionIdsModifiedByJob(work: AnyTransferJobSpec): readonly string[] {
   if (work.kind === 'export' || work.kind === 'compare') return [];
   if (work.kind === 'move') return [work.connectionId, work.from.connectionId];
   return [work.connectionId];
@@ -61,7 +64,7 @@ export function replaceConnectionIds<W extends AnyTransferJobSpec>(
   renamed: Readonly<Record<string, string>>,
 ): W {
   const rename = (id: string): string => renamed[id] ?? id;
-  const side = <S extends TransferSide>(each: S): S =>
+  const side = <S extends TransferSourceOrTarget>(each: S): S =>
     each.kind === 'live' ? { ...each, connectionId: rename(each.connectionId) } : each;
   if (work.kind === 'compare') return { ...work, a: side(work.a), b: side(work.b) };
   const moved = { ...work, connectionId: rename(work.connectionId) };
@@ -81,8 +84,8 @@ export function toJobOptions(work: TransferJobSpec, dryRun: boolean, nodesPerSec
  *   replaced.
  * @throws UsageError UnknownConnection or BadFileName.
  */
-export async function toEngineJobSpec(
-  deps: EngineJobSpecDeps,
+export async function toTransferEngineJobSpec(
+  deps: JobSpecConversionDeps,
   work: TransferJobSpec,
   isResume: boolean,
 ): Promise<JobSpec> {
@@ -91,13 +94,13 @@ export async function toEngineJobSpec(
     path,
     source: await createJobSessionProvider(deps, deps.connection(connectionId)),
   });
-  const replayedSide = async (each: TransferSide | undefined): Promise<LiveSubtreeRef | null> => {
+  const replayedSide = async (each: TransferSourceOrTarget | undefined): Promise<LiveSubtreeRef | null> => {
     if (each?.kind !== 'file' || each.at === undefined) return null;
     const tree = await deps.pastTree(requireAbsolutePath(deps.files, each.file), each.at);
     if (work.kind !== 'compare') tree.requireComplete();
     return tree.toJobSide(`/${each.below}`);
   };
-  const side = async (each: TransferSide): Promise<SubtreeRef> =>
+  const side = async (each: TransferSourceOrTarget): Promise<SubtreeRef> =>
     each.kind === 'live'
       ? live(each.connectionId, each.path)
       : ((await replayedSide(each)) ?? {
@@ -112,7 +115,7 @@ export async function toEngineJobSpec(
       return {
         kind: 'export',
         from: (await replayedSide(work.from)) ?? (await live(work.connectionId, work.path)),
-        to: isResume ? output : withoutPartialExport(output),
+        to: isResume ? output : wrapOutputToIgnorePartialExport(output),
         format: work.format,
         only: work.only,
       };

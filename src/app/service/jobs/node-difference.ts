@@ -1,19 +1,19 @@
 /** Reads both versions of one znode in a comparison or preview, on demand. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { TransferJob, TransferNode, TransferSide } from '../../contract/jobs.ts';
+import type { TransferJob, TransferZnodeDetails, TransferSourceOrTarget } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import { readNodeWithDataAndAcl, type NodeWithDataAndAcl } from '../nodes/full-node.ts';
 import type { ExportFileSystem } from '../ports.ts';
 import type { OpenFileRegistry } from '../sources/opened-files.ts';
-import { asContractData } from '../util/plain-bytes.ts';
+import { asArrayBufferBytesOrNull } from '../util/plain-bytes.ts';
 import { validateExportFile } from '../../../core/transfer/format/open.ts';
 import { toAbsolutePath } from '../../../core/transfer/relative-path.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
 import type { NodeRecord } from '../../../core/transfer/record.ts';
 
-export interface NodeDifferenceDeps {
+export interface ZnodeDiffDeps {
   readonly connections: ConnectionsService;
   readonly files: ExportFileSystem;
   readonly tools: TransferPlatformUtils;
@@ -24,9 +24,12 @@ export interface NodeDifferenceDeps {
  * Returns the source of a job as `a` and its destination as `b`. For a comparison, `a` and `b` are the two compared
  * subtrees.
  */
-function getJobSides({ work }: TransferJob): { readonly a: TransferSide | null; readonly b: TransferSide | null } {
+function getJobSides({ work }: TransferJob): {
+  readonly a: TransferSourceOrTarget | null;
+  readonly b: TransferSourceOrTarget | null;
+} {
   if (work.kind === 'compare') return { a: work.a, b: work.b };
-  const target: TransferSide = { kind: 'live', connectionId: work.connectionId, path: work.path };
+  const target: TransferSourceOrTarget = { kind: 'live', connectionId: work.connectionId, path: work.path };
   if (work.kind === 'write' || work.kind === 'move') return { a: work.from, b: target };
   return work.kind === 'export' ? { a: work.from ?? target, b: null } : { a: null, b: target };
 }
@@ -38,23 +41,23 @@ function getJobSides({ work }: TransferJob): { readonly a: TransferSide | null; 
  * @returns Both versions. A version is null if the job has no such side or that side lacks the znode.
  * @throws UsageError UnknownConnection, BadExport or FileFailed, KeeperError NoAuth, or a transient error.
  */
-export async function readNodeDifference(
-  deps: NodeDifferenceDeps,
+export async function readZnodeFromBothJobSides(
+  deps: ZnodeDiffDeps,
   job: TransferJob,
   path: string,
   signal: CancelSignal,
-): Promise<{ a: TransferNode | null; b: TransferNode | null }> {
+): Promise<{ a: TransferZnodeDetails | null; b: TransferZnodeDetails | null }> {
   const { a, b } = getJobSides(job);
   const [nodeA, nodeB] = await Promise.all([readSide(deps, a, path, signal), readSide(deps, b, path, signal)]);
   return { a: nodeA, b: nodeB };
 }
 
 function readSide(
-  deps: NodeDifferenceDeps,
-  side: TransferSide | null,
+  deps: ZnodeDiffDeps,
+  side: TransferSourceOrTarget | null,
   path: string,
   signal: CancelSignal,
-): Promise<TransferNode | null> {
+): Promise<TransferZnodeDetails | null> {
   if (side === null) return Promise.resolve(null);
   if (side.kind === 'live') return readLive(deps, side.connectionId, toAbsolutePath(side.path, path), signal);
   if (side.at !== undefined)
@@ -65,41 +68,41 @@ function readSide(
 }
 
 async function readLive(
-  { connections }: NodeDifferenceDeps,
+  { connections }: ZnodeDiffDeps,
   connectionId: string,
   path: string,
   signal: CancelSignal,
-): Promise<TransferNode | null> {
+): Promise<TransferZnodeDetails | null> {
   const node = await readNodeWithDataAndAcl(connections.get(connectionId).client, path, signal);
-  return node === null ? null : toTransferNode(node);
+  return node === null ? null : toZnodeForTransferUi(node);
 }
 
 async function readFromFile(
-  { files, tools }: NodeDifferenceDeps,
+  { files, tools }: ZnodeDiffDeps,
   file: string,
   path: string,
-): Promise<TransferNode | null> {
+): Promise<TransferZnodeDetails | null> {
   if (!files.isAbsolute(file)) throw new UsageError('BadFileName', `${file} is no absolute path`);
   // Accept the export file even if it was edited after the export, because the job has already accepted this file.
   const checked = await validateExportFile({ ...files.input(file), edited: true }, tools, () => undefined);
   for await (const batch of checked.records()) {
     const found = batch.find((record) => record.path === path);
-    if (found !== undefined) return toTransferNode(found);
+    if (found !== undefined) return toZnodeForTransferUi(found);
   }
   return null;
 }
 
 /** Converts a znode to the form that is sent to the UI. */
-export function toTransferNode({
+export function toZnodeForTransferUi({
   data,
   acl,
   aclMasked,
   kind,
   ttlMs,
   stat,
-}: NodeWithDataAndAcl | NodeRecord): TransferNode {
+}: NodeWithDataAndAcl | NodeRecord): TransferZnodeDetails {
   return {
-    data: asContractData(data),
+    data: asArrayBufferBytesOrNull(data),
     acl: acl === null ? null : acl.map(({ perms, id }) => ({ perms, id: { ...id } })),
     aclMasked,
     kind,

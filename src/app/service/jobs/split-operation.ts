@@ -2,7 +2,7 @@
  * Records a move between two ensembles in the undo journal. The journal needs a separate operation for each ensemble.
  */
 
-import type { OpenJournalOperation } from '../history/journal.ts';
+import type { InProgressJournalOperation } from '../history/journal.ts';
 
 /**
  * A move between two ensembles is recorded for undo in two operations, one for each ensemble. This function returns an
@@ -11,10 +11,10 @@ import type { OpenJournalOperation } from '../history/journal.ts';
  * Deletions are recorded in `source`, and all other changes in `target`. The combined operation has the ID of `source`,
  * or the ID of `target` if `source` has no entries.
  */
-export function combineMoveOperations(
-  source: OpenJournalOperation,
-  target: OpenJournalOperation,
-): OpenJournalOperation {
+export function combineUndoRecordsOfMove(
+  source: InProgressJournalOperation,
+  target: InProgressJournalOperation,
+): InProgressJournalOperation {
   return {
     get operationId() {
       return source.nodes > 0 ? source.operationId : target.operationId;

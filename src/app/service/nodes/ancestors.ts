@@ -8,7 +8,7 @@ import type { Acl, Id } from '../../../core/model/acl.ts';
 import { ConnectionLostError, UsageError, isKeeperError } from '../../../core/model/errors.ts';
 import { inheritAcl } from '../../../core/model/inherited-acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import { parentPath } from '../../../core/model/znode-path.ts';
+import { getParentPath } from '../../../core/model/znode-path.ts';
 
 export interface NearestAncestor {
   readonly path: string;
@@ -44,7 +44,7 @@ export async function readNearestAncestor(
     } catch (error) {
       // Nothing has been written yet, so rethrow the connection loss as an error that is safe to retry.
       if (error instanceof ConnectionLostError) throw new ConnectionLostError(error.message, false);
-      const nextPath = parentPath(path);
+      const nextPath = getParentPath(path);
       if (nextPath === null || !isKeeperError(error, 'NoNode')) throw error;
       missing.push(path);
       path = nextPath;

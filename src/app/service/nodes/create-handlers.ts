@@ -16,23 +16,23 @@ import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError, UsageError } from '../../../core/model/errors.ts';
 import { listConfirmedSessionIdentities } from '../../../core/model/acl-rights.ts';
 import { inheritAcl } from '../../../core/model/inherited-acl.ts';
-import { describeInvalidCreatePath, parentPath } from '../../../core/model/znode-path.ts';
-import { getSessionIdentities, type IdentityDeps } from '../acl/identities.ts';
+import { describeInvalidCreatePath, getParentPath } from '../../../core/model/znode-path.ts';
+import { getSessionIdentities, type SessionIdentityLookupDeps } from '../acl/identities.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import { toReadOrigin } from '../connections/read-info.ts';
-import type { HandlersOf } from '../context.ts';
+import { getServerZxidAndTimeOfReply } from '../connections/read-info.ts';
+import type { CommandHandlersFor } from '../context.ts';
 import type { UndoJournal } from '../history/journal.ts';
 import { recordCreatesInJournal } from '../history/record-creates.ts';
-import type { PlatformPorts } from '../ports.ts';
+import type { PlatformAdapters } from '../ports.ts';
 import { readNearestAncestor, createUnknownAclError, type NearestAncestor } from './ancestors.ts';
 import { createWithParents, type NodeAndParentAcls, type CreateWithParentsContext } from './create-with-parents.ts';
 
 type CreateParams = CommandParams<'node.create'>;
 
 interface CreateDeps {
-  readonly ports: Pick<PlatformPorts, 'clock' | 'transfer'>;
+  readonly ports: Pick<PlatformAdapters, 'clock' | 'transfer'>;
   readonly connections: ConnectionsService;
-  readonly identityParts: IdentityDeps;
+  readonly identityParts: SessionIdentityLookupDeps;
   readonly journal: UndoJournal;
 }
 
@@ -46,7 +46,7 @@ const CREATE_MODES: Readonly<Record<CreateParams['kind'], CreateMode>> = {
   ttlSequential: CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL,
 };
 
-export function createNodeHandlers(deps: CreateDeps): HandlersOf<'node.create' | 'node.createPlan'> {
+export function createNodeHandlers(deps: CreateDeps): CommandHandlersFor<'node.create' | 'node.createPlan'> {
   return {
     'node.create': (params, { signal }) => createNode(deps, params, signal),
     'node.createPlan': (params, { signal }) => planCreate(deps, params, signal),
@@ -97,7 +97,7 @@ async function createNode(
   const connection = deps.connections.get(params.connectionId);
   const { client, feed, profile } = connection;
   // The path of a sequential znode may end with a slash. Append a digit, as the server will, before taking the parent.
-  const ancestor = await readNearestAncestor(client, parentPath(`${path}0`) ?? '/', signal);
+  const ancestor = await readNearestAncestor(client, getParentPath(`${path}0`) ?? '/', signal);
   if (ancestor.missing.length > 0 && !params.parents) throw new KeeperError(ErrorCode.NoNode, path);
   const identities = needsIdentities(params, ancestor)
     ? listConfirmedSessionIdentities(await getSessionIdentities(deps.identityParts, connection))
@@ -130,7 +130,13 @@ async function createNode(
   feed.addWrite('create', created.path, created.reply, kind, command);
   if (isEphemeralMode(mode)) connection.notes.ephemerals.set(created.path, true);
   const { stat, reply, recovered } = created;
-  return { path: created.path, stat, read: toReadOrigin(reply), createdParents, ...(recovered ? { recovered } : {}) };
+  return {
+    path: created.path,
+    stat,
+    read: getServerZxidAndTimeOfReply(reply),
+    createdParents,
+    ...(recovered ? { recovered } : {}),
+  };
 }
 
 /**

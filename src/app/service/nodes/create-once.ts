@@ -3,7 +3,7 @@
  * applied the request.
  */
 
-import { equalBytes } from '../../../core/base/bytes.ts';
+import { areBytesEqual } from '../../../core/base/bytes.ts';
 import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ReplyInfo, ZooKeeper } from '../../../core/client/api.ts';
@@ -14,7 +14,7 @@ import { ErrorCode } from '../../../core/model/error-code.ts';
 import { ConnectionLostError, KeeperError, ZooError, isKeeperError } from '../../../core/model/errors.ts';
 import { expandAuthEntries } from '../../../core/model/inherited-acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import { formatSequenceSuffix, parentPath } from '../../../core/model/znode-path.ts';
+import { formatSequenceSuffix, getParentPath } from '../../../core/model/znode-path.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 
@@ -24,7 +24,7 @@ const CHECK_TIMEOUT_MS = 10_000;
 const MAX_CANDIDATES = 1_000;
 const MAX_CONCURRENCY = 16;
 
-export interface CreateSessionContext {
+export interface ZnodeCreationDeps {
   readonly client: ZooKeeper;
   readonly clock: Clock;
   /** The ACL identities with which the session is known to be authenticated. */
@@ -62,8 +62,8 @@ type CreateOutcome = CreateZnodeResult | 'notApplied' | 'existed' | 'unknown';
  * @param parent The parent's stat, read before this call. Null if the session may not read it.
  * @throws ZooError whose `retrySafe` is false if the znode may have been created.
  */
-export async function createZnodeOnce(
-  session: CreateSessionContext,
+export async function createZnodeWithoutRetry(
+  session: ZnodeCreationDeps,
   request: CreateZnodeRequest,
   parent: Stat | null,
 ): Promise<CreateZnodeResult> {
@@ -89,13 +89,13 @@ function toUnknown(error: unknown): 'unknown' {
 }
 
 async function checkOutcome(
-  session: CreateSessionContext,
+  session: ZnodeCreationDeps,
   request: CreateZnodeRequest,
   baseline: Baseline,
 ): Promise<CreateOutcome> {
   const { client, signal } = session;
   const sequential = isSequentialMode(request.mode);
-  const parent = parentPath(`${request.path}0`) ?? '/';
+  const parent = getParentPath(`${request.path}0`) ?? '/';
   await client.ready({ signal });
   // Sync first. After reconnecting, the session may be on a server that has not applied the create yet.
   await client.sync(parent, { signal });
@@ -132,7 +132,7 @@ function countCreatedChildren({ cversion, numChildren }: Stat): number {
  * @returns null if the znode does not exist.
  */
 async function inspectCandidate(
-  { client, identities, signal }: CreateSessionContext,
+  { client, identities, signal }: ZnodeCreationDeps,
   request: CreateZnodeRequest,
   path: string,
   baseline: Baseline,
@@ -145,7 +145,7 @@ async function inspectCandidate(
     if (stat.version !== 0 || stat.aversion !== 0) return 'unknown';
     if (isEphemeralMode(request.mode)) return stat.ephemeralOwner === client.sessionId ? result : 'unknown';
     const [{ data }, { acl }] = await Promise.all([client.getData(path, { signal }), client.getACL(path, { signal })]);
-    const sameData = data === null || request.data === null ? data === request.data : equalBytes(data, request.data);
+    const sameData = data === null || request.data === null ? data === request.data : areBytesEqual(data, request.data);
     const expected = maskDigests(expandAuthEntries(request.acl, identities));
     const sameAcl = !widensAccess(expected, maskDigests(acl)) && !widensAccess(maskDigests(acl), expected);
     return sameData && sameAcl && stat.ephemeralOwner === 0n ? result : 'unknown';

@@ -9,15 +9,15 @@ import {
   isTtlMode,
 } from '../../../core/model/create-mode.ts';
 import { ZooError, isKeeperError } from '../../../core/model/errors.ts';
-import { restoreParentAcls, type ParentAcl } from '../../../core/model/inherited-acl.ts';
+import { chooseAclsForRecreatedParents, type ParentAcl } from '../../../core/model/inherited-acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import type { CreatedZnode, CreateRecorder } from '../history/record-creates.ts';
+import type { CreatedZnode, CreatedZnodeRecorder } from '../history/record-creates.ts';
 import { readNearestAncestor, type NearestAncestor } from './ancestors.ts';
 import {
-  createZnodeOnce,
+  createZnodeWithoutRetry,
   type CreateZnodeRequest,
   type CreateZnodeResult,
-  type CreateSessionContext,
+  type ZnodeCreationDeps,
 } from './create-once.ts';
 
 export interface NodeAndParentAcls {
@@ -26,14 +26,14 @@ export interface NodeAndParentAcls {
   readonly parentAcl: readonly Acl[];
 }
 
-export interface CreateWithParentsContext extends CreateSessionContext {
+export interface CreateWithParentsContext extends ZnodeCreationDeps {
   /**
    * Chooses the ACLs again after another client has created one of the missing parents. That parent may have a stricter
    * ACL.
    */
   readonly chooseAcls: (ancestor: NearestAncestor) => NodeAndParentAcls | Promise<NodeAndParentAcls>;
   /** Records each created znode for undo. A znode is also recorded if it is uncertain whether its create succeeded. */
-  readonly recorder?: Pick<CreateRecorder, 'add' | 'addUnnamed'>;
+  readonly recorder?: Pick<CreatedZnodeRecorder, 'add' | 'addUnnamed'>;
   /** The ACLs that the missing parents had before they were deleted. */
   readonly previousParents?: readonly ParentAcl[] | undefined;
   readonly onParentCreated?: (parent: CreateZnodeResult) => void;
@@ -52,7 +52,11 @@ export async function createWithParents(
   acls: NodeAndParentAcls,
 ): Promise<CreateZnodeResult & { readonly acl: readonly Acl[] }> {
   let parentStat = ancestor.stat;
-  for (const { path, acl } of restoreParentAcls(ancestor.missing, acls.parentAcl, context.previousParents ?? [])) {
+  for (const { path, acl } of chooseAclsForRecreatedParents(
+    ancestor.missing,
+    acls.parentAcl,
+    context.previousParents ?? [],
+  )) {
     try {
       const request = { path, data: null, mode: CreateMode.PERSISTENT, acl };
       const parent = await createAndRecord(context, request, parentStat);
@@ -72,7 +76,7 @@ async function createAndRecord(context: CreateWithParentsContext, request: Creat
   const { path, data, acl, mode, ttlMs = null } = request;
   const znode = { data, acl, ttlMs, kind: toKind(mode) };
   try {
-    const created = await createZnodeOnce(context, request, parent);
+    const created = await createZnodeWithoutRetry(context, request, parent);
     context.recorder?.add({ ...znode, path: created.path, stat: created.stat });
     return created;
   } catch (error) {

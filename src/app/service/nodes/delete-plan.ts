@@ -1,12 +1,12 @@
 /** Decides which of the scanned znodes a deletion removes. Every count that the user sees comes from this plan. */
 
 import type { ExpectedNodeVersion, DeleteSelectionSummary } from '../../contract/deletion.ts';
-import { parentPath } from '../../../core/model/znode-path.ts';
+import { getParentPath } from '../../../core/model/znode-path.ts';
 import type { NodeToDelete, DeleteScanResult } from './delete-scan.ts';
 
 const MAX_UNSELECTED_SAMPLE = 5;
 
-export interface DeleteSelection {
+export interface ZnodesSelectedForDeletion {
   /** The absolute paths of the selected znodes. */
   readonly paths: ReadonlySet<string>;
   readonly expected: readonly ExpectedNodeVersion[];
@@ -27,7 +27,11 @@ export interface DeletePlan {
  *
  * @param descended Whether the scan visited the descendants of the selected znodes.
  */
-export function planDeletion(scan: DeleteScanResult, selection: DeleteSelection, descended: boolean): DeletePlan {
+export function planDeletion(
+  scan: DeleteScanResult,
+  selection: ZnodesSelectedForDeletion,
+  descended: boolean,
+): DeletePlan {
   // Sorting by length puts parents first, because a parent's path is shorter than its children's paths.
   const scanned = scan.planned.toSorted((a, b) => a.path.length - b.path.length);
   const known = new Set([...scanned.map(({ path }) => path), ...scan.closed]);
@@ -38,7 +42,7 @@ export function planDeletion(scan: DeleteScanResult, selection: DeleteSelection,
 
   const included = new Set<string | null>();
   for (const { path } of scanned) {
-    if (!skipped.has(path) && (selection.paths.has(path) || included.has(parentPath(path)))) included.add(path);
+    if (!skipped.has(path) && (selection.paths.has(path) || included.has(getParentPath(path)))) included.add(path);
   }
   const nodes = scanned.filter(({ path }) => included.has(path) && !undeletable.has(path));
 
@@ -70,7 +74,7 @@ function findChanged(scanned: readonly NodeToDelete[], expected: readonly Expect
 function findWithUnselectedChildren(scanned: readonly NodeToDelete[], known: ReadonlySet<string>): string[] {
   const selectedChildren = new Map<string | null, number>();
   for (const path of known) {
-    const parent = parentPath(path);
+    const parent = getParentPath(path);
     selectedChildren.set(parent, (selectedChildren.get(parent) ?? 0) + 1);
   }
   return scanned
@@ -82,7 +86,7 @@ function findWithUnselectedChildren(scanned: readonly NodeToDelete[], known: Rea
 function withAncestors(paths: readonly string[], known: ReadonlySet<string>): Set<string> {
   const result = new Set<string>();
   for (const path of paths) {
-    for (let at: string | null = path; at !== null && known.has(at) && !result.has(at); at = parentPath(at)) {
+    for (let at: string | null = path; at !== null && known.has(at) && !result.has(at); at = getParentPath(at)) {
       result.add(at);
     }
   }

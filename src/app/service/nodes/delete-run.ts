@@ -15,17 +15,17 @@ import type { Failure } from '../../contract/shapes.ts';
 import type { DeleteOutcome } from '../../contract/deletion.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError, ZooError, isKeeperError } from '../../../core/model/errors.ts';
-import { parentPath } from '../../../core/model/znode-path.ts';
-import { readBeforeImageOrPlaceholder, isPlaceholderImage } from '../history/read-before-image.ts';
-import type { OpenJournalOperation } from '../history/journal.ts';
+import { getParentPath } from '../../../core/model/znode-path.ts';
+import { readBeforeImageOrPlaceholder, isPlaceholderBeforeImage } from '../history/read-before-image.ts';
+import type { InProgressJournalOperation } from '../history/journal.ts';
 import { toFailure, createFailure } from '../failure.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import type { BeforeImage } from '../../../core/transfer/api.ts';
+import type { ZnodeBeforeImage } from '../../../core/transfer/api.ts';
 import { readAfterLostReply } from './after-lost-reply.ts';
 import type { NodeToDelete } from './delete-scan.ts';
 
 /** The ZooKeeper session that deletes the znodes. `notes` is a cache that must be notified of each deleted znode. */
-export interface DeleteSession {
+export interface ZnodeDeletionDeps {
   readonly client: ZooKeeper;
   readonly ended: boolean;
   readonly notes: { onNodeDeleted(path: string): void };
@@ -53,13 +53,13 @@ type SkipReason = 'gone' | 'recreated' | 'modified' | 'unreadable';
  * @param preferAtomic Whether to use a single transaction if all znodes fit into one and none has changed.
  */
 export async function deletePlannedNodes(
-  connection: DeleteSession,
+  connection: ZnodeDeletionDeps,
   clock: Clock,
   planned: readonly NodeToDelete[],
   undeletable: readonly string[],
   signal: CancelSignal,
   onProgress: (done: number) => void,
-  journal: OpenJournalOperation,
+  journal: InProgressJournalOperation,
   preferAtomic: boolean,
 ): Promise<DeleteOutcome> {
   const run = new DeleteRun(connection, clock, planned, signal, onProgress, journal);
@@ -68,12 +68,12 @@ export async function deletePlannedNodes(
 }
 
 class DeleteRun {
-  readonly #connection: DeleteSession;
+  readonly #connection: ZnodeDeletionDeps;
   readonly #clock: Clock;
   readonly #planned: readonly NodeToDelete[];
   readonly #signal: CancelSignal;
   readonly #onProgress: (done: number) => void;
-  readonly #journal: OpenJournalOperation;
+  readonly #journal: InProgressJournalOperation;
   readonly #notDeleted: { path: string; failure: Failure }[] = [];
   /** The ancestors of skipped znodes. They still have children, so deleting them would fail. */
   readonly #blocked = new Set<string>();
@@ -91,12 +91,12 @@ class DeleteRun {
   #stopped: Failure | null = null;
 
   constructor(
-    connection: DeleteSession,
+    connection: ZnodeDeletionDeps,
     clock: Clock,
     planned: readonly NodeToDelete[],
     signal: CancelSignal,
     onProgress: (done: number) => void,
-    journal: OpenJournalOperation,
+    journal: InProgressJournalOperation,
   ) {
     this.#connection = connection;
     this.#clock = clock;
@@ -171,7 +171,7 @@ class DeleteRun {
    *
    * @returns The state to record in the journal, or null if the znode must be skipped.
    */
-  async #readBeforeDelete(node: NodeToDelete): Promise<BeforeImage | null> {
+  async #readBeforeDelete(node: NodeToDelete): Promise<ZnodeBeforeImage | null> {
     const image = await readBeforeImageOrPlaceholder(this.#connection.client, node.path, 'delete', this.#signal);
     const reason = findSkipReason(node, image);
     if (reason === null) return image;
@@ -258,7 +258,8 @@ class DeleteRun {
   #reportNotDeleted(path: string, failure: Failure): void {
     this.#notDeletedCount++;
     if (this.#notDeleted.length < MAX_REPORTED_SKIPS) this.#notDeleted.push({ path, failure });
-    for (let up = parentPath(path); up !== null && !this.#blocked.has(up); up = parentPath(up)) this.#blocked.add(up);
+    for (let up = getParentPath(path); up !== null && !this.#blocked.has(up); up = getParentPath(up))
+      this.#blocked.add(up);
   }
 
   async #resolveLostReplies(): Promise<void> {
@@ -303,13 +304,13 @@ class DeleteRun {
   }
 }
 
-function findSkipReason(node: NodeToDelete, image: BeforeImage | null): SkipReason | null {
+function findSkipReason(node: NodeToDelete, image: ZnodeBeforeImage | null): SkipReason | null {
   if (image === null) return 'gone';
   const { stat } = image;
-  if (isPlaceholderImage(image) && node.mustRecord === true) return 'unreadable';
+  if (isPlaceholderBeforeImage(image) && node.mustRecord === true) return 'unreadable';
   // If not even the stat could be read, the czxid is unknown (0). Changes cannot be detected then, so do not skip the
   // znode.
-  if (isPlaceholderImage(image) && stat.czxid === 0n) return null;
+  if (isPlaceholderBeforeImage(image) && stat.czxid === 0n) return null;
   if (node.czxid !== null && stat.czxid !== node.czxid) return 'recreated';
   // Only a higher version counts as a change. A lower version comes from a server that lags behind.
   const dataChanged = node.version >= 0 && stat.version > node.version;

@@ -9,7 +9,7 @@ import { getStatWithAclFallback, isNoAuthError } from '../../../core/client/znod
 import { hasMaskedDigest } from '../../../core/model/acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { joinPath } from '../../../core/model/znode-path.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
+import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
 import { createCancelSource, throwIfCancelled } from '../../../core/tasks/cancel.ts';
 
 const MAX_CONCURRENCY = 32;
@@ -70,7 +70,7 @@ export interface DeleteScanResult {
  * @throws KeeperError NoNode if there is a single root and it does not exist, CancelledError, or a transient error.
  */
 export async function scanForDeletion(
-  connection: Pick<OpenConnection, 'client'>,
+  connection: Pick<ActiveEnsembleConnection, 'client'>,
   roots: readonly string[],
   limit: number,
   signal: CancelSignal,
@@ -89,7 +89,7 @@ interface NodeInspection {
 }
 
 class DeleteScanner {
-  readonly #connection: Pick<OpenConnection, 'client'>;
+  readonly #connection: Pick<ActiveEnsembleConnection, 'client'>;
   readonly #limit: number;
   readonly #signal: CancelSignal;
   readonly #onProgress: (done: number, found: number) => void;
@@ -102,7 +102,7 @@ class DeleteScanner {
   #truncated = false;
 
   constructor(
-    connection: Pick<OpenConnection, 'client'>,
+    connection: Pick<ActiveEnsembleConnection, 'client'>,
     limit: number,
     signal: CancelSignal,
     onProgress: (done: number, found: number) => void,

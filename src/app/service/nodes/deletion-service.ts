@@ -10,9 +10,9 @@ import { consoleCommandFormatters } from '../../../core/model/console-equivalent
 import { UsageError } from '../../../core/model/errors.ts';
 import { joinPath, listPathsFromRoot, describeInvalidPath } from '../../../core/model/znode-path.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { EmitEvent } from '../context.ts';
+import type { ServiceEventEmitFn } from '../context.ts';
 import type { UndoJournal } from '../history/journal.ts';
-import type { PlatformPorts } from '../ports.ts';
+import type { PlatformAdapters } from '../ports.ts';
 import { createRandomId } from '../util/ids.ts';
 import { createThrottle } from '../../../core/tasks/throttle.ts';
 import { planDeletion, type DeletePlan } from './delete-plan.ts';
@@ -36,10 +36,10 @@ export interface DeletionService {
  * Creates the service that previews and deletes subtrees. Previews are kept only in memory, and only the latest few.
  */
 export function createDeletionService(
-  ports: Pick<PlatformPorts, 'clock' | 'random'>,
+  ports: Pick<PlatformAdapters, 'clock' | 'random'>,
   connections: ConnectionsService,
   journal: UndoJournal,
-  emit: EmitEvent,
+  emit: ServiceEventEmitFn,
 ): DeletionService {
   const { clock, random } = ports;
   const previews = new DeletePreviewCache(clock);
@@ -105,7 +105,12 @@ export function createDeletionService(
 }
 
 /** Emits throttled `node.progress` events for one job. */
-function reportProgress(clock: PlatformPorts['clock'], emit: EmitEvent, jobId: string, getTotal: () => number | null) {
+function reportProgress(
+  clock: PlatformAdapters['clock'],
+  emit: ServiceEventEmitFn,
+  jobId: string,
+  getTotal: () => number | null,
+) {
   let done = 0;
   const emitProgress = (): void => emit('node.progress', { jobId, done, total: getTotal() });
   const throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, emitProgress);

@@ -1,7 +1,7 @@
 /** Handles the `node.*` calls that write, delete and rename znodes. The sources service handles reads. */
 
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { HandlersOf } from '../context.ts';
+import type { CommandHandlersFor } from '../context.ts';
 import type { UndoJournal } from '../history/journal.ts';
 import type { JournaledWriter } from '../history/write-recorder.ts';
 import type { DeletionService } from './deletion-service.ts';
@@ -13,7 +13,7 @@ export function createNodeWriteHandlers(
   deletions: DeletionService,
   writer: JournaledWriter,
   journal: UndoJournal,
-): HandlersOf<'node.write' | 'node.deletePreview' | 'node.delete' | 'node.renamePreview' | 'node.rename'> {
+): CommandHandlersFor<'node.write' | 'node.deletePreview' | 'node.delete' | 'node.renamePreview' | 'node.rename'> {
   return {
     'node.write': (params, { signal }) => writeNodeValue(connections.get(params.connectionId), writer, params, signal),
     'node.deletePreview': (params, { signal }) => deletions.preview(params, signal),

@@ -9,10 +9,10 @@ import type { CommandParams } from '../../contract/contract.ts';
 import type { NodeReadResult, NodeWriteOutcome } from '../../contract/nodes.ts';
 import { consoleCommandFormatters } from '../../../core/model/console-equivalent.ts';
 import { isKeeperError } from '../../../core/model/errors.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
+import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
 import { OtherNode, type JournaledWriter } from '../history/write-recorder.ts';
-import { toReadOrigin } from '../connections/read-info.ts';
-import { asContractData } from '../util/plain-bytes.ts';
+import { getServerZxidAndTimeOfReply } from '../connections/read-info.ts';
+import { asArrayBufferBytesOrNull } from '../util/plain-bytes.ts';
 
 /**
  * Reads the data and stat of a znode.
@@ -20,7 +20,7 @@ import { asContractData } from '../util/plain-bytes.ts';
  * @param watch Whether to notify the UI when the znode changes.
  */
 export async function readNodeValue(
-  connection: OpenConnection,
+  connection: ActiveEnsembleConnection,
   path: string,
   watch: boolean,
   signal: CancelSignal,
@@ -29,7 +29,7 @@ export async function readNodeValue(
     signal,
     watch: connection.stale.getWatcher(path, watch),
   });
-  return { path, data: asContractData(data), stat, read: toReadOrigin(reply) };
+  return { path, data: asArrayBufferBytesOrNull(data), stat, read: getServerZxidAndTimeOfReply(reply) };
 }
 
 /**
@@ -40,7 +40,7 @@ export async function readNodeValue(
  * @throws KeeperError NotReadOnly if the server has lost its quorum.
  */
 export async function readNodeValueAfterSync(
-  connection: OpenConnection,
+  connection: ActiveEnsembleConnection,
   path: string,
   watch: boolean,
   signal: CancelSignal,
@@ -51,12 +51,12 @@ export async function readNodeValueAfterSync(
 
 /** Reads only the stat of a znode. Returns null if the znode does not exist. */
 export async function readNodeStat(
-  connection: OpenConnection,
+  connection: ActiveEnsembleConnection,
   path: string,
   signal: CancelSignal,
 ): Promise<Pick<NodeReadResult, 'stat' | 'read'> | null> {
   const { stat, reply } = await getStatWithAclFallback(connection.client, path, { signal });
-  return stat === null ? null : { stat, read: toReadOrigin(reply) };
+  return stat === null ? null : { stat, read: getServerZxidAndTimeOfReply(reply) };
 }
 
 /**
@@ -67,7 +67,7 @@ export async function readNodeStat(
  * @throws ConnectionLostError. If its `retrySafe` is false, the data may have been set.
  */
 export async function writeNodeValue(
-  connection: OpenConnection,
+  connection: ActiveEnsembleConnection,
   writer: JournaledWriter,
   { path, data, version, shown }: CommandParams<'node.write'>,
   signal: CancelSignal,
@@ -87,7 +87,7 @@ export async function writeNodeValue(
       `version ${stat.version}, ${stat.dataLength} bytes`,
       consoleCommandFormatters.set(path, data),
     );
-    return { kind: 'written', stat, read: toReadOrigin(reply) };
+    return { kind: 'written', stat, read: getServerZxidAndTimeOfReply(reply) };
   } catch (error) {
     if (isKeeperError(error, 'NoNode')) return { kind: 'gone' };
     if (!isWriteConflict(error)) throw error;

@@ -2,9 +2,9 @@
 
 import { OPEN_ACL, equalAcls, hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
+import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
 
-export function cacheNodeAcl({ notes }: OpenConnection, path: string, acl: readonly Acl[], stat: Stat): void {
+export function cacheNodeAcl({ notes }: ActiveEnsembleConnection, path: string, acl: readonly Acl[], stat: Stat): void {
   // Most znodes have the open ACL, and sharing one array for them keeps the cache small.
   notes.acls.set(path, { acl: equalAcls(acl, OPEN_ACL) ? OPEN_ACL : acl, czxid: stat.czxid, aversion: stat.aversion });
 }
@@ -13,7 +13,11 @@ export function cacheNodeAcl({ notes }: OpenConnection, path: string, acl: reado
  * Reads a znode's ACL into the cache in the background. Does nothing if the cached ACL is current and has no masked
  * digests.
  */
-export function refreshCachedNodeAcl(connection: OpenConnection, path: string, { czxid, aversion }: Stat): void {
+export function refreshCachedNodeAcl(
+  connection: ActiveEnsembleConnection,
+  path: string,
+  { czxid, aversion }: Stat,
+): void {
   const known = connection.notes.acls.get(path);
   if (known?.czxid === czxid && known.aversion === aversion && !hasMaskedDigest(known.acl)) return;
   connection.client.getACL(path).then(

@@ -11,12 +11,12 @@ import { Op } from '../../../core/client/op.ts';
 import type { CommandParams, CommandResult } from '../../contract/contract.ts';
 import { consoleCommandFormatters } from '../../../core/model/console-equivalent.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { isInSubtree, parentPath, describeInvalidPath } from '../../../core/model/znode-path.ts';
+import { isInSubtree, getParentPath, describeInvalidPath } from '../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import type { BeforeImage } from '../../../core/transfer/api.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
+import type { ZnodeBeforeImage } from '../../../core/transfer/api.ts';
+import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
 import { readBeforeImage } from '../history/read-before-image.ts';
-import { sendRecordedMulti, type RecordedMultiDeps } from '../history/record-multi.ts';
+import { sendUndoableMulti, type UndoableMultiDeps } from '../history/record-multi.ts';
 import { scanForDeletion, type DeleteScanResult } from './delete-scan.ts';
 import { isUndeletableSystemPath } from './system-paths.ts';
 
@@ -31,7 +31,7 @@ const MAX_CONCURRENT_READS = 16;
  * @throws UsageError BadPath, or KeeperError NoNode.
  */
 export async function previewRename(
-  connection: OpenConnection,
+  connection: ActiveEnsembleConnection,
   { path }: CommandParams<'node.renamePreview'>,
   signal: CancelSignal,
 ): Promise<CommandResult<'node.renamePreview'>> {
@@ -55,14 +55,14 @@ export async function previewRename(
  * @throws KeeperError NodeExists. Also BadVersion or NotEmpty if the subtree changed in the meantime.
  */
 export async function renameNode(
-  connection: OpenConnection,
-  journal: RecordedMultiDeps['journal'],
+  connection: ActiveEnsembleConnection,
+  journal: UndoableMultiDeps['journal'],
   { path, to }: CommandParams<'node.rename'>,
   signal: CancelSignal,
-  tools: RecordedMultiDeps['tools'],
+  tools: UndoableMultiDeps['tools'],
 ): Promise<CommandResult<'node.rename'>> {
   const problem = describeInvalidPath(to);
-  if (problem !== null || parentPath(to) !== parentPath(path) || isInSubtree(to, path))
+  if (problem !== null || getParentPath(to) !== getParentPath(path) || isInSubtree(to, path))
     throw new UsageError('BadPath', `${to}: ${problem ?? 'it is no other name below the same node'}`);
   const scan = await scanSubtree(connection, path, signal);
   if (!fitsInOneTransaction(scan))
@@ -72,19 +72,23 @@ export async function renameNode(
   );
   const completeImages = images.filter(
     (image) => image !== null && image.acl !== null && !image.aclMasked,
-  ) as BeforeImage[];
+  ) as ZnodeBeforeImage[];
   if (completeImages.length < scan.found || completeImages[0]?.kind === 'ephemeral')
     throw new UsageError('NotCopied', `${path}: this session cannot copy all of it`);
   const { profile, client, feed, notes } = connection;
   const info = { ensemble: profile.name, profileId: profile.id, kind: 'transfer', path, renamedTo: to } as const;
   const transaction = { ops: buildRenameOps(completeImages, path, to), images: completeImages };
-  const { reply } = await sendRecordedMulti({ journal, tools, client, signal }, info, transaction);
+  const { reply } = await sendUndoableMulti({ journal, tools, client, signal }, info, transaction);
   for (const image of completeImages) notes.onNodeDeleted(image.path);
   feed.addWrite('rename', path, reply, to, consoleCommandFormatters.on('mv', [path, to]));
   return { nodes: completeImages.length };
 }
 
-function scanSubtree(connection: OpenConnection, path: string, signal: CancelSignal): Promise<DeleteScanResult> {
+function scanSubtree(
+  connection: ActiveEnsembleConnection,
+  path: string,
+  signal: CancelSignal,
+): Promise<DeleteScanResult> {
   if (isUndeletableSystemPath(connection.client, path))
     throw new UsageError('BadPath', `${path} belongs to ZooKeeper and has its name for good`);
   return scanForDeletion(connection, [path], MAX_RENAME_NODES, signal, () => undefined);
@@ -103,7 +107,7 @@ function fitsInOneTransaction({ planned, truncated }: DeleteScanResult): boolean
  *
  * @param images The current data, ACL and Stat of each znode, with parents before children.
  */
-function buildRenameOps(images: readonly BeforeImage[], from: string, to: string): MultiOp[] {
+function buildRenameOps(images: readonly ZnodeBeforeImage[], from: string, to: string): MultiOp[] {
   const copied = images.filter(({ kind }) => kind !== 'ephemeral');
   return [
     ...copied.map(({ path, data, acl }) => Op.create(to + path.slice(from.length), data, { acl: acl ?? [] })),

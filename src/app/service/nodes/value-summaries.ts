@@ -6,7 +6,7 @@ import { KeeperError } from '../../../core/model/errors.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import { maskSecretsInText } from '../../../core/values/secrets.ts';
 import { formatLayerChain, decodeValueAsText } from '../../../core/values/value-text.ts';
-import type { NodeSource } from '../sources/node-source.ts';
+import type { ZnodeTreeSource } from '../sources/node-source.ts';
 
 /** The largest znode data that is read for a summary. For larger data, only the size is shown. */
 const MAX_VALUE_BYTES = 4_096;
@@ -19,8 +19,8 @@ const MAX_CONCURRENCY = 16;
  *
  * @throws Only errors that affect all paths, such as a lost connection or CancelledError.
  */
-export async function readValueSummaries(
-  source: NodeSource,
+export async function readZnodeDataSummaries(
+  source: ZnodeTreeSource,
   paths: readonly string[],
   signal: CancelSignal,
 ): Promise<NodeRowSummary[]> {
@@ -45,7 +45,7 @@ function summarizeText(fullText: string): NodeRowSummary['value'] {
 }
 
 async function readValueSummary(
-  source: NodeSource,
+  source: ZnodeTreeSource,
   path: string,
   signal: CancelSignal,
 ): Promise<Pick<NodeRowSummary, 'value' | 'layers'>> {

@@ -3,8 +3,8 @@
 import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { AuthInfo } from '../../../core/client/api.ts';
 import type { ProfileDraft } from '../../contract/connections.ts';
-import { ACCESS_SECRET_NAMES, type AccessSecretName } from '../../contract/access.ts';
-import type { AccessSecrets, SecretStore } from '../ports.ts';
+import { CONNECTION_PASSWORD_NAMES, type ConnectionPasswordName } from '../../contract/access.ts';
+import type { ConnectionAccessSecrets, SecretStore } from '../ports.ts';
 
 /** The scheme, user and secret that a session sends in one auth packet. */
 export interface AuthCredentials {
@@ -20,12 +20,12 @@ export function isSameAuthUser(a: User, b: User): boolean {
 }
 
 /** Returns the SecretStore key for an auth entry of a profile. */
-export function toAuthSecretKey(profileId: string, entryId: string): string {
+export function toAuthEntrySecretStoreKey(profileId: string, entryId: string): string {
   return `profile/${profileId}/auth/${entryId}`;
 }
 
 /** Returns the SecretStore key for a password in a profile's access settings. */
-export function toAccessSecretKey(profileId: string, name: AccessSecretName): string {
+export function toAccessPasswordStoreKey(profileId: string, name: ConnectionPasswordName): string {
   return `profile/${profileId}/access/${name}`;
 }
 
@@ -33,12 +33,12 @@ export function toAccessSecretKey(profileId: string, name: AccessSecretName): st
  * Returns the secret that the user has provided for a profile during this run. Null means that the user chose to
  * connect without it, and undefined means that none was provided.
  */
-export type ProvidedSecretLookup = (profileId: string, secretId: string) => string | null | undefined;
+export type UserEnteredSecretLookup = (profileId: string, secretId: string) => string | null | undefined;
 
 /**
  * Returns the id that identifies a connection password, such as a TLS key password, when the app asks the user for it.
  */
-export const toRequiredSecretId = (name: AccessSecretName): string => `access/${name}`;
+export const toAccessPasswordRequestId = (name: ConnectionPasswordName): string => `access/${name}`;
 
 /**
  * Returns the passwords for the access settings (such as TLS and SASL) of an unsaved connection profile. A password
@@ -47,15 +47,15 @@ export const toRequiredSecretId = (name: AccessSecretName): string => `access/${
 export async function resolveDraftAccessSecrets(
   secrets: SecretStore,
   draft: ProfileDraft,
-  getProvided: ProvidedSecretLookup,
-): Promise<AccessSecrets> {
-  const found: Partial<Record<AccessSecretName, string>> = {};
-  for (const name of ACCESS_SECRET_NAMES) {
+  getProvided: UserEnteredSecretLookup,
+): Promise<ConnectionAccessSecrets> {
+  const found: Partial<Record<ConnectionPasswordName, string>> = {};
+  for (const name of CONNECTION_PASSWORD_NAMES) {
     const entered = draft.accessSecrets?.[name];
     const loadKnown = async ({ id }: ProfileDraft): Promise<string | null | undefined> =>
       id === null
         ? null
-        : ((await secrets.get(toAccessSecretKey(id, name))) ?? getProvided(id, toRequiredSecretId(name)));
+        : ((await secrets.get(toAccessPasswordStoreKey(id, name))) ?? getProvided(id, toAccessPasswordRequestId(name)));
     const secret = entered === undefined ? await loadKnown(draft) : entered;
     if (typeof secret === 'string') found[name] = secret;
   }
@@ -81,7 +81,7 @@ export function toAuthInfo(credentials: AuthCredentials): AuthInfo {
 export async function resolveDraftCredentials(
   secrets: SecretStore,
   draft: ProfileDraft,
-  getProvided: ProvidedSecretLookup,
+  getProvided: UserEnteredSecretLookup,
 ): Promise<{ readonly found: AuthCredentials[]; readonly unknown: readonly string[] }> {
   const found: AuthCredentials[] = [];
   const unknown: string[] = [];
@@ -89,7 +89,7 @@ export async function resolveDraftCredentials(
     const loadKnown = async (): Promise<string | null> =>
       draft.id === null || id === null
         ? null
-        : ((await secrets.get(toAuthSecretKey(draft.id, id))) ?? getProvided(draft.id, id) ?? null);
+        : ((await secrets.get(toAuthEntrySecretStoreKey(draft.id, id))) ?? getProvided(draft.id, id) ?? null);
     const secret = typeof entered === 'string' ? entered : entered === undefined ? await loadKnown() : null;
     if (secret === null && scheme === 'digest') unknown.push(`${scheme}:${user}`);
     else found.push({ scheme, user, secret: secret ?? '' });

@@ -1,6 +1,6 @@
 /** Finds a saved connection by its name, or by its servers and access settings. */
 
-import { createDirectAccess, type AccessSettings } from '../../contract/access.ts';
+import { createPlainTcpAccessSettings, type AccessSettings } from '../../contract/access.ts';
 import type { ConnectionProfile } from '../../contract/connections.ts';
 import { normalizeConnectString } from '../../../core/model/connect-string.ts';
 import { UsageError } from '../../../core/model/errors.ts';
@@ -38,14 +38,14 @@ export function getProfileByName(profiles: readonly ConnectionProfile[], name: s
  * Finds the saved connection with these servers and access settings. If `access` has no settings, any access settings
  * match. Settings that can only be added in the app (accepted certificates, address mappings) are ignored.
  */
-export function findProfileByTarget(
+export function findProfileByServersAndAccess(
   profiles: readonly ConnectionProfile[],
   connectString: string,
   access: AccessSettings,
 ): ConnectionProfile | undefined {
   const wanted = toAccessKey(access);
   const wantedServers = normalizeConnectString(connectString);
-  const acceptsAnyAccess = wanted === toAccessKey(createDirectAccess());
+  const acceptsAnyAccess = wanted === toAccessKey(createPlainTcpAccessSettings());
   return profiles.find(
     (profile) =>
       normalizeConnectString(profile.connectString) === wantedServers &&

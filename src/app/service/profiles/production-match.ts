@@ -3,13 +3,13 @@
  * another saved connection marks the same servers as production.
  */
 
-import { isTunnelled, type AccessSettings } from '../../contract/access.ts';
+import { usesSshOrKubectlTunnel, type AccessSettings } from '../../contract/access.ts';
 import type { ConnectionProfile } from '../../contract/connections.ts';
 import { tryParseConnectString } from '../../../core/model/connect-string.ts';
 import { parseIpAddress } from '../../../core/model/ip-address.ts';
 import { isLoopback, applyAddressOverrides, type HostPort } from '../../../core/model/server-address.ts';
 
-export interface ProductionMatchTarget {
+export interface ConnectionToMatchWithProduction {
   readonly connectString: string;
   readonly access: AccessSettings;
   /** The saved connection that is being opened, if there is one. */
@@ -22,9 +22,9 @@ export interface ProductionMatchTarget {
  *
  * Server order and chroots are ignored. Host names are not resolved, so a host name does not match its IP address.
  */
-export function findProductionProfile(
+export function findMatchingProductionProfile(
   saved: readonly ConnectionProfile[],
-  target: ProductionMatchTarget,
+  target: ConnectionToMatchWithProduction,
 ): ConnectionProfile | undefined {
   const { profile } = target;
   const matches = saved.filter(
@@ -35,7 +35,7 @@ export function findProductionProfile(
   return profile.readOnly ? undefined : readOnlyMatch;
 }
 
-function sharesServer(a: ProductionMatchTarget, b: ProductionMatchTarget): boolean {
+function sharesServer(a: ConnectionToMatchWithProduction, b: ConnectionToMatchWithProduction): boolean {
   const keys = new Set(listServers(a).map(serverKey));
   return listServers(b).some((server) => keys.has(serverKey(server)) && isSameNetwork(a.access, b.access, server));
 }
@@ -44,7 +44,7 @@ function sharesServer(a: ProductionMatchTarget, b: ProductionMatchTarget): boole
  * Returns two addresses for each server: the one in the connect string, and the one after the connection's address
  * overrides are applied.
  */
-function listServers({ connectString, access }: ProductionMatchTarget): HostPort[] {
+function listServers({ connectString, access }: ConnectionToMatchWithProduction): HostPort[] {
   const parsed = tryParseConnectString(connectString);
   return parsed.ok
     ? parsed.target.servers.flatMap((server) => [server, applyAddressOverrides(server, access.addresses)])
@@ -68,7 +68,7 @@ function isSameNetwork(a: AccessSettings, b: AccessSettings, { host }: HostPort)
     return settings.every((name) => maybeEqual(a.kubernetes?.[name] ?? null, b.kubernetes?.[name] ?? null));
   }
   if (a.ssh !== null && b.ssh !== null) return sshHostOf(a.ssh.destination) === sshHostOf(b.ssh.destination);
-  return !(isTunnelled(a) || isTunnelled(b)) || !isLoopback(host);
+  return !(usesSshOrKubectlTunnel(a) || usesSshOrKubectlTunnel(b)) || !isLoopback(host);
 }
 
 /** Whether two kubectl settings could be equal. Null stands for kubectl's current setting, so it matches any value. */

@@ -6,19 +6,19 @@
 import * as v from 'valibot';
 import { Emitter, type Event } from '../../../core/base/emitter.ts';
 import type { Random } from '../../../core/base/random.ts';
-import { errorMessage } from '../../../core/base/error-info.ts';
-import { ACCESS_SECRET_NAMES, type AccessSecretName } from '../../contract/access.ts';
+import { getErrorMessage } from '../../../core/base/error-info.ts';
+import { CONNECTION_PASSWORD_NAMES, type ConnectionPasswordName } from '../../contract/access.ts';
 import { ConnectionProfile, type ProfileDraft } from '../../contract/connections.ts';
 import { normalizeConnectString } from '../../../core/model/connect-string.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { openStoredDocument, readStoredDocument, type StoredDocumentSpec } from '../shell/documents.ts';
-import type { NoticeService } from '../shell/notices.ts';
-import type { HandlersOf, EmitEvent } from '../context.ts';
+import type { UserNotificationService } from '../shell/notices.ts';
+import type { CommandHandlersFor, ServiceEventEmitFn } from '../context.ts';
 import type { SecretStore, DocumentStore } from '../ports.ts';
 import { createRandomId } from '../util/ids.ts';
 import { parseConnectString } from '../../../core/client/connect-string.ts';
-import { toAccessSecretKey, toAuthSecretKey } from './credentials.ts';
-import type { RequiredSecretsService } from './required-secrets.ts';
+import { toAccessPasswordStoreKey, toAuthEntrySecretStoreKey } from './credentials.ts';
+import type { ConnectionSecretsProvider } from './required-secrets.ts';
 
 /**
  * The version of the file format. Version 2 added `access`, and version 3 added Kerberos and Kubernetes settings to
@@ -65,16 +65,16 @@ export interface ProfilesService {
    * Saves an access password that the user entered while connecting. The promise never rejects, because a password that
    * cannot be saved is simply prompted for again. An unknown profile is ignored.
    */
-  saveAccessSecret(id: string, name: AccessSecretName, secret: string): Promise<void>;
+  saveAccessSecret(id: string, name: ConnectionPasswordName, secret: string): Promise<void>;
   /** Records the time at which the profile was last opened. */
   touch(id: string, atMs: number): Promise<void>;
   /**
    * Fires when a profile is saved or removed. `before` is null for a new profile, and `now` is null for a removed one.
    */
-  readonly changed: Event<ProfileChange>;
+  readonly changed: Event<ProfileChangeEvent>;
 }
 
-export type ProfileChange =
+export type ProfileChangeEvent =
   | { readonly before: ConnectionProfile | null; readonly now: ConnectionProfile }
   | { readonly before: ConnectionProfile; readonly now: null };
 
@@ -82,11 +82,11 @@ export function createProfilesService(
   store: DocumentStore,
   secrets: SecretStore,
   random: Random,
-  notices: NoticeService,
-  emit: EmitEvent,
+  notices: UserNotificationService,
+  emit: ServiceEventEmitFn,
 ): ProfilesService {
   const document = openStoredDocument(store, notices, PROFILES_DOCUMENT);
-  const changed = new Emitter<ProfileChange>();
+  const changed = new Emitter<ProfileChangeEvent>();
   const change = async (edit: (profiles: readonly ConnectionProfile[]) => ConnectionProfile[]): Promise<void> => {
     const next = await document.update((now) => ({ profiles: edit(now.profiles) }));
     emit('profiles.changed', next.profiles);
@@ -131,14 +131,14 @@ export function createProfilesService(
     async saveAccessSecret(id, name, secret) {
       try {
         if ((await find(id)) === undefined) return;
-        await secrets.set(toAccessSecretKey(id, name), secret);
+        await secrets.set(toAccessPasswordStoreKey(id, name), secret);
         const storedIds = (entry: ConnectionProfile): ConnectionProfile => ({
           ...entry,
           keptSecrets: [...new Set([...entry.keptSecrets, name])],
         });
         await change((profiles) => profiles.map((entry) => (entry.id === id ? storedIds(entry) : entry)));
       } catch (error) {
-        notices.add('warning', 'SecretNotKept', `The password could not be kept: ${errorMessage(error)}`);
+        notices.add('warning', 'SecretNotKept', `The password could not be kept: ${getErrorMessage(error)}`);
       }
     },
     touch: (id, atMs) =>
@@ -204,7 +204,7 @@ async function storeAuthSecrets(
   const entries: ConnectionProfile['auth'] = [];
   for (const [index, entry] of profile.auth.entries()) {
     const secret = draft.auth[index]?.secret;
-    if (typeof secret === 'string') await secrets.set(toAuthSecretKey(profile.id, entry.id), secret);
+    if (typeof secret === 'string') await secrets.set(toAuthEntrySecretStoreKey(profile.id, entry.id), secret);
     entries.push(secret === undefined ? entry : { ...entry, hasSecret: secret !== null });
   }
   return entries;
@@ -219,12 +219,12 @@ async function storeAccessSecrets(
   secrets: SecretStore,
   { id, keptSecrets }: ConnectionProfile,
   draft: ProfileDraft,
-): Promise<AccessSecretName[]> {
+): Promise<ConnectionPasswordName[]> {
   const storedIds = new Set(keptSecrets);
-  for (const name of ACCESS_SECRET_NAMES) {
+  for (const name of CONNECTION_PASSWORD_NAMES) {
     const secret = draft.accessSecrets?.[name];
     if (typeof secret === 'string') {
-      await secrets.set(toAccessSecretKey(id, name), secret);
+      await secrets.set(toAccessPasswordStoreKey(id, name), secret);
       storedIds.add(name);
     } else if (secret === null) storedIds.delete(name);
   }
@@ -240,10 +240,10 @@ async function removeUnusedSecrets(
 ): Promise<void> {
   const storedIds = new Set((now?.auth ?? []).filter((entry) => entry.hasSecret).map((entry) => entry.id));
   for (const entry of before?.auth ?? []) {
-    if (!storedIds.has(entry.id)) await secrets.remove(toAuthSecretKey(profileId, entry.id));
+    if (!storedIds.has(entry.id)) await secrets.remove(toAuthEntrySecretStoreKey(profileId, entry.id));
   }
   for (const name of before?.keptSecrets ?? []) {
-    if (now?.keptSecrets.includes(name) !== true) await secrets.remove(toAccessSecretKey(profileId, name));
+    if (now?.keptSecrets.includes(name) !== true) await secrets.remove(toAccessPasswordStoreKey(profileId, name));
   }
 }
 
@@ -252,8 +252,10 @@ async function removeUnusedSecrets(
  */
 export function createProfileHandlers(
   profiles: ProfilesService,
-  needs: RequiredSecretsService,
-): HandlersOf<'profiles.list' | 'profiles.save' | 'profiles.remove' | 'connections.needs' | 'connections.give'> {
+  needs: ConnectionSecretsProvider,
+): CommandHandlersFor<
+  'profiles.list' | 'profiles.save' | 'profiles.remove' | 'connections.needs' | 'connections.give'
+> {
   return {
     'profiles.list': async () => [...(await profiles.list())],
     'profiles.save': ({ ...draft }) => profiles.save(draft),

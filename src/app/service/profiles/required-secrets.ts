@@ -6,17 +6,17 @@
  * keep them. If a secret is missing, an error is thrown. An empty string is never sent in its place.
  */
 
-import { ACCESS_SECRET_NAMES, type AccessSecretName } from '../../contract/access.ts';
+import { CONNECTION_PASSWORD_NAMES, type ConnectionPasswordName } from '../../contract/access.ts';
 import type { RequiredSecret, ConnectionProfile } from '../../contract/connections.ts';
 import { createFailureReason } from '../../contract/reasons.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { AccessSecrets, SecretStore } from '../ports.ts';
+import type { ConnectionAccessSecrets, SecretStore } from '../ports.ts';
 import {
-  toRequiredSecretId,
-  toAccessSecretKey,
-  toAuthSecretKey,
+  toAccessPasswordRequestId,
+  toAccessPasswordStoreKey,
+  toAuthEntrySecretStoreKey,
   type AuthCredentials,
-  type ProvidedSecretLookup,
+  type UserEnteredSecretLookup,
 } from './credentials.ts';
 
 type AuthEntry = ConnectionProfile['auth'][number];
@@ -24,11 +24,11 @@ type AuthEntry = ConnectionProfile['auth'][number];
 /** All secrets for a session. `leftOut` names the secrets that the user chose to connect without. */
 export interface SessionSecrets {
   readonly credentials: AuthCredentials[];
-  readonly accessSecrets: AccessSecrets;
+  readonly accessSecrets: ConnectionAccessSecrets;
   readonly leftOut: readonly string[];
 }
 
-export interface RequiredSecretsService {
+export interface ConnectionSecretsProvider {
   /**
    * Lists the secrets that a profile requires but that are not in the secret store. The list also includes secrets that
    * the user has already entered since the app started.
@@ -44,19 +44,19 @@ export interface RequiredSecretsService {
    * Sets the passwords for reaching the servers (SSH, TLS or SASL) that were passed to the app at startup. They are
    * kept until the app exits.
    */
-  provideStartupSecrets(profileId: string, secrets: AccessSecrets): void;
+  provideStartupSecrets(profileId: string, secrets: ConnectionAccessSecrets): void;
   /**
    * Returns the stored and provided secrets for a session.
    *
    * @throws UsageError SecretsMissing if a required secret has not been provided.
    */
   secrets(profile: ConnectionProfile): Promise<SessionSecrets>;
-  readonly getProvided: ProvidedSecretLookup;
+  readonly getProvided: UserEnteredSecretLookup;
   /**
    * Forgets SSH, TLS or SASL passwords that the user entered and that were rejected. The user is then prompted again
    * when the connection is reopened.
    */
-  onSecretsRejected(profileId: string, names: readonly AccessSecretName[]): void;
+  onSecretsRejected(profileId: string, names: readonly ConnectionPasswordName[]): void;
   /** Forgets the secrets that the user entered for a profile, except those that the user chose to keep. */
   onConnectionClosed(profileId: string): void;
   /**
@@ -77,9 +77,9 @@ interface StoredSecretReaders {
   readonly access: ReturnType<typeof createAccessSecretReader>;
 }
 
-export function createRequiredSecretsService(store: SecretStore): RequiredSecretsService {
+export function createConnectionSecretsProvider(store: SecretStore): ConnectionSecretsProvider {
   const answers = new Map<string, Map<string, ProvidedSecret>>();
-  const getProvided: ProvidedSecretLookup = (profileId, secretId) => answers.get(profileId)?.get(secretId)?.secret;
+  const getProvided: UserEnteredSecretLookup = (profileId, secretId) => answers.get(profileId)?.get(secretId)?.secret;
   const forget = (profileId: string, predicate: (secretId: string, answer: ProvidedSecret) => boolean): void => {
     const profileAnswers = answers.get(profileId);
     for (const [id, answer] of profileAnswers ?? []) if (predicate(id, answer)) profileAnswers?.delete(id);
@@ -101,9 +101,9 @@ export function createRequiredSecretsService(store: SecretStore): RequiredSecret
     },
     provideStartupSecrets(profileId, secrets) {
       const profileAnswers = answers.get(profileId) ?? new Map<string, ProvidedSecret>();
-      for (const name of ACCESS_SECRET_NAMES) {
+      for (const name of CONNECTION_PASSWORD_NAMES) {
         const secret = secrets[name];
-        if (secret !== undefined) profileAnswers.set(toRequiredSecretId(name), { secret, keep: true });
+        if (secret !== undefined) profileAnswers.set(toAccessPasswordRequestId(name), { secret, keep: true });
       }
       answers.set(profileId, profileAnswers);
     },
@@ -116,20 +116,20 @@ export function createRequiredSecretsService(store: SecretStore): RequiredSecret
         const secret = (await stored.auth(profile, entry)) ?? getProvided(profile.id, entry.id) ?? null;
         if (secret !== null) credentials.push({ scheme: entry.scheme, user: entry.user, secret });
       }
-      const accessSecrets: Partial<Record<AccessSecretName, string>> = {};
-      const startupNames = ACCESS_SECRET_NAMES.filter(
-        (name) => typeof getProvided(profile.id, toRequiredSecretId(name)) === 'string',
+      const accessSecrets: Partial<Record<ConnectionPasswordName, string>> = {};
+      const startupNames = CONNECTION_PASSWORD_NAMES.filter(
+        (name) => typeof getProvided(profile.id, toAccessPasswordRequestId(name)) === 'string',
       );
       for (const name of new Set([...listRequiredAccessSecrets(profile), ...startupNames])) {
         const secret =
-          (await stored.access(profile, name)) ?? getProvided(profile.id, toRequiredSecretId(name)) ?? null;
+          (await stored.access(profile, name)) ?? getProvided(profile.id, toAccessPasswordRequestId(name)) ?? null;
         if (secret !== null) accessSecrets[name] = secret;
       }
       const leftOut = needs.filter(({ id }) => getProvided(profile.id, id) === null).map(formatSecretName);
       return { credentials, accessSecrets, leftOut };
     },
     onSecretsRejected: (profileId, names) =>
-      forget(profileId, (id) => names.some((name) => toRequiredSecretId(name) === id)),
+      forget(profileId, (id) => names.some((name) => toAccessPasswordRequestId(name) === id)),
     onConnectionClosed: (profileId) => forget(profileId, (_id, { keep }) => !keep),
     onProfileChanged(before, current) {
       if (current === null) answers.delete(before.id);
@@ -141,7 +141,7 @@ export function createRequiredSecretsService(store: SecretStore): RequiredSecret
 async function listMissingSecrets(
   profile: ConnectionProfile,
   stored: StoredSecretReaders,
-  given: ProvidedSecretLookup,
+  given: UserEnteredSecretLookup,
 ): Promise<RequiredSecret[]> {
   const needs: Omit<RequiredSecret, 'answered'>[] = [];
   for (const entry of profile.auth) {
@@ -154,7 +154,7 @@ async function listMissingSecrets(
     if (kind === 'ssh') continue;
     const user = kind === 'sasl' ? (profile.access.sasl?.user ?? '') : '';
     if ((await stored.access(profile, kind)) === null)
-      needs.push({ id: toRequiredSecretId(kind), kind, scheme: '', user });
+      needs.push({ id: toAccessPasswordRequestId(kind), kind, scheme: '', user });
   }
   return needs.map((need) => ({ ...need, answered: given(profile.id, need.id) !== undefined }));
 }
@@ -165,7 +165,7 @@ async function listMissingSecrets(
  */
 function createAuthSecretReader(store: SecretStore) {
   return async ({ id }: ConnectionProfile, entry: AuthEntry): Promise<string | null> => {
-    if (entry.hasSecret) return store.get(toAuthSecretKey(id, entry.id));
+    if (entry.hasSecret) return store.get(toAuthEntrySecretStoreKey(id, entry.id));
     // A digest entry always needs a secret. Other schemes may need none, for example `ip` or a scheme that identifies
     // the client by its connection.
     return entry.scheme === 'digest' ? null : '';
@@ -173,8 +173,8 @@ function createAuthSecretReader(store: SecretStore) {
 }
 
 function createAccessSecretReader(store: SecretStore) {
-  return ({ id }: ConnectionProfile, name: AccessSecretName): Promise<string | null> =>
-    store.get(toAccessSecretKey(id, name));
+  return ({ id }: ConnectionProfile, name: ConnectionPasswordName): Promise<string | null> =>
+    store.get(toAccessPasswordStoreKey(id, name));
 }
 
 /**
@@ -184,8 +184,8 @@ function createAccessSecretReader(store: SecretStore) {
 function listRequiredAccessSecrets({
   access: { tls, sasl, ssh },
   keptSecrets,
-}: ConnectionProfile): readonly AccessSecretName[] {
-  return ACCESS_SECRET_NAMES.filter((name) => {
+}: ConnectionProfile): readonly ConnectionPasswordName[] {
+  return CONNECTION_PASSWORD_NAMES.filter((name) => {
     if (name === 'sasl') return sasl !== null;
     return keptSecrets.includes(name) && (name === 'ssh' ? ssh : (tls?.[name] ?? null)) !== null;
   });

@@ -5,16 +5,16 @@
 
 import type { Random } from '../../../core/base/random.ts';
 import { onCancel } from '../../../core/base/signal.ts';
-import type { RoutePrompt } from '../../contract/route-prompts.ts';
-import type { Caller, HandlersOf, EmitEvent } from '../context.ts';
+import type { ConnectionRoutePrompt } from '../../contract/route-prompts.ts';
+import type { CallingRenderer, CommandHandlersFor, ServiceEventEmitFn } from '../context.ts';
 import type { RoutePrompter, RoutePromptAnswer } from '../ports.ts';
 import { createRandomId } from '../util/ids.ts';
 
 interface PendingPrompt {
-  readonly question: RoutePrompt;
+  readonly question: ConnectionRoutePrompt;
   readonly answer: (answer: RoutePromptAnswer | null) => void;
   /** The renderer that is showing the prompt. */
-  shownBy: Caller | null;
+  shownBy: CallingRenderer | null;
 }
 
 export interface RoutePromptService {
@@ -24,16 +24,16 @@ export interface RoutePromptService {
    * @param connection The connection's name.
    */
   createPrompter(connection: string): RoutePrompter;
-  list(): RoutePrompt[];
-  claim(id: string, caller: Caller): boolean;
+  list(): ConnectionRoutePrompt[];
+  claim(id: string, caller: CallingRenderer): boolean;
   /** Resolves a pending prompt. A null answer means that the user dismissed it. */
   answer(id: string, answer: RoutePromptAnswer | null): void;
 }
 
 /** Creates the prompt service, which all connections share. */
-export function createRoutePromptService(random: Random, emit: EmitEvent): RoutePromptService {
+export function createRoutePromptService(random: Random, emit: ServiceEventEmitFn): RoutePromptService {
   const pending = new Map<string, PendingPrompt>();
-  const list = (): RoutePrompt[] => [...pending.values()].map(({ question }) => question);
+  const list = (): ConnectionRoutePrompt[] => [...pending.values()].map(({ question }) => question);
   const changed = (): void => emit('questions.changed', list());
   return {
     list,
@@ -70,7 +70,7 @@ export function createRoutePromptService(random: Random, emit: EmitEvent): Route
 /** Creates the handlers for the `questions.*` calls. */
 export function createRoutePromptHandlers(
   questions: RoutePromptService,
-): HandlersOf<'questions.list' | 'questions.take' | 'questions.answer'> {
+): CommandHandlersFor<'questions.list' | 'questions.take' | 'questions.answer'> {
   return {
     'questions.list': () => questions.list(),
     'questions.take': ({ id }, { caller }) => questions.claim(id, caller),

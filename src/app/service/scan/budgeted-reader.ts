@@ -7,9 +7,9 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ServerTraits } from '../../../core/model/capabilities.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
+import type { TransferEnsembleConnection } from '../../../core/transfer/endpoint.ts';
 import { RawChildNameList } from '../../../core/transfer/walk/name-list.ts';
-import type { NodeSource } from '../sources/node-source.ts';
+import type { ZnodeTreeSource } from '../sources/node-source.ts';
 import { getStatWithAclFallback } from '../../../core/client/znode-existence.ts';
 
 /** If a znode has more children than this, only their number is reported. */
@@ -30,7 +30,7 @@ export interface NodeReadOperations {
   read(path: string): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null }>;
 }
 
-export const createNodeSourceReadOperations = (source: NodeSource, signal: CancelSignal): NodeReadOperations => ({
+export const createNodeSourceReadOperations = (source: ZnodeTreeSource, signal: CancelSignal): NodeReadOperations => ({
   lacksEphemerals: source.lacksEphemerals === true,
   stat: async (path) => (await source.stat(path, signal))?.stat ?? null,
   async names(path, watch) {
@@ -42,7 +42,7 @@ export const createNodeSourceReadOperations = (source: NodeSource, signal: Cance
   read: (path) => source.read(path, false, signal),
 });
 
-export const createEndpointReadOperations = (endpoint: TransferEndpoint): NodeReadOperations => ({
+export const createEndpointReadOperations = (endpoint: TransferEnsembleConnection): NodeReadOperations => ({
   getTraits: () => endpoint.capabilities,
   stat: async (path) => (await endpoint.read('read', (client) => getStatWithAclFallback(client, path))).stat,
   async names(path) {

@@ -3,17 +3,17 @@
  * can limit the scan rate.
  */
 
-import type { ScanCounts } from '../../contract/scan.ts';
+import type { SubtreeScanCounters } from '../../contract/scan.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError, UsageError } from '../../../core/model/errors.ts';
 import { throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import type { JobController } from '../../../core/transfer/control.ts';
-import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
+import type { TransferEnsembleConnection } from '../../../core/transfer/endpoint.ts';
 import { validateExportFile } from '../../../core/transfer/format/open.ts';
 import { toAbsolutePath, toRelativePath } from '../../../core/transfer/relative-path.ts';
 import type { ExportInput, TransferPlatformUtils } from '../../../core/transfer/ports.ts';
 import { extractSubtreeEntries } from '../../../core/transfer/read-subtree.ts';
-import { isSkippedEntry, type NodeStreamEntry } from '../../../core/transfer/source.ts';
+import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../../../core/transfer/source.ts';
 import { LiveSubtreeWalker, type LiveWalkOptions } from '../../../core/transfer/walk/live-walk.ts';
 
 const MAX_UNREADABLE_PATHS = 20;
@@ -23,18 +23,18 @@ type ScanFields = Pick<LiveWalkOptions, 'acl' | 'data' | 'within'>;
 
 export interface ScanSource {
   /** The connection to the live ensemble, or null for a file. */
-  readonly endpoint: TransferEndpoint | null;
+  readonly endpoint: TransferEnsembleConnection | null;
   /** Whether the source can distinguish container and TTL znodes from persistent ones. */
   readonly kinds: boolean;
   readonly acls: boolean;
-  entries(root: string, fields: ScanFields): AsyncIterable<readonly NodeStreamEntry[]>;
+  entries(root: string, fields: ScanFields): AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>;
 }
 
 export interface ScanContext {
   readonly source: ScanSource;
   readonly control: JobController;
   /** The counters, which the scan updates as it runs. */
-  readonly counts: ScanCounts;
+  readonly counts: SubtreeScanCounters;
   /** Called after every few znodes. The scan awaits it, so that a slow consumer slows the scan down. */
   readonly onStep: () => void | Promise<void>;
 }
@@ -44,7 +44,7 @@ export interface ScanContext {
  *
  * @throws The endpoint's error if it cannot connect.
  */
-export async function openLiveScanSource(endpoint: TransferEndpoint): Promise<ScanSource> {
+export async function openLiveScanSource(endpoint: TransferEnsembleConnection): Promise<ScanSource> {
   await endpoint.prepare();
   return {
     endpoint,
@@ -97,12 +97,12 @@ export async function scanSubtree(
   { source, control, counts, onStep }: ScanContext,
   root: string,
   fields: ScanFields,
-  visit: (path: string, entry: NodeStreamEntry) => void,
+  visit: (path: string, entry: ZnodeRecordOrSkippedEntry) => void,
 ): Promise<void> {
   for await (const batch of source.entries(root, fields)) {
     for (let index = 0; index < batch.length;) {
       for (const end = index + (await control.acquire(batch.length - index)); index < end; index++) {
-        const entry = batch[index] as NodeStreamEntry;
+        const entry = batch[index] as ZnodeRecordOrSkippedEntry;
         if (isSkippedEntry(entry) && entry.left !== 'unreadable') {
           if (entry.path === '') throw new KeeperError(ErrorCode.NoNode, root);
           continue;
@@ -115,6 +115,6 @@ export async function scanSubtree(
   }
 }
 
-export function recordUnreadablePath(counts: ScanCounts, path: string): void {
+export function recordUnreadablePath(counts: SubtreeScanCounters, path: string): void {
   if (counts.unreadable++ < MAX_UNREADABLE_PATHS) counts.unreadablePaths.push(path);
 }

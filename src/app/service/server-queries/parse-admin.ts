@@ -4,7 +4,7 @@
  */
 
 import { DECIMAL_ID_PATTERN, parseDecimalSessionId } from './decimal-id.ts';
-import { formatClientAddress, type ClientConnection } from './parse-cons.ts';
+import { formatClientAddress, type ParsedConsConnection } from './parse-cons.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -35,14 +35,14 @@ const isFields = (value: unknown): value is Fields =>
 const toCount = (value: unknown): number | null => (typeof value === 'number' && value >= 0 ? value : null);
 
 /** Parses the reply to `connections`, for both the plaintext and the secure port. */
-export function parseAdminConnections(fields: Fields): ClientConnection[] {
+export function parseAdminConnectionsReply(fields: Fields): ParsedConsConnection[] {
   return ['connections', 'secure_connections'].flatMap((name) => {
     const all = fields[name];
     return Array.isArray(all) ? all.filter(isFields).flatMap(parseConnection) : [];
   });
 }
 
-function parseConnection(entry: Fields): ClientConnection[] {
+function parseConnection(entry: Fields): ParsedConsConnection[] {
   const [, host = '', port = ''] = /^(?:[^/]*\/)?(.+):(\d{1,5})$/.exec(String(entry['remote_socket_address'])) ?? [];
   if (port === '') return [];
   const session = parseDecimalSessionId(entry['session_id']);
@@ -66,7 +66,7 @@ function parseConnection(entry: Fields): ClientConnection[] {
  * Parses the reply to `dump` into the ephemeral paths of each session. The session expiry times in the reply are
  * ignored, because they use the server's internal clock.
  */
-export const parseAdminEphemerals = (fields: Fields): Map<bigint, string[]> =>
+export const parseAdminDumpEphemerals = (fields: Fields): Map<bigint, string[]> =>
   parsePathsBySession(fields['session_id_to_ephemeral_paths']);
 
 /** Parses the reply to `watches`. */

@@ -3,12 +3,12 @@
  * (KeeperTCPHandler::dumpStats). A connection may have no session. Fields that a line lacks are null.
  */
 
-import { splitIntoCopiedLines } from '../../../core/base/utf8.ts';
+import { splitLinesAndCopy } from '../../../core/base/utf8.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import { parseHexId } from '../../../core/model/zxid.ts';
 
 /** One connection of a client to one server. */
-export interface ClientConnection {
+export interface ParsedConsConnection {
   /** The client's address, such as `10.0.5.17:40112`. An IPv6 address is in brackets. */
   readonly address: string;
   /** The session id, or null if the connection has no session. */
@@ -33,8 +33,8 @@ const IGNORED_LINE = /^\s*(?:null\[\d*\]\(.*\)\s*)?$/;
  * Parses the reply to `cons`. Returns null if it lists no connection. Lines in an unknown format are skipped; see
  * `hasUnreadableConsLine`.
  */
-export function parseCons(text: string): ClientConnection[] | null {
-  const clients = splitIntoCopiedLines(text).flatMap((line) => {
+export function parseCons(text: string): ParsedConsConnection[] | null {
+  const clients = splitLinesAndCopy(text).flatMap((line) => {
     const match = CONNECTION_LINE.exec(line);
     if (match === null) return [];
     const [, host = '', port = '', inner = ''] = match;
@@ -55,7 +55,7 @@ export function hasUnreadableConsLine(text: string): boolean {
 export const formatClientAddress = (host: string, port: number): string =>
   formatServer({ host: host.replace(/^\[(.*)\]$/, '$1').replace(/^0(:0){6}:1$/, '::1'), port });
 
-function parseConnectionStats(inner: string): Omit<ClientConnection, 'address'> {
+function parseConnectionStats(inner: string): Omit<ParsedConsConnection, 'address'> {
   const values = new Map(
     inner.split(',').map((pair) => {
       const index = pair.indexOf('=');

@@ -13,8 +13,8 @@ import { isLoopback } from '../../../core/model/server-address.ts';
 import { withRequestLogging } from '../cluster/cluster-poll.ts';
 import { isWhitelistRefusal } from '../cluster/parse-srvr.ts';
 import { SERVER_QUERY_TIMEOUT_MS } from '../cluster/server-status.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
-import type { ServerCommandSender } from '../ports.ts';
+import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
+import type { MonitoringCommandSender } from '../ports.ts';
 import { parseAdminServerReply } from './parse-admin.ts';
 
 /** The default port of Apache's AdminServer. */
@@ -30,13 +30,13 @@ const REFUSAL_TTL_MS = 30_000;
  */
 const NO_ADMIN_SERVER_TTL_MS = 600_000;
 
-export interface ServerQueryContext {
+export interface ServerQueryDeps {
   readonly clock: Clock;
   readonly servers: readonly ServerAddress[];
   /** Sends a four-letter command over the connection's route. */
-  readonly ask: ServerCommandSender;
+  readonly ask: MonitoringCommandSender;
   /** Sends a command to the AdminServer at the given address. */
-  readonly askAdmin: ServerCommandSender;
+  readonly askAdmin: MonitoringCommandSender;
   /** Returns the ensemble's dynamic configuration, or an empty string if it is missing or unreadable. */
   readonly config: () => Promise<string>;
   /** The commands that each server has refused. The entry `admin` means that its AdminServer is unavailable. */
@@ -44,15 +44,15 @@ export interface ServerQueryContext {
 }
 
 interface RefusalCache {
-  readonly refused: ServerQueryContext['refused'];
+  readonly refused: ServerQueryDeps['refused'];
   commandsExpireAtMs: number;
   adminExpiresAtMs: number;
 }
 
-const refusals = new WeakMap<OpenConnection, RefusalCache>();
+const refusals = new WeakMap<ActiveEnsembleConnection, RefusalCache>();
 
 /** Returns the commands that a connection's servers have refused, after removing expired entries. */
-function getRefusals(connection: OpenConnection, nowMs: number): ServerQueryContext['refused'] {
+function getRefusals(connection: ActiveEnsembleConnection, nowMs: number): ServerQueryDeps['refused'] {
   const cache: RefusalCache = refusals.get(connection) ?? {
     refused: new Map(),
     commandsExpireAtMs: nowMs,
@@ -71,19 +71,19 @@ function getRefusals(connection: OpenConnection, nowMs: number): ServerQueryCont
   return cache.refused;
 }
 
-const rejectAdminQuery: ServerCommandSender = ({ host }) =>
+const rejectAdminQuery: MonitoringCommandSender = ({ host }) =>
   Promise.reject(new ConnectionLostError(`${host}: its AdminServer is not asked`, false));
 
 /**
  * Creates the functions that query the servers of an open connection. Every query appears in the connection's request
  * log. AdminServers are queried only if `sendAdminCommand` is passed.
  */
-export function createServerQueryContext(
-  connection: OpenConnection,
-  askServer: ServerCommandSender,
+export function createServerQueryDeps(
+  connection: ActiveEnsembleConnection,
+  askServer: MonitoringCommandSender,
   clock: Clock,
   sendAdminCommand = rejectAdminQuery,
-): ServerQueryContext {
+): ServerQueryDeps {
   return {
     clock,
     refused: getRefusals(connection, clock.monotonicMs()),
@@ -97,7 +97,7 @@ export function createServerQueryContext(
   };
 }
 
-export function getRefusedCommands({ refused }: ServerQueryContext, server: ServerAddress): Set<string> {
+export function getRefusedCommands({ refused }: ServerQueryDeps, server: ServerAddress): Set<string> {
   const name = formatServer(server);
   const commands = refused.get(name) ?? new Set<string>();
   refused.set(name, commands);
@@ -111,7 +111,7 @@ export function getRefusedCommands({ refused }: ServerQueryContext, server: Serv
  * @throws CancelledError if `signal` aborts.
  */
 export async function queryFourLetterCommand(
-  context: ServerQueryContext,
+  context: ServerQueryDeps,
   server: ServerAddress,
   command: string,
   signal: CancelSignal | undefined,
@@ -130,7 +130,7 @@ export async function queryFourLetterCommand(
  * @throws CancelledError if `signal` aborts.
  */
 export async function queryAdminServer(
-  context: ServerQueryContext,
+  context: ServerQueryDeps,
   server: ServerAddress,
   command: string,
   signal: CancelSignal | undefined,

@@ -4,10 +4,10 @@ import * as v from 'valibot';
 import { Emitter, type Event } from '../../../core/base/emitter.ts';
 import { DEFAULT_APP_SETTINGS, AppSettings } from '../../contract/app.ts';
 import type { CommandParams } from '../../contract/contract.ts';
-import type { HandlersOf, EmitEvent } from '../context.ts';
+import type { CommandHandlersFor, ServiceEventEmitFn } from '../context.ts';
 import type { AppRuntimeInfo, DocumentStore } from '../ports.ts';
 import { openStoredDocument } from './documents.ts';
-import type { NoticeService } from './notices.ts';
+import type { UserNotificationService } from './notices.ts';
 
 const SETTINGS_VERSION = 1;
 
@@ -23,7 +23,11 @@ export interface SettingsService {
 }
 
 /** Creates the settings service. A stored setting that is missing or no longer valid gets its default value. */
-export function createSettingsService(store: DocumentStore, notices: NoticeService, emit: EmitEvent): SettingsService {
+export function createSettingsService(
+  store: DocumentStore,
+  notices: UserNotificationService,
+  emit: ServiceEventEmitFn,
+): SettingsService {
   const document = openStoredDocument(store, notices, {
     title: 'settings',
     version: SETTINGS_VERSION,
@@ -54,7 +58,7 @@ function omitUndefined(change: SettingsChange): Partial<AppSettings> {
 }
 
 /** The saved connection or export file that the UI opens at startup. */
-export interface StartupTarget {
+export interface StartupConnectionOrFile {
   readonly profileId: string | null;
   readonly file: string | null;
 }
@@ -62,10 +66,10 @@ export interface StartupTarget {
 /** Creates the handlers for the `app.*` and `settings.*` calls. */
 export function createAppHandlers(
   appInfo: AppRuntimeInfo,
-  start: () => StartupTarget | Promise<StartupTarget>,
+  start: () => StartupConnectionOrFile | Promise<StartupConnectionOrFile>,
   settings: SettingsService,
-  notices: NoticeService,
-): HandlersOf<'app.info' | 'app.notices' | 'settings.get' | 'settings.set'> {
+  notices: UserNotificationService,
+): CommandHandlersFor<'app.info' | 'app.notices' | 'settings.get' | 'settings.set'> {
   return {
     'app.info': async () => {
       const { profileId, file } = await start();

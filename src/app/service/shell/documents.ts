@@ -4,18 +4,18 @@
  */
 
 import * as v from 'valibot';
-import { errorMessage } from '../../../core/base/error-info.ts';
-import type { ContractSchema } from '../../contract/define.ts';
+import { getErrorMessage } from '../../../core/base/error-info.ts';
+import type { BackendApiSchema } from '../../contract/define.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { DocumentStore, DocumentLoadResult } from '../ports.ts';
-import type { NoticeService } from './notices.ts';
+import type { UserNotificationService } from './notices.ts';
 
 export interface StoredDocumentSpec<T> {
   /** The name used in messages to the user, such as "connections" or "settings". */
   readonly title: string;
   /** The format version, saved in the field `schema`. A document with a higher version is not loaded. */
   readonly version: number;
-  readonly schema: ContractSchema<T>;
+  readonly schema: BackendApiSchema<T>;
   readonly empty: T;
 }
 
@@ -37,7 +37,7 @@ export interface StoredDocument<T> {
 /** Opens a document. It is loaded lazily, on first use. */
 export function openStoredDocument<T>(
   store: DocumentStore,
-  notices: NoticeService,
+  notices: UserNotificationService,
   spec: StoredDocumentSpec<T>,
 ): StoredDocument<T> {
   let loaded: Promise<T> | null = null;
@@ -50,7 +50,7 @@ export function openStoredDocument<T>(
     } catch (error) {
       // The next call retries the load. Nothing is saved until a load succeeds, so existing data cannot be overwritten.
       loaded = null;
-      throw new UsageError('StoreFailed', `the ${title} could not be read: ${errorMessage(error)}`);
+      throw new UsageError('StoreFailed', `the ${title} could not be read: ${getErrorMessage(error)}`);
     }
   };
   const get = (): Promise<T> => (loaded ??= load());
@@ -59,7 +59,7 @@ export function openStoredDocument<T>(
     try {
       await store.save({ schema: spec.version, ...(next as object) });
     } catch (error) {
-      throw new UsageError('StoreFailed', `the ${title} could not be saved: ${errorMessage(error)}`);
+      throw new UsageError('StoreFailed', `the ${title} could not be saved: ${getErrorMessage(error)}`);
     }
     loaded = Promise.resolve(next);
     return next;
@@ -112,7 +112,7 @@ function parseDocument<T>(stored: DocumentLoadResult, spec: StoredDocumentSpec<T
 
 async function loadOrSetAside<T>(
   store: DocumentStore,
-  notices: NoticeService,
+  notices: UserNotificationService,
   spec: StoredDocumentSpec<T>,
 ): Promise<T> {
   const parsed = parseDocument(await store.load(), spec);

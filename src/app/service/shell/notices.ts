@@ -7,19 +7,24 @@ import type { Clock } from '../../../core/base/clock.ts';
 import type { Logger } from '../../../core/base/logger.ts';
 import type { Random } from '../../../core/base/random.ts';
 import type { AppNotice } from '../../contract/app.ts';
-import type { EmitEvent } from '../context.ts';
+import type { ServiceEventEmitFn } from '../context.ts';
 import { createRandomId } from '../util/ids.ts';
 
 const MAX_NOTICES = 100;
 
-export interface NoticeService {
+export interface UserNotificationService {
   /** Adds a notice and emits it to the UI. The message must be one or more complete English sentences. */
   add(level: AppNotice['level'], code: string, message: string): void;
   list(): AppNotice[];
 }
 
 /** Creates the notice service. Notices are held in memory only. */
-export function createNoticeService(clock: Clock, random: Random, logger: Logger, emit: EmitEvent): NoticeService {
+export function createUserNotificationService(
+  clock: Clock,
+  random: Random,
+  logger: Logger,
+  emit: ServiceEventEmitFn,
+): UserNotificationService {
   let notices: AppNotice[] = [];
   return {
     add(level, code, message) {

@@ -2,7 +2,7 @@
 
 import type { SecretStorageState } from '../../contract/secrets.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { HandlersOf, EmitEvent } from '../context.ts';
+import type { CommandHandlersFor, ServiceEventEmitFn } from '../context.ts';
 import type { SecretStorageControl, SecretStore } from '../ports.ts';
 
 const IN_MEMORY_STATE: SecretStorageState = {
@@ -20,8 +20,8 @@ const IN_MEMORY_STATE: SecretStorageState = {
  */
 export function createSecretsHandlers(
   { keeping }: SecretStore,
-  emit: EmitEvent,
-): HandlersOf<'secrets.state' | 'secrets.unlock' | 'secrets.keep'> {
+  emit: ServiceEventEmitFn,
+): CommandHandlersFor<'secrets.state' | 'secrets.unlock' | 'secrets.keep'> {
   keeping?.changed.on((state) => emit('secrets.changed', state));
   const requireStorage = (): SecretStorageControl => {
     if (keeping === undefined) throw new UsageError('SecretsLocked', 'passwords stay in memory here');

@@ -5,9 +5,9 @@
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
-import type { OpenRequest, NativeMenuDefinition } from '../../contract/window.ts';
-import type { HandlersOf, EmitEvent } from '../context.ts';
-import type { HostWindow } from '../ports.ts';
+import type { WindowActivationRequest, NativeMenuDefinition } from '../../contract/window.ts';
+import type { CommandHandlersFor, ServiceEventEmitFn } from '../context.ts';
+import type { NativeWindowFunctions } from '../ports.ts';
 
 /**
  * The renderer's response to a request to close the window. `silent` means that there was no response, because the
@@ -15,14 +15,14 @@ import type { HostWindow } from '../ports.ts';
  */
 export type WindowCloseDecision = 'leave' | 'stay' | 'silent';
 
-export interface WindowBridge {
+export interface RendererWindowBridge {
   /** The number of unsaved edits that the renderer last reported. */
   readonly unsaved: number;
   /**
    * Queues a request from the operating system to open a URL or a file. The request stays in the queue until the
    * renderer fetches it.
    */
-  queueOpenRequest(request: OpenRequest): void;
+  queueOpenRequest(request: WindowActivationRequest): void;
   /**
    * Asks the renderer whether the window may close. The renderer may ask the user. If this method is called again
    * before the answer arrives, the request is sent again, and both calls get the same result.
@@ -46,7 +46,7 @@ const CLOSE_RESPONSE_TIMEOUT_MS = 3_000;
 const MAX_QUEUED_OPEN_REQUESTS = 100;
 
 type HostCall = 'window.showLogs' | 'window.details' | 'window.choosePath' | 'window.saveFile' | 'window.manualPage';
-type WindowHandlers = HandlersOf<
+type WindowHandlers = CommandHandlersFor<
   'window.activate' | 'window.arrivals' | 'window.leave' | 'window.unsaved' | 'window.menus' | HostCall
 >;
 
@@ -58,10 +58,10 @@ type WindowHandlers = HandlersOf<
  */
 export function createWindowBridge(
   clock: Clock,
-  emit: EmitEvent,
-  host?: HostWindow,
-): WindowBridge & { readonly handlers: WindowHandlers } {
-  let openRequests: OpenRequest[] = [];
+  emit: ServiceEventEmitFn,
+  host?: NativeWindowFunctions,
+): RendererWindowBridge & { readonly handlers: WindowHandlers } {
+  let openRequests: WindowActivationRequest[] = [];
   let unsaved = 0;
   let activate: () => void = () => undefined;
   let waiting: readonly ((decision: WindowCloseDecision) => void)[] = [];
@@ -123,7 +123,7 @@ export function createWindowBridge(
 }
 
 /** Forwards calls to the native window. In a browser there is no such window, and the calls return empty results. */
-function createHostHandlers(host: HostWindow | undefined): HandlersOf<HostCall> {
+function createHostHandlers(host: NativeWindowFunctions | undefined): CommandHandlersFor<HostCall> {
   return {
     'window.showLogs': () => {
       host?.showLogs();

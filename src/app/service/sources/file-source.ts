@@ -3,15 +3,15 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { NodeReadResult } from '../../contract/nodes.ts';
-import type { ReadOrigin } from '../../contract/shapes.ts';
+import type { ReadServerZxidAndTime } from '../../contract/shapes.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError, UsageError } from '../../../core/model/errors.ts';
 import { toRelativePath } from '../../../core/transfer/relative-path.ts';
 import type { IndexedExportFile } from '../../../core/transfer/format/index-file.ts';
 import type { IndexedExportNode } from '../../../core/transfer/format/node-index.ts';
 import type { NodeRecord } from '../../../core/transfer/record.ts';
-import { asContractData } from '../util/plain-bytes.ts';
-import type { NodeSource } from './node-source.ts';
+import { asArrayBufferBytesOrNull } from '../util/plain-bytes.ts';
+import type { ZnodeTreeSource } from './node-source.ts';
 
 /** The effective permissions for a znode in a file. They are all unknown, because a file has no session. */
 export const UNKNOWN_PERMISSIONS = { read: null, write: null, create: null, delete: null, admin: null };
@@ -28,7 +28,11 @@ export interface ExportFileRef {
  *
  * @param read Where, at which zxid and when the export was made. It is attached to every read result.
  */
-export function createExportFileSource(name: ExportFileRef, indexed: IndexedExportFile, read: ReadOrigin): NodeSource {
+export function createExportFileSource(
+  name: ExportFileRef,
+  indexed: IndexedExportFile,
+  read: ReadServerZxidAndTime,
+): ZnodeTreeSource {
   const find = (path: string): IndexedExportNode => {
     const node = indexed.find(toRelativePath('/', path));
     if (node === null) throw new KeeperError(ErrorCode.NoNode, path);
@@ -63,7 +67,7 @@ export function createExportFileSource(name: ExportFileRef, indexed: IndexedExpo
       const { node, record } = await readRecord(path, signal);
       return {
         path,
-        data: asContractData(record.data),
+        data: asArrayBufferBytesOrNull(record.data),
         stat: node.stat,
         read,
         ...(node.hasStat ? {} : { noStat: true }),

@@ -7,7 +7,7 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { CommandResult } from '../../contract/contract.ts';
 import type { ChildListResult, NodeReadResult, TreeRowStat } from '../../contract/nodes.ts';
-import type { TransferSide } from '../../contract/jobs.ts';
+import type { TransferSourceOrTarget } from '../../contract/jobs.ts';
 import type { ServerTraits } from '../../../core/model/capabilities.ts';
 
 export interface ListChildrenOptions {
@@ -17,7 +17,7 @@ export interface ListChildrenOptions {
   readonly watch: boolean;
 }
 
-export interface NodeSource {
+export interface ZnodeTreeSource {
   /** True if the source does not include ephemeral znodes, as in some export files. */
   readonly lacksEphemerals?: boolean;
   /**
@@ -52,5 +52,5 @@ export interface NodeSource {
    */
   acl(path: string, signal: CancelSignal): Promise<CommandResult<'acl.read'>>;
   /** Returns a reference to the subtree at `path`, which a transfer job can use as its source or target. */
-  toTransferSide(path: string): TransferSide;
+  toTransferSide(path: string): TransferSourceOrTarget;
 }

@@ -6,52 +6,52 @@
 import { invariant } from '../../../core/base/invariant.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { PROFILE_DEFAULTS, type ConnectionState } from '../../contract/connections.ts';
-import type { FileSourceInfo } from '../../contract/sources.ts';
+import type { OfflineSourceMetadata } from '../../contract/sources.ts';
 import type { SessionChangeSelector } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
 import { createThrottle } from '../../../core/tasks/throttle.ts';
 import { indexExportFile, type IndexedExportFile } from '../../../core/transfer/format/index-file.ts';
-import type { EmitEvent } from '../context.ts';
-import type { PlatformPorts } from '../ports.ts';
+import type { ServiceEventEmitFn } from '../context.ts';
+import type { PlatformAdapters } from '../ports.ts';
 import { createRandomId } from '../util/ids.ts';
 import { createExportFileSource, type ExportFileRef } from './file-source.ts';
-import type { NodeSource } from './node-source.ts';
-import type { HistoricalTree, DisplayedPointInTime, SourceProvider } from './source-provider.ts';
+import type { ZnodeTreeSource } from './node-source.ts';
+import type { HistoricalTree, DisplayedPointInTime, OfflineSourceProvider } from './source-provider.ts';
 
 /** The maximum number of open files. The index of each file (without znode data) is held in memory. */
 export const MAX_OPEN_FILES = 16;
 const PROGRESS_INTERVAL_MS = 200;
 
-export interface OpenFileSource {
+export interface FileBackedConnection {
   readonly state: ConnectionState;
-  readonly source: NodeSource;
+  readonly source: ZnodeTreeSource;
   /** The point in time that a data directory is shown at. Absent for an export file. */
   readonly pointInTime?: DisplayedPointInTime;
   /** Releases the file's resources when the user closes it. */
   readonly close?: () => void;
 }
 
-/** A data directory that a `SourceProvider` has opened. */
-export interface OpenedDataDirectory extends Required<Pick<OpenFileSource, 'pointInTime' | 'close'>> {
-  readonly info: FileSourceInfo;
+/** A data directory that a `OfflineSourceProvider` has opened. */
+export interface OpenedDataDirectory extends Required<Pick<FileBackedConnection, 'pointInTime' | 'close'>> {
+  readonly info: OfflineSourceMetadata;
   readonly openedMs: number;
   /**
    * Creates the source from which the UI reads znodes.
    *
    * @param name The name under which the app shows the directory.
    */
-  createSource(name: string): NodeSource;
+  createSource(name: string): ZnodeTreeSource;
 }
 
 export class OpenFileRegistry {
-  readonly #ports: Pick<PlatformPorts, 'transfer' | 'clock' | 'random'>;
-  readonly #emit: EmitEvent;
-  readonly #open = new Map<string, OpenFileSource>();
+  readonly #ports: Pick<PlatformAdapters, 'transfer' | 'clock' | 'random'>;
+  readonly #emit: ServiceEventEmitFn;
+  readonly #open = new Map<string, FileBackedConnection>();
   #loadingCount = 0;
-  #provider: SourceProvider | undefined;
+  #provider: OfflineSourceProvider | undefined;
 
-  constructor(ports: Pick<PlatformPorts, 'transfer' | 'clock' | 'random'>, emit: EmitEvent) {
+  constructor(ports: Pick<PlatformAdapters, 'transfer' | 'clock' | 'random'>, emit: ServiceEventEmitFn) {
     this.#ports = ports;
     this.#emit = emit;
   }
@@ -60,12 +60,12 @@ export class OpenFileRegistry {
    * Registers the provider that opens data directories. Only one provider may be registered, because a saved job does
    * not record which provider it needs when it is resumed.
    */
-  registerProvider(provider: SourceProvider): void {
+  registerProvider(provider: OfflineSourceProvider): void {
     invariant(this.#provider === undefined, 'a source provider is already registered');
     this.#provider = provider;
   }
 
-  find(connectionId: string): OpenFileSource | undefined {
+  find(connectionId: string): FileBackedConnection | undefined {
     return this.#open.get(connectionId);
   }
 
@@ -143,7 +143,7 @@ export class OpenFileRegistry {
   }
 
   /** Finds an open export by name and size. A different size means that the file has changed and must be read again. */
-  #findOpenExport(file: string, bytes: number): OpenFileSource | undefined {
+  #findOpenExport(file: string, bytes: number): FileBackedConnection | undefined {
     return [...this.#open.values()].find(({ state: { source } }) => source?.file === file && source.bytes === bytes);
   }
 
@@ -151,7 +151,7 @@ export class OpenFileRegistry {
     const nowMs = this.#ports.clock.wallMs();
     const { format, source: from, root, atMs, zxid, acls } = indexed.facts;
     const can = { write: false, watch: false, acls, servers: false };
-    const sourceInfo: FileSourceInfo = {
+    const sourceInfo: OfflineSourceMetadata = {
       kind: 'file',
       can,
       file,
@@ -183,7 +183,7 @@ export class OpenFileRegistry {
 /** Presents a file as a connection that is connected and read-only and has no session. */
 function toConnectionState(
   connectionId: string,
-  source: FileSourceInfo,
+  source: OfflineSourceMetadata,
   chroot: string,
   nowMs: number,
 ): ConnectionState {

@@ -6,7 +6,7 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { LiveSubtreeRef } from '../../../core/transfer/api.ts';
 import type { ConnectionState } from '../../contract/connections.ts';
-import type { SessionChangeSelector, TransferNode } from '../../contract/jobs.ts';
+import type { SessionChangeSelector, TransferZnodeDetails } from '../../contract/jobs.ts';
 import type { ScanSource } from '../scan/scan-source.ts';
 
 export interface OpenFileOptions {
@@ -19,7 +19,7 @@ export interface OpenFileOptions {
  * Opens a kind of offline znode source, such as a server's data directory. A feature adds its provider with
  * `OpenFileRegistry.registerProvider`.
  */
-export interface SourceProvider {
+export interface OfflineSourceProvider {
   /**
    * Returns whether this provider can open the file or directory. If no provider can, the path is opened as an export
    * file.
@@ -48,7 +48,7 @@ export interface DisplayedPointInTime {
 /** A tree at one point in time. It never changes, so jobs and scans can read it at their own pace. */
 export interface HistoricalTree {
   /** Returns the znode at `path`, or null if it does not exist. */
-  readNode(path: string): TransferNode | null;
+  readNode(path: string): TransferZnodeDetails | null;
   /**
    * Checks that the tree could be fully reconstructed.
    *

@@ -3,21 +3,21 @@
  * connection or file.
  */
 
-import type { TransferSide, TransferJobSpec } from '../../contract/jobs.ts';
-import type { IdentityDeps } from '../acl/identities.ts';
+import type { TransferSourceOrTarget, TransferJobSpec } from '../../contract/jobs.ts';
+import type { SessionIdentityLookupDeps } from '../acl/identities.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { HandlersOf, EmitEvent } from '../context.ts';
-import type { PlatformPorts } from '../ports.ts';
-import { readValueSummaries } from '../nodes/value-summaries.ts';
+import type { CommandHandlersFor, ServiceEventEmitFn } from '../context.ts';
+import type { PlatformAdapters } from '../ports.ts';
+import { readZnodeDataSummaries } from '../nodes/value-summaries.ts';
 import { countSubtreeNodes } from './count-nodes.ts';
-import { createLiveNodeSource } from './live-source.ts';
+import { createZnodeSourceForLiveEnsemble } from './live-source.ts';
 import { OpenFileRegistry } from './opened-files.ts';
-import type { NodeSource } from './node-source.ts';
+import type { ZnodeTreeSource } from './node-source.ts';
 
-export interface NodeSourceRegistryDeps extends IdentityDeps {
-  readonly ports: Pick<PlatformPorts, 'transfer' | 'clock' | 'random'>;
+export interface NodeSourceRegistryDeps extends SessionIdentityLookupDeps {
+  readonly ports: Pick<PlatformAdapters, 'transfer' | 'clock' | 'random'>;
   readonly connections: ConnectionsService;
-  readonly emit: EmitEvent;
+  readonly emit: ServiceEventEmitFn;
 }
 
 export class NodeSourceRegistry {
@@ -30,10 +30,10 @@ export class NodeSourceRegistry {
   }
 
   /** @throws UsageError UnknownConnection if no connection or file with this id is open. */
-  get(connectionId: string): NodeSource {
+  get(connectionId: string): ZnodeTreeSource {
     return (
       this.files.find(connectionId)?.source ??
-      createLiveNodeSource(this.#deps, this.#deps.connections.get(connectionId))
+      createZnodeSourceForLiveEnsemble(this.#deps, this.#deps.connections.get(connectionId))
     );
   }
 
@@ -49,7 +49,7 @@ export class NodeSourceRegistry {
    * @throws UsageError UnknownConnection if the job's source or target is not open.
    */
   resolveJobSides<W extends TransferJobSpec>(work: W): W {
-    const side = (each: TransferSide): TransferSide =>
+    const side = (each: TransferSourceOrTarget): TransferSourceOrTarget =>
       each.kind === 'live' ? this.get(each.connectionId).toTransferSide(each.path) : each;
     if (work.kind === 'compare') return { ...work, a: side(work.a), b: side(work.b) };
     if (work.kind === 'export' && this.files.find(work.connectionId)?.pointInTime !== undefined)
@@ -73,7 +73,7 @@ type SourceCommandName =
 export function createSourceHandlers(
   sources: NodeSourceRegistry,
   connections: ConnectionsService,
-): HandlersOf<SourceCommandName> {
+): CommandHandlersFor<SourceCommandName> {
   const { files } = sources;
   return {
     'tree.children': ({ connectionId, path, wideAbove, watch }, { signal }) =>
@@ -83,7 +83,7 @@ export function createSourceHandlers(
       nodes: await countSubtreeNodes(files, connections, connectionId, path, signal),
     }),
     'node.briefs': ({ connectionId, paths }, { signal }) =>
-      readValueSummaries(sources.get(connectionId), paths, signal),
+      readZnodeDataSummaries(sources.get(connectionId), paths, signal),
     'node.read': ({ connectionId, path, watch, newest }, { signal }) =>
       sources.get(connectionId).read(path, watch, signal, newest),
     'node.stat': ({ connectionId, path }, { signal }) => sources.get(connectionId).stat(path, signal),

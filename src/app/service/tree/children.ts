@@ -7,10 +7,10 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ChildListResult } from '../../contract/nodes.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
-import { toReadOrigin } from '../connections/read-info.ts';
+import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
+import { getServerZxidAndTimeOfReply } from '../connections/read-info.ts';
 import type { ListChildrenOptions } from '../sources/node-source.ts';
-import { asContractBytes } from '../util/plain-bytes.ts';
+import { asArrayBufferBytes } from '../util/plain-bytes.ts';
 
 /** Before listing children, the cached child count is read again if it is older than this. */
 const COUNT_CACHE_TTL_MS = 30_000;
@@ -21,7 +21,7 @@ const COUNT_CACHE_TTL_MS = 30_000;
  * @throws KeeperError NoNode or NoAuth, or any other client error.
  */
 export async function listChildren(
-  connection: OpenConnection,
+  connection: ActiveEnsembleConnection,
   path: string,
   { wideAbove, watch }: ListChildrenOptions,
   nowMs: number,
@@ -36,7 +36,7 @@ export async function listChildren(
     if (stat === null) throw new KeeperError(ErrorCode.NoNode, path);
     notes.counts.set(path, { count: stat.numChildren, atMs: nowMs });
     if (stat.numChildren > wideAbove) {
-      return { kind: 'wide', count: stat.numChildren, stat, read: toReadOrigin(reply) };
+      return { kind: 'wide', count: stat.numChildren, stat, read: getServerZxidAndTimeOfReply(reply) };
     }
   }
   const { names, count, stat, reply } = await client.getChildrenRaw(path, {
@@ -44,5 +44,5 @@ export async function listChildren(
     watch: connection.stale.getWatcher(path, watch),
   });
   notes.counts.set(path, { count, atMs: nowMs });
-  return { kind: 'listed', count, names: asContractBytes(names), stat, read: toReadOrigin(reply) };
+  return { kind: 'listed', count, names: asArrayBufferBytes(names), stat, read: getServerZxidAndTimeOfReply(reply) };
 }

@@ -15,7 +15,7 @@ import { KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { getEffectivePermissions } from '../../../core/model/acl-rights.ts';
 import type { CachedSessionIdentities } from '../connections/connection-cache.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
+import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
 import { cacheNodeAcl } from '../nodes/remember-acl.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 
@@ -30,8 +30,8 @@ const MAX_CONCURRENT_ROWS = 48;
  * @param nowMs The current monotonic time.
  * @throws CancelledError, or a transient error such as ConnectionLostError, because those affect every row.
  */
-export async function readTreeRowStats(
-  connection: OpenConnection,
+export async function readZnodeStatsForTreeRows(
+  connection: ActiveEnsembleConnection,
   identities: () => Promise<CachedSessionIdentities>,
   paths: readonly string[],
   nowMs: number,
@@ -55,7 +55,11 @@ export async function readTreeRowStats(
 }
 
 /** Returns the stat of a znode, or the name of the server error, such as `NoNode`. */
-async function readStat(connection: OpenConnection, path: string, signal: CancelSignal): Promise<Stat | string> {
+async function readStat(
+  connection: ActiveEnsembleConnection,
+  path: string,
+  signal: CancelSignal,
+): Promise<Stat | string> {
   try {
     const { stat } = await connection.client.exists(path, { signal });
     return stat ?? 'NoNode';
@@ -66,7 +70,7 @@ async function readStat(connection: OpenConnection, path: string, signal: Cancel
 }
 
 async function readIsLocked(
-  connection: OpenConnection,
+  connection: ActiveEnsembleConnection,
   identities: () => Promise<CachedSessionIdentities>,
   path: string,
   signal: CancelSignal,

@@ -6,11 +6,11 @@
 /**
  * Narrows the type of a byte array without copying it. This is safe because the app never creates a SharedArrayBuffer.
  */
-export function asContractBytes(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
+export function asArrayBufferBytes(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   return bytes as Uint8Array<ArrayBuffer>;
 }
 
-/** Like `asContractBytes`, but for znode data, where null is distinct from an empty array. */
-export function asContractData(data: Uint8Array | null): Uint8Array<ArrayBuffer> | null {
-  return data === null ? null : asContractBytes(data);
+/** Like `asArrayBufferBytes`, but for znode data, where null is distinct from an empty array. */
+export function asArrayBufferBytesOrNull(data: Uint8Array | null): Uint8Array<ArrayBuffer> | null {
+  return data === null ? null : asArrayBufferBytes(data);
 }

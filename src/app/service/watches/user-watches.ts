@@ -3,12 +3,12 @@
 import type { Clock } from '../../../core/base/clock.ts';
 import type { WatchedEvent, Watcher, ZooKeeper } from '../../../core/client/api.ts';
 import { isNoAuthError } from '../../../core/client/znode-existence.ts';
-import type { WatchInfo } from '../../contract/watches.ts';
+import type { UserWatchStatus } from '../../contract/watches.ts';
 import { EventType } from '../../../core/model/watch.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 
 /** The event feed shows a znode's data only up to this size. */
-export const MAX_FEED_VALUE_BYTES = 4_096;
+export const MAX_EVENT_FEED_VALUE_BYTES = 4_096;
 const CHANGED_INTERVAL_MS = 250;
 /** The maximum number of concurrent data reads for the event feed. Further events are shown without their data. */
 const MAX_CONCURRENT_READS = 8;
@@ -18,7 +18,7 @@ const MAX_FIRED_WATCHES = 100;
 export interface UserWatch {
   readonly watchId: string;
   readonly path: string;
-  readonly kind: WatchInfo['kind'];
+  readonly kind: UserWatchStatus['kind'];
   readonly oneShot: boolean;
   readonly setAtMs: number;
   readonly watcher: Watcher;
@@ -54,7 +54,7 @@ export class UserWatchRegistry {
   constructor(
     connectionId: string,
     clock: Clock,
-    onChange: (watches: WatchInfo[]) => void,
+    onChange: (watches: UserWatchStatus[]) => void,
     onUncovered: (path: string) => void,
   ) {
     this.#onUncovered = onUncovered;
@@ -64,7 +64,7 @@ export class UserWatchRegistry {
   }
 
   /** Creates a watch that is not set on the server yet. Call `add` once it is set. */
-  prepare(watchId: string, path: string, kind: WatchInfo['kind']): UserWatch {
+  prepare(watchId: string, path: string, kind: UserWatchStatus['kind']): UserWatch {
     const watch: UserWatch = {
       watchId,
       path,
@@ -103,7 +103,7 @@ export class UserWatchRegistry {
   }
 
   /** Returns the kinds of the active watches at exactly this path. */
-  kindsAt(path: string): Set<WatchInfo['kind']> {
+  kindsAt(path: string): Set<UserWatchStatus['kind']> {
     return new Set(
       [...this.#watches.values()]
         .filter((watch) => watch.path === path && watch.ended === null)
@@ -151,11 +151,11 @@ export class UserWatchRegistry {
     this.#throttle.request();
   }
 
-  list(): WatchInfo[] {
+  list(): UserWatchStatus[] {
     return [...this.#watches.values()].map((watch) => this.infoOf(watch));
   }
 
-  infoOf(watch: UserWatch): WatchInfo {
+  infoOf(watch: UserWatch): UserWatchStatus {
     const { watcher: _, ...info } = watch;
     return { ...info, connectionId: this.#connectionId };
   }
@@ -187,7 +187,7 @@ export class UserWatchRegistry {
     this.#reads++;
     return client
       .getData(path)
-      .then(({ data, stat }) => ((data?.length ?? 0) > MAX_FEED_VALUE_BYTES ? null : { data, mzxid: stat.mzxid }))
+      .then(({ data, stat }) => ((data?.length ?? 0) > MAX_EVENT_FEED_VALUE_BYTES ? null : { data, mzxid: stat.mzxid }))
       .catch((error: unknown) => (isNoAuthError(error) ? 'refused' : null))
       .finally(() => this.#reads--);
   }

@@ -2,16 +2,16 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
-import type { WatchInfo } from '../../contract/watches.ts';
+import type { UserWatchStatus } from '../../contract/watches.ts';
 import { UsageError, ZooError, isKeeperError } from '../../../core/model/errors.ts';
 import { AddWatchMode, WatcherType } from '../../../core/model/watch.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import type { OpenConnection } from '../connections/open-connection.ts';
-import type { HandlersOf } from '../context.ts';
-import type { PlatformPorts } from '../ports.ts';
+import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
+import type { CommandHandlersFor } from '../context.ts';
+import type { PlatformAdapters } from '../ports.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
 import { createRandomId } from '../util/ids.ts';
-import { MAX_FEED_VALUE_BYTES, type UserWatch } from './user-watches.ts';
+import { MAX_EVENT_FEED_VALUE_BYTES, type UserWatch } from './user-watches.ts';
 
 export const MAX_USER_WATCHES = 1_000;
 
@@ -22,12 +22,12 @@ export const MAX_USER_WATCHES = 1_000;
  * @throws KeeperError NoNode for a data or children watch, or Unimplemented for a persistent watch before 3.6.
  */
 async function addWatch(
-  connection: OpenConnection,
+  connection: ActiveEnsembleConnection,
   watchId: string,
   path: string,
-  kind: WatchInfo['kind'],
+  kind: UserWatchStatus['kind'],
   signal: CancelSignal,
-): Promise<WatchInfo> {
+): Promise<UserWatchStatus> {
   const { watches, client } = connection;
   await rejectConflictingWatch(connection, path, kind);
   if (watches.size + watches.pendingCount >= MAX_USER_WATCHES) {
@@ -57,7 +57,7 @@ async function addWatch(
  * Sets the user's watches again after a new session has replaced the old one. The watches are set one at a time. If a
  * watch cannot be set, it stays in the list with the state "ended".
  */
-export async function restoreUserWatches(connection: OpenConnection): Promise<void> {
+export async function restoreUserWatches(connection: ActiveEnsembleConnection): Promise<void> {
   const { client } = connection;
   const { signal } = createCancelSource();
   try {
@@ -81,9 +81,9 @@ export async function restoreUserWatches(connection: OpenConnection): Promise<vo
  * per session and path (ZOOKEEPER-4466).
  */
 async function rejectConflictingWatch(
-  connection: OpenConnection,
+  connection: ActiveEnsembleConnection,
   path: string,
-  kind: WatchInfo['kind'],
+  kind: UserWatchStatus['kind'],
 ): Promise<void> {
   const conflictingKind = findConflictingKind(connection.watches.kindsAt(path), kind);
   if (conflictingKind === undefined || (await connection.client.identifyServer()).features.mixedWatchModes === 'yes')
@@ -95,16 +95,20 @@ async function rejectConflictingWatch(
 }
 
 function findConflictingKind(
-  existingKinds: ReadonlySet<WatchInfo['kind']>,
-  kind: WatchInfo['kind'],
-): WatchInfo['kind'] | undefined {
+  existingKinds: ReadonlySet<UserWatchStatus['kind']>,
+  kind: UserWatchStatus['kind'],
+): UserWatchStatus['kind'] | undefined {
   const persistentKind = (['persistent', 'recursive'] as const).filter(
     (each) => each !== kind && existingKinds.has(each),
   )[0];
   return persistentKind ?? (kind === 'recursive' && existingKinds.has('children') ? 'children' : undefined);
 }
 
-async function setOnServer(connection: OpenConnection, watch: UserWatch, signal: CancelSignal): Promise<void> {
+async function setOnServer(
+  connection: ActiveEnsembleConnection,
+  watch: UserWatch,
+  signal: CancelSignal,
+): Promise<void> {
   const { client } = connection;
   const { path, kind, watcher } = watch;
   switch (kind) {
@@ -134,19 +138,19 @@ async function setOnServer(connection: OpenConnection, watch: UserWatch, signal:
  * Caches the znode's current data, so that the activity feed can show the old value after a change. If the session may
  * not read the znode, the watch is marked `unread`, because the server may send no events for it.
  */
-async function readOldValue(connection: OpenConnection, watch: UserWatch): Promise<void> {
+async function readOldValue(connection: ActiveEnsembleConnection, watch: UserWatch): Promise<void> {
   const { path } = watch;
   const value = await connection.watches.readValue(connection.client, path);
   if (value === 'refused') watch.unread = true;
   else if (value !== null) cacheValue(connection, path, value.data, value.mzxid);
 }
 
-function cacheValue({ notes }: OpenConnection, path: string, data: Uint8Array | null, mzxid: bigint): void {
-  if ((data?.length ?? 0) <= MAX_FEED_VALUE_BYTES) notes.values.set(path, { data, mzxid });
+function cacheValue({ notes }: ActiveEnsembleConnection, path: string, data: Uint8Array | null, mzxid: bigint): void {
+  if ((data?.length ?? 0) <= MAX_EVENT_FEED_VALUE_BYTES) notes.values.set(path, { data, mzxid });
 }
 
 /** Maps each kind of watch to the server's watcher type. */
-const WATCHER_TYPES: Readonly<Record<WatchInfo['kind'], WatcherType>> = {
+const WATCHER_TYPES: Readonly<Record<UserWatchStatus['kind'], WatcherType>> = {
   data: WatcherType.Data,
   exists: WatcherType.Data,
   children: WatcherType.Children,
@@ -154,7 +158,7 @@ const WATCHER_TYPES: Readonly<Record<WatchInfo['kind'], WatcherType>> = {
   recursive: WatcherType.PersistentRecursive,
 };
 
-async function removeWatch(connection: OpenConnection, watchId: string, signal: CancelSignal): Promise<void> {
+async function removeWatch(connection: ActiveEnsembleConnection, watchId: string, signal: CancelSignal): Promise<void> {
   const watch = connection.watches.find(watchId);
   if (watch === undefined) throw new UsageError('UnknownWatch', `there is no watch ${watchId}`);
   if (watch.ended === null && !connection.ended) await removeFromServer(connection.client, watch, signal);
@@ -179,8 +183,8 @@ async function removeFromServer(
 
 export function createWatchHandlers(
   connections: ConnectionsService,
-  { random }: Pick<PlatformPorts, 'random'>,
-): HandlersOf<'watches.add' | 'watches.remove' | 'watches.list' | 'feed.history' | 'requests.history'> {
+  { random }: Pick<PlatformAdapters, 'random'>,
+): CommandHandlersFor<'watches.add' | 'watches.remove' | 'watches.list' | 'feed.history' | 'requests.history'> {
   return {
     'watches.add': ({ connectionId, path, kind }, { signal }) =>
       addWatch(connections.get(connectionId), createRandomId(random), path, kind, signal),

@@ -7,10 +7,10 @@ import { createBirpc } from 'birpc';
 import type { CommandName, EventName, EventPayload, CommandParams, CommandResult } from '../../contract/contract.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import type { RpcCallOutcome, BackendRpcFunctions, RendererRpcFunctions } from '../../contract/wire-api.ts';
-import { LinkSendError, ListenerSet, type HostLink, type HostLinkState } from './link.ts';
-import { toPlainData } from './plain-value.ts';
+import { LinkSendError, ListenerSet, type BackendConnection, type BackendConnectionState } from './link.ts';
+import { deepCopyWithoutVueProxies } from './plain-value.ts';
 
-export type { HostLink, HostLinkState } from './link.ts';
+export type { BackendConnection, BackendConnectionState } from './link.ts';
 
 /** A failed API call. `failure` comes from the host, or is created by the client if the host could not be reached. */
 export class ApiError extends Error {
@@ -31,7 +31,7 @@ export interface CallOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-export interface Api {
+export interface BackendApiClient {
   /**
    * Calls a command on the host.
    *
@@ -44,9 +44,9 @@ export interface Api {
    * @returns A function that removes the listener.
    */
   on<N extends EventName>(event: N, listener: (payload: EventPayload<N>) => void): () => void;
-  readonly linkState: HostLinkState;
+  readonly linkState: BackendConnectionState;
   /** Subscribes to link state changes, and returns a function that removes the listener. */
-  onLinkState(listener: (state: HostLinkState) => void): () => void;
+  onLinkState(listener: (state: BackendConnectionState) => void): () => void;
   /** Retries a lost link immediately. */
   reconnect(): void;
   close(): void;
@@ -58,7 +58,7 @@ const CONNECTION_LOST_CODE = 'ConnectionLost';
  * Creates the typed API client over a link. Calls made before the link first opens wait for it. Calls made while the
  * link is lost fail immediately.
  */
-export function createApi(link: HostLink): Api {
+export function createBackendApiClient(link: BackendConnection): BackendApiClient {
   const listeners = new Map<string, ListenerSet<unknown>>();
   const event: RendererRpcFunctions['event'] = (name, payload) => {
     try {
@@ -99,7 +99,7 @@ export function createApi(link: HostLink): Api {
     };
     signal?.addEventListener('abort', cancel, { once: true });
     try {
-      return unwrapOutcome(await rpc.call(callId, name, toPlainData(params)));
+      return unwrapOutcome(await rpc.call(callId, name, deepCopyWithoutVueProxies(params)));
     } catch (error) {
       throw toApiError(error, link.state);
     } finally {
@@ -127,7 +127,7 @@ export function createApi(link: HostLink): Api {
  * Resolves when the link to the backend is open. The function waits only while the link is connecting for the first
  * time. If the link has been lost or closed, the promise rejects immediately.
  */
-function waitUntilOpen(link: HostLink, signal: AbortSignal | undefined): Promise<void> {
+function waitUntilOpen(link: BackendConnection, signal: AbortSignal | undefined): Promise<void> {
   if (link.state.kind === 'open') return Promise.resolve();
   if (link.state.kind !== 'connecting')
     return Promise.reject(new ApiError(createConnectionLostFailure(link.state, true)));
@@ -154,7 +154,7 @@ function unwrapOutcome(outcome: RpcCallOutcome): unknown {
 }
 
 /** Converts any error to an ApiError, the only error class that callers handle. */
-function toApiError(error: unknown, state: HostLinkState): ApiError {
+function toApiError(error: unknown, state: BackendConnectionState): ApiError {
   if (error instanceof ApiError) return error;
   if (error instanceof LinkSendError) {
     return error.code === 'NotOpen'
@@ -172,7 +172,7 @@ function toApiError(error: unknown, state: HostLinkState): ApiError {
  *
  * @param unsent True if the call was definitely never sent, which makes a retry safe.
  */
-function createConnectionLostFailure(state: HostLinkState, unsent: boolean): Failure {
+function createConnectionLostFailure(state: BackendConnectionState, unsent: boolean): Failure {
   const reasonSuffix = state.reason === null ? '' : ` (${state.reason})`;
   const message = unsent
     ? `there is no connection to Zooscope${reasonSuffix}`

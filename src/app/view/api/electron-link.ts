@@ -4,14 +4,14 @@
  */
 
 import type { PreloadBridge } from '../../contract/wire-api.ts';
-import { LinkSendError, ListenerSet, type HostLink, type HostLinkState } from './link.ts';
+import { LinkSendError, ListenerSet, type BackendConnection, type BackendConnectionState } from './link.ts';
 
 /** Creates the UI's connection to the backend through Electron's preload script. The connection is open immediately. */
-export function createElectronLink(bridge: PreloadBridge): HostLink {
-  const stateListeners = new ListenerSet<HostLinkState>();
+export function createElectronHostLink(bridge: PreloadBridge): BackendConnection {
+  const stateListeners = new ListenerSet<BackendConnectionState>();
   const frameListeners = new ListenerSet<unknown>();
-  let state: HostLinkState = { kind: 'open', reason: null, opened: 1, retryAtMs: null };
-  const setState = (change: Partial<HostLinkState>): void => {
+  let state: BackendConnectionState = { kind: 'open', reason: null, opened: 1, retryAtMs: null };
+  const setState = (change: Partial<BackendConnectionState>): void => {
     state = { ...state, reason: null, ...change };
     stateListeners.emit(state);
   };

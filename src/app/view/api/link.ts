@@ -10,7 +10,7 @@
  * - lost: The connection failed. It is retried at `retryAtMs`, or only manually if that is null.
  * - closed: The link has ended, because `close()` was called or the host no longer accepts this page.
  */
-export interface HostLinkState {
+export interface BackendConnectionState {
   readonly kind: 'connecting' | 'open' | 'lost' | 'closed';
   /** A short English explanation for the user, or null if there is no problem. */
   readonly reason: string | null;
@@ -23,10 +23,10 @@ export interface HostLinkState {
   readonly retryAtMs: number | null;
 }
 
-export interface HostLink {
-  readonly state: HostLinkState;
+export interface BackendConnection {
+  readonly state: BackendConnectionState;
   /** Subscribes to state changes, and returns a function that removes the listener. */
-  onState(listener: (state: HostLinkState) => void): () => void;
+  onState(listener: (state: BackendConnectionState) => void): () => void;
   /**
    * Sends one frame.
    *

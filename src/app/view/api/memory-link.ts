@@ -3,10 +3,10 @@
  * delivered asynchronously and in order.
  */
 
-import { LinkSendError, ListenerSet, type HostLink, type HostLinkState } from './link.ts';
+import { LinkSendError, ListenerSet, type BackendConnection, type BackendConnectionState } from './link.ts';
 
 /** The backend's end of an in-process connection to the UI. It can be used as a `RendererChannel`. */
-export interface MemoryLinkHostEnd {
+export interface InProcessLinkHostSide {
   send(frame: unknown): void;
   onFrame(listener: (frame: unknown) => void): void;
   onClose(listener: () => void): void;
@@ -14,17 +14,17 @@ export interface MemoryLinkHostEnd {
 }
 
 export interface MemoryLinkPair {
-  readonly link: HostLink;
-  readonly host: MemoryLinkHostEnd;
+  readonly link: BackendConnection;
+  readonly host: InProcessLinkHostSide;
 }
 
 /** Creates both ends of an open in-process connection: `link` for the UI, and `host` for the backend. */
 export function createMemoryLinkPair(): MemoryLinkPair {
   const toView = new ListenerSet<unknown>();
   const toHost = new ListenerSet<unknown>();
-  const states = new ListenerSet<HostLinkState>();
+  const states = new ListenerSet<BackendConnectionState>();
   const closed = new ListenerSet<undefined>();
-  let state: HostLinkState = { kind: 'open', reason: null, opened: 1, retryAtMs: null };
+  let state: BackendConnectionState = { kind: 'open', reason: null, opened: 1, retryAtMs: null };
 
   const deliver = (listeners: ListenerSet<unknown>, frame: unknown): void => {
     const copy: unknown = structuredClone(frame);

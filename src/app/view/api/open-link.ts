@@ -9,8 +9,8 @@ import {
   formatBearerHeader,
   type PreloadBridge,
 } from '../../contract/wire-api.ts';
-import { createElectronLink } from './electron-link.ts';
-import type { HostLink } from './link.ts';
+import { createElectronHostLink } from './electron-link.ts';
+import type { BackendConnection } from './link.ts';
 import { PageAccessKey } from './page-access-key.ts';
 import { createWebSocketLink } from './websocket-link.ts';
 
@@ -23,9 +23,11 @@ const PROBE_TIMEOUT_MS = 4_000;
  * @returns Null if the page has no access key. The browser is then redirected to a page that explains how to get
  *   access.
  */
-export async function openHostLink(page: Window & typeof globalThis = window): Promise<HostLink | null> {
+export async function openLinkToBackendHost(
+  page: Window & typeof globalThis = window,
+): Promise<BackendConnection | null> {
   const bridge = (page as unknown as Record<string, unknown>)[PRELOAD_BRIDGE_NAME];
-  if (isBridge(bridge)) return createElectronLink(bridge);
+  if (isBridge(bridge)) return createElectronHostLink(bridge);
   const key = new PageAccessKey(page);
   await key.redeemEntryCode();
   if (key.current === null) {

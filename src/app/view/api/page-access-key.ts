@@ -3,13 +3,13 @@
  * survives a reload and is shared between tabs, but pages on other ports cannot read it.
  */
 
-import { ENTRY_CODE_HASH_PREFIX, KEY_EXCHANGE_URL_PATH, formatBearerHeader } from '../../contract/wire-api.ts';
+import { ENTRY_CODE_URL_FRAGMENT_PREFIX, KEY_EXCHANGE_URL_PATH, formatBearerHeader } from '../../contract/wire-api.ts';
 
 const STORAGE_KEY = 'zooscope.key';
 const REQUEST_TIMEOUT_MS = 10_000;
 
 /** The members of the browser's `window` that this module uses. */
-export interface AccessKeyWindow {
+export interface BrowserApisForAccessKey {
   readonly location: { readonly hash: string; readonly origin: string; readonly pathname: string };
   readonly history: { replaceState(data: unknown, unused: string, url: string): void };
   readonly localStorage: Pick<Storage, 'getItem' | 'setItem'>;
@@ -17,12 +17,12 @@ export interface AccessKeyWindow {
 }
 
 /** The fallback for when localStorage is full or blocked. A key stored here lasts until the page is unloaded. */
-const inMemoryKeys = new WeakMap<AccessKeyWindow, string>();
+const inMemoryKeys = new WeakMap<BrowserApisForAccessKey, string>();
 
 export class PageAccessKey {
-  readonly #page: AccessKeyWindow;
+  readonly #page: BrowserApisForAccessKey;
 
-  constructor(page: AccessKeyWindow) {
+  constructor(page: BrowserApisForAccessKey) {
     this.#page = page;
   }
 
@@ -43,8 +43,8 @@ export class PageAccessKey {
   /** Exchanges the one-time code in the page's URL for the access key. Does nothing if the URL has no code. */
   async redeemEntryCode(): Promise<void> {
     const { location, history } = this.#page;
-    if (!location.hash.startsWith(ENTRY_CODE_HASH_PREFIX)) return;
-    const code = location.hash.slice(ENTRY_CODE_HASH_PREFIX.length);
+    if (!location.hash.startsWith(ENTRY_CODE_URL_FRAGMENT_PREFIX)) return;
+    const code = location.hash.slice(ENTRY_CODE_URL_FRAGMENT_PREFIX.length);
     // Remove the code from the URL immediately, so that it cannot end up in a bookmark.
     history.replaceState(null, '', location.pathname);
     const key = await this.#requestKey(code);

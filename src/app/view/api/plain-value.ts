@@ -11,7 +11,7 @@ const MAX_DEPTH = 64;
  *
  * @throws TypeError if the value contains a function or a symbol, or is nested too deeply.
  */
-export function toPlainData(value: unknown): unknown {
+export function deepCopyWithoutVueProxies(value: unknown): unknown {
   return copyPlainData(value, 0);
 }
 

@@ -5,7 +5,7 @@
 
 import { MAX_RENDERER_FRAME_BYTES, buildWebSocketProtocols } from '../../contract/wire-api.ts';
 import { decodeRpcFrame, encodeRpcFrame } from './frames.ts';
-import { LinkSendError, ListenerSet, type HostLink, type HostLinkState } from './link.ts';
+import { LinkSendError, ListenerSet, type BackendConnection, type BackendConnectionState } from './link.ts';
 
 const INITIAL_RETRY_DELAY_MS = 250;
 const MAX_RETRY_DELAY_MS = 5_000;
@@ -53,15 +53,15 @@ const openBrowserSocket = (url: string, protocols: string[]): WebSocketLike =>
   new WebSocket(url, protocols) as unknown as WebSocketLike;
 
 /** Opens a WebSocket to the host, and reconnects whenever the connection is lost. */
-export function createWebSocketLink(options: WebSocketLinkOptions): HostLink {
+export function createWebSocketLink(options: WebSocketLinkOptions): BackendConnection {
   return new WebSocketLink(options);
 }
 
-class WebSocketLink implements HostLink {
+class WebSocketLink implements BackendConnection {
   readonly #options: WebSocketLinkOptions;
-  readonly #stateListeners = new ListenerSet<HostLinkState>();
+  readonly #stateListeners = new ListenerSet<BackendConnectionState>();
   readonly #frameListeners = new ListenerSet<unknown>();
-  #state: HostLinkState = { kind: 'connecting', reason: null, opened: 0, retryAtMs: null };
+  #state: BackendConnectionState = { kind: 'connecting', reason: null, opened: 0, retryAtMs: null };
   #socket: WebSocketLike | null = null;
   #timer: ReturnType<typeof setTimeout> | null = null;
   #attempts = 0;
@@ -71,11 +71,11 @@ class WebSocketLink implements HostLink {
     void this.#attempt();
   }
 
-  get state(): HostLinkState {
+  get state(): BackendConnectionState {
     return this.#state;
   }
 
-  onState(listener: (state: HostLinkState) => void): () => void {
+  onState(listener: (state: BackendConnectionState) => void): () => void {
     return this.#stateListeners.add(listener);
   }
 
@@ -167,7 +167,7 @@ class WebSocketLink implements HostLink {
     if (this.#state.kind !== 'closed') this.#setState({ kind: 'closed', reason });
   }
 
-  #setState(change: Partial<HostLinkState>): void {
+  #setState(change: Partial<BackendConnectionState>): void {
     this.#state = { ...this.#state, reason: null, retryAtMs: null, ...change };
     this.#stateListeners.emit(this.#state);
   }

@@ -21,7 +21,7 @@ import {
 import type { Component } from 'vue';
 
 /** The znode that a command acts on. */
-export interface CommandTarget {
+export interface CommandTargetZnode {
   /** The path of the znode, or null if no znode is selected. */
   readonly path: string | null;
   readonly readOnly: boolean;
@@ -29,7 +29,7 @@ export interface CommandTarget {
 
 export type MenuName = 'file' | 'node' | 'view' | 'go' | 'help';
 
-export interface CommandOptions {
+export interface UiCommandOptions {
   readonly icon?: Component;
   /**
    * The global shortcuts of the command, such as `Mod+Shift+P`. Menus show the first one. `Mod` is Control, or Command
@@ -45,7 +45,7 @@ export interface CommandOptions {
    * Returns whether the command is enabled for the selected znode. Without this function, the command is always
    * enabled.
    */
-  readonly when?: (target: CommandTarget) => boolean;
+  readonly when?: (target: CommandTargetZnode) => boolean;
   /** Whether the command needs a live ensemble. Such a command is not offered for znodes in a file. */
   readonly live?: boolean;
   /** The file formats for which the command is offered even though it is marked `live`. */
@@ -72,13 +72,14 @@ export interface CommandOptions {
   readonly order?: number;
 }
 
-export const hasTargetNode = ({ path }: CommandTarget): boolean => path !== null;
-export const isTargetWritable = ({ path, readOnly }: CommandTarget): boolean => path !== null && !readOnly;
+export const hasCommandTargetZnode = ({ path }: CommandTargetZnode): boolean => path !== null;
+export const canModifyTargetZnode = ({ path, readOnly }: CommandTargetZnode): boolean => path !== null && !readOnly;
 /** Returns whether the target znode may be renamed or deleted. This is never true for the root. */
-export const isTargetMovable = (target: CommandTarget): boolean => isTargetWritable(target) && target.path !== '/';
+export const canRenameOrDeleteTargetZnode = (target: CommandTargetZnode): boolean =>
+  canModifyTargetZnode(target) && target.path !== '/';
 
 /** Type-checks each definition. The returned type keeps only the command IDs and their `menu` literals. */
-const defineCommandTable = <const Rows extends Readonly<Record<string, CommandOptions>>>(
+const defineCommandTable = <const Rows extends Readonly<Record<string, UiCommandOptions>>>(
   rows: Rows,
 ): { readonly [Id in keyof Rows]: Pick<Rows[Id], 'menu' & keyof Rows[Id]> } => rows;
 
@@ -95,23 +96,36 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
   settings: { menu: 'file:settings' },
 
   refreshBranch: { icon: RefreshCw, treeKeys: ['F5', 'Mod+R'], menu: 'node:read' },
-  readNewest: { live: true, icon: CloudDownload, keys: ['Shift+F5'], when: hasTargetNode, menu: 'node:read' },
-  createChild: { live: true, icon: FilePlus2, treeKeys: ['Insert'], when: isTargetWritable, menu: 'node:change' },
-  renameNode: { live: true, icon: PencilLine, treeKeys: ['F2'], when: isTargetMovable, menu: 'node:change' },
-  watchNode: { live: true, icon: Eye, when: hasTargetNode, menu: 'node:change' },
+  readNewest: { live: true, icon: CloudDownload, keys: ['Shift+F5'], when: hasCommandTargetZnode, menu: 'node:read' },
+  createChild: { live: true, icon: FilePlus2, treeKeys: ['Insert'], when: canModifyTargetZnode, menu: 'node:change' },
+  renameNode: {
+    live: true,
+    icon: PencilLine,
+    treeKeys: ['F2'],
+    when: canRenameOrDeleteTargetZnode,
+    menu: 'node:change',
+  },
+  watchNode: { live: true, icon: Eye, when: hasCommandTargetZnode, menu: 'node:change' },
   deleteNode: {
     live: true,
     icon: Trash2,
     treeKeys: ['Delete', 'Mod+Backspace'],
-    when: isTargetMovable,
+    when: canRenameOrDeleteTargetZnode,
     destroys: true,
     danger: true,
     menu: 'node:change',
   },
-  setAclBelow: { live: true, icon: KeyRound, when: isTargetWritable, destroys: true, menu: 'node:subtree', order: 60 },
-  subtreeHistory: { live: true, icon: History, when: hasTargetNode, menu: 'node:subtree', order: 90 },
-  copyPath: { icon: Copy, keys: ['Mod+Shift+C'], when: hasTargetNode, menu: 'node:copy' },
-  copyName: { when: hasTargetNode, menu: 'node:copy' },
+  setAclBelow: {
+    live: true,
+    icon: KeyRound,
+    when: canModifyTargetZnode,
+    destroys: true,
+    menu: 'node:subtree',
+    order: 60,
+  },
+  subtreeHistory: { live: true, icon: History, when: hasCommandTargetZnode, menu: 'node:subtree', order: 90 },
+  copyPath: { icon: Copy, keys: ['Mod+Shift+C'], when: hasCommandTargetZnode, menu: 'node:copy' },
+  copyName: { when: hasCommandTargetZnode, menu: 'node:copy' },
   collapseAll: { icon: ChevronsDownUp, menu: 'node:tree' },
 
   /** Opens the app's menu when there is no native menu bar. This command is not in any menu itself. */

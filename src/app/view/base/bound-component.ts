@@ -2,7 +2,7 @@
 
 import type { Component } from 'vue';
 
-export interface BoundComponent {
+export interface ComponentWithProps {
   readonly component: Component;
   readonly props: object;
 }
@@ -12,6 +12,6 @@ type PropsOf<Candidate> = Candidate extends new () => { $props: infer Props exte
 export function bindComponentProps<Candidate extends Component>(
   component: Candidate,
   props: PropsOf<Candidate>,
-): BoundComponent {
+): ComponentWithProps {
   return { component, props };
 }

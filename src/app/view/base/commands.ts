@@ -6,11 +6,11 @@
 import type { MessageKey } from '../i18n/i18n.ts';
 import {
   BUILT_IN_COMMANDS,
-  type CommandOptions,
+  type UiCommandOptions,
   type MenuName,
   type StaticCommandId,
   type BuiltInNodeCommandId,
-  type CommandTarget,
+  type CommandTargetZnode,
 } from './app-commands.ts';
 
 /** A feature adds the ID of each of its commands here by declaration merging. */
@@ -24,12 +24,12 @@ export interface FeatureNodeCommands {}
 export type NodeCommandId = BuiltInNodeCommandId | keyof FeatureNodeCommands;
 export type RegisteredCommandId = StaticCommandId | keyof FeatureCommands | keyof FeatureNodeCommands;
 
-export interface NodeTarget {
+export interface ZnodeCommandTarget {
   readonly connectionId: string;
   readonly path: string;
 }
 
-export interface CommandDefinition extends CommandOptions {
+export interface CommandDefinition extends UiCommandOptions {
   readonly title: MessageKey;
 }
 
@@ -37,7 +37,7 @@ export interface NodeCommandDefinition extends CommandDefinition {
   readonly menu: `node:${string}`;
   /** A shorter title for the context menu of a znode. */
   readonly menuTitle?: MessageKey;
-  readonly run: (node: NodeTarget) => void;
+  readonly run: (node: ZnodeCommandTarget) => void;
 }
 
 const definitions = new Map<string, CommandDefinition & Partial<Pick<NodeCommandDefinition, 'menuTitle' | 'run'>>>(
@@ -64,7 +64,7 @@ export function registerNodeCommand(id: keyof FeatureNodeCommands, definition: N
 export const getCommandDefinition = (id: string): ReturnType<typeof definitions.get> => definitions.get(id);
 
 /** Returns whether a command is enabled for the target znode. */
-export const canRunCommand = (id: RegisteredCommandId, target: CommandTarget): boolean =>
+export const canRunCommand = (id: RegisteredCommandId, target: CommandTargetZnode): boolean =>
   getCommandDefinition(id)?.when?.(target) ?? true;
 
 /** Returns whether a command is offered for an offline source, such as a file or a data directory. */
@@ -91,5 +91,5 @@ export const getMenuGroup = (name: `${MenuName}:${string}`): readonly Registered
   groupCommands().flatMap(([menuGroup, ids]) => (menuGroup === name ? ids : []));
 
 /** Returns the ids of the commands that act on one znode, in the order in which menus show them. */
-export const listNodeCommands = (): readonly NodeCommandId[] =>
+export const listZnodeCommandIds = (): readonly NodeCommandId[] =>
   getMenuGroups('node').flat() as readonly NodeCommandId[];

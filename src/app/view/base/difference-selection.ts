@@ -1,16 +1,16 @@
 /** Pure functions that turn the checked rows of a comparison tree into the list of znodes to write. */
 
-import type { DifferenceTreeItem } from './difference-tree.ts';
+import type { DifferenceWithPath } from './difference-tree.ts';
 
 /**
  * A difference between two compared trees, A and B. `action` is `create` if the znode exists only in B, `remove` if it
  * exists only in A, and another value if it exists in both.
  */
-export interface SelectableDifference extends DifferenceTreeItem {
+export interface DifferenceWithAction extends DifferenceWithPath {
   readonly action: string;
 }
 
-export interface SelectedDifferenceNode {
+export interface ZnodeSelectedForWrite {
   /** The path relative to the root of the comparison. */
   readonly path: string;
   /** Whether the znode's descendants are included. */
@@ -47,14 +47,14 @@ function getAncestorPaths(path: string): string[] {
  * @param isComplete Whether `items` holds every difference. If not, checking a row selects its whole subtree, including
  *   znodes that are not displayed.
  */
-export function getDifferenceNodesToWrite(
-  items: readonly SelectableDifference[],
+export function listZnodesToWriteForCheckedRows(
+  items: readonly DifferenceWithAction[],
   checked: ReadonlySet<string>,
   missing: 'create' | 'remove',
   isComplete: boolean,
-): SelectedDifferenceNode[] {
+): ZnodeSelectedForWrite[] {
   const absent = new Set(items.filter(({ action }) => action === missing).map(({ path }) => path));
-  const selected = new Map<string, SelectedDifferenceNode>();
+  const selected = new Map<string, ZnodeSelectedForWrite>();
   const select = (path: string, below: boolean): void => {
     for (const parent of getAncestorPaths(path)) {
       if (absent.has(parent) && !selected.has(parent)) selected.set(parent, { path: parent, below: false });
@@ -70,11 +70,11 @@ export function getDifferenceNodesToWrite(
  * Returns the znodes to write for one difference. A znode that exists on only one side is included with its
  * descendants.
  */
-export function getNodesToWriteForDifference(
-  items: readonly SelectableDifference[],
-  item: SelectableDifference,
+export function listZnodesToWriteForOneDifference(
+  items: readonly DifferenceWithAction[],
+  item: DifferenceWithAction,
   missing: 'create' | 'remove',
-): SelectedDifferenceNode[] {
+): ZnodeSelectedForWrite[] {
   if (item.action === 'change') return [{ path: item.path, below: false }];
-  return getDifferenceNodesToWrite(items, new Set([item.path]), missing, true);
+  return listZnodesToWriteForCheckedRows(items, new Set([item.path]), missing, true);
 }

@@ -1,12 +1,12 @@
 /** Arranges differences as a tree of collapsible branches, each with a count of the differences below it. */
 
 /** The only field of a difference that is needed to place it in the tree. */
-export interface DifferenceTreeItem {
+export interface DifferenceWithPath {
   /** The path relative to the root of the comparison. It is empty for the root itself. */
   readonly path: string;
 }
 
-export interface DifferenceRow<T extends DifferenceTreeItem> {
+export interface DifferenceRow<T extends DifferenceWithPath> {
   readonly path: string;
   readonly name: string;
   readonly depth: number;
@@ -39,7 +39,7 @@ const createBranch = <T>(path: string, name: string): Branch<T> => ({
  * @param closed The paths of the collapsed branches.
  * @param rootName The label of the root row.
  */
-export function buildDifferenceRows<T extends DifferenceTreeItem>(
+export function buildDifferenceRows<T extends DifferenceWithPath>(
   items: readonly T[],
   closed: ReadonlySet<string>,
   rootName: string,
@@ -56,7 +56,7 @@ export function buildDifferenceRows<T extends DifferenceTreeItem>(
   return rows;
 }
 
-function insertItem<T extends DifferenceTreeItem>(root: Branch<T>, item: T): void {
+function insertItem<T extends DifferenceWithPath>(root: Branch<T>, item: T): void {
   let at = root;
   let path = '';
   for (const name of item.path === '' ? [] : item.path.split('/')) {

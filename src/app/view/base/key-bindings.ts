@@ -6,13 +6,13 @@
 import { getCommandDefinition, listCommandIds } from './commands.ts';
 
 /** Where a key binding applies: everywhere, or only while the tree has focus. */
-export type KeyScope = 'global' | 'tree';
+export type KeyBindingScope = 'global' | 'tree';
 
 export interface KeyBinding {
   readonly command: string;
   /** The shortcuts of the command. Menus show the first one. */
   readonly keys: readonly string[];
-  readonly scope: KeyScope;
+  readonly scope: KeyBindingScope;
 }
 
 export const listKeyBindings = (): readonly KeyBinding[] =>
@@ -98,7 +98,11 @@ function keyName({ key, code }: KeyPress): string {
 }
 
 /** Returns the command bound to a key press, or null. The scopes are searched in the given order. */
-export function findCommandForKeyPress(press: KeyPress, mac: boolean, scopes: readonly KeyScope[]): string | null {
+export function findCommandForKeyPress(
+  press: KeyPress,
+  mac: boolean,
+  scopes: readonly KeyBindingScope[],
+): string | null {
   const name = keyPressToShortcut(press, mac);
   const bindings = listKeyBindings();
   for (const scope of scopes) {

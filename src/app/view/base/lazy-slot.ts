@@ -5,15 +5,15 @@
  */
 
 import type { Component } from 'vue';
-import { defineSlot, type ComponentAcceptingProps, type Slot } from './slot.ts';
+import { defineSlot, type ComponentIfPropsMatch, type ComponentSlot } from './slot.ts';
 
-export interface LazySlot<Props> extends Slot<Props> {
+export interface LazySlot<Props> extends ComponentSlot<Props> {
   /**
    * Adds a component through a function that imports it. Lazy components are rendered after the other components, in
    * the order in which they were added.
    */
   addLazy<Candidate extends Component>(
-    load: () => Promise<{ readonly default: Candidate & ComponentAcceptingProps<Candidate, Props> }>,
+    load: () => Promise<{ readonly default: Candidate & ComponentIfPropsMatch<Candidate, Props> }>,
   ): void;
   /** Waits for a view's `import()` and for the slot's lazy components, then returns the view. */
   loadWith<View>(view: Promise<View>): Promise<View>;
@@ -29,7 +29,7 @@ export function defineLazySlot<Props extends object>(): LazySlot<Props> {
   return {
     ...slot,
     addLazy<Candidate extends Component>(
-      load: () => Promise<{ readonly default: Candidate & ComponentAcceptingProps<Candidate, Props> }>,
+      load: () => Promise<{ readonly default: Candidate & ComponentIfPropsMatch<Candidate, Props> }>,
     ) {
       loaders.push(async () => {
         const { default: component } = await load();

@@ -8,7 +8,7 @@ const STORAGE_KEY_PREFIX = 'zooscope.said.';
  * @param topic What the notice is about, such as the ID of a profile.
  * @returns False if the same notice was already shown for this topic.
  */
-export function claimOneTimeNotice(topic: string, notice: string, storage: Storage = localStorage): boolean {
+export function markNoticeShownIfFirstTime(topic: string, notice: string, storage: Storage = localStorage): boolean {
   try {
     if (storage.getItem(STORAGE_KEY_PREFIX + topic) === notice) return false;
     storage.setItem(STORAGE_KEY_PREFIX + topic, notice);

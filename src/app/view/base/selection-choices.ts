@@ -13,7 +13,10 @@ export interface TransferSelectionEntry {
  * @param selected The paths relative to the root of the job.
  * @param descendants Whether each selected znode includes its subtree.
  */
-export function toTransferSelection(selected: readonly string[], descendants: boolean): TransferSelectionEntry[] {
+export function listSelectedPathsForTransfer(
+  selected: readonly string[],
+  descendants: boolean,
+): TransferSelectionEntry[] {
   const paths = new Set(selected);
   const parents = new Set<string>();
   for (const path of selected) {

@@ -1,7 +1,7 @@
 /** Computes the shortest tab titles that are still distinct. */
 
 /** Returns the fewest trailing segments of a path that distinguish it from the other paths. */
-export function getShortestUniqueSuffix(path: string, all: readonly string[]): string {
+export function getShortestUniquePathSuffix(path: string, all: readonly string[]): string {
   const getSuffix = (one: string, segmentCount: number): string => one.split('/').slice(-segmentCount).join('/');
   const isShared = (segmentCount: number): boolean =>
     all.some((other) => other !== path && getSuffix(other, segmentCount) === getSuffix(path, segmentCount));

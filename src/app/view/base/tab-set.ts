@@ -27,7 +27,7 @@ export interface TabSet {
 }
 
 /** Returns whether a tab's path names a view rather than a znode. */
-export const isViewTabPath = (path: string): boolean => !path.startsWith('/');
+export const isNonZnodeTabPath = (path: string): boolean => !path.startsWith('/');
 
 export const MAX_TAB_HISTORY = 100;
 
@@ -50,7 +50,9 @@ function activateTab(set: TabSet, path: string, pin: boolean): TabSet {
     return { ...set, tabs: nextTabs, active: path };
   }
   const newTab: WorkbenchTab = { path, preview: !pin, dirty: false };
-  const replaced = pin ? -1 : tabs.findIndex((tab) => tab.preview && isViewTabPath(tab.path) === isViewTabPath(path));
+  const replaced = pin
+    ? -1
+    : tabs.findIndex((tab) => tab.preview && isNonZnodeTabPath(tab.path) === isNonZnodeTabPath(path));
   if (replaced !== -1) return { ...set, tabs: tabs.with(replaced, newTab), active: path };
   const after = tabs.findIndex((tab) => tab.path === set.active);
   const at = after === -1 ? tabs.length : after + 1;

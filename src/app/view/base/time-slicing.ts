@@ -1,24 +1,28 @@
 /** Splits long computations into short steps, so that the window keeps rendering and responding to input. */
 
 /** A computation written as a generator, which yields at every point where it may be paused. */
-export type SlicedTask<Result = void> = Generator<void, Result, void>;
+export type TimeSlicedTask<Result = void> = Generator<void, Result, void>;
 
 /** The maximum time for which a task blocks the page before it yields to the event loop. */
 const SLICE_MS = 8;
 const FIRST_SLICE_MS = 2;
 /** The number of items that can be processed in one or two milliseconds. */
-export const ITEMS_PER_SLICE = 16_384;
+export const ITEMS_PER_TIME_SLICE = 16_384;
 
 /** Processes a range of indices in chunks, and yields between chunks. */
-export function* processInChunks(from: number, to: number, work: (from: number, to: number) => void): SlicedTask {
-  for (let at = from; at < to; at += ITEMS_PER_SLICE) {
+export function* processIndexRangeInChunks(
+  from: number,
+  to: number,
+  work: (from: number, to: number) => void,
+): TimeSlicedTask {
+  for (let at = from; at < to; at += ITEMS_PER_TIME_SLICE) {
     if (at > from) yield;
-    work(at, Math.min(to, at + ITEMS_PER_SLICE));
+    work(at, Math.min(to, at + ITEMS_PER_TIME_SLICE));
   }
 }
 
 /** Runs a task to completion without pausing. */
-export function runSlicedTaskSync<Result>(steps: SlicedTask<Result>): Result {
+export function runSlicedTaskWithoutPausing<Result>(steps: TimeSlicedTask<Result>): Result {
   for (;;) {
     const step = steps.next();
     if (step.done === true) return step.value;
@@ -26,7 +30,7 @@ export function runSlicedTaskSync<Result>(steps: SlicedTask<Result>): Result {
 }
 
 /** Runs a task in time slices, and yields to the event loop between them. */
-export async function runSlicedTask<Result>(steps: SlicedTask<Result>): Promise<Result> {
+export async function runTimeSlicedTask<Result>(steps: TimeSlicedTask<Result>): Promise<Result> {
   // The first time slice is shorter, because the caller has already blocked the event loop for some time. If the task
   // needs several slices, its result is delivered in a separate event loop task, so that processing the result does not
   // lengthen the last slice.
@@ -45,18 +49,18 @@ export async function runSlicedTask<Result>(steps: SlicedTask<Result>): Promise<
  * Runs one task at a time, and cancels it when a newer task starts. An example is filtering a list while the user
  * types.
  */
-export class LatestTaskRunner {
-  #steps: SlicedTask<unknown> | null = null;
+export class LatestOnlyTaskRunner {
+  #steps: TimeSlicedTask<unknown> | null = null;
 
   /**
    * Cancels the running task and runs a new one in time slices.
    *
    * @param onResult Receives the result, unless a newer task has started in the meantime.
    */
-  async run<Result>(steps: SlicedTask<Result>, onResult: (result: Result) => void): Promise<void> {
+  async run<Result>(steps: TimeSlicedTask<Result>, onResult: (result: Result) => void): Promise<void> {
     this.stop();
     this.#steps = steps;
-    const result = await runSlicedTask(steps);
+    const result = await runTimeSlicedTask(steps);
     if (this.#steps === steps) onResult(result);
   }
 

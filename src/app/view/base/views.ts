@@ -57,7 +57,7 @@ export interface RegisteredView extends ViewDefinition {
 /** Returns whether a connection is to live servers. A connection that browses a file has no session and no servers. */
 export const hasLiveServers = ({ source }: ConnectionState): boolean => source?.can.servers !== false;
 
-export const isDataDirSource = ({ source }: ConnectionState): boolean => source?.dataDir !== undefined;
+export const isDataDirConnection = ({ source }: ConnectionState): boolean => source?.dataDir !== undefined;
 
 /** The view that is shown when no tab is open. */
 export const HOME_VIEW: ViewName = 'overview';

@@ -1,6 +1,6 @@
 /**
  * Virtual scrolling. Given a scroll container, a row count and the row heights, this computes which rows to render and
- * where. `ScrollMap` scales the positions when the rows exceed the maximum height of an element.
+ * where. `ScrollPositionMapper` scales the positions when the rows exceed the maximum height of an element.
  */
 
 import {
@@ -14,13 +14,13 @@ import {
   type ComputedRef,
   type Ref,
 } from 'vue';
-import { ScrollMap } from './tree/scroll-map.ts';
+import { ScrollPositionMapper } from './tree/scroll-map.ts';
 
 /** The number of extra rows that are rendered above and below the viewport. */
 const OVERSCAN_ROWS = 8;
 /**
  * In a very long list, small scroll steps move the scroll bar away from the position that matches the content (see
- * `ScrollMap`). The position is corrected this long after the last scroll event.
+ * `ScrollPositionMapper`). The position is corrected this long after the last scroll event.
  */
 const SCROLLBAR_SYNC_DELAY_MS = 200;
 
@@ -115,7 +115,7 @@ function useHeight(element: Readonly<Ref<HTMLElement | null>>): Readonly<Ref<num
  * Keeps the offset into the list's content in sync with the element's `scrollTop`. The two values differ if the list is
  * too tall for the browser, so that `map` has to scale it down.
  */
-function useScrollPosition(scroller: Readonly<Ref<HTMLElement | null>>, map: ComputedRef<ScrollMap>) {
+function useScrollPosition(scroller: Readonly<Ref<HTMLElement | null>>, map: ComputedRef<ScrollPositionMapper>) {
   const offset = shallowRef<number>(0);
   /** The element's `scrollTop`, in pixels. */
   const bar = shallowRef<number>(0);
@@ -164,7 +164,7 @@ function useScrollPosition(scroller: Readonly<Ref<HTMLElement | null>>, map: Com
 export function useVirtualRows(scroller: Readonly<Ref<HTMLElement | null>>, rows: VirtualRowsOptions): VirtualRows {
   const viewport = useHeight(scroller);
   const rowOffsets = useRowOffsets(rows);
-  const map = computed(() => new ScrollMap(rowOffsets.startOf(rows.count()), viewport.value));
+  const map = computed(() => new ScrollPositionMapper(rowOffsets.startOf(rows.count()), viewport.value));
   const { offset, bar, scrollTo, shift, onScroll } = useScrollPosition(scroller, map);
   const onScreen = computed(() => ({
     first: rowOffsets.at(offset.value),

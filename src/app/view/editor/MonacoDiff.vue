@@ -12,7 +12,7 @@ import { getAllowedEditorFeatures } from './value/view-mode.ts';
 import { findFirstChangePosition } from './first-change.ts';
 import { getSharedEditorOptions } from './editor-options.ts';
 import { useMonaco } from './load-monaco.ts';
-import { protectLeadingBom, restoreLineEndings } from './monaco-text.ts';
+import { preserveLeadingByteOrderMark, restoreLineEndings } from './monaco-text.ts';
 
 const {
   original,
@@ -68,7 +68,7 @@ function replace(model: editor.ITextModel | undefined, text: string): void {
   shouldRevealChange = true;
   instance.value?.updateOptions({ diffWordWrap: getWrapMode() });
   isReplacing = true;
-  model?.setValue(protectLeadingBom(text));
+  model?.setValue(preserveLeadingByteOrderMark(text));
   isReplacing = false;
 }
 
@@ -79,8 +79,8 @@ function create(): void {
   const mode = isSmallEnough ? language : 'plaintext';
   const { editor: api } = monaco.value;
   models = {
-    original: api.createModel(protectLeadingBom(original), mode),
-    modified: api.createModel(protectLeadingBom(modified.value), mode),
+    original: api.createModel(preserveLeadingByteOrderMark(original), mode),
+    modified: api.createModel(preserveLeadingByteOrderMark(modified.value), mode),
   };
   if (!modified.value.includes('\r\n')) models.modified.setEOL(api.EndOfLineSequence.LF);
   const diffEditor = api.createDiffEditor(host.value, {

@@ -14,7 +14,7 @@ import { useText } from '../i18n/use-text.ts';
 import { getAllowedEditorFeatures } from './value/view-mode.ts';
 import { getSharedEditorOptions } from './editor-options.ts';
 import { useMonaco } from './load-monaco.ts';
-import { protectLeadingBom, restoreLineEndings } from './monaco-text.ts';
+import { preserveLeadingByteOrderMark, restoreLineEndings } from './monaco-text.ts';
 import { enableTabFocusEscape, type EditorKeyboardState } from './tab-focus-escape.ts';
 
 const {
@@ -98,7 +98,7 @@ function replaceText(next: string): void {
     ? monaco.value.editor.EndOfLineSequence.CRLF
     : monaco.value.editor.EndOfLineSequence.LF;
   if (next.length > LARGE_TEXT_LENGTH) {
-    model.setValue(protectLeadingBom(next));
+    model.setValue(preserveLeadingByteOrderMark(next));
     model.setEOL(eol);
   } else {
     model.setEOL(eol);
@@ -115,7 +115,7 @@ function replaceText(next: string): void {
 function create(): void {
   if (!monaco.value || !host.value || instance.value) return;
   allowedFeatures.value = getAllowedEditorFeatures(text.value);
-  const model = monaco.value.editor.createModel(protectLeadingBom(text.value), effectiveLanguage.value);
+  const model = monaco.value.editor.createModel(preserveLeadingByteOrderMark(text.value), effectiveLanguage.value);
   // On Windows, Monaco would otherwise use \r\n for new lines in a text that has no line breaks yet.
   if (!text.value.includes('\r\n')) model.setEOL(monaco.value.editor.EndOfLineSequence.LF);
   model.updateOptions({ tabSize: 2 });

@@ -11,7 +11,7 @@ const BYTE_ORDER_MARK = '\ufeff';
  * Adds an extra byte order mark (BOM) to a text that starts with one. Monaco removes one leading BOM when it loads a
  * text, so the text's own BOM then survives.
  */
-export const protectLeadingBom = (text: string): string =>
+export const preserveLeadingByteOrderMark = (text: string): string =>
   text.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK + text : text;
 
 /**

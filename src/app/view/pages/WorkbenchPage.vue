@@ -13,7 +13,7 @@ import OpenedFileBanner from '../components/files/OpenedFileBanner.vue';
 import OpenedFileStatusBar from '../components/files/OpenedFileStatusBar.vue';
 import { useUnresolvedHostsToast } from '../components/panels/use-membership-changes.ts';
 import TreePane from '../components/tree/TreePane.vue';
-import { fileSourceBarSlot } from '../components/workbench/extensions.ts';
+import { offlineSourceBarSlot } from '../components/workbench/extensions.ts';
 import EditorArea from '../components/workbench/EditorArea.vue';
 import BottomPanel from '../components/workbench/BottomPanel.vue';
 import PathBar from '../components/workbench/PathBar.vue';
@@ -105,7 +105,11 @@ useCommandHandler('refresh', () => void tree.of(connectionId).refreshAll());
       :saved-as="connection.productionAlias"
     />
     <PathBar :connection-id="connectionId" />
-    <SlotOutlet v-if="connection.source" :of="fileSourceBarSlot" :props="{ connectionId, source: connection.source }" />
+    <SlotOutlet
+      v-if="connection.source"
+      :of="offlineSourceBarSlot"
+      :props="{ connectionId, source: connection.source }"
+    />
     <div class="panes">
       <Splitter
         v-model="workspace.treePx"

@@ -3,14 +3,14 @@
  * fails.
  */
 
-import type { KerberosAccess, KubernetesAccess } from '../../contract/access.ts';
+import type { KerberosLoginSettings, KubectlTunnelSettings } from '../../contract/access.ts';
 import { getBackend } from './backend.ts';
 
-export const connectionAccessApi = {
-  kerberosIdentity: (access: KerberosAccess, signal: AbortSignal) =>
+export const kerberosAndKubectlQueries = {
+  kerberosIdentity: (access: KerberosLoginSettings, signal: AbortSignal) =>
     getBackend().call('access.kerberosIdentity', access, { signal }),
-  kubeContexts: (access: KubernetesAccess, signal: AbortSignal) =>
+  kubeContexts: (access: KubectlTunnelSettings, signal: AbortSignal) =>
     getBackend().call('access.kubeContexts', access, { signal }),
-  kubeServers: (access: KubernetesAccess, signal: AbortSignal) =>
+  kubeServers: (access: KubectlTunnelSettings, signal: AbortSignal) =>
     getBackend().call('access.kubeServers', access, { signal }),
 };

@@ -48,7 +48,7 @@ export const INITIAL_ACL_EDITOR_STATE: AclEditorState = {
 /** Returns the entries that the editor shows: the draft if there is one, otherwise the ACL as it was read. */
 export const getCurrentAclEntries = (doc: AclEditorState): readonly Acl[] => doc.draft ?? doc.base?.acl ?? [];
 
-export function applyAclRead(doc: AclEditorState, value: AclReadResult): AclEditorState {
+export function applyAclReadResult(doc: AclEditorState, value: AclReadResult): AclEditorState {
   const next: AclEditorState = { ...doc, failure: null, gone: false, busy: doc.busy === 'reading' ? 'idle' : doc.busy };
   if (doc.base === null || doc.draft === null || equalAcls(doc.draft, value.acl)) {
     return { ...next, base: value, draft: null, theirs: null, saveFailure: null };
@@ -81,7 +81,7 @@ export function applyAclWriteOutcome(
     case 'conflict':
       // An earlier save may have succeeded although its reply was lost. If the server's ACL already equals the edit,
       // this is not a real conflict.
-      if (equalAcls(getCurrentAclEntries(doc), outcome.current.acl)) return applyAclRead(next, outcome.current);
+      if (equalAcls(getCurrentAclEntries(doc), outcome.current.acl)) return applyAclReadResult(next, outcome.current);
       return { ...next, theirs: outcome.current };
     case 'written': {
       // Show the ACL that the server stored, because the server replaces `auth` entries with concrete IDs.

@@ -9,7 +9,7 @@ import {
   toCanonicalAclKey,
   applyAclChange,
   assessAclChange,
-  resolveAuthEntries,
+  expandAuthSchemeAclEntries,
   risksLockout,
   type AclChangeAssessment,
   type AclChangeMode,
@@ -65,7 +65,7 @@ export const sumZnodeCounts = (samples: readonly PathSample[]): number =>
 
 /** Computes the effect of an ACL change on each group of scanned znodes. The znodes in a group have the same ACL. */
 export function buildAclPreview(scan: AclScanResult, { entries, mode, identities }: AclChange): AclPreview {
-  const resolved = resolveAuthEntries(entries, identities);
+  const resolved = expandAuthSchemeAclEntries(entries, identities);
   const groups: AclChangeGroup[] = [];
   const unchanged: PathSample[] = [];
   const emptied: PathSample[] = [];
@@ -107,7 +107,7 @@ export function buildSetAclJobSpec(
 ): Extract<TransferJobSpec, { kind: 'setAcl' }> {
   // When entries are added or replaced, the server expands `auth` entries to the session's identities. To remove
   // entries, the client compares them with the stored ACL, so the client must expand them itself.
-  const acl = mode === 'remove' ? resolveAuthEntries(entries, identities) : entries;
+  const acl = mode === 'remove' ? expandAuthSchemeAclEntries(entries, identities) : entries;
   const onlyIfAcl = included.map(({ before }) => [...before]);
   const exclusions = excludePaths.length > 0 ? { excludePaths: [...excludePaths] } : {};
   return { kind: 'setAcl', ...target, acl: [...acl], mode, ephemerals: true, onlyIfAcl, ...exclusions };

@@ -5,7 +5,7 @@ import type { AclScanResult } from '../../contract/acl-editor.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import { randomId } from '../base/random-id.ts';
 import { onAclsChanged } from './acl-changes.ts';
-import { getBackend, toUiFailure, isCancelledCall } from './backend.ts';
+import { getBackend, toUiFailure, isCallCancelledError } from './backend.ts';
 
 export { MAX_ACL_SCAN_GROUPS, MAX_ACL_SCAN_NODES } from '../../contract/acl-editor.ts';
 
@@ -52,7 +52,7 @@ export function useAclScan(connectionId: string, path: string): AclScanner {
       const result = await getBackend().call('acl.scan', params, { signal: scan.abort.signal });
       if (current === scan) Object.assign(state, { running: false, result });
     } catch (error) {
-      const failure = isCancelledCall(error) ? null : toUiFailure(error);
+      const failure = isCallCancelledError(error) ? null : toUiFailure(error);
       if (current === scan) Object.assign(state, { running: false, result: null, failure });
     }
   }

@@ -9,7 +9,7 @@ import type { AclChangeMode } from '../../../core/model/acl-change.ts';
 import type { Acl } from '../../../core/model/acl.ts';
 import { onAclsChanged } from './acl-changes.ts';
 import {
-  applyAclRead,
+  applyAclReadResult,
   applyAclReadFailure,
   applyAclWriteOutcome,
   applyAclEdit,
@@ -22,7 +22,7 @@ import {
 import { getBackend, toUiFailure } from './backend.ts';
 import { onTabClosed } from './closed-tabs.ts';
 import { onConnectionClosed } from './connection-state.ts';
-import { deleteMapRefEntry, setMapRefEntry } from './map-ref.ts';
+import { deleteFromMapRef, setInMapRef } from './map-ref.ts';
 
 export { getCurrentAclEntries, type AclEditorState } from './acl-doc.ts';
 export {
@@ -43,8 +43,8 @@ function createAclEditorStates() {
     docs.value.get(keyOf(connectionId, path)) ?? null;
 
   function put(connectionId: string, path: string, next: AclEditorState | null): void {
-    if (next === null) deleteMapRefEntry(docs, keyOf(connectionId, path));
-    else setMapRefEntry(docs, keyOf(connectionId, path), next);
+    if (next === null) deleteFromMapRef(docs, keyOf(connectionId, path));
+    else setInMapRef(docs, keyOf(connectionId, path), next);
   }
 
   function change(connectionId: string, path: string, step: (doc: AclEditorState) => AclEditorState): void {
@@ -71,7 +71,7 @@ async function readAcl({ doc, put, change }: AclEditorStates, connectionId: stri
   change(connectionId, path, (before) => (before.busy === 'idle' ? { ...before, busy: 'reading' } : before));
   try {
     const value = await getBackend().call('acl.read', { connectionId, path });
-    change(connectionId, path, (before) => applyAclRead(before, value));
+    change(connectionId, path, (before) => applyAclReadResult(before, value));
   } catch (error) {
     change(connectionId, path, (before) => applyAclReadFailure(before, toUiFailure(error)));
   }

@@ -3,12 +3,12 @@
 import { defineStore } from 'pinia';
 import { ref, shallowRef } from 'vue';
 import { DEFAULT_APP_SETTINGS, type AppNotice, type AppSettings } from '../../contract/app.ts';
-import type { PathRequest } from '../../contract/window.ts';
+import type { FilePickerRequest } from '../../contract/window.ts';
 import type { CommandResult } from '../../contract/contract.ts';
 import { translateErrorCause } from '../i18n/causes.ts';
 import { applyLanguage, i18n } from '../i18n/i18n.ts';
 import { applyTheme } from '../theme/theme.ts';
-import type { HostLinkState } from '../api/api-client.ts';
+import type { BackendConnectionState } from '../api/api-client.ts';
 import { getBackend } from './backend.ts';
 import { useToastsStore } from './toasts.ts';
 
@@ -41,7 +41,7 @@ const readManualPage = async (page: string): Promise<string> =>
  *
  * @throws ApiError if the call fails.
  */
-const choosePath = async (request: PathRequest): Promise<string | null> =>
+const choosePath = async (request: FilePickerRequest): Promise<string | null> =>
   (await getBackend().call('window.choosePath', request)).path;
 
 /**
@@ -79,7 +79,7 @@ function reconnect(): void {
 export const useAppStore = defineStore('app', () => {
   const info = shallowRef<AppInfo | null>(null);
   const settings = shallowRef<AppSettings>(DEFAULT_APP_SETTINGS);
-  const link = shallowRef<HostLinkState>({ kind: 'connecting', reason: null, opened: 0, retryAtMs: null });
+  const link = shallowRef<BackendConnectionState>({ kind: 'connecting', reason: null, opened: 0, retryAtMs: null });
   /** True until the connection or file that was requested at launch has been opened. */
   const isStartingUp = ref<boolean>(true);
   /** The current time, updated every 20 seconds, for relative times such as "3 minutes ago". */

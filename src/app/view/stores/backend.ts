@@ -4,9 +4,9 @@
  */
 
 import type { Failure } from '../../contract/shapes.ts';
-import { ApiError, type Api } from '../api/api-client.ts';
+import { ApiError, type BackendApiClient } from '../api/api-client.ts';
 
-let current: Api | null = null;
+let current: BackendApiClient | null = null;
 
 /** Thrown when a store is used before `provideBackend` was called, which is a programming error. */
 export class NoBackendError extends Error {
@@ -14,7 +14,7 @@ export class NoBackendError extends Error {
 }
 
 /** Sets the API client for all stores. Tests provide one that uses an in-memory link. */
-export function provideBackend(api: Api): void {
+export function provideBackend(api: BackendApiClient): void {
   current = api;
 }
 
@@ -23,7 +23,7 @@ export function provideBackend(api: Api): void {
  *
  * @throws NoBackendError if `provideBackend` has not been called.
  */
-export function getBackend(): Api {
+export function getBackend(): BackendApiClient {
   if (current === null) throw new NoBackendError('the api was not handed in');
   return current;
 }
@@ -57,6 +57,6 @@ export function toUiFailure(error: unknown): Failure {
 }
 
 /** Returns whether an error comes from a cancelled call, which need not be shown to the user. */
-export function isCancelledCall(error: unknown): boolean {
+export function isCallCancelledError(error: unknown): boolean {
   return error instanceof ApiError && error.failure.kind === 'cancelled';
 }

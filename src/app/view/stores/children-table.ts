@@ -7,14 +7,14 @@ import { computed, onScopeDispose, shallowRef, watch, type ComputedRef, type Ref
 import type { NodeRowSummary } from '../../contract/nodes.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import { unescapeDisplayText } from '../../../core/model/display-escape.ts';
-import { joinPath, nodeName, parentPath } from '../../../core/model/znode-path.ts';
-import { LatestTaskRunner, type SlicedTask } from '../base/time-slicing.ts';
+import { joinPath, getZnodeName, getParentPath } from '../../../core/model/znode-path.ts';
+import { LatestOnlyTaskRunner, type TimeSlicedTask } from '../base/time-slicing.ts';
 import { NameMatchCache } from '../base/tree/name-filter.ts';
 import { findNameIndex, NATURAL_NAME_ORDER } from '../base/tree/name-order.ts';
 import { createChildNamesView, type ChildNames } from '../base/tree/child-names.ts';
-import { sortNameVector } from '../base/tree/sort-names.ts';
+import { sortJuteNameVector } from '../base/tree/sort-names.ts';
 import { useAppStore } from './app.ts';
-import { getBackend, toUiFailure, isCancelledCall } from './backend.ts';
+import { getBackend, toUiFailure, isCallCancelledError } from './backend.ts';
 
 export type { NodeRowSummary } from '../../contract/nodes.ts';
 
@@ -37,7 +37,7 @@ const DEBOUNCE_MS = 40;
  * The maximum number of children that can be sorted by size or modification time, because that requires reading every
  * child.
  */
-export const MAX_STAT_SORTED_CHILDREN = 500;
+export const MAX_CHILDREN_FOR_SORT_BY_STAT = 500;
 
 export interface ChildrenTable {
   /** The filtered and sorted names, or null until the children have been listed. */
@@ -60,7 +60,7 @@ export interface ChildrenTable {
 }
 
 /** Returns the names that match the filter. */
-function* filterNames(filter: string, listed: ChildNames): SlicedTask<ChildNames> {
+function* filterNames(filter: string, listed: ChildNames): TimeSlicedTask<ChildNames> {
   const query = unescapeDisplayText(filter.trim());
   if (query === '') return listed;
   const indices = yield* new NameMatchCache(query).findMatches(listed);
@@ -94,7 +94,7 @@ function useFiltered(
   filter: Readonly<Ref<string>>,
 ): Readonly<Ref<ChildNames | null>> {
   const found = shallowRef<ChildNames | null>(null);
-  const filtering = new LatestTaskRunner();
+  const filtering = new LatestOnlyTaskRunner();
   watch([listed, filter], ([all, text]) => {
     if (all !== null) void filtering.run(filterNames(text, all), (matches) => (found.value = matches));
   });
@@ -131,7 +131,7 @@ function useChildrenChanges(
   };
   const stop = getBackend().on('tree.stale', (change) => {
     if (change.connectionId !== connectionId) return;
-    if (parentPath(change.path) === path) reread(nodeName(change.path));
+    if (getParentPath(change.path) === path) reread(getZnodeName(change.path));
     if (change.path !== path || change.what !== 'children') return;
     stale = true;
     scheduleRelist();
@@ -164,7 +164,7 @@ function createBriefCache(connectionId: string, path: string, onError: (error: u
         ]);
       } catch (error) {
         for (const name of batch) requested.delete(name);
-        if (!isCancelledCall(error)) onError(error);
+        if (!isCallCancelledError(error)) onError(error);
         return;
       }
     }
@@ -205,7 +205,7 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
   const isWide = shallowRef(false);
   const failure = shallowRef<Failure | null>(null);
   const briefs = createBriefCache(connectionId, path, (error) => (failure.value = toUiFailure(error)));
-  const sorting = new LatestTaskRunner();
+  const sorting = new LatestOnlyTaskRunner();
   onScopeDispose(() => sorting.stop());
   const filtered = useFiltered(listed, filter);
   const briefOf = briefs.get;
@@ -228,12 +228,12 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
       });
       count.value = found.count;
       isWide.value = found.kind === 'wide';
-      if (found.count > MAX_STAT_SORTED_CHILDREN && order.value.by !== 'name')
+      if (found.count > MAX_CHILDREN_FOR_SORT_BY_STAT && order.value.by !== 'name')
         order.value = { by: 'name', descending: false };
       failure.value = null;
       if (found.kind !== 'listed') return;
       if (reloadBriefs) briefs.invalidateAll();
-      await sorting.run(sortNameVector(found.names, NATURAL_NAME_ORDER), (sorted) => {
+      await sorting.run(sortJuteNameVector(found.names, NATURAL_NAME_ORDER), (sorted) => {
         listed.value = sorted;
         briefs.invalidateMissing(sorted);
         // Sorting by size or time needs the details of every child. When sorting by name, the view requests only the
@@ -241,7 +241,7 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
         if (order.value.by !== 'name') void briefs.load(sorted);
       });
     } catch (error) {
-      if (!isCancelledCall(error)) failure.value = toUiFailure(error);
+      if (!isCallCancelledError(error)) failure.value = toUiFailure(error);
     }
   }
 

@@ -9,13 +9,13 @@ import type { AddressOverride } from '../../contract/access.ts';
 import type { ClusterStatus } from '../../contract/cluster.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import { isWindowVisible } from '../base/window-visibility.ts';
-import { getBackend, toUiFailure, isCancelledCall } from './backend.ts';
+import { getBackend, toUiFailure, isCallCancelledError } from './backend.ts';
 import { onConnectionClosed, usePerConnectionState } from './connection-state.ts';
 import { getSourceCapabilities, useConnectionsStore } from './connections.ts';
 
 export { findServerOutliers, type ServerOutlierKind } from './cluster-outliers.ts';
 
-export interface ClusterStatusState {
+export interface ClusterStatusLoadState {
   readonly status: ClusterStatus | null;
   /**
    * The time at which `status` was received, by the browser's clock. The backend's clock is not used, because the
@@ -28,7 +28,7 @@ export interface ClusterStatusState {
 
 /** A status older than this is hidden while the servers are queried again. */
 const STALE_AFTER_MS = 15_000;
-const EMPTY_STATE: ClusterStatusState = { status: null, receivedAtMs: 0, busy: false, failure: null };
+const EMPTY_STATE: ClusterStatusLoadState = { status: null, receivedAtMs: 0, busy: false, failure: null };
 
 /**
  * Tells the backend how often to poll the servers of each open connection.
@@ -55,7 +55,7 @@ function createPollingControl(
       void getBackend()
         .call('cluster.watch', { connectionId, on: rate !== undefined, seldom: rate === 'seldom' })
         .catch((error: unknown) => {
-          if (rate !== undefined && !isCancelledCall(error)) onError(connectionId, error);
+          if (rate !== undefined && !isCallCancelledError(error)) onError(connectionId, error);
         });
     }
   }
@@ -116,7 +116,7 @@ export const useClusterStore = defineStore('cluster', () => {
         failure: null,
       });
     } catch (error) {
-      put(connectionId, { busy: false, failure: isCancelledCall(error) ? null : toUiFailure(error) });
+      put(connectionId, { busy: false, failure: isCallCancelledError(error) ? null : toUiFailure(error) });
     }
   }
 

@@ -13,10 +13,10 @@ import {
   keyPressToShortcut,
   formatShortcut,
   type KeyPress,
-  type KeyScope,
+  type KeyBindingScope,
 } from '../base/key-bindings.ts';
 import type { CommandId } from '../i18n/command-name.ts';
-import { setMapRefEntry } from './map-ref.ts';
+import { setInMapRef } from './map-ref.ts';
 
 export type { CommandId } from '../i18n/command-name.ts';
 
@@ -38,10 +38,10 @@ export const useCommandsStore = defineStore('commands', () => {
 
   /** Registers a handler, and returns a function that removes it. */
   function register(id: CommandId, handler: UiCommandHandler): () => void {
-    setMapRefEntry(handlers, id, [...(handlers.value.get(id) ?? []), handler]);
+    setInMapRef(handlers, id, [...(handlers.value.get(id) ?? []), handler]);
     return () => {
       const remaining = (handlers.value.get(id) ?? []).filter((other) => other !== handler);
-      setMapRefEntry(handlers, id, remaining);
+      setInMapRef(handlers, id, remaining);
     };
   }
 
@@ -64,7 +64,7 @@ export const useCommandsStore = defineStore('commands', () => {
     [...handlers.value.keys()].find((id) => getHandlerShortcuts(id).includes(keys)) ?? null;
 
   /** Runs the command that is bound to a key press, and returns whether a command ran. */
-  function handleKeyPress(event: KeyPress, scopes: readonly KeyScope[]): boolean {
+  function handleKeyPress(event: KeyPress, scopes: readonly KeyBindingScope[]): boolean {
     const id = findCommandForKeyPress(event, isMac, scopes) ?? findCommandByShortcut(keyPressToShortcut(event, isMac));
     return id !== null && run(id as CommandId);
   }

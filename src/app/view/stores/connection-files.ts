@@ -23,7 +23,7 @@ export async function toConnectionImportSource(input: Blob | string): Promise<Co
 export const summarizeProfileDraft = (draft: ProfileDraft): string =>
   [draft.connectString, ...summarizeConnectionAccess(draft)].join(' · ');
 
-export const connectionFilesApi = {
+export const connectionImportExportApi = {
   installed: () => getBackend().call('connectionFiles.installed', {}),
   preview: (source: ConnectionImportSource, signal: AbortSignal) =>
     getBackend().call('connectionFiles.preview', { source }, { signal }),

@@ -2,7 +2,7 @@
 
 import { shallowRef, type ShallowRef } from 'vue';
 import { useConnectionsStore } from './connections.ts';
-import { deleteMapRefEntry, setMapRefEntry } from './map-ref.ts';
+import { deleteFromMapRef, setInMapRef } from './map-ref.ts';
 
 export interface PerConnectionState<T> {
   /** The state by connection ID. A connection appears here only after its state was first written. */
@@ -35,11 +35,11 @@ export function usePerConnectionState<T extends object>(
 ): PerConnectionState<T> {
   const byConnection = shallowRef<ReadonlyMap<string, T>>(new Map());
   const of = (connectionId: string): T => byConnection.value.get(connectionId) ?? initial;
-  const set = (connectionId: string, state: T): void => setMapRefEntry(byConnection, connectionId, state);
+  const set = (connectionId: string, state: T): void => setInMapRef(byConnection, connectionId, state);
 
   onConnectionClosed((connectionId) => {
     cleanUp?.(connectionId);
-    deleteMapRefEntry(byConnection, connectionId);
+    deleteFromMapRef(byConnection, connectionId);
   });
 
   return {

@@ -6,9 +6,9 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch, type Ref } from 'vue';
 import type { ConnectionState, SessionCloseImpact } from '../../contract/connections.ts';
-import { LIVE_ENSEMBLE_CAPABILITIES, type SourceCapabilities } from '../../contract/sources.ts';
+import { LIVE_ENSEMBLE_CAPABILITIES, type ZnodeSourceCapabilities } from '../../contract/sources.ts';
 import { getBackend, onHostReconnect } from './backend.ts';
-import { deleteMapRefEntry, setMapRefEntry } from './map-ref.ts';
+import { deleteFromMapRef, setInMapRef } from './map-ref.ts';
 
 export { TEMPORARY_WRITE_ACCESS_MINUTES } from '../../contract/connections.ts';
 
@@ -28,7 +28,7 @@ export function getConnectionHealth({ state, sessionId }: ConnectionState): Conn
  * Returns the operations other than reading that an open ensemble or file supports. If `state` describes no file
  * source, all operations are assumed to be supported, as on a live ensemble.
  */
-export const getSourceCapabilities = (state: ConnectionState | undefined): SourceCapabilities =>
+export const getSourceCapabilities = (state: ConnectionState | undefined): ZnodeSourceCapabilities =>
   state?.source?.can ?? LIVE_ENSEMBLE_CAPABILITIES;
 
 /**
@@ -106,13 +106,13 @@ function createConnectionRegistry() {
   const closedListeners = new Set<(connectionId: string) => void>();
 
   function upsert(state: ConnectionState): ConnectionState {
-    setMapRefEntry(byId, state.connectionId, state);
+    setInMapRef(byId, state.connectionId, state);
     return state;
   }
 
   function drop(connectionId: string): void {
     if (!byId.value.has(connectionId)) return;
-    deleteMapRefEntry(byId, connectionId);
+    deleteFromMapRef(byId, connectionId);
     for (const listener of closedListeners) listener(connectionId);
   }
 

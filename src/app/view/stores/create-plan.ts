@@ -9,7 +9,10 @@ import { getBackend } from './backend.ts';
 
 export type { NodeCreatePlan };
 /** The ACL-related parameters of a `node.create` call. */
-export type NewNodeAcls = Pick<CommandParams<'node.create'>, 'acl' | 'acceptParentFallback' | 'previousParents'>;
+export type ZnodeCreateAclParams = Pick<
+  CommandParams<'node.create'>,
+  'acl' | 'acceptParentFallback' | 'previousParents'
+>;
 
 /**
  * For a znode that is about to be created, finds the missing parents and reads the ACL of the nearest existing

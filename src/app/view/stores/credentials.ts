@@ -10,7 +10,7 @@ import { useNodeStore } from './node.ts';
 import { toProfileDraft, useProfilesStore } from './profiles.ts';
 import { useTreeStore } from './tree.ts';
 
-export type NewCredentials = Omit<CommandParams<'connections.addAuth'>, 'connectionId'>;
+export type CredentialsToAdd = Omit<CommandParams<'connections.addAuth'>, 'connectionId'>;
 
 export const useCredentialsStore = defineStore('credentials', () => {
   const connections = useConnectionsStore();
@@ -24,7 +24,7 @@ export const useCredentialsStore = defineStore('credentials', () => {
    * @returns Whether the session can now read `path`.
    * @throws ApiError if the credentials cannot be added.
    */
-  async function add(connectionId: string, path: string, credentials: NewCredentials): Promise<boolean> {
+  async function add(connectionId: string, path: string, credentials: CredentialsToAdd): Promise<boolean> {
     await getBackend().call('connections.addAuth', { connectionId, ...credentials });
     void trees.of(connectionId).refreshAll();
     await nodes.rereadDenied(connectionId);
@@ -36,7 +36,7 @@ export const useCredentialsStore = defineStore('credentials', () => {
    *
    * @throws ApiError if the profile cannot be saved.
    */
-  async function saveToProfile(connectionId: string, { scheme, user, secret }: NewCredentials): Promise<void> {
+  async function saveToProfile(connectionId: string, { scheme, user, secret }: CredentialsToAdd): Promise<void> {
     const profile = profiles.byId(connections.byId.get(connectionId)?.profileId ?? '');
     if (profile === undefined) return;
     const draft = toProfileDraft(profile);

@@ -9,24 +9,24 @@ import type { ConnectionProfile, ProfileDraft, SessionCloseImpact } from '../../
 import type { ExpectedNodeVersion } from '../../contract/deletion.ts';
 import type { HistoryOperation } from '../../contract/history.ts';
 import type { TransferJobSpec } from '../../contract/jobs.ts';
-import type { BoundComponent } from '../base/bound-component.ts';
+import type { ComponentWithProps } from '../base/bound-component.ts';
 import { toProfileDraft } from './profiles.ts';
 
 /** The text or regular expression that a search looked for in values. */
-export interface ValueSearchTerm {
+export interface ZnodeDataSearchTerm {
   readonly text: string;
   readonly expression: boolean;
 }
 
 /** Describes selected znodes that come from a search. Only these znodes are selected, not their descendants. */
-export interface SearchResultSelection {
-  readonly sought: ValueSearchTerm | undefined;
+export interface ZnodesSelectedFromSearch {
+  readonly sought: ZnodeDataSearchTerm | undefined;
   /** The state of each znode at the time of the search. */
   readonly nodes: readonly ExpectedNodeVersion[];
 }
 
 /** A lock that would be forcibly released if a znode were deleted, and the client that currently holds the lock. */
-export interface LockToBreak {
+export interface LockBrokenByDeletion {
   readonly lock: string;
   readonly who: string;
 }
@@ -103,8 +103,8 @@ export type DialogRequest =
       readonly connectionId: string;
       readonly path: string;
       readonly only?: readonly string[] | undefined;
-      readonly found?: SearchResultSelection | undefined;
-      readonly breaks?: LockToBreak;
+      readonly found?: ZnodesSelectedFromSearch | undefined;
+      readonly breaks?: LockBrokenByDeletion;
     }
   /**
    * The dialog that changes the data of the given znodes. A feature registers the dialog's component, but the request
@@ -114,12 +114,12 @@ export type DialogRequest =
       readonly kind: 'changeValues';
       readonly connectionId: string;
       readonly paths: readonly string[];
-      readonly found?: SearchResultSelection | undefined;
+      readonly found?: ZnodesSelectedFromSearch | undefined;
     }
   | { readonly kind: 'renameNode'; readonly connectionId: string; readonly path: string }
   | { readonly kind: 'watchNode'; readonly connectionId: string; readonly path: string };
 
-type DialogRenderer<Request> = (request: Request) => BoundComponent;
+type DialogRenderer<Request> = (request: Request) => ComponentWithProps;
 
 const renderers = new Map<string, DialogRenderer<never>>();
 
@@ -135,7 +135,7 @@ export function registerDialog<Kind extends DialogRequest['kind']>(
  * Returns the component that a feature registered for a dialog request, or undefined if the app renders that kind
  * itself.
  */
-export function findRegisteredDialog(request: DialogRequest): BoundComponent | undefined {
+export function findRegisteredDialog(request: DialogRequest): ComponentWithProps | undefined {
   const render = renderers.get(request.kind) as DialogRenderer<DialogRequest> | undefined;
   return render?.(request);
 }

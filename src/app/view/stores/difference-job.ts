@@ -1,7 +1,7 @@
 /** Turns selected differences of a comparison into a write job. */
 
 import type { TransferJobSpec } from '../../contract/jobs.ts';
-import type { SelectedDifferenceNode } from '../base/difference-selection.ts';
+import type { ZnodeSelectedForWrite } from '../base/difference-selection.ts';
 
 /**
  * Builds a job that resolves differences between two compared trees. The job changes the given znodes in the tree `to`
@@ -9,10 +9,10 @@ import type { SelectedDifferenceNode } from '../base/difference-selection.ts';
  *
  * @returns Null if there is no comparison, or if the tree `to` is a file.
  */
-export function buildDifferenceWriteJob(
+export function buildJobToResolveDifferences(
   comparison: Extract<TransferJobSpec, { kind: 'compare' }> | null,
   to: 'a' | 'b',
-  only: SelectedDifferenceNode[],
+  only: ZnodeSelectedForWrite[],
 ): Extract<TransferJobSpec, { kind: 'write' }> | null {
   const target = comparison?.[to];
   if (comparison === null || target?.kind !== 'live') return null;

@@ -9,27 +9,30 @@ export interface SequencedEntry {
 }
 
 /** A row that marks a range of entries that are no longer available. */
-export interface EntryLogGap {
+export interface SequencedLogGap {
   readonly missing: true;
   readonly fromSeq: number;
   readonly toSeq: number;
 }
 
-export interface EntryLog<T extends SequencedEntry> {
-  readonly rows: readonly (T | EntryLogGap)[];
+export interface SequencedLog<T extends SequencedEntry> {
+  readonly rows: readonly (T | SequencedLogGap)[];
   /** The highest sequence number received, or 0 if there is none yet. */
   readonly lastSeq: number;
 }
 
-export const EMPTY_ENTRY_LOG: EntryLog<never> = { rows: [], lastSeq: 0 };
+export const EMPTY_SEQUENCED_LOG: SequencedLog<never> = { rows: [], lastSeq: 0 };
 
-export const isEntryLogGap = (row: object): row is EntryLogGap => 'missing' in row;
+export const isSequencedLogGap = (row: object): row is SequencedLogGap => 'missing' in row;
 
 /**
  * Checks whether entries are missing between the end of the log and a new batch. If so, returns the last sequence
  * number in the log. Otherwise returns null.
  */
-export function findGapBeforeBatch<T extends SequencedEntry>(log: EntryLog<T>, batch: readonly T[]): number | null {
+export function findSequenceGapBeforeBatch<T extends SequencedEntry>(
+  log: SequencedLog<T>,
+  batch: readonly T[],
+): number | null {
   const first = batch.find(({ seq }) => seq > log.lastSeq);
   return first !== undefined && first.seq > log.lastSeq + 1 ? log.lastSeq : null;
 }
@@ -41,14 +44,14 @@ export function findGapBeforeBatch<T extends SequencedEntry>(log: EntryLog<T>, b
  *   sequence number 1. Pass false if the backend may have dropped its oldest entries before this log was created.
  */
 export function appendLogEntries<T extends SequencedEntry>(
-  log: EntryLog<T>,
+  log: SequencedLog<T>,
   batch: readonly T[],
   maxEntries: number,
   markInitialGap = true,
-): EntryLog<T> {
+): SequencedLog<T> {
   const newEntries = batch.filter(({ seq }) => seq > log.lastSeq).sort((a, b) => a.seq - b.seq);
   if (newEntries.length === 0) return log;
-  const rows: (T | EntryLogGap)[] = [...log.rows];
+  const rows: (T | SequencedLogGap)[] = [...log.rows];
   let last = log.lastSeq;
   for (const entry of newEntries) {
     if (entry.seq === last) continue;

@@ -1,5 +1,5 @@
 /**
- * Keeps an EntryLog for each tracked connection. New entries arrive in events from the backend. If entries were missed,
+ * Keeps a SequencedLog for each tracked connection. New entries arrive in backend events. If entries were missed,
  * they are fetched with the `history` function. Only one fetch runs per connection, and entries that arrive during a
  * fetch are added after it.
  */
@@ -7,19 +7,19 @@
 import { shallowRef, type ShallowRef } from 'vue';
 import {
   appendLogEntries,
-  EMPTY_ENTRY_LOG,
-  findGapBeforeBatch,
-  type EntryLog,
+  EMPTY_SEQUENCED_LOG,
+  findSequenceGapBeforeBatch,
+  type SequencedLog,
   type SequencedEntry,
 } from './entry-log.ts';
-import { deleteMapRefEntry, setMapRefEntry } from './map-ref.ts';
+import { deleteFromMapRef, setInMapRef } from './map-ref.ts';
 
 export interface ConnectionLogEntry extends SequencedEntry {
   readonly connectionId: string;
 }
 
-export interface EntryLogTracker<T extends ConnectionLogEntry> {
-  readonly logs: ShallowRef<ReadonlyMap<string, EntryLog<T>>>;
+export interface ConnectionLogTracker<T extends ConnectionLogEntry> {
+  readonly logs: ShallowRef<ReadonlyMap<string, SequencedLog<T>>>;
   /**
    * Starts tracking a connection's entries. Resolves when its history has loaded, and rejects if the history call
    * fails.
@@ -32,19 +32,16 @@ export interface EntryLogTracker<T extends ConnectionLogEntry> {
   readonly drop: (connectionId: string) => void;
 }
 
-export function createEntryLogTracker<T extends ConnectionLogEntry>(
+export function createConnectionLogTracker<T extends ConnectionLogEntry>(
   maxEntries: number,
   history: (connectionId: string, afterSeq: number) => Promise<readonly T[]>,
-): EntryLogTracker<T> {
-  const logs = shallowRef<ReadonlyMap<string, EntryLog<T>>>(new Map());
-  /**
-   * New entries that arrive while the `history` call of their connection is in flight, keyed by connection id. They are
-   * added to the log after that call ends.
-   */
+): ConnectionLogTracker<T> {
+  const logs = shallowRef<ReadonlyMap<string, SequencedLog<T>>>(new Map());
+  /** The entries that arrive during a `history` call, by connection. They are added to the log after the call. */
   const pendingBatches = new Map<string, T[]>();
 
-  function put(connectionId: string, log: EntryLog<T>): void {
-    if (logs.value.get(connectionId) !== log) setMapRefEntry(logs, connectionId, log);
+  function put(connectionId: string, log: SequencedLog<T>): void {
+    if (logs.value.get(connectionId) !== log) setInMapRef(logs, connectionId, log);
   }
 
   async function fetchHistory(connectionId: string): Promise<void> {
@@ -70,7 +67,7 @@ export function createEntryLogTracker<T extends ConnectionLogEntry>(
       // Hold back no more entries than the log can keep.
       pending.push(...entries);
       pending.splice(0, Math.max(0, pending.length - maxEntries));
-    } else if (findGapBeforeBatch(log, entries) === null) {
+    } else if (findSequenceGapBeforeBatch(log, entries) === null) {
       put(connectionId, appendLogEntries(log, entries, maxEntries));
     } else {
       // Entries are missing before this batch, so fetch them. If the fetch fails, the UI shows a row that marks the
@@ -85,7 +82,7 @@ export function createEntryLogTracker<T extends ConnectionLogEntry>(
     logs,
     async track(connectionId) {
       if (logs.value.has(connectionId)) return;
-      put(connectionId, EMPTY_ENTRY_LOG);
+      put(connectionId, EMPTY_SEQUENCED_LOG);
       await fetchHistory(connectionId);
     },
     addBatch(batch) {
@@ -101,7 +98,7 @@ export function createEntryLogTracker<T extends ConnectionLogEntry>(
     },
     drop(connectionId) {
       if (!logs.value.has(connectionId)) return;
-      deleteMapRefEntry(logs, connectionId);
+      deleteFromMapRef(logs, connectionId);
     },
   };
 }

@@ -8,16 +8,16 @@ import { shallowRef } from 'vue';
 import { MAX_EVENT_FEED_ENTRIES, type EventFeedEntry } from '../../contract/watches.ts';
 import { getBackend } from './backend.ts';
 import { onConnectionClosed } from './connection-state.ts';
-import { EMPTY_ENTRY_LOG, type EntryLog, type EntryLogGap } from './entry-log.ts';
-import { createEntryLogTracker } from './entry-tracker.ts';
-import { deleteMapRefEntry, setMapRefEntry } from './map-ref.ts';
+import { EMPTY_SEQUENCED_LOG, type SequencedLog, type SequencedLogGap } from './entry-log.ts';
+import { createConnectionLogTracker } from './entry-tracker.ts';
+import { deleteFromMapRef, setInMapRef } from './map-ref.ts';
 
-export { isEntryLogGap } from './entry-log.ts';
+export { isSequencedLogGap } from './entry-log.ts';
 export type { EventFeedEntry };
-export type FeedRow = EventFeedEntry | EntryLogGap;
+export type EventFeedRow = EventFeedEntry | SequencedLogGap;
 
-export const useFeedStore = defineStore('feed', () => {
-  const tracker = createEntryLogTracker<EventFeedEntry>(MAX_EVENT_FEED_ENTRIES, (connectionId, afterSeq) =>
+export const useEventFeedStore = defineStore('feed', () => {
+  const tracker = createConnectionLogTracker<EventFeedEntry>(MAX_EVENT_FEED_ENTRIES, (connectionId, afterSeq) =>
     getBackend().call('feed.history', { connectionId, afterSeq }),
   );
   getBackend().on('feed.entries', tracker.addBatch);
@@ -31,16 +31,16 @@ export const useFeedStore = defineStore('feed', () => {
    */
   const track = (connectionId: string): Promise<void> => tracker.track(connectionId);
 
-  const log = (connectionId: string): EntryLog<EventFeedEntry> =>
-    tracker.logs.value.get(connectionId) ?? EMPTY_ENTRY_LOG;
+  const log = (connectionId: string): SequencedLog<EventFeedEntry> =>
+    tracker.logs.value.get(connectionId) ?? EMPTY_SEQUENCED_LOG;
 
   /** The sequence number up to which the user has cleared the feed, by connection. */
   const cleared = shallowRef<ReadonlyMap<string, number>>(new Map());
   const clearedSeq = (connectionId: string): number => cleared.value.get(connectionId) ?? 0;
-  onConnectionClosed((connectionId) => deleteMapRefEntry(cleared, connectionId));
+  onConnectionClosed((connectionId) => deleteFromMapRef(cleared, connectionId));
 
   function clear(connectionId: string): void {
-    setMapRefEntry(cleared, connectionId, log(connectionId).lastSeq);
+    setInMapRef(cleared, connectionId, log(connectionId).lastSeq);
   }
 
   return { logs: tracker.logs, track, log, clearedSeq, clear };

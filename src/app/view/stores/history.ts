@@ -6,7 +6,7 @@ import { defineStore } from 'pinia';
 import { shallowReactive, shallowRef } from 'vue';
 import type { CommandResult } from '../../contract/contract.ts';
 import type { HistoryOperation } from '../../contract/history.ts';
-import type { TransferJob, TransferNode } from '../../contract/jobs.ts';
+import type { TransferJob, TransferZnodeDetails } from '../../contract/jobs.ts';
 import { getBackend } from './backend.ts';
 
 export type { HistoryEntry, HistoryOperation } from '../../contract/history.ts';
@@ -41,7 +41,7 @@ const listEntries = (operationId: string, from: number, count: number): Promise<
  *
  * @throws ApiError if the call fails.
  */
-const readRecordedNode = (operationId: string, index: number): Promise<TransferNode> =>
+const readRecordedNode = (operationId: string, index: number): Promise<TransferZnodeDetails> =>
   getBackend().call('history.value', { operationId, index });
 
 /**

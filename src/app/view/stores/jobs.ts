@@ -7,23 +7,23 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { CommandParams, CommandResult } from '../../contract/contract.ts';
 import type {
-  ExportFileInfo,
+  ExportFileSummary,
   TransferAction,
-  TransferItem,
+  TransferZnodeResult,
   TransferJob,
-  TransferNode,
+  TransferZnodeDetails,
   TransferJobSpec,
 } from '../../contract/jobs.ts';
 import { downloadFile, uploadFile } from '../api/host-files.ts';
 import { getBackend, onHostReconnect } from './backend.ts';
-import { deleteMapRefEntry, setMapRefEntry } from './map-ref.ts';
+import { deleteFromMapRef, setInMapRef } from './map-ref.ts';
 
 export type {
   TransferAction,
-  TransferItem,
+  TransferZnodeResult,
   TransferJob,
-  TransferNode,
-  TransferSide,
+  TransferZnodeDetails,
+  TransferSourceOrTarget,
   TransferJobSpec,
 } from '../../contract/jobs.ts';
 export { getTransferJobKind, countWrittenNodes, type TransferJobKind } from '../../contract/jobs.ts';
@@ -53,7 +53,7 @@ const items = (
   actions: readonly TransferAction[] | null,
   from: number,
   count: number,
-): Promise<{ items: TransferItem[]; total: number; cutAt?: number | undefined }> =>
+): Promise<{ items: TransferZnodeResult[]; total: number; cutAt?: number | undefined }> =>
   getBackend().call('jobs.items', { jobId, actions: actions === null ? null : [...actions], from, count });
 
 /**
@@ -61,7 +61,10 @@ const items = (
  *
  * @throws ApiError if the call fails.
  */
-const difference = (jobId: string, path: string): Promise<{ a: TransferNode | null; b: TransferNode | null }> =>
+const difference = (
+  jobId: string,
+  path: string,
+): Promise<{ a: TransferZnodeDetails | null; b: TransferZnodeDetails | null }> =>
   getBackend().call('jobs.difference', { jobId, path });
 
 /**
@@ -100,7 +103,7 @@ const files = (): Promise<ExportFileList> => getBackend().call('files.list', {})
  *
  * @throws ApiError if the file cannot be read.
  */
-const fileInfo = (file: string): Promise<ExportFileInfo> => getBackend().call('files.info', { file });
+const fileInfo = (file: string): Promise<ExportFileSummary> => getBackend().call('files.info', { file });
 
 /**
  * Shows the host's file dialog. `file` is null if the host has no dialog or the user cancels.
@@ -118,12 +121,12 @@ function createJobRegistry() {
   const byId = shallowRef<ReadonlyMap<string, TransferJob>>(new Map());
 
   function upsert(job: TransferJob): TransferJob {
-    setMapRefEntry(byId, job.jobId, job);
+    setInMapRef(byId, job.jobId, job);
     return job;
   }
 
   function drop(jobId: string): void {
-    deleteMapRefEntry(byId, jobId);
+    deleteFromMapRef(byId, jobId);
   }
 
   /**

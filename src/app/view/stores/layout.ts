@@ -1,7 +1,7 @@
 /** Saves the workbench layout of each profile as one small entry in localStorage. */
 
-import { isViewTabPath } from '../base/tab-set.ts';
-import { NATURAL_NAME_ORDER, type NameOrder } from '../base/tree/name-order.ts';
+import { isNonZnodeTabPath } from '../base/tab-set.ts';
+import { NATURAL_NAME_ORDER, type NameSortOrder } from '../base/tree/name-order.ts';
 import { findView } from '../base/views.ts';
 import { parseViewTabId, type ViewName } from '../i18n/command-name.ts';
 
@@ -19,7 +19,7 @@ export interface WorkbenchLayout {
   /** The znodes that the user opened by entering their paths, and that the tree shows as additional top-level rows. */
   readonly roots: readonly string[];
   /** The sort order of the tree. */
-  readonly order: NameOrder;
+  readonly order: NameSortOrder;
   readonly recent: readonly string[];
   readonly favourites: readonly string[];
   /** The recent search filters, newest first. */
@@ -82,7 +82,8 @@ function parseLayout(stored: Record<string, unknown>): WorkbenchLayout {
     strings(value, fallback)
       .filter((path) => path.startsWith('/'))
       .slice(0, max);
-  const isKnownTab = (tab: string): boolean => !isViewTabPath(tab) || findView(parseViewTabId(tab).name) !== undefined;
+  const isKnownTab = (tab: string): boolean =>
+    !isNonZnodeTabPath(tab) || findView(parseViewTabId(tab).name) !== undefined;
   const share = (value: unknown, fallback: number): number =>
     typeof value === 'number' && value >= 5 && value <= 95 ? value : fallback;
   const tabs = strings(stored['tabs'], []).filter(isKnownTab).slice(0, MAX_TABS);
@@ -117,8 +118,8 @@ function parseTreeWidth({ treePx, treeShare }: Record<string, unknown>): number 
   return clamp((treeShare / 100) * (globalThis.innerWidth ?? 1_280));
 }
 
-function parseNameOrder(stored: unknown): NameOrder {
-  const { by, ignoreCase, descending } = (stored ?? {}) as Partial<Record<keyof NameOrder, unknown>>;
+function parseNameOrder(stored: unknown): NameSortOrder {
+  const { by, ignoreCase, descending } = (stored ?? {}) as Partial<Record<keyof NameSortOrder, unknown>>;
   return { by: by === 'codeUnit' ? by : 'natural', ignoreCase: ignoreCase === true, descending: descending === true };
 }
 

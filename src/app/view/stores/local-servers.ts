@@ -3,11 +3,11 @@
  * registers the list here.
  */
 
-import type { LocalEnsembleInfo } from '../../core/cluster/poll-result.ts';
+import type { ManagedEnsembleStatus } from '../../core/cluster/poll-result.ts';
 import { defineExtensionPoint } from '../base/extension-point.ts';
 
-export const localEnsembleProviders = defineExtensionPoint<() => readonly LocalEnsembleInfo[]>();
+export const localEnsembleProviders = defineExtensionPoint<() => readonly ManagedEnsembleStatus[]>();
 
 /** Returns the ensembles that this app runs locally. The result is reactive. */
-export const listLocalEnsembles = (): readonly LocalEnsembleInfo[] =>
+export const listLocalEnsembles = (): readonly ManagedEnsembleStatus[] =>
   localEnsembleProviders.items.flatMap((list) => list());

@@ -9,7 +9,7 @@ import type { ShallowRef } from 'vue';
  * Sets an entry in a copy of the Map, and stores the copy in the ref. An existing key keeps its position in the
  * iteration order.
  */
-export function setMapRefEntry<K, V>(map: ShallowRef<ReadonlyMap<K, V>>, key: NoInfer<K>, value: NoInfer<V>): void {
+export function setInMapRef<K, V>(map: ShallowRef<ReadonlyMap<K, V>>, key: NoInfer<K>, value: NoInfer<V>): void {
   map.value = new Map(map.value).set(key, value);
 }
 
@@ -17,7 +17,7 @@ export function setMapRefEntry<K, V>(map: ShallowRef<ReadonlyMap<K, V>>, key: No
  * Deletes an entry from a copy of the Map, and stores the copy in the ref. The ref is updated even if the key was
  * absent.
  */
-export function deleteMapRefEntry<K, V>(map: ShallowRef<ReadonlyMap<K, V>>, key: NoInfer<K>): void {
+export function deleteFromMapRef<K, V>(map: ShallowRef<ReadonlyMap<K, V>>, key: NoInfer<K>): void {
   const next = new Map(map.value);
   next.delete(key);
   map.value = next;

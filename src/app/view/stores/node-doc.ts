@@ -5,11 +5,11 @@
  */
 
 import type { NodeReadResult, NodeWriteOutcome } from '../../contract/nodes.ts';
-import type { Failure, ReadOrigin } from '../../contract/shapes.ts';
+import type { Failure, ReadServerZxidAndTime } from '../../contract/shapes.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { LayeredValueEdit } from '../editor/value/layered-value.ts';
 
-export type NodeData = NodeReadResult['data'];
+export type ZnodeValueBytes = NodeReadResult['data'];
 
 export interface NodeEditorState {
   readonly connectionId: string;
@@ -17,7 +17,7 @@ export interface NodeEditorState {
   /** The value that is shown, or that the edit started from. It is null until the first read. */
   readonly base: NodeReadResult | null;
   /** The edited data, or null if it equals the base value. */
-  readonly draft: { readonly data: NodeData; readonly within?: LayeredValueEdit | undefined } | null;
+  readonly draft: { readonly data: ZnodeValueBytes; readonly within?: LayeredValueEdit | undefined } | null;
   /** The value on the server, if it has changed since the edit started. */
   readonly theirs: NodeReadResult | null;
   /**
@@ -55,7 +55,7 @@ export function createNodeEditorState(connectionId: string, path: string): NodeE
 }
 
 /** Returns the data that the editor shows: the draft if there is one, otherwise the value as it was read. */
-export function getCurrentNodeData(doc: NodeEditorState): NodeData {
+export function getCurrentNodeData(doc: NodeEditorState): ZnodeValueBytes {
   return doc.draft === null ? (doc.base?.data ?? null) : doc.draft.data;
 }
 
@@ -66,7 +66,7 @@ export const getDraftEncodingError = (doc: NodeEditorState): LayeredValueEdit['u
   doc.draft?.within?.unwritable ?? null;
 
 /** Compares two values byte by byte. Null equals only null, not an empty value. */
-export function isSameNodeData(a: NodeData, b: NodeData): boolean {
+export function isSameNodeData(a: ZnodeValueBytes, b: ZnodeValueBytes): boolean {
   if (a === null || b === null) return a === b;
   if (a.length !== b.length) return false;
   for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
@@ -77,7 +77,7 @@ export function isSameNodeData(a: NodeData, b: NodeData): boolean {
 const isSameWrite = (a: Stat, b: Stat): boolean => a.mzxid === b.mzxid && a.czxid === b.czxid;
 
 /** Applies the result of a read. An unsaved edit is kept, and a newer server value is recorded in `theirs`. */
-export function applyNodeRead(doc: NodeEditorState, value: NodeReadResult): NodeEditorState {
+export function applyZnodeReadResult(doc: NodeEditorState, value: NodeReadResult): NodeEditorState {
   const next: NodeEditorState = {
     ...doc,
     failure: null,
@@ -111,7 +111,7 @@ export function markNodeDeleted(doc: NodeEditorState): NodeEditorState {
 }
 
 /** Applies the user's edit. If the data equals the base value again, the draft is dropped. */
-export function applyNodeEdit(doc: NodeEditorState, data: NodeData, within?: LayeredValueEdit): NodeEditorState {
+export function applyNodeEdit(doc: NodeEditorState, data: ZnodeValueBytes, within?: LayeredValueEdit): NodeEditorState {
   if (doc.base === null) return doc;
   if (!isSameNodeData(data, doc.base.data)) return { ...doc, draft: { data, within } };
   return doc.theirs === null
@@ -123,7 +123,7 @@ export function applyNodeEdit(doc: NodeEditorState, data: NodeData, within?: Lay
  * Applies a stat that was read without data. The stat is ignored if the data has changed, because it would not match
  * the displayed value.
  */
-export function applyNodeStat(doc: NodeEditorState, stat: Stat, read: ReadOrigin): NodeEditorState {
+export function applyNodeStat(doc: NodeEditorState, stat: Stat, read: ReadServerZxidAndTime): NodeEditorState {
   if (doc.base === null || !isSameWrite(doc.base.stat, stat)) return doc;
   // Drop the `newest` flag, which says that the value is as recent as the leader's. An ordinary read cannot guarantee
   // that.
@@ -134,7 +134,7 @@ export function applyNodeStat(doc: NodeEditorState, stat: Stat, read: ReadOrigin
 /** Applies the outcome of a save. Changes typed during the save remain as a draft on top of the saved value. */
 export function applyNodeWriteOutcome(
   doc: NodeEditorState,
-  sent: NodeData,
+  sent: ZnodeValueBytes,
   outcome: NodeWriteOutcome,
 ): NodeEditorState {
   const next: NodeEditorState = { ...doc, busy: 'idle', failure: null };

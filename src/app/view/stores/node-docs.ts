@@ -4,11 +4,11 @@
  */
 
 import { shallowRef, type ShallowRef } from 'vue';
-import { deleteMapRefEntry, setMapRefEntry } from './map-ref.ts';
+import { deleteFromMapRef, setInMapRef } from './map-ref.ts';
 import type { NodeEditorState } from './node-doc.ts';
 
 /** Internal data about one open znode, which decides when the znode is read again or dropped. */
-export interface OpenNodeTracking {
+export interface OpenZnodeBookkeeping {
   /** The number of views that have the znode open. A znode without views is dropped, unless it has unsaved edits. */
   viewCount: number;
   /** The number of views in which the znode is visible. A znode in a background tab is not reread until it is shown. */
@@ -21,12 +21,12 @@ export interface OpenNodeTracking {
   needsReread: boolean;
 }
 
-export interface OpenNodeRegistry {
+export interface OpenZnodeRegistry {
   readonly docs: ShallowRef<ReadonlyMap<string, NodeEditorState>>;
   readonly doc: (connectionId: string, path: string) => NodeEditorState | null;
-  readonly getTracking: (connectionId: string, path: string) => OpenNodeTracking | undefined;
+  readonly getTracking: (connectionId: string, path: string) => OpenZnodeBookkeeping | undefined;
   /** Returns the view counts and the reread timer of a znode. Creates this record if the znode has none yet. */
-  readonly ensureTracking: (connectionId: string, path: string) => OpenNodeTracking;
+  readonly ensureTracking: (connectionId: string, path: string) => OpenZnodeBookkeeping;
   readonly put: (doc: NodeEditorState) => void;
   /** Updates the editor state of a znode. Does nothing if the znode is no longer in this registry. */
   readonly change: (connectionId: string, path: string, step: (doc: NodeEditorState) => NodeEditorState) => void;
@@ -36,14 +36,14 @@ export interface OpenNodeRegistry {
 
 const keyOf = (connectionId: string, path: string): string => `${connectionId}\n${path}`;
 
-export function createOpenNodeRegistry(): OpenNodeRegistry {
+export function createOpenZnodeRegistry(): OpenZnodeRegistry {
   const docs = shallowRef<ReadonlyMap<string, NodeEditorState>>(new Map());
-  const trackingByKey = new Map<string, OpenNodeTracking>();
+  const trackingByKey = new Map<string, OpenZnodeBookkeeping>();
 
   const doc = (connectionId: string, path: string): NodeEditorState | null =>
     docs.value.get(keyOf(connectionId, path)) ?? null;
   const put = (next: NodeEditorState): void => {
-    setMapRefEntry(docs, keyOf(next.connectionId, next.path), next);
+    setInMapRef(docs, keyOf(next.connectionId, next.path), next);
   };
 
   return {
@@ -73,7 +73,7 @@ export function createOpenNodeRegistry(): OpenNodeRegistry {
       const timer = trackingByKey.get(key)?.rereadTimer;
       if (timer) clearTimeout(timer);
       trackingByKey.delete(key);
-      deleteMapRefEntry(docs, key);
+      deleteFromMapRef(docs, key);
     },
     of: (connectionId) => [...docs.value.values()].filter((entry) => entry.connectionId === connectionId),
   };

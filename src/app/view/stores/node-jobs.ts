@@ -6,16 +6,16 @@ import type { CommandParams, CommandResult } from '../../contract/contract.ts';
 import type { DeletePreview, RenamePreview } from '../../contract/nodes.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { getBackend } from './backend.ts';
-import { deleteMapRefEntry, setMapRefEntry } from './map-ref.ts';
+import { deleteFromMapRef, setInMapRef } from './map-ref.ts';
 
 export { NODE_CREATE_MODES } from '../../contract/nodes.ts';
-export type CreateNodeRequest = CommandParams<'node.create'>;
-export type CreatedNode = CommandResult<'node.create'>;
-export type NodeDeletionReport = CommandResult<'node.delete'>;
-export type NodeDeleteRequest = Omit<CommandParams<'node.deletePreview'>, 'limit' | 'jobId'>;
-export type NodeCreateKind = CreateNodeRequest['kind'];
+export type CreateZnodeCallParams = CommandParams<'node.create'>;
+export type CreateZnodeCallResult = CommandResult<'node.create'>;
+export type ZnodeDeletionReport = CommandResult<'node.delete'>;
+export type ZnodeDeletionRequest = Omit<CommandParams<'node.deletePreview'>, 'limit' | 'jobId'>;
+export type ZnodeCreateMode = CreateZnodeCallParams['kind'];
 
-export interface NodeJobProgress {
+export interface ZnodeOperationProgress {
   readonly done: number;
   readonly total: number | null;
 }
@@ -28,7 +28,7 @@ export const MAX_DELETE_PREVIEW_NODES = 100_000;
  *
  * @throws ApiError if the znode cannot be created.
  */
-const create = (node: CreateNodeRequest): Promise<CreatedNode> => getBackend().call('node.create', node);
+const create = (node: CreateZnodeCallParams): Promise<CreateZnodeCallResult> => getBackend().call('node.create', node);
 
 /**
  * Returns a znode's stat, or null if the znode does not exist or the call fails. Errors are ignored because the stat
@@ -63,13 +63,13 @@ const rename = async (connectionId: string, path: string, to: string): Promise<v
  * The store for creating, renaming and deleting znodes. It tracks the progress of each operation by a job ID that the
  * caller supplies.
  */
-export const useNodeJobsStore = defineStore('nodeJobs', () => {
-  const progress = shallowRef<ReadonlyMap<string, NodeJobProgress>>(new Map());
+export const useZnodeOperationsStore = defineStore('nodeJobs', () => {
+  const progress = shallowRef<ReadonlyMap<string, ZnodeOperationProgress>>(new Map());
   const running = new Set<string>();
   let count = 0;
 
   getBackend().on('node.progress', ({ jobId, done, total }) => {
-    if (running.has(jobId)) setMapRefEntry(progress, jobId, { done, total });
+    if (running.has(jobId)) setInMapRef(progress, jobId, { done, total });
   });
 
   /** Returns a new job ID. The caller needs the ID before the job starts, in order to show its progress. */
@@ -83,7 +83,7 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
       return await work();
     } finally {
       running.delete(jobId);
-      deleteMapRefEntry(progress, jobId);
+      deleteFromMapRef(progress, jobId);
     }
   }
 
@@ -92,7 +92,7 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
    *
    * @throws ApiError if the call fails.
    */
-  function previewDelete(request: NodeDeleteRequest, jobId: string, signal: AbortSignal): Promise<DeletePreview> {
+  function previewDelete(request: ZnodeDeletionRequest, jobId: string, signal: AbortSignal): Promise<DeletePreview> {
     const params = { ...request, limit: MAX_DELETE_PREVIEW_NODES, jobId };
     return run(jobId, () => getBackend().call('node.deletePreview', params, { signal }));
   }
@@ -109,7 +109,7 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
     token: string,
     jobId: string,
     signal: AbortSignal,
-  ): Promise<NodeDeletionReport> {
+  ): Promise<ZnodeDeletionReport> {
     return run(jobId, () => getBackend().call('node.delete', { connectionId, path, token, jobId }, { signal }));
   }
 

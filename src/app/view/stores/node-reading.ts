@@ -1,26 +1,26 @@
 /** Reads open znodes, and rereads them when a watch reports a change. */
 
-import { parentPath } from '../../../core/model/znode-path.ts';
+import { getParentPath } from '../../../core/model/znode-path.ts';
 import type { EventPayload } from '../../contract/contract.ts';
 import type { NodeReadResult } from '../../contract/nodes.ts';
 import { flushPendingEdits } from '../base/pending-edits.ts';
 import { useAppStore } from './app.ts';
-import { getBackend, toUiFailure, isCancelledCall } from './backend.ts';
+import { getBackend, toUiFailure, isCallCancelledError } from './backend.ts';
 import {
   markNodeDeleted,
-  applyNodeRead,
+  applyZnodeReadResult,
   applyNodeReadFailure,
   applyNodeStat,
   hasUnsavedData,
   createNodeEditorState,
   type NodeEditorState,
 } from './node-doc.ts';
-import type { OpenNodeRegistry } from './node-docs.ts';
+import type { OpenZnodeRegistry } from './node-docs.ts';
 
 /** The minimum time between two reads of a znode, even if its watch fires more often. */
 const REREAD_INTERVAL_MS = 250;
 
-export interface OpenNodeReader {
+export interface OpenZnodeLoader {
   /**
    * Opens a znode for a view, and reads it unless it is already loaded. Each call must be paired with one `release`.
    */
@@ -43,7 +43,7 @@ export interface OpenNodeReader {
   readonly onStale: (event: EventPayload<'tree.stale'>) => void;
 }
 
-export function createOpenNodeReader(nodes: OpenNodeRegistry): OpenNodeReader {
+export function createOpenZnodeLoader(nodes: OpenZnodeRegistry): OpenZnodeLoader {
   const read = async (connectionId: string, path: string): Promise<void> =>
     void (await readNode(nodes, connectionId, path));
   const rereadSoon = (doc: NodeEditorState): void => scheduleReread(nodes, doc, read);
@@ -83,7 +83,7 @@ export function createOpenNodeReader(nodes: OpenNodeRegistry): OpenNodeReader {
         // Reread the open children that were deleted, because they may have been created again. A child's own watch
         // cannot report that, because the one-time watch already fired for the deletion.
         for (const entry of nodes.of(connectionId))
-          if (entry.gone && parentPath(entry.path) === path) rereadSoon(entry);
+          if (entry.gone && getParentPath(entry.path) === path) rereadSoon(entry);
       }
       if (doc === null) return;
       if (what === 'deleted') nodes.put(markNodeDeleted(doc));
@@ -95,7 +95,7 @@ export function createOpenNodeReader(nodes: OpenNodeRegistry): OpenNodeReader {
 }
 
 async function readNode(
-  nodes: OpenNodeRegistry,
+  nodes: OpenZnodeRegistry,
   connectionId: string,
   path: string,
   newest = false,
@@ -117,7 +117,7 @@ async function readNode(
     // First copy any text that was just typed from the editor to the store. The store then knows about the unsaved
     // edit, and does not overwrite it with the data that was read.
     flushPendingEdits();
-    nodes.change(connectionId, path, (before) => applyNodeRead(before, value));
+    nodes.change(connectionId, path, (before) => applyZnodeReadResult(before, value));
     return value;
   } catch (error) {
     if (readId === tracking.latestReadId)
@@ -127,9 +127,9 @@ async function readNode(
 }
 
 function scheduleReread(
-  nodes: OpenNodeRegistry,
+  nodes: OpenZnodeRegistry,
   { connectionId, path }: NodeEditorState,
-  read: OpenNodeReader['read'],
+  read: OpenZnodeLoader['read'],
 ): void {
   const tracking = nodes.getTracking(connectionId, path);
   if (tracking === undefined || tracking.rereadTimer !== null) return;
@@ -142,7 +142,7 @@ function scheduleReread(
   }, waitMs);
 }
 
-async function readStat(nodes: OpenNodeRegistry, connectionId: string, path: string): Promise<void> {
+async function readStat(nodes: OpenZnodeRegistry, connectionId: string, path: string): Promise<void> {
   try {
     const found = await getBackend().call('node.stat', { connectionId, path });
     nodes.change(connectionId, path, (before) =>
@@ -152,7 +152,7 @@ async function readStat(nodes: OpenNodeRegistry, connectionId: string, path: str
     // Show the error only if it is an internal bug. After any other error, the previous stat stays visible with the
     // time at which it was read. The connection status already tells the user about the problem.
     const failure = toUiFailure(error);
-    if (!isCancelledCall(error) && failure.kind === 'bug')
+    if (!isCallCancelledError(error) && failure.kind === 'bug')
       nodes.change(connectionId, path, (before) => ({ ...before, failure }));
   }
 }

@@ -4,18 +4,18 @@
  */
 
 import { defineStore } from 'pinia';
-import type { TransferNode } from '../../contract/jobs.ts';
+import type { TransferZnodeDetails } from '../../contract/jobs.ts';
 import { ApiError } from '../api/api-client.ts';
 import { getBackend } from './backend.ts';
 
-export const useNodeSnapshotStore = defineStore('nodeNow', () => {
+export const useZnodeReaderStore = defineStore('nodeNow', () => {
   /**
    * Reads a znode's data, stat and ACL.
    *
    * @returns Null if the znode does not exist.
    * @throws ApiError if the read fails for another reason.
    */
-  async function read(connectionId: string, path: string): Promise<TransferNode | null> {
+  async function read(connectionId: string, path: string): Promise<TransferZnodeDetails | null> {
     try {
       const { data, stat } = await getBackend().call('node.read', { connectionId, path, watch: false });
       const aclResult = await getBackend()

@@ -4,7 +4,7 @@ import type { Stat } from '../../../core/model/stat.ts';
 import { flushPendingEdits } from '../base/pending-edits.ts';
 import type { LayeredValueEdit } from '../editor/value/layered-value.ts';
 import { getBackend, toUiFailure } from './backend.ts';
-import type { NewNodeAcls } from './create-plan.ts';
+import type { ZnodeCreateAclParams } from './create-plan.ts';
 import {
   applyNodeWriteOutcome,
   getCurrentNodeData,
@@ -12,15 +12,15 @@ import {
   hasUnsavedData,
   revertNodeEdit,
   getDraftEncodingError,
-  type NodeData,
+  type ZnodeValueBytes,
   type NodeEditorState,
 } from './node-doc.ts';
-import type { OpenNodeRegistry } from './node-docs.ts';
-import type { CreatedNode } from './node-jobs.ts';
-import type { OpenNodeReader } from './node-reading.ts';
+import type { OpenZnodeRegistry } from './node-docs.ts';
+import type { CreateZnodeCallResult } from './node-jobs.ts';
+import type { OpenZnodeLoader } from './node-reading.ts';
 
-export interface OpenNodeWriter {
-  readonly edit: (connectionId: string, path: string, data: NodeData, within?: LayeredValueEdit) => void;
+export interface NodeEditorWriteActions {
+  readonly edit: (connectionId: string, path: string, data: ZnodeValueBytes, within?: LayeredValueEdit) => void;
   /** Saves the edit, conditional on the version that it started from. Returns whether the data was written. */
   readonly save: (connectionId: string, path: string) => Promise<boolean>;
   /**
@@ -42,11 +42,18 @@ export interface OpenNodeWriter {
    *
    * @returns Null on failure, in which case the editor state holds the error.
    */
-  readonly recreate: (connectionId: string, path: string, acls: NewNodeAcls) => Promise<CreatedNode | null>;
+  readonly recreate: (
+    connectionId: string,
+    path: string,
+    acls: ZnodeCreateAclParams,
+  ) => Promise<CreateZnodeCallResult | null>;
   readonly dismissFailure: (connectionId: string, path: string) => void;
 }
 
-export function createOpenNodeWriter(nodes: OpenNodeRegistry, reader: Pick<OpenNodeReader, 'read'>): OpenNodeWriter {
+export function createNodeEditorWriteActions(
+  nodes: OpenZnodeRegistry,
+  reader: Pick<OpenZnodeLoader, 'read'>,
+): NodeEditorWriteActions {
   /** Returns the editor state after flushing any pending edits into it. */
   const getFlushedState = (connectionId: string, path: string): NodeEditorState | null => {
     flushPendingEdits();
@@ -77,7 +84,7 @@ export function createOpenNodeWriter(nodes: OpenNodeRegistry, reader: Pick<OpenN
     async recreate(connectionId, path, acls) {
       const doc = getFlushedState(connectionId, path);
       if (doc === null || doc.busy === 'saving') return null;
-      const outcome: { created?: CreatedNode } = {};
+      const outcome: { created?: CreateZnodeCallResult } = {};
       await runWrite(nodes, doc, async (data) => {
         const params = { connectionId, path, kind: 'persistent', data, ttlMs: null, parents: true, ...acls } as const;
         outcome.created = await getBackend().call('node.create', params);
@@ -91,7 +98,11 @@ export function createOpenNodeWriter(nodes: OpenNodeRegistry, reader: Pick<OpenN
   };
 }
 
-async function write(nodes: OpenNodeRegistry, doc: NodeEditorState, { version, czxid, ctime }: Stat): Promise<boolean> {
+async function write(
+  nodes: OpenZnodeRegistry,
+  doc: NodeEditorState,
+  { version, czxid, ctime }: Stat,
+): Promise<boolean> {
   if (doc.busy === 'saving') return false;
   const { connectionId, path } = doc;
   return runWrite(nodes, doc, (data) =>
@@ -103,9 +114,9 @@ type Outcome = Parameters<typeof applyNodeWriteOutcome>[2];
 
 /** Writes the editor's current data with `send`, and returns whether it was written. */
 async function runWrite(
-  nodes: OpenNodeRegistry,
+  nodes: OpenZnodeRegistry,
   doc: NodeEditorState,
-  send: (data: NodeData) => Promise<Outcome>,
+  send: (data: ZnodeValueBytes) => Promise<Outcome>,
 ): Promise<boolean> {
   const { connectionId, path } = doc;
   if (getDraftEncodingError(doc) !== null) return false;
@@ -126,7 +137,7 @@ async function runWrite(
 }
 
 /** Drops a znode from the store if no view has it open and it has no unsaved edits. */
-function dropIfUnused(nodes: OpenNodeRegistry, connectionId: string, path: string): void {
+function dropIfUnused(nodes: OpenZnodeRegistry, connectionId: string, path: string): void {
   const tracking = nodes.getTracking(connectionId, path);
   const doc = nodes.doc(connectionId, path);
   if (tracking !== undefined && tracking.viewCount <= 0 && doc !== null && !hasUnsavedData(doc))

@@ -10,16 +10,22 @@ import { onTabClosed } from './closed-tabs.ts';
 import { onConnectionClosed } from './connection-state.ts';
 import { useConnectionsStore } from './connections.ts';
 import { hasUnsavedData } from './node-doc.ts';
-import { createOpenNodeRegistry } from './node-docs.ts';
-import { createOpenNodeReader } from './node-reading.ts';
-import { createOpenNodeWriter } from './node-writing.ts';
+import { createOpenZnodeRegistry } from './node-docs.ts';
+import { createOpenZnodeLoader } from './node-reading.ts';
+import { createNodeEditorWriteActions } from './node-writing.ts';
 
-export { getCurrentNodeData, hasUnsavedData, isSameNodeData, type NodeData, type NodeEditorState } from './node-doc.ts';
+export {
+  getCurrentNodeData,
+  hasUnsavedData,
+  isSameNodeData,
+  type ZnodeValueBytes,
+  type NodeEditorState,
+} from './node-doc.ts';
 
 export const useNodeStore = defineStore('node', () => {
-  const nodes = createOpenNodeRegistry();
-  const reader = createOpenNodeReader(nodes);
-  const writer = createOpenNodeWriter(nodes, reader);
+  const nodes = createOpenZnodeRegistry();
+  const reader = createOpenZnodeLoader(nodes);
+  const writer = createNodeEditorWriteActions(nodes, reader);
   const connections = useConnectionsStore();
   const { docs, doc } = nodes;
 

@@ -5,20 +5,20 @@
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
-import type { OpenRequest } from '../../contract/window.ts';
+import type { WindowActivationRequest } from '../../contract/window.ts';
 import { getDroppedFilePaths } from '../api/dropped-files.ts';
 import { getBackend } from './backend.ts';
 
-export type { OpenRequest } from '../../contract/window.ts';
+export type { WindowActivationRequest } from '../../contract/window.ts';
 
-export const useOpenRequestsStore = defineStore('arrivals', () => {
-  const pending = shallowRef<readonly OpenRequest[]>([]);
+export const useRequestsToOpenStore = defineStore('arrivals', () => {
+  const pending = shallowRef<readonly WindowActivationRequest[]>([]);
 
-  function add(...requests: readonly OpenRequest[]): void {
+  function add(...requests: readonly WindowActivationRequest[]): void {
     pending.value = [...pending.value, ...requests];
   }
 
-  function drop(request: OpenRequest): void {
+  function drop(request: WindowActivationRequest): void {
     pending.value = pending.value.filter((other) => other !== request);
   }
 

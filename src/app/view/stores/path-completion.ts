@@ -7,10 +7,10 @@ import { defineStore } from 'pinia';
 import type { Failure } from '../../contract/shapes.ts';
 import { joinPath } from '../../../core/model/znode-path.ts';
 import { defineExtensionPoint } from '../base/extension-point.ts';
-import { runSlicedTask } from '../base/time-slicing.ts';
+import { runTimeSlicedTask } from '../base/time-slicing.ts';
 import { NATURAL_NAME_ORDER } from '../base/tree/name-order.ts';
 import type { ChildNames } from '../base/tree/child-names.ts';
-import { sortNameVector } from '../base/tree/sort-names.ts';
+import { sortJuteNameVector } from '../base/tree/sort-names.ts';
 import { getBackend, toUiFailure } from './backend.ts';
 import { useTreeStore } from './tree.ts';
 import { useWorkbenchStore } from './workbench.ts';
@@ -48,7 +48,7 @@ export const usePathCompletionStore = defineStore('paths', () => {
         { signal },
       );
       if (reply.kind === 'wide') return { kind: 'wide', count: reply.count };
-      return { kind: 'names', names: await runSlicedTask(sortNameVector(reply.names, NATURAL_NAME_ORDER)) };
+      return { kind: 'names', names: await runTimeSlicedTask(sortJuteNameVector(reply.names, NATURAL_NAME_ORDER)) };
     } catch (error) {
       return { kind: 'failed', failure: toUiFailure(error) };
     }

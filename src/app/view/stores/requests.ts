@@ -4,13 +4,13 @@ import { defineStore } from 'pinia';
 import { MAX_REQUEST_LOG_ENTRIES, type RequestLogEntry } from '../../contract/watches.ts';
 import { getBackend } from './backend.ts';
 import { onConnectionClosed } from './connection-state.ts';
-import { EMPTY_ENTRY_LOG, isEntryLogGap, type EntryLog, type EntryLogGap } from './entry-log.ts';
-import { createEntryLogTracker } from './entry-tracker.ts';
+import { EMPTY_SEQUENCED_LOG, isSequencedLogGap, type SequencedLog, type SequencedLogGap } from './entry-log.ts';
+import { createConnectionLogTracker } from './entry-tracker.ts';
 
 export type { RequestLogEntry };
-export type RequestLogRow = RequestLogEntry | EntryLogGap;
+export type RequestLogRow = RequestLogEntry | SequencedLogGap;
 
-export interface RequestTotals {
+export interface RequestLogTotals {
   readonly requests: number;
   readonly failed: number;
   readonly bytesOut: number;
@@ -21,7 +21,7 @@ export interface RequestTotals {
 }
 
 /** Computes the totals of the given rows of the request log. Rows that only mark missing entries are ignored. */
-export function computeRequestTotals(rows: readonly RequestLogRow[]): RequestTotals {
+export function computeRequestTotals(rows: readonly RequestLogRow[]): RequestLogTotals {
   let requests = 0;
   let failed = 0;
   let bytesOut = 0;
@@ -30,7 +30,7 @@ export function computeRequestTotals(rows: readonly RequestLogRow[]): RequestTot
   let sumMs = 0;
   let slowestMs: number | null = null;
   for (const row of rows) {
-    if (isEntryLogGap(row)) continue;
+    if (isSequencedLogGap(row)) continue;
     requests++;
     if (row.result !== 'Ok') failed++;
     bytesOut += row.bytesOut;
@@ -44,7 +44,7 @@ export function computeRequestTotals(rows: readonly RequestLogRow[]): RequestTot
 }
 
 export const useRequestsStore = defineStore('requests', () => {
-  const tracker = createEntryLogTracker<RequestLogEntry>(MAX_REQUEST_LOG_ENTRIES, (connectionId, afterSeq) =>
+  const tracker = createConnectionLogTracker<RequestLogEntry>(MAX_REQUEST_LOG_ENTRIES, (connectionId, afterSeq) =>
     getBackend().call('requests.history', { connectionId, afterSeq }),
   );
   getBackend().on('requests.entries', tracker.addBatch);
@@ -58,8 +58,8 @@ export const useRequestsStore = defineStore('requests', () => {
    */
   const track = (connectionId: string): Promise<void> => tracker.track(connectionId);
 
-  const log = (connectionId: string): EntryLog<RequestLogEntry> =>
-    tracker.logs.value.get(connectionId) ?? EMPTY_ENTRY_LOG;
+  const log = (connectionId: string): SequencedLog<RequestLogEntry> =>
+    tracker.logs.value.get(connectionId) ?? EMPTY_SEQUENCED_LOG;
 
   return { logs: tracker.logs, track, log };
 });

@@ -5,14 +5,14 @@
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
-import type { RoutePrompt } from '../../contract/route-prompts.ts';
+import type { ConnectionRoutePrompt } from '../../contract/route-prompts.ts';
 import { getBackend } from './backend.ts';
 
 /** A hidden window waits this long before it claims a prompt, so that a visible window gets the prompt first. */
 const HIDDEN_WINDOW_DELAY_MS = 1_500;
 
 export const useRoutePromptsStore = defineStore('questions', () => {
-  const pending = shallowRef<readonly RoutePrompt[]>([]);
+  const pending = shallowRef<readonly ConnectionRoutePrompt[]>([]);
   const shownId = shallowRef<string | null>(null);
   const shown = computed(() => pending.value.find(({ id }) => id === shownId.value) ?? null);
 
@@ -21,7 +21,7 @@ export const useRoutePromptsStore = defineStore('questions', () => {
     await claimNextPrompt(await getBackend().call('questions.list', {}));
   }
 
-  async function claimNextPrompt(prompts: readonly RoutePrompt[]): Promise<void> {
+  async function claimNextPrompt(prompts: readonly ConnectionRoutePrompt[]): Promise<void> {
     pending.value = prompts;
     if (shown.value !== null || prompts.length === 0) return;
     if (document.hidden) await new Promise((resolve) => setTimeout(resolve, HIDDEN_WINDOW_DELAY_MS));

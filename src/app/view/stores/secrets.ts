@@ -7,11 +7,11 @@
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
 import type { RequiredSecret } from '../../contract/connections.ts';
-import { ApiError, type Api } from '../api/api-client.ts';
+import { ApiError, type BackendApiClient } from '../api/api-client.ts';
 import { getBackend } from './backend.ts';
 
 /** The prompt for the missing secrets of one profile. */
-export interface SecretsPrompt {
+export interface MissingSecretsPrompt {
   readonly profileId: string;
   readonly name: string;
   readonly needs: readonly RequiredSecret[];
@@ -23,8 +23,8 @@ type PromptForSecrets = (profileId: string, name: string) => Promise<boolean>;
  * Wraps the API client so that a call which lacks secrets prompts for them and is retried. If the user cancels the
  * prompt, the call fails as cancelled.
  */
-export function withSecretPrompts(api: Api, ask: PromptForSecrets): Api {
-  const call: Api['call'] = async (name, params, options) => {
+export function withSecretPrompts(api: BackendApiClient, ask: PromptForSecrets): BackendApiClient {
+  const call: BackendApiClient['call'] = async (name, params, options) => {
     for (;;) {
       try {
         return await api.call(name, params, options);
@@ -57,7 +57,7 @@ const toCancelledError = ({ failure }: ApiError): ApiError =>
   new ApiError({ ...failure, kind: 'cancelled', code: 'Cancelled' });
 
 export const useSecretsStore = defineStore('secrets', () => {
-  const prompt = shallowRef<SecretsPrompt | null>(null);
+  const prompt = shallowRef<MissingSecretsPrompt | null>(null);
   /** The pending prompts by profile ID, so that concurrent calls for one profile share a prompt. */
   const pendingPrompts = new Map<string, Promise<boolean>>();
   let queue: Promise<unknown> = Promise.resolve();

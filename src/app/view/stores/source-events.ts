@@ -19,4 +19,4 @@ export const pointInTimeChangedListeners = defineExtensionPoint<(connectionId: s
  * Listeners that are called after an action that may have changed many znodes. Any cached summary of the tree is then
  * stale.
  */
-export const treeBulkChangeListeners = defineExtensionPoint<(connectionId: string) => void>();
+export const bulkZnodeChangeListeners = defineExtensionPoint<(connectionId: string) => void>();

@@ -11,7 +11,7 @@ import {
 import {
   toLocalEnsemblePollResult,
   toEnsemblePollResult,
-  type LocalEnsembleInfo,
+  type ManagedEnsembleStatus,
 } from '../../core/cluster/poll-result.ts';
 import { defineExtensionPoint } from '../base/extension-point.ts';
 import { useAppStore } from './app.ts';
@@ -111,7 +111,7 @@ export const useEnsembleStatusStore = defineStore('health', () => {
    * Returns the health of a local ensemble, or null if none of its servers is running. This also works without an open
    * connection to the ensemble.
    */
-  function ofLocalEnsemble(localEnsemble: LocalEnsembleInfo): EnsembleHealthSummary | null {
+  function ofLocalEnsemble(localEnsemble: ManagedEnsembleStatus): EnsembleHealthSummary | null {
     const pollResult = app.link.kind === 'open' ? toLocalEnsemblePollResult(localEnsemble) : null;
     if (pollResult === null) return null;
     const ensemble = deriveEnsembleStatus(pollResult);

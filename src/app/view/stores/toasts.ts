@@ -3,7 +3,7 @@
 import { defineStore } from 'pinia';
 import { ref } from 'vue';
 import type { Failure } from '../../contract/shapes.ts';
-import { toUiFailure, isCancelledCall } from './backend.ts';
+import { toUiFailure, isCallCancelledError } from './backend.ts';
 
 export interface Toast {
   readonly id: number;
@@ -78,7 +78,7 @@ export const useToastsStore = defineStore('toasts', () => {
    * @param title Describes the action that failed.
    */
   function showError(title: string, error: unknown, connectionId?: string): void {
-    if (!isCancelledCall(error)) add({ tone: 'error', text: title, failure: toUiFailure(error), connectionId });
+    if (!isCallCancelledError(error)) add({ tone: 'error', text: title, failure: toUiFailure(error), connectionId });
   }
 
   function runAction(id: number): void {

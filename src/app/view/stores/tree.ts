@@ -13,23 +13,23 @@ import { DEFAULT_WORKBENCH_LAYOUT } from './layout.ts';
 import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { resolveTypedPath } from './tree/existence.ts';
 import { findNextPathAfterDelete } from './tree/next-after-delete.ts';
-import { TreeSession } from './tree/tree-session.ts';
+import { ZnodeTreeController } from './tree/tree-session.ts';
 import { useWorkbenchStore } from './workbench.ts';
 
 export { findNearestExistingAncestor } from './tree/existence.ts';
-export { rowKeyToPath } from './tree/row-keys.ts';
-export type { TreeSession } from './tree/tree-session.ts';
+export { getZnodePathFromRowKey } from './tree/row-keys.ts';
+export type { ZnodeTreeController } from './tree/tree-session.ts';
 
 /**
  * Creates the tree of a connection and keeps it in sync with the connection's state. Call this inside a dedicated
  * effect scope.
  */
-function createTreeSession(connectionId: string): TreeSession {
+function createTreeSession(connectionId: string): ZnodeTreeController {
   const app = useAppStore();
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
   const { expanded, roots, order } = workbench.getWorkspace(connectionId) ?? DEFAULT_WORKBENCH_LAYOUT;
-  const tree = new TreeSession({
+  const tree = new ZnodeTreeController({
     connectionId,
     getMaxAutoListChildren: () => app.settings.wideNodeChildren,
     isLiveRefreshOn: () => app.settings.liveRefresh,
@@ -69,7 +69,7 @@ function createTreeSession(connectionId: string): TreeSession {
  */
 function planCleanupAfterDelete(
   workbench: ReturnType<typeof useWorkbenchStore>,
-  tree: TreeSession,
+  tree: ZnodeTreeController,
   connectionId: string,
   paths: readonly string[],
 ): () => void {
@@ -94,15 +94,15 @@ function planCleanupAfterDelete(
 export const useTreeStore = defineStore('tree', () => {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
-  const sessions = new Map<string, { readonly tree: TreeSession; readonly scope: EffectScope }>();
+  const sessions = new Map<string, { readonly tree: ZnodeTreeController; readonly scope: EffectScope }>();
 
   /** Returns the tree of an open connection, creating it on first use. */
-  function of(connectionId: string): TreeSession {
+  function of(connectionId: string): ZnodeTreeController {
     const existing = sessions.get(connectionId);
     if (existing !== undefined) return existing.tree;
     // Use a detached scope, because the tree outlives the component that first requests it.
     const scope = effectScope(true);
-    const tree = scope.run(() => createTreeSession(connectionId)) as TreeSession;
+    const tree = scope.run(() => createTreeSession(connectionId)) as ZnodeTreeController;
     sessions.set(connectionId, { tree, scope });
     return tree;
   }

@@ -12,7 +12,7 @@ export const VALUE_LAYOUTS = ['stored', 'formatted', 'table'] as const;
 export type ValueLayout = (typeof VALUE_LAYOUTS)[number];
 
 /** How the user chose to display a znode's data. If a field is omitted, that setting is detected from the data. */
-export interface ValueViewPreference {
+export interface ValueDisplayPreference {
   readonly mode?: ValueViewMode | undefined;
   /**
    * Whether the value is shown as stored, formatted or as a table. The field is named `look` because version 1 of the
@@ -34,13 +34,13 @@ const ID_PATTERN = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{16,}|\d+/gi
  * Converts a path to a wildcard pattern. Two paths get the same pattern if they have the same first segment, the same
  * depth, and the same last segment apart from numbers and IDs.
  */
-export const toSimilarPathPattern = (path: string): string =>
+export const toWildcardPathPattern = (path: string): string =>
   path
     .split('/')
     .map((name, at, all) => (at === all.length - 1 ? name.replace(ID_PATTERN, '*') : at <= 1 ? name : '*'))
     .join('/');
 
-function parsePreference(stored: unknown): ValueViewPreference {
+function parsePreference(stored: unknown): ValueDisplayPreference {
   const { mode, look, layers, reader } = (stored ?? {}) as Record<string, unknown>;
   return {
     mode: VALUE_VIEW_MODES.find((each) => each === mode),
@@ -71,7 +71,7 @@ export const loadValueViewPreference = (
   profileId: string,
   path: string,
   storage: PreferenceStorage = localStorage,
-): ValueViewPreference => parsePreference(load(profileId, storage).get(toSimilarPathPattern(path)));
+): ValueDisplayPreference => parsePreference(load(profileId, storage).get(toWildcardPathPattern(path)));
 
 /**
  * Saves a preference for all paths that have the same wildcard pattern as `path`. Only the newest MAX_PATTERNS
@@ -80,12 +80,12 @@ export const loadValueViewPreference = (
 export function saveValueViewPreference(
   profileId: string,
   path: string,
-  preference: ValueViewPreference,
+  preference: ValueDisplayPreference,
   storage: PreferenceStorage = localStorage,
 ): void {
   const kinds = load(profileId, storage);
-  kinds.delete(toSimilarPathPattern(path));
-  kinds.set(toSimilarPathPattern(path), preference);
+  kinds.delete(toWildcardPathPattern(path));
+  kinds.set(toWildcardPathPattern(path), preference);
   try {
     storage.setItem(
       STORAGE_KEY_PREFIX + profileId,

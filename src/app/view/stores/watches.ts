@@ -1,15 +1,15 @@
 /** The watches that the user has set, by connection. */
 
 import { defineStore } from 'pinia';
-import type { WatchInfo } from '../../contract/watches.ts';
+import type { UserWatchStatus } from '../../contract/watches.ts';
 import { getBackend } from './backend.ts';
 import { usePerConnectionState } from './connection-state.ts';
 
 export { WATCH_KINDS } from '../../contract/watches.ts';
-export type UserWatchKind = WatchInfo['kind'];
+export type UserWatchKind = UserWatchStatus['kind'];
 
 export const useWatchesStore = defineStore('watches', () => {
-  const { byConnection, of, set: put } = usePerConnectionState<readonly WatchInfo[]>([]);
+  const { byConnection, of, set: put } = usePerConnectionState<readonly UserWatchStatus[]>([]);
 
   getBackend().on('watches.changed', ({ connectionId, watches }) => put(connectionId, watches));
 
@@ -24,7 +24,7 @@ export const useWatchesStore = defineStore('watches', () => {
   }
 
   /** Returns a connection's watches, excluding one-shot watches that have already fired. */
-  const getActive = (connectionId: string): readonly WatchInfo[] =>
+  const getActive = (connectionId: string): readonly UserWatchStatus[] =>
     of(connectionId).filter(({ ended }) => ended !== 'fired');
 
   /**

@@ -15,7 +15,7 @@ import { useDialogsStore } from './dialogs.ts';
 import { isJobActive, useJobsStore, type TransferJob } from './jobs.ts';
 import { useUnsavedEditsStore } from './unsaved.ts';
 
-export interface WindowCloseLosses {
+export interface WorkLostOnWindowClose {
   /** The znodes with unsaved edits, each prefixed with the name of its connection. */
   readonly edits: readonly string[];
   /** Whether a connection or create-znode dialog is open. */
@@ -31,11 +31,8 @@ export const useWindowCloseStore = defineStore('leaving', () => {
   const dialogs = useDialogsStore();
   const jobsStore = useJobsStore();
   const unsaved = useUnsavedEditsStore();
-  /**
-   * The work that would be lost by closing the window. It is set while the confirmation dialog is open, and null
-   * otherwise.
-   */
-  const losses = shallowRef<WindowCloseLosses | null>(null);
+  /** The work that closing the window would lose. It is null unless the confirmation dialog is open. */
+  const losses = shallowRef<WorkLostOnWindowClose | null>(null);
   let isChecking = false;
 
   /**
@@ -47,7 +44,7 @@ export const useWindowCloseStore = defineStore('leaving', () => {
       .call('window.leave', { answer: response })
       .catch(() => undefined);
 
-  async function collectEphemerals(): Promise<WindowCloseLosses['ephemerals']> {
+  async function collectEphemerals(): Promise<WorkLostOnWindowClose['ephemerals']> {
     const all = await Promise.all(
       connections.list.map(async ({ connectionId, name }) => {
         const impact = await connections.getCloseImpact(connectionId).catch(() => null);

@@ -11,7 +11,7 @@ import {
   closeOtherTabs,
   closeTab,
   navigateTabHistory,
-  isViewTabPath,
+  isNonZnodeTabPath,
   pinTab,
   markTabDirty,
   getAdjacentTabPath,
@@ -52,7 +52,7 @@ function loadWorkspace({ connectionId, profileId }: ConnectionState): Connection
 
 function saveWorkspace({ connectionId: _connectionId, profileId, set, ...layout }: ConnectionWorkspace): void {
   const tabs = set.tabs
-    .filter(({ path, preview }) => !preview || (isViewTabPath(path) && path === set.active))
+    .filter(({ path, preview }) => !preview || (isNonZnodeTabPath(path) && path === set.active))
     .map(({ path }) => path);
   saveWorkbenchLayout(profileId, { tabs, active: set.active, ...layout });
 }
@@ -146,7 +146,7 @@ function createTabActions(getWorkspace: (connectionId: string) => ConnectionWork
      */
     activePath(connectionId: string): string | null {
       const active = getWorkspace(connectionId)?.set.active ?? null;
-      return active === null || isViewTabPath(active) ? null : active;
+      return active === null || isNonZnodeTabPath(active) ? null : active;
     },
   };
 }

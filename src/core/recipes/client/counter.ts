@@ -5,7 +5,7 @@ import { Op } from '../../client/op.ts';
 import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
 import { CreateMode } from '../../model/create-mode.ts';
 import { UsageError, isKeeperError } from '../../model/errors.ts';
-import { commitOnce } from './receipt.ts';
+import { commitOperationExactlyOnce } from './receipt.ts';
 import { ensureRecipePath, retryOnConnectionLoss, type RecipeDeps } from './retry.ts';
 
 /**
@@ -25,7 +25,7 @@ export async function addToCounter(
       const { data, stat } = await retryOnConnectionLoss(deps, signal, () => client.getData(path, { signal }));
       const newValue = parseCounterValue(path, data) + by;
       const update = Op.setData(path, encodeUtf8(newValue.toString()), stat.version);
-      await commitOnce(deps, update, { parent: path, suffix: 'add', signal });
+      await commitOperationExactlyOnce(deps, update, { parent: path, suffix: 'add', signal });
       return newValue;
     } catch (error) {
       if (isKeeperError(error, 'NoNode')) await ensureRecipePath(deps, path, signal, CreateMode.PERSISTENT);

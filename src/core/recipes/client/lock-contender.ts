@@ -18,7 +18,7 @@ import {
   isKeeperError,
 } from '../../model/errors.ts';
 import { EventType } from '../../model/watch.ts';
-import { joinPath, nodeName } from '../../model/znode-path.ts';
+import { joinPath, getZnodeName } from '../../model/znode-path.ts';
 import { parseRecipeNodeName } from '../recipe-node-names.ts';
 import { sortByCreationOrder, hasOverflowedSequence } from '../creation-order.ts';
 import { waitForNodeChange } from './wait-for-change.ts';
@@ -28,7 +28,7 @@ import {
   createRandomUuid,
   retryOnConnectionLoss,
   deleteNodeWithRetry,
-  type CreatedNodeInfo,
+  type CreatedZnodePathAndCzxid,
   type RecipeDeps,
 } from './retry.ts';
 
@@ -88,7 +88,12 @@ export class LockContender implements Lock {
   #generation = 0;
   #revalidation: Promise<void> = Promise.resolve();
 
-  private constructor(deps: RecipeDeps, parentPath: string, namePrefix: string, { path, czxid }: CreatedNodeInfo) {
+  private constructor(
+    deps: RecipeDeps,
+    parentPath: string,
+    namePrefix: string,
+    { path, czxid }: CreatedZnodePathAndCzxid,
+  ) {
     this.path = path;
     this.fence = czxid;
     this.#deps = deps;
@@ -162,7 +167,7 @@ export class LockContender implements Lock {
   /** Returns the number of contenders that are ahead of this one. */
   async ahead(signal?: CancelSignal): Promise<number> {
     const contenders = await this.#listContenders(signal);
-    return contenders.indexOf(nodeName(this.path));
+    return contenders.indexOf(getZnodeName(this.path));
   }
 
   async release(): Promise<void> {
@@ -200,7 +205,7 @@ export class LockContender implements Lock {
 
   async #findPredecessor(signal?: CancelSignal): Promise<string | null> {
     const contenders = await this.#listContenders(signal);
-    const at = contenders.indexOf(nodeName(this.path));
+    const at = contenders.indexOf(getZnodeName(this.path));
     if (at < 0) throw this.#markLost();
     return contenders[at - 1] ?? null;
   }

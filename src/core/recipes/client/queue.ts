@@ -11,7 +11,7 @@ import { CreateMode } from '../../model/create-mode.ts';
 import { CancelledError, isKeeperError } from '../../model/errors.ts';
 import { joinPath, splitSequenceSuffix } from '../../model/znode-path.ts';
 import { waitForNodeChange } from './wait-for-change.ts';
-import { commitOnce } from './receipt.ts';
+import { commitOperationExactlyOnce } from './receipt.ts';
 import {
   toRecipeAclOption,
   ensureRecipePath,
@@ -68,10 +68,10 @@ export function openQueue(deps: RecipeDeps, path: string): DistributedQueue {
       const create = Op.create(prefix, data, { mode: CreateMode.PERSISTENT_SEQUENTIAL, ...toRecipeAclOption(deps) });
       for (;;) {
         try {
-          // `commitOnce` creates a second znode (a receipt) together with the entry. If the reply is lost, the receipt
+          // `commitOperationExactlyOnce` creates a second znode (a receipt) together with the entry. If the reply is lost, the receipt
           // shows whether the entry was created. Looking for the entry itself would not work, because a worker may
           // already have processed and deleted it.
-          return await commitOnce(deps, create, { parent: path, suffix: 'put', signal });
+          return await commitOperationExactlyOnce(deps, create, { parent: path, suffix: 'put', signal });
         } catch (error) {
           if (!isKeeperError(error, 'NoNode')) throw error;
           await ensureRecipePath(deps, entries, signal, CreateMode.PERSISTENT);

@@ -40,7 +40,11 @@ const undeletableParents = new WeakMap<ZooKeeper, Set<string>>();
  * @throws KeeperError if the operation fails.
  * @throws ConnectionLostError if a reply was lost and no receipt znode was allowed.
  */
-export async function commitOnce(deps: RecipeDeps, operation: MultiOp, options: WriteReceiptOptions): Promise<void> {
+export async function commitOperationExactlyOnce(
+  deps: RecipeDeps,
+  operation: MultiOp,
+  options: WriteReceiptOptions,
+): Promise<void> {
   if (undeletableParents.get(deps.client)?.has(options.parent) !== true) {
     try {
       return await commitWithReceipt(deps, operation, options);

@@ -6,7 +6,7 @@ import { encodeUtf8 } from '../../base/utf8.ts';
 import type { WatchedEvent, ZooKeeper } from '../../client/api.ts';
 import { Op } from '../../client/op.ts';
 import { CreateMode } from '../../model/create-mode.ts';
-import { joinPath, parentPath } from '../../model/znode-path.ts';
+import { joinPath, getParentPath } from '../../model/znode-path.ts';
 import {
   toRecipeAclOption,
   ensureRecipePath,
@@ -152,7 +152,7 @@ async function tryCreate(deps: RecipeDeps, path: string, data: Uint8Array, signa
     } catch (error) {
       if (isKeeperError(error, 'NodeExists')) return false;
       if (!isKeeperError(error, 'NoNode')) throw error;
-      await ensureRecipePath(deps, parentPath(path) ?? '/', signal);
+      await ensureRecipePath(deps, getParentPath(path) ?? '/', signal);
     }
   }
 }

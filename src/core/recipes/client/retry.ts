@@ -12,7 +12,7 @@ import { Op } from '../../client/op.ts';
 import type { Acl } from '../../model/acl.ts';
 import { CreateMode } from '../../model/create-mode.ts';
 import { ConnectionLostError, UsageError, isKeeperError } from '../../model/errors.ts';
-import { joinPath, parentPath } from '../../model/znode-path.ts';
+import { joinPath, getParentPath } from '../../model/znode-path.ts';
 
 /** The dependencies of the client recipes. */
 export interface RecipeDeps {
@@ -81,7 +81,7 @@ export function createRandomUuid(random: Random): string {
   return [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20)].join('-');
 }
 
-export interface CreatedNodeInfo {
+export interface CreatedZnodePathAndCzxid {
   readonly path: string;
   /** The zxid of the transaction that created the znode. It is larger for znodes created later. */
   readonly czxid: bigint;
@@ -101,9 +101,9 @@ export async function createProtectedNode(
   data: Uint8Array | null,
   mode: CreateMode,
   signal?: CancelSignal,
-): Promise<CreatedNodeInfo> {
+): Promise<CreatedZnodePathAndCzxid> {
   const { client } = deps;
-  const write = async (): Promise<CreatedNodeInfo> => {
+  const write = async (): Promise<CreatedZnodePathAndCzxid> => {
     const { path, stat } = await client.create(joinPath(folder, `_c_${id}-${namePrefix}`), data, {
       mode,
       signal,
@@ -127,7 +127,7 @@ export async function findProtectedNode(
   folder: string,
   id: string,
   signal?: CancelSignal,
-): Promise<CreatedNodeInfo | null> {
+): Promise<CreatedZnodePathAndCzxid | null> {
   try {
     const name = (await client.getChildren(folder, { signal })).children.find((each) => each.startsWith(`_c_${id}-`));
     if (name === undefined) return null;
@@ -155,7 +155,7 @@ export async function ensureRecipePath(
   mode: CreateMode = CreateMode.CONTAINER,
 ): Promise<void> {
   const { client } = deps;
-  const parent = parentPath(path);
+  const parent = getParentPath(path);
   try {
     await retryOnConnectionLoss(deps, signal, () =>
       client.create(path, null, {

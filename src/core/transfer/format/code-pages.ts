@@ -78,7 +78,7 @@ function restoreUtf8(text: string, table: ByteTable): { readonly characters: str
  * Detects UTF-8 text that was decoded with a legacy code page by mistake. Returns the number of that code page, or null
  * if the text does not look garbled.
  */
-export function findWrongCodePage(text: string): number | null {
+export function detectCodePageOfGarbledText(text: string): number | null {
   for (const [page, listCharacters] of Object.entries(SINGLE_BYTE_CODE_PAGES)) {
     const table = getTable(page, () => new Map([...listCharacters()].map((char, index) => [char, [0x80 + index]])));
     if (restoreUtf8(text, table).share === 1) return Number(page);

@@ -6,7 +6,7 @@
 
 import { decodeUtf8Strict } from '../../base/utf8.ts';
 import { UsageError } from '../../model/errors.ts';
-import { findWrongCodePage } from './code-pages.ts';
+import { detectCodePageOfGarbledText } from './code-pages.ts';
 
 const MAX_SAMPLE_LENGTH = 500;
 /**
@@ -66,7 +66,7 @@ export class EncodingDamageDetector {
    */
   findCodePageDamage(): UsageError | null {
     if (this.#firstInvalidLine > 0) return createError('notUtf8', this.#firstInvalidLine);
-    if (this.#sample === '' || findWrongCodePage(this.#sample) === null) return null;
+    if (this.#sample === '' || detectCodePageOfGarbledText(this.#sample) === null) return null;
     return createError('codePage', this.#firstNonAsciiLine);
   }
 

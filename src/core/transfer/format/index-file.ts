@@ -9,10 +9,10 @@ import type { CancelSignal } from '../../base/signal.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
 import { UsageError } from '../../model/errors.ts';
 import { throwIfCancelled } from '../../tasks/cancel.ts';
-import { NODES_PER_YIELD } from '../third-party/node-sorter.ts';
+import { ZNODES_PER_EVENT_LOOP_TURN } from '../third-party/node-sorter.ts';
 import type { ExportInput, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
-import type { ExportFileInfo } from '../source.ts';
+import type { ExportFileMetadata } from '../source.ts';
 import { normalizeTextStream } from './normalize-text.ts';
 import type { ExportHeader } from './layout.ts';
 import { LineSplitter } from './line-splitter.ts';
@@ -28,7 +28,7 @@ import { isExportOrderError } from './unordered.ts';
 export const MAX_INDEXED_NODES = 4_000_000;
 
 export interface IndexedExportFile {
-  readonly facts: ExportFileInfo;
+  readonly facts: ExportFileMetadata;
   readonly nodes: number;
   /** Looks up a znode by its relative path. Returns null if the file does not contain it. */
   find(path: string): IndexedExportNode | null;
@@ -123,7 +123,7 @@ async function* countBytes(
 async function indexInMemory(
   input: ExportInput,
   tools: TransferPlatformUtils,
-  format: ExportFileInfo['format'],
+  format: ExportFileMetadata['format'],
   signal: CancelSignal | undefined,
   onNodes: (nodes: number) => void,
 ): Promise<IndexedExportFile> {
@@ -132,8 +132,8 @@ async function indexInMemory(
     onNodes(nodes);
   });
   const index = new ExportNodeIndex();
-  for (let from = 0; from < records.length; from += NODES_PER_YIELD) {
-    records.slice(from, from + NODES_PER_YIELD).forEach((record, i) => index.add(record, from + i));
+  for (let from = 0; from < records.length; from += ZNODES_PER_EVENT_LOOP_TURN) {
+    records.slice(from, from + ZNODES_PER_EVENT_LOOP_TURN).forEach((record, i) => index.add(record, from + i));
     await tools.yieldToEventLoop();
   }
   index.end();
@@ -143,7 +143,7 @@ async function indexInMemory(
 
 type ReadAt = (path: string, position: number, signal: CancelSignal | undefined) => Promise<NodeRecord>;
 
-function createIndexedFile(facts: ExportFileInfo, index: ExportNodeIndex, readAt: ReadAt): IndexedExportFile {
+function createIndexedFile(facts: ExportFileMetadata, index: ExportNodeIndex, readAt: ReadAt): IndexedExportFile {
   return {
     facts,
     nodes: index.size,

@@ -71,12 +71,12 @@ export interface ExportTrailer {
  * The translation key of the errors that report that an export file was edited. The user can suppress these errors by
  * confirming that the edit was intended (ExportInput.edited).
  */
-export const EDITED_EXPORT_MESSAGE_KEY = 'reason.editedExport';
+export const EXPORT_WAS_EDITED_MESSAGE_KEY = 'reason.editedExport';
 
 /** Creates the error for a file whose lines are valid, but whose order or trailer shows that it was edited. */
 export function createEditedExportError(line: number, cause: string): UsageError {
   return new UsageError('BadExport', `line ${line}: ${cause}`, {
-    key: EDITED_EXPORT_MESSAGE_KEY,
+    key: EXPORT_WAS_EDITED_MESSAGE_KEY,
     params: { line, cause },
   });
 }

@@ -8,7 +8,7 @@ import { decodeUtf8 } from '../../base/utf8.ts';
 import { readThirdPartyExport } from '../third-party/third-party-export.ts';
 import type { ExportInput, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
-import type { ValidatedExportFile, ExportFileValidator, ExportFileInfo } from '../source.ts';
+import type { ValidatedExportFile, ExportFileValidator, ExportFileMetadata } from '../source.ts';
 import { normalizeTextStream } from './normalize-text.ts';
 import { createBadExportError, type ExportHeader } from './layout.ts';
 import { readExport } from './read.ts';
@@ -43,16 +43,16 @@ export const validateExportFile: ExportFileValidator = async (input, tools, onNo
 export async function loadExportIntoMemory(
   input: ExportInput,
   tools: TransferPlatformUtils,
-  format: ExportFileInfo['format'],
+  format: ExportFileMetadata['format'],
   onNodes: (nodes: number) => void,
-): Promise<{ readonly facts: ExportFileInfo; readonly records: readonly NodeRecord[] }> {
+): Promise<{ readonly facts: ExportFileMetadata; readonly records: readonly NodeRecord[] }> {
   if (format !== 'zooscope') return readThirdPartyExport(normalizeTextStream(input.chunks()), tools, format, onNodes);
   const { header, records } = await readUnsortedExport(input, tools, onNodes);
   return { facts: toExportFileInfo(header), records };
 }
 
 /** Extracts the file's metadata from the header of a Zooscope export. */
-export function toExportFileInfo({ source, root, atMs, zxid, options }: ExportHeader): ExportFileInfo {
+export function toExportFileInfo({ source, root, atMs, zxid, options }: ExportHeader): ExportFileMetadata {
   return {
     format: 'zooscope',
     source,
@@ -70,7 +70,7 @@ export function toExportFileInfo({ source, root, atMs, zxid, options }: ExportHe
  *
  * @throws UsageError BadExport if the format is unknown, or FileFailed if the file cannot be read.
  */
-export async function detectExportFormat(input: ExportInput): Promise<ExportFileInfo['format']> {
+export async function detectExportFormat(input: ExportInput): Promise<ExportFileMetadata['format']> {
   const parts: Uint8Array[] = [];
   let length = 0;
   for await (const chunk of normalizeTextStream(input.chunks())) {
@@ -99,7 +99,7 @@ async function validateZooscopeExport(
   tools: TransferPlatformUtils,
   onNodes: (nodes: number) => void,
 ): Promise<ValidatedExportFile> {
-  let info: ExportFileInfo | null = null;
+  let info: ExportFileMetadata | null = null;
   let nodes = 0;
   let bytes = 0;
   for await (const part of readExport(input, tools)) {

@@ -5,12 +5,12 @@
  */
 
 import { UsageError } from '../../model/errors.ts';
-import { limitStreamSize } from '../third-party/bytes.ts';
+import { enforceStreamSizeLimit } from '../third-party/bytes.ts';
 import { ExportNodeSorter } from '../third-party/node-sorter.ts';
 import type { ExportInput, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import { normalizeTextStream } from './normalize-text.ts';
-import { createBadExportError, EDITED_EXPORT_MESSAGE_KEY, type ExportHeader } from './layout.ts';
+import { createBadExportError, EXPORT_WAS_EDITED_MESSAGE_KEY, type ExportHeader } from './layout.ts';
 import { ExportReader } from './read.ts';
 
 /**
@@ -18,7 +18,7 @@ import { ExportReader } from './read.ts';
  * has confirmed that the file was edited.
  */
 export function isExportOrderError(input: ExportInput, error: unknown): boolean {
-  return input.edited === true && error instanceof UsageError && error.reason?.key === EDITED_EXPORT_MESSAGE_KEY;
+  return input.edited === true && error instanceof UsageError && error.reason?.key === EXPORT_WAS_EDITED_MESSAGE_KEY;
 }
 
 /**
@@ -34,7 +34,7 @@ export async function readUnsortedExport(
 ): Promise<{ readonly header: ExportHeader; readonly records: readonly NodeRecord[] }> {
   const nodes = new ExportNodeSorter(tools);
   const reader = new ExportReader(tools, true, (record, line) => nodes.add({ record, line }));
-  for await (const chunk of limitStreamSize(normalizeTextStream(input.chunks()))) {
+  for await (const chunk of enforceStreamSizeLimit(normalizeTextStream(input.chunks()))) {
     reader.push(chunk);
     onNodes(nodes.count);
     await tools.yieldToEventLoop();

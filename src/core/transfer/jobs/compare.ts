@@ -3,21 +3,21 @@
 import { UsageError } from '../../model/errors.ts';
 import type { JobNodeResult, SubtreeRef, JobSpec } from '../api.ts';
 import { isInRelativeSubtree } from '../relative-path.ts';
-import { openSubtree, type OpenedSubtree } from '../read-subtree.ts';
-import { areBothEmptyParents, findNodeDifferences, type NodeRecord } from '../record.ts';
-import type { JobRunContext } from '../run.ts';
-import { isSkippedEntry, type NodeStreamEntry } from '../source.ts';
-import { mergeIntoNodePairs, type NodeEntryPair } from '../walk/pairs.ts';
-import { adaptEntriesToTarget } from './write.ts';
+import { openSubtreeForReading, type OpenedSubtree } from '../read-subtree.ts';
+import { areBothParentsWithoutData, findNodeDifferences, type NodeRecord } from '../record.ts';
+import type { TransferJobRun } from '../run.ts';
+import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { pairZnodeEntriesByPath, type ZnodeEntryPair } from '../walk/pairs.ts';
+import { adaptEntriesToTargetStorage } from './write.ts';
 
 export async function runCompareJob(
-  run: JobRunContext,
+  run: TransferJobRun,
   { a, b }: Extract<JobSpec, { kind: 'compare' }>,
 ): Promise<void> {
   const { acl, ephemerals } = run.options;
   const options = { data: true, acl, ephemerals, needsRoot: true };
   const open = (side: SubtreeRef): Promise<OpenedSubtree> =>
-    openSubtree(run, side, options).catch((error: unknown) => {
+    openSubtreeForReading(run, side, options).catch((error: unknown) => {
       throw a.kind === 'file' && b.kind === 'file' ? addFileNameToError(side, error) : error;
     });
   const left = await open(a);
@@ -28,10 +28,10 @@ export async function runCompareJob(
       : Math.max(left.nodesTotal ?? 0, right.nodesTotal ?? 0);
   run.begin('running', total);
   const kinds = left.source.kinds && right.source.kinds;
-  const comparer = new NodePairComparer(kinds, acl && left.source.acls && right.source.acls);
-  for await (const pairs of mergeIntoNodePairs(
-    adaptEntriesToTarget(run, b, left.source.read(null)),
-    adaptEntriesToTarget(run, a, right.source.read(null)),
+  const comparer = new ZnodePairComparator(kinds, acl && left.source.acls && right.source.acls);
+  for await (const pairs of pairZnodeEntriesByPath(
+    adaptEntriesToTargetStorage(run, b, left.source.read(null)),
+    adaptEntriesToTargetStorage(run, a, right.source.read(null)),
   )) {
     for (const pair of pairs) {
       await run.step();
@@ -50,7 +50,7 @@ function addFileNameToError(side: SubtreeRef, error: unknown): unknown {
 }
 
 /** Compares pairs of znodes, which must be passed in traversal order. */
-export class NodePairComparer {
+export class ZnodePairComparator {
   readonly #kinds: boolean;
   readonly #acls: boolean;
   readonly #strict: boolean;
@@ -71,7 +71,7 @@ export class NodePairComparer {
    * Compares one pair of znodes. Returns null if an ancestor was skipped on either side, because the pair then cannot
    * be compared.
    */
-  compare({ path, a, b }: NodeEntryPair): JobNodeResult | null {
+  compare({ path, a, b }: ZnodeEntryPair): JobNodeResult | null {
     if (this.#skipBelow !== null && isInRelativeSubtree(path, this.#skipBelow)) return null;
     this.#skipBelow = null;
     const left = asSkipped(a) ?? asSkipped(b);
@@ -103,7 +103,7 @@ export class NodePairComparer {
     if (a === null) return { ...item, action: b === null ? 'same' : 'create' };
     if (b === null) return { ...item, action: a.implied === true ? 'same' : 'remove' };
     if (a.implied === true || b.implied === true) return { ...item, action: 'same' };
-    const bothEmptyParents = !this.#strict && areBothEmptyParents(a, b);
+    const bothEmptyParents = !this.#strict && areBothParentsWithoutData(a, b);
     const differences = findNodeDifferences(a, b, this.#kinds).filter(
       (each) => (each !== 'acl' || this.#acls) && (each !== 'data' || !bothEmptyParents),
     );
@@ -114,8 +114,10 @@ export class NodePairComparer {
   }
 }
 
-const asSkipped = (entry: NodeStreamEntry | null): Extract<NodeStreamEntry, { left: unknown }> | null =>
+const asSkipped = (
+  entry: ZnodeRecordOrSkippedEntry | null,
+): Extract<ZnodeRecordOrSkippedEntry, { left: unknown }> | null =>
   entry !== null && isSkippedEntry(entry) && entry.left !== 'vanished' ? entry : null;
 
-const asRecord = (entry: NodeStreamEntry | null): NodeRecord | null =>
+const asRecord = (entry: ZnodeRecordOrSkippedEntry | null): NodeRecord | null =>
   entry === null || isSkippedEntry(entry) ? null : entry;

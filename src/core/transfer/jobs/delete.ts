@@ -7,17 +7,17 @@ import { findExcludedAncestors } from '../../model/path-exclusions.ts';
 import type { LiveSubtreeRef, JobSpec } from '../api.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { toAbsolutePath } from '../relative-path.ts';
-import { openSubtree, type SubtreeReadOptions } from '../read-subtree.ts';
+import { openSubtreeForReading, type SubtreeReadOptions } from '../read-subtree.ts';
 import { throwIfRootPath, throwIfSystemPath } from '../path-guards.ts';
-import type { JobRunContext } from '../run.ts';
-import { pairEntriesWithNull } from '../walk/pairs.ts';
+import type { TransferJobRun } from '../run.ts';
+import { toOneSidedEntryPairs } from '../walk/pairs.ts';
 import { executeWritePlan } from '../write/execute-plan.ts';
-import { createSetAclStrategy, createDeleteStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
+import { createAclChangeStrategy, createDeleteStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
 
 type SetAclSpec = Extract<JobSpec, { kind: 'setAcl' }>;
 
 export async function runDeleteJob(
-  run: JobRunContext,
+  run: TransferJobRun,
   { at }: Extract<JobSpec, { kind: 'delete' }>,
   checkpoint: JobCheckpoint | null,
 ): Promise<void> {
@@ -32,12 +32,12 @@ export async function runDeleteJob(
 }
 
 export async function runSetAclJob(
-  run: JobRunContext,
+  run: TransferJobRun,
   spec: SetAclSpec,
   checkpoint: JobCheckpoint | null,
 ): Promise<void> {
   const session = await run.endpoint(spec.at).readIdentities();
-  const strategy = createSetAclStrategy(spec.acl, spec.mode, session, spec.onlyIfAcl);
+  const strategy = createAclChangeStrategy(spec.acl, spec.mode, session, spec.onlyIfAcl);
   const excluded = new Set(spec.excludePaths);
   const choose: NodeWriteStrategy['choose'] = (path, a, b, isOwnChange) =>
     findExcludedAncestors(excluded, toAbsolutePath(spec.at.path, path)).length > 0
@@ -47,7 +47,7 @@ export async function runSetAclJob(
 }
 
 async function applyToSubtree(
-  run: JobRunContext,
+  run: TransferJobRun,
   at: LiveSubtreeRef,
   strategy: NodeWriteStrategy,
   checkpoint: JobCheckpoint | null,
@@ -56,14 +56,14 @@ async function applyToSubtree(
   throwIfSystemPath(await run.prepare(at), at.path);
   const { data, acl } = strategy;
   // A resumed job does not require the root to exist, because the interrupted run may already have deleted it.
-  const { source, nodesTotal } = await openSubtree(run, at, {
+  const { source, nodesTotal } = await openSubtreeForReading(run, at, {
     data,
     acl,
     ephemerals: true,
     needsRoot: run.resumed ? false : root,
   });
   run.begin('running', nodesTotal, checkpoint?.nodes ?? 0);
-  await executeWritePlan(run, pairEntriesWithNull(source.read(checkpoint?.at ?? null), 'b'), {
+  await executeWritePlan(run, toOneSidedEntryPairs(source.read(checkpoint?.at ?? null), 'b'), {
     target: at,
     strategy,
     acls: acl,

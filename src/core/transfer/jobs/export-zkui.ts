@@ -9,13 +9,13 @@ import { formatZkuiLine } from '../third-party/zkui-line.ts';
 import { toAbsolutePath, isInRelativeSubtree } from '../relative-path.ts';
 import type { ExportOutput } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
-import { createSelectionWalkFilter, openSubtree } from '../read-subtree.ts';
-import type { JobRunContext } from '../run.ts';
+import { createSelectionWalkFilter, openSubtreeForReading } from '../read-subtree.ts';
+import type { TransferJobRun } from '../run.ts';
 import { isSkippedEntry } from '../source.ts';
 import { reportSkippedNode } from './report-skipped.ts';
 
 export async function runZkuiExportJob(
-  run: JobRunContext,
+  run: TransferJobRun,
   { from, to, only = null }: Extract<JobSpec, { kind: 'export' }>,
 ): Promise<void> {
   const { ephemerals, dryRun } = run.options;
@@ -23,7 +23,7 @@ export async function runZkuiExportJob(
     dryRun || text === '' ? Promise.resolve() : to.write(encodeUtf8(text));
   try {
     if (!dryRun) await to.begin(0);
-    const { source, nodesTotal } = await openSubtree(run, from, {
+    const { source, nodesTotal } = await openSubtreeForReading(run, from, {
       data: true,
       acl: false,
       ephemerals,
@@ -56,7 +56,7 @@ export async function runZkuiExportJob(
   }
 }
 
-async function finish({ meter }: JobRunContext, to: ExportOutput): Promise<void> {
+async function finish({ meter }: TransferJobRun, to: ExportOutput): Promise<void> {
   await to.finish();
   meter.nodesTotal = meter.nodes;
 }
@@ -68,7 +68,7 @@ async function finish({ meter }: JobRunContext, to: ExportOutput): Promise<void>
  *   so the znode gets its own line only if it has data.
  */
 function formatAndReportNode(
-  run: JobRunContext,
+  run: TransferJobRun,
   from: LiveSubtreeRef,
   { path, data, kind, changed }: NodeRecord,
   isParent: boolean,

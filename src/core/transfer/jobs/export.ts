@@ -13,9 +13,9 @@ import { ExportReader } from '../format/read.ts';
 import { formatExportHeaderLine, formatExportNodeLine, formatExportTrailerLine } from '../format/write.ts';
 import type { ExportOutput, Sha256Hasher } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
-import { createSelectionWalkFilter, openSubtree } from '../read-subtree.ts';
-import type { JobRunContext } from '../run.ts';
-import { isSkippedEntry, type NodeRecordSource, type NodeStreamEntry } from '../source.ts';
+import { createSelectionWalkFilter, openSubtreeForReading } from '../read-subtree.ts';
+import type { TransferJobRun } from '../run.ts';
+import { isSkippedEntry, type NodeRecordSource, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { reportSkippedNode } from './report-skipped.ts';
 
 /**
@@ -28,14 +28,14 @@ const MIN_CHECKPOINT_INTERVAL_MS = 500;
 const MAX_CHECKPOINT_INTERVAL_MS = 5_000;
 
 export async function runExportJob(
-  run: JobRunContext,
+  run: TransferJobRun,
   { from, to, only = null }: Extract<JobSpec, { kind: 'export' }>,
   checkpoint: JobCheckpoint | null,
 ): Promise<void> {
   const { acl, ephemerals, dryRun } = run.options;
   const within = createSelectionWalkFilter(only);
   if (dryRun) {
-    const { source, nodesTotal } = await openSubtree(run, from, {
+    const { source, nodesTotal } = await openSubtreeForReading(run, from, {
       data: false,
       acl,
       ephemerals,
@@ -50,7 +50,7 @@ export async function runExportJob(
   try {
     const partial = await resumePartialExport(run, to, checkpoint);
     const since = partial === null ? null : run.zxidBefore;
-    const { source, nodesTotal } = await openSubtree(run, from, {
+    const { source, nodesTotal } = await openSubtreeForReading(run, from, {
       data: true,
       acl,
       ephemerals,
@@ -81,7 +81,7 @@ interface PartialExport {
  * case the export starts over.
  */
 async function resumePartialExport(
-  run: JobRunContext,
+  run: TransferJobRun,
   to: ExportOutput,
   checkpoint: JobCheckpoint | null,
 ): Promise<PartialExport | null> {
@@ -97,7 +97,7 @@ async function resumePartialExport(
   return { last: reader.last, nodes: reader.nodes, bytes, sum: reader.sum };
 }
 
-async function readPartialExport(run: JobRunContext, to: ExportOutput, bytes: number): Promise<ExportReader | null> {
+async function readPartialExport(run: TransferJobRun, to: ExportOutput, bytes: number): Promise<ExportReader | null> {
   const reader = new ExportReader(run.deps.tools);
   let left = bytes;
   run.begin('checking', null);
@@ -117,7 +117,7 @@ async function readPartialExport(run: JobRunContext, to: ExportOutput, bytes: nu
 }
 
 class ExportWriter {
-  readonly #run: JobRunContext;
+  readonly #run: TransferJobRun;
   readonly #to: ExportOutput;
   readonly #hash: Sha256Hasher;
   /** The number of bytes written, before compression. */
@@ -125,7 +125,7 @@ class ExportWriter {
   #nodesSinceCheckpoint = 0;
   #lastCheckpointMs: number;
 
-  constructor(run: JobRunContext, to: ExportOutput, sum: Sha256Hasher, bytes: number) {
+  constructor(run: TransferJobRun, to: ExportOutput, sum: Sha256Hasher, bytes: number) {
     this.#run = run;
     this.#to = to;
     this.#hash = sum;
@@ -152,7 +152,7 @@ class ExportWriter {
     await this.#write(header);
   }
 
-  async nodes(root: string, batches: AsyncIterable<readonly NodeStreamEntry[]>): Promise<void> {
+  async nodes(root: string, batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>): Promise<void> {
     for await (const batch of batches) {
       // If the job has a rate limit, each znode's line is written to the file immediately. Otherwise lines are
       // collected and written in larger blocks.
@@ -188,7 +188,7 @@ class ExportWriter {
     return { nodes: this.#run.report.counts.create, bytes: this.#run.meter.bytes };
   }
 
-  #formatEntry(entry: NodeStreamEntry): string {
+  #formatEntry(entry: ZnodeRecordOrSkippedEntry): string {
     reportEntry(this.#run, entry);
     return isSkippedEntry(entry) ? '' : formatExportNodeLine(entry, this.#run.deps.tools.base64);
   }
@@ -201,7 +201,7 @@ class ExportWriter {
     await this.#to.write(bytes);
   }
 
-  async #checkpointIfDue(batch: readonly NodeStreamEntry[]): Promise<void> {
+  async #checkpointIfDue(batch: readonly ZnodeRecordOrSkippedEntry[]): Promise<void> {
     const last = batch[batch.length - 1];
     this.#nodesSinceCheckpoint += batch.length;
     const sinceMs = this.#run.deps.clock.monotonicMs() - this.#lastCheckpointMs;
@@ -222,7 +222,7 @@ class ExportWriter {
  * Counts an exported znode in the job's report. The report also lists the znode if it was skipped, if it changed during
  * the export, or if the server hid the digest hashes in its ACL. In a dry run, every znode is listed.
  */
-function reportEntry(run: JobRunContext, entry: NodeStreamEntry): void {
+function reportEntry(run: TransferJobRun, entry: ZnodeRecordOrSkippedEntry): void {
   if (isSkippedEntry(entry)) return reportSkippedNode(run, entry);
   const { path, kind } = entry;
   const dataLength = getDataLength(entry);
@@ -235,7 +235,7 @@ function reportEntry(run: JobRunContext, entry: NodeStreamEntry): void {
   run.count(path, dataLength);
 }
 
-async function throttleAndReport(run: JobRunContext, entry: NodeStreamEntry): Promise<void> {
+async function throttleAndReport(run: TransferJobRun, entry: ZnodeRecordOrSkippedEntry): Promise<void> {
   await run.step();
   reportEntry(run, entry);
 }

@@ -7,21 +7,21 @@ import { UsageError } from '../../model/errors.ts';
 import type { LiveSubtreeRef, JobSpec } from '../api.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { toAbsolutePath } from '../relative-path.ts';
-import { openSubtree } from '../read-subtree.ts';
+import { openSubtreeForReading } from '../read-subtree.ts';
 import { throwIfRootPath, throwIfSystemPath } from '../path-guards.ts';
-import type { JobRunContext } from '../run.ts';
-import { isSkippedEntry, type NodeStreamEntry } from '../source.ts';
-import { TargetNodeLookup } from '../walk/target-lookup.ts';
-import type { NodeEntryPair } from '../walk/pairs.ts';
+import type { TransferJobRun } from '../run.ts';
+import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
+import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import { executeWritePlan } from '../write/execute-plan.ts';
 import { createSkipDecision } from '../write/decide.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { createDeleteStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
-import { NodePairComparer } from './compare.ts';
-import { adaptEntriesToTarget, openWriteSource, validateWriteTarget, writeSubtree } from './write.ts';
+import { ZnodePairComparator } from './compare.ts';
+import { adaptEntriesToTargetStorage, openSubtreeToCopyFrom, validateWriteTarget, writeSubtree } from './write.ts';
 
 export async function runMoveJob(
-  run: JobRunContext,
+  run: TransferJobRun,
   spec: Extract<JobSpec, { kind: 'move' }>,
   from: JobCheckpoint | null,
 ): Promise<void> {
@@ -30,7 +30,7 @@ export async function runMoveJob(
   throwIfSystemPath(await run.prepare(spec.from), spec.from.path);
   const phase = from?.phase ?? 'running';
   if (phase === 'running' || phase === 'checking') {
-    const source = await openWriteSource(run, spec.from);
+    const source = await openSubtreeToCopyFrom(run, spec.from);
     run.begin('running', source.nodesTotal, from?.nodes ?? 0);
     const missing = await writeSubtree(run, source, {
       to: spec.to,
@@ -61,21 +61,21 @@ export async function runMoveJob(
 }
 
 async function pairWithTarget(
-  run: JobRunContext,
+  run: TransferJobRun,
   from: LiveSubtreeRef,
   to: LiveSubtreeRef,
   after: string | null,
-): Promise<AsyncIterable<readonly NodeEntryPair[]>> {
+): Promise<AsyncIterable<readonly ZnodeEntryPair[]>> {
   const { acl } = run.options;
   // Undo needs the ACL of each deleted znode, so read ACLs even if they are not copied.
-  const { source } = await openSubtree(run, from, {
+  const { source } = await openSubtreeForReading(run, from, {
     data: true,
     acl: acl || run.deps.before !== null,
     ephemerals: true,
     needsRoot: after === null && run.phase === 'verifying',
   });
-  return new TargetNodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(
-    adaptEntriesToTarget(run, to, source.read(after)),
+  return new DestinationZnodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(
+    adaptEntriesToTargetStorage(run, to, source.read(after)),
   );
 }
 
@@ -84,9 +84,9 @@ async function pairWithTarget(
  *
  * @throws UsageError MoveIncomplete if a znode that should have been copied is missing or different at the target.
  */
-async function verifyCopy(run: JobRunContext, from: LiveSubtreeRef, to: LiveSubtreeRef): Promise<void> {
+async function verifyCopy(run: TransferJobRun, from: LiveSubtreeRef, to: LiveSubtreeRef): Promise<void> {
   const { acl } = run.options;
-  const comparer = new NodePairComparer(false, acl, false);
+  const comparer = new ZnodePairComparator(false, acl, false);
   const missing: UncopiedNodeSummary = { nodes: 0, first: null };
   for await (const pairs of await pairWithTarget(run, from, to, null)) {
     for (const pair of pairs) {
@@ -118,7 +118,7 @@ function createMoveIncompleteError(
  * Resets the checkpoint, so that the job starts with the copy phase if it is resumed. A job that resumed with the
  * verify phase would never copy the znodes that were added to the source in the meantime.
  */
-function resetCheckpointToCopy(run: JobRunContext): void {
+function resetCheckpointToCopy(run: TransferJobRun): void {
   const { nodes, nodesTotal } = run.meter;
   run.begin('running', null);
   run.checkpoint(null, [], null);
@@ -130,7 +130,7 @@ function resetCheckpointToCopy(run: JobRunContext): void {
  * because the move does not delete them. Returns false if the server masked the digest hashes in the source ACL,
  * because deleting the source znode would lose those hashes.
  */
-function wasCopied(comparer: NodePairComparer, pair: NodeEntryPair, acl: boolean): boolean {
+function wasCopied(comparer: ZnodePairComparator, pair: ZnodeEntryPair, acl: boolean): boolean {
   if (pair.a === null || isSkippedEntry(pair.a) || pair.a.kind === 'ephemeral') return true;
   if (acl && pair.a.aclMasked) return false;
   return comparer.compare(pair)?.action === 'same';
@@ -140,7 +140,9 @@ function wasCopied(comparer: NodePairComparer, pair: NodeEntryPair, acl: boolean
  * Swaps the source entry and the target entry of each pair. The last phase of a move deletes the source znodes, so the
  * source becomes the target of the writes.
  */
-async function* swapSides(batches: AsyncIterable<readonly NodeEntryPair[]>): AsyncGenerator<readonly NodeEntryPair[]> {
+async function* swapSides(
+  batches: AsyncIterable<readonly ZnodeEntryPair[]>,
+): AsyncGenerator<readonly ZnodeEntryPair[]> {
   for await (const batch of batches) yield batch.map(({ path, a, b }) => ({ path, a: b, b: a }));
 }
 
@@ -148,16 +150,17 @@ async function* swapSides(batches: AsyncIterable<readonly NodeEntryPair[]>): Asy
  * Creates the strategy that deletes a source znode only if it equals its copy. If the two differ, the znode was created
  * or changed after the copy was made, so it is skipped.
  */
-function createRemovalStrategy(run: JobRunContext): NodeWriteStrategy {
+function createRemovalStrategy(run: TransferJobRun): NodeWriteStrategy {
   const remove = createDeleteStrategy(false, true);
-  const comparer = new NodePairComparer(false, run.options.acl, false);
+  const comparer = new ZnodePairComparator(false, run.options.acl, false);
   return {
     ...remove,
     acl: run.options.acl || run.deps.before !== null,
     choose(path, copy, node, isOwnChange) {
       const choice = remove.choose(path, null, node, isOwnChange);
       if (choice === null || choice.decision.action !== 'remove') return choice;
-      if (comparer.compare({ path, a: node, b: copy as NodeStreamEntry | null })?.action === 'same') return choice;
+      if (comparer.compare({ path, a: node, b: copy as ZnodeRecordOrSkippedEntry | null })?.action === 'same')
+        return choice;
       return { decision: createSkipDecision('changed', 'it is not what was copied', false), want: null };
     },
   };

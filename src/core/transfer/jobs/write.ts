@@ -6,30 +6,35 @@
 import { znodeExists } from '../../client/znode-existence.ts';
 import { hasMaskedDigest } from '../../model/acl.ts';
 import { UsageError } from '../../model/errors.ts';
-import { parentPath } from '../../model/znode-path.ts';
-import type { NodeSelection, LiveSubtreeRef, ConflictPolicy, SubtreeRef, JobSpec } from '../api.ts';
+import { getParentPath } from '../../model/znode-path.ts';
+import type { SelectedTransferZnode, LiveSubtreeRef, ConflictPolicy, SubtreeRef, JobSpec } from '../api.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { toAbsolutePath } from '../relative-path.ts';
-import { createSelectionWalkFilter, filterSelectedEntries, openSubtree, type OpenedSubtree } from '../read-subtree.ts';
+import {
+  createSelectionWalkFilter,
+  filterSelectedEntries,
+  openSubtreeForReading,
+  type OpenedSubtree,
+} from '../read-subtree.ts';
 import { describeSubtreeOverlap, throwIfSystemPath, haveCommonServer } from '../path-guards.ts';
-import type { JobRunContext } from '../run.ts';
+import type { TransferJobRun } from '../run.ts';
 import { isSameEnsemble } from '../same-ensemble.ts';
-import { isSkippedEntry, replaceNullData, type NodeStreamEntry } from '../source.ts';
+import { isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
-import { TargetNodeLookup } from '../walk/target-lookup.ts';
-import { mergeIntoNodePairs, type NodeEntryPair } from '../walk/pairs.ts';
+import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
+import { pairZnodeEntriesByPath, type ZnodeEntryPair } from '../walk/pairs.ts';
 import { executeWritePlan } from '../write/execute-plan.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { createCopyStrategy } from '../write/strategy.ts';
 
 export async function runWriteJob(
-  run: JobRunContext,
+  run: TransferJobRun,
   spec: Extract<JobSpec, { kind: 'write' }>,
   from: JobCheckpoint | null,
 ): Promise<void> {
   const removeExtra = spec.removeExtra && policyAllowsRemoval(spec.policy);
   await validateWriteTarget(run, spec.from, spec.to, removeExtra, spec.only);
-  const source = await openWriteSource(run, spec.from, spec.only);
+  const source = await openSubtreeToCopyFrom(run, spec.from, spec.only);
   run.begin('running', spec.only === null ? source.nodesTotal : null, from?.nodes ?? 0);
   await writeSubtree(run, source, { to: spec.to, policy: spec.policy, removeExtra, only: spec.only, from });
   if (spec.from.kind === 'live') run.zxidAfter = await run.endpoint(spec.from).getSyncedZxid(spec.from.path);
@@ -42,16 +47,16 @@ export async function runWriteJob(
 const policyAllowsRemoval = (policy: ConflictPolicy): boolean => policy === 'overwrite' || policy === 'unchanged';
 
 /**
- * Checks that the job may write to the target. Also throws the errors of `TransferEndpoint.prepare`.
+ * Checks that the job may write to the target. Also throws the errors of `TransferEnsembleConnection.prepare`.
  *
  * @throws UsageError SystemPath, IntoItself, or NoNode if the target's parent is missing.
  */
 export async function validateWriteTarget(
-  run: JobRunContext,
+  run: TransferJobRun,
   from: SubtreeRef,
   to: LiveSubtreeRef,
   removesNodes: boolean,
-  only: readonly NodeSelection[] | null = null,
+  only: readonly SelectedTransferZnode[] | null = null,
 ): Promise<void> {
   const client = await run.prepare(to);
   throwIfSystemPath(client, to.path);
@@ -62,11 +67,11 @@ export async function validateWriteTarget(
 
 /** @throws UsageError IntoItself if the source and the target overlap in the same ensemble. */
 async function assertNoOverlap(
-  run: JobRunContext,
+  run: TransferJobRun,
   from: LiveSubtreeRef,
   to: LiveSubtreeRef,
   removesNodes: boolean,
-  only: readonly NodeSelection[] | null,
+  only: readonly SelectedTransferZnode[] | null,
 ): Promise<void> {
   const ends = [
     { endpoint: run.endpoint(from), side: from },
@@ -93,11 +98,11 @@ async function assertNoOverlap(
  * Returns the roots of the selected subtrees. The job checks each of these subtrees for overlap with its own target. So
  * the selected znodes may be copied to another path below the source root.
  */
-const listSelectedRoots = (only: readonly NodeSelection[] | null): readonly string[] =>
+const listSelectedRoots = (only: readonly SelectedTransferZnode[] | null): readonly string[] =>
   only?.filter(({ ifMissing }) => ifMissing !== true).map(({ path }) => path) ?? [''];
 
-async function assertParentExists(run: JobRunContext, to: LiveSubtreeRef): Promise<void> {
-  const parent = parentPath(to.path);
+async function assertParentExists(run: TransferJobRun, to: LiveSubtreeRef): Promise<void> {
+  const parent = getParentPath(to.path);
   if (parent === null) return;
   if (await run.endpoint(to).read('read', (client) => znodeExists(client, parent))) return;
   throw new UsageError('NoNode', `${parent} does not exist, so that nothing can be put below it: create it first`, {
@@ -106,13 +111,13 @@ async function assertParentExists(run: JobRunContext, to: LiveSubtreeRef): Promi
   });
 }
 
-export function openWriteSource(
-  run: JobRunContext,
+export function openSubtreeToCopyFrom(
+  run: TransferJobRun,
   side: SubtreeRef,
-  only: readonly NodeSelection[] | null = null,
+  only: readonly SelectedTransferZnode[] | null = null,
 ): Promise<OpenedSubtree> {
   const { acl, ephemerals } = run.options;
-  return openSubtree(run, side, {
+  return openSubtreeForReading(run, side, {
     data: true,
     acl,
     ephemerals,
@@ -125,7 +130,7 @@ export interface WriteSubtreeOptions {
   readonly to: LiveSubtreeRef;
   readonly policy: ConflictPolicy;
   readonly removeExtra: boolean;
-  readonly only: readonly NodeSelection[] | null;
+  readonly only: readonly SelectedTransferZnode[] | null;
   readonly from: JobCheckpoint | null;
 }
 
@@ -135,7 +140,7 @@ export interface WriteSubtreeOptions {
  * @returns For a dry run, a summary of the znodes that a real run would not copy to the target.
  */
 export async function writeSubtree(
-  run: JobRunContext,
+  run: TransferJobRun,
   { source }: OpenedSubtree,
   options: WriteSubtreeOptions,
 ): Promise<UncopiedNodeSummary> {
@@ -143,12 +148,12 @@ export async function writeSubtree(
   const acl = run.options.acl && source.acls;
   const rules = { policy, acl, removeExtra, kinds: false, isOwnChange: run.log.isOwnChange.bind(run.log) };
   const entries = filterSelectedEntries(
-    countChanged(run, adaptEntriesToTarget(run, to, source.read(from?.at ?? null))),
+    countChanged(run, adaptEntriesToTargetStorage(run, to, source.read(from?.at ?? null))),
     only,
   );
   const pairs = removeExtra
     ? pairWithWholeTarget(run, entries, options, acl)
-    : new TargetNodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(entries);
+    : new DestinationZnodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(entries);
   return executeWritePlan(run, pairs, { target: to, strategy: createCopyStrategy(rules), acls: acl, from });
 }
 
@@ -156,11 +161,11 @@ export async function writeSubtree(
  * Replaces null data with empty data if the target cannot store null. For a live target, call `run.prepare(target)`
  * first.
  */
-export function adaptEntriesToTarget(
-  run: JobRunContext,
+export function adaptEntriesToTargetStorage(
+  run: TransferJobRun,
   target: SubtreeRef,
-  batches: AsyncIterable<readonly NodeStreamEntry[]>,
-): AsyncIterable<readonly NodeStreamEntry[]> {
+  batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
+): AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]> {
   const storesNull = target.kind !== 'live' || run.endpoint(target).capabilities.storesNullData;
   return storesNull ? batches : replaceNullData(batches);
 }
@@ -170,11 +175,11 @@ export function adaptEntriesToTarget(
  * target and must be deleted.
  */
 function pairWithWholeTarget(
-  run: JobRunContext,
-  entries: AsyncIterable<readonly NodeStreamEntry[]>,
+  run: TransferJobRun,
+  entries: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
   { to, only, from }: WriteSubtreeOptions,
   acl: boolean,
-): AsyncIterable<readonly NodeEntryPair[]> {
+): AsyncIterable<readonly ZnodeEntryPair[]> {
   // Undo needs the ACL of each deleted znode, so read ACLs even if they are not copied.
   const options = {
     acl: acl || run.deps.before !== null,
@@ -185,7 +190,7 @@ function pairWithWholeTarget(
     since: null,
   };
   const walk = new LiveSubtreeWalker(run.endpoint(to), to.path, options);
-  return mergeIntoNodePairs(entries, filterSelectedEntries(dropVanished(walk.read(from?.at ?? null)), only));
+  return pairZnodeEntriesByPath(entries, filterSelectedEntries(dropVanished(walk.read(from?.at ?? null)), only));
 }
 
 /**
@@ -193,8 +198,8 @@ function pairWithWholeTarget(
  * job treats such a znode as missing and creates it.
  */
 async function* dropVanished(
-  batches: AsyncIterable<readonly NodeStreamEntry[]>,
-): AsyncGenerator<readonly NodeStreamEntry[]> {
+  batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
+): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
   for await (const batch of batches) {
     const entries = batch.filter((entry) => !isSkippedEntry(entry) || entry.left !== 'vanished');
     if (entries.length > 0) yield entries;
@@ -202,9 +207,9 @@ async function* dropVanished(
 }
 
 async function* countChanged(
-  run: JobRunContext,
-  batches: AsyncIterable<readonly NodeStreamEntry[]>,
-): AsyncGenerator<readonly NodeStreamEntry[]> {
+  run: TransferJobRun,
+  batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
+): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
   for await (const batch of batches) {
     for (const entry of batch) if ('changed' in entry && entry.changed) run.report.changed++;
     yield batch.map(markMasked);
@@ -215,7 +220,7 @@ async function* countChanged(
  * Sets `aclMasked` if the ACL has a masked digest (`user:x`). Exports from other programs can contain masked digests,
  * but never have this flag.
  */
-function markMasked(entry: NodeStreamEntry): NodeStreamEntry {
+function markMasked(entry: ZnodeRecordOrSkippedEntry): ZnodeRecordOrSkippedEntry {
   if (isSkippedEntry(entry) || entry.acl === null || entry.aclMasked || !hasMaskedDigest(entry.acl)) return entry;
   return { ...entry, aclMasked: true };
 }

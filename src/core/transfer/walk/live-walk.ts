@@ -4,21 +4,21 @@
  */
 
 import { joinPath } from '../../model/znode-path.ts';
-import type { TransferEndpoint } from '../endpoint.ts';
+import type { TransferEnsembleConnection } from '../endpoint.ts';
 import { compareInTraversalOrder, isInRelativeSubtree } from '../relative-path.ts';
 import { isSystemPath } from '../path-guards.ts';
-import type { NodeSkipReason, NodeRecordSource, NodeStreamEntry } from '../source.ts';
+import type { NodeSkipReason, NodeRecordSource, ZnodeRecordOrSkippedEntry } from '../source.ts';
 import {
   toSkippedNodeMetadata,
   NodeReader,
   NodeReadBatcher,
   type UnavailableNode,
-  type NodeDataResult,
+  type ZnodeDataReadResult,
   type NodeMetadataResult,
   type ChildNamesResult,
 } from './node-reader.ts';
 import { resolveNodeKind, toNodeRecord, type NodeRecordOptions } from './slot-record.ts';
-import { findResumeChildIndex, ChildListCursor, ReadAheadSlot, ReadAheadList } from './slots.ts';
+import { findResumeChildIndex, ChildListCursor, PrefetchedZnode, PrefetchList } from './slots.ts';
 
 export interface LiveWalkOptions extends NodeRecordOptions {
   readonly ephemerals: boolean;
@@ -53,18 +53,18 @@ const FLUSH_BELOW_IN_FLIGHT = 16;
 const MAX_BATCHED_CHILDREN = 200;
 
 interface PendingRead {
-  readonly slot: ReadAheadSlot;
+  readonly slot: PrefetchedZnode;
   readonly part: 'data' | 'names';
 }
 
 export class LiveSubtreeWalker implements NodeRecordSource {
   readonly kinds: boolean;
   readonly acls: boolean;
-  readonly #endpoint: TransferEndpoint;
+  readonly #endpoint: TransferEnsembleConnection;
   readonly #root: string;
   readonly #options: LiveWalkOptions;
   readonly #reader: NodeReader;
-  readonly #list = new ReadAheadList();
+  readonly #list = new PrefetchList();
   readonly #batch: NodeReadBatcher<PendingRead>;
   #chroot = '';
   #after: string | null = null;
@@ -81,7 +81,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
    *
    * @param root The absolute path, without the chroot.
    */
-  constructor(endpoint: TransferEndpoint, root: string, options: LiveWalkOptions) {
+  constructor(endpoint: TransferEnsembleConnection, root: string, options: LiveWalkOptions) {
     this.#endpoint = endpoint;
     this.#root = root;
     this.#options = options;
@@ -95,7 +95,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     );
   }
 
-  async *read(after: string | null): AsyncGenerator<readonly NodeStreamEntry[]> {
+  async *read(after: string | null): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
     this.#after = after;
     this.#chroot = (await this.#endpoint.client()).chroot;
     this.#list.insertAfter(this.#createSlot('', this.#root, null, 0), null);
@@ -114,8 +114,8 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   }
 
   /** Removes and returns the completely read znodes at the front of the list. */
-  #takeCompleted(): NodeStreamEntry[] {
-    const out: NodeStreamEntry[] = [];
+  #takeCompleted(): ZnodeRecordOrSkippedEntry[] {
+    const out: ZnodeRecordOrSkippedEntry[] = [];
     let bytes = 0;
     for (
       let entry = this.#list.first;
@@ -213,17 +213,17 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     return isSystemPath({ chroot: this.#chroot, capabilities: this.#endpoint.capabilities }, path);
   }
 
-  #createSlot(relative: string, path: string, from: ChildListCursor | null, index: number): ReadAheadSlot {
+  #createSlot(relative: string, path: string, from: ChildListCursor | null, index: number): PrefetchedZnode {
     const after = this.#after;
     const silent = after !== null && compareInTraversalOrder(relative, after) <= 0;
-    const slot = new ReadAheadSlot(relative, path, from, index, silent);
+    const slot = new PrefetchedZnode(relative, path, from, index, silent);
     if (from !== null && this.#isSystem(path) && !this.#isSystem(this.#root)) {
       this.#skip(slot, 'system', null);
     }
     return slot;
   }
 
-  #skip(slot: ReadAheadSlot, left: NodeSkipReason, message: string | null): void {
+  #skip(slot: PrefetchedZnode, left: NodeSkipReason, message: string | null): void {
     this.#dataBytes -= slot.dataBytes;
     slot.dataPart = 'none';
     slot.wantsData = false;
@@ -248,12 +248,12 @@ export class LiveSubtreeWalker implements NodeRecordSource {
       });
   }
 
-  #requestMetadata(slot: ReadAheadSlot): void {
+  #requestMetadata(slot: PrefetchedZnode): void {
     slot.headPart = 'asked';
     this.#track(this.#reader.readMetadata(slot.path), (head) => this.#onMetadata(slot, head));
   }
 
-  #onMetadata(slot: ReadAheadSlot, head: NodeMetadataResult | UnavailableNode): void {
+  #onMetadata(slot: PrefetchedZnode, head: NodeMetadataResult | UnavailableNode): void {
     if (slot.dropped) return;
     if (head.absent !== null) {
       this.#skip(slot, head.absent, head.message);
@@ -273,7 +273,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     this.#planSoon();
   }
 
-  #queueDataRead(slot: ReadAheadSlot, dataLength: number): void {
+  #queueDataRead(slot: PrefetchedZnode, dataLength: number): void {
     slot.dataPart = 'asked';
     slot.wantsData = true;
     this.#dataBytes += dataLength;
@@ -283,13 +283,13 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   #sendBatch(pending: readonly PendingRead[]): void {
     this.#track(this.#reader.readMany(pending.map(({ slot, part }) => ({ path: slot.path, part }))), (results) => {
       pending.forEach(({ slot, part }, i) => {
-        if (part === 'data') this.#onData(slot, results[i] as NodeDataResult | UnavailableNode);
+        if (part === 'data') this.#onData(slot, results[i] as ZnodeDataReadResult | UnavailableNode);
         else this.#onChildren(slot, results[i] as ChildNamesResult | UnavailableNode);
       });
     });
   }
 
-  #onData(slot: ReadAheadSlot, result: NodeDataResult | UnavailableNode): void {
+  #onData(slot: PrefetchedZnode, result: ZnodeDataReadResult | UnavailableNode): void {
     if (slot.dropped || slot.left !== null) return;
     if (result.absent !== null) {
       this.#skip(slot, result.absent, result.message);
@@ -309,7 +309,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     this.#planSoon();
   }
 
-  #reread(slot: ReadAheadSlot): void {
+  #reread(slot: PrefetchedZnode): void {
     slot.retries++;
     this.#dataBytes -= slot.dataBytes;
     slot.dataPart = 'none';
@@ -319,7 +319,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     this.#requestMetadata(slot);
   }
 
-  #requestChildren(slot: ReadAheadSlot, numChildren: number): void {
+  #requestChildren(slot: PrefetchedZnode, numChildren: number): void {
     slot.namesPart = 'asked';
     if (this.#reader.canBatch && numChildren <= MAX_BATCHED_CHILDREN) {
       this.#batch.add({ slot, part: 'names' }, numChildren * ESTIMATED_NAME_BYTES);
@@ -328,7 +328,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     this.#track(this.#reader.readChildren(slot.path), (names) => this.#onChildren(slot, names));
   }
 
-  #onChildren(slot: ReadAheadSlot, result: ChildNamesResult | UnavailableNode): void {
+  #onChildren(slot: PrefetchedZnode, result: ChildNamesResult | UnavailableNode): void {
     if (slot.dropped || slot.left !== null) return;
     if (result.absent !== null) {
       this.#skip(slot, result.absent, result.message);
@@ -343,7 +343,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   }
 
   /** Drops the descendants of a skipped znode, because no znode may appear without its parent. */
-  #dropDescendants(slot: ReadAheadSlot): void {
+  #dropDescendants(slot: PrefetchedZnode): void {
     const { cursor } = slot;
     if (cursor === null) return;
     slot.cursor = null;
@@ -355,7 +355,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     }
   }
 
-  #drop(slot: ReadAheadSlot): void {
+  #drop(slot: PrefetchedZnode): void {
     this.#dataBytes -= slot.dataBytes;
     this.#list.remove(slot);
   }

@@ -3,7 +3,7 @@
  * the data. Small reads are batched in a multiRead.
  *
  * If the server returns an error for a znode, that error becomes the znode's result. All other errors of
- * `TransferEndpoint.read` are thrown.
+ * `TransferEnsembleConnection.read` are thrown.
  */
 
 import { getStatWithAclFallback } from '../../client/znode-existence.ts';
@@ -12,7 +12,7 @@ import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { ErrorCode, describeErrorCode } from '../../model/error-code.ts';
 import { KeeperError } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
-import { isConnectionFailure, type TransferEndpoint } from '../endpoint.ts';
+import { isConnectionFailure, type TransferEnsembleConnection } from '../endpoint.ts';
 import type { SkippedNodeMetadata } from '../source.ts';
 import { RawChildNameList, sortChildNames, type SortedChildNames } from './name-list.ts';
 
@@ -30,7 +30,7 @@ export interface NodeMetadataResult {
   readonly masked: boolean;
 }
 
-export interface NodeDataResult {
+export interface ZnodeDataReadResult {
   readonly absent: null;
   readonly data: Uint8Array | null;
   readonly stat: Stat;
@@ -63,12 +63,12 @@ const GETDATA = 4;
 const GETCHILDREN = 8;
 
 export class NodeReader {
-  readonly #endpoint: TransferEndpoint;
+  readonly #endpoint: TransferEnsembleConnection;
   readonly #acls: boolean;
   #multiReadFailed = false;
 
   /** @param acls Whether ACLs are read. */
-  constructor(endpoint: TransferEndpoint, acls: boolean) {
+  constructor(endpoint: TransferEnsembleConnection, acls: boolean) {
     this.#endpoint = endpoint;
     this.#acls = acls;
   }
@@ -98,7 +98,7 @@ export class NodeReader {
   }
 
   /** Reads a znode's data together with the matching Stat. */
-  async readData(path: string): Promise<NodeDataResult | UnavailableNode> {
+  async readData(path: string): Promise<ZnodeDataReadResult | UnavailableNode> {
     try {
       const { data, stat } = await this.#endpoint.read('bulk', (client) => client.getData(path));
       return { absent: null, data, stat };
@@ -115,7 +115,7 @@ export class NodeReader {
   /** Reads the data or child names of several znodes. The results are in request order. */
   async readMany(
     requests: readonly NodeReadRequest[],
-  ): Promise<readonly (NodeDataResult | ChildNamesResult | UnavailableNode)[]> {
+  ): Promise<readonly (ZnodeDataReadResult | ChildNamesResult | UnavailableNode)[]> {
     if (!this.canBatch || requests.length === 1) return this.#readEach(requests);
     const ops = requests.map(({ path, part }): MultiReadOp => ({
       type: part === 'data' ? GETDATA : GETCHILDREN,
@@ -134,7 +134,9 @@ export class NodeReader {
     }
   }
 
-  #readEach(requests: readonly NodeReadRequest[]): Promise<(NodeDataResult | ChildNamesResult | UnavailableNode)[]> {
+  #readEach(
+    requests: readonly NodeReadRequest[],
+  ): Promise<(ZnodeDataReadResult | ChildNamesResult | UnavailableNode)[]> {
     return Promise.all(
       requests.map(({ path, part }) => (part === 'data' ? this.readData(path) : this.readChildren(path))),
     );
@@ -144,7 +146,7 @@ export class NodeReader {
 function toReadResult(
   result: MultiResult | undefined,
   path: string,
-): NodeDataResult | ChildNamesResult | UnavailableNode {
+): ZnodeDataReadResult | ChildNamesResult | UnavailableNode {
   if (result?.type === GETDATA) return { absent: null, data: result.data, stat: result.stat };
   if (result?.type === GETCHILDREN) {
     const bytes = result.children.reduce((sum, name) => sum + name.length * 2 + NAME_OVERHEAD_BYTES, 0);
@@ -173,7 +175,7 @@ export class NodeReadBatcher<T> {
   #requestBytes = 0;
 
   /** @param endpoint Determines the size limits of a batch. */
-  constructor(endpoint: TransferEndpoint, pathOf: (item: T) => string, send: (items: readonly T[]) => void) {
+  constructor(endpoint: TransferEnsembleConnection, pathOf: (item: T) => string, send: (items: readonly T[]) => void) {
     this.#pathOf = pathOf;
     this.#maxRequestBytes = endpoint.requestBytesMax / 2;
     this.#maxOps = endpoint.multiRead ? MAX_BATCH_OPS : 1;

@@ -1,31 +1,31 @@
 /** Merges two znode streams into pairs with equal paths, in traversal order. */
 
 import { compareInTraversalOrder } from '../relative-path.ts';
-import { isSkippedEntry, type NodeStreamEntry } from '../source.ts';
+import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 
 /**
  * The znodes that two trees, `a` and `b`, have at the same path. A field is null if that tree has no znode at the path.
  */
-export interface NodeEntryPair {
+export interface ZnodeEntryPair {
   readonly path: string;
-  readonly a: NodeStreamEntry | null;
-  readonly b: NodeStreamEntry | null;
+  readonly a: ZnodeRecordOrSkippedEntry | null;
+  readonly b: ZnodeRecordOrSkippedEntry | null;
 }
 
-export type NodeEntryStream = AsyncIterable<readonly NodeStreamEntry[]>;
+export type ZnodeEntryStream = AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>;
 
 /** Reads a stream of batches one entry at a time. Only loading the next batch is asynchronous. */
 class Cursor {
-  readonly #batches: AsyncIterator<readonly NodeStreamEntry[]>;
-  #batch: readonly NodeStreamEntry[] = [];
+  readonly #batches: AsyncIterator<readonly ZnodeRecordOrSkippedEntry[]>;
+  #batch: readonly ZnodeRecordOrSkippedEntry[] = [];
   #index = 0;
 
-  constructor(entries: NodeEntryStream) {
+  constructor(entries: ZnodeEntryStream) {
     this.#batches = entries[Symbol.asyncIterator]();
   }
 
   /** The current entry, or null if the current batch is exhausted. */
-  get current(): NodeStreamEntry | null {
+  get current(): ZnodeRecordOrSkippedEntry | null {
     return this.#batch[this.#index] ?? null;
   }
 
@@ -53,10 +53,10 @@ class Cursor {
  * Merges two streams of znodes into pairs that have the same path. Closing the resulting stream closes both input
  * streams.
  */
-export async function* mergeIntoNodePairs(
-  entriesA: NodeEntryStream,
-  entriesB: NodeEntryStream,
-): AsyncGenerator<readonly NodeEntryPair[]> {
+export async function* pairZnodeEntriesByPath(
+  entriesA: ZnodeEntryStream,
+  entriesB: ZnodeEntryStream,
+): AsyncGenerator<readonly ZnodeEntryPair[]> {
   const a = new Cursor(entriesA);
   const b = new Cursor(entriesB);
   try {
@@ -64,7 +64,7 @@ export async function* mergeIntoNodePairs(
       // Fetch the next batches of both streams concurrently, so that one stream does not wait for the other.
       const [moreA, moreB] = await Promise.all([a.fill(), b.fill()]);
       if (!moreA && !moreB) return;
-      const batch: NodeEntryPair[] = [];
+      const batch: ZnodeEntryPair[] = [];
       while (
         (a.current !== null || !moreA) &&
         (b.current !== null || !moreB) &&
@@ -79,7 +79,7 @@ export async function* mergeIntoNodePairs(
   }
 }
 
-function takeNext(a: Cursor, b: Cursor): NodeEntryPair {
+function takeNext(a: Cursor, b: Cursor): ZnodeEntryPair {
   const left = a.current;
   const right = b.current;
   const order = left === null ? 1 : right === null ? -1 : compareInTraversalOrder(left.path, right.path);
@@ -96,10 +96,10 @@ function takeNext(a: Cursor, b: Cursor): NodeEntryPair {
  * Converts the entries of one tree to pairs in which the other member is null. The result is the same as a comparison
  * with an empty tree.
  */
-export async function* pairEntriesWithNull(
-  entries: NodeEntryStream,
+export async function* toOneSidedEntryPairs(
+  entries: ZnodeEntryStream,
   side: 'a' | 'b',
-): AsyncGenerator<readonly NodeEntryPair[]> {
+): AsyncGenerator<readonly ZnodeEntryPair[]> {
   for await (const batch of entries) {
     yield batch.map((entry) =>
       side === 'a' ? { path: entry.path, a: entry, b: null } : { path: entry.path, a: null, b: entry },
@@ -108,6 +108,6 @@ export async function* pairEntriesWithNull(
 }
 
 /** Returns the length in bytes of the znode data in `entry`, or 0 if the entry has no data. */
-export function getEntryDataBytes(entry: NodeStreamEntry | null): number {
+export function getZnodeEntryDataSize(entry: ZnodeRecordOrSkippedEntry | null): number {
   return entry === null || isSkippedEntry(entry) ? 0 : (entry.data?.length ?? 0);
 }

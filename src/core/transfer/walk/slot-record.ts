@@ -2,10 +2,10 @@
 
 import type { Stat } from '../../model/stat.ts';
 import { NO_ZXID } from '../../model/zxid.ts';
-import type { NodeKindInfo, NodeRecord } from '../record.ts';
+import type { ZnodeKindAndTtl, NodeRecord } from '../record.ts';
 import type { NodeKindResolver } from '../source.ts';
 import type { NodeMetadataResult } from './node-reader.ts';
-import type { ReadAheadSlot } from './slots.ts';
+import type { PrefetchedZnode } from './slots.ts';
 
 export interface NodeRecordOptions {
   readonly kinds: NodeKindResolver | null;
@@ -16,14 +16,14 @@ export interface NodeRecordOptions {
   readonly since: bigint | null;
 }
 
-const PERSISTENT: NodeKindInfo = { kind: 'persistent', ttlMs: null };
+const PERSISTENT: ZnodeKindAndTtl = { kind: 'persistent', ttlMs: null };
 
 /**
  * Builds the record of a znode after all its replies have arrived. The stat and the child list come from separate
  * replies. If the number of listed children differs from `stat.numChildren`, the znode changed between these replies
  * and is marked as changed.
  */
-export function toNodeRecord(slot: ReadAheadSlot, options: NodeRecordOptions, chroot: string): NodeRecord {
+export function toNodeRecord(slot: PrefetchedZnode, options: NodeRecordOptions, chroot: string): NodeRecord {
   const { stat, acl, masked } = slot.head as NodeMetadataResult;
   const { kind, ttlMs } = resolveNodeKind(options, chroot, slot.path, stat);
   return {
@@ -42,7 +42,7 @@ export function toNodeRecord(slot: ReadAheadSlot, options: NodeRecordOptions, ch
  * Determines a znode's kind. A Stat shows whether a znode is ephemeral, but container and TTL znodes look like
  * persistent ones (DataNode.copyStat). So these two kinds are looked up in `options.kinds`.
  */
-export function resolveNodeKind(options: NodeRecordOptions, chroot: string, path: string, stat: Stat): NodeKindInfo {
+export function resolveNodeKind(options: NodeRecordOptions, chroot: string, path: string, stat: Stat): ZnodeKindAndTtl {
   if (stat.ephemeralOwner !== 0n) return { kind: 'ephemeral', ttlMs: null };
   return options.kinds?.kindOf(`${chroot}${path}`, stat.czxid) ?? PERSISTENT;
 }

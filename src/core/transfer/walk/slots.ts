@@ -15,15 +15,15 @@ import type { SortedChildNames } from './name-list.ts';
  */
 export class ChildListCursor {
   readonly isSlot = false;
-  readonly slot: ReadAheadSlot;
+  readonly slot: PrefetchedZnode;
   readonly names: SortedChildNames;
   /** The memory that the child names occupy, in bytes. */
   readonly bytes: number;
   nextIndex: number;
-  prev: ReadAheadEntry | null = null;
-  next: ReadAheadEntry | null = null;
+  prev: PrefetchListEntry | null = null;
+  next: PrefetchListEntry | null = null;
 
-  constructor(slot: ReadAheadSlot, names: SortedChildNames, bytes: number, nextIndex: number) {
+  constructor(slot: PrefetchedZnode, names: SortedChildNames, bytes: number, nextIndex: number) {
     this.slot = slot;
     this.names = names;
     this.bytes = bytes;
@@ -31,10 +31,10 @@ export class ChildListCursor {
   }
 }
 
-export type SlotReadState = 'none' | 'asked' | 'have';
+export type PrefetchRequestState = 'none' | 'asked' | 'have';
 
 /** A znode that the tree walk is reading in advance, with the replies that have arrived for it so far. */
-export class ReadAheadSlot {
+export class PrefetchedZnode {
   readonly isSlot = true;
   /** The path relative to the root of the walk. */
   readonly relative: string;
@@ -47,9 +47,9 @@ export class ReadAheadSlot {
    * it.
    */
   readonly silent: boolean;
-  headPart: SlotReadState = 'none';
-  dataPart: SlotReadState = 'none';
-  namesPart: SlotReadState = 'none';
+  headPart: PrefetchRequestState = 'none';
+  dataPart: PrefetchRequestState = 'none';
+  namesPart: PrefetchRequestState = 'none';
   head: NodeMetadataResult | null = null;
   data: Uint8Array | null = null;
   left: SkippedNodeEntry | null = null;
@@ -67,8 +67,8 @@ export class ReadAheadSlot {
   retries = 0;
   /** Whether this znode was removed from the list. Replies that arrive for it afterwards are ignored. */
   dropped = false;
-  prev: ReadAheadEntry | null = null;
-  next: ReadAheadEntry | null = null;
+  prev: PrefetchListEntry | null = null;
+  next: PrefetchListEntry | null = null;
 
   constructor(relative: string, path: string, from: ChildListCursor | null, index: number, silent: boolean) {
     this.relative = relative;
@@ -90,31 +90,31 @@ export class ReadAheadSlot {
 }
 
 /** Returns the index of the first child to visit in a walk that resumes after the relative path `after`. */
-export function findResumeChildIndex(after: string | null, slot: ReadAheadSlot, names: SortedChildNames): number {
+export function findResumeChildIndex(after: string | null, slot: PrefetchedZnode, names: SortedChildNames): number {
   if (after === null || after === slot.relative || !isInRelativeSubtree(after, slot.relative)) return 0;
   const rest = slot.relative === '' ? after : after.slice(slot.relative.length + 1);
   const slash = rest.indexOf('/');
   return names.firstFrom(slash < 0 ? rest : rest.slice(0, slash));
 }
 
-export type ReadAheadEntry = ReadAheadSlot | ChildListCursor;
+export type PrefetchListEntry = PrefetchedZnode | ChildListCursor;
 
-export class ReadAheadList {
-  #first: ReadAheadEntry | null = null;
-  #last: ReadAheadEntry | null = null;
+export class PrefetchList {
+  #first: PrefetchListEntry | null = null;
+  #last: PrefetchListEntry | null = null;
   /** The number of znodes in the list. `ChildListCursor` entries are not counted. */
   count = 0;
 
-  get first(): ReadAheadEntry | null {
+  get first(): PrefetchListEntry | null {
     return this.#first;
   }
 
-  get last(): ReadAheadEntry | null {
+  get last(): PrefetchListEntry | null {
     return this.#last;
   }
 
   /** Inserts `entry` directly behind the entry `before`. If `before` is null, `entry` becomes the first in the list. */
-  insertAfter(entry: ReadAheadEntry, before: ReadAheadEntry | null): void {
+  insertAfter(entry: PrefetchListEntry, before: PrefetchListEntry | null): void {
     const after = before === null ? this.#first : before.next;
     entry.prev = before;
     entry.next = after;
@@ -125,7 +125,7 @@ export class ReadAheadList {
     if (entry.isSlot) this.count++;
   }
 
-  remove(entry: ReadAheadEntry): void {
+  remove(entry: PrefetchListEntry): void {
     if (entry.prev === null) this.#first = entry.next;
     else entry.prev.next = entry.next;
     if (entry.next === null) this.#last = entry.prev;

@@ -5,20 +5,20 @@
  * The number of requests depends only on the size of the source, not on the size of the destination.
  */
 
-import type { TransferEndpoint } from '../endpoint.ts';
+import type { TransferEnsembleConnection } from '../endpoint.ts';
 import { toAbsolutePath, isInRelativeSubtree } from '../relative-path.ts';
 import type { NodeRecord } from '../record.ts';
 import { isSystemPath } from '../path-guards.ts';
-import { isSkippedEntry, type SkippedNodeEntry, type NodeStreamEntry } from '../source.ts';
+import { isSkippedEntry, type SkippedNodeEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import {
   NodeReadBatcher,
   toSkippedNodeMetadata,
   NodeReader,
   type UnavailableNode,
-  type NodeDataResult,
+  type ZnodeDataReadResult,
   type NodeMetadataResult,
 } from './node-reader.ts';
-import { getEntryDataBytes, type NodeEntryStream, type NodeEntryPair } from './pairs.ts';
+import { getZnodeEntryDataSize, type ZnodeEntryStream, type ZnodeEntryPair } from './pairs.ts';
 
 const READ_AHEAD_NODES = 1_024;
 const READ_AHEAD_BYTES = 8 * 1024 * 1024;
@@ -33,26 +33,26 @@ interface NodeExistence {
 
 /** The progress of looking up one source znode (`a`) in the destination, and the result (`b`). */
 interface Query {
-  readonly a: NodeStreamEntry;
+  readonly a: ZnodeRecordOrSkippedEntry;
   readonly path: string;
   readonly existence: NodeExistence;
   readonly parent: NodeExistence | null;
   state: 'new' | 'asked' | 'headed' | 'wanted' | 'done';
   head: NodeMetadataResult | null;
-  b: NodeStreamEntry | null;
+  b: ZnodeRecordOrSkippedEntry | null;
 }
 
-export interface TargetLookupOptions {
+export interface DestinationZnodeLookupOptions {
   readonly acl: boolean;
   /** Whether to read the data of the target znodes. */
   readonly data: boolean;
 }
 
-export class TargetNodeLookup {
-  readonly #endpoint: TransferEndpoint;
+export class DestinationZnodeLookup {
+  readonly #endpoint: TransferEnsembleConnection;
   readonly #root: string;
   readonly #reader: NodeReader;
-  readonly #options: TargetLookupOptions;
+  readonly #options: DestinationZnodeLookupOptions;
   readonly #batch: NodeReadBatcher<Query>;
   #chroot = '';
   #queue: Query[] = [];
@@ -72,7 +72,7 @@ export class TargetNodeLookup {
    *
    * @param root The absolute path of the destination subtree, without the chroot.
    */
-  constructor(endpoint: TransferEndpoint, root: string, options: TargetLookupOptions) {
+  constructor(endpoint: TransferEnsembleConnection, root: string, options: DestinationZnodeLookupOptions) {
     this.#endpoint = endpoint;
     this.#root = root;
     this.#options = options;
@@ -85,7 +85,7 @@ export class TargetNodeLookup {
   }
 
   /** Pairs each source znode with its target znode. Throws the same errors as `NodeRecordSource.read`. */
-  async *pairs(entries: NodeEntryStream): AsyncGenerator<readonly NodeEntryPair[]> {
+  async *pairs(entries: ZnodeEntryStream): AsyncGenerator<readonly ZnodeEntryPair[]> {
     this.#chroot = (await this.#endpoint.client()).chroot;
     const source = entries[Symbol.asyncIterator]();
     try {
@@ -105,7 +105,7 @@ export class TargetNodeLookup {
   }
 
   /** Pulls more batches from the source while the read-ahead limits allow it. */
-  #pull(source: AsyncIterator<readonly NodeStreamEntry[]>): void {
+  #pull(source: AsyncIterator<readonly ZnodeRecordOrSkippedEntry[]>): void {
     if (this.#pulling || this.#ended || this.#queue.length >= READ_AHEAD_NODES || this.#bytes >= READ_AHEAD_BYTES)
       return;
     this.#pulling = true;
@@ -121,7 +121,7 @@ export class TargetNodeLookup {
       .catch((error: unknown) => this.#fail(error));
   }
 
-  #add(a: NodeStreamEntry): void {
+  #add(a: ZnodeRecordOrSkippedEntry): void {
     const ancestors = this.#ancestors;
     while (
       ancestors.length > 0 &&
@@ -141,15 +141,15 @@ export class TargetNodeLookup {
     };
     ancestors.push(existence);
     this.#queue.push(query);
-    this.#bytes += getEntryDataBytes(a);
+    this.#bytes += getZnodeEntryDataSize(a);
   }
 
-  #takeCompleted(): NodeEntryPair[] {
+  #takeCompleted(): ZnodeEntryPair[] {
     let count = 0;
     while (count < BATCH_NODES && this.#queue[count]?.state === 'done') count++;
     if (count === 0) return [];
     return this.#queue.splice(0, count).map(({ a, b }) => {
-      this.#bytes -= getEntryDataBytes(a) + getEntryDataBytes(b);
+      this.#bytes -= getZnodeEntryDataSize(a) + getZnodeEntryDataSize(b);
       return { path: a.path, a, b };
     });
   }
@@ -208,11 +208,11 @@ export class TargetNodeLookup {
 
   #requestData(queries: readonly Query[]): void {
     this.#track(this.#reader.readMany(queries.map(({ path }) => ({ path, part: 'data' }))), (results) => {
-      queries.forEach((query, i) => this.#onData(query, results[i] as NodeDataResult | UnavailableNode));
+      queries.forEach((query, i) => this.#onData(query, results[i] as ZnodeDataReadResult | UnavailableNode));
     });
   }
 
-  #onData(query: Query, result: NodeDataResult | UnavailableNode): void {
+  #onData(query: Query, result: ZnodeDataReadResult | UnavailableNode): void {
     this.#bytes -= (query.head as NodeMetadataResult).stat.dataLength;
     if (result.absent !== null) {
       this.#onUnavailable(query, result);
@@ -220,7 +220,7 @@ export class TargetNodeLookup {
     }
     query.head = { ...(query.head as NodeMetadataResult), stat: result.stat };
     this.#finish(query, this.#toRecord(query, result.data));
-    this.#bytes += getEntryDataBytes(query.b);
+    this.#bytes += getZnodeEntryDataSize(query.b);
   }
 
   #toRecord(query: Query, data: Uint8Array | null): NodeRecord {
@@ -242,7 +242,7 @@ export class TargetNodeLookup {
     return isSystemPath({ chroot: this.#chroot, capabilities: this.#endpoint.capabilities }, path);
   }
 
-  #finish(query: Query, b: NodeStreamEntry | null): void {
+  #finish(query: Query, b: ZnodeRecordOrSkippedEntry | null): void {
     query.b = b;
     query.state = 'done';
     query.existence.exists = b === null || (isSkippedEntry(b) && b.left !== 'unreadable') ? 'no' : 'yes';

@@ -5,7 +5,7 @@
  * to the job's own identities.
  */
 
-import { resolveAuthEntries } from '../../model/acl-change.ts';
+import { expandAuthSchemeAclEntries } from '../../model/acl-change.ts';
 import { compareAcls, getGrantedPerms } from '../../model/acl-comparison.ts';
 import {
   isAuthenticatedIdentity,
@@ -48,7 +48,7 @@ const NEEDS_LOGIN: NodeWriteRefusal = {
   message: 'its ACL would not let this session create its children; log in (any digest user will do) and try again',
 };
 
-export const WOULD_EXPOSE_DATA_REFUSAL: NodeWriteRefusal = {
+export const DATA_EXPOSURE_REFUSAL: NodeWriteRefusal = {
   reason: 'wouldExpose',
   message: 'more clients can read it than the source, and its ACL could not be set, so its data was not written',
 };
@@ -79,7 +79,7 @@ export function chooseInitialAcl(
 
 /** The session's permissions once the server has stored `acl`. */
 export function getSessionPermissions(acl: readonly Acl[], session: SessionIdentities): EffectivePermissions {
-  return getEffectivePermissions(hasAuthEntry(acl) ? resolveAuthEntries(acl, session) : acl, session);
+  return getEffectivePermissions(hasAuthEntry(acl) ? expandAuthSchemeAclEntries(acl, session) : acl, session);
 }
 
 /**
@@ -108,7 +108,7 @@ export function aclExposesData(current: readonly Acl[], wanted: readonly Acl[]):
  * Builds the temporary ACL for overwriting a znode's data. It grants the wanted ACL, plus all current permissions
  * except READ. So the session can still write, but former readers cannot see the new data.
  */
-export function buildInterimAcl(current: readonly Acl[], wanted: readonly Acl[]): readonly Acl[] {
+export function buildTemporaryAclForOverwrite(current: readonly Acl[], wanted: readonly Acl[]): readonly Acl[] {
   const rest = current.map(({ perms, id }) => ({ perms: perms & ~Perms.READ, id }));
   return dedupeAclEntries([...wanted, ...rest.filter(({ perms }) => perms !== 0)]);
 }

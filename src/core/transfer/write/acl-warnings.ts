@@ -1,6 +1,6 @@
 /** Finds the consequences of writing an ACL that a user should know about before an import or copy. */
 
-import { resolveAuthEntries } from '../../model/acl-change.ts';
+import { expandAuthSchemeAclEntries } from '../../model/acl-change.ts';
 import { widensAccess } from '../../model/acl-comparison.ts';
 import type { SessionIdentities } from '../../model/acl-rights.ts';
 import type { Acl } from '../../model/acl.ts';
@@ -23,6 +23,7 @@ export function findAclWarnings(
   // grant itself the missing permissions.
   if (admin === false && (read === false || write === false)) warnings.push('lockout');
   else if (admin !== true && (read !== true || write !== true)) warnings.push('possibleLockout');
-  if (before !== null && widensAccess(before, resolveAuthEntries(after, session))) warnings.push('widensAccess');
+  if (before !== null && widensAccess(before, expandAuthSchemeAclEntries(after, session)))
+    warnings.push('widensAccess');
   return warnings;
 }

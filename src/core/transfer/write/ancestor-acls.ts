@@ -6,7 +6,7 @@
 import { widensAccess } from '../../model/acl-comparison.ts';
 import { hasMaskedDigest, type Acl, type Id } from '../../model/acl.ts';
 import { inheritAcl, intersectAcls } from '../../model/inherited-acl.ts';
-import { isInSubtree, parentPath } from '../../model/znode-path.ts';
+import { isInSubtree, getParentPath } from '../../model/znode-path.ts';
 import type { NodeRecord } from '../record.ts';
 import type { NodeReader } from '../walk/node-reader.ts';
 import type { NodeWriteRefusal } from './acl-rules.ts';
@@ -50,14 +50,14 @@ export class AncestorAclTracker {
 
   hasParentOf(path: string): boolean {
     this.#popTo(path);
-    return this.#stack.at(-1)?.path === parentPath(path);
+    return this.#stack.at(-1)?.path === getParentPath(path);
   }
 
   /** Reads the ACL of the nearest existing ancestor. Throws the same errors as `NodeReader.readMetadata`. */
   async loadParentOf(path: string): Promise<void> {
-    const parent = parentPath(path) ?? path;
+    const parent = getParentPath(path) ?? path;
     let acl: readonly Acl[] | null = null;
-    for (let at: string | null = parent; at !== null; at = parentPath(at)) {
+    for (let at: string | null = parent; at !== null; at = getParentPath(at)) {
       const head = await this.#reader.readMetadata(at);
       if (head.absent === 'vanished') continue;
       acl = head.absent === null ? head.acl : null;

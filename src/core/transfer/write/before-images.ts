@@ -5,19 +5,19 @@
 
 import type { Stat } from '../../model/stat.ts';
 import { formatHexId } from '../../model/zxid.ts';
-import type { BeforeImage } from '../api.ts';
+import type { ZnodeBeforeImage } from '../api.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
 import { hashAcl, hashNodeData } from '../hashes.ts';
 import type { NodeRecord } from '../record.ts';
 import type { WriteStep } from './plan.ts';
-import { buildCreatedStat, type NodeWriteOperation } from './perform-write.ts';
+import { buildNewZnodeStat, type NodeWriteOperation } from './perform-write.ts';
 
 /**
  * Returns the undo entries (before-images) that save a znode's current state before a write. A create needs none.
  *
  * @param path The absolute path, without the chroot.
  * @param again Whether these entries replace earlier ones, because another client changed the znode in between. See
- *   BeforeImage.again.
+ *   ZnodeBeforeImage.again.
  */
 export function createBeforeImages(
   tools: TransferPlatformUtils,
@@ -25,10 +25,10 @@ export function createBeforeImages(
   operation: NodeWriteOperation,
   current: NodeRecord,
   again = false,
-): BeforeImage[] {
+): ZnodeBeforeImage[] {
   const { data, acl, aclMasked, kind, ttlMs, stat } = current;
   if (stat === null || operation.kind === 'create') return [];
-  const image = (action: BeforeImage['action'], after: string | null): BeforeImage => ({
+  const image = (action: ZnodeBeforeImage['action'], after: string | null): ZnodeBeforeImage => ({
     path,
     action,
     data,
@@ -41,7 +41,7 @@ export function createBeforeImages(
     ...(again ? { again } : {}),
   });
   if (operation.kind === 'remove') return [image('delete', null)];
-  const out: BeforeImage[] = [];
+  const out: ZnodeBeforeImage[] = [];
   if (operation.data !== null) out.push(image('setData', hashNodeData(tools, operation.data.value)));
   if (operation.acl !== null) out.push(image('setAcl', hashAcl(tools, operation.acl.value)));
   return out;
@@ -52,24 +52,24 @@ export function createBeforeImages(
  *
  * @param stat Null if it is unknown whether the create was applied.
  */
-export function createNewNodeImage(
+export function createNewZnodeJournalEntry(
   tools: TransferPlatformUtils,
   path: string,
   desired: NodeRecord,
   stat: Stat | null,
-): BeforeImage {
+): ZnodeBeforeImage {
   const { data, acl, kind, ttlMs } = desired;
   const image = { path, action: 'create', data: null, acl, aclMasked: false, kind, ttlMs } as const;
-  return { ...image, stat: stat ?? buildCreatedStat(0n), after: hashNodeData(tools, data) };
+  return { ...image, stat: stat ?? buildNewZnodeStat(0n), after: hashNodeData(tools, data) };
 }
 
 /**
  * Creates the History entry for a znode that is deleted without being read. Undo then reports that it cannot restore
  * the znode.
  */
-export function createUnreadableNodeImage(path: string, { kind, stat }: NodeRecord): BeforeImage {
+export function createUnreadableZnodeJournalEntry(path: string, { kind, stat }: NodeRecord): ZnodeBeforeImage {
   const image = { path, action: 'delete', data: null, acl: null, aclMasked: true, kind, ttlMs: null } as const;
-  return { ...image, stat: stat ?? buildCreatedStat(0n), after: 'unreadable' };
+  return { ...image, stat: stat ?? buildNewZnodeStat(0n), after: 'unreadable' };
 }
 
 /**
@@ -83,17 +83,17 @@ export function createRetryBeforeImages(
   step: WriteStep,
   operation: NodeWriteOperation,
   current: NodeRecord,
-): BeforeImage[] {
+): ZnodeBeforeImage[] {
   const planned = step.act;
   const images = createBeforeImages(tools, step.path, operation, current, true);
   if (planned.kind === 'create' || (step.czxid !== null && step.czxid !== current.stat?.czxid)) return images;
-  if (planned.kind === 'remove') return step.imaged === getNodeStateKey(current) ? [] : images;
+  if (planned.kind === 'remove') return step.imaged === getZnodeVersionKey(current) ? [] : images;
   return images.filter(({ action, stat }) =>
     action === 'setData' ? planned.data?.version !== stat.version : planned.acl?.aversion !== stat.aversion,
   );
 }
 
 /** Returns a key that changes whenever the znode is recreated, or its data or ACL is set. */
-export function getNodeStateKey({ stat }: NodeRecord): string {
+export function getZnodeVersionKey({ stat }: NodeRecord): string {
   return stat === null ? '' : `${formatHexId(stat.czxid)}:${stat.version}:${stat.aversion}`;
 }

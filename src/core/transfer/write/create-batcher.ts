@@ -5,11 +5,11 @@
  */
 
 import { Op } from '../../client/op.ts';
-import { isRetryableError, type TransferEndpoint } from '../endpoint.ts';
+import { isRetryableError, type TransferEnsembleConnection } from '../endpoint.ts';
 import type { WriteStep } from './plan.ts';
 import {
-  buildCreatedStat,
-  toCreatedOutcome,
+  buildNewZnodeStat,
+  createOutcomeForNewZnode,
   classifyWriteError,
   performNodeWrite,
   computeWriteRequestBytes,
@@ -29,7 +29,7 @@ const CREATES_PER_WINDOW_SLOT = 2;
  * Batching starts after this many consecutive single creates have succeeded. The threshold doubles whenever a batch
  * fails.
  */
-export const SINGLE_CREATES_BEFORE_BATCHING = 1_000;
+export const SUCCESSFUL_CREATES_BEFORE_BATCHING = 1_000;
 
 interface BatchedCreate {
   readonly path: string;
@@ -43,14 +43,14 @@ interface BatchedCreate {
 }
 
 export class CreateBatcher {
-  readonly #endpoint: TransferEndpoint;
+  readonly #endpoint: TransferEnsembleConnection;
   readonly #maxBytes: number;
   #batch: BatchedCreate[] = [];
   #bytes = 0;
   #singleSuccesses = 0;
-  #requiredSuccesses = SINGLE_CREATES_BEFORE_BATCHING;
+  #requiredSuccesses = SUCCESSFUL_CREATES_BEFORE_BATCHING;
 
-  constructor(endpoint: TransferEndpoint) {
+  constructor(endpoint: TransferEnsembleConnection) {
     this.#endpoint = endpoint;
     this.#maxBytes = Math.min(MAX_BATCH_BYTES, endpoint.requestBytesMax / 4);
   }
@@ -101,7 +101,7 @@ export class CreateBatcher {
       const ops = batch.map(({ path, act }) => Op.create(path, act.want.data, { acl: act.acl }));
       const { reply } = await this.#endpoint.sendImmediately('bulk', (client) => client.multi(ops));
       // A multi returns no stats, but its zxid is the czxid of every znode that it creates.
-      return toCreatedOutcome(buildCreatedStat(reply.zxid));
+      return createOutcomeForNewZnode(buildNewZnodeStat(reply.zxid));
     } catch (error) {
       if (this.#singleSuccesses >= this.#requiredSuccesses) this.#requiredSuccesses *= 2;
       this.#singleSuccesses = 0;

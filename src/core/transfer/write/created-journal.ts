@@ -3,27 +3,27 @@
  * to ZooKeeper do not wait for the disk.
  */
 
-import type { BeforeImage, BeforeImageSink } from '../api.ts';
+import type { ZnodeBeforeImage, UndoBeforeImageStore } from '../api.ts';
 
 /**
  * The maximum number of created znodes that a job records in History. An entry takes about 450 bytes, so without a
  * limit one large import would evict everything else.
  */
-export const MAX_RECORDED_CREATES = 250_000;
+export const MAX_UNDOABLE_CREATES_PER_JOB = 250_000;
 
-export class CreatedNodeJournal {
-  readonly #sink: BeforeImageSink;
-  #pending: BeforeImage[] = [];
+export class CreatedZnodeJournalWriter {
+  readonly #sink: UndoBeforeImageStore;
+  #pending: ZnodeBeforeImage[] = [];
   #writing: Promise<void> | null = null;
   #failure: { readonly error: unknown } | null = null;
   #count = 0;
 
-  constructor(sink: BeforeImageSink) {
+  constructor(sink: UndoBeforeImageStore) {
     this.#sink = sink;
   }
 
-  add(image: BeforeImage): void {
-    if (++this.#count > MAX_RECORDED_CREATES) return;
+  add(image: ZnodeBeforeImage): void {
+    if (++this.#count > MAX_UNDOABLE_CREATES_PER_JOB) return;
     this.#pending.push(image);
     this.#writing ??= this.#write();
   }

@@ -4,16 +4,16 @@
  */
 
 import { UsageError } from '../../model/errors.ts';
-import type { JobNodeAction, JobNodeReason, ConflictPolicy } from '../api.ts';
+import type { TransferZnodeAction, TransferZnodeActionReason, ConflictPolicy } from '../api.ts';
 import type { NodeDifference, NodeRecord } from '../record.ts';
-import { areBothEmptyParents, findNodeDifferences, isEphemeralKind, maskDigestHashes } from '../record.ts';
-import { isSkippedEntry, type NodeStreamEntry } from '../source.ts';
-import { aclExposesData, WOULD_EXPOSE_DATA_REFUSAL } from './acl-rules.ts';
+import { areBothParentsWithoutData, findNodeDifferences, isEphemeralKind, maskDigestHashes } from '../record.ts';
+import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { aclExposesData, DATA_EXPOSURE_REFUSAL } from './acl-rules.ts';
 
 export interface NodeWriteDecision {
-  readonly action: JobNodeAction;
+  readonly action: TransferZnodeAction;
   readonly differences: readonly NodeDifference[];
-  readonly reason: JobNodeReason | null;
+  readonly reason: TransferZnodeActionReason | null;
   readonly message: string | null;
   /** Whether the znode's descendants are skipped too. */
   readonly blocks: boolean;
@@ -38,10 +38,10 @@ export interface WriteDecisionRules {
  * @param current The target's entry, or null if it has none.
  * @returns Null if there is nothing to do or report, as for a znode that exists only in the target and is kept.
  */
-export function decideNodeAction(
+export function decideZnodeWriteAction(
   path: string,
-  desired: NodeStreamEntry | null,
-  current: NodeStreamEntry | null,
+  desired: ZnodeRecordOrSkippedEntry | null,
+  current: ZnodeRecordOrSkippedEntry | null,
   rules: WriteDecisionRules,
 ): NodeWriteDecision | null {
   if (desired === null) return current === null || !rules.removeExtra ? null : decideForTargetOnly(current);
@@ -63,7 +63,7 @@ export function decideNodeAction(
   return decideForExisting(path, desired, current, rules);
 }
 
-function decideForTargetOnly(current: NodeStreamEntry): NodeWriteDecision {
+function decideForTargetOnly(current: ZnodeRecordOrSkippedEntry): NodeWriteDecision {
   if (isSkippedEntry(current)) return createSkipDecision(current.left, current.message, true);
   if (isEphemeralKind(current))
     return createSkipDecision('ephemeral', 'an ephemeral node belongs to the session that made it', true);
@@ -103,11 +103,11 @@ function decideForExisting(
       desired.acl !== null &&
       current.acl !== null &&
       aclExposesData(maskDigestHashes(current.acl), maskDigestHashes(desired.acl));
-    return exposes ? { ...decision, action: 'fail', ...WOULD_EXPOSE_DATA_REFUSAL } : { ...decision, action: 'change' };
+    return exposes ? { ...decision, action: 'fail', ...DATA_EXPOSURE_REFUSAL } : { ...decision, action: 'change' };
   }
   return decideWithoutOverwrite(
     decision,
-    areBothEmptyParents(desired, current) ? differences.filter((each) => each !== 'data') : differences,
+    areBothParentsWithoutData(desired, current) ? differences.filter((each) => each !== 'data') : differences,
     rules.policy,
   );
 }
@@ -161,6 +161,10 @@ function isUnchangedSinceExport({ stat: exported }: NodeRecord, { stat: current 
   return exported.czxid === current.czxid && exported.mzxid === current.mzxid && exported.aversion === current.aversion;
 }
 
-export function createSkipDecision(reason: JobNodeReason, message: string | null, blocks: boolean): NodeWriteDecision {
+export function createSkipDecision(
+  reason: TransferZnodeActionReason,
+  message: string | null,
+  blocks: boolean,
+): NodeWriteDecision {
   return { action: 'leave', differences: [], reason, message, blocks, stops: false };
 }

@@ -4,18 +4,18 @@ import { listAuthenticatedIdentities } from '../../model/acl-rights.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
 import type { LiveSubtreeRef } from '../api.ts';
 import type { JobCheckpoint } from '../job-log.ts';
-import { prefetchBatches, isJobCancellation, type JobRunContext } from '../run.ts';
-import type { NodeStreamEntry } from '../source.ts';
+import { prefetchBatches, isJobCancellation, type TransferJobRun } from '../run.ts';
+import type { ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { toSkippedNodeMetadata, NodeReader, type NodeMetadataResult } from '../walk/node-reader.ts';
-import type { NodeEntryPair } from '../walk/pairs.ts';
+import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import { AncestorAclTracker } from './ancestor-acls.ts';
 import { CreateBatcher } from './create-batcher.ts';
-import { CreatedNodeJournal } from './created-journal.ts';
+import { CreatedZnodeJournalWriter } from './created-journal.ts';
 import { createWritePipelineHooks } from './hooks.ts';
 import { WritePipeline } from './pipeline.ts';
 import type { WritePlanStep } from './plan.ts';
-import type { TargetNodeReadFn } from './planner-options.ts';
-import { WritePlanner, type UncopiedNodeSummary } from './planner.ts';
+import type { ReadTargetZnodeFn } from './planner-options.ts';
+import { TransferWritePlanner, type UncopiedNodeSummary } from './planner.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
 import { TemporaryAclTracker } from './temporary-acls.ts';
 
@@ -36,8 +36,8 @@ export interface ExecuteWritePlanOptions {
  * @throws UsageError Exists (for the policy `stop`), Unreachable or FileFailed; AuthFailedError; or CancelledError.
  */
 export async function executeWritePlan(
-  run: JobRunContext,
-  pairs: AsyncIterable<readonly NodeEntryPair[]>,
+  run: TransferJobRun,
+  pairs: AsyncIterable<readonly ZnodeEntryPair[]>,
   options: ExecuteWritePlanOptions,
 ): Promise<UncopiedNodeSummary> {
   const { target, strategy, acls, from } = options;
@@ -45,7 +45,7 @@ export async function executeWritePlan(
   // Only jobs that create znodes or copy ACLs need the session's ACL identities. The other jobs are the ones that
   // process children first.
   const session = strategy.childrenFirst ? { own: [], reported: null } : await endpoint.readIdentities();
-  const planner = new WritePlanner(
+  const planner = new TransferWritePlanner(
     {
       root: target.path,
       client: await endpoint.client(),
@@ -64,7 +64,7 @@ export async function executeWritePlan(
     from?.postponed ?? [],
     from?.at ?? null,
   );
-  const created = run.deps.before === null ? null : new CreatedNodeJournal(run.deps.before);
+  const created = run.deps.before === null ? null : new CreatedZnodeJournalWriter(run.deps.before);
   const temporary = new TemporaryAclTracker();
   if (from !== null) temporary.restore(target.path, from.at, from.postponed);
   const hooks = createWritePipelineHooks({ run, root: target.path, planner, created, temporary });
@@ -92,7 +92,7 @@ export async function executeWritePlan(
   return planner.missing;
 }
 
-async function pushAll(run: JobRunContext, pipeline: WritePipeline, steps: readonly WritePlanStep[]): Promise<void> {
+async function pushAll(run: TransferJobRun, pipeline: WritePipeline, steps: readonly WritePlanStep[]): Promise<void> {
   for (const step of steps) {
     if (step.kind !== 'mark' && !run.canStepImmediately()) await run.step();
     // Try the synchronous `tryPush` first. Without an `await` in between, several requests can be sent in one socket
@@ -102,11 +102,18 @@ async function pushAll(run: JobRunContext, pipeline: WritePipeline, steps: reado
 }
 
 /** Returns a function that reads the current state of one target znode. */
-function createNodeRereader(run: JobRunContext, target: LiveSubtreeRef, strategy: NodeWriteStrategy): TargetNodeReadFn {
+function createNodeRereader(
+  run: TransferJobRun,
+  target: LiveSubtreeRef,
+  strategy: NodeWriteStrategy,
+): ReadTargetZnodeFn {
   const reader = new NodeReader(run.endpoint(target), strategy.acl);
   return async (path, relative, withData) => {
     const head = await reader.readMetadata(path);
-    const toUnreadableEntry = (message: string | null, known: NodeMetadataResult | null): NodeStreamEntry => ({
+    const toUnreadableEntry = (
+      message: string | null,
+      known: NodeMetadataResult | null,
+    ): ZnodeRecordOrSkippedEntry => ({
       path: relative,
       left: 'unreadable',
       kind: 'persistent',

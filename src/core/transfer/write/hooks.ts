@@ -1,22 +1,22 @@
 /** Records the outcome of each write in the job's report, in the job's log and in the undo history. */
 
 import { toAbsolutePath } from '../relative-path.ts';
-import type { JobRunContext } from '../run.ts';
-import { createNewNodeImage } from './before-images.ts';
-import { MAX_RECORDED_CREATES, type CreatedNodeJournal } from './created-journal.ts';
+import type { TransferJobRun } from '../run.ts';
+import { createNewZnodeJournalEntry } from './before-images.ts';
+import { MAX_UNDOABLE_CREATES_PER_JOB, type CreatedZnodeJournalWriter } from './created-journal.ts';
 import type { WritePipelineHooks } from './pipeline.ts';
-import type { NodeWriteReport, ReportOnlyStep, WriteStep } from './plan.ts';
-import type { WritePlanner } from './planner.ts';
+import type { NodeWriteReport, NoRequestPlanStep, WriteStep } from './plan.ts';
+import type { TransferWritePlanner } from './planner.ts';
 import type { JobWriteOutcome } from './perform-write.ts';
 import type { TemporaryAclTracker } from './temporary-acls.ts';
 
 export interface WritePipelineHookDeps {
-  readonly run: JobRunContext;
+  readonly run: TransferJobRun;
   /** The absolute path of the target. */
   readonly root: string;
-  readonly planner: WritePlanner;
+  readonly planner: TransferWritePlanner;
   /** The journal of created znodes, or null if the job records nothing for undo. */
-  readonly created: CreatedNodeJournal | null;
+  readonly created: CreatedZnodeJournalWriter | null;
   readonly temporary: TemporaryAclTracker;
 }
 
@@ -26,7 +26,7 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
   return {
     onSettled(step, report) {
       if (step.kind === 'write' && step.second) return reportFinalAcl(run, step, report);
-      if (report.action === 'create' && ++creates > MAX_RECORDED_CREATES) {
+      if (report.action === 'create' && ++creates > MAX_UNDOABLE_CREATES_PER_JOB) {
         run.report.warn('undoLimit', toAbsolutePath(root, step.relative));
       }
       reportZnode(run, root, step, report);
@@ -76,7 +76,7 @@ function updateJournal(
   const { before, tools } = run.deps;
   if (act.kind === 'create') {
     const stat = outcome.kind === 'done' ? (outcome.created ?? null) : null;
-    if (stat !== null || maybeApplied) created?.add(createNewNodeImage(tools, path, act.want, stat));
+    if (stat !== null || maybeApplied) created?.add(createNewZnodeJournalEntry(tools, path, act.want, stat));
   } else if (outcome.kind === 'refused' && !maybeApplied) {
     if (act.kind === 'remove') before?.discard?.(path, 'delete');
     if (act.kind === 'change' && act.data !== null) before?.discard?.(path, 'setData');
@@ -90,16 +90,16 @@ function updateJournal(
  * Some znodes get their final ACL in a second write. This function reports that write only if it fails, because the
  * znode was already counted at its first write.
  */
-function reportFinalAcl(run: JobRunContext, step: WriteStep, report: NodeWriteReport): void {
+function reportFinalAcl(run: TransferJobRun, step: WriteStep, report: NodeWriteReport): void {
   const { action, differences, reason, message, kind, dataLength } = report;
   if (action !== 'fail' && (action !== 'leave' || reason === 'unreadable')) return;
   run.report.add({ path: step.relative, action: 'fail', differences, reason: 'aclNotSet', message, kind, dataLength });
 }
 
 function reportZnode(
-  run: JobRunContext,
+  run: TransferJobRun,
   root: string,
-  step: ReportOnlyStep | WriteStep,
+  step: NoRequestPlanStep | WriteStep,
   report: NodeWriteReport,
 ): void {
   const { action, differences, reason, message, kind, dataLength } = report;

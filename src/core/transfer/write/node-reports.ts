@@ -3,9 +3,9 @@
 import type { JobWarningKind } from '../../model/job-warnings.ts';
 import type { NodeRecord } from '../record.ts';
 import type { NodeWriteDecision } from './decide.ts';
-import type { NodeWriteReport, ReportOnlyStep } from './plan.ts';
+import type { NodeWriteReport, NoRequestPlanStep } from './plan.ts';
 
-export const DEFAULT_SKIP_REPORT: NodeWriteReport = {
+export const DEFAULT_SKIPPED_ZNODE_REPORT: NodeWriteReport = {
   action: 'leave',
   differences: [],
   reason: null,
@@ -44,11 +44,11 @@ export function createReportOnlyStep(
   note: NodeWriteReport,
   leftOut: boolean,
   silent: boolean,
-): ReportOnlyStep {
+): NoRequestPlanStep {
   return { kind: 'note', relative, note, leftOut, silent };
 }
 
-export const MASKED_ACL_CREATE_REASON = {
+export const CREATED_WITH_MASKED_ACL_REASON = {
   reason: 'aclMasked',
   message: "its ACL is only partly known, so it was created with the known entries and this session's logins",
 } as const;

@@ -9,10 +9,10 @@ import { ErrorCode } from '../../model/error-code.ts';
 import { CancelledError, ConnectionLostError, KeeperError, ZooError } from '../../model/errors.ts';
 import type { Acl } from '../../model/acl.ts';
 import type { Stat } from '../../model/stat.ts';
-import { isRetryableError, isConnectionFailure, type TransferEndpoint } from '../endpoint.ts';
-import type { JobNodeAction, JobNodeReason } from '../api.ts';
+import { isRetryableError, isConnectionFailure, type TransferEnsembleConnection } from '../endpoint.ts';
+import type { TransferZnodeAction, TransferZnodeActionReason } from '../api.ts';
 import { toCreateMode, type NodeRecord } from '../record.ts';
-import { WOULD_EXPOSE_DATA_REFUSAL } from './acl-rules.ts';
+import { DATA_EXPOSURE_REFUSAL } from './acl-rules.ts';
 
 /** The version that disables the server's version check. It is used when the session cannot read a znode's stat. */
 export const ANY_VERSION = -1;
@@ -44,14 +44,14 @@ export type NodeWriteOperation =
 export type JobWriteOutcome =
   | {
       readonly kind: 'done';
-      readonly reason: JobNodeReason | null;
+      readonly reason: TransferZnodeActionReason | null;
       readonly message: string | null;
       readonly created?: Stat;
     }
   | {
       readonly kind: 'refused';
-      readonly action: JobNodeAction;
-      readonly reason: JobNodeReason;
+      readonly action: TransferZnodeAction;
+      readonly reason: TransferZnodeActionReason;
       readonly message: string | null;
       readonly blocks: boolean;
       readonly partial?: boolean;
@@ -66,12 +66,12 @@ export type JobWriteOutcome =
 export const WRITE_SUCCEEDED: JobWriteOutcome = { kind: 'done', reason: null, message: null };
 
 /** Builds the stat of a new znode when only its creation zxid is known. Pass 0 if even that is unknown. */
-export function buildCreatedStat(zxid: bigint): Stat {
+export function buildNewZnodeStat(zxid: bigint): Stat {
   const counters = { version: 0, cversion: 0, aversion: 0, dataLength: 0, numChildren: 0 };
   return { czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: 0n, mtime: 0n, ephemeralOwner: 0n, ...counters };
 }
 
-export const toCreatedOutcome = (stat: Stat): JobWriteOutcome => ({
+export const createOutcomeForNewZnode = (stat: Stat): JobWriteOutcome => ({
   kind: 'done',
   reason: null,
   message: null,
@@ -90,7 +90,7 @@ export const toCreatedOutcome = (stat: Stat): JobWriteOutcome => ({
  * @param czxid The czxid that the znode must have. Null if the job created the znode or cannot read its stat.
  */
 export function performNodeWrite(
-  endpoint: TransferEndpoint,
+  endpoint: TransferEnsembleConnection,
   path: string,
   act: NodeWriteOperation,
   czxid: bigint | null,
@@ -101,7 +101,7 @@ export function performNodeWrite(
 }
 
 async function writeIfSameNode(
-  endpoint: TransferEndpoint,
+  endpoint: TransferEnsembleConnection,
   path: string,
   act: Exclude<NodeWriteOperation, { kind: 'create' }>,
   czxid: bigint,
@@ -127,7 +127,7 @@ async function writeIfSameNode(
 }
 
 async function create(
-  endpoint: TransferEndpoint,
+  endpoint: TransferEnsembleConnection,
   path: string,
   desired: NodeRecord,
   acl: readonly Acl[],
@@ -138,7 +138,7 @@ async function create(
     ...(desired.ttlMs === null ? {} : { ttlMs: desired.ttlMs }),
   };
   try {
-    return toCreatedOutcome(
+    return createOutcomeForNewZnode(
       (await endpoint.sendImmediately('write', (client) => client.create(path, desired.data, options))).stat,
     );
   } catch (error) {
@@ -150,7 +150,7 @@ async function create(
   }
 }
 
-async function remove(endpoint: TransferEndpoint, path: string, version: number): Promise<JobWriteOutcome> {
+async function remove(endpoint: TransferEnsembleConnection, path: string, version: number): Promise<JobWriteOutcome> {
   try {
     await endpoint.sendImmediately('write', (client) => client.delete(path, version));
     return WRITE_SUCCEEDED;
@@ -166,7 +166,7 @@ async function remove(endpoint: TransferEndpoint, path: string, version: number)
 
 /** Sets the data and then the ACL, in that order, because the new ACL may revoke the permission to set the data. */
 async function change(
-  endpoint: TransferEndpoint,
+  endpoint: TransferEnsembleConnection,
   path: string,
   act: Extract<NodeWriteOperation, { kind: 'change' }>,
 ): Promise<JobWriteOutcome> {
@@ -183,8 +183,7 @@ async function change(
   };
   if (act.aclFirst === true) {
     const aclOutcome = await setAcl().catch(toChangeOutcome);
-    if (aclOutcome.kind === 'refused')
-      return refused(WOULD_EXPOSE_DATA_REFUSAL.reason, WOULD_EXPOSE_DATA_REFUSAL.message);
+    if (aclOutcome.kind === 'refused') return refused(DATA_EXPOSURE_REFUSAL.reason, DATA_EXPOSURE_REFUSAL.message);
     return aclOutcome.kind === 'done' ? markPartial(await setData().catch(toChangeOutcome)) : aclOutcome;
   }
   const [dataResult, aclResult] = await Promise.all([
@@ -221,7 +220,7 @@ function toChangeOutcome(error: unknown): JobWriteOutcome {
   return classifyWriteError(error);
 }
 
-const skipped = (reason: JobNodeReason, message: string): JobWriteOutcome => ({
+const skipped = (reason: TransferZnodeActionReason, message: string): JobWriteOutcome => ({
   kind: 'refused',
   action: 'leave',
   reason,
@@ -229,7 +228,10 @@ const skipped = (reason: JobNodeReason, message: string): JobWriteOutcome => ({
   blocks: false,
 });
 
-const refused = (reason: JobNodeReason, message: string): Extract<JobWriteOutcome, { kind: 'refused' }> => ({
+const refused = (
+  reason: TransferZnodeActionReason,
+  message: string,
+): Extract<JobWriteOutcome, { kind: 'refused' }> => ({
   kind: 'refused',
   action: 'fail',
   reason,

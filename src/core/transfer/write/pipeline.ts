@@ -6,13 +6,13 @@
 
 import { invariant } from '../../base/invariant.ts';
 import { CancelledError, ConnectionLostError, type ZooError } from '../../model/errors.ts';
-import { isRetryableError, isConnectionFailure, type TransferEndpoint } from '../endpoint.ts';
+import { isRetryableError, isConnectionFailure, type TransferEnsembleConnection } from '../endpoint.ts';
 import { isInRelativeSubtree, getRelativeParent } from '../relative-path.ts';
 import { cancellableSleep } from '../../tasks/cancel.ts';
 import { mapWithConcurrency } from '../../tasks/pool.ts';
 import type { CreateBatcher } from './create-batcher.ts';
 import { createConflictError } from './decide.ts';
-import type { WriteRecheckResult, NodeWriteReport, WritePlanStep, WriteStep } from './plan.ts';
+import type { ZnodeRereadResult, NodeWriteReport, WritePlanStep, WriteStep } from './plan.ts';
 import { performNodeWrite, computeWriteRequestBytes, type JobWriteOutcome } from './perform-write.ts';
 
 /** The maximum number of queued steps, including finished ones that wait for earlier steps. */
@@ -71,11 +71,11 @@ export interface WritePipelineHooks {
    * Called before writes are retried on znodes that changed after planning. Resolves when the znodes' new state is on
    * disk.
    */
-  onBeforeRetry(rechecks: readonly { readonly step: WriteStep; readonly look: WriteRecheckResult }[]): Promise<void>;
+  onBeforeRetry(rechecks: readonly { readonly step: WriteStep; readonly look: ZnodeRereadResult }[]): Promise<void>;
 }
 
 export class WritePipeline {
-  readonly #endpoint: TransferEndpoint;
+  readonly #endpoint: TransferEnsembleConnection;
   readonly #hooks: WritePipelineHooks;
   readonly #batcher: CreateBatcher | null;
   #pending: PendingStep[] = [];
@@ -93,7 +93,7 @@ export class WritePipeline {
   readonly #waitingFollowUps = new Map<string, PendingStep>();
 
   /** @param batcher If null, each znode gets its own request. */
-  constructor(endpoint: TransferEndpoint, hooks: WritePipelineHooks, batcher: CreateBatcher | null) {
+  constructor(endpoint: TransferEnsembleConnection, hooks: WritePipelineHooks, batcher: CreateBatcher | null) {
     this.#endpoint = endpoint;
     this.#hooks = hooks;
     this.#batcher = batcher;
@@ -327,7 +327,7 @@ export class WritePipeline {
     this.#advance();
   }
 
-  #applyRecheck(pending: PendingStep, step: WriteStep, recheck: WriteRecheckResult): void {
+  #applyRecheck(pending: PendingStep, step: WriteStep, recheck: ZnodeRereadResult): void {
     if (recheck.outcome !== null) {
       pending.outcome = recheck.outcome;
     } else if (pending.lossesAlone >= MAX_ISOLATED_LOSSES) {

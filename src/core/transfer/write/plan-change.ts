@@ -3,7 +3,7 @@
 import type { SessionIdentities } from '../../model/acl-rights.ts';
 import type { Acl } from '../../model/acl.ts';
 import type { NodeRecord } from '../record.ts';
-import { buildInterimAcl, aclExposesData, getSessionPermissions } from './acl-rules.ts';
+import { buildTemporaryAclForOverwrite, aclExposesData, getSessionPermissions } from './acl-rules.ts';
 import type { VersionedAclWrite, NodeWriteOperation } from './perform-write.ts';
 
 export type NodeUpdateOperation = Extract<NodeWriteOperation, { kind: 'change' }>;
@@ -33,7 +33,7 @@ export function planNodeUpdate(
   if (current === null || !aclExposesData(current, acl.value)) {
     return postponesAcl ? { first: { ...update, acl: null }, postponed: acl } : { first: update, postponed: null };
   }
-  const interim = buildInterimAcl(current, acl.value);
+  const interim = buildTemporaryAclForOverwrite(current, acl.value);
   const keepsWrite = getSessionPermissions(acl.value, session).write === true;
   // Skip the temporary ACL and set the final ACL first in two cases. Either the final ACL allows all of the job's
   // remaining writes, or the temporary ACL would not allow the data write.

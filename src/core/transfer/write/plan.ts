@@ -4,16 +4,16 @@
  */
 
 import type { JobWarningKind } from '../../model/job-warnings.ts';
-import type { JobNodeAction, JobNodeReason } from '../api.ts';
+import type { TransferZnodeAction, TransferZnodeActionReason } from '../api.ts';
 import type { DeferredNodeAction } from '../job-log.ts';
 import type { NodeDifference, NodeKind, NodeRecord } from '../record.ts';
 import type { VersionedAclWrite, NodeWriteOperation, JobWriteOutcome } from './perform-write.ts';
 
 /** What a job reports about one znode. */
 export interface NodeWriteReport {
-  readonly action: JobNodeAction;
+  readonly action: TransferZnodeAction;
   readonly differences: readonly NodeDifference[];
-  readonly reason: JobNodeReason | null;
+  readonly reason: TransferZnodeActionReason | null;
   readonly message: string | null;
   readonly kind: NodeKind;
   readonly dataLength: number;
@@ -23,7 +23,7 @@ export interface NodeWriteReport {
 }
 
 /** A step for a znode that needs no request. */
-export interface ReportOnlyStep {
+export interface NoRequestPlanStep {
   readonly kind: 'note';
   readonly relative: string;
   readonly note: NodeWriteReport;
@@ -34,7 +34,7 @@ export interface ReportOnlyStep {
 }
 
 /** A position from which an interrupted job can resume. */
-export interface CheckpointStep {
+export interface ResumeCheckpointStep {
   readonly kind: 'mark';
   readonly at: string;
   readonly postponed: readonly DeferredNodeAction[];
@@ -44,7 +44,7 @@ export interface CheckpointStep {
  * The result of reading a znode again after a conflict or a lost reply. Either `outcome` is the step's final result, or
  * `act` is the write that must be sent next.
  */
-export interface WriteRecheckResult {
+export interface ZnodeRereadResult {
   readonly outcome: JobWriteOutcome | null;
   readonly act: NodeWriteOperation | null;
   readonly note: NodeWriteReport;
@@ -81,7 +81,7 @@ export interface WriteStep {
    */
   free: boolean;
   /**
-   * The znode's state key (see `getNodeStateKey`) at the time when the znode was saved in the undo journal. Null if it
+   * The znode's state key (see `getZnodeVersionKey`) at the time when the znode was saved in the undo journal. Null if it
    * was not saved.
    */
   imaged: string | null;
@@ -90,7 +90,7 @@ export interface WriteStep {
    *
    * @param lost Whether any reply for this step was lost, so that the write may have been applied.
    */
-  recheck(lost: boolean): Promise<WriteRecheckResult>;
+  recheck(lost: boolean): Promise<ZnodeRereadResult>;
 }
 
-export type WritePlanStep = ReportOnlyStep | CheckpointStep | WriteStep;
+export type WritePlanStep = NoRequestPlanStep | ResumeCheckpointStep | WriteStep;

@@ -2,10 +2,10 @@
 
 import type { ZooKeeper } from '../../client/api.ts';
 import type { SessionIdentities } from '../../model/acl-rights.ts';
-import type { BeforeImageSink } from '../api.ts';
+import type { UndoBeforeImageStore } from '../api.ts';
 import type { JobResumeLog } from '../job-log.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
-import type { NodeStreamEntry } from '../source.ts';
+import type { ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { AncestorAclTracker } from './ancestor-acls.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
 
@@ -22,11 +22,15 @@ export interface WritePlannerOptions {
   readonly ancestors: AncestorAclTracker;
   readonly requestBytesMax: number;
   readonly dryRun: boolean;
-  readonly before: BeforeImageSink | null;
+  readonly before: UndoBeforeImageStore | null;
   readonly tools: TransferPlatformUtils;
   readonly log: JobResumeLog;
-  readonly look: TargetNodeReadFn;
+  readonly look: ReadTargetZnodeFn;
 }
 
 /** Reads the current state of a target znode. Its data is read only if `withData` is true. */
-export type TargetNodeReadFn = (path: string, relative: string, withData: boolean) => Promise<NodeStreamEntry | null>;
+export type ReadTargetZnodeFn = (
+  path: string,
+  relative: string,
+  withData: boolean,
+) => Promise<ZnodeRecordOrSkippedEntry | null>;

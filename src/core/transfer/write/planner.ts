@@ -6,32 +6,32 @@
 
 import { OPEN_ACL } from '../../model/acl.ts';
 import type { UsageError } from '../../model/errors.ts';
-import type { BeforeImage } from '../api.ts';
+import type { ZnodeBeforeImage } from '../api.ts';
 import { createWriteIntent, type DeferredNodeAction, type JobWriteIntent } from '../job-log.ts';
 import { toAbsolutePath, isInRelativeSubtree } from '../relative-path.ts';
 import { isEphemeralKind, type NodeRecord } from '../record.ts';
-import { isSkippedEntry, type NodeStreamEntry } from '../source.ts';
-import type { NodeEntryPair } from '../walk/pairs.ts';
+import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import { chooseInitialAcl, hasTemporaryAcl, getSessionPermissions } from './acl-rules.ts';
 import { findAclWarnings } from './acl-warnings.ts';
 import {
   createBeforeImages,
   createRetryBeforeImages,
-  getNodeStateKey,
-  createUnreadableNodeImage,
+  getZnodeVersionKey,
+  createUnreadableZnodeJournalEntry,
 } from './before-images.ts';
 import { createConflictError, type NodeWriteDecision } from './decide.ts';
 import {
   isSkippedByRule,
-  MASKED_ACL_CREATE_REASON,
+  CREATED_WITH_MASKED_ACL_REASON,
   toNodeWriteReport,
   createReportOnlyStep,
   ACL_REPAIR_DECISION,
-  DEFAULT_SKIP_REPORT,
+  DEFAULT_SKIPPED_ZNODE_REPORT,
   addReportWarnings,
 } from './node-reports.ts';
 import { planNodeUpdate, predictRecordAfterUpdate, type NodeUpdateOperation } from './plan-change.ts';
-import type { WriteRecheckResult, NodeWriteReport, WritePlanStep, WriteStep } from './plan.ts';
+import type { ZnodeRereadResult, NodeWriteReport, WritePlanStep, WriteStep } from './plan.ts';
 import type { WritePlannerOptions } from './planner-options.ts';
 import { DeferredWriteStack, type DeferredWrite } from './deferred-actions.ts';
 import { toRecordWithAssumedData, toUnreadableNodeRecord } from './recheck.ts';
@@ -48,11 +48,11 @@ export interface UncopiedNodeSummary {
 
 interface Batch {
   readonly steps: WritePlanStep[];
-  readonly images: BeforeImage[];
+  readonly images: ZnodeBeforeImage[];
   readonly touches: JobWriteIntent[];
 }
 
-export class WritePlanner {
+export class TransferWritePlanner {
   readonly #options: WritePlannerOptions;
   readonly #stack: DeferredWriteStack;
   #sinceCheckpoint = 0;
@@ -69,8 +69,8 @@ export class WritePlanner {
   }
 
   /** Yields the steps in batches. The data for undo and resume is saved to disk before each batch is yielded. */
-  async *steps(pairs: AsyncIterable<readonly NodeEntryPair[]>): AsyncGenerator<readonly WritePlanStep[]> {
-    let last: NodeEntryPair | null = null;
+  async *steps(pairs: AsyncIterable<readonly ZnodeEntryPair[]>): AsyncGenerator<readonly WritePlanStep[]> {
+    let last: ZnodeEntryPair | null = null;
     for await (const batch of pairs) {
       const out: Batch = { steps: [], images: [], touches: [] };
       for (const pair of batch) {
@@ -101,27 +101,27 @@ export class WritePlanner {
     return !this.#options.acls || want.implied === true || want.defaultAcl === true;
   }
 
-  #lacksParentAcl({ path, a, b }: NodeEntryPair): boolean {
+  #lacksParentAcl({ path, a, b }: ZnodeEntryPair): boolean {
     if (a === null || isSkippedEntry(a) || b !== null || !this.#inheritsAcl(a) || this.#options.openAcl) return false;
     if (this.#skipBelow !== null && isInRelativeSubtree(path, this.#skipBelow)) return false;
     const { ancestors, root, strategy } = this.#options;
     return !strategy.childrenFirst && !ancestors.hasParentOf(toAbsolutePath(root, path));
   }
 
-  #loadParentAcl({ path }: NodeEntryPair): Promise<void> {
+  #loadParentAcl({ path }: ZnodeEntryPair): Promise<void> {
     return this.#options.ancestors.loadParentOf(toAbsolutePath(this.#options.root, path));
   }
 
   /** Saves new before-images and write intents for znodes that changed before their write is retried. */
   async saveRetryImages(
-    checks: readonly { readonly step: WriteStep; readonly look: WriteRecheckResult }[],
+    checks: readonly { readonly step: WriteStep; readonly look: ZnodeRereadResult }[],
   ): Promise<void> {
-    const images: BeforeImage[] = [];
+    const images: ZnodeBeforeImage[] = [];
     const touches: JobWriteIntent[] = [];
     for (const { step, look } of checks) {
-      if (look.act === null || look.now === null || step.imaged === getNodeStateKey(look.now)) continue;
+      if (look.act === null || look.now === null || step.imaged === getZnodeVersionKey(look.now)) continue;
       images.push(...createRetryBeforeImages(this.#options.tools, step, look.act, look.now));
-      step.imaged = getNodeStateKey(look.now);
+      step.imaged = getZnodeVersionKey(look.now);
       touches.push(createWriteIntent(step.relative, look.now));
     }
     await this.#save(images, touches);
@@ -132,17 +132,17 @@ export class WritePlanner {
     return steps;
   }
 
-  async #save(images: readonly BeforeImage[], touches: readonly JobWriteIntent[]): Promise<void> {
+  async #save(images: readonly ZnodeBeforeImage[], touches: readonly JobWriteIntent[]): Promise<void> {
     const { before, log } = this.#options;
     await Promise.all([images.length > 0 ? before?.save(images) : undefined, log.recordIntents(touches)]);
   }
 
-  #plan(out: Batch, pair: NodeEntryPair, next: NodeEntryPair | null): void {
+  #plan(out: Batch, pair: ZnodeEntryPair, next: ZnodeEntryPair | null): void {
     const { path, a } = pair;
     this.#pop(out, path);
     const before = out.steps.length;
     if (this.#skipBelow !== null && isInRelativeSubtree(path, this.#skipBelow)) {
-      out.steps.push(createReportOnlyStep(path, { ...DEFAULT_SKIP_REPORT, reason: 'below' }, true, true));
+      out.steps.push(createReportOnlyStep(path, { ...DEFAULT_SKIPPED_ZNODE_REPORT, reason: 'below' }, true, true));
       this.#stack.blockAll();
     } else {
       this.#skipBelow = null;
@@ -157,7 +157,7 @@ export class WritePlanner {
     out.steps.push({ kind: 'mark', at: path, postponed: this.#stack.toCheckpointState() });
   }
 
-  #decide(out: Batch, { path, a, b }: NodeEntryPair, hasChildren: boolean): void {
+  #decide(out: Batch, { path, a, b }: ZnodeEntryPair, hasChildren: boolean): void {
     const { strategy, root, acls, session } = this.#options;
     let choice = strategy.choose(path, a, b, false);
     if (choice === null) return;
@@ -177,7 +177,7 @@ export class WritePlanner {
     this.#act(out, path, decision, want, b, hasChildren);
   }
 
-  #countUncopied({ path, a }: NodeEntryPair, steps: readonly WritePlanStep[]): void {
+  #countUncopied({ path, a }: ZnodeEntryPair, steps: readonly WritePlanStep[]): void {
     if (a === null || isSkippedEntry(a) || isEphemeralKind(a)) return;
     const stays = steps.some(
       (step) => step.kind === 'note' && (step.note.action === 'leave' || step.note.action === 'fail'),
@@ -188,7 +188,7 @@ export class WritePlanner {
   }
 
   /** Returns the target znode. If this job created it and it is unreadable, the source's data is assumed. */
-  #assumeOwn({ path, a, b }: NodeEntryPair): NodeStreamEntry | null {
+  #assumeOwn({ path, a, b }: ZnodeEntryPair): ZnodeRecordOrSkippedEntry | null {
     if (a === null || isSkippedEntry(a) || b === null || !isSkippedEntry(b)) return b;
     const assumed = toRecordWithAssumedData(b, a.data);
     return assumed !== null && this.#options.log.isOwnChange(path, assumed, a) ? assumed : b;
@@ -199,7 +199,7 @@ export class WritePlanner {
     relative: string,
     decision: NodeWriteDecision,
     want: NodeRecord | null,
-    b: NodeStreamEntry | null,
+    b: ZnodeRecordOrSkippedEntry | null,
     hasChildren: boolean,
   ): void {
     const now = b === null || isSkippedEntry(b) ? null : b;
@@ -215,7 +215,7 @@ export class WritePlanner {
     }
   }
 
-  #remove(out: Batch, relative: string, note: NodeWriteReport, b: NodeStreamEntry): void {
+  #remove(out: Batch, relative: string, note: NodeWriteReport, b: ZnodeRecordOrSkippedEntry): void {
     const now = isSkippedEntry(b) ? toUnreadableNodeRecord(b) : b;
     const version = now.stat?.version ?? ANY_VERSION;
     const act: NodeWriteOperation = { kind: 'remove', version };
@@ -233,7 +233,7 @@ export class WritePlanner {
     }
     if (!this.#options.dryRun && this.#options.before !== null) {
       out.images.push(
-        ...(isSkippedEntry(b) ? [createUnreadableNodeImage(path, now)] : this.#imagesFor(path, act, now)),
+        ...(isSkippedEntry(b) ? [createUnreadableZnodeJournalEntry(path, now)] : this.#imagesFor(path, act, now)),
       );
     }
     this.#stack.push({
@@ -263,7 +263,10 @@ export class WritePlanner {
     const want: NodeRecord = inherits || grant.masked ? { ...source, acl, defaultAcl: true } : source;
     const act: NodeWriteOperation = { kind: 'create', want, acl: grant.acl };
     const warnings = findAclWarnings(null, acl, session);
-    const note = addReportWarnings(grant.masked ? { ...planned, ...MASKED_ACL_CREATE_REASON } : planned, warnings);
+    const note = addReportWarnings(
+      grant.masked ? { ...planned, ...CREATED_WITH_MASKED_ACL_REASON } : planned,
+      warnings,
+    );
     if (this.#isTooBig(out, relative, note, act)) return;
     if (hasChildren) ancestors.set(toAbsolutePath(root, relative), acl);
     if (dryRun) {
@@ -369,7 +372,7 @@ export class WritePlanner {
       );
   }
 
-  #imagesFor(path: string, act: NodeWriteOperation, now: NodeRecord): BeforeImage[] {
+  #imagesFor(path: string, act: NodeWriteOperation, now: NodeRecord): ZnodeBeforeImage[] {
     return this.#options.before === null ? [] : createBeforeImages(this.#options.tools, path, act, now);
   }
 }

@@ -6,11 +6,11 @@
 
 import type { Stat } from '../../model/stat.ts';
 import { isSameNodeData, type NodeRecord } from '../record.ts';
-import { isSkippedEntry, type SkippedNodeEntry, type NodeStreamEntry } from '../source.ts';
+import { isSkippedEntry, type SkippedNodeEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { matchesWrittenAcl } from './acl-rules.ts';
 import type { NodeWriteDecision } from './decide.ts';
-import type { WriteRecheckResult, NodeWriteReport } from './plan.ts';
-import { ANY_VERSION, toCreatedOutcome, WRITE_SUCCEEDED, type NodeWriteOperation } from './perform-write.ts';
+import type { ZnodeRereadResult, NodeWriteReport } from './plan.ts';
+import { ANY_VERSION, createOutcomeForNewZnode, WRITE_SUCCEEDED, type NodeWriteOperation } from './perform-write.ts';
 
 /** A planned write, with a function that plans it again for a changed znode. */
 export interface PlannedWrite {
@@ -24,7 +24,7 @@ export interface PlannedWrite {
    * @param ours Whether the job's own request may have caused that change.
    */
   readonly redecide: (
-    current: NodeStreamEntry | null,
+    current: ZnodeRecordOrSkippedEntry | null,
     ours: boolean,
   ) => { readonly decision: NodeWriteDecision | null; readonly act: NodeWriteOperation | null };
 }
@@ -35,11 +35,11 @@ export interface PlannedWrite {
  * @param lost Whether a reply was lost, so that the write may have been applied.
  * @param seen The znode's current state.
  */
-export function recheckWrite(
+export function decideWriteRetry(
   { act: operation, note, former: plannedRecord, redecide }: PlannedWrite,
   lost: boolean,
-  seen: NodeStreamEntry | null,
-): WriteRecheckResult {
+  seen: ZnodeRecordOrSkippedEntry | null,
+): ZnodeRereadResult {
   const emptyResult = { outcome: null, act: null, note, now: null, stops: null };
   const current =
     lost && seen !== null && isSkippedEntry(seen) ? (assumeOwnWrite(operation, plannedRecord, seen) ?? seen) : seen;
@@ -100,7 +100,7 @@ const OVERWRITTEN = 'the reply was lost and another client has changed it since,
 function mayBeOverwritten(
   operation: NodeWriteOperation,
   plannedRecord: NodeRecord | null,
-  current: NodeStreamEntry | null,
+  current: ZnodeRecordOrSkippedEntry | null,
 ): boolean {
   if (current === null || isSkippedEntry(current) || current.stat === null || operation.kind === 'remove') return false;
   const { czxid, version, aversion } = current.stat;
@@ -134,10 +134,10 @@ function assumeOwnWrite(
 
 const toDoneOutcome = (
   operation: NodeWriteOperation,
-  current: NodeStreamEntry | null,
-): WriteRecheckResult['outcome'] =>
+  current: ZnodeRecordOrSkippedEntry | null,
+): ZnodeRereadResult['outcome'] =>
   operation.kind === 'create' && current !== null && !isSkippedEntry(current) && current.stat !== null
-    ? toCreatedOutcome(current.stat)
+    ? createOutcomeForNewZnode(current.stat)
     : WRITE_SUCCEEDED;
 
 /**
@@ -185,7 +185,7 @@ function reportAsMatching(note: NodeWriteReport, decision: NodeWriteDecision | n
 function wasApplied(
   operation: NodeWriteOperation,
   plannedRecord: NodeRecord | null,
-  current: NodeStreamEntry | null,
+  current: ZnodeRecordOrSkippedEntry | null,
 ): boolean {
   if (operation.kind === 'remove') return current === null;
   if (current === null || isSkippedEntry(current) || current.stat === null) return false;

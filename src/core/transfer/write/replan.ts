@@ -1,7 +1,7 @@
 /** Plans a write again for a znode that has changed since the write was first planned. */
 
 import type { NodeRecord } from '../record.ts';
-import { isSkippedEntry, type NodeStreamEntry } from '../source.ts';
+import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { aclExposesData } from './acl-rules.ts';
 import type { NodeWriteDecision } from './decide.ts';
 import type { WriteStep } from './plan.ts';
@@ -21,7 +21,7 @@ export interface ReplannedWrite {
 export function replanWrite(
   strategy: NodeWriteStrategy,
   step: WriteStep,
-  now: NodeStreamEntry | null,
+  now: ZnodeRecordOrSkippedEntry | null,
   ours: boolean,
 ): ReplannedWrite {
   const { act } = step;

@@ -1,11 +1,16 @@
 /** Defines what each kind of writing job does with a znode. The rest of the write pipeline is the same for all jobs. */
 
-import { toCanonicalAclKey, applyAclChange, resolveAuthEntries } from '../../model/acl-change.ts';
+import { toCanonicalAclKey, applyAclChange, expandAuthSchemeAclEntries } from '../../model/acl-change.ts';
 import type { SessionIdentities } from '../../model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import type { NodeRecord } from '../record.ts';
-import { isSkippedEntry, type SkippedNodeEntry, type NodeStreamEntry } from '../source.ts';
-import { decideNodeAction, createSkipDecision, type NodeWriteDecision, type WriteDecisionRules } from './decide.ts';
+import { isSkippedEntry, type SkippedNodeEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import {
+  decideZnodeWriteAction,
+  createSkipDecision,
+  type NodeWriteDecision,
+  type WriteDecisionRules,
+} from './decide.ts';
 
 export interface WriteStrategyResult {
   readonly decision: NodeWriteDecision;
@@ -20,8 +25,8 @@ export interface NodeWriteStrategy {
    */
   choose(
     path: string,
-    a: NodeStreamEntry | null,
-    b: NodeStreamEntry | null,
+    a: ZnodeRecordOrSkippedEntry | null,
+    b: ZnodeRecordOrSkippedEntry | null,
     isOwnChange: boolean,
   ): WriteStrategyResult | null;
   /** Whether a znode is changed only after all its descendants are complete. */
@@ -38,7 +43,7 @@ export function createCopyStrategy(rules: WriteDecisionRules): NodeWriteStrategy
     data: true,
     acl: rules.acl,
     choose(path, a, b, isOwnChange) {
-      const decision = decideNodeAction(path, a, b, isOwnChange ? { ...rules, isOwnChange: () => true } : rules);
+      const decision = decideZnodeWriteAction(path, a, b, isOwnChange ? { ...rules, isOwnChange: () => true } : rules);
       if (decision === null) return null;
       return { decision, want: a === null || isSkippedEntry(a) ? null : a };
     },
@@ -95,7 +100,7 @@ function decideUnreadableRemoval(
  * Creates the strategy that changes ACLs. A znode is skipped if the server masked the digest hashes in its ACL. Writing
  * such an ACL back would lock out the users whose hashes were masked.
  */
-export function createSetAclStrategy(
+export function createAclChangeStrategy(
   acl: readonly Acl[],
   mode: 'replace' | 'add' | 'remove',
   session: SessionIdentities,
@@ -123,7 +128,7 @@ export function createSetAclStrategy(
         };
       }
       const same =
-        toCanonicalAclKey(knowsAllLogins(session) ? resolveAuthEntries(wanted, session) : wanted) ===
+        toCanonicalAclKey(knowsAllLogins(session) ? expandAuthSchemeAclEntries(wanted, session) : wanted) ===
         toCanonicalAclKey(b.acl);
       if (!same && hasMaskedDigest(wanted)) {
         const message = 'the new ACL contains a masked digest (user:x); enter the full hash instead';

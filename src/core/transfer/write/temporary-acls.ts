@@ -5,7 +5,7 @@
 
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { ZooError } from '../../model/errors.ts';
-import type { TransferEndpoint } from '../endpoint.ts';
+import type { TransferEnsembleConnection } from '../endpoint.ts';
 import type { DeferredNodeAction } from '../job-log.ts';
 import { toAbsolutePath, splitRelativePath } from '../relative-path.ts';
 import { matchesWrittenAcl } from './acl-rules.ts';
@@ -52,7 +52,7 @@ export class TemporaryAclTracker {
    * Replaces each temporary ACL with the final ACL, in a single attempt. If that fails for a znode, its path remains in
    * `paths`.
    */
-  async finalize(endpoint: TransferEndpoint): Promise<void> {
+  async finalize(endpoint: TransferEnsembleConnection): Promise<void> {
     const writes = [...this.#pending].map(async ([path, pending]) => {
       if (await replaceTemporaryAcl(endpoint, path, pending)) this.#pending.delete(path);
     });
@@ -65,7 +65,7 @@ export class TemporaryAclTracker {
  * if it may still be in place.
  */
 async function replaceTemporaryAcl(
-  endpoint: TransferEndpoint,
+  endpoint: TransferEnsembleConnection,
   path: string,
   { final, written }: PendingAcl,
 ): Promise<boolean> {

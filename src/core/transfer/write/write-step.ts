@@ -5,12 +5,12 @@
 
 import type { NodeRecord } from '../record.ts';
 import { toAbsolutePath } from '../relative-path.ts';
-import type { NodeStreamEntry } from '../source.ts';
-import { getNodeStateKey } from './before-images.ts';
+import type { ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { getZnodeVersionKey } from './before-images.ts';
 import type { NodeWriteOperation } from './perform-write.ts';
 import type { NodeWriteReport, WriteStep } from './plan.ts';
 import type { WritePlannerOptions } from './planner-options.ts';
-import { recheckWrite } from './recheck.ts';
+import { decideWriteRetry } from './recheck.ts';
 import { replanWrite, type ReplannedWrite } from './replan.ts';
 
 type StepRole = Partial<Pick<WriteStep, 'leads' | 'second' | 'free' | 'finalAcl'>>;
@@ -39,14 +39,14 @@ export function createWriteStep(
     leads: false,
     free: false,
     second: false,
-    imaged: former === null ? null : getNodeStateKey(former),
+    imaged: former === null ? null : getZnodeVersionKey(former),
     ...role,
     recheck: async (lost) => {
       const { act: tried } = step;
       const now = await options.look(path, relative, tried.kind !== 'change' || tried.data !== null);
-      const redecide = (there: NodeStreamEntry | null, ours: boolean): ReplannedWrite =>
+      const redecide = (there: ZnodeRecordOrSkippedEntry | null, ours: boolean): ReplannedWrite =>
         replanWrite(options.strategy, step, there, ours);
-      return recheckWrite({ act: step.act, note: step.note, former: seen, redecide }, lost, now);
+      return decideWriteRetry({ act: step.act, note: step.note, former: seen, redecide }, lost, now);
     },
   };
   return step;

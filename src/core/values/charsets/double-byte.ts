@@ -6,7 +6,7 @@
  * original data.
  */
 
-import { ByteOutput } from '../byte-streams.ts';
+import { GrowableByteWriter } from '../byte-streams.ts';
 import type { ValueLayerCodec } from '../codec.ts';
 import { ValueError, assertWellFormed } from '../value-error.ts';
 import { startsWithBinaryData, decodeTextLeniently, tryDecodeText, decodeUtf8OrThrow, toUtf8Bytes } from './unicode.ts';
@@ -55,7 +55,7 @@ function listNonAsciiCodes(bytes: Uint8Array, { width }: Charset, maxCount = Inf
 }
 
 function decodeCodes(codes: readonly number[], { decoder }: Charset): string[] {
-  const lines = new ByteOutput();
+  const lines = new GrowableByteWriter();
   for (const code of codes) lines.writeUintBE(code, getCodeWidth(code)).byte(LINE_FEED);
   return decodeTextLeniently(decoder, lines.written()).split('\n');
 }
@@ -126,7 +126,7 @@ function createDoubleByteCodec(charset: Charset): ValueLayerCodec {
     originalCodes: ReadonlyMap<string, readonly number[]>,
     original: string,
   ): Uint8Array {
-    const out = new ByteOutput();
+    const out = new GrowableByteWriter();
     const text = decodeUtf8OrThrow(inner);
     const findOriginalCode = matchOriginalCodes(originalCodes, original, text);
     let offset = 0;

@@ -1,6 +1,6 @@
 /** Codecs for Latin-1, which Java uses for properties files, and for Windows-1252. */
 
-import { WESTERN_NON_ASCII_PATTERN, decodeLatin1 } from '../../base/text-file.ts';
+import { WESTERN_ACCENTED_TEXT_PATTERN, decodeLatin1 } from '../../base/text-file.ts';
 import type { ValueLayerCodec } from '../codec.ts';
 import { ValueError } from '../value-error.ts';
 import { startsWithBinaryData, decodeUtf8OrThrow, toUtf8Bytes } from './unicode.ts';
@@ -30,7 +30,7 @@ function createSingleByteCodec(label: string, upper: string): ValueLayerCodec {
       const runs = text.match(/[^\0-\x7f]+/g) ?? [];
       const { length } = runs.join('');
       if (length === 0 || length > 0.4 * text.length || /[\x80-\x9f]/.test(text)) return 0;
-      return runs.filter((run) => WESTERN_NON_ASCII_PATTERN.test(run)).join('').length / length;
+      return runs.filter((run) => WESTERN_ACCENTED_TEXT_PATTERN.test(run)).join('').length / length;
     },
     unwrap: (outer) => ({ inner: toUtf8Bytes(decode(outer)), wrap }),
     wrap,

@@ -1,6 +1,6 @@
 /** Contains the UTF-8 helpers and the UTF-16 codecs. Text in any other encoding is converted to UTF-8. */
 
-import { equalBytes, toDataView } from '../../base/bytes.ts';
+import { areBytesEqual, toDataView } from '../../base/bytes.ts';
 import type { ValueLayerCodec } from '../codec.ts';
 import { ValueError, assertWellFormed } from '../value-error.ts';
 
@@ -35,7 +35,7 @@ export function tryDecodeText(label: string, bytes: Uint8Array): string | null {
 /** Decodes UTF-8, or returns null if the bytes are not valid UTF-8. */
 export function tryDecodeUtf8(bytes: Uint8Array): string | null {
   const text = lenientUtf8.decode(bytes);
-  return text.includes('\ufffd') && !equalBytes(encoder.encode(text), bytes) ? null : text;
+  return text.includes('\ufffd') && !areBytesEqual(encoder.encode(text), bytes) ? null : text;
 }
 
 /** Encodes text as UTF-8. A lone surrogate becomes U+FFFD. */

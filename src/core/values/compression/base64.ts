@@ -1,6 +1,6 @@
 /** A base64 codec (RFC 4648) that preserves the original alphabet, padding, line length and trailing whitespace. */
 
-import { ByteOutput, toMagicBytes } from '../byte-streams.ts';
+import { GrowableByteWriter, magicStringToBytes } from '../byte-streams.ts';
 import { tryDecodeUtf8 } from '../charsets/unicode.ts';
 import type { ValueLayerCodec } from '../codec.ts';
 import { assertWellFormed } from '../value-error.ts';
@@ -14,8 +14,8 @@ interface Base64Style {
 }
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
-const STANDARD = toMagicBytes(`${LETTERS}+/`);
-const URL_SAFE = toMagicBytes(`${LETTERS}-_`);
+const STANDARD = magicStringToBytes(`${LETTERS}+/`);
+const URL_SAFE = magicStringToBytes(`${LETTERS}-_`);
 const DIGITS = Int8Array.from({ length: 256 }, (_, byte) => Math.max(STANDARD.indexOf(byte), URL_SAFE.indexOf(byte)));
 const PAD = 0x3d;
 /**
@@ -25,8 +25,8 @@ const MIN_UNPADDED_LENGTH = 16;
 const MIN_PADDED_LENGTH = 8;
 
 function write(bytes: Uint8Array, { alphabet, padded, lineLength, lineBreak, tail }: Base64Style): Uint8Array {
-  const out = new ByteOutput();
-  const between = toMagicBytes(lineBreak);
+  const out = new GrowableByteWriter();
+  const between = magicStringToBytes(lineBreak);
   const digits = Math.ceil((bytes.length * 4) / 3);
   for (let at = 0; at < digits || (padded && at % 4 !== 0); at++) {
     if (at >= lineLength && at % lineLength === 0) out.put(between);
@@ -34,7 +34,7 @@ function write(bytes: Uint8Array, { alphabet, padded, lineLength, lineBreak, tai
     const pair = ((bytes[bit >> 3] ?? 0) << 8) | (bytes[(bit >> 3) + 1] ?? 0);
     out.byte(at < digits ? (alphabet[(pair >> (10 - (bit & 7))) & 63] as number) : PAD);
   }
-  return out.put(toMagicBytes(tail)).written();
+  return out.put(magicStringToBytes(tail)).written();
 }
 
 /** The codec for base64. New values are encoded like Java's `Base64.getEncoder()`. */
@@ -59,7 +59,7 @@ export const base64LayerCodec: ValueLayerCodec = {
     assertWellFormed(
       !(isUrlSafe ? /[^\w-]/ : /[^\w+/]/).test(digits) && digits.length % 4 !== 1 && (padded || digits === letters),
     );
-    const out = new ByteOutput(maxBytes);
+    const out = new GrowableByteWriter(maxBytes);
     for (let at = 0, bits = 0; at < digits.length; at++) {
       bits = (bits << 6) | (DIGITS[digits.charCodeAt(at)] as number);
       if (at % 4 !== 0) out.byte(bits >> (6 - 2 * (at % 4)));

@@ -11,16 +11,16 @@ import {
   zlibInflate,
   zlibInflateInit2,
 } from 'pako';
-import { equalBytes } from '../../base/bytes.ts';
+import { areBytesEqual } from '../../base/bytes.ts';
 import { adler32, crc32 } from '../../base/checksum.ts';
-import { ByteInput, ByteOutput, hasMagicBytes, toMagicBytes } from '../byte-streams.ts';
+import { SequentialByteReader, GrowableByteWriter, hasMagicBytes, magicStringToBytes } from '../byte-streams.ts';
 import type { ValueLayerCodec, LayerEncodeFn } from '../codec.ts';
 import { ValueError, assertWellFormed } from '../value-error.ts';
 
-const GZIP_MAGIC = toMagicBytes('\x1f\x8b\x08');
+const GZIP_MAGIC = magicStringToBytes('\x1f\x8b\x08');
 /** The headers that Java's GZIPOutputStream and Deflater write. */
-const GZIP_HEADER = toMagicBytes('\x1f\x8b\x08\0\0\0\0\0\0\xff');
-const ZLIB_HEADER = toMagicBytes('\x78\x9c');
+const GZIP_HEADER = magicStringToBytes('\x1f\x8b\x08\0\0\0\0\0\0\xff');
+const ZLIB_HEADER = magicStringToBytes('\x78\x9c');
 const GZIP_FLAG = { headerCrc: 2, extra: 4, name: 8, comment: 16 } as const;
 const ZLIB_DICTIONARY = 0x20;
 const WINDOW_BITS = 15;
@@ -36,7 +36,7 @@ const MAX_SETTING_DETECTION_BYTES = 256 * 1024;
 const chunk = new Uint8Array(32 * 1024);
 
 /** Decompresses one deflate stream from `input` into `out`. Returns the original compressed bytes of that stream. */
-function inflate(input: ByteInput, out: ByteOutput): Uint8Array {
+function inflate(input: SequentialByteReader, out: GrowableByteWriter): Uint8Array {
   const stream = Object.assign(new ZStream(), {
     input: input.bytes,
     next_in: input.at,
@@ -70,13 +70,16 @@ function createMatchingCompressor(
   const candidates = content.length > MAX_SETTING_DETECTION_BYTES ? [] : SETTINGS;
   return (inner) => {
     setting ??=
-      candidates.find((other) => equalBytes(zlibDeflate(content, { ...other, windowBits }), compressed)) ??
+      candidates.find((other) => areBytesEqual(zlibDeflate(content, { ...other, windowBits }), compressed)) ??
       DEFAULT_SETTING;
     return zlibDeflate(inner, { ...setting, windowBits });
   };
 }
 
-function readGzipMember(input: ByteInput, out: ByteOutput): { header: Uint8Array; packed: Uint8Array } {
+function readGzipMember(
+  input: SequentialByteReader,
+  out: GrowableByteWriter,
+): { header: Uint8Array; packed: Uint8Array } {
   const start = input.at;
   const from = out.length;
   assertWellFormed(input.skipMagic(GZIP_MAGIC));
@@ -90,8 +93,8 @@ function readGzipMember(input: ByteInput, out: ByteOutput): { header: Uint8Array
   return member;
 }
 
-const writeGzip = (header: Uint8Array, compress: LayerEncodeFn, inner: Uint8Array): ByteOutput =>
-  new ByteOutput()
+const writeGzip = (header: Uint8Array, compress: LayerEncodeFn, inner: Uint8Array): GrowableByteWriter =>
+  new GrowableByteWriter()
     .put(header)
     .put(compress(inner))
     .writeUintLE(crc32(inner) >>> 0, 4)
@@ -106,8 +109,8 @@ export const gzipCodec: ValueLayerCodec = {
   kind: 'packing',
   magic: GZIP_MAGIC,
   unwrap(outer, maxBytes) {
-    const input = new ByteInput(outer);
-    const out = new ByteOutput(maxBytes);
+    const input = new SequentialByteReader(outer);
+    const out = new GrowableByteWriter(maxBytes);
     const { header, packed: compressed } = readGzipMember(input, out);
     while (hasMagicBytes(outer, GZIP_MAGIC, input.at)) readGzipMember(input, out);
     const tail = input.take(input.remaining);
@@ -119,8 +122,8 @@ export const gzipCodec: ValueLayerCodec = {
 
 const hasZlibHeader = ([method = 0, flags = 0]: Uint8Array): boolean =>
   (method & 0x8f) === 8 && method > 8 && (method * 256 + flags) % 31 === 0;
-const writeZlib = (header: Uint8Array, compress: LayerEncodeFn, inner: Uint8Array): ByteOutput =>
-  new ByteOutput()
+const writeZlib = (header: Uint8Array, compress: LayerEncodeFn, inner: Uint8Array): GrowableByteWriter =>
+  new GrowableByteWriter()
     .put(header)
     .put(compress(inner))
     .writeUintBE(adler32(inner) >>> 0, 4);
@@ -132,8 +135,8 @@ export const deflateCodec: ValueLayerCodec = {
   mayMatch: (bytes, isText) => !isText && hasZlibHeader(bytes),
   checksummed: true,
   unwrap(outer, maxBytes) {
-    const input = new ByteInput(outer);
-    const out = new ByteOutput(maxBytes);
+    const input = new SequentialByteReader(outer);
+    const out = new GrowableByteWriter(maxBytes);
     assertWellFormed(hasZlibHeader(outer));
     const windowBits = (input.byte() >> 4) + 8;
     if (input.byte() & ZLIB_DICTIONARY) throw new ValueError('dictionary');
@@ -154,8 +157,8 @@ export const deflateRawCodec: ValueLayerCodec = {
   kind: 'packing',
   mayMatch: (bytes, isText) => !isText && bytes.length > 8,
   unwrap(outer, maxBytes) {
-    const input = new ByteInput(outer);
-    const out = new ByteOutput(maxBytes);
+    const input = new SequentialByteReader(outer);
+    const out = new GrowableByteWriter(maxBytes);
     inflate(input, out);
     assertWellFormed(input.remaining === 0);
     return { inner: out.written(), wrap: createMatchingCompressor(outer, out.written()) };

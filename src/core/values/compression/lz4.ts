@@ -1,6 +1,6 @@
 /** Implements the LZ4 block format, and the four containers that lz4-java and the `lz4` command use. */
 
-import { ByteInput, ByteOutput, toMagicBytes, splitIntoChunks } from '../byte-streams.ts';
+import { SequentialByteReader, GrowableByteWriter, magicStringToBytes, splitIntoChunks } from '../byte-streams.ts';
 import type { ValueLayerCodec, LayerEncodeFn } from '../codec.ts';
 import { ValueError, assertWellFormed } from '../value-error.ts';
 import { xxh32 } from './checksums.ts';
@@ -10,8 +10,8 @@ import { MIN_LZ77_MATCH_BYTES, findLz77Sequences } from './match-finder.ts';
 /** A token nibble with this value means that the length continues in the following bytes. */
 const EXTENDED_LENGTH = 15;
 
-function decompressBlock(block: Uint8Array, out: ByteOutput): ByteOutput {
-  const input = new ByteInput(block);
+function decompressBlock(block: Uint8Array, out: GrowableByteWriter): GrowableByteWriter {
+  const input = new SequentialByteReader(block);
   function readLength(nibble: number): number {
     let length = nibble;
     for (let byte = nibble === EXTENDED_LENGTH ? 255 : 0; byte === 255; length += byte) byte = input.byte();
@@ -29,7 +29,7 @@ function decompressBlock(block: Uint8Array, out: ByteOutput): ByteOutput {
 }
 
 function compressBlock(block: Uint8Array): Uint8Array {
-  const out = new ByteOutput();
+  const out = new GrowableByteWriter();
   function writeExtendedLength(length: number): void {
     for (let left = length - EXTENDED_LENGTH; left >= 0; left -= 255) out.byte(Math.min(left, 255));
   }
@@ -53,7 +53,7 @@ function compressIfSmaller(block: Uint8Array): Uint8Array {
   return compressed.length < block.length ? compressed : block;
 }
 
-const FRAME_MAGIC = toMagicBytes('\x04\x22\x4d\x18');
+const FRAME_MAGIC = magicStringToBytes('\x04\x22\x4d\x18');
 const FLAG = {
   dictionary: 1,
   contentChecksum: 4,
@@ -69,7 +69,7 @@ const headerChecksum = (descriptor: Uint8Array): number => (xxh32(descriptor) >>
 const createFrameWriter =
   (flags: number, sizeCode: number): LayerEncodeFn =>
   (inner) => {
-    const out = new ByteOutput()
+    const out = new GrowableByteWriter()
       .put(FRAME_MAGIC)
       .byte(flags)
       .byte(sizeCode << 4);
@@ -84,7 +84,7 @@ const createFrameWriter =
     return (flags & FLAG.contentChecksum ? out.writeUintLE(xxh32(inner), 4) : out).written();
   };
 
-function readFrame(input: ByteInput, out: ByteOutput): LayerEncodeFn {
+function readFrame(input: SequentialByteReader, out: GrowableByteWriter): LayerEncodeFn {
   assertWellFormed(input.skipMagic(FRAME_MAGIC));
   const start = input.at;
   const from = out.length;
@@ -116,7 +116,7 @@ export const lz4FrameCodec: ValueLayerCodec = {
   wrap: createFrameWriter(FLAG.version1 | FLAG.independent | FLAG.contentChecksum, BLOCKS_OF_64_KB),
 };
 
-const JAVA_MAGIC = toMagicBytes('LZ4Block');
+const JAVA_MAGIC = magicStringToBytes('LZ4Block');
 const METHOD = { raw: 0x10, lz4: 0x20 } as const;
 const javaChecksum = (block: Uint8Array): number => (block.length === 0 ? 0 : xxh32(block, 0x9747b28c) & 0xfffffff);
 
@@ -128,7 +128,7 @@ const javaChecksum = (block: Uint8Array): number => (block.length === 0 ? 0 : xx
 const createJavaBlockWriter =
   (level: number): LayerEncodeFn =>
   (inner) => {
-    const out = new ByteOutput();
+    const out = new GrowableByteWriter();
     for (const block of [...splitIntoChunks(inner, 1024 << level), new Uint8Array(0)]) {
       const stored = compressIfSmaller(block);
       out.put(JAVA_MAGIC).byte((stored === block ? METHOD.raw : METHOD.lz4) | level);
@@ -143,8 +143,8 @@ export const lz4JavaCodec: ValueLayerCodec = {
   kind: 'packing',
   magic: JAVA_MAGIC,
   unwrap(outer, maxBytes) {
-    const input = new ByteInput(outer);
-    const out = new ByteOutput(maxBytes);
+    const input = new SequentialByteReader(outer);
+    const out = new GrowableByteWriter(maxBytes);
     for (;;) {
       assertWellFormed(input.skipMagic(JAVA_MAGIC));
       const from = out.length;
@@ -170,11 +170,11 @@ export const lz4SizePrefixedCodec: ValueLayerCodec = {
   kind: 'packing',
   mayMatch: (bytes) => bytes.length > 8 && bytes[3] === 0,
   unwrap(outer, maxBytes) {
-    const inner = decompressBlock(outer.subarray(4), new ByteOutput(maxBytes)).written();
-    assertWellFormed(inner.length === new ByteInput(outer).readUintLE(4));
+    const inner = decompressBlock(outer.subarray(4), new GrowableByteWriter(maxBytes)).written();
+    assertWellFormed(inner.length === new SequentialByteReader(outer).readUintLE(4));
     return { inner, wrap: lz4SizePrefixedCodec.wrap };
   },
-  wrap: (inner) => new ByteOutput().writeUintLE(inner.length, 4).put(compressBlock(inner)).written(),
+  wrap: (inner) => new GrowableByteWriter().writeUintLE(inner.length, 4).put(compressBlock(inner)).written(),
 };
 
 /** A single block without a header, as written by `LZ4Compressor.compress`. */
@@ -183,7 +183,7 @@ export const lz4RawCodec: ValueLayerCodec = {
   kind: 'packing',
   mayMatch: (bytes, isText) => !isText && bytes.length > EXTENDED_LENGTH,
   unwrap: (outer, maxBytes) => ({
-    inner: decompressBlock(outer, new ByteOutput(maxBytes)).written(),
+    inner: decompressBlock(outer, new GrowableByteWriter(maxBytes)).written(),
     wrap: compressBlock,
   }),
   wrap: compressBlock,

@@ -1,11 +1,11 @@
 /** Reads the frame sequences of Zstandard and LZ4, which share the format of skippable frames (RFC 8878, 3.1.2). */
 
-import { ByteInput, ByteOutput, hasMagicBytes, toMagicBytes } from '../byte-streams.ts';
-import type { DecodedLayer, LayerEncodeFn } from '../codec.ts';
+import { SequentialByteReader, GrowableByteWriter, hasMagicBytes, magicStringToBytes } from '../byte-streams.ts';
+import type { DecodedValueLayer, LayerEncodeFn } from '../codec.ts';
 import { assertWellFormed } from '../value-error.ts';
 
-const MAGIC_TAIL = toMagicBytes('\x2a\x4d\x18');
-const SEEK_TABLE_FOOTER = toMagicBytes('\xb1\xea\x92\x8f');
+const MAGIC_TAIL = magicStringToBytes('\x2a\x4d\x18');
+const SEEK_TABLE_FOOTER = magicStringToBytes('\xb1\xea\x92\x8f');
 const HEADER_BYTES = 8;
 
 /** Whether a skippable frame starts at the offset. The first byte of its magic number is any of 0x50 to 0x5f. */
@@ -23,10 +23,10 @@ export const isSkippableFrame = (bytes: Uint8Array, at = 0): boolean =>
 export function decodeFrameSequence(
   outer: Uint8Array,
   maxBytes: number,
-  readFrame: (input: ByteInput, out: ByteOutput) => LayerEncodeFn,
-): DecodedLayer {
-  const input = new ByteInput(outer);
-  const out = new ByteOutput(maxBytes);
+  readFrame: (input: SequentialByteReader, out: GrowableByteWriter) => LayerEncodeFn,
+): DecodedValueLayer {
+  const input = new SequentialByteReader(outer);
+  const out = new GrowableByteWriter(maxBytes);
   const leading: Uint8Array[] = [];
   const trailing: Uint8Array[] = [];
   let wrapData: LayerEncodeFn | undefined;
@@ -46,7 +46,9 @@ export function decodeFrameSequence(
   }
   assertWellFormed(wrapData !== undefined);
   const wrap: LayerEncodeFn = (inner) =>
-    [...leading, wrapData(inner), ...trailing].reduce((all, frame) => all.put(frame), new ByteOutput()).written();
+    [...leading, wrapData(inner), ...trailing]
+      .reduce((all, frame) => all.put(frame), new GrowableByteWriter())
+      .written();
   return { inner: out.written(), wrap };
 }
 
@@ -56,4 +58,6 @@ const isSeekTable = (frame: Uint8Array): boolean =>
 
 /** Whether a skippable frame only holds the compressed size of the next data frame, as pzstd writes it. */
 const isPzstdSizeFrame = (frame: Uint8Array | undefined, size: number): boolean =>
-  frame?.[0] === 0x50 && frame.length === HEADER_BYTES + 4 && new ByteInput(frame, HEADER_BYTES).readUintLE(4) === size;
+  frame?.[0] === 0x50 &&
+  frame.length === HEADER_BYTES + 4 &&
+  new SequentialByteReader(frame, HEADER_BYTES).readUintLE(4) === size;

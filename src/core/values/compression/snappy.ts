@@ -1,7 +1,7 @@
 /** Codecs for the three formats in which snappy-java stores Snappy blocks. */
 
 import { MAX_SNAPPY_BLOCK_BYTES, SnappyError, compressSnappyBlock, decompressSnappyBlock } from '../../base/snappy.ts';
-import { ByteInput, ByteOutput, toMagicBytes, splitIntoChunks } from '../byte-streams.ts';
+import { SequentialByteReader, GrowableByteWriter, magicStringToBytes, splitIntoChunks } from '../byte-streams.ts';
 import type { ValueLayerCodec } from '../codec.ts';
 import { ValueError, assertWellFormed } from '../value-error.ts';
 import { maskedCrc32c } from './checksums.ts';
@@ -10,8 +10,8 @@ import { maskedCrc32c } from './checksums.ts';
 const MAX_COMPRESSION_RATIO = 22;
 const STREAM_BLOCK_BYTES = 32 * 1024;
 
-function decompressBlock(block: Uint8Array, out: ByteOutput): ByteOutput {
-  const size = Number(new ByteInput(block).varint());
+function decompressBlock(block: Uint8Array, out: GrowableByteWriter): GrowableByteWriter {
+  const size = Number(new SequentialByteReader(block).varint());
   assertWellFormed(size <= MAX_COMPRESSION_RATIO * block.length);
   out.checkCapacity(size);
   try {
@@ -26,7 +26,7 @@ function decompressBlock(block: Uint8Array, out: ByteOutput): ByteOutput {
  * with the total uncompressed length, and each compressed piece follows without its own length prefix.
  */
 function compressBlock(inner: Uint8Array): Uint8Array {
-  const out = new ByteOutput();
+  const out = new GrowableByteWriter();
   let length = inner.length;
   for (; length >= 0x80; length >>>= 7) out.byte(length | 0x80);
   out.byte(length);
@@ -43,13 +43,13 @@ export const snappyRawCodec: ValueLayerCodec = {
   kind: 'packing',
   mayMatch: (bytes, isText) => !isText && bytes[0] !== 0,
   unwrap: (outer, maxBytes) => ({
-    inner: decompressBlock(outer, new ByteOutput(maxBytes)).written(),
+    inner: decompressBlock(outer, new GrowableByteWriter(maxBytes)).written(),
     wrap: compressBlock,
   }),
   wrap: compressBlock,
 };
 
-const JAVA_HEADER = toMagicBytes('\x82SNAPPY\0\0\0\0\x01\0\0\0\x01');
+const JAVA_HEADER = magicStringToBytes('\x82SNAPPY\0\0\0\0\x01\0\0\0\x01');
 
 /** The format of snappy-java's SnappyOutputStream. */
 export const snappyJavaCodec: ValueLayerCodec = {
@@ -57,22 +57,22 @@ export const snappyJavaCodec: ValueLayerCodec = {
   kind: 'packing',
   magic: JAVA_HEADER,
   unwrap(outer, maxBytes) {
-    const input = new ByteInput(outer);
-    const out = new ByteOutput(maxBytes);
+    const input = new SequentialByteReader(outer);
+    const out = new GrowableByteWriter(maxBytes);
     assertWellFormed(input.skipMagic(JAVA_HEADER));
     while (input.remaining > 0)
       if (!input.skipMagic(JAVA_HEADER)) decompressBlock(input.take(input.readUintBE(4)), out);
     return { inner: out.written(), wrap: snappyJavaCodec.wrap };
   },
   wrap(inner) {
-    const out = new ByteOutput().put(JAVA_HEADER);
+    const out = new GrowableByteWriter().put(JAVA_HEADER);
     for (const packed of Array.from(splitIntoChunks(inner, STREAM_BLOCK_BYTES), compressSnappyBlock))
       out.writeUintBE(packed.length, 4).put(packed);
     return out.written();
   },
 };
 
-const FRAMED_MAGIC = toMagicBytes('\xff\x06\0\0sNaPpY');
+const FRAMED_MAGIC = magicStringToBytes('\xff\x06\0\0sNaPpY');
 /**
  * The chunk types of Snappy's framing format. When a value is edited, its skippable chunks are preserved. Two kinds are
  * dropped, because they would be out of date: padding, and the index of the S2 format.
@@ -85,9 +85,9 @@ export const snappyFramedCodec: ValueLayerCodec = {
   kind: 'packing',
   magic: FRAMED_MAGIC,
   unwrap(outer, maxBytes) {
-    const input = new ByteInput(outer);
-    const out = new ByteOutput(maxBytes);
-    const metadata = new ByteOutput();
+    const input = new SequentialByteReader(outer);
+    const out = new GrowableByteWriter(maxBytes);
+    const metadata = new GrowableByteWriter();
     assertWellFormed(input.skipMagic(FRAMED_MAGIC));
     while (input.remaining > 0) {
       const from = out.length;
@@ -99,14 +99,16 @@ export const snappyFramedCodec: ValueLayerCodec = {
       }
       if (type === CHUNK.packed) decompressBlock(chunk.subarray(4), out);
       else out.put(chunk.subarray(4));
-      assertWellFormed(type <= CHUNK.plain && new ByteInput(chunk).readUintLE(4) === maskedCrc32c(out.written(from)));
+      assertWellFormed(
+        type <= CHUNK.plain && new SequentialByteReader(chunk).readUintLE(4) === maskedCrc32c(out.written(from)),
+      );
     }
     const wrap = (inner: Uint8Array): Uint8Array =>
-      new ByteOutput().put(snappyFramedCodec.wrap(inner)).put(metadata.written()).written();
+      new GrowableByteWriter().put(snappyFramedCodec.wrap(inner)).put(metadata.written()).written();
     return { inner: out.written(), wrap };
   },
   wrap(inner) {
-    const out = new ByteOutput().put(FRAMED_MAGIC);
+    const out = new GrowableByteWriter().put(FRAMED_MAGIC);
     for (const block of splitIntoChunks(inner, MAX_SNAPPY_BLOCK_BYTES)) {
       const packed = compressSnappyBlock(block);
       const [type, stored] = packed.length < block.length ? [CHUNK.packed, packed] : [CHUNK.plain, block];

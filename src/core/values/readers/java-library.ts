@@ -5,7 +5,7 @@
 
 import { toDataView } from '../../base/bytes.ts';
 import { tryReadJavaUtfAt } from './java-utf.ts';
-import { toMapDatum, type DecodedBinaryDatum } from './reader.ts';
+import { pairUpKeysAndValues, type DecodedBinaryValue } from './reader.ts';
 
 const BOXED = /^java\.lang\.(Boolean|Byte|Character|Double|Float|Integer|Long|Short)$/;
 const MAP = /^java\.util\.(HashMap|LinkedHashMap|TreeMap|EnumMap|Hashtable|Properties|concurrent\.ConcurrentHashMap)$/;
@@ -32,7 +32,7 @@ const INTERNALS = [
  * Decodes a block of primitive data, which has no type information. A block that holds exactly one string, such as
  * Flink's leader address, is shown as that string. Any other block stays as bytes.
  */
-export function decodeJavaBlockData(block: Uint8Array): DecodedBinaryDatum {
+export function decodeJavaBlockData(block: Uint8Array): DecodedBinaryValue {
   const found = tryReadJavaUtfAt(block);
   return found?.end === block.length && found.text !== '' ? found.text : block;
 }
@@ -45,10 +45,10 @@ export function decodeJavaBlockData(block: Uint8Array): DecodedBinaryDatum {
  */
 export function simplifyJavaObject(
   className: string,
-  members: Map<string, DecodedBinaryDatum>,
-  objects: DecodedBinaryDatum[],
-): DecodedBinaryDatum {
-  const replaceInternals = (name: string, datum: DecodedBinaryDatum): DecodedBinaryDatum => {
+  members: Map<string, DecodedBinaryValue>,
+  objects: DecodedBinaryValue[],
+): DecodedBinaryValue {
+  const replaceInternals = (name: string, datum: DecodedBinaryValue): DecodedBinaryValue => {
     for (const internal of INTERNALS) members.delete(internal);
     return members.set(name, datum);
   };
@@ -63,7 +63,7 @@ export function simplifyJavaObject(
   if (MAP.test(className) || (className === IMMUTABLE && members.get('tag') === IMMUTABLE_MAP_TAG)) {
     return replaceInternals(
       'entries',
-      toMapDatum(className.endsWith('ConcurrentHashMap') ? objects.slice(0, -2) : objects),
+      pairUpKeysAndValues(className.endsWith('ConcurrentHashMap') ? objects.slice(0, -2) : objects),
     );
   }
   return COLLECTION.test(className) || className === IMMUTABLE

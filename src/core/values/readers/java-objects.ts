@@ -3,13 +3,13 @@
  * so it needs no classes and runs no code. The constants are named after `ObjectStreamConstants`.
  */
 
-import { ByteInput, hasMagicBytes, toMagicBytes } from '../byte-streams.ts';
+import { SequentialByteReader, hasMagicBytes, magicStringToBytes } from '../byte-streams.ts';
 import { ValueError, assertWellFormed } from '../value-error.ts';
 import { decodeJavaBlockData, simplifyJavaObject } from './java-library.ts';
 import { readJavaUtf } from './java-utf.ts';
-import { MAX_DECODE_DEPTH, toShortestFloat32, type DecodedBinaryDatum, type BinaryFormatReader } from './reader.ts';
+import { MAX_DECODE_DEPTH, toShortestFloat32, type DecodedBinaryValue, type BinaryFormatReader } from './reader.ts';
 
-const STREAM_MAGIC = toMagicBytes('\xac\xed\x00\x05');
+const STREAM_MAGIC = magicStringToBytes('\xac\xed\x00\x05');
 const END_BLOCK_DATA = Uint8Array.of(0x78);
 const RESET = Uint8Array.of(0x79);
 const TC = {
@@ -42,27 +42,27 @@ interface JavaClass {
  * handle number.
  */
 interface Handle {
-  datum: DecodedBinaryDatum;
+  datum: DecodedBinaryValue;
   described?: JavaClass;
 }
 
 /** Data that a class writes in addition to its fields: an object, or a block of primitives. */
-type Content = { readonly block: Uint8Array } | { readonly datum: DecodedBinaryDatum };
+type Content = { readonly block: Uint8Array } | { readonly datum: DecodedBinaryValue };
 
-const toDatum = (content: Content): DecodedBinaryDatum =>
+const toDatum = (content: Content): DecodedBinaryValue =>
   'block' in content ? decodeJavaBlockData(content.block) : content.datum;
 
 class ObjectStream {
-  readonly #input: ByteInput;
+  readonly #input: SequentialByteReader;
   #handles: Handle[] = [];
 
   constructor(bytes: Uint8Array) {
-    this.#input = new ByteInput(bytes);
+    this.#input = new SequentialByteReader(bytes);
   }
 
-  readAll(): DecodedBinaryDatum {
+  readAll(): DecodedBinaryValue {
     assertWellFormed(this.#input.skipMagic(STREAM_MAGIC));
-    const all: DecodedBinaryDatum[] = [];
+    const all: DecodedBinaryValue[] = [];
     while (this.#input.remaining > 0) {
       if (this.#input.skipMagic(RESET)) this.#handles = [];
       else all.push(toDatum(this.#content(0)));
@@ -82,13 +82,13 @@ class ObjectStream {
     return contents;
   }
 
-  #newHandle(datum: DecodedBinaryDatum): Handle {
+  #newHandle(datum: DecodedBinaryValue): Handle {
     const handle = { datum };
     this.#handles.push(handle);
     return handle;
   }
 
-  #object(depth: number, tag = this.#input.byte()): DecodedBinaryDatum {
+  #object(depth: number, tag = this.#input.byte()): DecodedBinaryValue {
     switch (tag) {
       case TC.null:
         return null;
@@ -114,7 +114,7 @@ class ObjectStream {
   /**
    * Objects may form cycles, so a reference to an earlier object is shown as `@ref` instead of repeating the object.
    */
-  #reference(): DecodedBinaryDatum {
+  #reference(): DecodedBinaryValue {
     const id = this.#input.readUintBE(4) - BASE_WIRE_HANDLE;
     const datum = this.#handles[id]?.datum;
     assertWellFormed(datum !== undefined);
@@ -165,10 +165,10 @@ class ObjectStream {
     return { name: `Proxy(${interfaces.join(', ')})`, flags: 0, fields: [] };
   }
 
-  #instance(depth: number, tag: number): DecodedBinaryDatum {
+  #instance(depth: number, tag: number): DecodedBinaryValue {
     const described = this.#class(depth);
     assertWellFormed(described !== null);
-    const members = new Map<string, DecodedBinaryDatum>([['@class', described.name]]);
+    const members = new Map<string, DecodedBinaryValue>([['@class', described.name]]);
     const handle = this.#newHandle(members);
     if (tag === TC.class) handle.datum = `${described.name}.class`;
     else if (tag === TC.enum) handle.datum = this.#object(depth + 1);
@@ -182,15 +182,15 @@ class ObjectStream {
     return datum;
   }
 
-  #array(type: string, depth: number): DecodedBinaryDatum {
+  #array(type: string, depth: number): DecodedBinaryValue {
     const length = this.#input.readUintBE(4);
     if (type === 'B') return this.#input.take(length);
-    const items: DecodedBinaryDatum[] = [];
+    const items: DecodedBinaryValue[] = [];
     while (items.length < length) items.push(this.#field(type, depth));
     return items;
   }
 
-  #members(described: JavaClass, members: Map<string, DecodedBinaryDatum>, depth: number): DecodedBinaryDatum {
+  #members(described: JavaClass, members: Map<string, DecodedBinaryValue>, depth: number): DecodedBinaryValue {
     const external = (described.flags & SC.externalizable) !== 0;
     assertWellFormed(!external || (described.flags & SC.blockData) !== 0);
     const written = (external ? [described] : [...described.ancestors, described]).flatMap((owner) => {
@@ -206,7 +206,7 @@ class ObjectStream {
     );
   }
 
-  #field(type: string, depth: number): DecodedBinaryDatum {
+  #field(type: string, depth: number): DecodedBinaryValue {
     const input = this.#input;
     switch (type) {
       case 'B':

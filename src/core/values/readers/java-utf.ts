@@ -3,9 +3,9 @@
  * unit ("modified UTF-8").
  */
 
-import { ByteInput } from '../byte-streams.ts';
+import { SequentialByteReader } from '../byte-streams.ts';
 import { hasControlCharacters } from '../charsets/unicode.ts';
-import { nullOnValueError, assertWellFormed } from '../value-error.ts';
+import { returnNullOnValueError, assertWellFormed } from '../value-error.ts';
 import type { BinaryFormatReader } from './reader.ts';
 
 /**
@@ -14,8 +14,8 @@ import type { BinaryFormatReader } from './reader.ts';
  * @param lengthBytes The size of the length prefix, which is 8 for the long strings of object streams.
  * @throws ValueError if the string is malformed.
  */
-export function readJavaUtf(from: ByteInput, lengthBytes = 2): string {
-  const input = new ByteInput(from.take(from.readUintBE(lengthBytes)));
+export function readJavaUtf(from: SequentialByteReader, lengthBytes = 2): string {
+  const input = new SequentialByteReader(from.take(from.readUintBE(lengthBytes)));
   const readContinuationBits = (): number => {
     const byte = input.byte();
     assertWellFormed(byte >> 6 === 2);
@@ -38,8 +38,8 @@ export function readJavaUtf(from: ByteInput, lengthBytes = 2): string {
 
 /** Returns the string at an offset and the offset after it. Returns null if there is no valid string. */
 export function tryReadJavaUtfAt(bytes: Uint8Array, at = 0): { readonly text: string; readonly end: number } | null {
-  const input = new ByteInput(bytes, at);
-  return nullOnValueError(() => ({ text: readJavaUtf(input), end: input.at }));
+  const input = new SequentialByteReader(bytes, at);
+  return returnNullOnValueError(() => ({ text: readJavaUtf(input), end: input.at }));
 }
 
 /** Decodes znode data that consists of one or more strings, each written with Java's `DataOutput.writeUTF`. */
@@ -50,7 +50,7 @@ export const javaUtfReader: BinaryFormatReader = {
     return first !== '' && !hasControlCharacters(first);
   },
   read(bytes) {
-    const input = new ByteInput(bytes);
+    const input = new SequentialByteReader(bytes);
     const texts: [string, ...string[]] = [readJavaUtf(input)];
     while (input.remaining > 0) texts.push(readJavaUtf(input));
     return texts.length === 1 ? texts[0] : texts;

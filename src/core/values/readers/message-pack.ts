@@ -3,14 +3,14 @@
  * lose.
  */
 
-import { ByteInput } from '../byte-streams.ts';
+import { SequentialByteReader } from '../byte-streams.ts';
 import { tryDecodeUtf8 } from '../charsets/unicode.ts';
 import { assertWellFormed } from '../value-error.ts';
 import {
   MAX_DECODE_DEPTH,
-  toMapDatum,
+  pairUpKeysAndValues,
   toShortestFloat32,
-  type DecodedBinaryDatum,
+  type DecodedBinaryValue,
   type BinaryFormatReader,
 } from './reader.ts';
 
@@ -21,20 +21,20 @@ const signed = (bytes: Uint8Array): bigint => BigInt.asIntN(8 * bytes.length, un
 /**
  * Decodes a string, or returns its bytes if they are not UTF-8. Older encoders use the string type for binary data too.
  */
-const decodeStringOrBytes = (bytes: Uint8Array): DecodedBinaryDatum => tryDecodeUtf8(bytes) ?? bytes;
+const decodeStringOrBytes = (bytes: Uint8Array): DecodedBinaryValue => tryDecodeUtf8(bytes) ?? bytes;
 
-function readItems(input: ByteInput, count: number, depth: number): DecodedBinaryDatum[] {
+function readItems(input: SequentialByteReader, count: number, depth: number): DecodedBinaryValue[] {
   assertWellFormed(depth < MAX_DECODE_DEPTH);
-  const items: DecodedBinaryDatum[] = [];
+  const items: DecodedBinaryValue[] = [];
   while (items.length < count) items.push(readItem(input, depth + 1));
   return items;
 }
 
-function readExtension(input: ByteInput, length: number): DecodedBinaryDatum {
+function readExtension(input: SequentialByteReader, length: number): DecodedBinaryValue {
   const type = input.view(1).getInt8(0);
   const data = input.take(length);
   if (type !== TIMESTAMP || ![4, 8, 12].includes(length))
-    return new Map<string, DecodedBinaryDatum>([
+    return new Map<string, DecodedBinaryValue>([
       ['@extension', type],
       ['data', data],
     ]);
@@ -48,11 +48,11 @@ function readExtension(input: ByteInput, length: number): DecodedBinaryDatum {
 }
 
 /** Dispatches on the range of the first byte, in the order of the table in the specification. */
-function readItem(input: ByteInput, depth: number): DecodedBinaryDatum {
+function readItem(input: SequentialByteReader, depth: number): DecodedBinaryValue {
   const tag = input.byte();
   assertWellFormed(tag !== 0xc1);
   if (tag <= 0x7f) return tag;
-  if (tag <= 0x8f) return toMapDatum(readItems(input, 2 * (tag - 0x80), depth));
+  if (tag <= 0x8f) return pairUpKeysAndValues(readItems(input, 2 * (tag - 0x80), depth));
   if (tag <= 0x9f) return readItems(input, tag - 0x90, depth);
   if (tag <= 0xbf) return decodeStringOrBytes(input.take(tag - 0xa0));
   if (tag <= 0xc3) return tag === 0xc0 ? null : tag === 0xc3;
@@ -64,7 +64,9 @@ function readItem(input: ByteInput, depth: number): DecodedBinaryDatum {
   if (tag <= 0xd8) return readExtension(input, 1 << (tag - 0xd4));
   if (tag <= 0xdb) return decodeStringOrBytes(input.take(input.readUintBE(1 << (tag - 0xd9))));
   if (tag <= 0xdd) return readItems(input, input.readUintBE(2 << (tag - 0xdc)), depth);
-  return tag <= 0xdf ? toMapDatum(readItems(input, 2 * input.readUintBE(2 << (tag - 0xde)), depth)) : tag - 0x100;
+  return tag <= 0xdf
+    ? pairUpKeysAndValues(readItems(input, 2 * input.readUintBE(2 << (tag - 0xde)), depth))
+    : tag - 0x100;
 }
 
 /** The reader for MessagePack. The format is detected automatically only if the whole value is one map or array. */
@@ -72,7 +74,7 @@ export const messagePackReader: BinaryFormatReader = {
   label: 'MessagePack',
   mayBe: ([tag = 0]) => (tag > 0x80 && tag <= 0x9f) || (tag >= 0xdc && tag <= 0xdf),
   read(bytes) {
-    const input = new ByteInput(bytes);
+    const input = new SequentialByteReader(bytes);
     const datum = readItem(input, 0);
     assertWellFormed(input.remaining === 0);
     return datum;

@@ -1,22 +1,22 @@
 /** Decodes Protocol Buffers without a schema. Fields are shown by number, like `protoc --decode_raw` does. */
 
 import { toDataView } from '../../base/bytes.ts';
-import { ByteInput, hasMagicBytes, toMagicBytes } from '../byte-streams.ts';
+import { SequentialByteReader, hasMagicBytes, magicStringToBytes } from '../byte-streams.ts';
 import { tryDecodePlainText } from '../charsets/unicode.ts';
-import { nullOnValueError, assertWellFormed } from '../value-error.ts';
-import { MAX_DECODE_DEPTH, toShortestFloat32, type DecodedBinaryDatum, type BinaryFormatReader } from './reader.ts';
+import { returnNullOnValueError, assertWellFormed } from '../value-error.ts';
+import { MAX_DECODE_DEPTH, toShortestFloat32, type DecodedBinaryValue, type BinaryFormatReader } from './reader.ts';
 
 /** A field in its wire representation. Numeric values are unsigned. */
 export type ProtobufField =
   | { readonly number: number; readonly type: 'varint' | 'fixed32' | 'fixed64'; readonly value: bigint }
   | { readonly number: number; readonly type: 'bytes'; readonly value: Uint8Array };
 
-const PBUF = toMagicBytes('PBUF');
+const PBUF = magicStringToBytes('PBUF');
 const MAX_FIELD_NUMBER = 2 ** 29 - 1;
 /** The highest field number that automatic detection accepts. Real schemas use low field numbers. */
 const MAX_PLAUSIBLE_FIELD_NUMBER = 2047;
 
-function readField(input: ByteInput): ProtobufField | null {
+function readField(input: SequentialByteReader): ProtobufField | null {
   const tag = Number(input.varint());
   const number = Math.floor(tag / 8);
   if (number < 1 || number > MAX_FIELD_NUMBER) return null;
@@ -39,9 +39,9 @@ function readField(input: ByteInput): ProtobufField | null {
  * groups.
  */
 export function parseProtobufFields(bytes: Uint8Array): ProtobufField[] | null {
-  return nullOnValueError(() => {
+  return returnNullOnValueError(() => {
     const fields: ProtobufField[] = [];
-    for (const input = new ByteInput(bytes); input.remaining > 0;) {
+    for (const input = new SequentialByteReader(bytes); input.remaining > 0;) {
       const field = readField(input);
       if (field === null) return null;
       fields.push(field);
@@ -69,16 +69,16 @@ function parsePlausibleFields(bytes: Uint8Array): ProtobufField[] | null {
 }
 
 /** Shows a fixed-width field as both an integer and a float, because the wire format does not say which it is. */
-function describeFixedField(type: 'fixed32' | 'fixed64', value: bigint): DecodedBinaryDatum {
+function describeFixedField(type: 'fixed32' | 'fixed64', value: bigint): DecodedBinaryValue {
   const view = new DataView(new ArrayBuffer(8));
   view.setBigUint64(0, value);
-  return new Map<string, DecodedBinaryDatum>([
+  return new Map<string, DecodedBinaryValue>([
     [type, value],
     type === 'fixed64' ? ['double', view.getFloat64(0)] : ['float', toShortestFloat32(view.getFloat32(4))],
   ]);
 }
 
-function decodeField(field: ProtobufField, depth: number): DecodedBinaryDatum {
+function decodeField(field: ProtobufField, depth: number): DecodedBinaryValue {
   if (field.type === 'varint') return BigInt.asIntN(64, field.value);
   if (field.type !== 'bytes') return describeFixedField(field.type, field.value);
   const text = tryDecodePlainText(field.value);
@@ -89,8 +89,8 @@ function decodeField(field: ProtobufField, depth: number): DecodedBinaryDatum {
   return fields === null ? (text ?? field.value) : decodeMessage(fields, depth + 1);
 }
 
-function decodeMessage(fields: readonly ProtobufField[], depth: number): DecodedBinaryDatum {
-  const message = new Map<string, DecodedBinaryDatum>();
+function decodeMessage(fields: readonly ProtobufField[], depth: number): DecodedBinaryValue {
+  const message = new Map<string, DecodedBinaryValue>();
   for (const field of fields) {
     const key = String(field.number);
     const datum = decodeField(field, depth);

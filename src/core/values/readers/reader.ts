@@ -4,8 +4,8 @@ import { toHex } from '../../base/bytes.ts';
 import { ValueError } from '../value-error.ts';
 
 /** A JSON value, extended with 64-bit integers, byte arrays and ordered maps. */
-export type DecodedBinaryDatum =
-  null | boolean | number | bigint | string | Uint8Array | DecodedBinaryDatum[] | Map<string, DecodedBinaryDatum>;
+export type DecodedBinaryValue =
+  null | boolean | number | bigint | string | Uint8Array | DecodedBinaryValue[] | Map<string, DecodedBinaryValue>;
 
 export interface BinaryFormatReader {
   /** The display name, which is not translated. */
@@ -18,7 +18,7 @@ export interface BinaryFormatReader {
    */
   readonly mayBe?: (bytes: Uint8Array) => boolean;
   /** @throws ValueError unless the whole input is valid in this format. */
-  readonly read: (bytes: Uint8Array) => DecodedBinaryDatum;
+  readonly read: (bytes: Uint8Array) => DecodedBinaryValue;
 }
 
 /** The maximum nesting depth that readers decode. */
@@ -35,7 +35,7 @@ export const toShortestFloat32 = (value: number): number =>
   value;
 
 function formatScalar(
-  datum: Exclude<DecodedBinaryDatum, DecodedBinaryDatum[] | Map<string, DecodedBinaryDatum>>,
+  datum: Exclude<DecodedBinaryValue, DecodedBinaryValue[] | Map<string, DecodedBinaryValue>>,
 ): string {
   if (datum instanceof Uint8Array) return `"0x${toHex(datum)}"`;
   if (typeof datum === 'number' && !Number.isFinite(datum)) return `"${datum}"`;
@@ -47,9 +47,9 @@ function formatScalar(
  *
  * @throws ValueError if the output is too long.
  */
-export function formatDatumAsJson(root: DecodedBinaryDatum): string {
+export function formatDecodedValueAsJson(root: DecodedBinaryValue): string {
   let text = '';
-  function write(datum: DecodedBinaryDatum, margin: string): void {
+  function write(datum: DecodedBinaryValue, margin: string): void {
     if (text.length > MAX_JSON_LENGTH) throw new ValueError('tooLarge');
     if (!(datum instanceof Map) && !Array.isArray(datum)) {
       text += formatScalar(datum);
@@ -72,10 +72,10 @@ export function formatDatumAsJson(root: DecodedBinaryDatum): string {
 /**
  * Converts alternating keys and values to a map. If the keys are not distinct scalars, returns a list of pairs instead.
  */
-export function toMapDatum(items: readonly DecodedBinaryDatum[]): DecodedBinaryDatum {
+export function pairUpKeysAndValues(items: readonly DecodedBinaryValue[]): DecodedBinaryValue {
   const pairs = Array.from(
     { length: items.length >> 1 },
-    (_, at) => items.slice(2 * at, 2 * at + 2) as [DecodedBinaryDatum, DecodedBinaryDatum],
+    (_, at) => items.slice(2 * at, 2 * at + 2) as [DecodedBinaryValue, DecodedBinaryValue],
   );
   const members = new Map(
     pairs.flatMap(([key, value]) => (typeof key === 'object' ? [] : [[String(key), value] as const])),

@@ -67,7 +67,7 @@ export const ustringCodec: JuteCodec<string> = {
 };
 
 /** A string codec that reads null as the empty string. The kazoo client writes every empty string as null. */
-export const lenientUstringCodec: JuteCodec<string> = {
+export const nullAsEmptyStringCodec: JuteCodec<string> = {
   name: 'ustring',
   bytesMin: 4,
   read: (r) => r.ustring() ?? '',

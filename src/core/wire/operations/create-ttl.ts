@@ -14,13 +14,13 @@ import {
   type InferCodecValue,
 } from '../jute/codec.ts';
 import { defineOperation } from '../operation.ts';
-import { RequestedAclRecord } from '../records/shared.ts';
+import { RequestAclEntryCodec } from '../records/shared.ts';
 import { Create2Response } from './create2.ts';
 
 export const CreateTtlRequest = defineRecordCodec('CreateTTLRequest', {
   path: ustringCodec,
   data: bufferCodec,
-  acl: defineNullableVectorCodec(RequestedAclRecord),
+  acl: defineNullableVectorCodec(RequestAclEntryCodec),
   flags: intCodec,
   ttl: longCodec,
 });

@@ -10,13 +10,13 @@ import {
   type InferCodecValue,
 } from '../jute/codec.ts';
 import { defineOperation } from '../operation.ts';
-import { RequestedAclRecord } from '../records/shared.ts';
+import { RequestAclEntryCodec } from '../records/shared.ts';
 
 /** The request record of create, create2 and createContainer. `flags` is a CreateMode. */
 export const CreateRequest = defineRecordCodec('CreateRequest', {
   path: ustringCodec,
   data: bufferCodec,
-  acl: defineNullableVectorCodec(RequestedAclRecord),
+  acl: defineNullableVectorCodec(RequestAclEntryCodec),
   flags: intCodec,
 });
 export type CreateRequest = InferCodecValue<typeof CreateRequest>;

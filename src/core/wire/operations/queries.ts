@@ -1,11 +1,11 @@
 /** The operations that query the session or a subtree: getEphemerals, getAllChildrenNumber and whoAmI. */
 
 import { Perms } from '../../model/acl.ts';
-import { intCodec, lenientUstringCodec, defineRecordCodec, ustringCodec, defineVectorCodec } from '../jute/codec.ts';
+import { intCodec, nullAsEmptyStringCodec, defineRecordCodec, ustringCodec, defineVectorCodec } from '../jute/codec.ts';
 import { defineOperation } from '../operation.ts';
 import { PathRecord } from './get-acl.ts';
 
-const GetEphemeralsRequest = defineRecordCodec('GetEphemeralsRequest', { prefixPath: lenientUstringCodec });
+const GetEphemeralsRequest = defineRecordCodec('GetEphemeralsRequest', { prefixPath: nullAsEmptyStringCodec });
 const GetEphemeralsResponse = defineRecordCodec('GetEphemeralsResponse', {
   ephemerals: defineVectorCodec(ustringCodec),
 });

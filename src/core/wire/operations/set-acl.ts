@@ -9,12 +9,12 @@ import {
   type InferCodecValue,
 } from '../jute/codec.ts';
 import { defineOperation } from '../operation.ts';
-import { RequestedAclRecord } from '../records/shared.ts';
+import { RequestAclEntryCodec } from '../records/shared.ts';
 import { StatResponse } from './exists.ts';
 
 export const SetAclRequest = defineRecordCodec('SetACLRequest', {
   path: ustringCodec,
-  acl: defineNullableVectorCodec(RequestedAclRecord),
+  acl: defineNullableVectorCodec(RequestAclEntryCodec),
   version: intCodec,
 });
 export type SetAclRequest = InferCodecValue<typeof SetAclRequest>;

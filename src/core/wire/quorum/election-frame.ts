@@ -3,7 +3,7 @@
  * frame is a length from 1 to 524288, followed by an election notification.
  */
 
-import { FrameDecoder, encodeFrame, rawFramePart } from '../framing.ts';
+import { FrameDecoder, encodeFrame, createRawFramePart } from '../framing.ts';
 import { WireError } from '../../model/errors.ts';
 import { QuorumWireError } from './quorum-wire-error.ts';
 
@@ -11,7 +11,7 @@ import { QuorumWireError } from './quorum-wire-error.ts';
 const MAX_ELECTION_FRAME_BYTES = 512 * 1024;
 
 export function encodeElectionFrame(payload: Uint8Array): Uint8Array {
-  return encodeFrame(rawFramePart(payload));
+  return encodeFrame(createRawFramePart(payload));
 }
 
 /** Splits the bytes of an election connection into notification payloads. */

@@ -8,7 +8,7 @@ import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
 import { splitAddress, type HostPort } from '../../model/server-address.ts';
 import { JuteReader } from '../jute/jute-reader.ts';
 import { JuteWriter } from '../jute/jute-writer.ts';
-import { QuorumWireError, TLS_RECORD_START, createUnexpectedTlsError } from './quorum-wire-error.ts';
+import { QuorumWireError, TLS_HANDSHAKE_RECORD_PREFIX, createUnexpectedTlsError } from './quorum-wire-error.ts';
 
 export interface ElectionInitialMessage {
   /**
@@ -62,7 +62,7 @@ export class ElectionInitialMessageReader {
     if (bytes.length < 8) return null;
     const reader = new JuteReader(bytes);
     const first = reader.long();
-    if (first >> 48n === BigInt(TLS_RECORD_START)) throw createUnexpectedTlsError('GreetingVersion');
+    if (first >> 48n === BigInt(TLS_HANDSHAKE_RECORD_PREFIX)) throw createUnexpectedTlsError('GreetingVersion');
     if (first >= 0n) return { greeting: { version: 0, sid: first, addresses: [] }, rest: bytes.subarray(8) };
     const version = VERSIONS.get(first);
     if (version === undefined) throw new QuorumWireError('GreetingVersion', `a greeting of version ${first}`);

@@ -11,7 +11,7 @@ import type { QuorumPacket } from './quorum-packet.ts';
 import { QuorumWireError } from './quorum-wire-error.ts';
 
 /** A recently active session and its timeout, as reported in a learner's ping. */
-export interface TouchedSessionEntry {
+export interface TouchedSessionWithTimeout {
   readonly id: bigint;
   readonly timeoutMs: number;
 }
@@ -31,7 +31,7 @@ export type LearnerPacket =
   /** An ACKEPOCH packet. Its `currentEpoch` is -1 if the learner had accepted the leader's epoch earlier. */
   | { readonly kind: 'ackEpoch'; readonly lastZxid: bigint; readonly currentEpoch: number }
   | { readonly kind: 'ack'; readonly zxid: bigint }
-  | { readonly kind: 'ping'; readonly zxid: bigint; readonly sessions: readonly TouchedSessionEntry[] }
+  | { readonly kind: 'ping'; readonly zxid: bigint; readonly sessions: readonly TouchedSessionWithTimeout[] }
   | { readonly kind: 'revalidate'; readonly sessionId: bigint; readonly timeoutMs: number }
   | {
       readonly kind: 'request';
@@ -153,7 +153,7 @@ function readInfo(packet: QuorumPacket): LearnerPacket {
 }
 
 function readPing(packet: QuorumPacket): LearnerPacket {
-  const sessions: TouchedSessionEntry[] = [];
+  const sessions: TouchedSessionWithTimeout[] = [];
   if (packet.data === null) throw new QuorumWireError('PayloadMissing', 'PING without data');
   const reader = createPacketDataReader(packet, 'PING', 0);
   while (reader.remaining > 0) {

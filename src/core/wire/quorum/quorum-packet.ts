@@ -17,7 +17,7 @@ import {
 import { encodeJute } from '../jute/encode.ts';
 import { JuteWriter } from '../jute/jute-writer.ts';
 import { IdRecord } from '../records/shared.ts';
-import { QuorumWireError, TLS_RECORD_START, createUnexpectedTlsError } from './quorum-wire-error.ts';
+import { QuorumWireError, TLS_HANDSHAKE_RECORD_PREFIX, createUnexpectedTlsError } from './quorum-wire-error.ts';
 
 export interface QuorumPacket {
   readonly type: number;
@@ -160,7 +160,7 @@ class PacketCursor {
   packet(): QuorumPacket | null {
     if (!this.#has(HEAD_BYTES)) return null;
     const type = this.#view.getInt32(this.at);
-    if (type >> 16 === TLS_RECORD_START) throw createUnexpectedTlsError('PacketType');
+    if (type >> 16 === TLS_HANDSHAKE_RECORD_PREFIX) throw createUnexpectedTlsError('PacketType');
     const zxid = this.#view.getBigInt64(this.at + 4);
     this.at += 12;
     const data = this.#buffer('data');

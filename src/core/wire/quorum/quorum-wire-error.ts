@@ -38,7 +38,7 @@ export type QuorumWireErrorCode =
 /**
  * The first two bytes of a TLS handshake record (RFC 8446, section 5.1). No message between members starts with them.
  */
-export const TLS_RECORD_START = 0x1603;
+export const TLS_HANDSHAKE_RECORD_PREFIX = 0x1603;
 
 /** Creates the error for a peer that starts a TLS handshake on a plaintext port. */
 export function createUnexpectedTlsError(problem: 'GreetingVersion' | 'PacketType'): QuorumWireError {

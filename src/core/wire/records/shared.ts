@@ -3,7 +3,7 @@
 import type { Acl, Id } from '../../model/acl.ts';
 import type { Stat } from '../../model/stat.ts';
 import { WireError } from '../../model/errors.ts';
-import { intCodec, lenientUstringCodec, defineRecordCodec, ustringCodec, type JuteCodec } from '../jute/codec.ts';
+import { intCodec, nullAsEmptyStringCodec, defineRecordCodec, ustringCodec, type JuteCodec } from '../jute/codec.ts';
 
 export const STAT_BYTES = 68;
 
@@ -46,7 +46,7 @@ export const StatRecord: JuteCodec<Stat> = {
  * The Id record of an ACL entry. A null id is read as empty, because some clients encode the empty id of the `auth`
  * scheme as null.
  */
-export const IdRecord: JuteCodec<Id> = defineRecordCodec('Id', { scheme: ustringCodec, id: lenientUstringCodec });
+export const IdRecord: JuteCodec<Id> = defineRecordCodec('Id', { scheme: ustringCodec, id: nullAsEmptyStringCodec });
 
 export const AclRecord: JuteCodec<Acl> = defineRecordCodec('ACL', { perms: intCodec, id: IdRecord });
 
@@ -54,7 +54,7 @@ export const AclRecord: JuteCodec<Acl> = defineRecordCodec('ACL', { perms: intCo
  * An ACL entry in a request. It treats nulls as Apache's server does (PrepRequestProcessor.fixupACL). A null scheme is
  * read as empty, and later rejected as invalid. A null id is an error unless the scheme is `auth`.
  */
-export const RequestedAclRecord: JuteCodec<Acl> = {
+export const RequestAclEntryCodec: JuteCodec<Acl> = {
   ...AclRecord,
   read(r) {
     const perms = r.int();

@@ -5,7 +5,7 @@
 
 import type { Random } from '../../base/random.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
-import type { MessageDigests } from '../../base/message-digests.ts';
+import type { HashFunctionProvider } from '../../base/message-digests.ts';
 import {
   computeDigestMd5Proof,
   computeDigestMd5Secret,
@@ -24,7 +24,7 @@ export type DigestMd5ClientStep =
 
 export interface DigestMd5ClientOptions {
   readonly random: Random;
-  readonly digests: MessageDigests;
+  readonly digests: HashFunctionProvider;
   readonly service: DigestMd5Service;
   readonly user: string;
   readonly password: string;

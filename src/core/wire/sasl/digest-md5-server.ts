@@ -5,7 +5,7 @@
 
 import type { Random } from '../../base/random.ts';
 import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
-import type { MessageDigests } from '../../base/message-digests.ts';
+import type { HashFunctionProvider } from '../../base/message-digests.ts';
 import {
   CLIENT_SASL_SERVICE,
   computeDigestMd5Proof,
@@ -24,7 +24,7 @@ export type DigestMd5ServerStep =
 
 export interface DigestMd5ServerOptions {
   readonly random: Random;
-  readonly digests: MessageDigests;
+  readonly digests: HashFunctionProvider;
   /**
    * The passwords by user name. An unknown user is rejected. (Apache 3.8.0 accepts an unknown user who sends the
    * password of the previous login.)

@@ -4,7 +4,7 @@ import { concatBytes, toHex } from '../../base/bytes.ts';
 import { InvariantError } from '../../base/invariant.ts';
 import type { Random } from '../../base/random.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
-import type { MessageDigests } from '../../base/message-digests.ts';
+import type { HashFunctionProvider } from '../../base/message-digests.ts';
 
 /** The DIGEST-MD5 parameters of the service that a client authenticates to. */
 export interface DigestMd5Service {
@@ -57,10 +57,10 @@ export interface DigestMd5ProofInput {
 
 /** Computes H(A1) from RFC 2831, in hexadecimal. */
 export function computeDigestMd5Secret(
-  digests: MessageDigests,
+  digests: HashFunctionProvider,
   { user, realm, password, nonce, cnonce, authzid }: DigestMd5Credentials,
 ): string {
-  const first = md5(digests, latin1OrUtf8(`${user}:${realm}:${password}`));
+  const first = md5(digests, encodeLatin1OrUtf8(`${user}:${realm}:${password}`));
   const rest = `:${nonce}:${cnonce}${authzid === null ? '' : `:${authzid}`}`;
   return toHex(md5(digests, concatBytes([first, encodeUtf8(rest)])));
 }
@@ -70,7 +70,7 @@ export function computeDigestMd5Secret(
  * this is the client's `response` value. With an empty method, it is the server's `rspauth` value.
  */
 export function computeDigestMd5Proof(
-  digests: MessageDigests,
+  digests: HashFunctionProvider,
   { secret, nonce, cnonce, uri }: DigestMd5ProofInput,
   method: 'AUTHENTICATE' | '',
 ): string {
@@ -92,7 +92,7 @@ export function bytesToLatin1(bytes: Uint8Array): string {
   return text;
 }
 
-function md5(digests: MessageDigests, bytes: Uint8Array): Uint8Array {
+function md5(digests: HashFunctionProvider, bytes: Uint8Array): Uint8Array {
   const hash = digests.digest('MD5', bytes);
   if (hash === null) throw new InvariantError('MD5 was not checked at the start');
   return hash;
@@ -102,7 +102,7 @@ function md5(digests: MessageDigests, bytes: Uint8Array): Uint8Array {
  * Encodes text for hashing: as ISO 8859-1 if possible, and otherwise as UTF-8. RFC 2831 requires this regardless of the
  * negotiated charset.
  */
-function latin1OrUtf8(text: string): Uint8Array {
+function encodeLatin1OrUtf8(text: string): Uint8Array {
   const units = Array.from({ length: text.length }, (_, at) => text.charCodeAt(at));
   return units.every((unit) => unit <= 0xff) ? Uint8Array.from(units) : encodeUtf8(text);
 }

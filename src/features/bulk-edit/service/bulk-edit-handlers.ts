@@ -3,11 +3,11 @@
 import { MAX_BULK_EDIT_BYTES, type BulkEditNode } from '../contract.ts';
 import { isKeeperError } from '../../../core/model/errors.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import type { IdentityDeps } from '../../../app/service/acl/identities.ts';
+import type { SessionIdentityLookupDeps } from '../../../app/service/acl/identities.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
-import type { HandlersOf } from '../../../app/service/context.ts';
+import type { CommandHandlersFor } from '../../../app/service/context.ts';
 import type { UndoJournal } from '../../../app/service/history/journal.ts';
-import type { PlatformPorts } from '../../../app/service/ports.ts';
+import type { PlatformAdapters } from '../../../app/service/ports.ts';
 import type { NodeSourceRegistry } from '../../../app/service/sources/source-registry.ts';
 import { writeAcls } from './write-acls.ts';
 import { writeValues } from './write-values.ts';
@@ -15,11 +15,11 @@ import { writeValues } from './write-values.ts';
 const MAX_CONCURRENCY = 16;
 
 export interface BulkEditDeps {
-  readonly ports: Pick<PlatformPorts, 'transfer' | 'clock'>;
+  readonly ports: Pick<PlatformAdapters, 'transfer' | 'clock'>;
   readonly connections: ConnectionsService;
   readonly sources: NodeSourceRegistry;
   readonly journal: UndoJournal;
-  readonly identityParts: IdentityDeps;
+  readonly identityParts: SessionIdentityLookupDeps;
 }
 
 export const createBulkEditHandlers = ({
@@ -28,7 +28,7 @@ export const createBulkEditHandlers = ({
   sources,
   journal,
   identityParts: identityDeps,
-}: BulkEditDeps): HandlersOf<'bulkEdit.read' | 'bulkEdit.writeValues' | 'bulkEdit.writeAcl'> => ({
+}: BulkEditDeps): CommandHandlersFor<'bulkEdit.read' | 'bulkEdit.writeValues' | 'bulkEdit.writeAcl'> => ({
   async 'bulkEdit.read'({ connectionId, paths, part }, { signal }) {
     const source = sources.get(connectionId);
     let bytes = 0;

@@ -6,7 +6,7 @@
 import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { CommandParams, CommandResult } from '../../../app/contract/contract.ts';
-import { resolveAuthEntries } from '../../../core/model/acl-change.ts';
+import { expandAuthSchemeAclEntries } from '../../../core/model/acl-change.ts';
 import type { SessionIdentities } from '../../../core/model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
 import { consoleCommandFormatters } from '../../../core/model/console-equivalent.ts';
@@ -17,13 +17,13 @@ import { throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
 import { hashAcl } from '../../../core/transfer/hashes.ts';
-import { getSessionIdentities, type IdentityDeps } from '../../../app/service/acl/identities.ts';
-import { setAclOnce } from '../../../app/service/acl/set-acl-once.ts';
-import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
+import { getSessionIdentities, type SessionIdentityLookupDeps } from '../../../app/service/acl/identities.ts';
+import { setAclAtMostOnce } from '../../../app/service/acl/set-acl-once.ts';
+import type { ActiveEnsembleConnection } from '../../../app/service/connections/open-connection.ts';
 import { toFailure } from '../../../app/service/failure.ts';
 import { readBeforeImage } from '../../../app/service/history/read-before-image.ts';
-import type { UndoJournal, OpenJournalOperation } from '../../../app/service/history/journal.ts';
-import { mayWriteHaveApplied } from '../../../app/service/history/write-recorder.ts';
+import type { UndoJournal, InProgressJournalOperation } from '../../../app/service/history/journal.ts';
+import { isFailedWriteOutcomeUnknown } from '../../../app/service/history/write-recorder.ts';
 
 const MAX_CONCURRENCY = 16;
 /**
@@ -36,15 +36,15 @@ type AclTarget = CommandParams<'bulkEdit.writeAcl'>['nodes'][number];
 type WriteAclsResult = CommandResult<'bulkEdit.writeAcl'>;
 
 export interface WriteAclsDeps {
-  readonly identityParts: IdentityDeps;
+  readonly identityParts: SessionIdentityLookupDeps;
   readonly tools: TransferPlatformUtils;
   readonly clock: Clock;
 }
 
 interface WriteContext {
-  readonly connection: OpenConnection;
+  readonly connection: ActiveEnsembleConnection;
   readonly clock: Clock;
-  readonly operation: OpenJournalOperation;
+  readonly operation: InProgressJournalOperation;
   readonly acl: readonly Acl[];
   /** The hash of the ACL that the server will store. Undo uses it to recognize this write. */
   readonly aclHash: string | null;
@@ -61,7 +61,7 @@ interface WriteContext {
  * @throws A connection error, a session error or CancelledError.
  */
 export async function writeAcls(
-  connection: OpenConnection,
+  connection: ActiveEnsembleConnection,
   journal: UndoJournal,
   { acl, nodes }: CommandParams<'bulkEdit.writeAcl'>,
   signal: CancelSignal,
@@ -76,7 +76,7 @@ export async function writeAcls(
   if (changed.length > 0) return outcome;
 
   const identities = await getSessionIdentities(identityDeps, connection);
-  const aclHash = hashAcl(tools, resolveAuthEntries(acl, identities));
+  const aclHash = hashAcl(tools, expandAuthSchemeAclEntries(acl, identities));
   const { name: ensemble, id: profileId } = connection.profile;
   const below = nodes.every(({ path }) => path !== commonAncestor) ? { below: true as const } : {};
   const operation = await journal.begin({ ensemble, profileId, kind: 'setAcl', path: commonAncestor, ...below });
@@ -94,7 +94,7 @@ export async function writeAcls(
 
 /** Returns the paths of the znodes that no longer match the preview. */
 async function findChanged(
-  { client }: OpenConnection,
+  { client }: ActiveEnsembleConnection,
   targets: readonly AclTarget[],
   signal: CancelSignal,
 ): Promise<string[]> {
@@ -132,16 +132,16 @@ async function writeBatch(context: WriteContext, targets: readonly AclTarget[]):
       // Skip a znode whose previous state could not be read, because the change could not be undone.
       if (image === null) throw new KeeperError(ErrorCode.NoAuth, path);
       if (image.stat.czxid !== target.czxid) throw new KeeperError(ErrorCode.BadVersion, path);
-      const { stat, reply } = await setAclOnce(client, clock, { ...target, acl, identities }, signal);
+      const { stat, reply } = await setAclAtMostOnce(client, clock, { ...target, acl, identities }, signal);
       feed.addWrite('setACL', path, reply, `aversion ${stat.aversion}`, consoleCommandFormatters.setAcl(path, acl));
       notes.locks.delete(path);
       outcome.written++;
     } catch (error) {
-      if (!mayWriteHaveApplied(error)) operation.discard(path, 'setAcl');
+      if (!isFailedWriteOutcomeUnknown(error)) operation.discard(path, 'setAcl');
       if (error instanceof KeeperError) outcome.refused.push(toFailure(error, path));
       else fatalErrors.push(error);
     }
   });
-  if (fatalErrors.length > 0) throw fatalErrors.find(mayWriteHaveApplied) ?? fatalErrors[0];
+  if (fatalErrors.length > 0) throw fatalErrors.find(isFailedWriteOutcomeUnknown) ?? fatalErrors[0];
   throwIfCancelled(signal);
 }

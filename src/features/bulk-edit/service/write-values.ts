@@ -13,19 +13,19 @@ import { ConnectionLostError, ZooError, isKeeperError } from '../../../core/mode
 import { determineWriteOutcome } from '../../../core/model/write-outcome.ts';
 import { findCommonAncestor } from '../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import type { BeforeImage } from '../../../core/transfer/api.ts';
+import type { ZnodeBeforeImage } from '../../../core/transfer/api.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
 import { hashNodeData } from '../../../core/transfer/hashes.ts';
-import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
+import type { ActiveEnsembleConnection } from '../../../app/service/connections/open-connection.ts';
 import { toFailure } from '../../../app/service/failure.ts';
-import { mayWriteHaveApplied } from '../../../app/service/history/write-recorder.ts';
-import type { UndoJournal, OpenJournalOperation } from '../../../app/service/history/journal.ts';
+import { isFailedWriteOutcomeUnknown } from '../../../app/service/history/write-recorder.ts';
+import type { UndoJournal, InProgressJournalOperation } from '../../../app/service/history/journal.ts';
 import { readAfterLostReply } from '../../../app/service/nodes/after-lost-reply.ts';
 import { readNodeValue } from '../../../app/service/nodes/read-write.ts';
 import { readNodeWithDataAndAcl } from '../../../app/service/nodes/full-node.ts';
 
-export interface WriteValuesDeps {
-  readonly connection: OpenConnection;
+export interface BulkValueWriteDeps {
+  readonly connection: ActiveEnsembleConnection;
   readonly journal: UndoJournal;
   readonly tools: TransferPlatformUtils;
   readonly clock: Clock;
@@ -34,7 +34,7 @@ export interface WriteValuesDeps {
 /** A change, together with the state of its znode before the write. */
 interface PreparedChange {
   readonly change: BulkValueChange;
-  readonly image: BeforeImage;
+  readonly image: ZnodeBeforeImage;
 }
 
 const MAX_CONCURRENT_READS = 16;
@@ -52,7 +52,7 @@ const MAX_TRANSACTION_NODES = 500;
  *   are thrown only if no znode was written.
  */
 export async function writeValues(
-  deps: WriteValuesDeps,
+  deps: BulkValueWriteDeps,
   changes: readonly BulkValueChange[],
   signal: CancelSignal,
 ): Promise<BulkWriteOutcome> {
@@ -62,7 +62,7 @@ export async function writeValues(
     changes,
     MAX_CONCURRENT_READS,
     signal,
-    async ({ path, data }): Promise<BeforeImage | null> => {
+    async ({ path, data }): Promise<ZnodeBeforeImage | null> => {
       const node = await readNodeWithDataAndAcl(connection.client, path, signal);
       return node && { path, action: 'setData', ...node, after: hashNodeData(tools, data) };
     },
@@ -83,7 +83,7 @@ export async function writeValues(
   const run = new BatchWriter(connection, operation, deps.clock);
   try {
     for (const batch of splitIntoTransactions(
-      changes.map((change, index) => ({ change, image: images[index] as BeforeImage })),
+      changes.map((change, index) => ({ change, image: images[index] as ZnodeBeforeImage })),
       Math.min(MAX_TRANSACTION_BYTES, profile.juteMaxBuffer / 2),
     )) {
       if (!(await run.write(batch, signal))) {
@@ -105,7 +105,7 @@ export async function writeValues(
   } catch (error) {
     const outcome = { written: run.written, path: commonAncestor, changed: [] };
     if (isKeeperError(error, 'NoAuth', 'QuotaExceeded')) return { ...outcome, refused: toFailure(error) };
-    if (!(error instanceof ZooError) || (run.written === 0 && !mayWriteHaveApplied(error))) throw error;
+    if (!(error instanceof ZooError) || (run.written === 0 && !isFailedWriteOutcomeUnknown(error))) throw error;
     const { unconfirmed } = run;
     return { ...outcome, stopped: toFailure(error), ...(unconfirmed.length > 0 && { unconfirmed }) };
   } finally {
@@ -115,14 +115,14 @@ export async function writeValues(
 }
 
 class BatchWriter {
-  readonly #connection: OpenConnection;
-  readonly #operation: OpenJournalOperation;
+  readonly #connection: ActiveEnsembleConnection;
+  readonly #operation: InProgressJournalOperation;
   readonly #clock: Clock;
   written = 0;
   /** The paths of a transaction that may or may not have been applied. */
   unconfirmed: string[] = [];
 
-  constructor(connection: OpenConnection, operation: OpenJournalOperation, clock: Clock) {
+  constructor(connection: ActiveEnsembleConnection, operation: InProgressJournalOperation, clock: Clock) {
     this.#connection = connection;
     this.#operation = operation;
     this.#clock = clock;
@@ -140,7 +140,7 @@ class BatchWriter {
       const ops = changes.map(({ path, data, version }) => Op.setData(path, data, version));
       this.#countWritten(changes, (await this.#connection.client.multi(ops, { signal })).reply);
     } catch (error) {
-      const applied = mayWriteHaveApplied(error) ? await this.#wasApplied(changes) : false;
+      const applied = isFailedWriteOutcomeUnknown(error) ? await this.#wasApplied(changes) : false;
       if (applied === true) {
         this.#countWritten(changes, null);
         return true;
@@ -189,14 +189,14 @@ class BatchWriter {
   }
 }
 
-function matchesPreview({ version, shown }: BulkValueChange, node: Pick<BeforeImage, 'stat'> | null): boolean {
+function matchesPreview({ version, shown }: BulkValueChange, node: Pick<ZnodeBeforeImage, 'stat'> | null): boolean {
   return (
     node !== null && node.stat.version === version && node.stat.czxid === shown.czxid && node.stat.ctime === shown.ctime
   );
 }
 
 function readCurrentValues(
-  connection: OpenConnection,
+  connection: ActiveEnsembleConnection,
   changes: readonly BulkValueChange[],
   signal: CancelSignal,
 ): Promise<BulkWriteOutcome['changed']> {

@@ -7,7 +7,7 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import {
   toCanonicalAclKey,
   assessAclChange,
-  resolveAuthEntries,
+  expandAuthSchemeAclEntries,
   risksLockout,
 } from '../../../core/model/acl-change.ts';
 import { getEffectivePermissions } from '../../../core/model/acl-rights.ts';
@@ -57,7 +57,7 @@ watch(
 /** The ACL that the server will store, or null while the table is empty or invalid. */
 const resolvedAcl = computed(() => {
   if (session.value === null || hasBlockingAclProblem(acl.value, state.identities)) return null;
-  return resolveAuthEntries(acl.value, session.value);
+  return expandAuthSchemeAclEntries(acl.value, session.value);
 });
 const rows = computed(() =>
   state.nodes.map((node): NodeChangePreview | SkippedNodePreview => {

@@ -18,9 +18,9 @@ import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
 import { useUndoToastAction } from '../../../app/view/components/history/use-undo-action.ts';
-import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
+import { useZnodeEditRestrictions } from '../../../app/view/components/node/use-node-access.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
-import { isNodeChangePreview, type NodeChangePreview, type SkippedNodePreview } from './preview-rows.ts';
+import { isPreviewOfChangedZnode, type NodeChangePreview, type SkippedNodePreview } from './preview-rows.ts';
 import BulkEditPreview from './BulkEditPreview.vue';
 
 const {
@@ -43,7 +43,7 @@ const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const toasts = useToastsStore();
 const undoAction = useUndoToastAction();
-const access = useNodeAccess(
+const access = useZnodeEditRestrictions(
   () => connectionId,
   () => '/',
 );
@@ -55,11 +55,11 @@ const typedName = ref<string>('');
 const sortedNodes = computed(() => {
   const flaggedPaths = new Set([...state.late, ...state.uncertain, ...state.refused.map(({ path }) => path)]);
   const rank = (node: Node | SkippedNodePreview): number =>
-    flaggedPaths.has(node.path) ? 0 : isNodeChangePreview(node) ? 1 : 2;
+    flaggedPaths.has(node.path) ? 0 : isPreviewOfChangedZnode(node) ? 1 : 2;
   return nodes.toSorted((a, b) => rank(a) - rank(b));
 });
 const includedNodes = computed(() =>
-  nodes.filter((node): node is Node => isNodeChangePreview(node) && !leftOut.value.names.has(node.path)),
+  nodes.filter((node): node is Node => isPreviewOfChangedZnode(node) && !leftOut.value.names.has(node.path)),
 );
 function excludePaths(paths: readonly string[]): void {
   if (paths.length === 0) return;

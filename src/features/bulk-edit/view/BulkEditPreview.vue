@@ -7,7 +7,7 @@ import VirtualList from '../../../app/view/components/base/VirtualList.vue';
 import RowCheckbox from '../../../app/view/components/patterns/RowCheckbox.vue';
 import { formatSnippetForDisplay } from '../../../app/view/components/patterns/highlighted-snippet.ts';
 import HighlightedText from '../../../app/view/components/patterns/HighlightedText.vue';
-import { isNodeChangePreview, type NodeChangePreview, type SkippedNodePreview } from './preview-rows.ts';
+import { isPreviewOfChangedZnode, type NodeChangePreview, type SkippedNodePreview } from './preview-rows.ts';
 
 const ROW_HEIGHT_PX = 24;
 
@@ -33,7 +33,7 @@ interface PreviewRow {
 /** For each znode, the index of the first list row that follows the znode's own rows. */
 const rowEnds = computed(() => {
   let rows = 0;
-  return nodes.map((node) => (rows += isNodeChangePreview(node) ? 1 + 2 * node.places : 1));
+  return nodes.map((node) => (rows += isPreviewOfChangedZnode(node) ? 1 + 2 * node.places : 1));
 });
 
 function rowAt(at: number): PreviewRow {
@@ -42,11 +42,11 @@ function rowAt(at: number): PreviewRow {
 }
 
 const sideOf = ({ line }: PreviewRow): 'goes' | 'comes' => (line % 2 === 1 ? 'goes' : 'comes');
-const isIncluded = ({ node }: PreviewRow): boolean => isNodeChangePreview(node) && !leftOut.has(node.path);
+const isIncluded = ({ node }: PreviewRow): boolean => isPreviewOfChangedZnode(node) && !leftOut.has(node.path);
 
 function toggle(at: number): void {
   const node = at >= 0 && at < (rowEnds.value.at(-1) ?? 0) ? rowAt(at).node : null;
-  if (node !== null && isNodeChangePreview(node)) emit('toggle', node.path);
+  if (node !== null && isPreviewOfChangedZnode(node)) emit('toggle', node.path);
 }
 </script>
 
@@ -67,15 +67,20 @@ function toggle(at: number): void {
     @keydown.space.prevent="toggle(activeIndex)"
   >
     <span v-if="item.line === 0" class="line node">
-      <RowCheckbox :class="{ unseen: !isNodeChangePreview(item.node) }" :state="isIncluded(item) ? 'all' : 'none'" />
+      <RowCheckbox
+        :class="{ unseen: !isPreviewOfChangedZnode(item.node) }"
+        :state="isIncluded(item) ? 'all' : 'none'"
+      />
       <span class="path mono truncate" :title="escapeForDisplay(item.node.path)">{{
         escapeForDisplay(item.node.path)
       }}</span>
       <span v-if="late.includes(item.node.path)" class="late">{{ t('bulkEdit.readAgain') }}</span>
-      <span v-if="isNodeChangePreview(item.node)" class="why">{{ isIncluded(item) ? '' : t('bulkEdit.leftOut') }}</span>
+      <span v-if="isPreviewOfChangedZnode(item.node)" class="why">{{
+        isIncluded(item) ? '' : t('bulkEdit.leftOut')
+      }}</span>
       <span v-else-if="item.node.stays" class="why">{{ t(`bulkEdit.stays.${item.node.stays}`) }}</span>
     </span>
-    <span v-else-if="isNodeChangePreview(item.node)" class="line place">
+    <span v-else-if="isPreviewOfChangedZnode(item.node)" class="line place">
       <span class="mono why">{{ sideOf(item) === 'goes' ? '-' : '+' }}</span>
       <HighlightedText
         :tone="sideOf(item)"

@@ -9,12 +9,12 @@ import {
   createSetPropertyEdit,
 } from '../../../app/view/editor/value/value-edits.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import type { ValueSearchTerm } from '../../../app/view/stores/dialogs.ts';
+import type { ZnodeDataSearchTerm } from '../../../app/view/stores/dialogs.ts';
 import { useBulkEdit } from './store.ts';
 import Checkbox from '../../../app/view/components/base/Checkbox.vue';
 import SegmentedSwitch from '../../../app/view/components/base/SegmentedSwitch.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
+import { useZnodeEditRestrictions } from '../../../app/view/components/node/use-node-access.ts';
 import BulkEditDialog from './BulkEditDialog.vue';
 import NoticeBar from '../../../app/view/components/node/NoticeBar.vue';
 import { createCachingValueDecoder, previewValueEdit } from './preview-rows.ts';
@@ -25,10 +25,10 @@ const {
   connectionId,
   paths,
   sought = undefined,
-} = defineProps<{ connectionId: string; paths: readonly string[]; sought?: ValueSearchTerm | undefined }>();
+} = defineProps<{ connectionId: string; paths: readonly string[]; sought?: ZnodeDataSearchTerm | undefined }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
-const access = useNodeAccess(
+const access = useZnodeEditRestrictions(
   () => connectionId,
   () => '/',
 );

@@ -9,7 +9,7 @@ import {
   decodeValueLayers,
   type DecodedValue,
 } from '../../../core/values/decode-value.ts';
-import { nullOnValueError } from '../../../core/values/value-error.ts';
+import { returnNullOnValueError } from '../../../core/values/value-error.ts';
 import { isTextEncodingLayer } from '../../../app/view/editor/value/layered-value.ts';
 import { encodeUtf8Text, decodeUtf8Text } from '../../../app/view/editor/value/utf8-text.ts';
 import { applyTextSplices, type TextSplice, type ValueEditFn } from '../../../app/view/editor/value/value-edits.ts';
@@ -53,7 +53,7 @@ export interface SkippedNodePreview {
     | null;
 }
 
-export const isNodeChangePreview = <C extends NodeChangePreview>(node: C | SkippedNodePreview): node is C =>
+export const isPreviewOfChangedZnode = <C extends NodeChangePreview>(node: C | SkippedNodePreview): node is C =>
   'places' in node;
 
 type ValueNode = Extract<BulkEditNode, { kind: 'value' }>;
@@ -96,12 +96,12 @@ export function previewValueEdit(
   if (decoded.stopped?.fault === 'tooLarge') return { path, stays: 'packed' };
   const decodedPreview = previewContentEdit(node, decoded, edit, bytesMax);
   const [outermost] = decoded.layers;
-  if (isNodeChangePreview(decodedPreview) || decodedPreview.stays !== 'notThere' || outermost?.name !== 'base64')
+  if (isPreviewOfChangedZnode(decodedPreview) || decodedPreview.stays !== 'notThere' || outermost?.name !== 'base64')
     return decodedPreview;
   // The decoded text has no match, so also try the edit on the base64 text itself. Accept that result only if the whole
   // text matches, because replacing a part of base64 text would corrupt the value.
   const storedPreview = previewContentEdit(node, { layers: [], bytes: outermost.outer, stopped: null }, edit, bytesMax);
-  const firstDiff = isNodeChangePreview(storedPreview) ? storedPreview.getDiff(0).goes : null;
+  const firstDiff = isPreviewOfChangedZnode(storedPreview) ? storedPreview.getDiff(0).goes : null;
   return firstDiff?.before === '' && /^=*$/.test(firstDiff.after) ? storedPreview : decodedPreview;
 }
 
@@ -118,7 +118,7 @@ function createLazyEncoder(
   bytesMax: number,
 ): (() => Uint8Array<ArrayBuffer>) | 'unwritable' | 'tooLarge' {
   const compressionLayers = layers.filter(({ name }) => !isTextEncodingLayer(name));
-  const encoded = nullOnValueError(() =>
+  const encoded = returnNullOnValueError(() =>
     reencodeValueLayers({ layers: layers.slice(compressionLayers.length) }, content),
   );
   if (encoded === null) return 'unwritable';

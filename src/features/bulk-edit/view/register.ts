@@ -13,7 +13,7 @@ declare module '../../../app/view/stores/dialogs.ts' {
     changeAcls: {
       readonly connectionId: string;
       readonly paths: readonly string[];
-      readonly found?: SearchResultSelection | undefined;
+      readonly found?: ZnodesSelectedFromSearch | undefined;
     };
   }
 }

@@ -9,8 +9,8 @@ import type { Failure } from '../../../app/contract/shapes.ts';
 import type { Acl } from '../../../core/model/acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { findCommonAncestor } from '../../../core/model/znode-path.ts';
-import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
-import { UnconfirmedWrites, type UnconfirmedWriteResults } from './unconfirmed-writes.ts';
+import { getBackend, toUiFailure, isCallCancelledError } from '../../../app/view/stores/backend.ts';
+import { UnconfirmedWriteTracker, type UnconfirmedWriteOutcomes } from './unconfirmed-writes.ts';
 
 export { MAX_BULK_EDIT_NODES };
 
@@ -53,7 +53,7 @@ interface NewValue extends PreviewedNode {
 interface WriteContext {
   readonly connectionId: string;
   readonly state: BulkEditState;
-  readonly unconfirmed: UnconfirmedWrites;
+  readonly unconfirmed: UnconfirmedWriteTracker;
   readonly signal: AbortSignal;
 }
 
@@ -89,7 +89,7 @@ async function writeValues(context: WriteContext, nodes: readonly NewValue[]): P
     for (const path of applied) writtenPaths.add(path);
     state.late = outcome.changed.map(({ path }) => path).filter((path) => !applied.has(path) && !uncertain.has(path));
   } catch (thrown) {
-    if (!isCancelledCall(thrown)) state.failure = toUiFailure(thrown);
+    if (!isCallCancelledError(thrown)) state.failure = toUiFailure(thrown);
   }
   return { written: writtenPaths.size, path: outcome.path, whole: changes.every(({ path }) => writtenPaths.has(path)) };
 }
@@ -117,7 +117,7 @@ async function reloadValues({
   state,
   unconfirmed,
   signal,
-}: WriteContext): Promise<UnconfirmedWriteResults> {
+}: WriteContext): Promise<UnconfirmedWriteOutcomes> {
   const paths = state.nodes.map(({ path }) => path);
   const { nodes } = await getBackend().call('bulkEdit.read', { connectionId, paths, part: 'value' }, { signal });
   const resolved = unconfirmed.resolve(nodes);
@@ -138,7 +138,7 @@ export function useBulkEdit(connectionId: string, paths: readonly string[], part
     failure: null,
     busy: null,
   });
-  const unconfirmed = new UnconfirmedWrites();
+  const unconfirmed = new UnconfirmedWriteTracker();
   const abort = new AbortController();
   const options = { signal: abort.signal };
   onScopeDispose(() => abort.abort());
@@ -148,7 +148,7 @@ export function useBulkEdit(connectionId: string, paths: readonly string[], part
     try {
       return await work();
     } catch (thrown) {
-      if (!isCancelledCall(thrown)) state.failure = toUiFailure(thrown);
+      if (!isCallCancelledError(thrown)) state.failure = toUiFailure(thrown);
       return null;
     } finally {
       state.busy = null;

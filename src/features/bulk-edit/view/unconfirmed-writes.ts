@@ -6,14 +6,14 @@
 import type { BulkEditNode } from '../contract.ts';
 import { determineWriteOutcome, type WriteAttempt } from '../../../core/model/write-outcome.ts';
 
-export interface UnconfirmedWriteResults {
+export interface UnconfirmedWriteOutcomes {
   /** The paths of the znodes that contain exactly the bytes that were sent. */
   readonly applied: Set<string>;
   /** The paths of the znodes that were overwritten after the attempt, and may or may not contain the change. */
   readonly uncertain: Set<string>;
 }
 
-export class UnconfirmedWrites {
+export class UnconfirmedWriteTracker {
   readonly #attempts = new Map<string, WriteAttempt[]>();
 
   add(path: string, attempt: WriteAttempt): void {
@@ -21,8 +21,8 @@ export class UnconfirmedWrites {
   }
 
   /** Determines the result of each attempted write by comparing it with the znodes as they were just read. */
-  resolve(nodes: readonly BulkEditNode[]): UnconfirmedWriteResults {
-    const resolved: UnconfirmedWriteResults = { applied: new Set(), uncertain: new Set() };
+  resolve(nodes: readonly BulkEditNode[]): UnconfirmedWriteOutcomes {
+    const resolved: UnconfirmedWriteOutcomes = { applied: new Set(), uncertain: new Set() };
     for (const node of nodes) {
       if (node.kind !== 'value') continue;
       const verdicts = (this.#attempts.get(node.path) ?? []).map((attempt) => determineWriteOutcome(attempt, node));

@@ -10,17 +10,17 @@ import type {
   SimulatedLeaderFault,
   ProtocolEventKind,
   ProtocolSimulationResult,
-  ProtocolStep,
+  ProtocolSimulationStep,
 } from '../contract.ts';
 
 /**
  * The leader has the highest id. When all servers have the same last zxid, ZooKeeper elects the one with the highest
  * id.
  */
-export const LEADER_MACHINE_ID = 3;
-export const MACHINE_IDS = [1, 2, 3] as const;
+export const SIMULATED_LEADER_ID = 3;
+export const SIMULATED_MACHINE_IDS = [1, 2, 3] as const;
 /** How long a machine waits for a reply from another machine. */
-export const MACHINE_TIMEOUT_MS = 500;
+export const SIMULATED_REPLY_TIMEOUT_MS = 500;
 const DELAY_MS = 10;
 /** The length of each of the three phases: before the write, during the fault, and after the leader returns. */
 const PHASE_MS = 5_000;
@@ -71,11 +71,11 @@ class Simulation<Message> {
   readonly #fault: SimulatedLeaderFault;
   readonly #moment: number;
   readonly #machines: SimulatedMachine<Message>[];
-  readonly #decisions: (CommitDecision | null)[] = MACHINE_IDS.map(() => null);
+  readonly #decisions: (CommitDecision | null)[] = SIMULATED_MACHINE_IDS.map(() => null);
   readonly #timers = new Map<number, () => void>();
   readonly #eventQueue: { readonly atMs: number; readonly run: () => void }[] = [];
   /** The recorded steps. Null until the write is requested. */
-  #steps: ProtocolStep[] | null = null;
+  #steps: ProtocolSimulationStep[] | null = null;
   #nowMs = 0;
   #leaderActions = 0;
   #leaderFaulted = false;
@@ -83,19 +83,19 @@ class Simulation<Message> {
   constructor(protocol: SimulatedProtocol<Message>, fault: SimulatedLeaderFault, moment: number) {
     this.#fault = fault;
     this.#moment = moment;
-    this.#machines = MACHINE_IDS.map((id) => protocol(this.#createEnvironment(id)));
+    this.#machines = SIMULATED_MACHINE_IDS.map((id) => protocol(this.#createEnvironment(id)));
   }
 
   run(): SimulationResult {
-    const leader = this.#machine(LEADER_MACHINE_ID);
+    const leader = this.#machine(SIMULATED_LEADER_ID);
     this.#runPhase(() => this.#machines.forEach((machine) => machine.start?.()));
-    const steps: ProtocolStep[] = (this.#steps = []);
+    const steps: ProtocolSimulationStep[] = (this.#steps = []);
     this.#runPhase(() => leader.request());
     const meanwhile = [...this.#decisions];
-    const blocked = MACHINE_IDS.filter((id) => id !== LEADER_MACHINE_ID && this.#machine(id).waits);
+    const blocked = SIMULATED_MACHINE_IDS.filter((id) => id !== SIMULATED_LEADER_ID && this.#machine(id).waits);
     if (this.#leaderFaulted) {
       this.#leaderFaulted = false;
-      steps.push({ kind: 'happening', machine: LEADER_MACHINE_ID, what: 'back' });
+      steps.push({ kind: 'happening', machine: SIMULATED_LEADER_ID, what: 'back' });
       this.#runPhase(() => {
         if (this.#fault === 'killed') leader.start?.();
         for (const machine of this.#machines) if (machine.waits) machine.retry?.();
@@ -128,10 +128,10 @@ class Simulation<Message> {
     this.#nowMs = endMs;
   }
 
-  #recordStep(id: number, step: ProtocolStep): void {
+  #recordStep(id: number, step: ProtocolSimulationStep): void {
     if (this.#steps === null) return;
     this.#steps.push(step);
-    if (id !== LEADER_MACHINE_ID || ++this.#leaderActions !== this.#moment || this.#fault === 'none') return;
+    if (id !== SIMULATED_LEADER_ID || ++this.#leaderActions !== this.#moment || this.#fault === 'none') return;
     this.#leaderFaulted = true;
     this.#steps.push({ kind: 'happening', machine: id, what: this.#fault });
     if (this.#fault === 'cut') return;
@@ -149,10 +149,10 @@ class Simulation<Message> {
       from,
       to,
       label: label ?? '',
-      lost: this.#leaderFaulted && (from === LEADER_MACHINE_ID || to === LEADER_MACHINE_ID),
+      lost: this.#leaderFaulted && (from === SIMULATED_LEADER_ID || to === SIMULATED_LEADER_ID),
     };
     this.#schedule(DELAY_MS, () => {
-      step.lost ||= this.#leaderFaulted && to === LEADER_MACHINE_ID;
+      step.lost ||= this.#leaderFaulted && to === SIMULATED_LEADER_ID;
       if (!step.lost) this.#machine(to).receive(from, message);
     });
     if (label !== null) this.#recordStep(from, step);
@@ -165,7 +165,7 @@ class Simulation<Message> {
     return {
       id,
       note,
-      others: MACHINE_IDS.filter((other) => other !== id).reverse(),
+      others: SIMULATED_MACHINE_IDS.filter((other) => other !== id).reverse(),
       get nowMs() {
         return now();
       },
@@ -203,8 +203,8 @@ export const runSimulation = <Message>(
  * Sets a timer that calls `callback` if the machine has not decided on commit or abort by then. Machines with lower ids
  * wait longer, so that only one machine reacts at a time.
  */
-export function setUndecidedTimeout<Message>(env: SimulatedMachineEnvironment<Message>, callback: () => void): void {
-  env.setTimer(MACHINE_TIMEOUT_MS * (LEADER_MACHINE_ID + 1 - env.id), () => {
+export function setDecisionTimeout<Message>(env: SimulatedMachineEnvironment<Message>, callback: () => void): void {
+  env.setTimer(SIMULATED_REPLY_TIMEOUT_MS * (SIMULATED_LEADER_ID + 1 - env.id), () => {
     if (env.decision !== null) return;
     env.note('timeout');
     callback();

@@ -9,11 +9,11 @@ import { joinPath } from '../../../core/model/znode-path.ts';
 import { simulateProtocolUnderFault } from '../core/run-protocol.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
-import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
+import type { ActiveEnsembleConnection } from '../../../app/service/connections/open-connection.ts';
 import { listDigestIds } from '../../../app/service/connections/own-digests.ts';
-import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
+import type { CommandHandlersFor, ServiceEventEmitFn } from '../../../app/service/context.ts';
 import { readInheritedAcl } from '../../../app/service/nodes/ancestors.ts';
-import type { PlatformPorts } from '../../../app/service/ports.ts';
+import type { PlatformAdapters } from '../../../app/service/ports.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
 import { createRandomId } from '../../../app/service/util/ids.ts';
 import { runLockComparison, type LockComparisonDeps } from './lock-race.ts';
@@ -31,10 +31,10 @@ const SESSION_TIMEOUT_MS = 1_000;
 const REPLY_TIMEOUT_MS = 5_000;
 
 interface ComparisonDeps extends JobSessionDeps {
-  readonly ports: PlatformPorts;
+  readonly ports: PlatformAdapters;
   readonly openLockStore: DatabaseLockStoreFactory | undefined;
   readonly connections: ConnectionsService;
-  readonly emit: EmitEvent;
+  readonly emit: ServiceEventEmitFn;
 }
 
 /**
@@ -42,7 +42,7 @@ interface ComparisonDeps extends JobSessionDeps {
  * not have expired yet. ZooKeeper errors are ignored, because the lock's znode is a container, which the server
  * eventually removes.
  */
-async function removeLock({ client }: OpenConnection, clock: Clock, path: string): Promise<void> {
+async function removeLock({ client }: ActiveEnsembleConnection, clock: Clock, path: string): Promise<void> {
   await withTimeout(
     clock,
     REPLY_TIMEOUT_MS,
@@ -115,7 +115,7 @@ async function compareLocks(
 
 export const createComparisonHandlers = (
   deps: ComparisonDeps,
-): HandlersOf<'comparisons.protocol' | 'comparisons.locks'> => ({
+): CommandHandlersFor<'comparisons.protocol' | 'comparisons.locks'> => ({
   'comparisons.protocol': ({ protocol, fault, moment }) => simulateProtocolUnderFault(protocol, fault, moment),
   'comparisons.locks': (params, { signal }) => compareLocks(deps, params, signal),
 });

@@ -8,7 +8,7 @@ import type { Random } from '../../../core/base/random.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
-import type { LockHolderFault, LockBackend, LockComparisonResult, LockTrialResult } from '../contract.ts';
+import type { LockHolderFault, LockBackend, LockComparisonResult, LockBackendTestResult } from '../contract.ts';
 import type { Acl } from '../../../core/model/acl.ts';
 import { SessionExpiredError } from '../../../core/model/errors.ts';
 import { acquireLock } from '../../../core/recipes/client/lock.ts';
@@ -53,7 +53,7 @@ interface RaceContext extends LockComparisonDeps {
 async function raceInStore(
   { clock, fate, race, signal, elapsedMs }: RaceContext,
   store: DatabaseLockStore,
-  trial: LockTrialResult,
+  trial: LockBackendTestResult,
 ): Promise<void> {
   async function hold(): Promise<void> {
     if (fate === 'dies') return;
@@ -78,7 +78,7 @@ interface ZooKeeperContenders {
 async function raceInZooKeeper(
   { clock, random, openSession, path, acl, fate, race, signal, elapsedMs }: RaceContext,
   { holder, held, waiter }: ZooKeeperContenders,
-  trial: LockTrialResult,
+  trial: LockBackendTestResult,
 ): Promise<void> {
   async function hold(): Promise<void> {
     const session = { id: holder.sessionId, password: holder.sessionPassword };
@@ -128,7 +128,7 @@ export async function runLockComparison(
   const startMs = clock.monotonicMs();
   await Promise.all([stores.redis.tryAcquire('A', leaseMs), holder.exists(path, { signal })]);
 
-  const createTrial = (kind: LockBackend, program: string | null): LockTrialResult => ({
+  const createTrial = (kind: LockBackend, program: string | null): LockBackendTestResult => ({
     kind,
     program,
     requests: 0,

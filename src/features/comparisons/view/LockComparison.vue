@@ -4,10 +4,10 @@
  */
 import { Play, Square } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
-import type { LockHolderFault, LockBackend, LockComparisonResult, LockTrialResult } from '../contract.ts';
+import type { LockHolderFault, LockBackend, LockComparisonResult, LockBackendTestResult } from '../contract.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { useLockComparison } from './store.ts';
+import { useLockSafetyComparison } from './store.ts';
 import Badge from '../../../app/view/components/base/Badge.vue';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
@@ -16,7 +16,7 @@ import SegmentedSwitch from '../../../app/view/components/base/SegmentedSwitch.v
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
 const { duration } = useFormat();
-const { state, run, reset } = useLockComparison(connectionId);
+const { state, run, reset } = useLockSafetyComparison(connectionId);
 const holderScenario = ref<LockHolderFault>('dies');
 const scenarioOptions = computed(() =>
   (['dies', 'slow', 'paused'] as const).map((value) => ({ value, label: t(`comparisons.fates.${value}`) })),
@@ -34,7 +34,7 @@ const getBarStyle = (race: LockComparisonResult, fromMs: number, toMs: number | 
 
 function describeOutcome(
   { holderUntilMs, totalMs }: LockComparisonResult,
-  { kind, enteredMs, requests }: LockTrialResult,
+  { kind, enteredMs, requests }: LockBackendTestResult,
 ): string {
   if (enteredMs === null && state.running !== null) return t('comparisons.entry.waiting', { requests });
   const values = { requests, time: duration(enteredMs ?? totalMs) };

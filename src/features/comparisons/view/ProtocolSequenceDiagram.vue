@@ -3,10 +3,10 @@
  * A sequence diagram of the messages and events of three machines. The grid has six columns, two per machine, and each
  * machine's lifeline runs between its two columns.
  */
-import type { ProtocolStep } from '../contract.ts';
+import type { ProtocolSimulationStep } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 
-defineProps<{ steps: readonly ProtocolStep[] }>();
+defineProps<{ steps: readonly ProtocolSimulationStep[] }>();
 const { t } = useText();
 </script>
 

@@ -43,7 +43,7 @@ export function useProtocolComparison(fault: () => SimulatedLeaderFault) {
   return { state, run, protocols: COMMIT_PROTOCOL_NAMES };
 }
 
-export function useLockComparison(connectionId: string) {
+export function useLockSafetyComparison(connectionId: string) {
   const state = shallowReactive<{
     race: LockComparisonResult | null;
     running: AbortController | null;

@@ -10,7 +10,7 @@ import { KeeperError } from '../../../core/model/errors.ts';
 import { joinPath } from '../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { NodeReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
-import { asContractData } from '../../../app/service/util/plain-bytes.ts';
+import { asArrayBufferBytesOrNull } from '../../../app/service/util/plain-bytes.ts';
 
 /** The maximum size of a value that is read. For a larger value, only the size is reported. */
 export const MAX_SETTING_VALUE_BYTES = 64 * 1024;
@@ -88,7 +88,11 @@ class SettingsCollector {
       const read = await this.#sendRequest(() => this.#nodes.read(path));
       if (read === 'denied') this.settings.push({ path, stat, value: { kind: 'denied' } });
       else if (read !== null)
-        this.settings.push({ path, stat: read.stat, value: { kind: 'read', data: asContractData(read.data) } });
+        this.settings.push({
+          path,
+          stat: read.stat,
+          value: { kind: 'read', data: asArrayBufferBytesOrNull(read.data) },
+        });
     }
     if (stat.numChildren === 0) return [];
     if (stat.numChildren > maxChildren) {

@@ -10,7 +10,7 @@ import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { detectValueKind } from '../../../app/view/editor/value/value-kind.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import type { ConfigEntryData, PendingConfigEdit } from './config-edits.ts';
+import type { ConfigZnodeBytes, PendingConfigEdit } from './config-edits.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
 import { findChangedLines } from '../../../core/model/line-diff.ts';
@@ -30,7 +30,7 @@ const name = computed(() =>
 );
 const hidden = computed(() => isSecretName(name.value) && !revealed.value);
 
-function toDisplayLines(data: ConfigEntryData): readonly string[] {
+function toDisplayLines(data: ConfigZnodeBytes): readonly string[] {
   const { kind, form } = detectValueKind(data);
   if (kind === 'binary') return [t('configuration.change.binary', { size: bytes(data?.length ?? 0) })];
   return form === null ? [] : escapeForDisplay(form.text).split(/\r\n?|\n/);

@@ -5,7 +5,7 @@
  */
 import { computed, defineAsyncComponent } from 'vue';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
-import { nodeName } from '../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../core/model/znode-path.ts';
 import { findJsonSyntaxProblem } from '../../../core/values/json-text.ts';
 import { isEditableLineEnding, encodeUtf8Text, decodeUtf8Text } from '../../../app/view/editor/value/utf8-text.ts';
 import { detectValueKind } from '../../../app/view/editor/value/value-kind.ts';
@@ -17,7 +17,7 @@ import { isSameConfigData } from './config-edits.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
-import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
+import { useZnodeEditRestrictions } from '../../../app/view/components/node/use-node-access.ts';
 import DetailSection from '../../../app/view/components/patterns/DetailSection.vue';
 import DetailPane from '../../../app/view/components/patterns/DetailPane.vue';
 import ConfigEntryWatchers from './ConfigEntryWatchers.vue';
@@ -39,7 +39,7 @@ const { bytes, dateTime, number } = useFormat();
 const store = useConfigurationStore();
 const dialogs = useDialogsStore();
 const workbench = useWorkbenchStore();
-const access = useNodeAccess(
+const access = useZnodeEditRestrictions(
   () => connectionId,
   () => root,
 );
@@ -136,7 +136,11 @@ const metadata = computed(() => {
 </script>
 
 <template>
-  <DetailPane :title="escapeForDisplay(nodeName(path)) || '/'" :address="escapeForDisplay(path)" @close="emit('close')">
+  <DetailPane
+    :title="escapeForDisplay(getZnodeName(path)) || '/'"
+    :address="escapeForDisplay(path)"
+    @close="emit('close')"
+  >
     <template v-if="row.here" #address>
       <button type="button" class="link open" @click="workbench.openNode(connectionId, path)">
         {{ t('common.openNode') }}

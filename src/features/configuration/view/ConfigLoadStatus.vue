@@ -2,9 +2,9 @@
 /** Shows when the settings were read, how many requests that took, and whether the result was truncated. */
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { MAX_CONFIG_NODE_LIMIT, type ConfigSubtreeState } from './store.ts';
+import { MAX_CONFIG_ZNODE_READ_LIMIT, type ConfigSubtreeReadResult } from './store.ts';
 
-defineProps<{ reading: ConfigSubtreeState }>();
+defineProps<{ reading: ConfigSubtreeReadResult }>();
 /** The `read` event carries the maximum number of znodes to read, or undefined to keep the previous limit. */
 const emit = defineEmits<{ read: [nodesMax?: number] }>();
 const { t, count } = useText();
@@ -18,13 +18,13 @@ const { time, number } = useFormat();
       t('configuration.more', { n: number(reading.report.nodes) })
     }}</span>
     <button
-      v-if="reading.report.more && reading.nodesMax < MAX_CONFIG_NODE_LIMIT"
+      v-if="reading.report.more && reading.nodesMax < MAX_CONFIG_ZNODE_READ_LIMIT"
       type="button"
       class="link"
       :disabled="reading.busy"
-      @click="emit('read', MAX_CONFIG_NODE_LIMIT)"
+      @click="emit('read', MAX_CONFIG_ZNODE_READ_LIMIT)"
     >
-      {{ t('configuration.further', { n: number(MAX_CONFIG_NODE_LIMIT) }) }}
+      {{ t('configuration.further', { n: number(MAX_CONFIG_ZNODE_READ_LIMIT) }) }}
     </button>
   </template>
   <button type="button" class="link" :disabled="reading.busy" @click="emit('read')">

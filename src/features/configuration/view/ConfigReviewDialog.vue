@@ -6,7 +6,7 @@
  */
 import { computed, ref } from 'vue';
 import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/display-escape.ts';
-import { nodeName } from '../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../core/model/znode-path.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConfigurationStore } from './store.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
@@ -16,7 +16,7 @@ import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
 import { useAsyncActionState } from '../../../app/view/components/base/use-attempt.ts';
 import { useUndoToastAction } from '../../../app/view/components/history/use-undo-action.ts';
-import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
+import { useZnodeEditRestrictions } from '../../../app/view/components/node/use-node-access.ts';
 import ConfigEditDiff from './ConfigEditDiff.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
@@ -28,11 +28,11 @@ const undoAction = useUndoToastAction();
 
 const edits = computed(() => [...store.of(connectionId).edits.values()]);
 const root = computed(() => store.of(connectionId).here?.path ?? '/');
-const access = useNodeAccess(
+const access = useZnodeEditRestrictions(
   () => connectionId,
   () => root.value,
 );
-const name = computed(() => nodeName(root.value) || '/');
+const name = computed(() => getZnodeName(root.value) || '/');
 const hasConflicts = computed(() => edits.value.some(({ theirs }) => theirs !== undefined));
 const typedName = ref<string>('');
 const { busy, failure, attempt } = useAsyncActionState();

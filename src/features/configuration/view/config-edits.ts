@@ -6,24 +6,24 @@
 import type { ConfigEntry } from '../contract.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 
-export type ConfigEntryData = Uint8Array<ArrayBuffer> | null;
+export type ConfigZnodeBytes = Uint8Array<ArrayBuffer> | null;
 
 /** The data and stat of a znode at the time it was read. */
-export interface ConfigEntrySnapshot {
-  readonly data: ConfigEntryData;
+export interface ConfigZnodeDataAndStat {
+  readonly data: ConfigZnodeBytes;
   readonly stat: Stat;
 }
 
 export interface PendingConfigEdit {
   readonly path: string;
   /** The znode state on which the edit is based. */
-  readonly before: ConfigEntrySnapshot;
-  readonly data: ConfigEntryData;
+  readonly before: ConfigZnodeDataAndStat;
+  readonly data: ConfigZnodeBytes;
   /**
    * The znode after a conflicting change by another client. It is null if the znode was deleted, and undefined if there
    * is no conflict.
    */
-  readonly theirs: ConfigEntrySnapshot | null | undefined;
+  readonly theirs: ConfigZnodeDataAndStat | null | undefined;
 }
 
 export type PendingConfigEdits = ReadonlyMap<string, PendingConfigEdit>;
@@ -32,7 +32,7 @@ export type PendingConfigEdits = ReadonlyMap<string, PendingConfigEdit>;
  * Compares two znode values, and treats null as equal to an empty value. Typing into a null value and deleting the text
  * again therefore does not count as an edit.
  */
-export function isSameConfigData(one: ConfigEntryData, other: ConfigEntryData): boolean {
+export function isSameConfigData(one: ConfigZnodeBytes, other: ConfigZnodeBytes): boolean {
   const a = one ?? new Uint8Array(0);
   const b = other ?? new Uint8Array(0);
   return a.length === b.length && a.every((byte, index) => byte === b[index]);
@@ -42,14 +42,14 @@ const isSameNodeVersion = (one: Stat, other: Stat): boolean =>
   one.version === other.version && one.czxid === other.czxid && one.ctime === other.ctime;
 
 /** Returns the data and stat of a setting, or null if its value was not read. */
-export const toConfigEntrySnapshot = ({ stat, value }: ConfigEntry): ConfigEntrySnapshot | null =>
+export const toConfigZnodeDataAndStat = ({ stat, value }: ConfigEntry): ConfigZnodeDataAndStat | null =>
   stat === null || value.kind !== 'read' ? null : { data: value.data, stat };
 
 export function addConfigEdit(
   edits: PendingConfigEdits,
   path: string,
-  current: ConfigEntrySnapshot,
-  data: ConfigEntryData,
+  current: ConfigZnodeDataAndStat,
+  data: ConfigZnodeBytes,
 ): PendingConfigEdits {
   const next = new Map(edits);
   const existing = edits.get(path);
@@ -72,7 +72,7 @@ export function removeConfigEdits(edits: PendingConfigEdits, paths: Iterable<str
  */
 export function reconcileConfigEdits(
   edits: PendingConfigEdits,
-  currentNodes: Iterable<readonly [string, ConfigEntrySnapshot | null]>,
+  currentNodes: Iterable<readonly [string, ConfigZnodeDataAndStat | null]>,
 ): PendingConfigEdits {
   const next = new Map(edits);
   for (const [path, current] of currentNodes) {
@@ -92,7 +92,7 @@ export function reconcileConfigEdits(
  * Resolves a conflict by keeping the user's edit. The edit will overwrite the other client's version that was shown to
  * the user. If the znode changes again, that is a new conflict.
  */
-export function resolveConflictWithOwnEdit(edits: PendingConfigEdits, path: string): PendingConfigEdits {
+export function resolveConflictByKeepingUserEdit(edits: PendingConfigEdits, path: string): PendingConfigEdits {
   const edit = edits.get(path);
   return edit?.theirs == null ? edits : new Map(edits).set(path, { ...edit, before: edit.theirs, theirs: undefined });
 }

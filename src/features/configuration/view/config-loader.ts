@@ -4,13 +4,13 @@
  */
 
 import type { ConfigEntriesReport } from '../contract.ts';
-import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
-import type { ConfigViewStateRegistry, ConfigSubtreeState } from './configuration-state.ts';
-import { toConfigEntrySnapshot, reconcileConfigEdits, type ConfigEntrySnapshot } from './config-edits.ts';
+import { getBackend, toUiFailure, isCallCancelledError } from '../../../app/view/stores/backend.ts';
+import type { ConfigViewStateRegistry, ConfigSubtreeReadResult } from './configuration-state.ts';
+import { toConfigZnodeDataAndStat, reconcileConfigEdits, type ConfigZnodeDataAndStat } from './config-edits.ts';
 
-/** The number of znodes that are read at first. The user can raise the limit to `MAX_CONFIG_NODE_LIMIT`. */
-export const DEFAULT_CONFIG_NODE_LIMIT = 1_000;
-export const MAX_CONFIG_NODE_LIMIT = 20_000;
+/** The number of znodes that are read at first. The user can raise the limit to `MAX_CONFIG_ZNODE_READ_LIMIT`. */
+export const DEFAULT_CONFIG_ZNODE_READ_LIMIT = 1_000;
+export const MAX_CONFIG_ZNODE_READ_LIMIT = 20_000;
 
 type Side = 'here' | 'beside';
 
@@ -24,13 +24,13 @@ export interface ConfigLoader {
   readonly stop: (connectionId: string, side: Side) => void;
 }
 
-export const createUnloadedConfigSubtree = (connectionId: string, path: string): ConfigSubtreeState => ({
+export const createUnloadedConfigSubtree = (connectionId: string, path: string): ConfigSubtreeReadResult => ({
   connectionId,
   path,
   report: null,
   failure: null,
   busy: false,
-  nodesMax: DEFAULT_CONFIG_NODE_LIMIT,
+  nodesMax: DEFAULT_CONFIG_ZNODE_READ_LIMIT,
 });
 
 export function createConfigLoader({ of, update }: ConfigViewStateRegistry): ConfigLoader {
@@ -50,7 +50,7 @@ export function createConfigLoader({ of, update }: ConfigViewStateRegistry): Con
       controllers.set(key, controller);
       const nodeLimit = nodesMax ?? subtree.nodesMax;
       // A read that was stopped or replaced by a newer read must not update the state.
-      const updateIfLatest = (patch: Partial<ConfigSubtreeState>): boolean => {
+      const updateIfLatest = (patch: Partial<ConfigSubtreeReadResult>): boolean => {
         const isLatest = controllers.get(key) === controller;
         if (isLatest) update(connectionId, { [side]: { ...subtree, nodesMax: nodeLimit, ...patch } });
         return isLatest;
@@ -66,15 +66,15 @@ export function createConfigLoader({ of, update }: ConfigViewStateRegistry): Con
         if (isLatest && side === 'here')
           update(connectionId, { edits: reconcileConfigEdits(of(connectionId).edits, iterateSnapshots(report)) });
       } catch (thrown) {
-        updateIfLatest({ busy: false, failure: isCancelledCall(thrown) ? null : toUiFailure(thrown) });
+        updateIfLatest({ busy: false, failure: isCallCancelledError(thrown) ? null : toUiFailure(thrown) });
       }
     },
   };
 }
 
-function* iterateSnapshots({ settings }: ConfigEntriesReport): Generator<readonly [string, ConfigEntrySnapshot]> {
+function* iterateSnapshots({ settings }: ConfigEntriesReport): Generator<readonly [string, ConfigZnodeDataAndStat]> {
   for (const setting of settings) {
-    const snapshot = toConfigEntrySnapshot(setting);
+    const snapshot = toConfigZnodeDataAndStat(setting);
     if (snapshot !== null) yield [setting.path, snapshot];
   }
 }

@@ -5,7 +5,7 @@ import { maskSecretsInText } from '../../../core/values/secrets.ts';
 import { formatLayerChain, decodeValueAsText } from '../../../core/values/value-text.ts';
 import { compareNames, NATURAL_NAME_ORDER } from '../../../app/view/base/tree/name-order.ts';
 import type { ConfigEntry } from './store.ts';
-import { isSameConfigData, type ConfigEntryData, type PendingConfigEdits } from './config-edits.ts';
+import { isSameConfigData, type ConfigZnodeBytes, type PendingConfigEdits } from './config-edits.ts';
 
 export interface ConfigTableRow {
   /** The path relative to the subtree. It is empty for the root of the subtree. */
@@ -76,7 +76,7 @@ function differs(one: ConfigEntry | null, other: ConfigEntry | null): boolean | 
  *
  * @param isHidden Whether the znode is named like a secret and the user has not revealed it.
  */
-export function summarizeConfigValue(data: ConfigEntryData, isHidden: boolean): ConfigValueSummary {
+export function summarizeConfigValue(data: ConfigZnodeBytes, isHidden: boolean): ConfigValueSummary {
   if (data === null || data.length === 0) return { kind: 'none' };
   if (isHidden) return { kind: 'hidden' };
   const { text, labels } = decodeValueAsText(data, { bytesMax: MAX_DECODED_BYTES });

@@ -6,20 +6,20 @@ import { flushPendingEdits } from '../../../app/view/base/pending-edits.ts';
 import { getBackend, toUiFailure } from '../../../app/view/stores/backend.ts';
 import type { ConfigViewStateRegistry } from './configuration-state.ts';
 import {
-  toConfigEntrySnapshot,
+  toConfigZnodeDataAndStat,
   reconcileConfigEdits,
   addConfigEdit,
-  resolveConflictWithOwnEdit,
+  resolveConflictByKeepingUserEdit,
   removeConfigEdits,
-  type ConfigEntryData,
+  type ConfigZnodeBytes,
   type PendingConfigEdit,
-  type ConfigEntrySnapshot,
+  type ConfigZnodeDataAndStat,
 } from './config-edits.ts';
 
 const MAX_CONCURRENT_READS = 8;
 
 export interface ConfigWriter {
-  readonly edit: (connectionId: string, path: string, data: ConfigEntryData) => void;
+  readonly edit: (connectionId: string, path: string, data: ConfigZnodeBytes) => void;
   readonly discardEdits: (connectionId: string, paths: Iterable<string>) => void;
   /**
    * Resolves a conflict in favour of the user's edit. The edit will overwrite the version that caused the conflict. If
@@ -49,7 +49,7 @@ export function createConfigWriter(state: ConfigViewStateRegistry): ConfigWriter
   async function checkConflicts(connectionId: string): Promise<void> {
     flushPendingEdits();
     const paths = [...of(connectionId).edits.keys()];
-    const currentNodes = new Map<string, ConfigEntrySnapshot | null>();
+    const currentNodes = new Map<string, ConfigZnodeDataAndStat | null>();
     for (let at = 0; at < paths.length; at += MAX_CONCURRENT_READS) {
       await Promise.all(
         paths
@@ -66,11 +66,11 @@ export function createConfigWriter(state: ConfigViewStateRegistry): ConfigWriter
     discardEdits: (connectionId, paths) =>
       update(connectionId, { edits: removeConfigEdits(of(connectionId).edits, paths) }),
     keepMine: (connectionId, path) =>
-      update(connectionId, { edits: resolveConflictWithOwnEdit(of(connectionId).edits, path) }),
+      update(connectionId, { edits: resolveConflictByKeepingUserEdit(of(connectionId).edits, path) }),
     edit(connectionId, path, data) {
       const { edits, here } = of(connectionId);
       const setting = here?.report?.settings.find((each) => each.path === path);
-      const current = edits.get(path)?.before ?? (setting === undefined ? null : toConfigEntrySnapshot(setting));
+      const current = edits.get(path)?.before ?? (setting === undefined ? null : toConfigZnodeDataAndStat(setting));
       if (current !== null) update(connectionId, { edits: addConfigEdit(edits, path, current, data) });
     },
     async write(connectionId) {
@@ -127,7 +127,7 @@ function removeWrittenEdits(
 function applyCurrentValues(
   { of, update }: ConfigViewStateRegistry,
   connectionId: string,
-  currentNodes: ReadonlyMap<string, ConfigEntrySnapshot | null>,
+  currentNodes: ReadonlyMap<string, ConfigZnodeDataAndStat | null>,
 ): void {
   const { here, edits } = of(connectionId);
   const settings = here?.report?.settings.flatMap((setting): ConfigEntry[] => {
@@ -144,7 +144,7 @@ function applyCurrentValues(
 }
 
 /** Reads a znode. Returns null if it no longer exists. */
-async function readCurrentValue(connectionId: string, path: string): Promise<ConfigEntrySnapshot | null> {
+async function readCurrentValue(connectionId: string, path: string): Promise<ConfigZnodeDataAndStat | null> {
   try {
     return await getBackend().call('node.read', { connectionId, path, watch: false });
   } catch (thrown) {

@@ -6,10 +6,10 @@ import { shallowRef } from 'vue';
 import type { ConfigEntriesReport } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import type { PendingConfigEdits } from './config-edits.ts';
-import { deleteMapRefEntry, setMapRefEntry } from '../../../app/view/stores/map-ref.ts';
+import { deleteFromMapRef, setInMapRef } from '../../../app/view/stores/map-ref.ts';
 
 /** The result of the latest read of one subtree. */
-export interface ConfigSubtreeState {
+export interface ConfigSubtreeReadResult {
   readonly connectionId: string;
   readonly path: string;
   readonly report: ConfigEntriesReport | null;
@@ -19,9 +19,9 @@ export interface ConfigSubtreeState {
 }
 
 export interface ConfigViewState {
-  readonly here: ConfigSubtreeState | null;
+  readonly here: ConfigSubtreeReadResult | null;
   /** The subtree that the settings are compared with, or null if there is no comparison. */
-  readonly beside: ConfigSubtreeState | null;
+  readonly beside: ConfigSubtreeReadResult | null;
   readonly edits: PendingConfigEdits;
 }
 
@@ -48,11 +48,11 @@ export function createConfigViewStateRegistry(
     all: () => all.value,
     of,
     update(connectionId, patch) {
-      setMapRefEntry(all, connectionId, { ...of(connectionId), ...patch });
+      setInMapRef(all, connectionId, { ...of(connectionId), ...patch });
       if (patch.edits !== undefined) onEdited(connectionId, patch.edits);
     },
     remove(connectionId) {
-      deleteMapRefEntry(all, connectionId);
+      deleteFromMapRef(all, connectionId);
     },
   };
 }

@@ -2,10 +2,10 @@
 
 import { SlidersHorizontal } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { hasTargetNode } from '../../../app/view/base/app-commands.ts';
+import { hasCommandTargetZnode } from '../../../app/view/base/app-commands.ts';
 import { registerNodeCommand } from '../../../app/view/base/commands.ts';
 import { registerView } from '../../../app/view/base/views.ts';
-import { nodeWatchTabSlot } from '../../../app/view/components/node/extensions.ts';
+import { znodeWatchTabSlot } from '../../../app/view/components/node/extensions.ts';
 import { pointInTimeChangedListeners } from '../../../app/view/stores/source-events.ts';
 import { viewsWithUnsavedEdits } from '../../../app/view/stores/unsaved.ts';
 import { useConfigurationStore } from './store.ts';
@@ -23,7 +23,7 @@ declare module '../../../app/view/base/commands.ts' {
   }
 }
 
-nodeWatchTabSlot.addLazy(() => import('./ConfigEntryWatchers.vue'));
+znodeWatchTabSlot.addLazy(() => import('./ConfigEntryWatchers.vue'));
 viewsWithUnsavedEdits.add({
   view: 'configuration',
   listUnsavedPaths: (connectionId) => [...useConfigurationStore().of(connectionId).edits.keys()],
@@ -52,6 +52,6 @@ registerNodeCommand('asConfiguration', {
   icon: SlidersHorizontal,
   menu: 'node:subtree',
   order: 80,
-  when: hasTargetNode,
+  when: hasCommandTargetZnode,
   run: ({ connectionId, path }) => useConfigurationStore().show(connectionId, path),
 });

@@ -5,7 +5,7 @@
  */
 
 import { defineStore } from 'pinia';
-import type { NodeOwnerAndWatchers } from '../../sessions/contract.ts';
+import type { ZnodeOwnerAndWatchers } from '../../sessions/contract.ts';
 import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { getBackend } from '../../../app/view/stores/backend.ts';
 import { onTabClosed } from '../../../app/view/stores/closed-tabs.ts';
@@ -18,8 +18,8 @@ import { createConfigWriter } from './config-writer.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
 export type { ConfigEntry, ConfigEntriesReport } from '../contract.ts';
-export type { ConfigSubtreeState } from './configuration-state.ts';
-export { MAX_CONFIG_NODE_LIMIT } from './config-loader.ts';
+export type { ConfigSubtreeReadResult } from './configuration-state.ts';
+export { MAX_CONFIG_ZNODE_READ_LIMIT } from './config-loader.ts';
 
 export const useConfigurationStore = defineStore('configuration', () => {
   const connections = useConnectionsStore();
@@ -83,7 +83,7 @@ export const useConfigurationStore = defineStore('configuration', () => {
    *
    * @throws ApiError
    */
-  const fetchWatchers = (connectionId: string, path: string): Promise<NodeOwnerAndWatchers> =>
+  const fetchWatchers = (connectionId: string, path: string): Promise<ZnodeOwnerAndWatchers> =>
     getBackend().call('sessions.who', { connectionId, path, watchers: true });
 
   return { of, getConfigRoots, getInitialRoot, fetchWatchers, show, read, compare, ...writer };

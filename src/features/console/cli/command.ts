@@ -5,14 +5,14 @@ import { hasConnectionOption } from '../../../app/cli/access/access-options.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
 import { SAVED_CONNECTION_PLACEHOLDER } from '../../../app/cli/arguments.ts';
 import {
-  parseEnsembleTarget,
-  createEnsembleTargetOptions,
-  type EnsembleTargetArguments,
+  parseEnsembleConnectionArguments,
+  createEnsembleConnectionOptions,
+  type EnsembleConnectionArguments,
 } from '../../../app/cli/one-ensemble-options.ts';
 
-export interface ParsedShCommand {
+export interface ParsedShellSubcommand {
   readonly kind: 'sh';
-  readonly at: EnsembleTargetArguments;
+  readonly at: EnsembleConnectionArguments;
   /** The values of the `-c` options. */
   readonly texts: readonly string[];
   /** A single console command given as separate arguments, as zkCli accepts it. */
@@ -82,18 +82,18 @@ const createOptions = (): Option[] => [
   new Option('--dry-run', 'show what each write would do, and send none'),
   new Option('-k, --keep-going', 'go on with the next line after one that failed'),
   new Option('--zkcli', 'split each line into arguments exactly as zkCli does'),
-  ...createEnsembleTargetOptions(),
+  ...createEnsembleConnectionOptions(),
 ];
 
 /** Returns a hint to use `zooscope sh` if the argument is a zkCli command, as in `zooscope ls`. */
-export const suggestShCommandForZkCliName = (argument: string): string | undefined =>
+export const suggestShellForZkCliCommand = (argument: string): string | undefined =>
   CONSOLE_COMMANDS.includes(argument) ? `the console has it: zooscope sh <connect> ${argument}` : undefined;
 
 /**
  * Translates option aliases, and inserts `--` before a console command that is given as arguments. The flags of that
  * command, such as `-c` in `sh HOSTS create -c /a`, are then not parsed as options of `sh`.
  */
-export function normalizeShArguments(argv: readonly string[]): string[] {
+export function normalizeShellSubcommandArguments(argv: readonly string[]): string[] {
   const optionsWithValue = new Set(
     createOptions().flatMap(({ required, short, long }) => (required ? [short, long] : [])),
   );
@@ -113,9 +113,9 @@ export function normalizeShArguments(argv: readonly string[]): string[] {
  *
  * @param argv The command-line arguments. If they name a saved connection, no connect string is expected.
  */
-export function addShCommand(
+export function addShellSubcommand(
   program: Command,
-  onParsed: (command: ParsedShCommand) => void,
+  onParsed: (command: ParsedShellSubcommand) => void,
   argv: readonly string[],
   env: EnvironmentVariables,
 ): void {
@@ -135,14 +135,14 @@ export function addShCommand(
       yes = false,
       dryRun = false,
       keepGoing = false,
-    } = sh.opts<Partial<ParsedShCommand> & { command?: string[] }>();
+    } = sh.opts<Partial<ParsedShellSubcommand> & { command?: string[] }>();
     try {
       if ([texts.length > 0, words.length > 0, file !== null].filter(Boolean).length > 1) {
         throw new InvalidArgumentError(
           'commands come from one of -c, -f and the arguments. Put the whole text of -c in quotes.',
         );
       }
-      const index = parseEnsembleTarget(connect, sh.opts(), env);
+      const index = parseEnsembleConnectionArguments(connect, sh.opts(), env);
       const zkcli = sh.opts()['zkcli'] === true;
       onParsed({ kind: 'sh', at: index, texts, words, file, readOnly, yes, dryRun, keepGoing, zkcli });
     } catch (error) {

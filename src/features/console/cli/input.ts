@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import { MAX_CONSOLE_INPUT_LENGTH } from '../contract.ts';
 import { tokenizeCommands } from '../../../core/model/command-tokenizer.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { splitByQuotingMode, type QuotingMode } from '../service/quoting.ts';
+import { tokenizeCommandsWithQuotingMode, type QuotingMode } from '../service/quoting.ts';
 import type { ConsoleShell } from '../service/shell.ts';
 import { MAX_COMMAND_HISTORY_LINES } from '../service/command-history.ts';
 import type { TerminalOutput } from './terminal-output.ts';
@@ -69,7 +69,8 @@ export async function* readScriptCommands(
   for await (const line of readScriptLines(name, chunks)) {
     lineNumber++;
     [text, firstLine] = open === null ? [line, lineNumber] : [`${text}\n${line}`, firstLine];
-    if (open === null || open === '\\' || line.includes(open)) ({ open } = splitByQuotingMode(text, currentQuoting()));
+    if (open === null || open === '\\' || line.includes(open))
+      ({ open } = tokenizeCommandsWithQuotingMode(text, currentQuoting()));
     if (open === null) yield { text, line: firstLine };
     else if (text.length > MAX_CONSOLE_INPUT_LENGTH) break;
   }
@@ -156,7 +157,7 @@ export async function* readInteractiveCommands(
     };
     for (let line = waiting.shift(); line !== undefined; line = waiting.shift()) {
       const text: string = pending + line;
-      pending = splitByQuotingMode(text, shell.state.quoting).open === null ? '' : `${text}\n`;
+      pending = tokenizeCommandsWithQuotingMode(text, shell.state.quoting).open === null ? '' : `${text}\n`;
       if (pending !== '') continue;
       if (last.lines.length > 1 && text.trim() !== '') printNote(`> ${text}`);
       yield { text, discardPastedLines };

@@ -1,17 +1,22 @@
 /** Registers `zooscope sh`. */
 
-import { HELP_GROUPS, type CliRegistration } from '../../../app/cli/registration.ts';
+import { HELP_GROUPS, type CliCommandRegistration } from '../../../app/cli/registration.ts';
 import { createClientCommandDeps } from '../../../app/cli/run-context.ts';
-import { addShCommand, normalizeShArguments, suggestShCommandForZkCliName, type ParsedShCommand } from './command.ts';
+import {
+  addShellSubcommand,
+  normalizeShellSubcommandArguments,
+  suggestShellForZkCliCommand,
+  type ParsedShellSubcommand,
+} from './command.ts';
 
-export const consoleCli: CliRegistration<ParsedShCommand> = {
+export const consoleCli: CliCommandRegistration<ParsedShellSubcommand> = {
   kind: 'sh',
   names: ['sh'],
   group: HELP_GROUPS.app,
   order: 120,
-  define: addShCommand,
-  rewriteArguments: normalizeShArguments,
-  suggestAlternative: suggestShCommandForZkCliName,
+  define: addShellSubcommand,
+  rewriteArguments: normalizeShellSubcommandArguments,
+  suggestAlternative: suggestShellForZkCliCommand,
   async run(command, context) {
     const { runShCommand } = await import('./run-sh.ts');
     return runShCommand({ ...createClientCommandDeps(context), command, version: context.files.version });

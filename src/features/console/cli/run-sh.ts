@@ -9,24 +9,24 @@ import { addAbortSignal } from 'node:stream';
 import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { escapeControlCharacters, toSingleLine, escapeForDisplay } from '../../../core/model/display-escape.ts';
-import { createNodeConsoleEnvironment, readStreamWithLimit } from '../node/console-machine.ts';
+import { createNodeJsConsoleEnvironment, readStreamWithLimit } from '../node/console-machine.ts';
 import { createMultiProcessLogFolder } from '../node/shared-log.ts';
-import { nodeClock } from '../../../platform/runtime/node-clock.ts';
+import { nodeJsClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeSha1Hasher } from '../../../platform/runtime/node-hash.ts';
-import { nodeRandom } from '../../../platform/runtime/node-random.ts';
+import { cryptoRandomGenerator } from '../../../platform/runtime/node-random.ts';
 import { installNodeUtf8Codec } from '../../../platform/runtime/node-text.ts';
 import { createNodeExportFiles } from '../../../platform/transfer/export-files.ts';
 import { toFileError } from '../../../platform/files/file-error.ts';
-import { nodeTransferPlatformUtils } from '../../../platform/transfer/tools.ts';
+import { nodeJsTransferPlatformUtils } from '../../../platform/transfer/tools.ts';
 import { describeCommandError, type CommandOutcome } from '../service/console-error.ts';
-import type { ConsoleHost } from '../service/ports.ts';
+import type { ConsolePlatformDeps } from '../service/ports.ts';
 import { ConsoleShell } from '../service/shell.ts';
 import { HISTORY_INDEX_FILE, UndoJournal } from '../../../app/service/history/journal.ts';
-import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
+import { EXIT_USAGE, getExitCodeForSignal } from '../../../app/node/exit-codes.ts';
 import type { OpenEnsembleDeps } from '../../../app/cli/ensemble-connection.ts';
 import { checkPipedInput } from '../../../app/cli/windows-pipes.ts';
 import { checkArgumentEncoding, hasReplacementCharacter, REPLACEMENT_CHARACTER_WARNING } from './argument-encoding.ts';
-import type { ParsedShCommand } from './command.ts';
+import type { ParsedShellSubcommand } from './command.ts';
 import { createExternalEditor } from './editor.ts';
 import { readScriptCommands, readInteractiveCommands } from './input.ts';
 import { createConsoleSessionOpener } from './sessions.ts';
@@ -37,7 +37,7 @@ const EXIT_CODES: Readonly<Record<CommandOutcome, number>> = {
   failed: 1,
   usage: EXIT_USAGE,
   unreached: 3,
-  cancelled: signalExitCode('SIGINT'),
+  cancelled: getExitCodeForSignal('SIGINT'),
 };
 
 /**
@@ -47,16 +47,16 @@ const EXIT_CODES: Readonly<Record<CommandOutcome, number>> = {
 const EXIT_BROKEN_PIPE = 141;
 
 export interface RunShOptions extends Omit<OpenEnsembleDeps, 'signal'> {
-  readonly command: ParsedShCommand;
+  readonly command: ParsedShellSubcommand;
   readonly version: string;
 }
 
-const readsCommandsFromStdin = ({ texts, words, file }: ParsedShCommand): boolean =>
+const readsCommandsFromStdin = ({ texts, words, file }: ParsedShellSubcommand): boolean =>
   texts.length + words.length === 0 && (file ?? '-') === '-';
 
-function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal: AbortSignal): ConsoleHost {
+function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal: AbortSignal): ConsolePlatformDeps {
   const { command, version, dataDirectory, logger, terminal, stderr } = options;
-  const machine = createNodeConsoleEnvironment({ dataDirectory, folder: process.cwd(), writesToDevices: true });
+  const machine = createNodeJsConsoleEnvironment({ dataDirectory, folder: process.cwd(), writesToDevices: true });
   let input: Promise<Uint8Array> | undefined;
   const readInput = (maxBytes: number): Promise<Uint8Array> =>
     (input ??= readsCommandsFromStdin(command)
@@ -73,9 +73,9 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
       join(dataDirectory, 'console', 'history'),
       (name) => name === HISTORY_INDEX_FILE,
     ),
-    base64: nodeTransferPlatformUtils.base64,
-    clock: nodeClock,
-    random: nodeRandom,
+    base64: nodeJsTransferPlatformUtils.base64,
+    clock: nodeJsClock,
+    random: cryptoRandomGenerator,
     logger,
     onChanged: () => undefined,
     onForgotten: () => undefined,
@@ -83,9 +83,9 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
   return {
     version,
     journal,
-    clock: nodeClock,
+    clock: nodeJsClock,
     hash: nodeSha1Hasher,
-    tools: nodeTransferPlatformUtils,
+    tools: nodeJsTransferPlatformUtils,
     exports: createNodeExportFiles(process.cwd()),
     machine: {
       ...machine,
@@ -112,9 +112,9 @@ class InterruptHandler {
     setMaxListeners(Infinity);
     for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
       process.on(name, () => {
-        if (this.signal.aborted) process.exit(signalExitCode(name));
+        if (this.signal.aborted) process.exit(getExitCodeForSignal(name));
         if (name === 'SIGINT' && this.#commandAbort?.signal.aborted === false) this.#commandAbort.abort();
-        else this.#end(signalExitCode(name));
+        else this.#end(getExitCodeForSignal(name));
       });
     }
     setMaxListeners(Infinity, this.signal);

@@ -7,17 +7,17 @@ import { createHash } from 'node:crypto';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { tryParseConnectString } from '../../../core/model/connect-string.ts';
 import { isLoopback } from '../../../core/model/server-address.ts';
-import { areHostsInEnsemble, createBorrowedSessionProvider } from '../service/session-source.ts';
-import type { ConsoleHost } from '../service/ports.ts';
+import { areHostsInEnsemble, createProviderForExistingSession } from '../service/session-source.ts';
+import type { ConsolePlatformDeps } from '../service/ports.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
-import { checkProductionTarget } from '../../../app/cli/access/production-warning.ts';
+import { checkIfEnsembleIsProduction } from '../../../app/cli/access/production-warning.ts';
 import { toTransferEndpoint } from '../../../app/cli/session-endpoint.ts';
 import type { CliEnsembleConnection, OpenEnsembleDeps } from '../../../app/cli/ensemble-connection.ts';
 import { computeDigestIdentities } from '../../../app/cli/ensemble-source.ts';
 import { SAVED_CONNECTION_PLACEHOLDER } from '../../../app/cli/arguments.ts';
-import type { EnsembleTargetArguments } from '../../../app/cli/one-ensemble-options.ts';
+import type { EnsembleConnectionArguments } from '../../../app/cli/one-ensemble-options.ts';
 import { connectEnsembleOrDataDir, type EnsembleOrDataDir } from '../../data-dir/cli/ensemble-or-files.ts';
-import type { ParsedShCommand } from './command.ts';
+import type { ParsedShellSubcommand } from './command.ts';
 
 /** Returns an id for the ensemble and chroot that does not depend on the order of the servers. */
 function computeEnsembleId({ serverQueries, client }: CliEnsembleConnection): string {
@@ -31,9 +31,9 @@ function computeEnsembleId({ serverQueries, client }: CliEnsembleConnection): st
 }
 
 export function createConsoleSessionOpener(
-  command: ParsedShCommand,
+  command: ParsedShellSubcommand,
   deps: Omit<OpenEnsembleDeps, 'signal'>,
-): ConsoleHost['open'] {
+): ConsolePlatformDeps['open'] {
   const { at, readOnly, texts, words, file } = command;
   // Only an interactive console asks the user to confirm writes to a production ensemble. A script gets a warning
   // instead, so that its exit code is not affected.
@@ -44,7 +44,7 @@ export function createConsoleSessionOpener(
    * Connects to an ensemble. While it is connecting, Ctrl+C cancels the attempt. Later, Ctrl+C cancels only the running
    * command and the session stays open.
    */
-  async function open(text: EnsembleTargetArguments, signal: CancelSignal): Promise<EnsembleOrDataDir> {
+  async function open(text: EnsembleConnectionArguments, signal: CancelSignal): Promise<EnsembleOrDataDir> {
     const opening = createCancelSource(signal);
     return connectEnsembleOrDataDir(text, { ...deps, signal: opening.signal }).finally(opening.release);
   }
@@ -62,11 +62,11 @@ export function createConsoleSessionOpener(
     );
     if (hosts === null) first ??= ensemble;
     const { client, serverQueries, profile, connect } = ensemble;
-    const source = createBorrowedSessionProvider(client, {
+    const source = createProviderForExistingSession(client, {
       ...toTransferEndpoint(ensemble, signal).source,
       identities: isInitialEnsemble ? await computeDigestIdentities(at.auth) : [],
     });
-    const check = await checkProductionTarget(deps.dataDirectory, ensemble, deps.stderr);
+    const check = await checkIfEnsembleIsProduction(deps.dataDirectory, ensemble, deps.stderr);
     const isRemote = !serverQueries.servers.every(({ host }) => isLoopback(host));
     const isTunneled = isInitialEnsemble && at.access?.connection === null && at.access.ssh !== null;
     const isProduction = profile === undefined ? isTunneled || isRemote : profile.environment === 'production';

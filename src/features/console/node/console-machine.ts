@@ -9,7 +9,7 @@ import type { ConsoleEnvironment } from '../service/ports.ts';
 import { makeDirectoryRecursive } from '../../../platform/files/make-directory.ts';
 import { formatLocalDateTimeWithOffset, getUtcOffsetMinutes } from '../../../platform/runtime/local-time.ts';
 import { toFileError } from '../../../platform/files/file-error.ts';
-import { openRegularFile, resolveWriteTarget } from '../../../platform/transfer/regular-file.ts';
+import { openRegularFile, resolveOutputFileSymlinks } from '../../../platform/transfer/regular-file.ts';
 import { isDeviceOrPipe, saveFileSafely } from '../../../platform/files/save-file.ts';
 import { createMultiProcessLogFolder } from './shared-log.ts';
 
@@ -52,7 +52,7 @@ export async function readStreamWithLimit(
   return concatBytes(parts);
 }
 
-export function createNodeConsoleEnvironment(options: ConsoleEnvironmentOptions): ConsoleEnvironment {
+export function createNodeJsConsoleEnvironment(options: ConsoleEnvironmentOptions): ConsoleEnvironment {
   const { dataDirectory, folder, confined = false, writesToDevices = false } = options;
   const locate = (name: string): string => {
     const file = resolve(folder, name.replace(/^~(?=[/\\])/, homedir));
@@ -80,7 +80,7 @@ export function createNodeConsoleEnvironment(options: ConsoleEnvironmentOptions)
       withFile(name, async (file) => {
         if (writesToDevices && (await isDeviceOrPipe(file))) return appendFile(file, data);
         await makeDirectoryRecursive(folder, 0o700);
-        await saveFileSafely(await resolveWriteTarget(file, name), data);
+        await saveFileSafely(await resolveOutputFileSymlinks(file, name), data);
       }),
   };
 }

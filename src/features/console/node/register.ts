@@ -1,7 +1,9 @@
 import { registerNodeFeature } from '../../../app/node/features.ts';
 import { createConsoleFeature } from '../service/register.ts';
-import { createNodeConsoleEnvironment } from './console-machine.ts';
+import { createNodeJsConsoleEnvironment } from './console-machine.ts';
 
 registerNodeFeature(({ dataDirectory, exportFolder, host }) =>
-  createConsoleFeature(createNodeConsoleEnvironment({ dataDirectory, folder: exportFolder, confined: host === 'web' })),
+  createConsoleFeature(
+    createNodeJsConsoleEnvironment({ dataDirectory, folder: exportFolder, confined: host === 'web' }),
+  ),
 );

@@ -9,10 +9,10 @@ import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { LogFolder } from '../../../app/service/ports.ts';
 import type { AppendOnlyLog } from '../../../core/transfer/ports.ts';
 import { makeDirectoryRecursive } from '../../../platform/files/make-directory.ts';
-import { createFileAppendLog } from '../../../platform/transfer/append-log.ts';
+import { createAppendOnlyLogFile } from '../../../platform/transfer/append-log.ts';
 import { readFullyAt } from '../../../platform/files/file-bytes.ts';
 import { toFileError } from '../../../platform/files/file-error.ts';
-import { createNodeLogFolder } from '../../../platform/transfer/log-folder.ts';
+import { createLogFolderOnDisk } from '../../../platform/transfer/log-folder.ts';
 
 const OWNER_ONLY = 0o600;
 const OWNER_ONLY_FOLDER = 0o700;
@@ -31,7 +31,7 @@ class SharedLog implements AppendOnlyLog {
 
   async *read(): AsyncGenerator<string> {
     this.#knownBytes = 0;
-    for await (const line of createFileAppendLog(this.#file).read()) {
+    for await (const line of createAppendOnlyLogFile(this.#file).read()) {
       this.#knownBytes += encodeUtf8(line).length + 1;
       if (line !== '') yield line;
     }
@@ -77,7 +77,7 @@ class SharedLog implements AppendOnlyLog {
   ): Promise<void> {
     const { size } = await useOldFile((old) => old.stat());
     if (size !== this.#knownBytes) return;
-    await createFileAppendLog(this.#file).replace(lines);
+    await createAppendOnlyLogFile(this.#file).replace(lines);
     const lateBytes = await useOldFile(async (old) => readFullyAt(old, size, (await old.stat()).size - size));
     if (lateBytes.length > 0) await this.append([decodeUtf8(lateBytes)]);
     this.#knownBytes = lines.reduce((sum, line) => sum + encodeUtf8(line).length + 1, 0);
@@ -111,7 +111,7 @@ export function createMultiProcessLogFolder(
   folder: string,
   isShared: (name: string) => boolean = () => true,
 ): LogFolder {
-  const singleWriterFolder = createNodeLogFolder(folder);
+  const singleWriterFolder = createLogFolderOnDisk(folder);
   return {
     ...singleWriterFolder,
     log(name) {

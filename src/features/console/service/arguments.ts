@@ -47,7 +47,7 @@ const BOOLEAN_LITERALS = new Map([
   ['0', false],
 ]);
 
-export function parseUsage({ usage, older = '' }: CommandUsage): CommandSyntax {
+export function parseCommandUsage({ usage, older = '' }: CommandUsage): CommandSyntax {
   const flags = new Map<string, boolean>();
   const slots: PositionalParameter[] = [];
   for (const [part] of `${usage} ${older.replace(/\S+/g, '[$&]')} ${COMMON_FLAGS}`.matchAll(/\[[^\]]+\]|\S+/g)) {

@@ -9,12 +9,12 @@ import type { CommandToken } from '../../../core/model/command-tokenizer.ts';
 import { ZooError } from '../../../core/model/errors.ts';
 import { unescapeDisplayText, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
-import { CommandArguments, parseUsage } from './arguments.ts';
+import { CommandArguments, parseCommandUsage } from './arguments.ts';
 import { CONSOLE_COMMAND_NAMES, getConsoleCommand } from './commands/registry.ts';
-import { quoteCompletion } from './completion-quoting.ts';
+import { completeArgumentWithQuoting } from './completion-quoting.ts';
 import { ConsoleError } from './console-error.ts';
 import { resolveConsolePath } from './paths.ts';
-import { splitByQuotingMode } from './quoting.ts';
+import { tokenizeCommandsWithQuotingMode } from './quoting.ts';
 import type { ConsoleShellState } from './shell-state.ts';
 
 export const MAX_CHILDREN_FOR_COMPLETION = 20_000;
@@ -42,7 +42,7 @@ export class ConsoleCompleter {
    */
   async complete(text: string, signal: CancelSignal): Promise<ConsoleCompletions> {
     const { quoting } = this.#state;
-    const { commands, open } = splitByQuotingMode(text, quoting);
+    const { commands, open } = tokenizeCommandsWithQuotingMode(text, quoting);
     const before = [...(commands.at(-1) ?? [])];
     const word = before.at(-1)?.end === text.length ? before.pop() : undefined;
     const start = word?.start ?? text.length;
@@ -62,7 +62,7 @@ export class ConsoleCompleter {
           ? [...matching.slice(0, MAX_COMPLETIONS - 1), ...matching.slice(-1)]
           : matching;
       const partial = { source: text.slice(start), text: typed, open, quoting };
-      return { start, words: offered.flatMap((each) => quoteCompletion(partial, each) ?? []) };
+      return { start, words: offered.flatMap((each) => completeArgumentWithQuoting(partial, each) ?? []) };
     } catch (error) {
       if (error instanceof ConsoleError || error instanceof ZooError) return { start, words: [] };
       throw error;
@@ -76,7 +76,7 @@ export class ConsoleCompleter {
   ): Promise<string[]> {
     const matching = (all: Iterable<string>): string[] => [...all].filter((each) => each.startsWith(typed)).sort();
     if (first === undefined || getConsoleCommand(first.text).name === 'help') return matching(CONSOLE_COMMAND_NAMES);
-    const syntax = parseUsage(getConsoleCommand(first.text).command);
+    const syntax = parseCommandUsage(getConsoleCommand(first.text).command);
     if (typed.startsWith('-')) return matching(syntax.flags.keys());
     if (!PATH_PARAMETERS.has(new CommandArguments(syntax, words).nextSlot?.name ?? '')) return [];
     const folder = typed.slice(0, typed.lastIndexOf('/') + 1);

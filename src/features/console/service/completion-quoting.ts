@@ -1,6 +1,6 @@
 /** Quotes and escapes a completion so that the console parses it back to exactly the suggested name. */
 
-import { splitByQuotingMode, type QuotingMode } from './quoting.ts';
+import { tokenizeCommandsWithQuotingMode, type QuotingMode } from './quoting.ts';
 
 export interface PartlyTypedArgument {
   /** The argument as it was typed, with its quotes. */
@@ -16,7 +16,7 @@ export interface PartlyTypedArgument {
  * Completes a partly typed argument, adding quotes or escapes so that the result parses as `candidate`. Returns null if
  * that is impossible without changing the text that was already typed.
  */
-export function quoteCompletion(argument: PartlyTypedArgument, candidate: string): string | null {
+export function completeArgumentWithQuoting(argument: PartlyTypedArgument, candidate: string): string | null {
   const spellings = quoteSuffix(argument, candidate.slice(argument.text.length)).map((rest) => argument.source + rest);
   return spellings.find((spelling) => parsesAs(spelling, candidate, argument.quoting)) ?? null;
 }
@@ -32,7 +32,7 @@ function quoteSuffix({ text, open, quoting }: PartlyTypedArgument, rest: string)
 }
 
 function parsesAs(spelling: string, candidate: string, quoting: QuotingMode): boolean {
-  const { commands, open } = splitByQuotingMode(`get ${spelling}`, quoting);
+  const { commands, open } = tokenizeCommandsWithQuotingMode(`get ${spelling}`, quoting);
   const words = commands.flat();
   return open === null && words.length === 2 && words[1]?.text === candidate;
 }

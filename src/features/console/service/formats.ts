@@ -11,7 +11,7 @@ import type { ConsoleEnvironment } from './ports.ts';
 import type { JsonResultFields } from './ports.ts';
 
 /** Creates a piece of console output that is linked to a znode path. The displayed `text` defaults to the path. */
-export const toPathSegment = (path: string, text = path): ConsoleLineSegment => ({
+export const toZnodeLinkSegment = (path: string, text = path): ConsoleLineSegment => ({
   text: escapeForDisplay(text),
   path,
 });
@@ -56,7 +56,7 @@ export function formatHexDump(data: Uint8Array): string {
 }
 
 /** Returns `{ data }` for a null or UTF-8 value, and `{ base64 }` for any other value. */
-export function toValueJson(data: Uint8Array | null): JsonResultFields {
+export function znodeDataToJsonFields(data: Uint8Array | null): JsonResultFields {
   const text = data && decodeUtf8Strict(data);
   return data === null || text !== null ? { data: text } : { base64: toBase64(data) };
 }

@@ -8,11 +8,11 @@ import type { CommandToken } from '../../../core/model/command-tokenizer.ts';
 import { formatJsonLine } from '../../../core/model/report-json.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
-import { tokenToLocalFileName } from '../../../core/model/windows-file-tokens.ts';
+import { getLocalFileNameFromToken } from '../../../core/model/windows-file-tokens.ts';
 import type { CommandArguments, CommandUsage } from './arguments.ts';
 import { formatZkCliStat } from './formats.ts';
 import { resolveConsolePath, resolveConsoleWritePath } from './paths.ts';
-import type { ConsoleHost, ConsoleOutput, ConsoleSession, JsonResultFields } from './ports.ts';
+import type { ConsolePlatformDeps, ConsoleOutput, ConsoleSession, JsonResultFields } from './ports.ts';
 import type { ConsoleShellState } from './shell-state.ts';
 import { formatConsoleText, type ConsoleTextKey, type ConsoleTextParams } from './texts/texts.ts';
 
@@ -37,7 +37,7 @@ export type ConsoleCommandGroup = {
 };
 
 /** The state that a command passes on to the commands that it runs. */
-export interface CommandScope {
+export interface ConsoleCommandRunOptions {
   readonly signal: CancelSignal;
   readonly output: ConsoleOutput;
   readonly flags: ConsoleShellState['flags'];
@@ -53,22 +53,22 @@ export interface CommandInterpreter {
    *
    * @throws ConsoleError if the command is invalid or the session that it needs is unavailable.
    */
-  prepare(words: readonly CommandToken[], scope: CommandScope): Promise<CommandInvocation>;
+  prepare(words: readonly CommandToken[], scope: ConsoleCommandRunOptions): Promise<CommandInvocation>;
   /** Runs one command that is already split into arguments. */
-  runCommand(words: readonly CommandToken[], scope: CommandScope): Promise<void>;
+  runCommand(words: readonly CommandToken[], scope: ConsoleCommandRunOptions): Promise<void>;
   /**
    * Parses and runs a text of one or more commands.
    *
    * @throws The error of the first command that fails.
    */
-  execute(text: string, scope: CommandScope): Promise<void>;
+  execute(text: string, scope: ConsoleCommandRunOptions): Promise<void>;
 }
 
 interface InvocationDeps {
   readonly shell: CommandInterpreter;
   readonly name: string;
   readonly args: CommandArguments;
-  readonly scope: CommandScope;
+  readonly scope: ConsoleCommandRunOptions;
   readonly session: ConsoleSession | null;
 }
 
@@ -79,10 +79,10 @@ const PROGRESS_INTERVAL_MS = 500;
 export class CommandInvocation {
   readonly shell: CommandInterpreter;
   readonly state: ConsoleShellState;
-  readonly host: ConsoleHost;
+  readonly host: ConsolePlatformDeps;
   readonly name: string;
   readonly args: CommandArguments;
-  readonly scope: CommandScope;
+  readonly scope: ConsoleCommandRunOptions;
   readonly signal: CancelSignal;
   readonly output: ConsoleOutput;
   readonly #session: ConsoleSession | null;
@@ -140,7 +140,7 @@ export class CommandInvocation {
   /** Returns an argument as a local file name. On Windows, its backslashes are separators and not escapes. */
   fileName(name: string): string {
     const word = this.args.word(name);
-    return word === undefined ? '' : tokenToLocalFileName(word, this.host.machine.platform);
+    return word === undefined ? '' : getLocalFileNameFromToken(word, this.host.machine.platform);
   }
 
   /**

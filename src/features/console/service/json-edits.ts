@@ -15,7 +15,7 @@ export function findJsonField(root: JsonNode, path: JsonPath): JsonNode | undefi
 }
 
 const endOf = ({ offset, length }: JsonNode): number => offset + length;
-export const getJsonNodeSource = (text: string, node: JsonNode): string => text.slice(node.offset, endOf(node));
+export const getJsonNodeSourceText = (text: string, node: JsonNode): string => text.slice(node.offset, endOf(node));
 
 /** Appends an array item or object member, with the same leading whitespace as the last existing one. */
 export function appendJsonMember(text: string, parent: JsonNode, member: string): string {
@@ -46,7 +46,7 @@ export function setJsonField(text: string, parent: JsonNode, path: JsonPath, val
  * Finds an existing key that contains dots and that the user may have meant. For the path `config.retention.ms`, this
  * could be the key `retention.ms`.
  */
-export function findDottedJsonKey(root: JsonNode, path: JsonPath): string | null {
+export function findJsonKeyContainingDots(root: JsonNode, path: JsonPath): string | null {
   for (let from = 0; from < path.length - 1; from++) {
     const key = path
       .slice(from)

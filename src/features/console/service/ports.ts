@@ -8,7 +8,7 @@ import type { JobSessionProvider } from '../../../core/transfer/endpoint.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
 import type { UndoJournal } from '../../../app/service/history/journal.ts';
 import type { ExportFileSystem, Sha1Hasher, LogFolder } from '../../../app/service/ports.ts';
-import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
+import type { ServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
 
 /** The console's dedicated session. As in zkCli, `close`, `addauth` and `removewatches` affect only this session. */
 export interface ConsoleSession {
@@ -18,7 +18,7 @@ export interface ConsoleSession {
   readonly production: boolean;
   readonly readOnly: boolean;
   readonly client: ZooKeeper;
-  readonly asking: ServerQueryContext;
+  readonly asking: ServerQueryDeps;
   /** Lets subtree jobs, such as copy and move, run on this session. */
   readonly source: JobSessionProvider;
   /** Returns the reason why the initial connection attempt failed, or null if no failure is known yet. */
@@ -28,7 +28,7 @@ export interface ConsoleSession {
   close(): Promise<void>;
 }
 
-export interface ConsoleHost {
+export interface ConsolePlatformDeps {
   readonly version: string;
   readonly clock: Clock;
   readonly hash: Sha1Hasher;

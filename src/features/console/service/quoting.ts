@@ -11,6 +11,6 @@ export const QUOTING_MODES = ['default', 'shell', 'zkcli'] as const;
 export type QuotingMode = (typeof QUOTING_MODES)[number];
 
 /** Splits a text into commands and their arguments. */
-export function splitByQuotingMode(text: string, mode: QuotingMode): TokenizedCommands {
+export function tokenizeCommandsWithQuotingMode(text: string, mode: QuotingMode): TokenizedCommands {
   return mode === 'zkcli' ? splitZkCliCommands(text) : tokenizeCommands(text);
 }

@@ -10,7 +10,10 @@ import { UsageError } from '../../../core/model/errors.ts';
 import { isLoopback, isSameServer } from '../../../core/model/server-address.ts';
 import type { JobSessionProvider } from '../../../core/transfer/endpoint.ts';
 
-export const createBorrowedSessionProvider = (client: ZooKeeper, source: JobSessionProvider): JobSessionProvider => ({
+export const createProviderForExistingSession = (
+  client: ZooKeeper,
+  source: JobSessionProvider,
+): JobSessionProvider => ({
   ...source,
   open: () =>
     client.failure === null && client.state !== 'closed'

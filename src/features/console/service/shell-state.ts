@@ -10,8 +10,8 @@ import { withTimeout } from '../../../core/tasks/cancel.ts';
 import type { NodeToDelete } from '../../../app/service/nodes/delete-scan.ts';
 import { LruMap } from '../../../app/service/util/lru-map.ts';
 import { ConsoleError } from './console-error.ts';
-import { toPathSegment } from './formats.ts';
-import type { ConsoleHost, ConsoleOutput, ConsoleSession } from './ports.ts';
+import { toZnodeLinkSegment } from './formats.ts';
+import type { ConsolePlatformDeps, ConsoleOutput, ConsoleSession } from './ports.ts';
 import type { QuotingMode } from './quoting.ts';
 import type { ConsoleLanguage, ConsoleTextKey } from './texts/texts.ts';
 import type { CommandHistory } from './command-history.ts';
@@ -26,7 +26,7 @@ export interface NodeCreatedByConsole extends NodeToDelete {
 }
 
 /** The information that `undo` needs about one write command. */
-export interface ConsoleWriteRecord {
+export interface ConsoleUndoRecord {
   readonly profileId: string;
   readonly command: string;
   /**
@@ -45,7 +45,7 @@ export interface ActiveConsoleWatch {
 }
 
 export class ConsoleShellState {
-  readonly host: ConsoleHost;
+  readonly host: ConsolePlatformDeps;
   readonly output: ConsoleOutput;
   readonly history: CommandHistory;
   language: ConsoleLanguage = 'en';
@@ -67,7 +67,7 @@ export class ConsoleShellState {
   ended = false;
   /** The stat of each znode at the time its value was last printed, used to detect later changes by other clients. */
   readonly seen = new LruMap<string, Stat>(MAX_SEEN_NODES);
-  readonly writes: ConsoleWriteRecord[] = [];
+  readonly writes: ConsoleUndoRecord[] = [];
   readonly activeWatches = new Map<string, ActiveConsoleWatch>();
   /** The identities that were added with `addauth digest`. */
   readonly identities: Id[] = [];
@@ -76,7 +76,7 @@ export class ConsoleShellState {
   #hosts: string | null = null;
   #session: Promise<ConsoleSession> | 'closed' | null = null;
 
-  constructor(host: ConsoleHost, output: ConsoleOutput, history: CommandHistory) {
+  constructor(host: ConsolePlatformDeps, output: ConsoleOutput, history: CommandHistory) {
     this.host = host;
     this.output = output;
     this.history = history;
@@ -88,7 +88,7 @@ export class ConsoleShellState {
     const event = getWatchEventName(type);
     const parts = this.flags.json
       ? [{ text: formatJsonLine({ event, path, zxid }) }]
-      : [{ text: `WatchedEvent state:SyncConnected type:${event} path:` }, toPathSegment(path)];
+      : [{ text: `WatchedEvent state:SyncConnected type:${event} path:` }, toZnodeLinkSegment(path)];
     this.output.line({ kind: 'event', parts });
   };
 

@@ -9,13 +9,13 @@ import type { CommandToken } from '../../../core/model/command-tokenizer.ts';
 import { formatJsonLine } from '../../../core/model/report-json.ts';
 import { toZkCliToken } from '../core/zkcli-tokenizer.ts';
 import { throwIfCancelled } from '../../../core/tasks/cancel.ts';
-import { CommandArguments, parseUsage } from './arguments.ts';
+import { CommandArguments, parseCommandUsage } from './arguments.ts';
 import { getConsoleCommand, formatUsageLine } from './commands/registry.ts';
 import { ConsoleCompleter } from './completer.ts';
 import { ConsoleError, describeCommandError, createUsageError, type CommandOutcome } from './console-error.ts';
-import { CommandInvocation, type CommandInterpreter, type CommandScope } from './invocation.ts';
-import type { ConsoleHost, ConsoleOutput } from './ports.ts';
-import { splitByQuotingMode } from './quoting.ts';
+import { CommandInvocation, type CommandInterpreter, type ConsoleCommandRunOptions } from './invocation.ts';
+import type { ConsolePlatformDeps, ConsoleOutput } from './ports.ts';
+import { tokenizeCommandsWithQuotingMode } from './quoting.ts';
 import { ConsoleShellState } from './shell-state.ts';
 import { isConsoleTextKey, formatConsoleText, type ConsoleTextKey, type ConsoleTextParams } from './texts/texts.ts';
 import { CommandHistory } from './command-history.ts';
@@ -42,7 +42,7 @@ export class ConsoleShell implements CommandInterpreter {
   /** The name of the command that was parsed last, for printing its usage after an error. */
   #lastCommandName = '';
 
-  constructor(host: ConsoleHost, output: ConsoleOutput) {
+  constructor(host: ConsolePlatformDeps, output: ConsoleOutput) {
     this.state = new ConsoleShellState(host, output, new CommandHistory());
     this.#completer = new ConsoleCompleter(this.state);
   }
@@ -71,9 +71,9 @@ export class ConsoleShell implements CommandInterpreter {
    *
    * @param scriptLine The line number at which the text starts, if it comes from a script.
    */
-  async execute(text: string, scope: CommandScope, scriptLine: number | null = null): Promise<void> {
+  async execute(text: string, scope: ConsoleCommandRunOptions, scriptLine: number | null = null): Promise<void> {
     const { quoting } = this.state;
-    const { commands, open } = splitByQuotingMode(text, quoting);
+    const { commands, open } = tokenizeCommandsWithQuotingMode(text, quoting);
     const warns = quoting === 'default' && scope.depth === 0;
     const differences = warns ? findZkCliParsingDifferences(text, scriptLine !== null) : [];
     const firstLine = scriptLine ?? (text.includes('\n') ? 1 : null);
@@ -96,10 +96,13 @@ export class ConsoleShell implements CommandInterpreter {
     }
   }
 
-  async prepare([first, ...tokens]: readonly CommandToken[], scope: CommandScope): Promise<CommandInvocation> {
+  async prepare(
+    [first, ...tokens]: readonly CommandToken[],
+    scope: ConsoleCommandRunOptions,
+  ): Promise<CommandInvocation> {
     const { name, command } = getConsoleCommand(first?.text ?? '');
     this.#lastCommandName = name;
-    const args = new CommandArguments(parseUsage(command), tokens);
+    const args = new CommandArguments(parseCommandUsage(command), tokens);
     if (args.missing !== undefined) throw createUsageError('missingWord', { name: args.missing });
     const session = command.needs === 'nothing' ? null : await this.state.session(scope.signal);
     if (session !== null && command.needs === 'write') throwIfSessionReadOnly(session);
@@ -107,7 +110,7 @@ export class ConsoleShell implements CommandInterpreter {
     return new CommandInvocation({ shell: this, name, args, scope, session });
   }
 
-  async runCommand(typed: readonly CommandToken[], scope: CommandScope): Promise<void> {
+  async runCommand(typed: readonly CommandToken[], scope: ConsoleCommandRunOptions): Promise<void> {
     throwIfCancelled(scope.signal);
     this.state.writeStarted = false;
     const tokens = this.state.quoting === 'zkcli' ? this.#dropIgnoredArguments(typed) : typed;

@@ -6,7 +6,7 @@
 import { EMPTY_BYTES } from '../../../core/base/bytes.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';
 import { tryDecodePlainText } from '../../../core/values/charsets/unicode.ts';
-import { openEditableText, type EditableValueText } from '../../../core/values/editable-text.ts';
+import { decodeValueForTextEditing, type EditableValueText } from '../../../core/values/editable-text.ts';
 import { formatJson } from '../../../core/values/json-text.ts';
 import { VALUE_LAYER_CODECS } from '../../../core/values/layers.ts';
 import {
@@ -47,7 +47,7 @@ export function decodeStoredValue(data: Uint8Array, path: string): Uint8Array {
 }
 
 /** Splits a value into lines for a diff. JSON is formatted with one field per line. */
-export function toValueDiffLines(data: Uint8Array | null): string[] {
+export function splitValueIntoLinesForDiff(data: Uint8Array | null): string[] {
   if (data === null || data.length === 0) return [];
   const { text } = formatValueForDisplay(data);
   return (formatJson(text) ?? text).split(/\r?\n/);
@@ -59,7 +59,7 @@ export function toValueDiffLines(data: Uint8Array | null): string[] {
  * @throws ConsoleError if the value is not text, or if saving it would change the bytes of unedited characters.
  */
 export function openValueForEditing(data: Uint8Array | null, path: string): EditableValueText {
-  const editable = openEditableText(data ?? EMPTY_BYTES);
+  const editable = decodeValueForTextEditing(data ?? EMPTY_BYTES);
   if (editable === null) throw createCommandError('notText', { path });
   const [inexact] = findNonReproducibleLayers({ layers: findEncodingLayers(data) });
   if (inexact !== undefined)
@@ -71,7 +71,7 @@ export function openValueForEditing(data: Uint8Array | null, path: string): Edit
  * Returns the label of the value's legacy encoding, such as GBK, which can only be guessed from the bytes. Returns null
  * for Unicode.
  */
-export function findGuessedEncoding(data: Uint8Array | null): string | null {
+export function guessLegacyCharacterEncoding(data: Uint8Array | null): string | null {
   const guessed = findEncodingLayers(data).find(({ name }) => !name.startsWith('utf-'));
   return guessed === undefined ? null : VALUE_LAYER_CODECS[guessed.name].label;
 }
@@ -86,7 +86,7 @@ function findEncodingLayers(data: Uint8Array | null): DetectedValueLayer[] {
  * Names the compression or encoding layers, such as gzip, that the value `before` has and that are lost if the plain
  * text `after` replaces it. Returns null if none are lost.
  */
-export function describeLostLayers(before: Uint8Array | null, after: Uint8Array | null): string | null {
+export function describeLostEncodingLayers(before: Uint8Array | null, after: Uint8Array | null): string | null {
   if (before === null || after === null || isPlainText(before) || !isPlainText(after)) return null;
   const { labels, reader } = decodeValueAsText(before);
   return labels.length === 0 || reader !== null ? null : formatLayerChain(labels);

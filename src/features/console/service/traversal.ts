@@ -4,12 +4,12 @@
  */
 
 import { onCancel } from '../../../core/base/signal.ts';
-import { createEmptyScanCounts, type ScanCounts } from '../../../app/contract/scan.ts';
+import { createEmptyScanCounts, type SubtreeScanCounters } from '../../../app/contract/scan.ts';
 import { CancelledError, isKeeperError } from '../../../core/model/errors.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { joinPath } from '../../../core/model/znode-path.ts';
 import { JobController } from '../../../core/transfer/control.ts';
-import { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
+import { TransferEnsembleConnection } from '../../../core/transfer/endpoint.ts';
 import { splitRelativePath, toRelativePath } from '../../../core/transfer/relative-path.ts';
 import type { NodeRecord } from '../../../core/transfer/record.ts';
 import { isSkippedEntry } from '../../../core/transfer/source.ts';
@@ -33,7 +33,7 @@ export const MAX_CONCURRENT_READS = 32;
 export async function runConsoleScan(
   call: CommandInvocation,
   work: (context: ScanContext) => Promise<void>,
-): Promise<ScanCounts> {
+): Promise<SubtreeScanCounters> {
   const { clock } = call.host;
   const control = new JobController(clock, call.args.integer(1, '--rate') ?? null, () => undefined);
   const stop = onCancel(call.signal, () => control.cancel());
@@ -44,7 +44,7 @@ export async function runConsoleScan(
   };
   try {
     await work({
-      source: await openLiveScanSource(new TransferEndpoint(call.session.source, clock, control.signal)),
+      source: await openLiveScanSource(new TransferEnsembleConnection(call.session.source, clock, control.signal)),
       control,
       counts,
       onStep,
@@ -61,7 +61,7 @@ export async function runConsoleScan(
   return counts;
 }
 
-function throwIfUnreadable({ unreadable, unreadablePaths }: ScanCounts): void {
+function throwIfUnreadable({ unreadable, unreadablePaths }: SubtreeScanCounters): void {
   if (unreadable > 0)
     throw createCommandError('unreadable', {
       nodes: unreadable,
@@ -77,7 +77,7 @@ export const getRelativeDepth = (root: string, path: string): number =>
  *
  * @param levels The maximum depth, or 0 for no limit.
  */
-export async function forEachNodeRecord(
+export async function forEachZnodeWithDataOrAcl(
   call: CommandInvocation,
   root: string,
   part: 'data' | 'acl',

@@ -4,10 +4,10 @@
  * thousands of them.
  */
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import type { KeyedConsoleLine } from './store.ts';
+import type { ConsoleLineWithRenderKey } from './store.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
-const { connectionId, lines } = defineProps<{ connectionId: string; lines: readonly KeyedConsoleLine[] }>();
+const { connectionId, lines } = defineProps<{ connectionId: string; lines: readonly ConsoleLineWithRenderKey[] }>();
 const { t } = useText();
 const workbench = useWorkbenchStore();
 </script>

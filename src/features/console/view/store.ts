@@ -2,22 +2,27 @@
 
 import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
-import { MAX_CONSOLE_LINES, estimateConsoleLineCost, type ConsoleLine, type ConsoleCompletions } from '../contract.ts';
+import {
+  MAX_CONSOLE_LINES,
+  estimateConsoleLineRenderCost,
+  type ConsoleLine,
+  type ConsoleCompletions,
+} from '../contract.ts';
 import type { EventPayload } from '../../../app/contract/contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { maskEmbeddedPasswords } from '../../../core/model/connect-string.ts';
 import { escapeControlCharacters, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { randomId } from '../../../app/view/base/random-id.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
+import { getBackend, toUiFailure, isCallCancelledError } from '../../../app/view/stores/backend.ts';
 
-export interface KeyedConsoleLine extends ConsoleLine {
+export interface ConsoleLineWithRenderKey extends ConsoleLine {
   readonly key: number;
 }
 
 export interface ConsoleState {
   consoleId: string;
-  lines: readonly KeyedConsoleLine[];
+  lines: readonly ConsoleLineWithRenderKey[];
   /** The number of earlier lines that were dropped from the output. */
   dropped: number;
   directory: string;
@@ -38,7 +43,7 @@ function print(state: ConsoleState, added: readonly ConsoleLine[]): void {
   let weight = 0;
   const first = Math.min(
     lines.length - 1,
-    lines.findLastIndex((line) => (weight += estimateConsoleLineCost(line)) > MAX_CONSOLE_LINES) + 1,
+    lines.findLastIndex((line) => (weight += estimateConsoleLineRenderCost(line)) > MAX_CONSOLE_LINES) + 1,
   );
   Object.assign(state, { lines: lines.slice(first), dropped: state.dropped + Math.max(0, first) });
 }
@@ -107,7 +112,7 @@ async function runCommand(connectionId: string, state: ConsoleState, text: strin
       ),
     );
   } catch (thrown) {
-    if (!isCancelledCall(thrown)) state.failure = toUiFailure(thrown);
+    if (!isCallCancelledError(thrown)) state.failure = toUiFailure(thrown);
   } finally {
     Object.assign(state, { running: null, progress: null, question: null });
   }

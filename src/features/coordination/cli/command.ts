@@ -3,8 +3,11 @@
 import { Option, type Command } from 'commander';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
 import { parsePathArgument, parseRateArgument } from '../../../app/cli/arguments.ts';
-import type { EnsembleTargetArguments, RawEnsembleTargetOptions } from '../../../app/cli/one-ensemble-options.ts';
-import { addQueryCommand } from '../../../app/cli/query-command.ts';
+import type {
+  EnsembleConnectionArguments,
+  RawEnsembleConnectionOptions,
+} from '../../../app/cli/one-ensemble-options.ts';
+import { addReadOnlySubcommand } from '../../../app/cli/query-command.ts';
 
 /**
  * The arguments of `zooscope locks`. A null `path` searches the well-known paths. `rate` is the maximum number of
@@ -18,10 +21,10 @@ interface LocksTask {
 export interface LocksCommand {
   readonly kind: 'locks';
   readonly task: LocksTask;
-  readonly at: EnsembleTargetArguments;
+  readonly at: EnsembleConnectionArguments;
 }
 
-interface Options extends RawEnsembleTargetOptions {
+interface Options extends RawEnsembleConnectionOptions {
   readonly rate?: number;
 }
 
@@ -31,7 +34,7 @@ export function addLocksCommand(
   argv: readonly string[],
   env: EnvironmentVariables,
 ): void {
-  addQueryCommand<Options, LocksTask>(program, (task, at) => onParsed({ kind: 'locks', task, at }), argv, env, {
+  addReadOnlySubcommand<Options, LocksTask>(program, (task, at) => onParsed({ kind: 'locks', task, at }), argv, env, {
     name: 'locks',
     argument: '[path]',
     description:

@@ -3,14 +3,14 @@
  * functions have no side effects.
  */
 
-import type { DetectedRecipe, RecipeReport, RecipeParticipantInfo } from '../contract.ts';
+import type { DetectedRecipe, RecipeReport, RecipeParticipantDetails } from '../contract.ts';
 import type { Finding } from '../../../app/contract/finding.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
-import { nodeName } from '../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { formatCount, formatCoarseDuration } from '../../../app/cli/text-format.ts';
-import { describeConnectionListGap } from '../../sessions/cli/format-sessions.ts';
+import { explainIncompleteConnectionList } from '../../sessions/cli/format-sessions.ts';
 import { formatTextTable } from '../../../app/cli/table.ts';
 
 const KIND_LABELS: Readonly<Record<DetectedRecipe['kind'], string>> = {
@@ -48,7 +48,7 @@ const PARTICIPANT_FIELDS = [
   'sinceMs',
   'mode',
 ] as const;
-const toParticipantJson = (item: RecipeParticipantInfo): Record<string, unknown> => ({
+const toParticipantJson = (item: RecipeParticipantDetails): Record<string, unknown> => ({
   ...Object.fromEntries(PARTICIPANT_FIELDS.map((name) => [name, item[name]])),
   ...(item.instance === null ? {} : { at: item.instance.address, enabled: item.instance.enabled }),
 });
@@ -94,19 +94,19 @@ export function toLockJson(item: DetectedRecipe, findings: readonly Finding[]): 
 const isFindingAbout = ({ subject, facts, paths }: Finding, { path }: DetectedRecipe): boolean =>
   (subject.kind === 'node' && subject.path === path) || facts['path'] === path || paths.includes(path);
 
-const formatParticipant = ({ who, session, node, instance }: RecipeParticipantInfo): string =>
-  escapeForDisplay(instance?.address || (who ?? (session === null ? nodeName(node) : formatHexId(session)))) +
+const formatParticipant = ({ who, session, node, instance }: RecipeParticipantDetails): string =>
+  escapeForDisplay(instance?.address || (who ?? (session === null ? getZnodeName(node) : formatHexId(session)))) +
   (instance?.enabled === false ? ' (out of service)' : '');
 /** Describes the application instances of a Dubbo interface. Returns an empty string if there are none. */
 const formatApplications = ({ dubbo }: DetectedRecipe): string =>
   dubbo?.instances
     ? `${formatCount(dubbo.instances)} ${dubbo.instances === 1 ? 'instance' : 'instances'} of ${escapeForDisplay(dubbo.applications.join(', '))}${formatConfidenceLabel(dubbo.exportConfidence)}`
     : '';
-const formatClientAddress = ({ connected, address, lasting }: RecipeParticipantInfo): string =>
+const formatClientAddress = ({ connected, address, lasting }: RecipeParticipantDetails): string =>
   address ?? (connected === false ? 'not connected' : lasting === true ? 'persistent znode' : '');
 const formatKind = ({ kind, confidence, product }: DetectedRecipe): string =>
   `${KIND_LABELS[kind]}${product === null || kind === 'service' ? '' : ` of ${escapeForDisplay(product.name)}`}${formatConfidenceLabel(confidence)}`;
-const formatParticipantAge = ({ sinceMs }: RecipeParticipantInfo, nowMs: number): string =>
+const formatParticipantAge = ({ sinceMs }: RecipeParticipantDetails, nowMs: number): string =>
   sinceMs === null ? '' : formatCoarseDuration(nowMs - sinceMs);
 
 export function formatLocksTable({ found, atMs }: Pick<RecipeReport, 'found' | 'atMs'>): string {
@@ -136,7 +136,7 @@ export function formatLockQueueTable(recipe: DetectedRecipe, nowMs: number): str
   const { path, kind, holders, waiting, holdersTotal, waitingTotal, limit, nextNumber } = recipe;
   const row =
     (position: string) =>
-    (item: RecipeParticipantInfo): string[] => [
+    (item: RecipeParticipantDetails): string[] => [
       position,
       formatParticipant(item),
       item.mode ?? '',
@@ -150,13 +150,13 @@ export function formatLockQueueTable(recipe: DetectedRecipe, nowMs: number): str
     ...waiting.map((item, at) => row(kind === 'service' ? 'calls' : String(at + 1))(item)),
   ];
   const omitted = holdersTotal + waitingTotal - rows.length;
-  const capacityText =
+  const searchedPaths =
     limit !== null && limit > 1
       ? `, ${formatCount(limit)} places`
       : nextNumber === undefined
         ? ''
         : `, next number ${nextNumber}`;
-  return `${escapeForDisplay(path)}: ${formatKind(recipe)}${capacityText}\n${formatTextTable(['PLACE', 'WHO', 'MODE', 'CLIENT', 'SESSION', 'FOR', 'NODE'], rows)}${omitted > 0 ? `and ${formatCount(omitted)} more\n` : ''}`;
+  return `${escapeForDisplay(path)}: ${formatKind(recipe)}${searchedPaths}\n${formatTextTable(['PLACE', 'WHO', 'MODE', 'CLIENT', 'SESSION', 'FOR', 'NODE'], rows)}${omitted > 0 ? `and ${formatCount(omitted)} more\n` : ''}`;
 }
 
 type FindingValues = Finding['facts'];
@@ -203,10 +203,10 @@ const FINDING_FORMATTERS: Readonly<Record<string, (facts: FindingValues, finding
   };
 
 /** Returns the warnings to print if a search of the whole tree could not visit every znode. */
-function describeCoverage({ coverage, places: capacityText }: RecipeReport): string[] {
+function describeCoverage({ coverage, places: searchedPaths }: RecipeReport): string[] {
   if (coverage === null || coverage === 'tree') return [];
   const searched = [
-    ...(capacityText.length === 0 ? [] : [capacityText.map(escapeForDisplay).join(', ')]),
+    ...(searchedPaths.length === 0 ? [] : [searchedPaths.map(escapeForDisplay).join(', ')]),
     ...(coverage === 'ephemerals' ? ['the parents of all ephemeral znodes'] : []),
   ].join(' and ');
   return [
@@ -219,7 +219,7 @@ function describeCoverage({ coverage, places: capacityText }: RecipeReport): str
  * Formats the text that `zooscope locks` prints on standard error: the detected problems, and notes about what could
  * not be examined.
  */
-export function formatLocksNotes(report: RecipeReport): string {
+export function formatLockFindingsAndWarnings(report: RecipeReport): string {
   const { found, findings, unreadable, unreadableTotal, more, coverage, gap, setting, atMs } = report;
   const omitted = unreadableTotal - unreadable.length;
   return [
@@ -231,7 +231,7 @@ export function formatLocksNotes(report: RecipeReport): string {
     ...(found.length > 0 ? [] : ['no locks, elections, queues or services found']),
     ...describeCoverage(report),
     ...(more && coverage === null ? ['the list is incomplete: the search reached its limit'] : []),
-    ...describeConnectionListGap(gap),
+    ...explainIncompleteConnectionList(gap),
     ...(unreadableTotal === 0
       ? []
       : [

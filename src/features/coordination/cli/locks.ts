@@ -5,9 +5,9 @@ import type { RecipeReport } from '../contract.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import { createCustomLensFolder } from '../../lenses/node/lens-folder.ts';
-import { nodeClock } from '../../../platform/runtime/node-clock.ts';
+import { nodeJsClock } from '../../../platform/runtime/node-clock.ts';
 import {
-  findRecipesWithinBudget,
+  findRecipesWithinRequestLimit,
   readRecipeAtPath,
   scanForAllRecipes,
   type RecipeSearchContext,
@@ -16,11 +16,11 @@ import { createEndpointReadOperations } from '../../../app/service/scan/budgeted
 import { loadLenses } from '../../lenses/service/lens-registry.ts';
 import { listEphemeralPaths } from '../../sessions/service/client-registry.ts';
 import { lookUpSessions } from '../../sessions/service/find-sessions.ts';
-import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
+import type { TransferEnsembleConnection } from '../../../core/transfer/endpoint.ts';
 import { formatCount } from '../../../app/cli/text-format.ts';
 import { toTransferEndpoint } from '../../../app/cli/session-endpoint.ts';
 import { toJsonOutputLine } from '../../../app/cli/json.ts';
-import { toLockJson, formatLocksNotes, formatLocksTable, formatLockQueueTable } from './format-locks.ts';
+import { toLockJson, formatLockFindingsAndWarnings, formatLocksTable, formatLockQueueTable } from './format-locks.ts';
 import { describeSessionFailure } from '../../../app/cli/ensemble-connection.ts';
 import { EXIT_QUERY_FAILED, runQueryCommand, type QueryCommandDeps } from '../../../app/cli/run-query.ts';
 import { openEnsembleOrDataDir, type EnsembleOrDataDir } from '../../data-dir/cli/ensemble-or-files.ts';
@@ -73,7 +73,7 @@ async function listLocks(ensemble: EnsembleOrDataDir, options: ListLocksOptions)
       ? {
           signal,
           lenses,
-          nowMs: nodeClock.wallMs(),
+          nowMs: nodeJsClock.wallMs(),
           findSessionLocations: (sessions, own) => lookUpSessions(ensemble.serverQueries, sessions, own),
         }
       : {
@@ -89,17 +89,17 @@ async function listLocks(ensemble: EnsembleOrDataDir, options: ListLocksOptions)
   const report =
     singleReport ??
     (path === null
-      ? await findRecipesWithinBudget(createEndpointReadOperations(endpoint), null, context, { listEphemerals })
+      ? await findRecipesWithinRequestLimit(createEndpointReadOperations(endpoint), null, context, { listEphemerals })
       : await searchSubtree(endpoint, path, options, context));
   if (json) for (const found of report.found) stdout(toJsonOutputLine(toLockJson(found, report.findings)));
   else if (singleReport?.found[0] !== undefined) stdout(formatLockQueueTable(singleReport.found[0], report.atMs));
   else if (report.found.length > 0) stdout(formatLocksTable(report));
-  stderr(formatLocksNotes(report));
+  stderr(formatLockFindingsAndWarnings(report));
   return report.more || report.unreadableTotal > 0 ? EXIT_INCOMPLETE : 0;
 }
 
 async function searchSubtree(
-  endpoint: TransferEndpoint,
+  endpoint: TransferEnsembleConnection,
   path: string,
   { rate, stderr }: ListLocksOptions,
   context: RecipeSearchContext,
@@ -108,10 +108,10 @@ async function searchSubtree(
   if (!(await znodeExists(client, path))) throw new KeeperError(ErrorCode.NoNode, path);
   const total = await endpoint.countSubtree(path);
   if (total !== null) stderr(`going through ${formatCount(total)} nodes below ${path}\n`);
-  let lastProgressMs = nodeClock.monotonicMs();
+  let lastProgressMs = nodeJsClock.monotonicMs();
   const onProgress = (nodes: number, found: number): void => {
-    if (nodeClock.monotonicMs() - lastProgressMs < PROGRESS_INTERVAL_MS) return;
-    lastProgressMs = nodeClock.monotonicMs();
+    if (nodeJsClock.monotonicMs() - lastProgressMs < PROGRESS_INTERVAL_MS) return;
+    lastProgressMs = nodeJsClock.monotonicMs();
     stderr(`${formatCount(nodes)} nodes, ${formatCount(found)} found\n`);
   };
   return scanForAllRecipes(endpoint, { path, nodesPerSecondMax: rate, onProgress }, context);

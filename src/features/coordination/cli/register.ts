@@ -1,10 +1,10 @@
 /** Registers `zooscope locks`. */
 
-import { HELP_GROUPS, type CliRegistration } from '../../../app/cli/registration.ts';
+import { HELP_GROUPS, type CliCommandRegistration } from '../../../app/cli/registration.ts';
 import { createClientCommandDeps, createTerminationSignal } from '../../../app/cli/run-context.ts';
 import { addLocksCommand, type LocksCommand } from './command.ts';
 
-export const coordinationCli: CliRegistration<LocksCommand> = {
+export const coordinationCli: CliCommandRegistration<LocksCommand> = {
   kind: 'locks',
   names: ['locks'],
   group: HELP_GROUPS.contents,

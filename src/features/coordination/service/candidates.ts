@@ -3,8 +3,8 @@
  * znode is ephemeral, and sends no requests.
  */
 
-import { nodeName, parentPath } from '../../../core/model/znode-path.ts';
-import { LEADER_NODE_PATTERNS, parseRecipeNodeName } from '../../../core/recipes/recipe-node-names.ts';
+import { getZnodeName, getParentPath } from '../../../core/model/znode-path.ts';
+import { SINGLE_ZNODE_ELECTION_PATTERNS, parseRecipeNodeName } from '../../../core/recipes/recipe-node-names.ts';
 import { isUnderNamingServicePath } from '../../../core/recipes/recognize-naming.ts';
 import { isServiceParentPath } from './well-known-paths.ts';
 
@@ -19,15 +19,15 @@ const NESTED_PARENT = /\/(?:leases|locks|entries|taken|providers|consumers)$/;
  * path nearest to `/` first.
  */
 export function listCandidateRecipePaths(path: string, isEphemeral: boolean): string[] {
-  const parent = parentPath(path);
+  const parent = getParentPath(path);
   if (parent === null || !(isEphemeral || hasRecipeName(path, parent))) return [];
-  if (LEADER_NODE_PATTERNS.some((each) => each.path.test(path))) return [path];
-  const grandparent = NESTED_PARENT.test(parent) ? parentPath(parent) : null;
+  if (SINGLE_ZNODE_ELECTION_PATTERNS.some((each) => each.path.test(path))) return [path];
+  const grandparent = NESTED_PARENT.test(parent) ? getParentPath(parent) : null;
   return grandparent === null ? [parent] : [grandparent, parent];
 }
 
 function hasRecipeName(path: string, parent: string): boolean {
-  const name = nodeName(path);
+  const name = getZnodeName(path);
   const parsedName = parseRecipeNodeName(name);
   return (
     name === 'lease_holder' ||

@@ -7,20 +7,20 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { RecipeReport } from '../contract.ts';
 import type { CommandParams } from '../../../app/contract/contract.ts';
 import { createThrottle } from '../../../core/tasks/throttle.ts';
-import { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
+import { TransferEnsembleConnection } from '../../../core/transfer/endpoint.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
-import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
-import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
+import type { ActiveEnsembleConnection } from '../../../app/service/connections/open-connection.ts';
+import type { CommandHandlersFor, ServiceEventEmitFn } from '../../../app/service/context.ts';
 import { loadLenses, type CustomLensFolder } from '../../lenses/service/lens-registry.ts';
-import type { ServerCommandSender } from '../../../app/service/ports.ts';
-import { createServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
+import type { MonitoringCommandSender } from '../../../app/service/ports.ts';
+import { createServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
 import { listEphemeralPaths } from '../../sessions/service/client-registry.ts';
 import { lookUpSessions } from '../../sessions/service/find-sessions.ts';
 import type { NodeSourceRegistry } from '../../../app/service/sources/source-registry.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
 import {
   findAllRecipesInMemory,
-  findRecipesWithinBudget,
+  findRecipesWithinRequestLimit,
   readRecipeAtPath,
   scanForAllRecipes,
   type RecipeSearchContext,
@@ -31,15 +31,15 @@ const PROGRESS_INTERVAL_MS = 250;
 
 export interface CoordinationDeps extends JobSessionDeps {
   readonly lensFolder: CustomLensFolder | undefined;
-  readonly askAdmin: ServerCommandSender;
+  readonly askAdmin: MonitoringCommandSender;
   readonly connections: ConnectionsService;
   readonly sources: NodeSourceRegistry;
-  readonly emit: EmitEvent;
+  readonly emit: ServiceEventEmitFn;
 }
 
 type CallName = 'coordination.find' | 'coordination.read' | 'coordination.search';
 
-export function createCoordinationHandlers(deps: CoordinationDeps): HandlersOf<CallName> {
+export function createCoordinationHandlers(deps: CoordinationDeps): CommandHandlersFor<CallName> {
   const {
     ports: { clock },
     lensFolder,
@@ -59,7 +59,7 @@ export function createCoordinationHandlers(deps: CoordinationDeps): HandlersOf<C
       findSessionLocations: (sessions, lookupSignal) =>
         connection === undefined
           ? Promise.resolve({ at: new Map(), setting: null })
-          : lookUpSessions(createServerQueryContext(connection, askServer, clock, askAdmin), sessions, lookupSignal),
+          : lookUpSessions(createServerQueryDeps(connection, askServer, clock, askAdmin), sessions, lookupSignal),
     };
   };
   const openNodes = (connectionId: string, signal: CancelSignal): NodeReadOperations => {
@@ -74,14 +74,19 @@ export function createCoordinationHandlers(deps: CoordinationDeps): HandlersOf<C
         connection === undefined
           ? null
           : listEphemeralPaths(
-              createServerQueryContext(connection, askServer, clock, askAdmin),
+              createServerQueryDeps(connection, askServer, clock, askAdmin),
               connection.state().chroot,
               signal,
             );
-      return findRecipesWithinBudget(openNodes(connectionId, signal), path, await createContext(connectionId, signal), {
-        also,
-        listEphemerals,
-      });
+      return findRecipesWithinRequestLimit(
+        openNodes(connectionId, signal),
+        path,
+        await createContext(connectionId, signal),
+        {
+          also,
+          listEphemerals,
+        },
+      );
     },
     'coordination.read': async ({ connectionId, path, watch }, { signal }) =>
       readRecipeAtPath(openNodes(connectionId, signal), path, watch, await createContext(connectionId, signal)),
@@ -98,7 +103,7 @@ export function createCoordinationHandlers(deps: CoordinationDeps): HandlersOf<C
 /** Scans a subtree for recipes. It uses dedicated sessions, so that browsing is not slowed down. */
 async function search(
   deps: CoordinationDeps,
-  connection: OpenConnection,
+  connection: ActiveEnsembleConnection,
   { searchId, path, nodesPerSecondMax }: CommandParams<'coordination.search'>,
   searchContext: RecipeSearchContext,
 ): Promise<RecipeReport> {
@@ -106,7 +111,11 @@ async function search(
     ports: { clock },
     emit,
   } = deps;
-  const endpoint = new TransferEndpoint(await createJobSessionProvider(deps, connection), clock, searchContext.signal);
+  const endpoint = new TransferEnsembleConnection(
+    await createJobSessionProvider(deps, connection),
+    clock,
+    searchContext.signal,
+  );
   const progress = { searchId, nodes: 0, found: 0 };
   const throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, () => emit('coordination.progress', { ...progress }));
   const onProgress = (nodes: number, found: number): void => {

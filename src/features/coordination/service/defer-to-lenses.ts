@@ -5,16 +5,16 @@
 
 import type { DetectedRecipe } from '../contract.ts';
 import type { DetectedProduct } from '../../lenses/contract.ts';
-import type { ProductOwnershipResolver } from '../../lenses/core/ownership.ts';
+import type { OwningProductFinder } from '../../lenses/core/ownership.ts';
 import type { RecipeMatch } from './inspect-recipe.ts';
 
 /**
  * Finds the product, such as Kafka, that owns the znodes of each detected recipe, and records it in the recipe. If a
  * product owns a recipe that was only guessed, the guess is corrected or removed.
  */
-export async function assignRecipesToProducts(
+export async function markRecipesOwnedByProducts(
   found: readonly RecipeMatch[],
-  ownership: ProductOwnershipResolver,
+  ownership: OwningProductFinder,
 ): Promise<RecipeMatch[]> {
   const results: RecipeMatch[] = [];
   // Finding the owning product takes requests, and the number of requests is limited. Check the uncertain recipes

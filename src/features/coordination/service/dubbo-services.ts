@@ -3,18 +3,18 @@
 import type { DetectedRecipe } from '../contract.ts';
 import {
   DubboRegistryReader,
-  type DubboInterfaceListing,
+  type DubboProviderAndConsumerLists,
   type DubboService,
 } from '../../lenses/core/dubbo/registry.ts';
 import {
-  consumerAcceptsOffer,
+  canConsumerUseServiceVariant,
   getDubboUrlParam,
   parseDubboRegistryUrl,
-  toDubboServiceOffer,
+  toDubboServiceVariant,
 } from '../../lenses/core/dubbo/url.ts';
 import type { LensReader } from '../../lenses/core/kit/reader.ts';
 import { LensTree } from '../../lenses/core/kit/tree.ts';
-import { nodeName, parentPath } from '../../../core/model/znode-path.ts';
+import { getZnodeName, getParentPath } from '../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { RecipeMatch } from './inspect-recipe.ts';
 
@@ -29,16 +29,16 @@ export const isDubboInterface = ({ coordination }: RecipeMatch): boolean =>
  */
 const toListing = ({ recipe }: RecipeMatch) =>
   ({
-    providers: recipe.holders.map(({ node }) => nodeName(node)),
-    consumers: recipe.waiting.map(({ node }) => nodeName(node)),
-  }) satisfies DubboInterfaceListing;
+    providers: recipe.holders.map(({ node }) => getZnodeName(node)),
+    consumers: recipe.waiting.map(({ node }) => getZnodeName(node)),
+  }) satisfies DubboProviderAndConsumerLists;
 
 function hasUnmatchedConsumer(found: RecipeMatch): boolean {
   const { providers, consumers } = toListing(found);
-  const offers = providers.flatMap((name) => parseDubboRegistryUrl(name) ?? []).map(toDubboServiceOffer);
+  const offers = providers.flatMap((name) => parseDubboRegistryUrl(name) ?? []).map(toDubboServiceVariant);
   return consumers
     .flatMap((name) => parseDubboRegistryUrl(name) ?? [])
-    .some((url) => !offers.some((each) => consumerAcceptsOffer(url, each)));
+    .some((url) => !offers.some((each) => canConsumerUseServiceVariant(url, each)));
 }
 
 /**
@@ -53,11 +53,11 @@ export async function resolveDubboServices(found: readonly RecipeMatch[], reader
   const ordered = new Set([...interfaces.filter(hasUnmatchedConsumer), ...interfaces]);
   const resolved = await mapWithConcurrency([...ordered], MAX_CONCURRENCY, reader.source.signal, async (match) => {
     const path = match.coordination.path.replace(/(?<=.)\/providers$/, '');
-    const root = parentPath(path) ?? '/';
+    const root = getParentPath(path) ?? '/';
     const registry = registries.get(root) ?? new DubboRegistryReader(new LensTree(reader, root));
     registries.set(root, registry);
     const ruleFiles = await registry.listRuleFiles();
-    const dubbo = await registry.readService(nodeName(path), toListing(match));
+    const dubbo = await registry.readService(getZnodeName(path), toListing(match));
     return [match, { ...match, dubbo, coordination: describe(match.coordination, dubbo, ruleFiles) }] as const;
   });
   const replacements = new Map<RecipeMatch, RecipeMatch>(resolved);
@@ -97,7 +97,7 @@ function hasPlainRouting(
   const addresses = new Set(providers.map(({ address }) => address));
   return (
     rules.length === 0 &&
-    !ruleFiles.some((path) => subjects.has(nodeName(path).replace(/:.*|\.[\w-]+$/, ''))) &&
+    !ruleFiles.some((path) => subjects.has(getZnodeName(path).replace(/:.*|\.[\w-]+$/, ''))) &&
     new Set(providers.map(({ protocol }) => protocol)).size <= 1 &&
     // A Dubbo consumer finds providers either through provider URLs or through application instances. Routing is
     // predictable only if both lists contain the same providers.

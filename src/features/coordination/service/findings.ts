@@ -4,10 +4,10 @@
  * recognized.
  */
 
-import type { DetectedRecipe, RecipeParticipantInfo } from '../contract.ts';
+import type { DetectedRecipe, RecipeParticipantDetails } from '../contract.ts';
 import type { Finding } from '../../../app/contract/finding.ts';
-import { allowsDestructiveAdvice } from '../../../core/model/confidence.ts';
-import { nodeName, parentPath } from '../../../core/model/znode-path.ts';
+import { isCertainEnoughForDestructiveAdvice } from '../../../core/model/confidence.ts';
+import { getZnodeName, getParentPath } from '../../../core/model/znode-path.ts';
 import { findDeadlocks, type LockHoldersAndWaiters, type DeadlockEdge } from '../../../core/recipes/deadlock.ts';
 import { pathSuggestsLock } from '../../../core/recipes/recognize-lock.ts';
 import type { RecipeMatch } from './inspect-recipe.ts';
@@ -83,7 +83,7 @@ export function collectRecipeFindings({ found, empty, nowMs }: RecipeFindingsInp
 }
 
 /** Returns the best available name for a participant: its self-reported name, address, session id or znode path. */
-export const formatParticipantName = ({ who, address, session, node }: RecipeParticipantInfo): string =>
+export const formatParticipantName = ({ who, address, session, node }: RecipeParticipantDetails): string =>
   who ?? address ?? (session === null ? node : `0x${BigInt.asUintN(64, session).toString(16)}`);
 
 /** Finds holders whose session has no connection to any server. Their znodes disappear when the session expires. */
@@ -117,7 +117,7 @@ function findPersistentParticipants({ recipe, coordination }: RecipeMatch): Find
   if (!recipe.ephemeral || kind === 'service') return [];
   const blocks =
     confidence === 'confirmed' && EXCLUSIVE_KINDS.includes(kind) && holders.some((each) => each.lasting === true);
-  const repair = allowsDestructiveAdvice(confidence) ? 'delete' : 'open';
+  const repair = isCertainEnoughForDestructiveAdvice(confidence) ? 'delete' : 'open';
   return [...holders, ...waiting]
     .filter((each) => each.lasting === true)
     .slice(0, MAX_PATHS)
@@ -157,7 +157,7 @@ function findRivalHolders({ recipe, coordination: { path, holders } }: RecipeMat
 function findTwoLeaders({ recipe, coordination: { path, kind, holders } }: RecipeMatch): Finding[] {
   if (kind !== 'group' && kind !== 'service') return [];
   const paths = holders.filter((_, at) => recipe.holders[at]?.claimsLead).map(({ node }) => node);
-  const [who, other] = paths.map(nodeName);
+  const [who, other] = paths.map(getZnodeName);
   return who === undefined || other === undefined
     ? []
     : [createFinding('twoLeaders', 'risky', path, { path, who, other }, { paths })];
@@ -187,7 +187,7 @@ function findLongHolds({ path, holders, waiting, waitingTotal, usualMs }: Detect
  * because several threads may share one session, and a waiter may time out.
  */
 function reportDeadlocks(all: readonly DetectedRecipe[], nowMs: number): Finding[] {
-  const sessions = (participants: readonly RecipeParticipantInfo[]): bigint[] =>
+  const sessions = (participants: readonly RecipeParticipantDetails[]): bigint[] =>
     participants.flatMap(({ session }) => session ?? []);
   // Ignore a semaphore that has several holders. Its waiters do not depend on one particular holder, because any holder
   // can release a lease.
@@ -232,11 +232,11 @@ function findEmptyLockParents(empty: readonly string[], found: readonly RecipeMa
   const lockParents = new Set(
     found
       .filter(({ coordination }) => EXCLUSIVE_KINDS.includes(coordination.kind))
-      .map(({ coordination }) => parentPath(coordination.path)),
+      .map(({ coordination }) => getParentPath(coordination.path)),
   );
   const byParent = new Map<string, string[]>();
   for (const path of empty) {
-    const parent = parentPath(path) ?? '/';
+    const parent = getParentPath(path) ?? '/';
     const siblings = byParent.get(parent);
     if (siblings === undefined) byParent.set(parent, [path]);
     else siblings.push(path);

@@ -5,11 +5,11 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { isInSubtree, joinPath } from '../../../core/model/znode-path.ts';
-import { recognizeIdSequence } from '../../../core/recipes/recognize-naming.ts';
+import { recognizeIdGeneratorRecipe } from '../../../core/recipes/recognize-naming.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { JobController } from '../../../core/transfer/control.ts';
-import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
-import { isSkippedEntry, type NodeStreamEntry } from '../../../core/transfer/source.ts';
+import type { TransferEnsembleConnection } from '../../../core/transfer/endpoint.ts';
+import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../../../core/transfer/source.ts';
 import { LiveSubtreeWalker } from '../../../core/transfer/walk/live-walk.ts';
 import { listCandidateRecipePaths } from './candidates.ts';
 import type { RecipeScanResult } from './find-below.ts';
@@ -23,7 +23,7 @@ const MAX_EMPTY_PARENTS = 100_000;
 const MAX_CONCURRENCY = 16;
 
 export interface RecipeScanDeps {
-  readonly endpoint: TransferEndpoint;
+  readonly endpoint: TransferEnsembleConnection;
   readonly reader: BudgetedNodeReader;
   readonly inspectOptions: RecipeInspectOptions;
   readonly control: JobController;
@@ -71,7 +71,7 @@ export async function scanSubtreeForRecipes(
       const path = entry.path === '' ? root : joinPath(root, entry.path);
       candidates.push(...tracker.takeNewCandidates(path, entry));
       if (!isSkippedEntry(entry) && entry.stat !== null && isEmptyRecipeParent(path, entry.stat)) {
-        if (recognizeIdSequence({ path, stat: entry.stat, children: [] }) !== null) candidates.push(path);
+        if (recognizeIdGeneratorRecipe({ path, stat: entry.stat, children: [] }) !== null) candidates.push(path);
         else if (empty.length < MAX_EMPTY_PARENTS) empty.push(path);
       }
       if (isSkippedEntry(entry) && entry.left === 'unreadable') reader.recordUnreadable(path);
@@ -92,7 +92,7 @@ class CandidateTracker {
   #open: { readonly folder: string; readonly scope: string }[] = [];
 
   /** Returns the paths at which this znode suggests a recipe. Paths that an earlier call returned are omitted. */
-  takeNewCandidates(path: string, entry: NodeStreamEntry): string[] {
+  takeNewCandidates(path: string, entry: ZnodeRecordOrSkippedEntry): string[] {
     this.#open = this.#open.filter(({ scope }) => isInSubtree(path, scope));
     const isEphemeral = !isSkippedEntry(entry) && entry.stat !== null && entry.stat.ephemeralOwner !== 0n;
     const candidates = listCandidateRecipePaths(path, isEphemeral);

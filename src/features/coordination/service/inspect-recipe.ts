@@ -3,17 +3,17 @@
  * the current holders and the next waiters.
  */
 
-import type { DetectedRecipe, RecipeParticipantInfo } from '../contract.ts';
+import type { DetectedRecipe, RecipeParticipantDetails } from '../contract.ts';
 import type { DubboService } from '../../lenses/core/dubbo/registry.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import { nodeName } from '../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../core/model/znode-path.ts';
 import { parseServiceInstance } from '../../../core/recipes/service-instance.ts';
-import { LEADER_NODE_PATTERNS } from '../../../core/recipes/recipe-node-names.ts';
+import { SINGLE_ZNODE_ELECTION_PATTERNS } from '../../../core/recipes/recipe-node-names.ts';
 import { parseAddressList } from '../../../core/recipes/recognize-naming.ts';
 import type {
   RecipeParentNode,
-  RecognizedParticipant,
+  RecognizedRecipeParticipant,
   RecognizedRecipe,
   RecipeChildNode,
 } from '../../../core/recipes/types.ts';
@@ -118,8 +118,9 @@ function listOtherChildren({ kind, holders, waiting }: RecognizedRecipe, { child
 const selectHolders = (
   { kind, holders }: RecognizedRecipe,
   { holdersMax }: RecipeInspectOptions,
-): readonly RecognizedParticipant[] => holders.slice(0, kind === 'sequence' ? MAX_SEQUENCE_NODES_SHOWN : holdersMax);
-const selectParticipants = (recipe: RecognizedRecipe, options: RecipeInspectOptions): RecognizedParticipant[] => [
+): readonly RecognizedRecipeParticipant[] =>
+  holders.slice(0, kind === 'sequence' ? MAX_SEQUENCE_NODES_SHOWN : holdersMax);
+const selectParticipants = (recipe: RecognizedRecipe, options: RecipeInspectOptions): RecognizedRecipeParticipant[] => [
   ...selectHolders(recipe, options),
   ...recipe.waiting.slice(0, options.waitingMax),
 ];
@@ -131,7 +132,7 @@ async function readParentNode(
   { stat, names }: NodeChildListing,
   watch: boolean,
 ): Promise<RecipeParentNode | null> {
-  if (stat.cversion === 0 && LEADER_NODE_PATTERNS.some((each) => each.path.test(path))) {
+  if (stat.cversion === 0 && SINGLE_ZNODE_ELECTION_PATTERNS.some((each) => each.path.test(path))) {
     const own = await reader.read(path);
     return own && { path, stat: own.stat, value: own.data, children: [] };
   }
@@ -181,7 +182,7 @@ type NodeValues = ReadonlyMap<string, { readonly stat: Stat; readonly data: Uint
 async function readParticipants(
   reader: BudgetedNodeReader,
   path: string,
-  participants: readonly RecognizedParticipant[],
+  participants: readonly RecognizedRecipeParticipant[],
 ): Promise<NodeValues> {
   const pathPrefix = path === '/' ? '' : path;
   const wanted = participants.filter(({ node }) => node !== '');
@@ -250,7 +251,7 @@ function toDetectedRecipe(
 
 const createParticipantMapper =
   (pathPrefix: string, read: NodeValues, kind: RecognizedRecipe['kind']) =>
-  (entry: RecognizedParticipant): RecipeParticipantInfo => {
+  (entry: RecognizedRecipeParticipant): RecipeParticipantDetails => {
     const { node, mode, who } = entry;
     // Use a stat only if it was read from this znode. For a group, `entry.stat` may be a copy of the first member's
     // stat, which `classifyByFirstChild` assigns to all members.
@@ -270,15 +271,15 @@ const createParticipantMapper =
     };
   };
 
-const toNameTableEntry = (node: string, read: NodeValues): RecipeParticipantInfo['instance'] => ({
-  id: nodeName(node),
+const toNameTableEntry = (node: string, read: NodeValues): RecipeParticipantDetails['instance'] => ({
+  id: getZnodeName(node),
   address: parseAddressList(read.get(node)?.data)?.join(', ') ?? '',
   enabled: true,
   says: [],
 });
 
-function toServiceInstance(node: string, read: NodeValues): RecipeParticipantInfo['instance'] {
-  const found = parseServiceInstance({ name: nodeName(node), value: read.get(node)?.data });
+function toServiceInstance(node: string, read: NodeValues): RecipeParticipantDetails['instance'] {
+  const found = parseServiceInstance({ name: getZnodeName(node), value: read.get(node)?.data });
   if (found === null) return null;
   const { id, address, enabled, says, framework } = found;
   return {

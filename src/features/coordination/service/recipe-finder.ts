@@ -4,11 +4,11 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import { onCancel } from '../../../core/base/signal.ts';
 import type { RecipeReport } from '../contract.ts';
 import type { Lens } from '../../lenses/core/kit/lens.ts';
-import { isInSubtree, nodeName, parentPath } from '../../../core/model/znode-path.ts';
+import { isInSubtree, getZnodeName, getParentPath } from '../../../core/model/znode-path.ts';
 import { parseRecipeNodeName } from '../../../core/recipes/recipe-node-names.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import { JobController } from '../../../core/transfer/control.ts';
-import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
+import type { TransferEnsembleConnection } from '../../../core/transfer/endpoint.ts';
 import { listCandidateRecipePaths } from './candidates.ts';
 import { findRecipesBelow, type RecipeScanResult } from './find-below.ts';
 import { inspectRecipeNode, type RecipeInspectOptions } from './inspect-recipe.ts';
@@ -18,12 +18,12 @@ import {
   type NodeReadOperations,
 } from '../../../app/service/scan/budgeted-reader.ts';
 import { findWellKnownRecipePaths } from './well-known-paths.ts';
-import { buildRecipeReport, REQUESTS_RESERVED_FOR_REPORT, type SessionLocator } from './report.ts';
+import { buildRecipeReport, REQUESTS_RESERVED_FOR_REPORT, type SessionLocationLookupFn } from './report.ts';
 import { scanSubtreeForRecipes } from './full-scan.ts';
 import { scanSmallTreeForRecipes } from './small-tree.ts';
 
 /** The maximum number of requests for the automatic recipe search, which runs without the user's confirmation. */
-export const MAX_RECIPE_FIND_REQUESTS = 1_000;
+export const MAX_RECIPE_SEARCH_REQUESTS = 1_000;
 /**
  * The number of requests that the tree scan must leave unused. They are needed afterwards to inspect the znodes that
  * may hold a recipe.
@@ -37,7 +37,7 @@ const MAX_LISTED_HOLDERS = 50;
 const MAX_LISTED_WAITERS = 20;
 
 export interface RecipeSearchContext {
-  readonly findSessionLocations: SessionLocator;
+  readonly findSessionLocations: SessionLocationLookupFn;
   /**
    * The lenses to use. A lens recognizes the znodes of one known product, such as Kafka. The default is the built-in
    * lenses.
@@ -70,13 +70,13 @@ export interface RecipeSearchHints {
  * Searches for recipes below `path`. If `path` is null, it searches the paths that recipes commonly use, and then the
  * rest of the tree. It sends at most MAX_RECIPE_SEARCH_REQUESTS requests.
  */
-export async function findRecipesWithinBudget(
+export async function findRecipesWithinRequestLimit(
   nodes: NodeReadOperations,
   path: string | null,
   context: RecipeSearchContext,
   hints: RecipeSearchHints = {},
 ): Promise<RecipeReport> {
-  const reader = new BudgetedNodeReader(nodes, MAX_RECIPE_FIND_REQUESTS - REQUESTS_RESERVED_FOR_REPORT);
+  const reader = new BudgetedNodeReader(nodes, MAX_RECIPE_SEARCH_REQUESTS - REQUESTS_RESERVED_FOR_REPORT);
   const roots =
     path === null ? [...new Set([...(await findWellKnownRecipePaths(reader)), ...(hints.also ?? [])])] : [path];
   const known = await findRecipesBelow(reader, roots, createInspectOptions(context.nowMs), MAX_DEPTH, context.signal);
@@ -112,7 +112,7 @@ async function findElsewhere(
     paths.flatMap((path) => listCandidateRecipePaths(path, true));
   const listed = [...toCandidates(ephemerals?.filter(isLockName) ?? []), ...toCandidates(ephemerals ?? [])];
   // A Curator semaphore has a `leases` child, so the parent of a path such as /app/leases may be a semaphore.
-  const semaphores = roots.filter((root) => root.endsWith('/leases')).map((root) => parentPath(root) ?? '/');
+  const semaphores = roots.filter((root) => root.endsWith('/leases')).map((root) => getParentPath(root) ?? '/');
   const candidates = [...new Set([...semaphores, ...listed, ...scan.candidates])].filter(
     (candidate) => !roots.some((root) => isInSubtree(candidate, root)),
   );
@@ -129,7 +129,7 @@ async function findElsewhere(
   return { found, coverage: scan.isComplete ? 'tree' : ephemerals === null ? 'partial' : 'ephemerals' };
 }
 
-const isLockName = (path: string): boolean => parseRecipeNodeName(nodeName(path))?.row?.sequential === true;
+const isLockName = (path: string): boolean => parseRecipeNodeName(getZnodeName(path))?.row?.sequential === true;
 
 /**
  * Reads the recipe at a path with its holders and waiters. Returns null if the path has no recipe.
@@ -186,7 +186,7 @@ export interface RecipeScanOptions {
  * @throws The same errors as an export job, or CancelledError.
  */
 export async function scanForAllRecipes(
-  endpoint: TransferEndpoint,
+  endpoint: TransferEnsembleConnection,
   { path, nodesPerSecondMax, onProgress }: RecipeScanOptions,
   context: RecipeSearchContext,
 ): Promise<RecipeReport> {

@@ -4,28 +4,31 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { DetectedRecipe, RecipeReport, RecipeParticipantInfo } from '../contract.ts';
+import type { DetectedRecipe, RecipeReport, RecipeParticipantDetails } from '../contract.ts';
 import { BUILT_IN_LENSES } from '../../lenses/core/built-in.ts';
 import type { Lens } from '../../lenses/core/kit/lens.ts';
-import { ProductOwnershipResolver } from '../../lenses/core/ownership.ts';
-import { parentPath } from '../../../core/model/znode-path.ts';
+import { OwningProductFinder } from '../../lenses/core/ownership.ts';
+import { getParentPath } from '../../../core/model/znode-path.ts';
 import { RECOGNIZED_RECIPE_DEFAULTS } from '../../../core/recipes/types.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import type { SessionLocation, SessionLookupResult } from '../../sessions/service/find-sessions.ts';
-import { assignRecipesToProducts } from './defer-to-lenses.ts';
+import type { SessionConnectionStatus, SessionLookupResult } from '../../sessions/service/find-sessions.ts';
+import { markRecipesOwnedByProducts } from './defer-to-lenses.ts';
 import { isDubboInterface, resolveDubboServices } from './dubbo-services.ts';
 import type { RecipeScanResult } from './find-below.ts';
 import { collectRecipeFindings } from './findings.ts';
 import type { RecipeMatch } from './inspect-recipe.ts';
 import type { BudgetedNodeReader } from '../../../app/service/scan/budgeted-reader.ts';
 import { isServiceParentPath } from './well-known-paths.ts';
-import { openLensReader } from '../../lenses/service/lens-reads.ts';
+import { createBudgetedLensReader } from '../../lenses/service/lens-reads.ts';
 
 /**
  * Looks up each session's client address and the server that the session is connected to. The result is empty if the
  * tree comes from a file.
  */
-export type SessionLocator = (sessions: readonly bigint[], signal: CancelSignal) => Promise<SessionLookupResult>;
+export type SessionLocationLookupFn = (
+  sessions: readonly bigint[],
+  signal: CancelSignal,
+) => Promise<SessionLookupResult>;
 
 /**
  * The maximum number of requests for detecting known products, such as Kafka. This limit applies only if the recipe
@@ -44,7 +47,7 @@ export interface RecipeReportDeps {
   readonly reader: BudgetedNodeReader;
   readonly places: readonly string[];
   readonly coverage?: RecipeReport['coverage'];
-  readonly findSessionLocations: SessionLocator;
+  readonly findSessionLocations: SessionLocationLookupFn;
   /** The lenses that identify the znodes of known products. The default is the built-in lenses. */
   readonly lenses?: readonly Lens[];
   /** The current wall-clock time, in milliseconds since the epoch. */
@@ -61,20 +64,20 @@ export async function buildRecipeReport(
   const outermost = all.filter(({ coordination }) => !covered.has(coordination.path));
   const unspent = reader.remaining;
   const lensRequests = unspent === Infinity ? MAX_LENS_REQUESTS_UNBOUNDED : MAX_LENS_REQUESTS;
-  const lensReader = openLensReader(reader, deps, lensRequests);
+  const lensReader = createBudgetedLensReader(reader, deps, lensRequests);
   // Do not report empty services for an export without ephemeral znodes, because every service would appear empty.
   const services = lensReader.source.hasEphemerals ? findEmptyServices(outermost, empty) : [];
   const idle = new Set(services.map(({ coordination }) => coordination.path));
-  const owned = await assignRecipesToProducts(
+  const owned = await markRecipesOwnedByProducts(
     [...outermost, ...services],
-    new ProductOwnershipResolver(lensReader, lenses),
+    new OwningProductFinder(lensReader, lenses),
   );
   // Compute the request limit for resolving Dubbo interfaces. It consists of the requests that the recipe search and
   // the product detection did not use.
   const dubboRequests =
     Math.min(unspent, owned.filter(isDubboInterface).length * REQUESTS_PER_DUBBO_INTERFACE) +
     (lensRequests - lensReader.requests);
-  const recipes = await resolveDubboServices(owned, openLensReader(reader, deps, dubboRequests));
+  const recipes = await resolveDubboServices(owned, createBudgetedLensReader(reader, deps, dubboRequests));
   const { at: locations, setting, gap = null } = await locateSessions(recipes, deps);
   const found = recipes
     .map((match): RecipeMatch => ({ ...match, coordination: withSessionLocations(match.coordination, locations) }))
@@ -128,9 +131,9 @@ async function locateSessions(
 
 function withSessionLocations(
   coordination: DetectedRecipe,
-  locations: ReadonlyMap<bigint, SessionLocation>,
+  locations: ReadonlyMap<bigint, SessionConnectionStatus>,
 ): DetectedRecipe {
-  const withLocation = (participant: RecipeParticipantInfo): RecipeParticipantInfo => {
+  const withLocation = (participant: RecipeParticipantDetails): RecipeParticipantDetails => {
     const found = participant.session === null ? undefined : locations.get(participant.session);
     if (found === undefined) return participant;
     const { address, server, connected, expiresAtMs } = found;
@@ -149,10 +152,12 @@ function withSessionLocations(
  */
 function findEmptyServices(found: readonly RecipeMatch[], empty: readonly string[]): RecipeMatch[] {
   const bases = new Set(
-    found.filter(({ recipe }) => recipe.madeBy === 'Curator').map(({ coordination }) => parentPath(coordination.path)),
+    found
+      .filter(({ recipe }) => recipe.madeBy === 'Curator')
+      .map(({ coordination }) => getParentPath(coordination.path)),
   );
   return empty.flatMap((path): RecipeMatch[] => {
-    const madeBy = bases.has(parentPath(path)) ? 'Curator' : null;
+    const madeBy = bases.has(getParentPath(path)) ? 'Curator' : null;
     if (madeBy === null && !isServiceParentPath(path)) return [];
     const none = {
       holders: [],

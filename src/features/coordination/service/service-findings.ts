@@ -1,12 +1,12 @@
 /** Derives findings about service registries (Dubbo, Spring Cloud, Curator and others). */
 
-import type { DetectedRecipe, RecipeParticipantInfo } from '../contract.ts';
+import type { DetectedRecipe, RecipeParticipantDetails } from '../contract.ts';
 import type { Finding } from '../../../app/contract/finding.ts';
 import { SESSION_EXPIRY_GRACE_MS, type DubboService } from '../../lenses/core/dubbo/registry.ts';
 import { getDubboUrlParam } from '../../lenses/core/dubbo/url.ts';
 import { groupByKeys } from '../../lenses/core/kit/report.ts';
-import { weakestConfidence } from '../../../core/model/confidence.ts';
-import { nodeName, parentPath } from '../../../core/model/znode-path.ts';
+import { getLowestConfidence } from '../../../core/model/confidence.ts';
+import { getZnodeName, getParentPath } from '../../../core/model/znode-path.ts';
 import type { RecipeMatch } from './inspect-recipe.ts';
 
 const MAX_PATHS = 100;
@@ -69,9 +69,9 @@ function identifyDubboApplications(services: readonly RecipeMatch[]): (path: str
   const parents = new Set(
     services
       .filter(({ coordination }) => coordination.holders.some(({ instance }) => instance?.framework === 'Dubbo'))
-      .map(({ coordination }) => parentPath(coordination.path)),
+      .map(({ coordination }) => getParentPath(coordination.path)),
   );
-  return (path) => names.has(nodeName(path)) || parents.has(parentPath(path));
+  return (path) => names.has(getZnodeName(path)) || parents.has(getParentPath(path));
 }
 
 function checkAvailability(service: DetectedRecipe, isDubboApplication: (path: string) => boolean): Finding[] {
@@ -92,7 +92,7 @@ function findDuplicates(service: DetectedRecipe, nowMs: number): Finding[] {
   const serving = service.holders
     .filter(({ instance }) => instance?.enabled === true && /.:\d+$/.test(instance.address))
     .toSorted((a, b) => (a.sinceMs ?? 0) - (b.sinceMs ?? 0));
-  const isExpiring = (same: readonly RecipeParticipantInfo[]): boolean =>
+  const isExpiring = (same: readonly RecipeParticipantDetails[]): boolean =>
     nowMs - (same.at(-1)?.sinceMs ?? 0) < SESSION_EXPIRY_GRACE_MS &&
     same.slice(0, -1).every(({ lasting }) => lasting === false);
   return [...groupByKeys(serving, ({ instance }) => instance?.address ?? '')]
@@ -122,7 +122,7 @@ function checkDubboInterface(service: DetectedRecipe, dubbo: DubboService): Find
     return createFinding(
       'noProvider',
       'wrong',
-      { ...service, confidence: weakestConfidence(same.map(({ confidence }) => confidence)) },
+      { ...service, confidence: getLowestConfidence(same.map(({ confidence }) => confidence)) },
       { who, reason, count: same.length },
       same.map(({ consumer }) => consumer.path),
     );

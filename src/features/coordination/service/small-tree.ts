@@ -11,7 +11,7 @@ import type { BudgetedNodeReader } from '../../../app/service/scan/budgeted-read
 
 const MAX_CONCURRENCY = 16;
 
-export interface SmallTreeScanResult {
+export interface SmallTreeRecipeScanResult {
   /** The paths of the znodes that may be the root of a recipe, such as a lock or a queue. */
   readonly candidates: readonly string[];
   /** Whether the scan visited every znode of the tree. */
@@ -30,7 +30,7 @@ export async function scanSmallTreeForRecipes(
   reader: BudgetedNodeReader,
   skipped: ReadonlySet<string>,
   signal: CancelSignal,
-): Promise<SmallTreeScanResult> {
+): Promise<SmallTreeRecipeScanResult> {
   const candidates = new Set<string>();
   const pending = ['/'];
   let isTooLarge = false;

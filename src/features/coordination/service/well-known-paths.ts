@@ -4,8 +4,8 @@
  */
 
 import type { Stat } from '../../../core/model/stat.ts';
-import { NAME_TABLE_PARENT_NAMES, ID_SEQUENCE_PARENT_NAMES } from '../../../core/recipes/recognize-naming.ts';
-import { findPathsInNamespaces, MAX_NAMESPACE_CHILDREN } from '../../../app/core/discovery/namespaces.ts';
+import { NAMING_SERVICE_ZNODE_NAMES, ID_SEQUENCE_PARENT_NAMES } from '../../../core/recipes/recognize-naming.ts';
+import { findPathsInNamespaces, MAX_CHILDREN_OF_APP_NAMESPACE } from '../../../app/core/discovery/namespaces.ts';
 import { WELL_KNOWN_NODE_NAMES } from '../../../app/core/discovery/well-known.ts';
 import type { BudgetedNodeReader } from '../../../app/service/scan/budgeted-reader.ts';
 
@@ -51,7 +51,7 @@ const APPLICATION_PATHS = [
 const ALL_PATHS: readonly string[] = [
   ...APPLICATION_PATHS,
   ...PRODUCT_PATHS,
-  ...NAME_TABLE_PARENT_NAMES,
+  ...NAMING_SERVICE_ZNODE_NAMES,
   ...ID_SEQUENCE_PARENT_NAMES,
 ];
 
@@ -62,7 +62,7 @@ const ALL_PATHS: readonly string[] = [
 export async function findWellKnownRecipePaths(reader: BudgetedNodeReader): Promise<string[]> {
   const names = (await reader.list('/'))?.names ?? [];
   const listChildren = async (path: string): Promise<readonly string[] | null | undefined> =>
-    (await reader.list(path, false, MAX_NAMESPACE_CHILDREN))?.names;
+    (await reader.list(path, false, MAX_CHILDREN_OF_APP_NAMESPACE))?.names;
   return [
     ...ALL_PATHS.filter((candidate) => names.includes(candidate.split('/', 1)[0] as string)).map(
       (candidate) => `/${candidate}`,

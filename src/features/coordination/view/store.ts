@@ -11,14 +11,14 @@ import type { Failure } from '../../../app/contract/shapes.ts';
 import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { randomId } from '../../../app/view/base/random-id.ts';
 import { isWindowVisible } from '../../../app/view/base/window-visibility.ts';
-import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
+import { getBackend, toUiFailure, isCallCancelledError } from '../../../app/view/stores/backend.ts';
 import { usePerConnectionState } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 
-export type { DetectedRecipe, RecipeReport, RecipeParticipantInfo } from '../contract.ts';
+export type { DetectedRecipe, RecipeReport, RecipeParticipantDetails } from '../contract.ts';
 export type { Finding } from '../../../app/contract/finding.ts';
 
-export interface RecipeScanState {
+export interface RecipeDetectionState {
   /** The latest report, or null before the first read. */
   readonly report: RecipeReport | null;
   readonly failure: Failure | null;
@@ -33,7 +33,7 @@ export interface RecipeScanState {
   readonly search: { readonly path: string; readonly nodes: number; readonly found: number } | null;
 }
 
-const EMPTY_STATE: RecipeScanState = { report: null, failure: null, searched: null, also: [], search: null };
+const EMPTY_STATE: RecipeDetectionState = { report: null, failure: null, searched: null, also: [], search: null };
 const MAX_EXTRA_PATHS = 50;
 /** The poll interval for local ensembles. It is shorter than for other servers, which may carry a real workload. */
 const LOCAL_POLL_INTERVAL_MS = 3_000;
@@ -62,7 +62,7 @@ export const useCoordinationStore = defineStore('coordination', () => {
       });
       if (of(connectionId).searched === null) update(connectionId, { report, failure: null });
     } catch (thrown) {
-      if (!isCancelledCall(thrown)) update(connectionId, { failure: toUiFailure(thrown) });
+      if (!isCallCancelledError(thrown)) update(connectionId, { failure: toUiFailure(thrown) });
     }
   }
 
@@ -106,8 +106,8 @@ export const useCoordinationStore = defineStore('coordination', () => {
 
 /** Runs at most one subtree search per connection, and stores its progress and result through `update`. */
 function createSubtreeSearches(
-  of: (connectionId: string) => RecipeScanState,
-  update: (connectionId: string, patch: Partial<RecipeScanState>) => void,
+  of: (connectionId: string) => RecipeDetectionState,
+  update: (connectionId: string, patch: Partial<RecipeDetectionState>) => void,
   refresh: (connectionId: string) => Promise<void>,
 ) {
   const searches = new Map<string, { readonly searchId: string; readonly abort: AbortController }>();
@@ -134,7 +134,7 @@ function createSubtreeSearches(
       update(connectionId, mergeSearchResult(of(connectionId), path, report));
       await refresh(connectionId);
     } catch (thrown) {
-      if (!isCancelledCall(thrown)) update(connectionId, { failure: toUiFailure(thrown) });
+      if (!isCallCancelledError(thrown)) update(connectionId, { failure: toUiFailure(thrown) });
     }
     if (searches.get(connectionId) !== entry) return;
     searches.delete(connectionId);
@@ -154,12 +154,16 @@ export function getEmptyRecipeListReason({
   search,
   searched,
   report,
-}: RecipeScanState): 'reading' | 'none' | 'noneUsual' {
+}: RecipeDetectionState): 'reading' | 'none' | 'noneUsual' {
   if (search !== null) return 'reading';
   return searched !== null || report?.coverage === 'tree' ? 'none' : 'noneUsual';
 }
 
-function mergeSearchResult(before: RecipeScanState, path: string, report: RecipeReport): Partial<RecipeScanState> {
+function mergeSearchResult(
+  before: RecipeDetectionState,
+  path: string,
+  report: RecipeReport,
+): Partial<RecipeDetectionState> {
   const extraPaths = [...new Set([...before.also, ...report.found.map((recipe) => recipe.path)])];
   return report.found.length === 0 || extraPaths.length > MAX_EXTRA_PATHS
     ? { report, searched: path }
@@ -240,7 +244,7 @@ const RELOAD_DELAY_PER_REQUEST_MS = 10;
  * @param getListedLock Returns the lock's row in the table of locks. The row must always have the same path. It is
  *   needed to detect that a client has disconnected, because a disconnect triggers no watch.
  */
-export function useLiveLock(
+export function useWatchedLock(
   connectionId: string,
   getListedLock: () => DetectedRecipe,
 ): ShallowRef<DetectedRecipe | null> {

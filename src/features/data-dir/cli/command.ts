@@ -11,7 +11,7 @@ import {
 
 export const DATA_DIR_COMMAND_NAMES = ['log', 'inspect'] as const;
 
-export interface TxnLogSearchTask {
+export interface LogCommandArguments {
   readonly verb: 'log';
   readonly query: TxnSearchFilter;
   readonly deletions: boolean;
@@ -20,7 +20,7 @@ export interface TxnLogSearchTask {
   readonly limit: number;
 }
 
-export interface InspectDataDirTask {
+export interface InspectCommandArguments {
   readonly verb: 'inspect';
   readonly repairTo: string | null;
   readonly juteMaxBuffer: number | null;
@@ -36,11 +36,11 @@ export interface DataDirCommand {
   readonly kind: 'dataDir';
   /** The path of the server's files, as the user typed it. */
   readonly path: string;
-  readonly task: TxnLogSearchTask | InspectDataDirTask;
+  readonly task: LogCommandArguments | InspectCommandArguments;
   readonly json: boolean;
 }
 
-interface LogOptions extends Partial<Omit<TxnLogSearchTask, 'verb' | 'query'>> {
+interface LogOptions extends Partial<Omit<LogCommandArguments, 'verb' | 'query'>> {
   readonly path?: string;
   readonly node?: string;
   readonly since?: PointInTimeArgument;

@@ -4,16 +4,16 @@
  */
 
 import { UsageError } from '../../../core/model/errors.ts';
-import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import type { EnsembleTargetArguments } from '../../../app/cli/one-ensemble-options.ts';
+import { nodeJsClock } from '../../../platform/runtime/node-clock.ts';
+import type { EnsembleConnectionArguments } from '../../../app/cli/one-ensemble-options.ts';
 import {
-  connectEnsemble,
-  openEnsemble,
+  connectEnsembleWithoutLoginCheck,
+  connectEnsembleAndCheckLogin,
   type CliEnsembleConnection,
   type OpenEnsembleDeps,
 } from '../../../app/cli/ensemble-connection.ts';
-import { isDataDirSource } from '../../../app/cli/server-files/data-dir-arguments.ts';
-import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
+import { isDataDirConnectArgument } from '../../../app/cli/server-files/data-dir-arguments.ts';
+import type { ServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
 import type { ReplayedTree } from '../core/replayed-tree.ts';
 import type { OpenDataDirDeps } from './open-data-dir.ts';
 
@@ -30,33 +30,33 @@ export interface EnsembleOrDataDir extends CliEnsembleConnection {
  * directory.
  */
 export const openEnsembleOrDataDir = (
-  at: EnsembleTargetArguments,
+  at: EnsembleConnectionArguments,
   deps: OpenEnsembleDeps,
 ): Promise<EnsembleOrDataDir> =>
-  isDataDirSource(at.connect) ? openDataDirAsEnsemble(at, deps) : openEnsemble(at, deps);
+  isDataDirConnectArgument(at.connect) ? openDataDirAsEnsemble(at, deps) : connectEnsembleAndCheckLogin(at, deps);
 
 /**
- * Calls `connectEnsemble`. If the argument is the path of a data directory instead of a connect string, it opens that
+ * Calls `connectEnsembleWithoutLoginCheck`. If the argument is the path of a data directory instead of a connect string, it opens that
  * directory.
  */
 export const connectEnsembleOrDataDir = (
-  at: EnsembleTargetArguments,
+  at: EnsembleConnectionArguments,
   deps: OpenEnsembleDeps,
 ): Promise<EnsembleOrDataDir> =>
-  isDataDirSource(at.connect) ? openDataDirAsEnsemble(at, deps) : connectEnsemble(at, deps);
+  isDataDirConnectArgument(at.connect) ? openDataDirAsEnsemble(at, deps) : connectEnsembleWithoutLoginCheck(at, deps);
 
 async function openDataDirAsEnsemble(
-  { connect, moment }: EnsembleTargetArguments,
+  { connect, moment }: EnsembleConnectionArguments,
   deps: OpenDataDirDeps,
 ): Promise<EnsembleOrDataDir> {
-  const { readTreeFromDataDir, toReplayedSubtreeRef } = await import('./open-data-dir.ts');
+  const { readTreeFromDataDir, wrapReplayedTreeAsLiveSubtree } = await import('./open-data-dir.ts');
   const past = await readTreeFromDataDir(connect, moment, deps);
-  const { source } = toReplayedSubtreeRef(connect, past, '/');
+  const { source } = wrapReplayedTreeAsLiveSubtree(connect, past, '/');
   const client = await source.open();
   await client.ready();
   const ask = (): Promise<string> => Promise.reject(new UsageError('NoServers', 'files have no servers to ask'));
-  const serverQueries: ServerQueryContext = {
-    clock: nodeClock,
+  const serverQueries: ServerQueryDeps = {
+    clock: nodeJsClock,
     servers: [],
     ask,
     askAdmin: ask,

@@ -3,12 +3,12 @@
 import type { DataDirInspection, ContiguousTxnRange, SkippedFile } from '../contract.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
 import {
-  DATA_DIR_PROBLEMS,
+  DATA_DIR_PROBLEM_MESSAGES,
   RECOVERY_ADVICE_MESSAGES,
   SKIPPED_FILE_MESSAGES,
-  STARTUP_VERDICT_DISCLAIMER,
+  STARTUP_PREDICTION_DISCLAIMER,
 } from '../contract/file-problems.ts';
-import { SUSPECT_LOG_TEXTS, type SuspectTxnLog } from '../core/suspect-logs.ts';
+import { SUSPECT_TXN_LOG_MESSAGES, type SuspectTxnLog } from '../core/suspect-logs.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { formatByteSize, formatCount, formatNodeCount } from '../../../app/cli/text-format.ts';
@@ -35,21 +35,21 @@ export function formatSkippedFiles(skipped: readonly SkippedFile[]): string {
 }
 
 /** Formats a warning about a transaction log that may come from another server or ensemble. */
-export function formatSuspectLog(log: SuspectTxnLog, text: keyof typeof SUSPECT_LOG_TEXTS): string {
+export function formatForeignTxnLogWarning(log: SuspectTxnLog, text: keyof typeof SUSPECT_TXN_LOG_MESSAGES): string {
   const values = {
     name: log.name,
     other: log.other,
     first: formatHexId(log.firstZxid),
     last: formatHexId(log.lastZxid),
   };
-  return `warning: ${fillPlaceholders(SUSPECT_LOG_TEXTS[text], values)}${formatConfidenceLabel(log.confidence)}\n`;
+  return `warning: ${fillPlaceholders(SUSPECT_TXN_LOG_MESSAGES[text], values)}${formatConfidenceLabel(log.confidence)}\n`;
 }
 
 function formatVerdict({ starts, confidence }: DataDirInspection): string {
   if (confidence === 'unknown') return 'It is unknown whether a server starts: these may be only some of its files.\n';
   const label = formatConfidenceLabel(confidence);
   return starts
-    ? `A server starts on these files.${label}\n${STARTUP_VERDICT_DISCLAIMER}\n`
+    ? `A server starts on these files.${label}\n${STARTUP_PREDICTION_DISCLAIMER}\n`
     : `A server does not start on these files, or starts with changes missing.${label}\n`;
 }
 
@@ -62,7 +62,7 @@ function formatProblem({
   confidence,
 }: DataDirInspection['problems'][number]): string {
   const severity = fatal && confidence !== 'unknown' ? 'error' : 'note';
-  const text = fillPlaceholders(DATA_DIR_PROBLEMS[reason].text, { file, bytes });
+  const text = fillPlaceholders(DATA_DIR_PROBLEM_MESSAGES[reason].text, { file, bytes });
   return `${severity}: ${text}${detail === '' ? '' : ` (${escapeForDisplay(detail)})`}${formatConfidenceLabel(confidence)}\n`;
 }
 
@@ -89,7 +89,7 @@ export function formatDataDirInspection(inspection: DataDirInspection, spans: re
 }
 
 /** Formats the recommended repairs. Returns an empty string if there are none. */
-export const formatInspectionRemedies = ({ remedies }: DataDirInspection): string =>
+export const formatRecommendedDataDirRepairs = ({ remedies }: DataDirInspection): string =>
   remedies
     .map(
       (remedy) =>

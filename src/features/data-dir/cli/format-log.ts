@@ -1,6 +1,6 @@
 /** Formats the text output of `zooscope log`. Some of these functions are also used by `zooscope inspect`. */
 
-import type { DeletionBurst, ContiguousTxnRange, PastSessionInfo, SessionChangeCounts } from '../contract.ts';
+import type { DeletionBurst, ContiguousTxnRange, LoggedSessionDetails, SessionChangeCounts } from '../contract.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { formatLocalIsoTime } from '../../../platform/runtime/local-time.ts';
@@ -12,7 +12,7 @@ import { formatTextTable } from '../../../app/cli/table.ts';
 export const formatZxidWithTime = ({ zxid, atMs }: { readonly zxid: bigint; readonly atMs: number }): string =>
   `${formatHexId(zxid)}${atMs === 0 ? '' : ` (${formatLocalIsoTime(atMs)})`}`;
 
-type ClientIdentity = Pick<PastSessionInfo, 'who' | 'address'>;
+type ClientIdentity = Pick<LoggedSessionDetails, 'who' | 'address'>;
 
 /** Formats a client's identity and address. Returns an empty string if both are unknown. */
 export const formatClientIdentity = ({ who, address }: ClientIdentity): string =>

@@ -7,14 +7,14 @@ import { countTransactionsAfter } from '../core/inspect.ts';
 import { rebuildLatestTree, rebuildTreeAtZxid, findZxidAtTime } from '../core/point-in-time.ts';
 import type { ReplayedTree } from '../core/replayed-tree.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
-import { exposeReplayedTreeAsLiveSubtree } from '../core/tree-session.ts';
-import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { nodeTransferPlatformUtils } from '../../../platform/transfer/tools.ts';
+import { openReplayedTreeForJobs } from '../core/tree-session.ts';
+import { nodeJsClock } from '../../../platform/runtime/node-clock.ts';
+import { cryptoRandomGenerator } from '../../../platform/runtime/node-random.ts';
+import { nodeJsTransferPlatformUtils } from '../../../platform/transfer/tools.ts';
 import type { LiveSubtreeRef } from '../../../core/transfer/api.ts';
-import { createAppDataDirFileSystem } from '../node/app-data-dir-file-system.ts';
+import { createDataDirFileSystemWithIndexCache } from '../node/app-data-dir-file-system.ts';
 import { formatNodeCount } from '../../../app/cli/text-format.ts';
-import { formatSkippedFiles, formatSuspectLog } from './format-inspection.ts';
+import { formatSkippedFiles, formatForeignTxnLogWarning } from './format-inspection.ts';
 import { formatZxidWithTime } from './format-log.ts';
 import type { PointInTimeArgument } from '../../../app/cli/server-files/data-dir-arguments.ts';
 
@@ -40,13 +40,13 @@ export async function withDataDir<T>(
   { dataDirectory, stderr, signal, listsSkipped = false }: OpenDataDirDeps,
   work: (dir: DataDir, readOptions: DataDirReadOptions) => Promise<T>,
 ): Promise<T> {
-  let lastProgressMs = nodeClock.monotonicMs();
+  let lastProgressMs = nodeJsClock.monotonicMs();
   const printProgress = (text: string): void => {
-    if (nodeClock.monotonicMs() - lastProgressMs < PROGRESS_INTERVAL_MS) return;
-    lastProgressMs = nodeClock.monotonicMs();
+    if (nodeJsClock.monotonicMs() - lastProgressMs < PROGRESS_INTERVAL_MS) return;
+    lastProgressMs = nodeJsClock.monotonicMs();
     stderr(`${text}\n`);
   };
-  const files = await createAppDataDirFileSystem(dataDirectory).open(path, signal);
+  const files = await createDataDirFileSystemWithIndexCache(dataDirectory).open(path, signal);
   const readOptions: DataDirReadOptions = {
     signal,
     onNodes: (nodes) => printProgress(`reading a snapshot: ${formatNodeCount(nodes)}`),
@@ -54,7 +54,7 @@ export async function withDataDir<T>(
   };
   const dir = await DataDir.open(files, signal);
   if (!listsSkipped && dir.skipped.length > 0) stderr(formatSkippedFiles(dir.skipped));
-  if (!listsSkipped) for (const log of dir.suspectLogs) stderr(formatSuspectLog(log, 'reason'));
+  if (!listsSkipped) for (const log of dir.suspectLogs) stderr(formatForeignTxnLogWarning(log, 'reason'));
   return work(dir, readOptions).finally(() => files.close());
 }
 
@@ -91,7 +91,7 @@ export function readTreeFromDataDir(
     };
     deps.stderr(`${escapeForDisplay(path)} as of ${formatZxidWithTime(tree)}${notes[tree.precision]}\n`);
     const suspect = tree.findSuspectSource(dir);
-    if (suspect !== undefined) deps.stderr(formatSuspectLog(suspect, 'tree'));
+    if (suspect !== undefined) deps.stderr(formatForeignTxnLogWarning(suspect, 'tree'));
     if (at === undefined && (await countTransactionsAfter(dir, tree.zxid, readOptions)) > 0)
       deps.stderr('later transactions follow a gap or a damaged entry and were not applied: run zooscope inspect\n');
     return tree;
@@ -102,9 +102,9 @@ export function readTreeFromDataDir(
  * Wraps a subtree of a tree that was rebuilt from a server's data files, so that export and copy jobs can read it like
  * a live ensemble.
  */
-export const toReplayedSubtreeRef = (name: string, tree: ReplayedTree, path: string): LiveSubtreeRef =>
-  exposeReplayedTreeAsLiveSubtree(name, tree, path, {
-    clock: nodeClock,
-    random: nodeRandom,
-    yieldToEventLoop: nodeTransferPlatformUtils.yieldToEventLoop,
+export const wrapReplayedTreeAsLiveSubtree = (name: string, tree: ReplayedTree, path: string): LiveSubtreeRef =>
+  openReplayedTreeForJobs(name, tree, path, {
+    clock: nodeJsClock,
+    random: cryptoRandomGenerator,
+    yieldToEventLoop: nodeJsTransferPlatformUtils.yieldToEventLoop,
   });

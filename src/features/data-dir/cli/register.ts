@@ -1,10 +1,10 @@
 /** Registers `zooscope log` and `inspect`. */
 
-import type { CliRegistration } from '../../../app/cli/registration.ts';
+import type { CliCommandRegistration } from '../../../app/cli/registration.ts';
 import { createTerminationSignal } from '../../../app/cli/run-context.ts';
 import { addDataDirCommands, DATA_DIR_COMMAND_NAMES, type DataDirCommand } from './command.ts';
 
-export const dataDirCli: CliRegistration<DataDirCommand> = {
+export const dataDirCli: CliCommandRegistration<DataDirCommand> = {
   kind: 'dataDir',
   names: DATA_DIR_COMMAND_NAMES,
   group: "A server's files:",

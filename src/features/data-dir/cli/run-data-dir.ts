@@ -10,10 +10,10 @@ import type { Logger } from '../../../core/base/logger.ts';
 import type { TxnSearchFilter } from '../contract.ts';
 import { formatAcl } from '../../../core/model/acl.ts';
 import { CancelledError, KeeperError, UsageError, ZooError } from '../../../core/model/errors.ts';
-import { findSuspectLog } from '../core/suspect-logs.ts';
+import { findSuspectLogInZxidRange } from '../core/suspect-logs.ts';
 import { escapeControlCharacters, toSingleLine, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
-import { searchTxnLogs, toLoggedChangeHeader } from '../core/log-search.ts';
+import { searchTxnLogs, toLoggedTransactionHeader } from '../core/log-search.ts';
 import { MAX_ZXID, type DataDir } from '../core/data-dir.ts';
 import { countTransactionsAfter, inspectDataDir } from '../core/inspect.ts';
 import { isEphemeralCreateTxn, type TxnOperation } from '../core/log/txn-operations.ts';
@@ -27,17 +27,21 @@ import {
   summarizeSessionChanges,
 } from '../core/summary.ts';
 import { formatLocalIsoTime } from '../../../platform/runtime/local-time.ts';
-import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { nodeRandom } from '../../../platform/runtime/node-random.ts';
+import { nodeJsClock } from '../../../platform/runtime/node-clock.ts';
+import { cryptoRandomGenerator } from '../../../platform/runtime/node-random.ts';
 import { installNodeUtf8Codec } from '../../../platform/runtime/node-text.ts';
-import { createNodeLogFolder } from '../../../platform/transfer/log-folder.ts';
+import { createLogFolderOnDisk } from '../../../platform/transfer/log-folder.ts';
 import { PastSessionResolver } from '../service/past-sessions.ts';
 import { SessionHistory } from '../../sessions/service/session-history.ts';
-import { createAppDataDirFileSystem } from '../node/app-data-dir-file-system.ts';
-import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
+import { createDataDirFileSystemWithIndexCache } from '../node/app-data-dir-file-system.ts';
+import { EXIT_USAGE, getExitCodeForSignal } from '../../../app/node/exit-codes.ts';
 import { toJsonOutputLine } from '../../../app/cli/json.ts';
-import type { DataDirCommand, InspectDataDirTask, TxnLogSearchTask } from './command.ts';
-import { formatDataDirInspection, formatInspectionRemedies, formatSuspectLog } from './format-inspection.ts';
+import type { DataDirCommand, InspectCommandArguments, LogCommandArguments } from './command.ts';
+import {
+  formatDataDirInspection,
+  formatRecommendedDataDirRepairs,
+  formatForeignTxnLogWarning,
+} from './format-inspection.ts';
 import { withDataDir, type OpenDataDirDeps } from './open-data-dir.ts';
 import {
   formatClientIdentity,
@@ -90,9 +94,9 @@ export async function runDataDirCommand(options: RunDataDirOptions): Promise<num
       stdout.write(escapeControlCharacters(text), (error) => (error ? fail(new CancelledError()) : done())),
     );
   const rememberedSessions = new SessionHistory({
-    folder: createNodeLogFolder(join(dataDirectory, 'sessions')),
-    clock: nodeClock,
-    random: nodeRandom,
+    folder: createLogFolderOnDisk(join(dataDirectory, 'sessions')),
+    clock: nodeJsClock,
+    random: cryptoRandomGenerator,
     logger,
   });
   try {
@@ -125,7 +129,7 @@ export async function runDataDirCommand(options: RunDataDirOptions): Promise<num
     });
   } catch (error) {
     if (!(error instanceof ZooError)) throw error;
-    if (error instanceof CancelledError) return signal.aborted ? signalExitCode('SIGINT') : 0;
+    if (error instanceof CancelledError) return signal.aborted ? getExitCodeForSignal('SIGINT') : 0;
     stderr(`zooscope: ${toSingleLine(error.message)}\n`);
     return EXIT_USAGE;
   }
@@ -145,7 +149,7 @@ const describeFiles = ({ skipped, suspectLogs }: DataDir): object => ({
  * belong to another server or ensemble. Otherwise returns an empty object.
  */
 function describeOrigin({ suspectLogs }: DataDir, firstZxid: bigint, lastZxid = firstZxid): { suspectLog?: string } {
-  const log = findSuspectLog(suspectLogs, firstZxid, lastZxid);
+  const log = findSuspectLogInZxidRange(suspectLogs, firstZxid, lastZxid);
   return log === undefined ? {} : { suspectLog: log.name };
 }
 
@@ -165,17 +169,17 @@ async function reportLogGaps(
 }
 
 async function inspect(
-  { repairTo, juteMaxBuffer }: InspectDataDirTask,
+  { repairTo, juteMaxBuffer }: InspectCommandArguments,
   { command, dir, readOptions, print, stderr, dataDirectory }: CommandContext,
 ): Promise<number> {
   const report = await inspectDataDir(dir, readOptions, juteMaxBuffer);
   const spans = await listContiguousTxnRanges(dir, readOptions);
   await print(command.json ? toJsonOutputLine({ ...report, spans }) : formatDataDirInspection(report, spans));
   if (repairTo === null) {
-    if (report.remedies.length > 0) stderr(formatInspectionRemedies(report));
+    if (report.remedies.length > 0) stderr(formatRecommendedDataDirRepairs(report));
     return report.starts ? 0 : EXIT_DOES_NOT_START;
   }
-  await createAppDataDirFileSystem(dataDirectory).write(
+  await createDataDirFileSystemWithIndexCache(dataDirectory).write(
     repairTo,
     await createRepairedDataDirFiles(dir, await rebuildLatestTree(dir, readOptions)),
     dir.files.path,
@@ -189,7 +193,7 @@ async function inspect(
 }
 
 async function listDeletions(
-  { query, limit }: TxnLogSearchTask,
+  { query, limit }: LogCommandArguments,
   { command, dir, readOptions, sessions, print, stderr }: CommandContext,
 ): Promise<number> {
   const hasFilter = Object.values(query).some((value) => value !== undefined && value !== false);
@@ -216,25 +220,25 @@ async function listDeletions(
   if (runs.length < all.length)
     stderr('there are smaller ones: --path and --since narrow the list, --limit makes it longer\n');
   if (command.json) return runs.length;
-  const suspect = findSuspectLog(dir.suspectLogs, runs[0].firstZxid, runs[0].lastZxid);
+  const suspect = findSuspectLogInZxidRange(dir.suspectLogs, runs[0].firstZxid, runs[0].lastZxid);
   stderr(
     formatSessionChangeCounts(runs[0].session, await summarizeSessionChanges(dir, runs[0].session, readOptions)) +
       (suspect === undefined
         ? formatRestoreHint(dir.files.path, runs[0], dir.suspectLogs.length === 0)
-        : formatSuspectLog(suspect, 'restore')),
+        : formatForeignTxnLogWarning(suspect, 'restore')),
   );
   return runs.length;
 }
 
 async function listChanges(
-  { query, values, reverse, limit }: TxnLogSearchTask,
+  { query, values, reverse, limit }: LogCommandArguments,
   { command: { json }, dir, readOptions, sessions, print, stderr }: CommandContext,
 ): Promise<number> {
   const seen = new Set<bigint>();
   let text = '';
   let found = 0;
   for await (const { header, parts, multi } of searchTxnLogs(dir, { ...query, back: reverse }, readOptions)) {
-    const fields = toLoggedChangeHeader(header);
+    const fields = toLoggedTransactionHeader(header);
     const head = `${formatLocalIsoTime(fields.atMs)}  ${formatHexId(fields.zxid)}  ${formatHexId(fields.session)}  ${multi ? 'multi ' : ''}`;
     text += json
       ? toJsonOutputLine({

@@ -3,7 +3,7 @@
  * that appears in JSON output. `{file}`, `{detail}`, `{bytes}`, `{name}` and `{other}` are placeholders.
  */
 
-export const DATA_DIR_PROBLEMS = {
+export const DATA_DIR_PROBLEM_MESSAGES = {
   snapshotDamaged: { code: 'snapshotDamaged', text: '{file} is damaged' },
   logDamaged: { code: 'logDamaged', text: '{file} is damaged' },
   logUnknownEntry: {
@@ -94,7 +94,7 @@ export const DATA_DIR_PROBLEMS = {
     text: '{file} begins more than a day before the previous log ends. The clock was set back, or one of them is from another ensemble',
   },
 } as const;
-export type DataDirProblemReason = keyof typeof DATA_DIR_PROBLEMS;
+export type DataDirProblemReason = keyof typeof DATA_DIR_PROBLEM_MESSAGES;
 
 /** The messages that explain why a file in a data directory was skipped. */
 export const SKIPPED_FILE_MESSAGES = {
@@ -121,5 +121,5 @@ export const RECOVERY_ADVICE_MESSAGES = {
 } as const;
 export type RecoveryAdvice = keyof typeof RECOVERY_ADVICE_MESSAGES;
 
-export const STARTUP_VERDICT_DISCLAIMER =
+export const STARTUP_PREDICTION_DISCLAIMER =
   'This assumes the ZooKeeper release and settings that wrote the files. File permissions and other settings were not checked.';

@@ -7,14 +7,14 @@ import { formatLogFileName, formatSnapshotFileName } from '../../../server/log/f
 import { readUploadedSnapshot } from '../../../server/log/snapshot-reader.ts';
 import { StorageError } from '../../../server/log/storage-error.ts';
 import type { ByteChunks } from '../../../server/log/stream-codec.ts';
-import type { SnapshotTarget } from '../../../server/txn/snapshot-content.ts';
+import type { SnapshotLoadTarget } from '../../../server/txn/snapshot-content.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { SuspectTxnLog } from './suspect-logs.ts';
 import { throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import { findSuspectLogs } from './log/continuity.ts';
+import { findLogsWithConflictingHistory } from './log/continuity.ts';
 import { IndexedTxnLog } from './log/indexed-log.ts';
-import { probeLogRange, readFirstTxnHeader } from './log/log-range.ts';
+import { readLogZxidRangeFromTail, readFirstTxnHeader } from './log/log-range.ts';
 import { resolveLogOverlaps, type TxnLogWithRange } from './log/overlaps.ts';
 import type { DataDirFile, DataDirFileSet } from './ports.ts';
 import { parseCompressionSuffix, parseZxidFromFileName } from './data-file-names.ts';
@@ -49,7 +49,7 @@ const METADATA_FILE_PATTERN =
   /^(?:myid|(?:current|accepted)Epoch(?:\.tmp)?|updatingEpoch|initialize|zookeeper_server\.pid)$/;
 
 const ignore = (): void => undefined;
-export const NOOP_SNAPSHOT_TARGET: SnapshotTarget = {
+export const NOOP_SNAPSHOT_TARGET: SnapshotLoadTarget = {
   addSession: ignore,
   addAcl: ignore,
   addNode: ignore,
@@ -122,7 +122,8 @@ async function identifyLogs(
   const probed = await mapWithConcurrency(candidates, MAX_CONCURRENCY, signal, async (file) => {
     const first = await readFirstTxnHeader(file).catch(ignoreFileFailure);
     const log = new IndexedTxnLog(file, first?.zxid ?? parseZxidFromFileName(file.name, 'log') ?? 0n, first !== null);
-    const range = first && candidates.length > 1 && (await probeLogRange(log, first, signal).catch(ignoreFileFailure));
+    const range =
+      first && candidates.length > 1 && (await readLogZxidRangeFromTail(log, first, signal).catch(ignoreFileFailure));
     return { log, zxid: log.zxid, range };
   });
   const ranged = probed
@@ -133,7 +134,7 @@ async function identifyLogs(
   const snapshotZxids = snapshots.map(({ zxid }) => zxid);
   const skipped = await resolveLogOverlaps(ranged, snapshotZxids, signal);
   const used = ranged.filter(({ log }) => !skipped.has(log));
-  const suspects = await findSuspectLogs(used, snapshotZxids, signal).catch(ignoreFileFailure);
+  const suspects = await findLogsWithConflictingHistory(used, snapshotZxids, signal).catch(ignoreFileFailure);
   return { all: probed.map(({ log }) => log), skipped, suspects: suspects ?? [] };
 }
 

@@ -6,7 +6,7 @@ import type { SkippedFile } from '../contract.ts';
 import { isConsecutiveZxid } from '../../../server/log/log-format.ts';
 import { readSnapshot } from '../../../server/log/snapshot-reader.ts';
 import { StorageError } from '../../../server/log/storage-error.ts';
-import type { SnapshotNode, SnapshotTarget } from '../../../server/txn/snapshot-content.ts';
+import type { SnapshotNode, SnapshotLoadTarget } from '../../../server/txn/snapshot-content.ts';
 import type { SuspectTxnLog } from './suspect-logs.ts';
 import { getZxidCounter } from '../../../core/model/zxid.ts';
 import { throwIfCancelled } from '../../../core/tasks/cancel.ts';
@@ -124,7 +124,7 @@ export class DataDir implements DataDirCatalog {
    */
   async readSnapshot(
     { file, zxid }: SnapshotFile,
-    target: Partial<SnapshotTarget>,
+    target: Partial<SnapshotLoadTarget>,
     { signal, onNodes }: DataDirReadOptions,
   ): Promise<string | null> {
     let nodes = 0;

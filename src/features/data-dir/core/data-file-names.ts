@@ -1,6 +1,6 @@
 /** Interprets the file names in a version-2 directory as Apache's server does (persistence/Util and SnapStream). */
 
-import type { DataFileFormat } from './ports.ts';
+import type { DataDirFileFormat } from './ports.ts';
 
 export type DataFileKind = 'snapshot' | 'log';
 
@@ -14,7 +14,7 @@ export function parseZxidFromFileName(name: string, kind: DataFileKind): bigint 
 }
 
 /** Returns the compression that a file name indicates. As in Apache's server, only the last suffix counts. */
-export function parseCompressionSuffix(name: string): DataFileFormat['compression'] {
+export function parseCompressionSuffix(name: string): DataDirFileFormat['compression'] {
   const suffix = name.split('.').at(-1)?.toLowerCase();
   return suffix === 'gz' || suffix === 'snappy' ? suffix : null;
 }

@@ -12,8 +12,8 @@ import { checkTxnLogs } from './inspect/logs.ts';
 import { checkRecordSizes } from './inspect/max-buffer.ts';
 import { checkMyidAndEpochFiles } from './inspect/member-files.ts';
 import { createDataDirProblem, type DataDirCheckContext, type DataDirCheckProblem } from './inspect/problem.ts';
-import { checkSnapshots } from './inspect/snapshots.ts';
-import { predictServerStartup, mayLackDataDirFiles } from './inspect/verdict.ts';
+import { checkSnapshotFilesForDamage } from './inspect/snapshots.ts';
+import { predictServerStartup, mayBeMissingDataDirFiles } from './inspect/verdict.ts';
 import { rebuildLatestTree } from './point-in-time.ts';
 import type { DataDirReadOptions } from './ports.ts';
 import { listContiguousTxnRanges } from './summary.ts';
@@ -37,7 +37,7 @@ export async function inspectDataDir(
     throw error;
   });
   const context: DataDirCheckContext = { dir, past, baseZxid: past?.snapshot?.zxid ?? 0n, readOptions };
-  const snapshots = await checkSnapshots(context);
+  const snapshots = await checkSnapshotFilesForDamage(context);
   const logs = await checkTxnLogs(context);
   const problems = [
     ...snapshots.problems,
@@ -93,7 +93,7 @@ function checkGaps(
 /** Checks that a snapshot and the logs lead to a consistent tree. */
 function checkTree(context: DataDirCheckContext): DataDirCheckProblem[] {
   const { dir, past } = context;
-  const isIncomplete = mayLackDataDirFiles(context);
+  const isIncomplete = mayBeMissingDataDirFiles(context);
   const problems: DataDirCheckProblem[] = [];
   if (past?.snapshot == null) {
     const hasFullLog = past !== null && past.precision !== 'partial';

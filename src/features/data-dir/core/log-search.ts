@@ -8,7 +8,7 @@ import type { TxnHeader } from '../../../server/txn/transaction.ts';
 import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { OpCode } from '../../../core/wire/operations.ts';
 import { MAX_ZXID, type DataDir } from './data-dir.ts';
-import { BloomKeyRole, bloomMayContain, toPathBloomKey, toSessionBloomKey } from './log/bloom.ts';
+import { BloomFilterKeyKind, bloomMayContain, toPathBloomKey, toSessionBloomKey } from './log/bloom.ts';
 import { getChangeKindBit } from './log/index-builder.ts';
 import type { TxnLogBlock } from './log/index-format.ts';
 import { isEphemeralCreateTxn, listTxnOperations, type TxnOperation } from './log/txn-operations.ts';
@@ -103,12 +103,14 @@ function createBlockFilter({
   // contains at least one key from every list.
   const needed: number[][] = [];
   if (session !== undefined)
-    needed.push([toSessionBloomKey(session, introductions === true ? BloomKeyRole.introduced : BloomKeyRole.acted)]);
+    needed.push([
+      toSessionBloomKey(session, introductions === true ? BloomFilterKeyKind.introduced : BloomFilterKeyKind.acted),
+    ]);
   if (path !== undefined && (exact || path !== '/')) {
     const roles = [
-      BloomKeyRole.node,
-      ...(kinds.includes('setData') ? [BloomKeyRole.value] : []),
-      ...(exact ? [] : [BloomKeyRole.below]),
+      BloomFilterKeyKind.node,
+      ...(kinds.includes('setData') ? [BloomFilterKeyKind.value] : []),
+      ...(exact ? [] : [BloomFilterKeyKind.below]),
     ];
     needed.push(roles.map((role) => toPathBloomKey(path, role)));
   }
@@ -117,7 +119,7 @@ function createBlockFilter({
 }
 
 /** Converts a transaction header to the fields that the UI and the JSON output use. */
-export const toLoggedChangeHeader = ({
+export const toLoggedTransactionHeader = ({
   zxid,
   timeMs,
   sessionId,

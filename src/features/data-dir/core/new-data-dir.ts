@@ -11,7 +11,7 @@ import { getZxidEpoch } from '../../../core/model/zxid.ts';
 import type { DataDir } from './data-dir.ts';
 import { throwIfPartialTree } from './point-in-time.ts';
 import type { ReplayedTree } from './replayed-tree.ts';
-import type { NewDataDirFiles } from './ports.ts';
+import type { DataDirContentByPath } from './ports.ts';
 
 /**
  * Returns the files of a new data directory whose snapshot contains the tree in `replayed`. The caller must not use
@@ -32,7 +32,7 @@ export function createDataDirFiles(replayed: ReplayedTree): Map<string, ByteChun
 }
 
 /** Like `createDataDirFiles`, but adds the files of an ensemble member: `myid` and consistent epoch files. */
-export async function createRepairedDataDirFiles(dir: DataDir, replayed: ReplayedTree): Promise<NewDataDirFiles> {
+export async function createRepairedDataDirFiles(dir: DataDir, replayed: ReplayedTree): Promise<DataDirContentByPath> {
   const files = createDataDirFiles(replayed);
   const [myid, current, accepted] = await Promise.all(
     ['myid', 'currentEpoch', 'acceptedEpoch'].map(async (name) => (await dir.readSmallFile(name))?.trim()),

@@ -1,9 +1,9 @@
 /** Reconstructs the history of a single znode without building the whole tree. */
 
-import { equalBytes } from '../../../core/base/bytes.ts';
+import { areBytesEqual } from '../../../core/base/bytes.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { TxnChangeKind, DeletionBurst, NodeHistoryEvent } from '../contract.ts';
-import type { TransferNode } from '../../../app/contract/jobs.ts';
+import type { TransferZnodeDetails } from '../../../app/contract/jobs.ts';
 import { getStoredEphemeralOwner } from '../../../server/tree/data-tree.ts';
 import type { TxnBody, TxnHeader } from '../../../server/txn/transaction.ts';
 import { OPEN_ACL, type Acl } from '../../../core/model/acl.ts';
@@ -12,7 +12,7 @@ import { parseJsonObject } from '../../../core/recipes/participant-identity.ts';
 import {
   searchTxnLogs,
   findFirstTransaction,
-  toLoggedChangeHeader,
+  toLoggedTransactionHeader,
   type MatchedTransaction,
   type TxnLogSearchOptions,
 } from './log-search.ts';
@@ -85,7 +85,7 @@ export async function readNodeHistoryPage(
           run.firstZxid <= header.zxid &&
           header.zxid <= run.lastZxid,
       ) ?? null;
-    const event: NodeHistoryEvent = { ...toLoggedChangeHeader(header), kind, fields: [], deletion };
+    const event: NodeHistoryEvent = { ...toLoggedTransactionHeader(header), kind, fields: [], deletion };
     events.push(event);
     if ('data' in body) newer = { event, data: body.data };
   }
@@ -102,7 +102,7 @@ function findChangedFields(...values: readonly (Uint8Array | null)[]): string[] 
 }
 
 /** Derives the kind and TTL of a znode from its stored `ephemeralOwner`. */
-export function getNodeKindFromOwner(owner: bigint): Pick<TransferNode, 'kind' | 'ttlMs'> {
+export function getZnodeKindFromEphemeralOwner(owner: bigint): Pick<TransferZnodeDetails, 'kind' | 'ttlMs'> {
   const kind = ({ none: 'persistent', session: 'ephemeral', container: 'container', ttl: 'ttl' } as const)[
     classifyEphemeralOwner(owner, true)
   ];
@@ -124,7 +124,7 @@ export async function readNodeAtZxid(
   path: string,
   zxid: bigint,
   readOptions: DataDirReadOptions,
-): Promise<TransferNode | null> {
+): Promise<TransferZnodeDetails | null> {
   const span = (await listContiguousTxnRanges(dir, readOptions, zxid + 1n)).at(-1);
   const firstZxid = span?.firstZxid ?? 0n;
   const last = async (...kinds: TxnChangeKind[]): Promise<{ header: TxnHeader; body: TxnBody } | null> => {
@@ -149,7 +149,7 @@ export async function readNodeAtZxid(
   const data = value !== undefined && 'data' in value ? value.data : known?.data;
   if (data === undefined) return null;
   const acl = aclChange !== undefined && 'acl' in aclChange ? aclChange.acl : known?.acl;
-  const kind = getNodeKindFromOwner(known?.owner ?? 0n);
+  const kind = getZnodeKindFromEphemeralOwner(known?.owner ?? 0n);
   const closing: TxnLogSearchOptions = {
     session: known?.owner,
     introductions: true,
@@ -183,7 +183,7 @@ async function readNodeFromSnapshot(
       {
         addAcl: ({ key, acl }) => void acls.set(key, acl),
         addNode(node) {
-          if (equalBytes(node.path, wanted) && node.mzxid <= lastZxid)
+          if (areBytesEqual(node.path, wanted) && node.mzxid <= lastZxid)
             known = {
               data: node.data?.slice() ?? null,
               acl: acls.get(node.aclKey) ?? null,

@@ -7,7 +7,7 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ByteChunks, CompressionCodec } from '../../../server/log/stream-codec.ts';
 
 /** The format of a file, as detected from its first bytes. */
-export interface DataFileFormat {
+export interface DataDirFileFormat {
   readonly kind: 'snapshot' | 'log' | 'other' | 'unreadable';
   readonly compression: 'gz' | 'snappy' | null;
 }
@@ -16,7 +16,7 @@ export interface DataDirFile {
   /** The file name without its directory. */
   readonly name: string;
   readonly bytes: number;
-  readonly content: DataFileFormat;
+  readonly content: DataDirFileFormat;
   /**
    * Streams the bytes from offset `from` (inclusive) to `to` (exclusive).
    *
@@ -53,7 +53,7 @@ export interface DataDirFileSet {
 }
 
 /** The content of a new data directory, keyed by relative path. */
-export type NewDataDirFiles = ReadonlyMap<string, ByteChunks>;
+export type DataDirContentByPath = ReadonlyMap<string, ByteChunks>;
 
 /** Cancellation and progress callbacks for a long read. */
 export interface DataDirReadOptions {
@@ -80,10 +80,10 @@ export interface DataDirFileSystem {
    *
    * @throws UsageError FileExists, BadFileName or FileFailed.
    */
-  write(folder: string, files: NewDataDirFiles, original: string): Promise<void>;
+  write(folder: string, files: DataDirContentByPath, original: string): Promise<void>;
   /**
    * Writes the initial data files of a local ensemble, in the same way as `write`. The ensemble must have exactly one
    * server, and must never have been started.
    */
-  seed(ensembleDirectory: string, files: NewDataDirFiles): Promise<void>;
+  seed(ensembleDirectory: string, files: DataDirContentByPath): Promise<void>;
 }

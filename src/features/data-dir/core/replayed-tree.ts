@@ -3,11 +3,11 @@
  * include some later changes, so the tree is exact only after the replay has passed those changes.
  */
 
-import type { ReconstructionPrecision } from '../../../app/contract/sources.ts';
+import type { RebuiltTreeAccuracy } from '../../../app/contract/sources.ts';
 import type { DataTree } from '../../../server/tree/data-tree.ts';
 import { ZkDatabase } from '../../../server/tree/zk-database.ts';
 import type { Transaction } from '../../../server/txn/transaction.ts';
-import { findSuspectLog, type SuspectTxnLog } from './suspect-logs.ts';
+import { findSuspectLogInZxidRange, type SuspectTxnLog } from './suspect-logs.ts';
 import { listPathsFromRoot } from '../../../core/model/znode-path.ts';
 import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
 import type { SnapshotFile } from './catalog.ts';
@@ -127,7 +127,7 @@ export class ReplayedTree {
    * Whether this tree is an exact, approximate or partial copy of the server's tree. Since 3.6, each transaction
    * contains the digest of the resulting tree, which allows an exact check.
    */
-  get precision(): ReconstructionPrecision {
+  get precision(): RebuiltTreeAccuracy {
     if (this.#partial) return 'partial';
     if (this.zxid < this.horizon) return 'about';
     if (this.#last?.digest != null) return this.#last.digest === this.tree.digest ? 'exact' : 'about';
@@ -140,7 +140,7 @@ export class ReplayedTree {
    * such log.
    */
   findSuspectSource({ suspectLogs }: DataDir): SuspectTxnLog | undefined {
-    return findSuspectLog(suspectLogs, this.#baseZxid + 1n, this.zxid);
+    return findSuspectLogInZxidRange(suspectLogs, this.#baseZxid + 1n, this.zxid);
   }
 
   /**

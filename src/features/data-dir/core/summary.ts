@@ -11,11 +11,11 @@ import type {
   SessionChangeCounts,
   TxnHistogramBucket,
 } from '../contract.ts';
-import { nodeName } from '../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../core/model/znode-path.ts';
 import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
 import { parseRecipeNodeName } from '../../../core/recipes/recipe-node-names.ts';
 import { OpCode } from '../../../core/wire/operations.ts';
-import { searchTxnLogs, toLoggedChangeHeader } from './log-search.ts';
+import { searchTxnLogs, toLoggedTransactionHeader } from './log-search.ts';
 import { MAX_ZXID, type DataDir } from './data-dir.ts';
 import { getCommonAncestorPath, DeletionBurstCollector } from './log/deletion-bursts.ts';
 import { listTxnOperations } from './log/txn-operations.ts';
@@ -67,7 +67,7 @@ export async function summarizeTxnLogs(dir: DataDir, readOptions: DataDirReadOpt
   // the index cannot know that if it was created in an earlier log file.
   const deletions = bursts
     .getLargestBursts()
-    .filter(({ nodes, path }) => nodes > 1 || parseRecipeNodeName(nodeName(path))?.row == null);
+    .filter(({ nodes, path }) => nodes > 1 || parseRecipeNodeName(getZnodeName(path))?.row == null);
   return { spans, deletions, electionsMs };
 }
 
@@ -82,7 +82,7 @@ export async function findLargestDeletionBursts(
 ): Promise<DeletionBurst[]> {
   const bursts = new DeletionBurstCollector();
   for await (const { header, parts } of searchTxnLogs(dir, { ...query, kinds: ['delete'] }, readOptions)) {
-    const { zxid, atMs, session } = toLoggedChangeHeader(header);
+    const { zxid, atMs, session } = toLoggedTransactionHeader(header);
     for (const { path } of parts)
       bursts.add({
         session,

@@ -15,7 +15,7 @@ export interface SuspectTxnLog {
 }
 
 /** Returns the first log that has a transaction in the given zxid range. Both bounds are inclusive. */
-export const findSuspectLog = (
+export const findSuspectLogInZxidRange = (
   logs: readonly SuspectTxnLog[],
   firstZxid: bigint,
   lastZxid = firstZxid,
@@ -25,7 +25,7 @@ export const findSuspectLog = (
 /**
  * English messages about transaction logs that may come from another server or ensemble. The UI and the CLI share them.
  */
-export const SUSPECT_LOG_TEXTS = {
+export const SUSPECT_TXN_LOG_MESSAGES = {
   reason:
     "{name} ({first} to {last}) may be from another server or ensemble: the root znode's cversion goes back between it and {other}. It is still read; to leave it out, open a copy of the folder without it",
   tree: 'This tree includes transactions from {name}, which may be from another server or ensemble',

@@ -19,7 +19,7 @@ import { OpCode, OPERATIONS_BY_CODE } from '../../../core/wire/operations.ts';
 import { MultiReadRequest } from '../../../core/wire/operations/multi.ts';
 import { ConnectResponse, SESSION_PASSWORD_BYTES } from '../../../core/wire/records/connect.ts';
 import { RequestHeader } from '../../../core/wire/records/headers.ts';
-import { getNodeKindFromOwner } from './node-history.ts';
+import { getZnodeKindFromEphemeralOwner } from './node-history.ts';
 import type { ReplayedTree } from './replayed-tree.ts';
 
 /** The in-process connection cannot fail, so the session never needs to time out. */
@@ -35,7 +35,7 @@ export interface ReplayedTreeSessionDeps {
  * Lets transfer jobs and searches read the subtree at `path` as if it were on a live server. The tree must not change
  * while a job or search is running.
  */
-export function exposeReplayedTreeAsLiveSubtree(
+export function openReplayedTreeForJobs(
   name: string,
   { tree, atMs }: ReplayedTree,
   path: string,
@@ -45,7 +45,7 @@ export function exposeReplayedTreeAsLiveSubtree(
   return {
     kind: 'live',
     path,
-    kinds: { kindOf: (at) => getNodeKindFromOwner(tree.summary(at)?.ephemeralOwner ?? 0n) },
+    kinds: { kindOf: (at) => getZnodeKindFromEphemeralOwner(tree.summary(at)?.ephemeralOwner ?? 0n) },
     source: {
       name,
       asOfMs: atMs,

@@ -8,7 +8,7 @@ import type { DataTree } from '../../../server/tree/data-tree.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { isInSubtree, listPathsFromRoot } from '../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
-import type { NodeSelection } from '../../../core/transfer/api.ts';
+import type { SelectedTransferZnode } from '../../../core/transfer/api.ts';
 import { toRelativePath } from '../../../core/transfer/relative-path.ts';
 import { findFirstTransaction, operationMatchesQuery, type TxnLogSearchOptions } from './log-search.ts';
 import { MAX_ZXID, type DataDir } from './data-dir.ts';
@@ -18,7 +18,7 @@ import { ReplayedTree } from './replayed-tree.ts';
 import type { DataDirReadOptions } from './ports.ts';
 
 /** The maximum number of znodes in a restore job that names each of its znodes explicitly. */
-export const MAX_SESSION_UNDO_NODES = 100_000;
+export const MAX_ZNODES_PER_RESTORE_JOB = 100_000;
 
 export interface StateBeforeSessionChanges {
   /** The znodes that the session changed, in their state before the change, and the ancestors of these znodes. */
@@ -34,7 +34,7 @@ export interface StateBeforeSessionChanges {
  *   or FileFailed if a file cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */
-export async function rebuildStateBeforeSession(
+export async function rebuildStateBeforeSessionChanges(
   dir: DataDir,
   sessionChanges: SessionChangeSelector,
   readOptions: DataDirReadOptions,
@@ -102,7 +102,7 @@ function copyNode(from: DataTree, to: DataTree, path: string): void {
  * Converts paths to the list of znodes that a restore job handles, relative to the job's `root`. The list also includes
  * the ancestors of the paths. The job creates an ancestor if it is missing, and otherwise leaves it unchanged.
  */
-export function toRestoreSelections(root: string, paths: ReadonlySet<string>, below: boolean): NodeSelection[] {
+export function toRestoreSelections(root: string, paths: ReadonlySet<string>, below: boolean): SelectedTransferZnode[] {
   const all = new Set([...paths].flatMap((path) => listPathsFromRoot(path)));
   return [...all]
     .filter((path) => isInSubtree(path, root))

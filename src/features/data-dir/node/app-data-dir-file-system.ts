@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { parseJavaProperties } from '../../../server/config/java-properties.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { DataDirFileSystem } from '../core/ports.ts';
-import { createNodeDataDirFileSystem } from './data-dir-file-system.ts';
+import { createLocalDataDirFileSystem } from './data-dir-file-system.ts';
 import { readTextFile } from '../../../platform/files/text-files.ts';
 
 /**
@@ -12,8 +12,8 @@ import { readTextFile } from '../../../platform/files/text-files.ts';
  *
  * @param dataDirectory The app's own data directory, in which the log indexes are cached.
  */
-export const createAppDataDirFileSystem = (dataDirectory: string): DataDirFileSystem =>
-  createNodeDataDirFileSystem(join(dataDirectory, 'indexes'), readConfiguredFolders);
+export const createDataDirFileSystemWithIndexCache = (dataDirectory: string): DataDirFileSystem =>
+  createLocalDataDirFileSystem(join(dataDirectory, 'indexes'), readConfiguredFolders);
 
 async function readConfiguredFolders(zooCfg: string): Promise<readonly string[]> {
   const properties = parseJavaProperties(await readTextFile(zooCfg));

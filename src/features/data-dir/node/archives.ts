@@ -20,7 +20,7 @@ import {
   detectFileType,
   detectFileTypeFromBytes,
   FILE_TYPE_PROBE_BYTES,
-  toNonArchiveFileType,
+  treatArchiveAsOtherFileType,
 } from '../../../platform/files/file-content.ts';
 import { isServerFileName, MAX_UNRECOGNIZED_FILES_TO_EXAMINE, type DataDirFileEntry } from './find-files.ts';
 
@@ -79,7 +79,7 @@ export async function unpackServerArchive(
     shouldUnpack: (name) => toDisplayPath(name).startsWith(join(within, '/')),
     async unpack(name, bytes, stream) {
       const { head, all } = await peek(stream);
-      const content = toNonArchiveFileType(detectFileTypeFromBytes(head));
+      const content = treatArchiveAsOtherFileType(detectFileTypeFromBytes(head));
       const file = join(folder, String(found.length));
       const displayPath = toDisplayPath(name);
       const isUsed =

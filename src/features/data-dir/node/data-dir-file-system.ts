@@ -7,7 +7,7 @@ import { createReadStream } from 'node:fs';
 import { readdir, rm, rmdir, stat } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
-import type { DataDirFileSystem, DataDirFile, DataDirFileSet, NewDataDirFiles } from '../core/ports.ts';
+import type { DataDirFileSystem, DataDirFile, DataDirFileSet, DataDirContentByPath } from '../core/ports.ts';
 import { getLocalServerPaths } from '../../local-ensemble/node/layout.ts';
 import { nodeGzip } from '../../../platform/runtime/node-gzip.ts';
 import { openNodeStorage } from '../../../platform/server/node-storage.ts';
@@ -17,13 +17,13 @@ import { detectFileType, isSnapshotLogOrArchiveFile } from '../../../platform/fi
 import {
   SNAPSHOT_OR_LOG_NAME_PATTERN,
   statDataDirFile,
-  examineDataDirFile,
+  statDataDirFileAndDetectType,
   findServerFiles,
   isConfigFileName,
   findNearbyTextLogs,
   type DataDirFileEntry,
 } from './find-files.ts';
-import { selectServerFiles } from './select-files.ts';
+import { selectFilesOfOneServer } from './select-files.ts';
 
 interface Listing {
   readonly scope: DataDirFileSet['scope'];
@@ -57,14 +57,15 @@ async function findArchive(path: string): Promise<string | null> {
  * @param cacheFolder The directory for cached indexes and unpacked archives.
  * @param readConfiguredFolders Returns the dataDir and dataLogDir of a zoo.cfg.
  */
-export function createNodeDataDirFileSystem(
+export function createLocalDataDirFileSystem(
   cacheFolder: string,
   readConfiguredFolders: (zooCfg: string) => Promise<readonly string[]>,
 ): DataDirFileSystem {
   async function listFiles(path: string): Promise<Listing> {
     if ((await stat(path)).isDirectory())
       return { scope: 'folder', found: await findServerFiles(path), configured: [] };
-    if (!isConfigFileName(path)) return { scope: 'file', found: await examineDataDirFile(path), configured: [] };
+    if (!isConfigFileName(path))
+      return { scope: 'file', found: await statDataDirFileAndDetectType(path), configured: [] };
     const configured = await readConfiguredFolders(path);
     const all = (await Promise.all(configured.map(findServerFiles))).flat();
     // Remove duplicates. If dataLogDir is inside dataDir, its files were found twice.
@@ -88,7 +89,7 @@ export function createNodeDataDirFileSystem(
         await removeStaleDataDirCache(cacheFolder);
         const archive = await findArchive(path);
         const { scope, found, configured } = await (archive === null ? listFiles(path) : unpack(archive));
-        const { files, texts, elsewhere, misplaced } = selectServerFiles(path, found, configured);
+        const { files, texts, elsewhere, misplaced } = selectFilesOfOneServer(path, found, configured);
         const nearbyLogs = await findNearbyTextLogs([path, ...files.map(({ file }) => file)]);
         texts.push(...nearbyLogs.filter(({ file }) => !texts.some((text) => text.file === file)));
         return {
@@ -155,7 +156,7 @@ function toDataFile(
   };
 }
 
-async function writeAll(folder: string, files: NewDataDirFiles): Promise<void> {
+async function writeAll(folder: string, files: DataDirContentByPath): Promise<void> {
   try {
     for (const [name, chunks] of files)
       await (await openNodeStorage(dirname(join(folder, name)))).writeAtomically(basename(name), chunks);

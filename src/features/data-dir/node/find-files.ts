@@ -3,9 +3,9 @@
 import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { getSystemErrorCode } from '../../../core/base/error-info.ts';
-import type { DataFileFormat } from '../core/ports.ts';
+import type { DataDirFileFormat } from '../core/ports.ts';
 import { toFileError } from '../../../platform/files/file-error.ts';
-import { detectFileType, toNonArchiveFileType } from '../../../platform/files/file-content.ts';
+import { detectFileType, treatArchiveAsOtherFileType } from '../../../platform/files/file-content.ts';
 
 export interface DataDirFileEntry {
   /** The path shown to the user. For a file in an archive, this is the archive's path followed by the entry's path. */
@@ -15,7 +15,7 @@ export interface DataDirFileEntry {
   readonly bytes: number;
   readonly modifiedMs: number;
   /** The detected file type. Undefined if the file's content was not examined. */
-  readonly content?: DataFileFormat;
+  readonly content?: DataDirFileFormat;
 }
 
 /** Matches the file name of a snapshot or a transaction log. */
@@ -54,8 +54,11 @@ export async function statDataDirFile(file: string): Promise<DataDirFileEntry[]>
 }
 
 /** Works like `statDataDirFile`, and also detects the file type from the content. */
-export const examineDataDirFile = async (file: string): Promise<DataDirFileEntry[]> =>
-  (await statDataDirFile(file)).map((found) => ({ ...found, content: toNonArchiveFileType(detectFileType(file)) }));
+export const statDataDirFileAndDetectType = async (file: string): Promise<DataDirFileEntry[]> =>
+  (await statDataDirFile(file)).map((found) => ({
+    ...found,
+    content: treatArchiveAsOtherFileType(detectFileType(file)),
+  }));
 
 /**
  * Searches a directory, down to `MAX_DEPTH` levels, for files that may belong to a ZooKeeper server.
@@ -63,7 +66,7 @@ export const examineDataDirFile = async (file: string): Promise<DataDirFileEntry
  * @throws UsageError with code FileFailed if the directory cannot be read.
  */
 export async function findServerFiles(root: string): Promise<DataDirFileEntry[]> {
-  const found = basename(root) === 'version-2' ? await examineDataDirFile(join(root, '..', 'myid')) : [];
+  const found = basename(root) === 'version-2' ? await statDataDirFileAndDetectType(join(root, '..', 'myid')) : [];
   const others: string[] = [];
   const folders = [{ folder: root, depth: 0 }];
   for (const { folder, depth } of folders) {
@@ -74,7 +77,7 @@ export async function findServerFiles(root: string): Promise<DataDirFileEntry[]>
     });
     for (const entry of entries) {
       const path = join(folder, entry.name);
-      if (isServerFileName(entry.name)) found.push(...(await examineDataDirFile(path)));
+      if (isServerFileName(entry.name)) found.push(...(await statDataDirFileAndDetectType(path)));
       else if (!entry.isDirectory()) others.push(path);
       if (!isServerFileName(entry.name) && !entry.isFile() && depth < MAX_DEPTH && folders.length < MAX_FOLDERS)
         folders.push({ folder: path, depth: depth + 1 });
@@ -87,7 +90,7 @@ export async function findServerFiles(root: string): Promise<DataDirFileEntry[]>
   const hasBothKinds = new Set(named.map(({ displayPath }) => basename(displayPath).split('.')[0])).size > 1;
   const examined = others.filter((path) => !hasBothKinds || dataFolders.has(dirname(path)));
   for (const path of examined.slice(0, MAX_UNRECOGNIZED_FILES_TO_EXAMINE))
-    found.push(...(await examineDataDirFile(path).catch(() => [])));
+    found.push(...(await statDataDirFileAndDetectType(path).catch(() => [])));
   return found;
 }
 

@@ -1,5 +1,5 @@
 import { registerNodeFeature } from '../../../app/node/features.ts';
 import { createDataDirFeature } from '../service/register.ts';
-import { createAppDataDirFileSystem } from './app-data-dir-file-system.ts';
+import { createDataDirFileSystemWithIndexCache } from './app-data-dir-file-system.ts';
 
-registerNodeFeature(({ dataDirectory }) => createDataDirFeature(createAppDataDirFileSystem(dataDirectory)));
+registerNodeFeature(({ dataDirectory }) => createDataDirFeature(createDataDirFileSystemWithIndexCache(dataDirectory)));

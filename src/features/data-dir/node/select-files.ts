@@ -59,7 +59,7 @@ function selectFolder(path: string, kind: Kind, found: readonly DataDirFileEntry
  * @param configured The dataDir and, if it differs, the dataLogDir. Empty unless `path` is a zoo.cfg.
  * @throws UsageError with code BadDataDirectory if the files belong to no server or to several servers.
  */
-export function selectServerFiles(
+export function selectFilesOfOneServer(
   path: string,
   found: readonly DataDirFileEntry[],
   configured: readonly string[],

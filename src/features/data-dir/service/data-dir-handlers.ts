@@ -6,7 +6,7 @@ import type { dataDirCommands, LoggedTransaction } from '../contract.ts';
 import type { LocalEnsembleOptions } from '../../local-ensemble/contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
-import { searchTxnLogs, toLoggedChangeHeader, type MatchedTransaction } from '../core/log-search.ts';
+import { searchTxnLogs, toLoggedTransactionHeader, type MatchedTransaction } from '../core/log-search.ts';
 import { MAX_ZXID } from '../core/data-dir.ts';
 import { inspectDataDir } from '../core/inspect.ts';
 import { searchNodeChanges, readNodeHistoryPage, readNodeAtZxid } from '../core/node-history.ts';
@@ -15,12 +15,12 @@ import { createDataDirFiles, createRepairedDataDirFiles } from '../core/new-data
 import type { DataDirReadOptions } from '../core/ports.ts';
 import { summarizeTxnLogs, summarizeSessionChanges, buildActivityHistogram } from '../core/summary.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
-import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
+import type { CommandHandlersFor, ServiceEventEmitFn } from '../../../app/service/context.ts';
 import type { LocalEnsembleService } from '../../local-ensemble/service/local-ensemble-service.ts';
 import type { NodeSourceRegistry } from '../../../app/service/sources/source-registry.ts';
 import type { OpenedDataDir } from './open-data-dir.ts';
 import { planRestoreFromDataDir } from './plan-restore.ts';
-import { DataDirProvider, type DataDirProviderPorts } from './data-dir-provider.ts';
+import { DataDirSourceProvider, type DataDirSourceProviderDeps } from './data-dir-provider.ts';
 
 const PAGE_SIZE = 200;
 const MAX_OPERATIONS_SHOWN = 50;
@@ -35,20 +35,20 @@ const SINGLE_SERVER: Omit<LocalEnsembleOptions, 'name'> = {
 };
 
 export interface DataDirDeps {
-  readonly ports: DataDirProviderPorts;
+  readonly ports: DataDirSourceProviderDeps;
   readonly sources: NodeSourceRegistry;
   readonly connections: ConnectionsService;
   readonly localEnsembles: LocalEnsembleService;
-  readonly emit: EmitEvent;
+  readonly emit: ServiceEventEmitFn;
 }
 
 /**
  * Creates the handlers. Each one throws UsageError (UnknownConnection) if the id does not belong to an open data
  * directory.
  */
-export function createDataDirHandlers(deps: DataDirDeps): HandlersOf<keyof typeof dataDirCommands> {
+export function createDataDirHandlers(deps: DataDirDeps): CommandHandlersFor<keyof typeof dataDirCommands> {
   const { ports, sources, connections, emit } = deps;
-  const provider = new DataDirProvider(ports, sources.files);
+  const provider = new DataDirSourceProvider(ports, sources.files);
   sources.files.registerProvider(provider);
   const getOpenDataDir = (connectionId: string): OpenedDataDir => {
     const open = provider.find(connectionId);
@@ -106,9 +106,9 @@ export function createDataDirHandlers(deps: DataDirDeps): HandlersOf<keyof typeo
 /** Creates the handlers that write a new data directory from an open one. */
 function createNewDataDirHandlers(
   { ports, sources: { files }, localEnsembles }: DataDirDeps,
-  provider: DataDirProvider,
+  provider: DataDirSourceProvider,
   getOpenDataDir: (connectionId: string) => OpenedDataDir,
-): HandlersOf<'dataDir.repair' | 'dataDir.startLocal'> {
+): CommandHandlersFor<'dataDir.repair' | 'dataDir.startLocal'> {
   return {
     async 'dataDir.repair'({ connectionId, folder }, call) {
       if (!ports.transfer.files.isAbsolute(folder))
@@ -142,7 +142,7 @@ async function readChangesPage(found: AsyncIterable<MatchedTransaction>): Promis
   for await (const { header, parts, multi } of found) {
     if (changes.length === PAGE_SIZE) return { changes, more: true };
     changes.push({
-      ...toLoggedChangeHeader(header),
+      ...toLoggedTransactionHeader(header),
       multi,
       parts: parts.slice(0, MAX_OPERATIONS_SHOWN).map(({ kind, path }) => ({ kind, path })),
       partsTotal: parts.length,

@@ -2,12 +2,12 @@
 
 import type { ConnectionState } from '../../../app/contract/connections.ts';
 import type { SessionChangeSelector } from '../../../app/contract/jobs.ts';
-import type { LogFolder, PlatformPorts } from '../../../app/service/ports.ts';
+import type { LogFolder, PlatformAdapters } from '../../../app/service/ports.ts';
 import type { OpenFileRegistry } from '../../../app/service/sources/opened-files.ts';
 import type {
   HistoricalTree,
   DisplayedPointInTime,
-  SourceProvider,
+  OfflineSourceProvider,
 } from '../../../app/service/sources/source-provider.ts';
 import { createRandomId } from '../../../app/service/util/ids.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -17,23 +17,23 @@ import { DataDir } from '../core/data-dir.ts';
 import { rebuildLatestTree } from '../core/point-in-time.ts';
 import type { ReplayedTree } from '../core/replayed-tree.ts';
 import type { DataDirFileSystem, DataDirReadOptions } from '../core/ports.ts';
-import { describeDataDirSource, createDataDirSource } from './data-dir-source.ts';
+import { describeDataDirSource, createZnodeSourceForDataDir } from './data-dir-source.ts';
 import { toHistoricalTree } from './historical-tree.ts';
-import { OpenedDataDir, loadTreeForJob } from './open-data-dir.ts';
+import { OpenedDataDir, loadHistoricalTreeForJob } from './open-data-dir.ts';
 import { PastSessionResolver } from './past-sessions.ts';
 
-export interface DataDirProviderPorts extends Pick<PlatformPorts, 'transfer' | 'clock' | 'random' | 'logger'> {
+export interface DataDirSourceProviderDeps extends Pick<PlatformAdapters, 'transfer' | 'clock' | 'random' | 'logger'> {
   readonly dataDisk?: DataDirFileSystem | undefined;
   readonly sessionsFolder: LogFolder;
 }
 
-export class DataDirProvider implements SourceProvider {
-  readonly #ports: DataDirProviderPorts;
+export class DataDirSourceProvider implements OfflineSourceProvider {
+  readonly #ports: DataDirSourceProviderDeps;
   readonly #files: OpenFileRegistry;
   /** The open directories, by connection id. */
   readonly #open = new Map<string, OpenedDataDir>();
 
-  constructor(ports: DataDirProviderPorts, files: OpenFileRegistry) {
+  constructor(ports: DataDirSourceProviderDeps, files: OpenFileRegistry) {
     this.#ports = ports;
     this.#files = files;
   }
@@ -93,7 +93,7 @@ export class DataDirProvider implements SourceProvider {
     return this.#files.publish(connectionId, {
       info: describeDataDirSource(dataDir),
       openedMs: dataDir.openedMs,
-      createSource: (name) => createDataDirSource(name, dataDir),
+      createSource: (name) => createZnodeSourceForDataDir(name, dataDir),
       pointInTime: trackPointInTime(dataDir),
       close: () => {
         void dataDir.dir.files.close();
@@ -102,7 +102,7 @@ export class DataDirProvider implements SourceProvider {
     });
   }
 
-  /** Returns the tree of a data directory at a past point in time. Throws the same errors as `loadTreeForJob`. */
+  /** Returns the tree of a data directory at a past point in time. Throws the same errors as `loadHistoricalTreeForJob`. */
   async readTreeAt(file: string, at: bigint | SessionChangeSelector, signal: CancelSignal): Promise<HistoricalTree> {
     return toHistoricalTree(file, await this.#readPastTree(file, at, signal), this.#ports);
   }
@@ -111,7 +111,9 @@ export class DataDirProvider implements SourceProvider {
     const [, open] = this.#dataDirAt(file) ?? [];
     if (open !== undefined) return (await open.borrowTree(at, { signal })).past;
     const files = await this.dataDisk.open(file, signal);
-    return (await loadTreeForJob(await DataDir.open(files, signal), at, { signal }).finally(() => files.close())).past;
+    return (
+      await loadHistoricalTreeForJob(await DataDir.open(files, signal), at, { signal }).finally(() => files.close())
+    ).past;
   }
 
   #dataDirAt(file: string): readonly [connectionId: string, dataDir: OpenedDataDir] | undefined {

@@ -1,27 +1,27 @@
 /** Presents a data directory as a read-only source that shows the tree at the selected point in time. */
 
-import type { ReadOrigin } from '../../../app/contract/shapes.ts';
-import type { FileSourceInfo } from '../../../app/contract/sources.ts';
+import type { ReadServerZxidAndTime } from '../../../app/contract/shapes.ts';
+import type { OfflineSourceMetadata } from '../../../app/contract/sources.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { ReplayedTree } from '../core/replayed-tree.ts';
 import { toRelativePath } from '../../../core/transfer/relative-path.ts';
 import type { OpenedDataDir } from './open-data-dir.ts';
-import { asContractData } from '../../../app/service/util/plain-bytes.ts';
+import { asArrayBufferBytesOrNull } from '../../../app/service/util/plain-bytes.ts';
 import { encodeChildNames, UNKNOWN_PERMISSIONS } from '../../../app/service/sources/file-source.ts';
-import type { NodeSource } from '../../../app/service/sources/node-source.ts';
+import type { ZnodeTreeSource } from '../../../app/service/sources/node-source.ts';
 
 /**
  * Creates a read-only znode source for an open data directory.
  *
  * @param name The name that each read result shows instead of a server address.
  */
-export function createDataDirSource(name: string, open: OpenedDataDir): NodeSource {
-  const toReadInfo = ({ zxid, atMs }: ReplayedTree): ReadOrigin => ({ server: name, zxid, atMs });
+export function createZnodeSourceForDataDir(name: string, open: OpenedDataDir): ZnodeTreeSource {
+  const toReadInfo = ({ zxid, atMs }: ReplayedTree): ReadServerZxidAndTime => ({ server: name, zxid, atMs });
   const withNode = <T>(
     path: string,
-    toReply: (found: { stat: Stat; read: ReadOrigin }, tree: ReplayedTree['tree']) => T,
+    toReply: (found: { stat: Stat; read: ReadServerZxidAndTime }, tree: ReplayedTree['tree']) => T,
   ): Promise<T> =>
     open.runExclusive((replayed) => {
       const stat = replayed.tree.stat(path);
@@ -46,7 +46,11 @@ export function createDataDirSource(name: string, open: OpenedDataDir): NodeSour
         }),
       ),
     read: (path) =>
-      withNode(path, (found, tree) => ({ path, data: asContractData(tree.node(path)?.data ?? null), ...found })),
+      withNode(path, (found, tree) => ({
+        path,
+        data: asArrayBufferBytesOrNull(tree.node(path)?.data ?? null),
+        ...found,
+      })),
     stat: (path) =>
       open.runExclusive((replayed) => {
         const stat = replayed.tree.stat(path);
@@ -71,7 +75,7 @@ export function createDataDirSource(name: string, open: OpenedDataDir): NodeSour
 }
 
 /** Describes an open data directory for the UI. */
-export function describeDataDirSource({ dir, shown, openedMs }: OpenedDataDir): FileSourceInfo {
+export function describeDataDirSource({ dir, shown, openedMs }: OpenedDataDir): OfflineSourceMetadata {
   const { nodes, atMs, zxid, precision } = shown;
   return {
     kind: 'file',

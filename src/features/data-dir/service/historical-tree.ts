@@ -1,27 +1,27 @@
 /** Wraps a tree that was rebuilt from a data directory, so that transfer jobs and tree scans can read it. */
 
-import { toTransferNode } from '../../../app/service/jobs/node-difference.ts';
-import type { PlatformPorts } from '../../../app/service/ports.ts';
+import { toZnodeForTransferUi } from '../../../app/service/jobs/node-difference.ts';
+import type { PlatformAdapters } from '../../../app/service/ports.ts';
 import type { HistoricalTree } from '../../../app/service/sources/source-provider.ts';
-import { getNodeKindFromOwner } from '../core/node-history.ts';
+import { getZnodeKindFromEphemeralOwner } from '../core/node-history.ts';
 import { throwIfPartialTree } from '../core/point-in-time.ts';
 import type { ReplayedTree } from '../core/replayed-tree.ts';
-import { exposeReplayedTreeAsLiveSubtree } from '../core/tree-session.ts';
-import { createReplayedTreeScanSource } from './tree-scan-source.ts';
+import { openReplayedTreeForJobs } from '../core/tree-session.ts';
+import { createScanSourceForReplayedTree } from './tree-scan-source.ts';
 
 export function toHistoricalTree(
   file: string,
   replayed: ReplayedTree,
-  { clock, random, transfer: { tools } }: Pick<PlatformPorts, 'clock' | 'random' | 'transfer'>,
+  { clock, random, transfer: { tools } }: Pick<PlatformAdapters, 'clock' | 'random' | 'transfer'>,
 ): HistoricalTree {
   return {
     readNode(path) {
       const node = replayed.tree.node(path);
       return node === undefined
         ? null
-        : toTransferNode({
+        : toZnodeForTransferUi({
             ...node,
-            ...getNodeKindFromOwner(node.ephemeralOwner),
+            ...getZnodeKindFromEphemeralOwner(node.ephemeralOwner),
             path,
             aclMasked: false,
             changed: false,
@@ -30,11 +30,11 @@ export function toHistoricalTree(
     },
     requireComplete: () => throwIfPartialTree(replayed),
     toJobSide: (path) =>
-      exposeReplayedTreeAsLiveSubtree(file, replayed, path, {
+      openReplayedTreeForJobs(file, replayed, path, {
         clock,
         random,
         yieldToEventLoop: tools.yieldToEventLoop,
       }),
-    toScanSource: () => createReplayedTreeScanSource(replayed, tools),
+    toScanSource: () => createScanSourceForReplayedTree(replayed, tools),
   };
 }

@@ -10,7 +10,7 @@ import { MAX_ZXID, type DataDir } from '../core/data-dir.ts';
 import { rebuildLatestTree, rebuildTreeAtZxid, findZxidAtTime } from '../core/point-in-time.ts';
 import type { ReplayedTree } from '../core/replayed-tree.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
-import { rebuildStateBeforeSession, type StateBeforeSessionChanges } from '../core/undo-session.ts';
+import { rebuildStateBeforeSessionChanges, type StateBeforeSessionChanges } from '../core/undo-session.ts';
 import { createCancelSource, throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import type { PastSessionResolver } from './past-sessions.ts';
 
@@ -96,7 +96,7 @@ export class OpenedDataDir {
       const key =
         typeof at === 'bigint' ? String(at) : [at.session, at.firstZxid, at.lastZxid, at.onlyDeletions, at.path].join();
       if (this.#cachedTree?.key !== key)
-        this.#cachedTree = { key, found: await loadTreeForJob(this.dir, at, readOptions) };
+        this.#cachedTree = { key, found: await loadHistoricalTreeForJob(this.dir, at, readOptions) };
       return this.#cachedTree.found;
     });
   }
@@ -129,12 +129,12 @@ export class OpenedDataDir {
  *
  * @throws UsageError if that state cannot be reconstructed, or CancelledError.
  */
-export async function loadTreeForJob(
+export async function loadHistoricalTreeForJob(
   dir: DataDir,
   at: bigint | SessionChangeSelector,
   readOptions: DataDirReadOptions,
 ): Promise<StateBeforeSessionChanges> {
   return typeof at === 'bigint'
     ? { past: await rebuildTreeAtZxid(dir, at, readOptions), touched: new Set() }
-    : rebuildStateBeforeSession(dir, at, readOptions);
+    : rebuildStateBeforeSessionChanges(dir, at, readOptions);
 }

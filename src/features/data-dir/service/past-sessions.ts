@@ -5,7 +5,7 @@
  */
 
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';
-import type { TxnChangeKind, PastSessionInfo } from '../contract.ts';
+import type { TxnChangeKind, LoggedSessionDetails } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { parseHexId } from '../../../core/model/zxid.ts';
 import { findFirstTransaction } from '../core/log-search.ts';
@@ -14,7 +14,7 @@ import type { DataDirFile, DataDirReadOptions } from '../core/ports.ts';
 import type { SessionHistory } from '../../sessions/service/session-history.ts';
 import { parseClientIdentityHint, guessClientName } from '../../sessions/service/client-name.ts';
 
-type SessionIdentity = Pick<PastSessionInfo, 'address' | 'who' | 'toldBy'>;
+type SessionIdentity = Pick<LoggedSessionDetails, 'address' | 'who' | 'toldBy'>;
 
 const MAX_SESSIONS = 500_000;
 const MAX_LINE_LENGTH = 4_096;
@@ -49,7 +49,7 @@ export class PastSessionResolver {
    *
    * @throws UsageError (FileFailed) or CancelledError.
    */
-  async describe(session: bigint, readOptions: DataDirReadOptions): Promise<PastSessionInfo> {
+  async describe(session: bigint, readOptions: DataDirReadOptions): Promise<LoggedSessionDetails> {
     const findTime = async (kind: TxnChangeKind): Promise<number | null> => {
       const found = await findFirstTransaction(
         this.#dir,

@@ -13,7 +13,7 @@ import { formatHexId } from '../../../core/model/zxid.ts';
 import { getCommonAncestorPath } from '../core/log/deletion-bursts.ts';
 import { throwIfPartialTree } from '../core/point-in-time.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
-import { toRestoreSelections, MAX_SESSION_UNDO_NODES } from '../core/undo-session.ts';
+import { toRestoreSelections, MAX_ZNODES_PER_RESTORE_JOB } from '../core/undo-session.ts';
 import { toRelativePath } from '../../../core/transfer/relative-path.ts';
 import type { OpenedDataDir } from './open-data-dir.ts';
 
@@ -81,13 +81,13 @@ export async function planRestoreFromDataDir(
       removeExtra: false,
       only: [
         { path: '', below: true },
-        ...only.filter(({ ifMissing }) => ifMissing).slice(0, MAX_SESSION_UNDO_NODES - 1),
+        ...only.filter(({ ifMissing }) => ifMissing).slice(0, MAX_ZNODES_PER_RESTORE_JOB - 1),
       ],
     };
-  if (only.length > MAX_SESSION_UNDO_NODES)
+  if (only.length > MAX_ZNODES_PER_RESTORE_JOB)
     throw new UsageError(
       'TooManyNodes',
-      `that session changed more than ${MAX_SESSION_UNDO_NODES} nodes: zooscope copy --undo-session takes any number`,
+      `that session changed more than ${MAX_ZNODES_PER_RESTORE_JOB} nodes: zooscope copy --undo-session takes any number`,
     );
   return { ...jobSpec, policy: 'overwrite', removeExtra: true, only };
 }

@@ -3,7 +3,7 @@
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import { joinPath } from '../../../core/model/znode-path.ts';
-import { getNodeKindFromOwner } from '../core/node-history.ts';
+import { getZnodeKindFromEphemeralOwner } from '../core/node-history.ts';
 import type { ReplayedTree } from '../core/replayed-tree.ts';
 import { toRelativePath } from '../../../core/transfer/relative-path.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
@@ -16,7 +16,7 @@ const BATCH_SIZE = 512;
  * Lets a search scan a tree that was rebuilt from a snapshot and transaction logs. The tree must not be modified while
  * the scan is running.
  */
-export function createReplayedTreeScanSource(
+export function createScanSourceForReplayedTree(
   { tree }: ReplayedTree,
   { yieldToEventLoop }: TransferPlatformUtils,
 ): ScanSource {
@@ -32,7 +32,7 @@ export function createReplayedTreeScanSource(
         if (relative !== '' && (path === '/zookeeper' || within?.(relative) === false)) continue;
         const node = tree.node(path);
         if (node === undefined) throw new KeeperError(ErrorCode.NoNode, path);
-        const { kind, ttlMs } = getNodeKindFromOwner(node.ephemeralOwner);
+        const { kind, ttlMs } = getZnodeKindFromEphemeralOwner(node.ephemeralOwner);
         batch.push({
           path: relative,
           kind,

@@ -3,7 +3,7 @@
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
 import type { RestoreRequest } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { findSuspectLog } from '../core/suspect-logs.ts';
+import { findSuspectLogInZxidRange } from '../core/suspect-logs.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { toUiFailure } from '../../../app/view/stores/backend.ts';
@@ -36,7 +36,7 @@ const suspectLog = computed(() => {
   const logs = connections.byId.get(connectionId)?.source?.dataDir?.suspectLogs ?? [];
   return offers
     .map(({ wish: request }) => (request.what === 'node' ? request.zxid : request.deeds.firstZxid))
-    .map((zxid) => (zxid === undefined ? undefined : findSuspectLog(logs, zxid)))
+    .map((zxid) => (zxid === undefined ? undefined : findSuspectLogInZxidRange(logs, zxid)))
     .find((log) => log !== undefined);
 });
 

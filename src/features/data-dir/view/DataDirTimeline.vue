@@ -5,7 +5,7 @@
  */
 import { ChevronLast, ChevronLeft, ChevronRight } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
-import type { FileSourceInfo } from '../../../app/contract/sources.ts';
+import type { OfflineSourceMetadata } from '../../../app/contract/sources.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
@@ -20,7 +20,7 @@ import NoticeBar from '../../../app/view/components/node/NoticeBar.vue';
 import TxnHistogram from './TxnHistogram.vue';
 import { parsePointInTime } from './parse-point-in-time.ts';
 
-const { connectionId, source } = defineProps<{ connectionId: string; source: FileSourceInfo }>();
+const { connectionId, source } = defineProps<{ connectionId: string; source: OfflineSourceMetadata }>();
 const { t } = useText();
 const { time, date } = useFormat();
 const dataDirs = useDataDirStore();

@@ -5,7 +5,7 @@
  */
 import { computed, ref, watch } from 'vue';
 import type { DeletionBurst, RestoreRequest } from '../contract.ts';
-import type { FileSourceInfo } from '../../../app/contract/sources.ts';
+import type { OfflineSourceMetadata } from '../../../app/contract/sources.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -26,9 +26,9 @@ import DataDirRestorePanel from './DataDirRestorePanel.vue';
 import TxnLogSessionInfo from './TxnLogSessionInfo.vue';
 import SkippedDataFileList from './SkippedDataFileList.vue';
 import SuspectTxnLogList from './SuspectTxnLogList.vue';
-import { createDeletionRestoreRequest, createSessionUndoRequest } from './restore-requests.ts';
+import { createRequestToRestoreDeletedZnodes, createRequestToUndoSessionChanges } from './restore-requests.ts';
 
-const { connectionId, source } = defineProps<{ connectionId: string; source: FileSourceInfo }>();
+const { connectionId, source } = defineProps<{ connectionId: string; source: OfflineSourceMetadata }>();
 const { t, count } = useText();
 const { number, dateTime, span, bytes } = useFormat();
 const dataDirs = useDataDirStore();
@@ -60,9 +60,9 @@ watch(selected, () => (sessionChangeCount.value = 0));
 const canOfferSessionUndo = ({ session, nodes }: DeletionBurst): boolean =>
   source.dataDir?.suspectLogs.length === 0 && session !== 0n && sessionChangeCount.value > nodes;
 const getRestoreOptions = (deletion: DeletionBurst): { label: string; wish: RestoreRequest }[] => [
-  { label: count('dataDir.putBack.all', deletion.nodes), wish: createDeletionRestoreRequest(deletion) },
+  { label: count('dataDir.putBack.all', deletion.nodes), wish: createRequestToRestoreDeletedZnodes(deletion) },
   ...(canOfferSessionUndo(deletion)
-    ? [{ label: t('dataDir.putBack.session'), wish: createSessionUndoRequest(deletion.session) }]
+    ? [{ label: t('dataDir.putBack.session'), wish: createRequestToUndoSessionChanges(deletion.session) }]
     : []),
 ];
 const verdict = computed(() => {

@@ -15,7 +15,7 @@ import LoadingIndicator from '../../../app/view/components/base/LoadingIndicator
 import NodeDiff from '../../../app/view/components/jobs/NodeDiff.vue';
 import DataDirRestorePanel from './DataDirRestorePanel.vue';
 import TxnLogSessionInfo from './TxnLogSessionInfo.vue';
-import { createDeletionRestoreRequest } from './restore-requests.ts';
+import { createRequestToRestoreDeletedZnodes } from './restore-requests.ts';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const { t, count } = useText();
@@ -59,7 +59,10 @@ const restoreOptions = computed(() => {
   const createRequest = (zxid: bigint, below: boolean): RestoreRequest => ({ what: 'node', path, below, zxid });
   const options: { label: string; wish: RestoreRequest }[] = [];
   if (deletion && deletion.nodes > 1)
-    options.push({ label: count('dataDir.putBack.all', deletion.nodes), wish: createDeletionRestoreRequest(deletion) });
+    options.push({
+      label: count('dataDir.putBack.all', deletion.nodes),
+      wish: createRequestToRestoreDeletedZnodes(deletion),
+    });
   if (selectedEvent.value !== undefined || children !== undefined)
     options.push({ label: t('dataDir.putBack.node'), wish: createRequest(restoreZxid.value, false) });
   if (selectedEvent.value?.kind === 'setData' || selectedEvent.value?.kind === 'setACL')

@@ -26,7 +26,7 @@ import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
 import DataDirRestorePanel from './DataDirRestorePanel.vue';
 import TxnLogSessionInfo from './TxnLogSessionInfo.vue';
-import { createSessionUndoRequest } from './restore-requests.ts';
+import { createRequestToUndoSessionChanges } from './restore-requests.ts';
 import { parsePointInTime } from './parse-point-in-time.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
@@ -130,9 +130,15 @@ const title = computed(() =>
 );
 
 const getRestoreOptions = ({ session, zxid }: LoggedTransaction): { label: string; wish: RestoreRequest }[] => [
-  { label: t('dataDir.putBack.change'), wish: createSessionUndoRequest(session, query.value.path, zxid, zxid) },
-  { label: t('dataDir.putBack.sessionSince'), wish: createSessionUndoRequest(session, query.value.path, zxid) },
-  { label: t('dataDir.putBack.session'), wish: createSessionUndoRequest(session, query.value.path) },
+  {
+    label: t('dataDir.putBack.change'),
+    wish: createRequestToUndoSessionChanges(session, query.value.path, zxid, zxid),
+  },
+  {
+    label: t('dataDir.putBack.sessionSince'),
+    wish: createRequestToUndoSessionChanges(session, query.value.path, zxid),
+  },
+  { label: t('dataDir.putBack.session'), wish: createRequestToUndoSessionChanges(session, query.value.path) },
 ];
 
 function openNodeHistory(path: string): void {

@@ -1,16 +1,16 @@
 /** Messages for an opened data directory: the timeline, transaction search, node history, restore and file checks. */
 
 import {
-  DATA_DIR_PROBLEMS,
+  DATA_DIR_PROBLEM_MESSAGES,
   RECOVERY_ADVICE_MESSAGES,
   SKIPPED_FILE_MESSAGES,
-  STARTUP_VERDICT_DISCLAIMER,
+  STARTUP_PREDICTION_DISCLAIMER,
   type DataDirProblemReason,
 } from '../contract/file-problems.ts';
-import { SUSPECT_LOG_TEXTS } from '../core/suspect-logs.ts';
+import { SUSPECT_TXN_LOG_MESSAGES } from '../core/suspect-logs.ts';
 
 const fileProblemMessages = Object.fromEntries(
-  Object.entries(DATA_DIR_PROBLEMS).map(([reason, { text }]) => [reason, text]),
+  Object.entries(DATA_DIR_PROBLEM_MESSAGES).map(([reason, { text }]) => [reason, text]),
 ) as Record<DataDirProblemReason, string>;
 
 export const dataDirMessages = {
@@ -170,7 +170,7 @@ export const dataDirMessages = {
     starts: 'A server could start from these files',
     fails: 'A server would not start from these files, or would miss changes',
     unknown: 'These may be only some of the server’s files',
-    assumption: STARTUP_VERDICT_DISCLAIMER,
+    assumption: STARTUP_PREDICTION_DISCLAIMER,
     check: 'Check all {size}',
     checking: 'Checking every checksum: {part}%',
     whole: 'The last recoverable state is {zxid} ({time}), with {n} nodes.',
@@ -186,9 +186,9 @@ export const dataDirMessages = {
     problems: fileProblemMessages,
   },
   suspect: {
-    reason: SUSPECT_LOG_TEXTS.reason,
-    tree: `${SUSPECT_LOG_TEXTS.tree} (inferred).`,
-    restore: `${SUSPECT_LOG_TEXTS.restore} (inferred).`,
+    reason: SUSPECT_TXN_LOG_MESSAGES.reason,
+    tree: `${SUSPECT_TXN_LOG_MESSAGES.tree} (inferred).`,
+    restore: `${SUSPECT_TXN_LOG_MESSAGES.restore} (inferred).`,
   },
   skipped: { title: '{n} file was skipped | {n} files were skipped', reasons: SKIPPED_FILE_MESSAGES },
   lost: 'Something deleted? Open a server’s files…',

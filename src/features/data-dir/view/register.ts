@@ -3,12 +3,15 @@
 import { Clock } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { bindComponentProps } from '../../../app/view/base/bound-component.ts';
-import { isDataDirSource, registerView } from '../../../app/view/base/views.ts';
-import { nodeViewTabExtensions } from '../../../app/view/components/node/extensions.ts';
+import { isDataDirConnection, registerView } from '../../../app/view/base/views.ts';
+import { znodeViewTabExtensions } from '../../../app/view/components/node/extensions.ts';
 import { treeDecorators } from '../../../app/view/components/tree/decorations.ts';
-import { connectionHomePageProviders, fileSourceBarSlot } from '../../../app/view/components/workbench/extensions.ts';
+import {
+  connectionHomePageProviders,
+  offlineSourceBarSlot,
+} from '../../../app/view/components/workbench/extensions.ts';
 import { fileOpenedListeners } from '../../../app/view/stores/source-events.ts';
-import { useLiveStatusTreeDecorations } from './use-live-node-status.ts';
+import { useChangedInLiveEnsembleBadges } from './use-live-node-status.ts';
 import { useDataDirStore } from './store.ts';
 import './messages.ts';
 
@@ -18,14 +21,14 @@ declare module '../../../app/view/base/views.ts' {
   }
 }
 
-nodeViewTabExtensions.add({
+znodeViewTabExtensions.add({
   id: 'life',
   label: 'dataDir.life.tab',
   component: defineAsyncComponent(() => import('./NodeHistoryTab.vue')),
   when: ({ source }) => source?.dataDir !== undefined,
   isPreferred: true,
 });
-treeDecorators.add(useLiveStatusTreeDecorations);
+treeDecorators.add(useChangedInLiveEnsembleBadges);
 
 fileOpenedListeners.add(({ connectionId, source }, from) => {
   // The user has opened a data directory while viewing a live connection. Make that connection the default target for
@@ -39,7 +42,7 @@ registerView('changes', {
   order: 40,
   icon: Clock,
   place: 'tab',
-  isAvailable: isDataDirSource,
+  isAvailable: isDataDirConnection,
   component: defineAsyncComponent(() => import('./TxnLogSearchView.vue')),
 });
 
@@ -49,4 +52,4 @@ const DataDirTimeline = defineAsyncComponent(() => import('./DataDirTimeline.vue
 connectionHomePageProviders.add(
   ({ connectionId, source }) => source && bindComponentProps(DataDirView, { connectionId, source }),
 );
-fileSourceBarSlot.add(DataDirTimeline, { when: ({ source }) => source.dataDir !== undefined });
+offlineSourceBarSlot.add(DataDirTimeline, { when: ({ source }) => source.dataDir !== undefined });

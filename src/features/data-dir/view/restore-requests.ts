@@ -3,7 +3,7 @@
 import type { DeletionBurst, RestoreRequest } from '../contract.ts';
 
 /** Creates a request to restore all znodes that a burst of deletions removed. */
-export const createDeletionRestoreRequest = ({
+export const createRequestToRestoreDeletedZnodes = ({
   session,
   path,
   firstZxid,
@@ -14,7 +14,7 @@ export const createDeletionRestoreRequest = ({
 });
 
 /** Creates a request to undo all changes of a session at or below a path, optionally limited to a zxid range. */
-export const createSessionUndoRequest = (
+export const createRequestToUndoSessionChanges = (
   session: bigint,
   path = '/',
   firstZxid?: bigint,

@@ -11,12 +11,12 @@ import type {
   TxnSearchFilter,
   TxnLogSummary,
   PointInTimeRequest,
-  PastSessionInfo,
+  LoggedSessionDetails,
   RestoreRequest,
 } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
+import { getBackend, toUiFailure, isCallCancelledError } from '../../../app/view/stores/backend.ts';
 import { onConnectionClosed } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
@@ -88,7 +88,7 @@ export interface DataDirViewState {
   /** The query that the Changes view should run. */
   sought: TxnSearchFilter;
   /** Returns the details of a session, or undefined until they are loaded. */
-  readonly session: (session: bigint) => PastSessionInfo | undefined;
+  readonly session: (session: bigint) => LoggedSessionDetails | undefined;
 }
 
 /**
@@ -96,7 +96,7 @@ export interface DataDirViewState {
  * hundreds of sessions.
  */
 function createSessionCache(connectionId: string): DataDirViewState['session'] {
-  const cached = shallowReactive(new Map<bigint, PastSessionInfo>());
+  const cached = shallowReactive(new Map<bigint, LoggedSessionDetails>());
   const queried = new Set<bigint>();
   let queue: Promise<unknown> = Promise.resolve();
   watch(
@@ -197,7 +197,7 @@ export const useDataDirStore = defineStore('dataDir', () => {
       if (!(await getBackend().call('dataDir.move', { connectionId, wish: request }, { signal: abort.signal })))
         toasts.show(t('dataDir.time.noStep'), 'info', undefined, connectionId);
     } catch (thrown) {
-      if (!isCancelledCall(thrown)) toasts.showError(t('dataDir.time.failed'), thrown, connectionId);
+      if (!isCallCancelledError(thrown)) toasts.showError(t('dataDir.time.failed'), thrown, connectionId);
     }
     if (state.moving === abort) state.moving = null;
   }

@@ -5,7 +5,7 @@
 
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import type { ConnectionState } from '../../../app/contract/connections.ts';
-import { parentPath } from '../../../core/model/znode-path.ts';
+import { getParentPath } from '../../../core/model/znode-path.ts';
 import type { TreeDecorations } from '../../../app/view/components/tree/decorations.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { getBackend } from '../../../app/view/stores/backend.ts';
@@ -76,7 +76,7 @@ function useNodeChangesSinceSnapshot(connectionId: string): (path: string) => No
       timer ??= setTimeout(() => void fetchStatuses(liveId), BATCH_DELAY_MS);
     }
     // If the parent was deleted too, report no status. Only the top znode of a deleted subtree gets a badge.
-    return statusByPath.value.get(parentPath(path) ?? '') === 'gone' ? null : (statusByPath.value.get(path) ?? null);
+    return statusByPath.value.get(getParentPath(path) ?? '') === 'gone' ? null : (statusByPath.value.get(path) ?? null);
   };
 }
 
@@ -84,7 +84,7 @@ function useNodeChangesSinceSnapshot(connectionId: string): (path: string) => No
  * Adds a badge to each row of a data directory's tree whose znode has since been changed or deleted in the live
  * ensemble.
  */
-export function useLiveStatusTreeDecorations({ connectionId, source }: ConnectionState): TreeDecorations {
+export function useChangedInLiveEnsembleBadges({ connectionId, source }: ConnectionState): TreeDecorations {
   if (source?.dataDir === undefined) return {};
   const { t } = useText();
   const getLiveStatus = useNodeChangesSinceSnapshot(connectionId);

@@ -9,9 +9,9 @@ import { parseByteLimitArgument, parsePathArgument, SAVED_CONNECTION_PLACEHOLDER
 import { WEBHOOK_FORMATS, type WebhookFormat } from '../core/webhooks/webhook.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
 import {
-  parseEnsembleTarget,
-  createEnsembleTargetOptions,
-  type EnsembleTargetArguments,
+  parseEnsembleConnectionArguments,
+  createEnsembleConnectionOptions,
+  type EnsembleConnectionArguments,
 } from '../../../app/cli/one-ensemble-options.ts';
 
 export const HEALTH_COMMAND_NAMES = ['check', 'watch', 'rules'] as const;
@@ -38,7 +38,7 @@ export interface HealthCommandOptions {
 }
 
 export type HealthCommand = { readonly kind: 'monitoring'; readonly options: HealthCommandOptions } & (
-  { readonly verb: 'rules' } | { readonly verb: 'check' | 'watch'; readonly at: EnsembleTargetArguments }
+  { readonly verb: 'rules' } | { readonly verb: 'check' | 'watch'; readonly at: EnsembleConnectionArguments }
 );
 
 function throwInvalidArgument(message: string): never {
@@ -133,11 +133,11 @@ export function addHealthCommands(
     for (const option of [
       ...commandOptions,
       ...createRuleOptions(),
-      ...(verb === 'rules' ? [] : createEnsembleTargetOptions()),
+      ...(verb === 'rules' ? [] : createEnsembleConnectionOptions()),
     ])
       if (option.long !== '--at') command.addOption(option);
     command.action(() => {
-      const options = command.opts<HealthCommandOptions & Parameters<typeof parseEnsembleTarget>[1]>();
+      const options = command.opts<HealthCommandOptions & Parameters<typeof parseEnsembleConnectionArguments>[1]>();
       try {
         if (looksLikeDataDirPath(command.args[0] ?? ''))
           throw new InvalidArgumentError(`${verb} asks running servers; zooscope inspect checks their files.`);
@@ -146,7 +146,10 @@ export function addHealthCommands(
           options,
           ...(verb === 'rules'
             ? { verb }
-            : { verb, at: parseEnsembleTarget(command.args[0] ?? SAVED_CONNECTION_PLACEHOLDER, options, env) }),
+            : {
+                verb,
+                at: parseEnsembleConnectionArguments(command.args[0] ?? SAVED_CONNECTION_PLACEHOLDER, options, env),
+              }),
         });
       } catch (error) {
         if (error instanceof InvalidArgumentError) command.error(`error: ${error.message}`);

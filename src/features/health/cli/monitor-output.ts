@@ -11,7 +11,7 @@ import {
   HEALTH_METRIC_NAMES,
   HEALTH_METRICS,
   aggregateAcrossServers,
-  getSampleValue,
+  getMetricValueFromSample,
   type HealthMetricName,
 } from '../core/metrics.ts';
 import type { AlertTracker } from '../core/rules/alert-tracker.ts';
@@ -97,7 +97,7 @@ function formatMetrics({ sample }: AlertRuleInput): string {
   return STATUS_LINE_METRICS.map(([metric, label]) => {
     const value = aggregateAcrossServers(
       metric,
-      sample.servers.map((server) => getSampleValue(sample, server, metric)),
+      sample.servers.map((server) => getMetricValueFromSample(sample, server, metric)),
       -1,
     );
     return Number.isNaN(value) ? '' : `, ${label} ${formatMetricValue(value, HEALTH_METRICS[metric].unit)}`;
@@ -188,7 +188,9 @@ export class HealthMonitorOutput {
       state: states.get(server),
       role,
       zxid,
-      ...Object.fromEntries(HEALTH_METRIC_NAMES.map((metric) => [metric, getSampleValue(sample, server, metric)])),
+      ...Object.fromEntries(
+        HEALTH_METRIC_NAMES.map((metric) => [metric, getMetricValueFromSample(sample, server, metric)]),
+      ),
     }));
     const sampleRecord = {
       type: 'reading',

@@ -9,15 +9,15 @@ import type { HealthFinding } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { formatAddress, type HostPort } from '../../../core/model/server-address.ts';
 import { formatHealthMetricsPage } from '../core/exports/metrics-page.ts';
-import { createHealthFinding, tagKeeperFinding, type AlertRuleInput } from '../core/rules/violations.ts';
-import { formatHealthFinding, KEEPER_MONITORING_COMMANDS } from '../core/messages/format-findings.ts';
+import { createHealthFinding, markFindingIfClickHouseKeeper, type AlertRuleInput } from '../core/rules/violations.ts';
+import { formatHealthFinding, CLICKHOUSE_KEEPER_4LW_COMMANDS } from '../core/messages/format-findings.ts';
 import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '../../../app/core/cluster/whitelist.ts';
-import { nodeClock } from '../../../platform/runtime/node-clock.ts';
+import { nodeJsClock } from '../../../platform/runtime/node-clock.ts';
 import { listenExclusively } from '../../../platform/network/listen-exclusively.ts';
-import { createNodeAlertSender, runProgramWithStdin } from '../node/alert-sender.ts';
+import { createNodeJsAlertSender, runProgramWithStdin } from '../node/alert-sender.ts';
 import { HealthMonitor } from '../service/health-monitor.ts';
 import {
-  toAlertEnvironment,
+  toAlertEnvironmentVariables,
   toAlertMessage,
   AlertOutbox,
   createAlertReceivers,
@@ -39,14 +39,14 @@ export interface HealthMonitorCommandDeps extends HealthCheckCommandDeps {
 }
 
 function createReceivers({ rules, options: { exec }, dataDirectory }: HealthMonitorCommandDeps): AlertReceiver[] {
-  const receivers = createAlertReceivers(rules, createNodeAlertSender(dataDirectory), nodeClock);
+  const receivers = createAlertReceivers(rules, createNodeJsAlertSender(dataDirectory), nodeJsClock);
   if (exec === undefined) return receivers;
   return [
     ...receivers,
     {
       id: '--exec',
       name: '--exec',
-      send: (message) => runProgramWithStdin(exec, true, JSON.stringify(message), toAlertEnvironment(message)),
+      send: (message) => runProgramWithStdin(exec, true, JSON.stringify(message), toAlertEnvironmentVariables(message)),
     },
   ];
 }
@@ -60,7 +60,7 @@ export async function sendTestAlert(ensemble: string, deps: HealthMonitorCommand
   const receivers = createReceivers(deps);
   if (receivers.length === 0)
     throw new UsageError('InvalidParams', '--test needs --webhook, --exec, or rules that name a webhook or command');
-  const failures = await sendTestAlerts(receivers, ensemble, nodeClock.wallMs());
+  const failures = await sendTestAlerts(receivers, ensemble, nodeJsClock.wallMs());
   for (const failure of failures) deps.printMessage(failure);
   deps.printMessage(`the test reached ${receivers.length - failures.length} of ${receivers.length}`);
   return failures.length === 0 ? 0 : 1;
@@ -87,7 +87,7 @@ export async function runHealthMonitor(ensemble: MonitoredEnsemble, deps: Health
     deps.printMessage(message);
   };
   const outbox = new AlertOutbox(
-    nodeClock,
+    nodeJsClock,
     (_receiver, failure) => failure !== null && printMessage(`an alarm was not delivered: ${failure}`),
   );
   const metricsServer = listen === undefined ? null : await startMetricsServer(listen, monitor, printMessage);
@@ -110,7 +110,7 @@ export async function runHealthMonitor(ensemble: MonitoredEnsemble, deps: Health
       for (const change of outcome.news) outbox.send(createReceivers(deps), toAlertMessage(ensemble.name, change));
       output.print(outcome, monitor.alarms, count !== Infinity);
       if (sampleNumber >= count || output.isClosed) return 0;
-      await cancellableSleep(nodeClock, every, signal);
+      await cancellableSleep(nodeJsClock, every, signal);
     }
   } finally {
     output.endLine();
@@ -128,10 +128,15 @@ function findMonitoringGaps(
   { status }: AlertRuleInput,
 ): HealthFinding[] {
   const { members, servers } = status;
-  const setting = status.isKeeper === true ? KEEPER_MONITORING_COMMANDS : FOUR_LETTER_WHITELIST_CONFIG_LINE;
+  const setting = status.isKeeper === true ? CLICKHOUSE_KEEPER_4LW_COMMANDS : FOUR_LETTER_WHITELIST_CONFIG_LINE;
   return [
     ...(serversWithoutMetrics.length > 0
-      ? [tagKeeperFinding(createHealthFinding('words', 'note', serversWithoutMetrics, { setting }), status)]
+      ? [
+          markFindingIfClickHouseKeeper(
+            createHealthFinding('words', 'note', serversWithoutMetrics, { setting }),
+            status,
+          ),
+        ]
       : []),
     ...(members !== null && members.length > servers.length
       ? [createHealthFinding('unlisted', 'note', [], { value: servers.length, all: members.length })]

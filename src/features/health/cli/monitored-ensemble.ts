@@ -16,15 +16,15 @@ import {
   type ClusterPollState,
 } from '../../../app/service/cluster/cluster-poll.ts';
 import { isClientConnected, type HealthMonitorTarget } from '../service/monitor-target.ts';
-import type { ServerCommandSender } from '../../../app/service/ports.ts';
-import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
+import type { MonitoringCommandSender } from '../../../app/service/ports.ts';
+import type { ServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
 import type { CliEnsembleConnection } from '../../../app/cli/ensemble-connection.ts';
 import type { HealthCommandOptions } from './command.ts';
 
 export class MonitoredEnsemble implements HealthMonitorTarget {
   readonly name: string;
-  readonly asking: ServerQueryContext;
+  readonly asking: ServerQueryDeps;
   readonly readOnly: boolean;
   readonly lacksLogin: boolean;
   readonly packetBytesMax: number;
@@ -40,7 +40,7 @@ export class MonitoredEnsemble implements HealthMonitorTarget {
   constructor(ensemble: CliEnsembleConnection, { name, requestBytesMax }: HealthCommandOptions, signal: CancelSignal) {
     const { serverQueries, profile, connect } = ensemble;
     const withRequestCount =
-      (query: ServerCommandSender): ServerCommandSender =>
+      (query: MonitoringCommandSender): MonitoringCommandSender =>
       (...args) => {
         this.requests++;
         return query(...args);

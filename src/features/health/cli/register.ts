@@ -1,10 +1,10 @@
 /** Registers `zooscope check`, `watch` and `rules`. */
 
-import type { CliRegistration } from '../../../app/cli/registration.ts';
+import type { CliCommandRegistration } from '../../../app/cli/registration.ts';
 import { createClientCommandDeps, createTerminationSignal } from '../../../app/cli/run-context.ts';
 import { addHealthCommands, HEALTH_COMMAND_NAMES, type HealthCommand } from './command.ts';
 
-export const healthCli: CliRegistration<HealthCommand> = {
+export const healthCli: CliCommandRegistration<HealthCommand> = {
   kind: 'monitoring',
   names: HEALTH_COMMAND_NAMES,
   group: 'Health:',

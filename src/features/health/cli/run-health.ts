@@ -18,8 +18,8 @@ import { formatWebhook, isWebhookUrl } from '../core/webhooks/webhook.ts';
 import { installNodeUtf8Codec } from '../../../platform/runtime/node-text.ts';
 import { toFileError } from '../../../platform/files/file-error.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../../core/wire/framing.ts';
-import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
-import { openEnsemble, type OpenEnsembleDeps } from '../../../app/cli/ensemble-connection.ts';
+import { EXIT_USAGE, getExitCodeForSignal } from '../../../app/node/exit-codes.ts';
+import { connectEnsembleAndCheckLogin, type OpenEnsembleDeps } from '../../../app/cli/ensemble-connection.ts';
 import { runCheckCommand } from './check.ts';
 import type { HealthCommand, HealthCommandOptions } from './command.ts';
 import { runHealthMonitor, sendTestAlert } from './monitor.ts';
@@ -40,14 +40,14 @@ const RULE_EXAMPLES = `
 # webhook https://oapi.dingtalk.com/robot/send?access_token=TOKEN dingtalk secret KEY
 `;
 
-export interface HealthCommandRunOptions extends OpenEnsembleDeps {
+export interface HealthCommandDeps extends OpenEnsembleDeps {
   readonly command: HealthCommand;
   readonly stdout: NodeJS.WriteStream;
   readonly signal: AbortSignal;
 }
 
 /** Runs `zooscope check`, `watch` or `rules` and returns the exit code. */
-export async function runHealthCommand(run: HealthCommandRunOptions): Promise<number> {
+export async function runHealthCommand(run: HealthCommandDeps): Promise<number> {
   const {
     command,
     command: { options },
@@ -67,7 +67,7 @@ export async function runHealthCommand(run: HealthCommandRunOptions): Promise<nu
     const deps = { ...run, rules, options, json: command.at.json, printMessage };
     if (options.test === true)
       return await sendTestAlert(options.name ?? command.at.access?.connection ?? command.at.connect, deps);
-    const opened = await openEnsemble(command.at, run);
+    const opened = await connectEnsembleAndCheckLogin(command.at, run);
     const ensemble = new MonitoredEnsemble(opened, options, signal);
     if (!opened.isSessionEstablished)
       printMessage(`no session, so no node can be read: ${opened.describeFailure() ?? 'no server took one in time'}`);
@@ -76,7 +76,7 @@ export async function runHealthCommand(run: HealthCommandRunOptions): Promise<nu
     );
   } catch (error) {
     if (error instanceof CancelledError || (signal.aborted && error instanceof ZooError))
-      return command.verb === 'watch' ? 0 : signalExitCode('SIGINT');
+      return command.verb === 'watch' ? 0 : getExitCodeForSignal('SIGINT');
     if (!(error instanceof UsageError)) throw error;
     printMessage(error.message);
     return EXIT_USAGE;

@@ -32,5 +32,5 @@ export function isCriticalAlert({ tone, rule }: HealthAlert): boolean {
  * Returns whether the ensemble's overall health status already shows the problem that an alert reports. Such an alert
  * does not need to be counted separately. This applies to all availability alerts except `twoLeaders`.
  */
-export const isAlertCoveredByVerdict = ({ rule, code }: HealthAlert): boolean =>
+export const isAlertImpliedByEnsembleHealth = ({ rule, code }: HealthAlert): boolean =>
   code !== 'twoLeaders' && AVAILABILITY_RULE_NAMES.includes(rule);

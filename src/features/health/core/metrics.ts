@@ -65,7 +65,11 @@ export interface HealthSample {
 }
 
 /** Returns one server's value for a metric, or NaN if it is missing. */
-export function getSampleValue({ servers, values }: HealthSample, server: string, metric: HealthMetricName): number {
+export function getMetricValueFromSample(
+  { servers, values }: HealthSample,
+  server: string,
+  metric: HealthMetricName,
+): number {
   const index = servers.indexOf(server);
   return index < 0 ? NaN : (values[index * HEALTH_METRIC_NAMES.length + HEALTH_METRIC_NAMES.indexOf(metric)] ?? NaN);
 }

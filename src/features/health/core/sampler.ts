@@ -88,7 +88,7 @@ function computeMetricValues(
  * Computes a server's metrics over its whole uptime. Use this when there are too few polls to compute metrics from the
  * difference between them.
  */
-export function computeLifetimeMetrics(status: ServerStatus, packetBytesMax: number): ServerMetricValues {
+export function computeMetricsSinceServerStart(status: ServerStatus, packetBytesMax: number): ServerMetricValues {
   return {
     latency: status.latencyMs?.avg ?? NaN,
     fsync: computeMean(['fsynctime'], (name) => getMntrMetric(status, name)),

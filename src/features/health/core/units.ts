@@ -5,7 +5,7 @@ import {
   parseAmountWithUnit,
   SIZE_UNITS,
   DURATION_UNITS,
-  type UnitFactors,
+  type MultipliersByUnitName,
 } from '../../../core/filter/amounts.ts';
 
 export const MS_PER_SECOND = 1_000;
@@ -32,7 +32,7 @@ const DISPLAY_UNITS: Readonly<Record<MetricUnit, readonly (readonly [sign: strin
     [' GB', 1e9],
   ],
 };
-const INPUT_UNITS: Readonly<Record<MetricUnit, UnitFactors>> = {
+const INPUT_UNITS: Readonly<Record<MetricUnit, MultipliersByUnitName>> = {
   count: COUNT_UNITS,
   percent: new Map([['', 1]]),
   ms: new Map([...DURATION_UNITS, ['ms', 1]]),

@@ -83,7 +83,7 @@ export function runProgramWithStdin(
  * Creates the object that sends alerts. An alert rule can run only programs from the `alarm-commands` directory. This
  * prevents a shared rules file or a browser client from running arbitrary programs.
  */
-export function createNodeAlertSender(dataDirectory: string): AlertSender {
+export function createNodeJsAlertSender(dataDirectory: string): AlertSender {
   return {
     post,
     hmacSha256: (key, message) => createHmac('sha256', key).update(message).digest('base64'),

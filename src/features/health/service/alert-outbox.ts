@@ -4,7 +4,7 @@
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
-import { errorMessage } from '../../../core/base/error-info.ts';
+import { getErrorMessage } from '../../../core/base/error-info.ts';
 import type { AlertTransition } from '../contract.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
 import { toSingleLine } from '../../../core/model/display-escape.ts';
@@ -14,7 +14,11 @@ import { formatMetricValue, MS_PER_MINUTE, MS_PER_SECOND } from '../core/units.t
 import { buildWebhookRequest } from '../core/webhooks/request.ts';
 import { findWebhookDeliveryFailure } from '../core/webhooks/response.ts';
 import { formatWebhook, getWebhookHost, parseWebhook, type Webhook } from '../core/webhooks/webhook.ts';
-import { formatHealthFinding, getHealthCheckDocsUrl, getViewForFinding } from '../core/messages/format-findings.ts';
+import {
+  formatHealthFinding,
+  getHealthCheckDocsUrl,
+  chooseViewToInvestigateFinding,
+} from '../core/messages/format-findings.ts';
 import { createCancelSource, cancellableSleep, withTimeout } from '../../../core/tasks/cancel.ts';
 import type { AlertSender } from './ports.ts';
 
@@ -55,7 +59,7 @@ export function toAlertMessage(ensemble: string, { state, atMs, alarm: alert }: 
     title,
     why,
     next,
-    view: getViewForFinding(alert),
+    view: chooseViewToInvestigateFinding(alert),
     source: facts['product'] === 'keeper' ? null : getHealthCheckDocsUrl(rule),
     text,
   };
@@ -71,7 +75,14 @@ export interface AlertReceiver {
 }
 
 /** Returns the environment variables that are passed to an alert command. */
-export function toAlertEnvironment({ ensemble, state, rule, tone, title, text }: AlertMessage): Record<string, string> {
+export function toAlertEnvironmentVariables({
+  ensemble,
+  state,
+  rule,
+  tone,
+  title,
+  text,
+}: AlertMessage): Record<string, string> {
   return Object.fromEntries(
     Object.entries({ ensemble, state, rule, tone, title, text }).map(([name, value]) => [
       `ZOOSCOPE_ALARM_${name.toUpperCase()}`,
@@ -110,7 +121,7 @@ export function createAlertReceivers(
     ...commands.map((id): AlertReceiver => ({
       id,
       name: `command ${id}`,
-      send: (message) => messenger.run(id, JSON.stringify(message), toAlertEnvironment(message)),
+      send: (message) => messenger.run(id, JSON.stringify(message), toAlertEnvironmentVariables(message)),
     })),
   ];
 }
@@ -123,7 +134,7 @@ export function createAlertReceivers(
 const sendOnce = (receiver: AlertReceiver, message: AlertMessage): Promise<string | null> =>
   receiver.send(message).then(
     () => null,
-    (error: unknown) => toSingleLine(`${receiver.name}: ${errorMessage(error)}`),
+    (error: unknown) => toSingleLine(`${receiver.name}: ${getErrorMessage(error)}`),
   );
 
 /**

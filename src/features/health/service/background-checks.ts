@@ -10,15 +10,15 @@ import type { Logger } from '../../../core/base/logger.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ClusterStatus } from '../../../app/contract/cluster.ts';
 import { CancelledError } from '../../../core/model/errors.ts';
-import { getSampleValue, type HealthSample } from '../core/metrics.ts';
+import { getMetricValueFromSample, type HealthSample } from '../core/metrics.ts';
 import type { BusiestClient, WriteProbeResult } from '../core/rules/violations.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
 import type { ServerMetricValues } from '../core/sampler.ts';
 import { MS_PER_MINUTE, MS_PER_SECOND } from '../core/units.ts';
 import { createCancelSource, cancellableSleep } from '../../../core/tasks/cancel.ts';
 import { WatchDeliveryProbe } from './delivery-probe.ts';
-import { checkPathRule, type PathRuleCheckResult } from './path-rules.ts';
-import { queryServingServers, type ServerDetailsQuery } from './server-details.ts';
+import { checkPathAlertRule, type PathRuleCheckResult } from './path-rules.ts';
+import { queryServingServers, type ServerDetailsReader } from './server-details.ts';
 import { isClientConnected, type HealthMonitorTarget } from './monitor-target.ts';
 
 const CHECK_INTERVAL_MS = {
@@ -68,7 +68,9 @@ export class BackgroundHealthChecks {
     this.#runIfDue('probe', (signal) => this.#runProbe(rules, status, signal));
     this.#runIfDue('paths', (signal) => this.#checkPaths(rules, signal));
     const { on, limit } = rules.settings.flood;
-    const busy = status.servers.filter(({ server }) => on && getSampleValue(sample, server, 'requests') > limit);
+    const busy = status.servers.filter(
+      ({ server }) => on && getMetricValueFromSample(sample, server, 'requests') > limit,
+    );
     if (busy.length === 0) this.busiest = null;
     else this.#runIfDue('busiest', (signal) => this.#findBusiest({ ...status, servers: busy }, signal));
   }
@@ -109,7 +111,7 @@ export class BackgroundHealthChecks {
     for (const known of this.paths.keys()) if (!paths.some(({ text }) => text === known)) this.paths.delete(known);
     for (const rule of paths) {
       if (clock.monotonicMs() < (this.paths.get(rule.text)?.dueMs ?? -Infinity)) continue;
-      const result = await checkPathRule(this.#target(), rule, probe, signal);
+      const result = await checkPathAlertRule(this.#target(), rule, probe, signal);
       if (result !== null)
         this.paths.set(rule.text, {
           ...result,
@@ -120,7 +122,7 @@ export class BackgroundHealthChecks {
 
   async #findBusiest(status: ClusterStatus, signal: CancelSignal): Promise<void> {
     const { asking } = this.#target();
-    const measureClientRates = async (query: ServerDetailsQuery, server: string): Promise<BusiestClient[]> => {
+    const measureClientRates = async (query: ServerDetailsReader, server: string): Promise<BusiestClient[]> => {
       const before = new Map((await query.fetchClients())?.map(({ address, received }) => [address, received]));
       if (before.size === 0) return [];
       const startedMs = asking.clock.monotonicMs();

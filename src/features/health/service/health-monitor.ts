@@ -8,7 +8,7 @@ import { toEnsemblePollResult } from '../../../app/core/cluster/poll-result.ts';
 import { AlertTracker } from '../core/rules/alert-tracker.ts';
 import type { AlertRuleInput } from '../core/rules/violations.ts';
 import { ALERT_RULE_WINDOW_MS, type AlertRuleName, type AlertRulesConfig } from '../core/rules/rules.ts';
-import { listUnmeasuredRules } from '../core/rules/unmeasured.ts';
+import { listAlertRulesLackingMetrics } from '../core/rules/unmeasured.ts';
 import { getMntrMetric, HealthSampler } from '../core/sampler.ts';
 import { createCancelSource, throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import { mayHaveRestarted } from '../../../app/service/cluster/compare-polls.ts';
@@ -61,7 +61,7 @@ export class HealthMonitor {
 
   /** The enabled rules that cannot fire, because no server reports their metric. */
   get unmeasured(): AlertRuleName[] {
-    return this.#last === null ? [] : listUnmeasuredRules(this.#rules, this.#last, this.#hasResources);
+    return this.#last === null ? [] : listAlertRulesLackingMetrics(this.#rules, this.#last, this.#hasResources);
   }
 
   /**

@@ -10,34 +10,31 @@ import { parseAlertRules, formatRuleParseProblem } from '../core/rules/rules-fil
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
 import type { ClusterService } from '../../../app/service/cluster/cluster-service.ts';
 import { toClientOptions, type ConnectionsService } from '../../../app/service/connections/connections-service.ts';
-import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
+import type { ActiveEnsembleConnection } from '../../../app/service/connections/open-connection.ts';
 import { createSaslLogin } from '../../../app/service/connections/route.ts';
-import type { HandlersOf, ServiceEvent, EmitEvent } from '../../../app/service/context.ts';
-import type { ServerCommandSender, PlatformPorts } from '../../../app/service/ports.ts';
+import type { CommandHandlersFor, ServiceEvent, ServiceEventEmitFn } from '../../../app/service/context.ts';
+import type { MonitoringCommandSender, PlatformAdapters } from '../../../app/service/ports.ts';
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
-import {
-  createServerQueryContext,
-  type ServerQueryContext,
-} from '../../../app/service/server-queries/server-queries.ts';
+import { createServerQueryDeps, type ServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
 import { MonitoredConnection } from './monitored-connection.ts';
 import { createAlertReceivers, sendTestAlerts } from './alert-outbox.ts';
-import type { HealthPorts } from './ports.ts';
+import type { HealthMonitorAdapters } from './ports.ts';
 import { runHealthCheck } from './run-health-check.ts';
 import type { HealthMonitorTarget } from './monitor-target.ts';
 
 export interface HealthServiceDeps {
-  readonly ports: PlatformPorts;
-  readonly monitoring: HealthPorts | undefined;
+  readonly ports: PlatformAdapters;
+  readonly monitoring: HealthMonitorAdapters | undefined;
   readonly openClient: (options: ClientOptions) => ZooKeeper;
-  readonly askServer: ServerCommandSender;
-  readonly askAdmin: ServerCommandSender;
+  readonly askServer: MonitoringCommandSender;
+  readonly askAdmin: MonitoringCommandSender;
   readonly connections: ConnectionsService;
   readonly cluster: ClusterService;
   readonly isInLab: (labId: string) => boolean;
   readonly isStopped: (labId: string) => boolean;
   readonly profiles: Pick<ProfilesService, 'changed'>;
   readonly events: Event<ServiceEvent>;
-  readonly emit: EmitEvent;
+  readonly emit: ServiceEventEmitFn;
 }
 
 const toFilePrefix = (profileId: string): string => `c${profileId.replace(/[^A-Za-z0-9]/g, '-')}`;
@@ -72,7 +69,7 @@ export class HealthService {
     });
   }
 
-  readonly handlers: HandlersOf<keyof typeof healthCommands> = {
+  readonly handlers: CommandHandlersFor<keyof typeof healthCommands> = {
     'health.state': async ({ connectionId }) => (await this.#get(connectionId)).state(),
     'health.span': async ({ connectionId, fromMs, toMs, pointsMax }) =>
       (await this.#get(connectionId)).stored.timeline.getTimeSeries(fromMs, toMs, pointsMax),
@@ -138,7 +135,7 @@ export class HealthService {
     } = this.#deps;
     const connection = connections.find(connectionId);
     if (healthPorts === undefined || connection === undefined || this.#monitored.has(connectionId)) return;
-    const refused: ServerQueryContext['refused'] = new Map();
+    const refused: ServerQueryDeps['refused'] = new Map();
     const target = (): HealthMonitorTarget => {
       const labId = connection.profile.labId ?? '';
       return {
@@ -185,7 +182,7 @@ export class HealthService {
       ?.stored.addEvent({ kind: 'job', atMs: this.#deps.ports.clock.wallMs(), job: getTransferJobKind(work) });
   }
 
-  #createTarget(connection: OpenConnection, refused: ServerQueryContext['refused']): HealthMonitorTarget {
+  #createTarget(connection: ActiveEnsembleConnection, refused: ServerQueryDeps['refused']): HealthMonitorTarget {
     const { ports, askServer, askAdmin, openClient } = this.#deps;
     const { client, profile, transport, credentials, routeSettings } = connection;
     return {
@@ -193,7 +190,7 @@ export class HealthService {
       client,
       readOnly: profile.readOnly,
       packetBytesMax: profile.juteMaxBuffer,
-      asking: { ...createServerQueryContext(connection, askServer, ports.clock, askAdmin), refused },
+      asking: { ...createServerQueryDeps(connection, askServer, ports.clock, askAdmin), refused },
       openSession(server) {
         const connectString = formatConnectString({ servers: [server], chroot: client.chroot });
         const options = toClientOptions(

@@ -2,14 +2,14 @@
 
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
-import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
+import type { ServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
 
 /** The monitored ensemble. Fetch it again for each use, because its session, servers and settings may change. */
 export interface HealthMonitorTarget {
   /** The name of the ensemble in alert messages. */
   readonly name: string;
   readonly client: ZooKeeper;
-  readonly asking: ServerQueryContext;
+  readonly asking: ServerQueryDeps;
   readonly readOnly: boolean;
   /** Whether the servers are already known to require a login that the session does not have. */
   readonly lacksLogin?: boolean;

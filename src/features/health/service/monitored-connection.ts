@@ -5,7 +5,7 @@
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { Logger } from '../../../core/base/logger.ts';
-import { errorMessage } from '../../../core/base/error-info.ts';
+import { getErrorMessage } from '../../../core/base/error-info.ts';
 import type { ClusterStatus } from '../../../app/contract/cluster.ts';
 import type { HealthMonitorState } from '../contract.ts';
 import { CancelledError } from '../../../core/model/errors.ts';
@@ -13,8 +13,8 @@ import { formatAlertRules, parseAlertRules, formatRuleParseProblem } from '../co
 import { DEFAULT_ALERT_RULES, type AlertRulesConfig } from '../core/rules/rules.ts';
 import { MS_PER_MINUTE, MS_PER_SECOND } from '../core/units.ts';
 import type { ClusterMetricsConsumer } from '../../../app/service/cluster/cluster-service.ts';
-import type { EmitEvent } from '../../../app/service/context.ts';
-import type { HealthPorts } from './ports.ts';
+import type { ServiceEventEmitFn } from '../../../app/service/context.ts';
+import type { HealthMonitorAdapters } from './ports.ts';
 import { HealthMonitor } from './health-monitor.ts';
 import { toAlertMessage, AlertOutbox, createAlertReceivers } from './alert-outbox.ts';
 import { StoredHealthTimeline } from './stored-timeline.ts';
@@ -31,14 +31,14 @@ const MIN_SAMPLE_INTERVAL_MS = 4 * MS_PER_SECOND;
  */
 const PENDING_ALERT_POLL_MS = 10 * MS_PER_SECOND;
 
-export interface MonitoredConnectionDeps extends HealthPorts {
+export interface MonitoredConnectionDeps extends HealthMonitorAdapters {
   readonly connectionId: string;
   /** The prefix of the names of the files that store this connection's alert rules and metrics. */
   readonly key: string;
   readonly target: () => HealthMonitorTarget;
   readonly clock: Clock;
   readonly logger: Logger;
-  readonly emit: EmitEvent;
+  readonly emit: ServiceEventEmitFn;
 }
 
 type MonitorProblem = HealthMonitorState['troubles'][number];
@@ -168,6 +168,6 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
   }
 
   #recordProblem(part: MonitorProblem['part']): (error: unknown) => void {
-    return (error) => void this.#problems.set(part, { part, reason: errorMessage(error) });
+    return (error) => void this.#problems.set(part, { part, reason: getErrorMessage(error) });
   }
 }

@@ -7,16 +7,16 @@ import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import { createEmptyScanCounts } from '../../../app/contract/scan.ts';
 import { listFilterConditions, type NodeFilter } from '../../../core/filter/filter.ts';
 import { CancelledError, isKeeperError, UsageError, ZooError } from '../../../core/model/errors.ts';
-import { nodeName } from '../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../core/model/znode-path.ts';
 import type { PathRuleResult } from '../core/rules/violations.ts';
 import type { PathAlertRule } from '../core/rules/rules.ts';
 import { formatMetricValue } from '../core/units.ts';
 import { JobController } from '../../../core/transfer/control.ts';
-import { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
+import { TransferEnsembleConnection } from '../../../core/transfer/endpoint.ts';
 import { toAbsolutePath } from '../../../core/transfer/relative-path.ts';
 import { findMatchingNodes } from '../../search/service/find-nodes.ts';
 import { openLiveScanSource, type ScanSource } from '../../../app/service/scan/scan-source.ts';
-import { findSessionsOfHostsInFilter } from '../../search/service/host-sessions.ts';
+import { findSessionIdsForFilteredHosts } from '../../search/service/host-sessions.ts';
 import { PROBE_NODE_PREFIX } from './delivery-probe.ts';
 import { isClientConnected, type HealthMonitorTarget } from './monitor-target.ts';
 
@@ -35,7 +35,7 @@ export type PathRuleCheckResult = PathRuleResult & { readonly nodes: number };
  * @returns Null while the ensemble is unreachable.
  * @throws CancelledError if `signal` aborts.
  */
-export async function checkPathRule(
+export async function checkPathAlertRule(
   target: HealthMonitorTarget,
   rule: PathAlertRule,
   probe: string | null,
@@ -93,13 +93,15 @@ async function scanForRule(
         `there are more than ${formatMetricValue(MAX_NODES_PER_PATH_RULE, 'count')} nodes`,
       );
   };
-  const endpoint = new TransferEndpoint(source, asking.clock, control.signal, { patienceMs: RECONNECT_TIMEOUT_MS });
+  const endpoint = new TransferEnsembleConnection(source, asking.clock, control.signal, {
+    patienceMs: RECONNECT_TIMEOUT_MS,
+  });
   try {
     const scanSource = restrictToRule(await openLiveScanSource(endpoint), rule);
     const filterContext = {
       nowMs: asking.clock.wallMs(),
       zoneMinutes: 0,
-      ...(await findSessionsOfHostsInFilter(filter, asking, signal)),
+      ...(await findSessionIdsForFilteredHosts(filter, asking, signal)),
     };
     await findMatchingNodes({ source: scanSource, control, counts, onStep }, filter, filterContext, ({ path }) => {
       if (path !== rule.path && result.found++ < MAX_REPORTED_PATHS) result.paths.push(path);
@@ -123,7 +125,7 @@ async function scanForRule(
  */
 function restrictToRule(scanSource: ScanSource, { path, deep }: PathAlertRule): ScanSource {
   const counts = (node: string): boolean =>
-    (deep || !node.includes('/', path.length + 1)) && !nodeName(node).startsWith(PROBE_NODE_PREFIX);
+    (deep || !node.includes('/', path.length + 1)) && !getZnodeName(node).startsWith(PROBE_NODE_PREFIX);
   return {
     ...scanSource,
     entries: (root, needs) =>

@@ -1,7 +1,7 @@
 /** Defines the platform interfaces through which health monitoring stores its data and delivers alerts. */
 
 import type { LogFolder } from '../../../app/service/ports.ts';
-import type { WebhookSigner } from '../core/webhooks/request.ts';
+import type { WebhookSigningDeps } from '../core/webhooks/request.ts';
 import type { WebhookResponse } from '../core/webhooks/response.ts';
 
 /**
@@ -11,13 +11,13 @@ import type { WebhookResponse } from '../core/webhooks/response.ts';
 export interface AlertSender {
   /** Posts JSON to a webhook. Resolves for any HTTP status. */
   post(url: string, json: string): Promise<WebhookResponse>;
-  readonly hmacSha256: WebhookSigner['hmacSha256'];
+  readonly hmacSha256: WebhookSigningDeps['hmacSha256'];
   /** Runs a program from the folder of alert programs, with the JSON as its standard input. */
   run(name: string, json: string, env: Readonly<Record<string, string>>): Promise<void>;
 }
 
 /** The storage for health metrics and rules, and the delivery of alerts. */
-export interface HealthPorts {
+export interface HealthMonitorAdapters {
   readonly folder: LogFolder;
   readonly messenger: AlertSender;
 }

@@ -2,10 +2,10 @@ import { defineFeature, type BackendFeature } from '../../../app/service/feature
 import { healthCommands, healthEvents } from '../contract.ts';
 import { LOCAL_ENSEMBLE_SERVICE_KEY } from '../../local-ensemble/service/local-ensemble-service.ts';
 import { HealthService } from './health-service.ts';
-import type { HealthPorts } from './ports.ts';
+import type { HealthMonitorAdapters } from './ports.ts';
 
 /** Creates the backend part of the health feature. If no ports are given, connections are not monitored. */
-export function createHealthFeature(healthPorts: HealthPorts | undefined): BackendFeature {
+export function createHealthFeature(healthPorts: HealthMonitorAdapters | undefined): BackendFeature {
   return defineFeature({
     commands: healthCommands,
     events: healthEvents,

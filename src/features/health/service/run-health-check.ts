@@ -11,21 +11,21 @@ import { OPEN_ACL } from '../../../core/model/acl.ts';
 import { isKeeperError } from '../../../core/model/errors.ts';
 import { splitAddress } from '../../../core/model/server-address.ts';
 import { evaluateHealthChecks } from '../core/checkup/health-check.ts';
-import type { HealthCheckInput, HealthCheckServerDetails, TopLevelAcls } from '../core/checkup/check-input.ts';
+import type { HealthCheckInput, HealthCheckServerDetails, RootAndChildAcls } from '../core/checkup/check-input.ts';
 import { deriveEnsembleStatus } from '../../../app/core/cluster/ensemble-status.ts';
 import { toEnsemblePollResult } from '../../../app/core/cluster/poll-result.ts';
-import { HEALTH_METRIC_NAMES, getSampleValue, type HealthSample } from '../core/metrics.ts';
+import { HEALTH_METRIC_NAMES, getMetricValueFromSample, type HealthSample } from '../core/metrics.ts';
 import type { PathRuleResult } from '../core/rules/violations.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
-import { computeLifetimeMetrics, HealthSampler, type HealthSamplerInput } from '../core/sampler.ts';
+import { computeMetricsSinceServerStart, HealthSampler, type HealthSamplerInput } from '../core/sampler.ts';
 import { cancellableSleep, ignoreZooErrorUnlessCancelled, withTimeout } from '../../../core/tasks/cancel.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import { parseMemberList } from '../../../app/service/cluster/parse-config.ts';
 import { listQuotas } from '../../quotas/service/quota-handlers.ts';
 import { getRefusedCommands } from '../../../app/service/server-queries/server-queries.ts';
 import { PROBE_NODE_PREFIX } from './delivery-probe.ts';
-import { checkPathRule } from './path-rules.ts';
-import { queryServingServers, addAdminServerMetrics, type ServerDetailsQuery } from './server-details.ts';
+import { checkPathAlertRule } from './path-rules.ts';
+import { queryServingServers, addAdminServerMetrics, type ServerDetailsReader } from './server-details.ts';
 import { isClientConnected, type HealthMonitorTarget } from './monitor-target.ts';
 
 export const MAX_CHECKED_ACLS = 100;
@@ -90,7 +90,7 @@ export async function runHealthCheck(
   );
   const paths = new Map<string, PathRuleResult>();
   for (const rule of rules.paths) {
-    const result = await readIfConnected((own) => checkPathRule(target, rule, rules.probe, own));
+    const result = await readIfConnected((own) => checkPathAlertRule(target, rule, rules.probe, own));
     if (result !== null) paths.set(rule.text, result);
   }
   const points = evaluateHealthChecks(rules, {
@@ -121,8 +121,8 @@ function fillMissingValues(
   // server's values since its startup.
   return status.servers.flatMap((each) =>
     HEALTH_METRIC_NAMES.map((metric) => {
-      const value = metric === 'packet' ? NaN : getSampleValue(recent, each.server, metric);
-      return Number.isNaN(value) ? (computeLifetimeMetrics(each, packetBytesMax)[metric] ?? NaN) : value;
+      const value = metric === 'packet' ? NaN : getMetricValueFromSample(recent, each.server, metric);
+      return Number.isNaN(value) ? (computeMetricsSinceServerStart(each, packetBytesMax)[metric] ?? NaN) : value;
     }),
   );
 }
@@ -135,7 +135,7 @@ function getSessionState(client: ZooKeeper, lacksLogin: boolean): HealthCheckInp
 
 async function fetchServerDetails(
   { asking }: HealthMonitorTarget,
-  query: ServerDetailsQuery,
+  query: ServerDetailsReader,
   status: ServerStatus,
 ): Promise<HealthCheckServerDetails> {
   // Skip two queries for ClickHouse Keeper. No check uses its list of connections, and it has no AdminServer.
@@ -152,7 +152,7 @@ async function fetchServerDetails(
   };
 }
 
-async function readTopAcls(client: ZooKeeper, isKeeper: boolean, signal: CancelSignal): Promise<TopLevelAcls> {
+async function readTopAcls(client: ZooKeeper, isKeeper: boolean, signal: CancelSignal): Promise<RootAndChildAcls> {
   const root = await client.getACL('/', { signal });
   const isListed = root.stat.numChildren <= MAX_ROOT_CHILDREN;
   const names = (isListed ? (await client.getChildren('/', { signal })).children : [])

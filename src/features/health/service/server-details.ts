@@ -15,29 +15,29 @@ import {
   queryAdminServer,
   queryFourLetterCommand,
   getRefusedCommands,
-  type ServerQueryContext,
+  type ServerQueryDeps,
 } from '../../../app/service/server-queries/server-queries.ts';
-import { parseAdminClientPort, parseAdminConnections } from '../../../app/service/server-queries/parse-admin.ts';
+import { parseAdminClientPort, parseAdminConnectionsReply } from '../../../app/service/server-queries/parse-admin.ts';
 import {
   hasUnreadableConsLine,
   parseCons,
-  type ClientConnection,
+  type ParsedConsConnection,
 } from '../../../app/service/server-queries/parse-cons.ts';
 
 const MAX_CONCURRENT_SERVERS = 16;
 
 /** Queries one server. Every method may throw CancelledError. */
-export class ServerDetailsQuery {
+export class ServerDetailsReader {
   /**
    * The servers for which it has been verified that the AdminServer on their host belongs to them. The key for a server
    * is the `Set` that caches the commands it refused. When that cache is discarded, the server is verified again.
    */
   static readonly #confirmed = new WeakSet<Set<string>>();
   readonly address: ServerAddress;
-  readonly #queryContext: ServerQueryContext;
+  readonly #queryContext: ServerQueryDeps;
   readonly #signal: CancelSignal;
 
-  constructor(queryContext: ServerQueryContext, address: ServerAddress, signal: CancelSignal) {
+  constructor(queryContext: ServerQueryDeps, address: ServerAddress, signal: CancelSignal) {
     this.#queryContext = queryContext;
     this.address = address;
     this.#signal = signal;
@@ -86,11 +86,11 @@ export class ServerDetailsQuery {
     return members.length === 0 ? settings : settings.set('membership', members.sort().join(' '));
   }
 
-  async fetchClients(): Promise<ClientConnection[] | null> {
+  async fetchClients(): Promise<ParsedConsConnection[] | null> {
     const text = await queryFourLetterCommand(this.#queryContext, this.address, 'cons', this.#signal);
     if (text !== null) return hasUnreadableConsLine(text) ? null : parseCons(text);
     const fields = await this.#queryAdminServer('connections');
-    return fields === null ? null : parseAdminConnections(fields);
+    return fields === null ? null : parseAdminConnectionsReply(fields);
   }
 
   async fetchLastSnapshotTime(): Promise<number | null> {
@@ -131,15 +131,15 @@ export class ServerDetailsQuery {
    */
   async #queryAdminServer(adminCommand: string): ReturnType<typeof queryAdminServer> {
     const refused = getRefusedCommands(this.#queryContext, this.address);
-    if (!ServerDetailsQuery.#confirmed.has(refused)) {
+    if (!ServerDetailsReader.#confirmed.has(refused)) {
       const fields = await queryAdminServer(this.#queryContext, this.address, 'configuration', this.#signal);
       if (fields === null || parseAdminClientPort(fields) !== this.address.port) refused.add('admin');
-      else ServerDetailsQuery.#confirmed.add(refused);
+      else ServerDetailsReader.#confirmed.add(refused);
     }
     const fields = await queryAdminServer(this.#queryContext, this.address, adminCommand, this.#signal);
     // A failed query marks the AdminServer as unavailable. If it has replied before, it was probably just busy, so
     // remove that mark.
-    if (ServerDetailsQuery.#confirmed.has(refused)) refused.delete('admin');
+    if (ServerDetailsReader.#confirmed.has(refused)) refused.delete('admin');
     return fields;
   }
 }
@@ -151,10 +151,10 @@ export class ServerDetailsQuery {
  * @throws CancelledError if `signal` aborts.
  */
 export async function queryServingServers<T>(
-  queryContext: ServerQueryContext,
+  queryContext: ServerQueryDeps,
   { servers }: ClusterStatus,
   signal: CancelSignal,
-  fetchOne: (query: ServerDetailsQuery, status: ServerStatus) => Promise<T>,
+  fetchOne: (query: ServerDetailsReader, status: ServerStatus) => Promise<T>,
 ): Promise<Map<string, T>> {
   const serving = queryContext.servers.flatMap((address) =>
     servers
@@ -167,7 +167,7 @@ export async function queryServingServers<T>(
       MAX_CONCURRENT_SERVERS,
       signal,
       async ({ address, status }) =>
-        [status.server, await fetchOne(new ServerDetailsQuery(queryContext, address, signal), status)] as const,
+        [status.server, await fetchOne(new ServerDetailsReader(queryContext, address, signal), status)] as const,
     ),
   );
 }
@@ -179,7 +179,7 @@ export async function queryServingServers<T>(
  * @throws CancelledError if `signal` aborts.
  */
 export async function addAdminServerMetrics(
-  queryContext: ServerQueryContext,
+  queryContext: ServerQueryDeps,
   status: ClusterStatus,
   signal: CancelSignal,
 ): Promise<ClusterStatus> {

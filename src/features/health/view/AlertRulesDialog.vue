@@ -11,7 +11,7 @@ import { formatPrometheusRules } from '../core/exports/prometheus-rules.ts';
 import { formatAlertRules, parseAlertRulesFile, MAX_RULES_FILE_BYTES } from '../core/rules/rules-file.ts';
 import { DEFAULT_ALERT_RULES, type AlertRuleName, type AlertRulesConfig } from '../core/rules/rules.ts';
 import { parseMetricValue, type MetricUnit } from '../core/units.ts';
-import { localizeRuleProblem } from './finding-text.ts';
+import { localizeAlertRuleParseProblem } from './finding-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { toUiFailure } from '../../../app/view/stores/backend.ts';
 import { useClusterStore } from '../../../app/view/stores/cluster.ts';
@@ -67,7 +67,7 @@ const valueProblem = (text: string, unit: MetricUnit): string | undefined =>
     ? t('health.rules.expected', { what: t(`health.problems.${unit}`) })
     : undefined;
 const getFieldProblem = (field: 'paths' | 'webhooks' | 'commands'): string | undefined =>
-  parsedForm.value.problems[field] && localizeRuleProblem(parsedForm.value.problems[field]);
+  parsedForm.value.problems[field] && localizeAlertRuleParseProblem(parsedForm.value.problems[field]);
 
 /** Returns the reason why a rule cannot fire with the current setup, or undefined if it can. */
 function getInactiveRuleHint(name: AlertRuleName): string | undefined {
@@ -103,7 +103,7 @@ async function load(): Promise<void> {
   const file = await pickLocalFile();
   if (file === null) return;
   const read = file.size > MAX_RULES_FILE_BYTES ? null : parseAlertRulesFile(new Uint8Array(await file.arrayBuffer()));
-  errorMessages.value = read?.problems.slice(0, 3).map(localizeRuleProblem) ?? [t('health.rules.tooLarge')];
+  errorMessages.value = read?.problems.slice(0, 3).map(localizeAlertRuleParseProblem) ?? [t('health.rules.tooLarge')];
   if (read === null || read.problems.length > 0) return;
   Object.assign(form, toAlertRulesForm(read.rules));
   // The imported rules may enable the write probe, which writes to the ensemble. Switch to the tab with that setting,

@@ -15,7 +15,7 @@ import {
   findNearestIndex,
   buildHealthChartRows,
   CHART_LINE_STYLES,
-  buildLeaderTermBands,
+  buildLeadershipChartSegments,
   estimateTextWidth,
   computeTimeAxisTicks,
   chartXToTime,
@@ -67,7 +67,7 @@ function abbreviateName(server = ''): string {
 }
 
 const terms = computed(() =>
-  buildLeaderTermBands(span, axis.value).map((term) => {
+  buildLeadershipChartSegments(span, axis.value).map((term) => {
     const server = term.leader === null ? t('health.chart.none') : getShortServerName(term.leader, span.servers);
     const title =
       term.leader === null || term.epoch === null ? server : t('health.chart.epoch', { server, epoch: term.epoch });

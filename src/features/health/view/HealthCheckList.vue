@@ -11,10 +11,10 @@ import {
   formatHealthCheckReport,
   type HealthReportFormatter,
 } from '../core/messages/format-findings.ts';
-import { formatConfidenceSuffix, localizeHealthFinding } from './finding-text.ts';
+import { formatConfidenceLabelSuffix, localizeHealthFinding } from './finding-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
+import { toUiFailure, isCallCancelledError } from '../../../app/view/stores/backend.ts';
 import { useHealthStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
@@ -43,7 +43,7 @@ const formatter: HealthReportFormatter = {
   heading: (state) => t(`health.headings.${state}`),
   point: (point) => t(`health.points.${point}`),
   notKnown: (point, reason, needs) => t('health.notKnown', { point, reason: t(`health.reasons.${reason}`, { needs }) }),
-  confidence: formatConfidenceSuffix,
+  confidence: formatConfidenceLabelSuffix,
   finding: (finding) => localizeHealthFinding(finding, servers),
 };
 const isFiringAlert = ({ code, facts }: HealthFinding): boolean =>
@@ -71,7 +71,7 @@ async function run(): Promise<void> {
   expandedIndex.value = -1;
   await healthStore
     .runChecks(connectionId, controller.signal)
-    .catch((thrown: unknown) => (failure.value = isCancelledCall(thrown) ? null : toUiFailure(thrown)));
+    .catch((thrown: unknown) => (failure.value = isCallCancelledError(thrown) ? null : toUiFailure(thrown)));
   running.value = null;
 }
 onBeforeUnmount(() => running.value?.abort());

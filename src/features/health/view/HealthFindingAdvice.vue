@@ -2,7 +2,7 @@
 /** Shows the suggested action for a finding, with links to the related view and to Apache's documentation. */
 import { computed } from 'vue';
 import type { HealthFinding } from '../contract.ts';
-import { getFindingDocsUrl, getViewForFinding } from '../core/messages/format-findings.ts';
+import { getFindingDocsUrl, chooseViewToInvestigateFinding } from '../core/messages/format-findings.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
@@ -14,7 +14,7 @@ const { connectionId, finding, point } = defineProps<{
 }>();
 const { t } = useText();
 const workbench = useWorkbenchStore();
-const view = computed(() => getViewForFinding(finding));
+const view = computed(() => chooseViewToInvestigateFinding(finding));
 const sourceUrl = computed(() => getFindingDocsUrl(point, finding));
 
 function show(): void {

@@ -11,9 +11,9 @@ import { createHealthFinding } from '../core/rules/violations.ts';
 import { parseAlertRules } from '../core/rules/rules-file.ts';
 import { AVAILABILITY_RULE_NAMES } from '../core/rules/rules.ts';
 import { MS_PER_MINUTE } from '../core/units.ts';
-import { KEEPER_MONITORING_COMMANDS } from '../core/messages/format-findings.ts';
+import { CLICKHOUSE_KEEPER_4LW_COMMANDS } from '../core/messages/format-findings.ts';
 import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '../../../app/core/cluster/whitelist.ts';
-import { formatConfidenceSuffix, localizeHealthFinding } from './finding-text.ts';
+import { formatConfidenceLabelSuffix, localizeHealthFinding } from './finding-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
@@ -77,7 +77,7 @@ const events = computed(() => chartData.value?.span.events.toReversed() ?? []);
 const isKeeper = computed(() => cluster.of(connectionId).status?.isKeeper === true);
 const missingMetricsText = computed(() => {
   if (!state.value?.withoutFigures.length) return null;
-  const facts = isKeeper.value ? { product: 'keeper', setting: KEEPER_MONITORING_COMMANDS } : {};
+  const facts = isKeeper.value ? { product: 'keeper', setting: CLICKHOUSE_KEEPER_4LW_COMMANDS } : {};
   return localizeHealthFinding(createHealthFinding('words', 'note', state.value.withoutFigures, facts), servers.value);
 });
 
@@ -88,7 +88,7 @@ const title = computed(() => {
     (alert) => health.value === null || !hasAlertRecovered(alert, health.value),
   );
   if (worst !== undefined)
-    return localizeHealthFinding(worst, servers.value).title + formatConfidenceSuffix(worst.confidence);
+    return localizeHealthFinding(worst, servers.value).title + formatConfidenceLabelSuffix(worst.confidence);
   if (alarms.length > 0) return t('health.recovered');
   const quietMs = atMs - (quietSinceMs ?? atMs);
   return quietMs < 2 * MS_PER_MINUTE ? t('health.quiet') : t('health.quietFor', { time: format.span(quietMs) });

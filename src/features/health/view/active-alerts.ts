@@ -2,7 +2,7 @@
 
 import { useEnsembleStatusStore, type FiringHealthAlert } from '../../../app/view/stores/status-store.ts';
 import type { HealthAlert } from '../contract.ts';
-import { hasAlertRecovered, isCriticalAlert, isAlertCoveredByVerdict } from '../core/alert-status.ts';
+import { hasAlertRecovered, isCriticalAlert, isAlertImpliedByEnsembleHealth } from '../core/alert-status.ts';
 import { useHealthStore } from './store.ts';
 
 const listFiring = (connectionId: string): readonly HealthAlert[] => useHealthStore().of(connectionId)?.alarms ?? [];
@@ -10,7 +10,7 @@ const listFiring = (connectionId: string): readonly HealthAlert[] => useHealthSt
 export const listStatusIndicatorAlerts = (connectionId: string): FiringHealthAlert[] =>
   listFiring(connectionId).map((alert) => ({
     isCritical: isCriticalAlert(alert),
-    isInVerdict: isAlertCoveredByVerdict(alert),
+    isInVerdict: isAlertImpliedByEnsembleHealth(alert),
     hasRecovered: (status) => hasAlertRecovered(alert, status),
   }));
 
@@ -22,6 +22,6 @@ export function listAlertsNotShownInStatus(connectionId: string): HealthAlert[] 
   const status = useEnsembleStatusStore().of(connectionId);
   if (status === null) return [];
   return listFiring(connectionId).filter(
-    (alert) => !hasAlertRecovered(alert, status) && !isAlertCoveredByVerdict(alert),
+    (alert) => !hasAlertRecovered(alert, status) && !isAlertImpliedByEnsembleHealth(alert),
   );
 }

@@ -164,7 +164,7 @@ export function findNearestIndex(values: readonly number[], target: number): num
   );
 }
 
-export interface LeaderTermBand {
+export interface LeadershipChartSegment {
   readonly leader: string | null;
   readonly epoch: number | null;
   readonly x: number;
@@ -172,8 +172,11 @@ export interface LeaderTermBand {
 }
 
 /** Returns the position and width of each leader's term on the time axis. */
-export function buildLeaderTermBands({ points }: HealthTimeSeries, axis: ChartTimeAxis): LeaderTermBand[] {
-  const terms: LeaderTermBand[] = [];
+export function buildLeadershipChartSegments(
+  { points }: HealthTimeSeries,
+  axis: ChartTimeAxis,
+): LeadershipChartSegment[] {
+  const terms: LeadershipChartSegment[] = [];
   for (const { atMs, joined, leader, epoch } of points) {
     const x = timeToChartX(axis, atMs);
     const last = joined ? terms.at(-1) : undefined;

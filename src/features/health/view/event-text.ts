@@ -2,7 +2,7 @@
 
 import type { HealthEvent } from '../contract.ts';
 import { formatMetricValue } from '../core/units.ts';
-import { getShortServerName, formatConfidenceSuffix, localizeHealthFinding } from './finding-text.ts';
+import { getShortServerName, formatConfidenceLabelSuffix, localizeHealthFinding } from './finding-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 
 /**
@@ -13,11 +13,12 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 export function formatHealthEvent(event: HealthEvent, servers: readonly string[]): string {
   const { t, any } = useText();
   if (event.kind === 'job') return any(`jobs.kinds.${event.job}`) ?? event.job;
-  if (event.kind === 'majorityLost') return t('health.events.majorityLost') + formatConfidenceSuffix(event.confidence);
+  if (event.kind === 'majorityLost')
+    return t('health.events.majorityLost') + formatConfidenceLabelSuffix(event.confidence);
   if ('finding' in event)
     return (
       t(`health.events.${event.kind}`, { title: localizeHealthFinding(event.finding, servers).title }) +
-      formatConfidenceSuffix(event.finding.confidence)
+      formatConfidenceLabelSuffix(event.finding.confidence)
     );
   const server = getShortServerName(event.server, servers) || '?';
   if (event.kind === 'election' && event.leaderlessMs !== null)

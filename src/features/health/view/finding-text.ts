@@ -38,12 +38,12 @@ export function localizeHealthFinding(
  * Returns a label that says how certain a finding is, with a leading space, to be appended to the finding's text.
  * Returns an empty string for a confirmed finding.
  */
-export function formatConfidenceSuffix(confidence: Confidence): string {
+export function formatConfidenceLabelSuffix(confidence: Confidence): string {
   return confidence === 'confirmed' ? '' : ` [${t(`common.confidence.${confidence}`)}]`;
 }
 
 /** Returns the error message for an invalid line in the alert rules. */
-export function localizeRuleProblem({ line, expected }: AlertRuleParseProblem): string {
+export function localizeAlertRuleParseProblem({ line, expected }: AlertRuleParseProblem): string {
   return t('health.rules.line', {
     line,
     what: typeof expected === 'string' ? t(`health.problems.${expected}`) : t(`filter.expected.${expected.filter}`),

@@ -8,7 +8,7 @@ import { shallowReactive } from 'vue';
 import type { EventPayload } from '../../../app/contract/contract.ts';
 import type { HealthCheckReport, HealthTimeSeries, HealthMonitorState } from '../contract.ts';
 import { escapeControlCharacters } from '../../../core/model/display-escape.ts';
-import { formatConfidenceSuffix, localizeHealthFinding } from './finding-text.ts';
+import { formatConfidenceLabelSuffix, localizeHealthFinding } from './finding-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { activateWindow } from '../../../app/view/stores/activate-window.ts';
 import { getBackend } from '../../../app/view/stores/backend.ts';
@@ -30,7 +30,7 @@ function notifyAboutAlert({ connectionId, desktop, news: { state, alarm: alert }
   const connection = useConnectionsStore().byId.get(connectionId);
   if (connection === undefined) return;
   const { title: statement, why } = localizeHealthFinding(alert, connection.servers);
-  const title = statement + formatConfidenceSuffix(alert.confidence);
+  const title = statement + formatConfidenceLabelSuffix(alert.confidence);
   const text = t(`health.events.${state}`, { title });
   const show = (): void => {
     activateWindow();

@@ -1,10 +1,10 @@
 /** Registers `zooscope lab`. */
 
-import { HELP_GROUPS, type CliRegistration } from '../../../app/cli/registration.ts';
+import { HELP_GROUPS, type CliCommandRegistration } from '../../../app/cli/registration.ts';
 import { createTerminationSignal } from '../../../app/cli/run-context.ts';
 import { addLabCommand, type LabCommand } from './command.ts';
 
-export const labCli: CliRegistration<LabCommand> = {
+export const labCli: CliCommandRegistration<LabCommand> = {
   kind: 'lab',
   names: ['lab'],
   group: HELP_GROUPS.localServers,

@@ -4,7 +4,7 @@ import { appendFile, mkdir, readFile, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { Logger } from '../../../core/base/logger.ts';
 import { serializeLabRecording } from '../core/timeline/events-file.ts';
-import { HEADER_STEP_KINDS, type LabScriptStep } from '../core/script/grammar.ts';
+import { ENSEMBLE_SETUP_STEP_KINDS, type LabScriptStep } from '../core/script/grammar.ts';
 import {
   parseLabScriptLeniently,
   MAX_LAB_SCRIPT_BYTES,
@@ -18,7 +18,7 @@ import { runLabScript, type LabStepResult } from '../service/run-script.ts';
 import type { LabSession } from '../service/lab-session.ts';
 import { writeOutputFile } from '../../../app/cli/write-output-file.ts';
 import type { AppFilePaths } from '../../../app/node/app-files.ts';
-import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
+import { EXIT_USAGE, getExitCodeForSignal } from '../../../app/node/exit-codes.ts';
 import type { LabCommand } from './command.ts';
 import { withTemporaryLabSession } from './temporary-lab-session.ts';
 import {
@@ -29,7 +29,7 @@ import {
   formatLabSummary,
   type LabReport,
 } from './report.ts';
-import { selectFailureTimeline, buildLabTimeline } from './timeline.ts';
+import { trimTimelineForFailureReport, buildLabTimeline } from './timeline.ts';
 
 export interface LabCommandDeps {
   readonly command: LabCommand;
@@ -53,7 +53,7 @@ export async function runLabCommand(deps: LabCommandDeps): Promise<number> {
     const { steps: allSteps, mistakes } = parseLabScriptLeniently(await readScript(file), [], process.platform);
     engine ??= getLabScriptServerEngine(allSteps);
     const ensembleConfig = getLabScriptEnsembleConfig(allSteps, mistakes);
-    const steps = allSteps.filter(({ form }) => !HEADER_STEP_KINDS.includes(form));
+    const steps = allSteps.filter(({ form }) => !ENSEMBLE_SETUP_STEP_KINDS.includes(form));
     if (steps.length === 0) throw new UsageError('BadLabScript', 'it has no steps; “zooscope lab --help” lists them');
     if (command.action === 'check') {
       stdout(`${file}: every line is understood\n`);
@@ -67,7 +67,7 @@ export async function runLabCommand(deps: LabCommandDeps): Promise<number> {
       (labSession) => runAndReport(labSession, steps, deps),
     );
   } catch (error) {
-    if (error instanceof CancelledError) return signalExitCode('SIGINT');
+    if (error instanceof CancelledError) return getExitCodeForSignal('SIGINT');
     if (!(error instanceof UsageError)) throw error;
     for (const line of error.code === 'BadLabScript' ? error.message.split('\n') : [error.message])
       stderr(`zooscope: ${file}: ${toSingleLine(line)}\n`);
@@ -161,7 +161,7 @@ async function runAndReport(
     story: timeline.map((line) => ({ ms: line.ms, text: line.text })),
   };
   const crashed = events.some(({ kind }) => kind === 'crashed');
-  const shown = command.story === true || crashed ? timeline : ok ? [] : selectFailureTimeline(timeline);
+  const shown = command.story === true || crashed ? timeline : ok ? [] : trimTimelineForFailureReport(timeline);
   const heading = shown === timeline ? 'What happened' : 'What happened last (--story tells all)';
   // Escape everything outside printable ASCII. Terminal output passes through a filter for control characters, which
   // would otherwise change values in the JSON.

@@ -9,20 +9,20 @@ import type { Logger } from '../../../core/base/logger.ts';
 import { sendFourLetterCommand } from '../../../core/client/four-letter.ts';
 import { connectZooKeeper } from '../../../core/client/connect-zookeeper.ts';
 import type { LabScriptEnsembleConfig } from '../core/script/ensemble-config.ts';
-import { createLabProgramLauncher } from '../node/programs.ts';
-import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { nodeRandom } from '../../../platform/runtime/node-random.ts';
+import { createLabScriptProcessLauncher } from '../node/programs.ts';
+import { nodeJsClock } from '../../../platform/runtime/node-clock.ts';
+import { cryptoRandomGenerator } from '../../../platform/runtime/node-random.ts';
 import { createNodeTcpTransport } from '../../../platform/network/node-transport.ts';
 import { updateTextFile } from '../../../platform/files/text-files.ts';
 import { LocalEnsembleRunner } from '../../local-ensemble/service/ensemble-runner.ts';
 import { LabSession } from '../service/lab-session.ts';
-import type { ServerCommandSender } from '../../../app/service/ports.ts';
+import type { MonitoringCommandSender } from '../../../app/service/ports.ts';
 import type { AppFilePaths } from '../../../app/node/app-files.ts';
-import { createAppProcessGuard } from '../../local-ensemble/node/app-guard.ts';
-import { createGuardCommand } from '../../local-ensemble/node/guard-command.ts';
+import { createOrphanedServerGuard } from '../../local-ensemble/node/app-guard.ts';
+import { createGuardProcessCommand } from '../../local-ensemble/node/guard-command.ts';
 import { createLocalServerManager } from '../../local-ensemble/node/local-servers.ts';
 import { readLocalServers } from '../../local-ensemble/node/configured-servers.ts';
-import { nodeLabHostSystem } from '../node/lab-machine.ts';
+import { nodeJsLabHostSystem } from '../node/lab-machine.ts';
 
 export interface TemporaryLabSessionOptions extends LabScriptEnsembleConfig {
   readonly files: AppFilePaths;
@@ -58,7 +58,7 @@ export async function withTemporaryLabSession<T>(
   work: (labSession: LabSession) => Promise<T>,
 ): Promise<T> {
   const directory = await mkdtemp(join(tmpdir(), 'zooscope-lab-'));
-  const guard = createGuardCommand(files.cliEntry);
+  const guard = createGuardProcessCommand(files.cliEntry);
   const servers = createLocalServerManager({
     directory,
     command: process.execPath,
@@ -66,21 +66,21 @@ export async function withTemporaryLabSession<T>(
     guard,
     guardDirectory: directory,
   });
-  const programs = createAppProcessGuard(guard, join(directory, 'programs'), () =>
+  const programs = createOrphanedServerGuard(guard, join(directory, 'programs'), () =>
     logger.log('warn', 'programs would outlive a kill of this command'),
   );
   try {
     const { dir } = await servers.create('ensemble', { ...ensembleConfig, clientPort: null });
     await setTickTime(dir, ensembleConfig.tickMs);
     const ports = {
-      transport: createNodeTcpTransport({ random: nodeRandom }),
-      clock: nodeClock,
-      random: nodeRandom,
+      transport: createNodeTcpTransport({ random: cryptoRandomGenerator }),
+      clock: nodeJsClock,
+      random: cryptoRandomGenerator,
       logger,
       localServers: servers,
     };
-    const askServer: ServerCommandSender = (server, command, options) =>
-      sendFourLetterCommand(ports.transport, nodeClock, server, command, options);
+    const askServer: MonitoringCommandSender = (server, command, options) =>
+      sendFourLetterCommand(ports.transport, nodeJsClock, server, command, options);
     const deps = { ports, dir, askServer, openClient: connectZooKeeper };
     const runSettings = {
       engine,
@@ -90,7 +90,7 @@ export async function withTemporaryLabSession<T>(
       staged: (id: number) => labSession.openServerPorts(id),
     };
     const run = new LocalEnsembleRunner({ ...deps, getStartOptions: () => runSettings, changed: () => undefined });
-    const startProgram = createLabProgramLauncher(cwd, {
+    const startProgram = createLabScriptProcessLauncher(cwd, {
       add: (pid) => programs.add(pid, false),
       remove: (pid) => programs.remove(pid),
     });
@@ -98,7 +98,7 @@ export async function withTemporaryLabSession<T>(
       ...deps,
       run,
       engine: () => engine,
-      machine: nodeLabHostSystem,
+      machine: nodeJsLabHostSystem,
       startProgram,
     });
     try {

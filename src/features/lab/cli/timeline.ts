@@ -74,7 +74,7 @@ function collapseRepeatedLines(timeline: readonly LabTimelineEntry[]): LabTimeli
  *
  * @returns The same array as `timeline` if nothing was omitted.
  */
-export function selectFailureTimeline(timeline: readonly LabTimelineEntry[]): LabReport['story'] {
+export function trimTimelineForFailureReport(timeline: readonly LabTimelineEntry[]): LabReport['story'] {
   const lines = collapseRepeatedLines(timeline);
   const fault = lines.findLastIndex(({ event }) => event.kind === 'action' && !RECOVERY_ACTIONS.includes(event.verb));
   const shown = lines.slice(Math.max(0, Math.min(fault < 0 ? Infinity : fault, lines.length - TAIL_LINES)));

@@ -54,7 +54,7 @@ export function countTransactionsBehind({ servers }: LabClusterState, { zxid }: 
  * and the first write. During that time the leader reports a zxid of the new epoch, while the other servers still
  * report their old zxid.
  */
-export function awaitsFirstWriteOfEpoch({ servers }: LabClusterState, { zxid, epoch }: Server): boolean {
+export function isZxidLowerOnlyDueToNewEpoch({ servers }: LabClusterState, { zxid, epoch }: Server): boolean {
   const leaderZxid = findCurrentLeader(servers)?.zxid ?? null;
   return (
     leaderZxid !== null && getZxidCounter(leaderZxid) === 0 && epoch === getZxidEpoch(leaderZxid) && zxid !== leaderZxid
@@ -62,7 +62,7 @@ export function awaitsFirstWriteOfEpoch({ servers }: LabClusterState, { zxid, ep
 }
 
 /** Returns the reason why no quorum can form, or null if one will form eventually. */
-export function findQuorumObstacle(cluster: LabClusterState): 'tooFew' | 'unreached' | null {
+export function findReasonQuorumCannotForm(cluster: LabClusterState): 'tooFew' | 'unreached' | null {
   const voters = cluster.servers.filter(({ observer }) => !observer);
   const running = voters.filter(({ state }) => state === 'running');
   if (running.length * 2 <= voters.length) return 'tooFew';

@@ -12,7 +12,7 @@ interface LabStateWithClients extends LabClusterState {
 
 /** The parent of all znodes that the Lab's "Write" button creates. */
 export const LAB_ROOT_ZNODE_PATH = '/lab';
-export const CREATE_LAB_ROOT_ZNODE_COMMAND = `create ${LAB_ROOT_ZNODE_PATH} &`;
+export const COMMAND_TO_CREATE_LAB_ROOT = `create ${LAB_ROOT_ZNODE_PATH} &`;
 const WRITES_PATH_REPLY = new RegExp(`^create ${LAB_ROOT_ZNODE_PATH}(: (OK|NodeExists)|/.*: NoNode)$`);
 
 const getWriterName = (id: number): string => `writer${id}`;
@@ -37,11 +37,15 @@ function writesPathExists(events: readonly LabEvent[]): boolean {
  * Builds a script that writes through server `id`. The znode name includes the server id, because both sides of a
  * partition assign the same sequence numbers.
  */
-export function buildLabWriteScript(labState: LabStateWithClients, id: number, events: readonly LabEvent[]): string {
+export function buildLabWriteButtonScript(
+  labState: LabStateWithClients,
+  id: number,
+  events: readonly LabEvent[],
+): string {
   const writer = getWriterName(id);
   return [
     ...(hasWriter(labState, id) ? [] : [`client ${writer} on ${id} &`]),
-    ...(writesPathExists(events) ? [] : [`${writer} ${CREATE_LAB_ROOT_ZNODE_COMMAND}`]),
+    ...(writesPathExists(events) ? [] : [`${writer} ${COMMAND_TO_CREATE_LAB_ROOT}`]),
     `${writer} create -s ${LAB_ROOT_ZNODE_PATH}/via${id}- &`,
   ].join('\n');
 }
@@ -51,7 +55,7 @@ export function buildLabWriteScript(labState: LabStateWithClients, id: number, e
  * connects a client to the leader, because no session can be created once the quorum is lost. That client can later
  * send writes to the isolated leader.
  */
-export function buildLabControlScript(labState: LabStateWithClients, line: string): string {
+export function buildLabButtonScript(labState: LabStateWithClients, line: string): string {
   const id = findCurrentLeader(labState.servers)?.id;
   if (id === undefined || !/^(cut|partition) /.test(line) || hasWriter(labState, id) || !canReachQuorum(labState, id))
     return line;

@@ -3,7 +3,7 @@
  * replay may elect a different leader. A replay must either apply the same actions to the same roles, or fail.
  */
 
-import { CREATE_LAB_ROOT_ZNODE_COMMAND, LAB_ROOT_ZNODE_PATH } from './control-scripts.ts';
+import { COMMAND_TO_CREATE_LAB_ROOT, LAB_ROOT_ZNODE_PATH } from './control-scripts.ts';
 import { findCurrentLeader, canReachQuorum, type LabClusterState } from './cluster-state.ts';
 
 /** Matches the server ids in a command, including the ids in a comma-separated group. */
@@ -124,9 +124,9 @@ export class LabScriptRecorder {
     // create them.
     const setup = [
       ...(createsClient || this.#writers.has(writer) ? [] : [`client ${client} on ${server} &`]),
-      ...(createsClient || `${script}\n${line}`.includes(CREATE_LAB_ROOT_ZNODE_COMMAND)
+      ...(createsClient || `${script}\n${line}`.includes(COMMAND_TO_CREATE_LAB_ROOT)
         ? []
-        : [`${client} ${CREATE_LAB_ROOT_ZNODE_COMMAND}`]),
+        : [`${client} ${COMMAND_TO_CREATE_LAB_ROOT}`]),
     ];
     this.#writers.set(writer, client);
     return [

@@ -24,7 +24,12 @@ function sampleLossDelayMs(percent: number, random: Random): number {
  *
  * @returns A function that must be called whenever the fault changes.
  */
-export function pipeWithFaults(from: Socket, to: Socket, fault: () => LinkFault, random: Random): () => void {
+export function pipeSocketWithInjectedFaults(
+  from: Socket,
+  to: Socket,
+  fault: () => LinkFault,
+  random: Random,
+): () => void {
   let queue: { readonly bytes: Buffer; readonly atMs: number; readonly lostMs: number }[] = [];
   let queuedBytes = 0;
   let timer: NodeJS.Timeout | undefined;

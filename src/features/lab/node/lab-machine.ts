@@ -5,9 +5,9 @@
 
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { errorMessage } from '../../../core/base/error-info.ts';
+import { getErrorMessage } from '../../../core/base/error-info.ts';
 import { createHighResolutionWallClock } from '../../../platform/runtime/high-resolution-clock.ts';
-import { NodeLabNetwork } from './lab-network.ts';
+import { NodeJsLabNetwork } from './lab-network.ts';
 import {
   getLocalServerPaths,
   escapePathForJavaProperties,
@@ -15,7 +15,7 @@ import {
 } from '../../local-ensemble/node/layout.ts';
 import { findFreePorts } from '../../local-ensemble/node/ports.ts';
 import { updateTextFile, readTextFile } from '../../../platform/files/text-files.ts';
-import type { LabHostSystem } from '../service/lab-ports.ts';
+import type { LabOperatingSystemServices } from '../service/lab-ports.ts';
 import {
   createLocalServerError,
   readLocalServers,
@@ -28,10 +28,10 @@ const PER_SERVER_CONFIG_LINES = /^[ \t]*(dataDir|dataLogDir|clientPort|secureCli
 const peerPortsOf = ({ peers }: ConfiguredLocalServer): number[] =>
   peers === null ? [] : [peers.quorumPort, peers.electionPort];
 
-export const nodeLabHostSystem: LabHostSystem = {
+export const nodeJsLabHostSystem: LabOperatingSystemServices = {
   canPause: process.platform !== 'win32',
   createPreciseClock: createHighResolutionWallClock,
-  openNetwork: () => new NodeLabNetwork(),
+  openNetwork: () => new NodeJsLabNetwork(),
   readPeerPorts: async (dir) =>
     new Map(
       (await readLocalServers(dir)).flatMap((server) => peerPortsOf(server).map((port) => [port, server.id] as const)),
@@ -96,6 +96,6 @@ async function updateAllConfigs(
     await finish(originals[0]?.text ?? '');
   } catch (error) {
     await Promise.allSettled(originals.map(({ configFile, text }) => updateTextFile(configFile, () => text)));
-    throw createLocalServerError(`the files of the servers could not be changed: ${errorMessage(error)}`);
+    throw createLocalServerError(`the files of the servers could not be changed: ${getErrorMessage(error)}`);
   }
 }

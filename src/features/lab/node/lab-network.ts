@@ -8,19 +8,19 @@ import { connect, createServer, type Server, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { concatBytes } from '../../../core/base/bytes.ts';
 import { createSeededRandom } from '../../../core/base/random.ts';
-import type { LabForwardedPort, LabProxyTarget, LabNetwork, LabListener } from '../service/lab-ports.ts';
+import type { LabForwardedPort, LabProxyTarget, LabNetwork, LabListeningPort } from '../service/lab-ports.ts';
 import { LOOPBACK_ADDRESS } from '../../local-ensemble/node/layout.ts';
 import { listenExclusively } from '../../../platform/network/listen-exclusively.ts';
-import { pipeWithFaults } from './faulty-pipe.ts';
+import { pipeSocketWithInjectedFaults } from './faulty-pipe.ts';
 import { encodeSocksReply, readSocksRequest } from '../../../platform/network/socks.ts';
 
-export class NodeLabNetwork implements LabNetwork {
+export class NodeJsLabNetwork implements LabNetwork {
   readonly #servers = new Set<Server>();
   readonly #sockets = new Map<Socket, () => void>();
   /** The generator is seeded, so that a script sees the same sequence of packet losses in every run. */
   readonly #lossRandom = createSeededRandom(1);
 
-  listenForEvents(onLine: (line: string) => void): Promise<LabListener> {
+  listenForEvents(onLine: (line: string) => void): Promise<LabListeningPort> {
     return this.#listen((input) =>
       createInterface({ input })
         .on('line', onLine)
@@ -28,7 +28,7 @@ export class NodeLabNetwork implements LabNetwork {
     );
   }
 
-  openSocksProxy(routeTo: (port: number) => LabProxyTarget | null): Promise<LabListener> {
+  openSocksProxy(routeTo: (port: number) => LabProxyTarget | null): Promise<LabListeningPort> {
     return this.#listen(
       (clientSocket) =>
         void readSocksRequest(clientSocket).then(
@@ -66,7 +66,7 @@ export class NodeLabNetwork implements LabNetwork {
     for (const socket of this.#sockets.keys()) socket.destroy();
   }
 
-  async #listen(accept: (socket: Socket) => void): Promise<LabListener> {
+  async #listen(accept: (socket: Socket) => void): Promise<LabListeningPort> {
     const server = createServer({ noDelay: true }, (socket) => accept(this.#track(socket)));
     this.#servers.add(server);
     const port = await listenExclusively(server, { host: LOOPBACK_ADDRESS, port: 0 });
@@ -106,9 +106,9 @@ export class NodeLabNetwork implements LabNetwork {
         if (earlyChunks.length > 0 && clientSocket.readable) clientSocket.unshift(concatBytes(earlyChunks));
         this.#onChange(
           targetSocket.off('close', onRefused),
-          pipeWithFaults(clientSocket, targetSocket, fault, this.#lossRandom),
+          pipeSocketWithInjectedFaults(clientSocket, targetSocket, fault, this.#lossRandom),
         );
-        this.#onChange(clientSocket, pipeWithFaults(targetSocket, clientSocket, fault, this.#lossRandom));
+        this.#onChange(clientSocket, pipeSocketWithInjectedFaults(targetSocket, clientSocket, fault, this.#lossRandom));
       });
     };
     this.#onChange(clientSocket, connectToTarget);

@@ -4,7 +4,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { LabProgram, LabProgramLauncher } from '../service/lab-ports.ts';
+import type { LabChildProcess, LabProgramLauncher } from '../service/lab-ports.ts';
 import { killChildProcess, prepareSpawnArguments } from '../../../platform/processes/windows-command.ts';
 
 const SIGNALS = { kill: ['SIGKILL'], stop: ['SIGTERM', 'SIGCONT'], pause: ['SIGSTOP'], resume: ['SIGCONT'] } as const;
@@ -31,11 +31,11 @@ function sendSignal(child: ChildProcess, action: keyof typeof SIGNALS): void {
  * @param cwd The working directory of the programs.
  * @param guard Notified when each process starts and when it exits.
  */
-export function createLabProgramLauncher(
+export function createLabScriptProcessLauncher(
   cwd: string,
   guard: { add(pid: number): void; remove(pid: number): void },
 ): LabProgramLauncher {
-  return async (argv, connectString, onLine): Promise<LabProgram> => {
+  return async (argv, connectString, onLine): Promise<LabChildProcess> => {
     const [command = '', ...args] = argv.map((argument) =>
       argument.replace(/\$ZOOKEEPER_CONNECT\b|\$\{ZOOKEEPER_CONNECT\}/g, connectString),
     );
@@ -60,7 +60,7 @@ export function createLabProgramLauncher(
     for (const input of [child.stdout, child.stderr]) createInterface({ input }).on('line', onLine);
     let isClosed = false;
     const program = {
-      exit: null as LabProgram['exit'],
+      exit: null as LabChildProcess['exit'],
       signal: (action: keyof typeof SIGNALS) => (isClosed ? undefined : sendSignal(child, action)),
     };
     child.once('exit', (code, signal) => {

@@ -1,5 +1,5 @@
 import { registerNodeFeature } from '../../../app/node/features.ts';
 import { createLabFeature } from '../service/register.ts';
-import { nodeLabHostSystem } from './lab-machine.ts';
+import { nodeJsLabHostSystem } from './lab-machine.ts';
 
-registerNodeFeature(() => createLabFeature(nodeLabHostSystem));
+registerNodeFeature(() => createLabFeature(nodeJsLabHostSystem));

@@ -16,25 +16,25 @@ export interface LabProxyTarget {
   readonly fault: () => LinkFault;
 }
 
-export interface LabListener {
+export interface LabListeningPort {
   readonly port: number;
   close(): void;
 }
 
-export interface LabForwardedPort extends LabListener {
+export interface LabForwardedPort extends LabListeningPort {
   /** Returns whether a connection through this port is open at both ends and has received a reply from the server. */
   isInUse(): boolean;
 }
 
 export interface LabNetwork {
   /** Opens the port to which the servers send their event streams. */
-  listenForEvents(onLine: (line: string) => void): Promise<LabListener>;
+  listenForEvents(onLine: (line: string) => void): Promise<LabListeningPort>;
   /**
    * Opens a SOCKS proxy for one server's connections to its peers.
    *
    * @param routeTo Returns the target for a requested port, or null to refuse the connection.
    */
-  openSocksProxy(routeTo: (port: number) => LabProxyTarget | null): Promise<LabListener>;
+  openSocksProxy(routeTo: (port: number) => LabProxyTarget | null): Promise<LabListeningPort>;
   /** Opens a port that forwards one client's connections to one server. */
   openForwardedPort(route: () => LabProxyTarget): Promise<LabForwardedPort>;
   /** Notifies the proxies that a link's fault has changed. */
@@ -46,7 +46,7 @@ export interface LabNetwork {
  * The operating system services of a lab session. The methods that take a directory throw UsageError
  * (LocalServerFailed).
  */
-export interface LabHostSystem {
+export interface LabOperatingSystemServices {
   /** Whether processes can be paused. Windows has no signal for that. */
   readonly canPause: boolean;
   /** Returns the same high-resolution clock that the servers use to timestamp their events. */
@@ -65,7 +65,7 @@ export interface LabHostSystem {
 }
 
 /** A user's program that a lab script has started. */
-export interface LabProgram {
+export interface LabChildProcess {
   /** The exit code or signal name, or null while the program is running. */
   readonly exit: number | string | null;
   /** Sends a signal to the program and all its child processes. */
@@ -82,4 +82,4 @@ export type LabProgramLauncher = (
   argv: readonly string[],
   connectString: string,
   onLine: (line: string) => void,
-) => Promise<LabProgram>;
+) => Promise<LabChildProcess>;

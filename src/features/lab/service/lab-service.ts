@@ -6,18 +6,18 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { CommandName } from '../../../app/contract/contract.ts';
-import { HEADER_STEP_KINDS, type LabScriptStep } from '../core/script/grammar.ts';
+import { ENSEMBLE_SETUP_STEP_KINDS, type LabScriptStep } from '../core/script/grammar.ts';
 import { parseLabScript } from '../core/script/parse.ts';
 import { WALKTHROUGH_OBSERVER_NAME } from '../core/walkthroughs/walkthrough.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
-import type { HandlersOf } from '../../../app/service/context.ts';
+import type { CommandHandlersFor } from '../../../app/service/context.ts';
 import type { LocalServerStartOptions } from '../../local-ensemble/service/ports.ts';
 import type { LocalEnsembleController } from '../../local-ensemble/service/ensemble-controller.ts';
 import { resetLabSession } from './reset.ts';
 import { runLabScript } from './run-script.ts';
 import { LabSession, createLabStepError, type LabSessionDeps } from './lab-session.ts';
 
-type LabHandlers = HandlersOf<Extract<CommandName, `lab.${string}`>>;
+type LabHandlers = CommandHandlersFor<Extract<CommandName, `lab.${string}`>>;
 
 /** The operations that the Lab needs from the service that manages local ensembles. */
 export interface LabEnsembleProvider {
@@ -114,7 +114,7 @@ export class LabService implements LocalEnsembleController {
     const lab = this.#getSession(labId);
     try {
       const steps = parseLabScript(script, [...lab.names.keys(), ...lab.actors.keys()]);
-      const all = steps.filter(({ form }) => !HEADER_STEP_KINDS.includes(form)).length;
+      const all = steps.filter(({ form }) => !ENSEMBLE_SETUP_STEP_KINDS.includes(form)).length;
       let n = 1;
       releaseUnusedNames(lab, steps);
       this.#steps.set(labId, { n, all });

@@ -7,23 +7,23 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import type { LocalServerEngineName } from '../../local-ensemble/contract.ts';
 import type { LabServerState, LabSessionState } from '../contract.ts';
-import { parseServerOfReference, SERVER_ROLE_KEYWORDS } from '../core/script/grammar.ts';
+import { parseConnectedServerReference, SERVER_ROLE_KEYWORDS } from '../core/script/grammar.ts';
 import { findCurrentLeader } from '../core/cluster-state.ts';
 import { WALKTHROUGH_OBSERVER_NAME } from '../core/walkthroughs/walkthrough.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { cancellableSleep, throwIfCancelled, withTimeout, createCancelSource } from '../../../core/tasks/cancel.ts';
-import type { ServerCommandSender } from '../../../app/service/ports.ts';
+import type { MonitoringCommandSender } from '../../../app/service/ports.ts';
 import { openLocalClient, type LocalClientDeps } from '../../local-ensemble/service/first-write.ts';
 import type { LocalEnsembleRunner } from '../../local-ensemble/service/ensemble-runner.ts';
 import { LinkFaultTable } from './link-faults.ts';
-import { LabServerObserver } from './server-observer.ts';
+import { LabServerStateTracker } from './server-observer.ts';
 import type { LabScriptClient } from './lab-client.ts';
 import type {
   LabForwardedPort,
-  LabProgram,
-  LabHostSystem,
+  LabChildProcess,
+  LabOperatingSystemServices,
   LabNetwork,
-  LabListener,
+  LabListeningPort,
   LabProgramLauncher,
 } from './lab-ports.ts';
 import type { LabOutputTranscript } from './transcript.ts';
@@ -49,8 +49,8 @@ export interface LabSessionDeps extends LocalClientDeps {
   readonly run: LocalEnsembleRunner;
   readonly dir: string;
   readonly engine: () => LocalServerEngineName;
-  readonly machine: LabHostSystem;
-  readonly askServer: ServerCommandSender;
+  readonly machine: LabOperatingSystemServices;
+  readonly askServer: MonitoringCommandSender;
   /**
    * Starts an external program that a lab script requests. If this field is undefined, scripts cannot start programs.
    */
@@ -61,11 +61,11 @@ export interface LabSessionDeps extends LocalClientDeps {
  * A client or program that a lab script has started. It reaches each server through a separate proxy port, so that
  * faults can be injected into each link.
  */
-export interface LabActor {
+export interface LabClientOrProgram {
   readonly transcript: LabOutputTranscript;
   readonly ports: ReadonlyMap<number, LabForwardedPort>;
   client?: LabScriptClient;
-  program?: LabProgram;
+  program?: LabChildProcess;
 }
 
 /** Creates the error for a step that did not have the result that the script expects. */
@@ -74,8 +74,8 @@ export const createLabStepError = (reason: string): UsageError => new UsageError
 export class LabSession {
   readonly deps: LabSessionDeps;
   readonly links: LinkFaultTable;
-  readonly observer: LabServerObserver;
-  readonly actors = new Map<string, LabActor>();
+  readonly observer: LabServerStateTracker;
+  readonly actors = new Map<string, LabClientOrProgram>();
   /** Maps the names that scripts have given to servers to the server ids. */
   readonly names = new Map<string, number>();
   /** Maps session ids to client names. */
@@ -84,10 +84,10 @@ export class LabSession {
   /** The ids of the servers that existed when the current walkthrough started, or null if none is running. */
   beforeWalkthrough: readonly number[] | null = null;
   readonly #network: LabNetwork;
-  readonly #proxies = new Map<number, LabListener>();
+  readonly #proxies = new Map<number, LabListeningPort>();
   readonly #closed = createCancelSource();
   readonly #openedAt: number;
-  #eventPort: Promise<LabListener> | null = null;
+  #eventPort: Promise<LabListeningPort> | null = null;
   #peerPorts: ReadonlyMap<number, number> = new Map();
 
   constructor(deps: LabSessionDeps) {
@@ -97,7 +97,7 @@ export class LabSession {
     this.#openedAt = now();
     this.#network = machine.openNetwork();
     this.links = new LinkFaultTable(() => this.#network.notifyFaultsChanged());
-    this.observer = new LabServerObserver({
+    this.observer = new LabServerStateTracker({
       servers: () => run.getStatus().servers,
       hasEventStream: () => engine() === 'embedded',
       askServer,
@@ -201,7 +201,7 @@ export class LabSession {
     signal: CancelSignal,
     except: readonly string[] = [],
   ): Promise<LabServerState> {
-    const guest = parseServerOfReference(reference);
+    const guest = parseConnectedServerReference(reference);
     if (guest !== undefined) return this.#findConnectedServer(guest, signal);
     if (SERVER_ROLE_KEYWORDS.includes(reference)) {
       const pick = (): LabServerState | undefined => {

@@ -2,11 +2,11 @@ import { defineFeature, type BackendFeature } from '../../../app/service/feature
 import { labFailures, labCommands } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { LOCAL_ENSEMBLE_SERVICE_KEY } from '../../local-ensemble/service/local-ensemble-service.ts';
-import type { LabHostSystem } from './lab-ports.ts';
+import type { LabOperatingSystemServices } from './lab-ports.ts';
 import { LabService } from './lab-service.ts';
 
 /** Creates the backend part of the Lab. If `machine` is undefined, lab sessions cannot be opened. */
-export function createLabFeature(machine: LabHostSystem | undefined): BackendFeature {
+export function createLabFeature(machine: LabOperatingSystemServices | undefined): BackendFeature {
   return defineFeature({
     commands: labCommands,
     failures: labFailures,

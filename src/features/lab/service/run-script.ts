@@ -1,7 +1,7 @@
 /** Runs the steps of a lab script in order, and stops at the first one that fails. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { HEADER_STEP_KINDS, type LabStepKind, type LabScriptStep } from '../core/script/grammar.ts';
+import { ENSEMBLE_SETUP_STEP_KINDS, type LabStepKind, type LabScriptStep } from '../core/script/grammar.ts';
 import { createBadScriptError } from '../core/script/parse.ts';
 import { CancelledError, ZooError } from '../../../core/model/errors.ts';
 import { cancellableSleep, throwIfCancelled } from '../../../core/tasks/cancel.ts';
@@ -52,7 +52,7 @@ export async function* runLabScript(
     throw createBadScriptError([
       { ...program, why: 'programs are started by “zooscope lab run”, not from the window' },
     ]);
-  for (const step of steps.filter(({ form }) => !HEADER_STEP_KINDS.includes(form))) {
+  for (const step of steps.filter(({ form }) => !ENSEMBLE_SETUP_STEP_KINDS.includes(form))) {
     throwIfCancelled(signal);
     const startMs = clock.monotonicMs();
     const result = (ok: boolean, note = ''): LabStepResult => ({

@@ -3,28 +3,28 @@
  * `srvr` and `cons`.
  */
 
-import type { LocalServerInfo } from '../../local-ensemble/contract.ts';
+import type { LocalServerStatus } from '../../local-ensemble/contract.ts';
 import type { LabServerState } from '../contract.ts';
 import { isEnsembleLevelEvent, trimLabEvents } from '../core/timeline/event-retention.ts';
 import { ZooError } from '../../../core/model/errors.ts';
-import type { LabEvent, LabObservedEvent } from '../../../core/model/server-events.ts';
+import type { LabEvent, EventRecordedByLab } from '../../../core/model/server-events.ts';
 import { getZxidEpoch } from '../../../core/model/zxid.ts';
 import { parseSrvr } from '../../../app/service/cluster/parse-srvr.ts';
-import type { ServerCommandSender } from '../../../app/service/ports.ts';
+import type { MonitoringCommandSender } from '../../../app/service/ports.ts';
 import type { LinkFaultTable } from './link-faults.ts';
 
 type ObservedState = Pick<LabServerState, 'role' | 'epoch' | 'zxid' | 'sessions'>;
 const UNKNOWN_STATE: ObservedState = { role: 'looking', epoch: null, zxid: null, sessions: [] };
 const REPLY_TIMEOUT_MS = 2_000;
 
-export interface LabServerObserverDeps {
-  readonly servers: () => readonly LocalServerInfo[];
+export interface LabServerStateTrackerDeps {
+  readonly servers: () => readonly LocalServerStatus[];
   /**
    * Returns whether the servers provide a stream of their events. The embedded server does, and Apache's server does
    * not.
    */
   readonly hasEventStream: () => boolean;
-  readonly askServer: ServerCommandSender;
+  readonly askServer: MonitoringCommandSender;
   readonly links: LinkFaultTable;
   readonly now: () => number;
 }
@@ -41,7 +41,7 @@ function parseEvent(line: string): LabEvent | null {
   }
 }
 
-function describeExit({ failure }: LocalServerInfo): string {
+function describeExit({ failure }: LocalServerStatus): string {
   const { signal, code, cause } = failure?.reason?.params ?? {};
   return (
     [signal, code === undefined ? '' : `exit code ${code}`, cause].filter(Boolean).join(', ') ||
@@ -49,14 +49,14 @@ function describeExit({ failure }: LocalServerInfo): string {
   );
 }
 
-export class LabServerObserver {
-  readonly #deps: LabServerObserverDeps;
+export class LabServerStateTracker {
+  readonly #deps: LabServerStateTrackerDeps;
   readonly #observed = new Map<number, ObservedState>();
   readonly #crashed = new Set<number>();
   #events: LabEvent[] = [];
   #seq = 0;
 
-  constructor(deps: LabServerObserverDeps) {
+  constructor(deps: LabServerStateTrackerDeps) {
     this.#deps = deps;
   }
 
@@ -79,7 +79,7 @@ export class LabServerObserver {
   }
 
   /** Records an event that the Lab itself has just caused or observed. */
-  recordEvent(event: LabObservedEvent, server = 0): void {
+  recordEvent(event: EventRecordedByLab, server = 0): void {
     if (event.kind === 'action') this.#recordCrashes();
     this.#add({ at: this.#deps.now(), server, ...event, seq: 0 });
   }
@@ -117,7 +117,7 @@ export class LabServerObserver {
     );
   }
 
-  async #pollServer({ id, clientPort: port }: LocalServerInfo): Promise<void> {
+  async #pollServer({ id, clientPort: port }: LocalServerStatus): Promise<void> {
     const sendCommand = (command: string): Promise<string> =>
       this.#deps.askServer({ host: '127.0.0.1', port }, command, { timeoutMs: REPLY_TIMEOUT_MS });
     const [srvr, cons] = await Promise.all([sendCommand('srvr'), sendCommand('cons')]);

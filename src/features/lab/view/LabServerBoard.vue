@@ -7,7 +7,7 @@ import { Scissors } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import type { LabServerState, LabSessionState } from '../contract.ts';
 import { findLastLoggedZxid } from '../core/timeline/server-history.ts';
-import { awaitsFirstWriteOfEpoch, countTransactionsBehind, isServerIsolated } from '../core/cluster-state.ts';
+import { isZxidLowerOnlyDueToNewEpoch, countTransactionsBehind, isServerIsolated } from '../core/cluster-state.ts';
 import type { LabEvent } from '../../../core/model/server-events.ts';
 import { getZxidCounter, getZxidEpoch, formatHexId } from '../../../core/model/zxid.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -178,7 +178,7 @@ function remove(): void {
             <span v-if="countTransactionsBehind(state, server) > 0">{{
               t('lab.behind', { n: countTransactionsBehind(state, server) })
             }}</span>
-            <span v-else-if="awaitsFirstWriteOfEpoch(state, server)">{{ t('lab.current') }}</span>
+            <span v-else-if="isZxidLowerOnlyDueToNewEpoch(state, server)">{{ t('lab.current') }}</span>
           </p>
           <Button
             v-for="verb in getAvailableActions(server)"

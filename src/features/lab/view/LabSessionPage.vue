@@ -5,12 +5,12 @@
  */
 import { Microscope } from '@lucide/vue';
 import { computed, onActivated, onDeactivated, onUnmounted, ref } from 'vue';
-import type { LocalEnsembleInfo } from '../../local-ensemble/contract.ts';
+import type { LocalEnsembleStatus } from '../../local-ensemble/contract.ts';
 import {
   isServerIsolated,
   findCurrentLeader,
   buildLabRepairScript,
-  findQuorumObstacle,
+  findReasonQuorumCannotForm,
   canReachQuorum,
 } from '../core/cluster-state.ts';
 import { WALKTHROUGHS } from '../core/walkthroughs/walkthroughs.ts';
@@ -32,7 +32,7 @@ import LabRecordingError from './LabRecordingError.vue';
 import LabWalkthroughPane from './LabWalkthroughPane.vue';
 
 const POLL_INTERVAL_MS = 400;
-const { lab } = defineProps<{ lab: LocalEnsembleInfo; session: string }>();
+const { lab } = defineProps<{ lab: LocalEnsembleStatus; session: string }>();
 const { t } = useText();
 const labSession = useLabStore().of(lab.labId);
 const { viewState } = labSession;
@@ -64,7 +64,7 @@ async function close(): Promise<void> {
 const servers = computed(() => viewState.state?.servers ?? []);
 const voters = computed(() => servers.value.filter(({ observer }) => !observer).length);
 const leader = computed(() => findCurrentLeader(servers.value)?.id ?? null);
-const obstacle = computed(() => (viewState.state === null ? null : findQuorumObstacle(viewState.state)));
+const obstacle = computed(() => (viewState.state === null ? null : findReasonQuorumCannotForm(viewState.state)));
 const waitingClients = computed(() =>
   viewState.state?.clients
     .filter(({ waits }) => waits)

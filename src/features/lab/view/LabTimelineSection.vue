@@ -9,7 +9,7 @@ import type { LabServerState } from '../contract.ts';
 import { serializeLabRecording, type LabEventRecording } from '../core/timeline/events-file.ts';
 import { selectTimelineHighlights, selectWalkthroughStepHighlights } from '../core/timeline/highlights.ts';
 import { sortTimelineLanes, layOutTimeline } from '../core/timeline/layout.ts';
-import { isExternalClientRead, buildTimelineMarks, type TimelineMark } from '../core/timeline/marks.ts';
+import { isReadEventOfNonLabClient, buildTimelineMarks, type TimelineMark } from '../core/timeline/marks.ts';
 import { replayServerStates } from '../core/timeline/server-history.ts';
 import { timelineMessagesEn } from '../core/narration/en.ts';
 import { TimelineNarrator } from '../core/narration/narrator.ts';
@@ -62,7 +62,7 @@ const session = computed(() => live?.session ?? '');
 const sessions = computed(() => ({ ...labSessions.value, [session.value]: t('lab.you') }));
 const marks = computed(() =>
   buildTimelineMarks(
-    visibleEvents.value.filter((event) => showReads.value || !isExternalClientRead(event, labSessions.value)),
+    visibleEvents.value.filter((event) => showReads.value || !isReadEventOfNonLabClient(event, labSessions.value)),
     sessions.value,
   ),
 );

@@ -6,20 +6,20 @@ import { WALKTHROUGH_ROOT } from '../core/walkthroughs/walkthrough.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import { treeBulkChangeListeners } from '../../../app/view/stores/source-events.ts';
+import { bulkZnodeChangeListeners } from '../../../app/view/stores/source-events.ts';
 import { useLabStore } from './store.ts';
 import { useTreeStore } from '../../../app/view/stores/tree.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import { canUsePlayground } from '../../playground/view/can-use-playground.ts';
-import { findLocalEnsembleForLab } from './find-lab-ensemble.ts';
+import { findWritableLocalEnsemble } from './find-lab-ensemble.ts';
 import LabSessionPage from './LabSessionPage.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
 const workbench = useWorkbenchStore();
 const connection = computed(() => useConnectionsStore().byId.get(connectionId));
-const localEnsemble = computed(() => findLocalEnsembleForLab(connection.value));
+const localEnsemble = computed(() => findWritableLocalEnsemble(connection.value));
 const labState = computed(() =>
   localEnsemble.value === undefined ? undefined : useLabStore().of(localEnsemble.value.labId).viewState,
 );
@@ -36,7 +36,7 @@ watch(
   () => labState.value?.busy === 0 && connection.value?.state === 'connected',
   (isIdle) => {
     if (!isIdle) return;
-    for (const listener of treeBulkChangeListeners.items) listener(connectionId);
+    for (const listener of bulkZnodeChangeListeners.items) listener(connectionId);
     if (labState.value?.walk) void showWalkthroughNodes();
   },
 );

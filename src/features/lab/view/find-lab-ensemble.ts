@@ -1,14 +1,14 @@
 /** Determines which connections can use the Lab. */
 
 import type { ConnectionState } from '../../../app/contract/connections.ts';
-import type { LocalEnsembleInfo } from '../../local-ensemble/contract.ts';
+import type { LocalEnsembleStatus } from '../../local-ensemble/contract.ts';
 import { useLocalEnsemblesStore } from '../../local-ensemble/view/store.ts';
 
 /**
  * Returns the local ensemble of a connection. Returns undefined for a read-only connection, which must not inject
  * faults.
  */
-export function findLocalEnsembleForLab(connection: ConnectionState | undefined): LocalEnsembleInfo | undefined {
+export function findWritableLocalEnsemble(connection: ConnectionState | undefined): LocalEnsembleStatus | undefined {
   return connection?.readOnly === false
     ? useLocalEnsemblesStore().ensembles.find(({ profileId }) => profileId === connection.profileId)
     : undefined;

@@ -6,7 +6,7 @@ import { registerView } from '../../../app/view/base/views.ts';
 import { statusBarWarningProviders } from '../../../app/view/components/workbench/extensions.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
-import { findLocalEnsembleForLab } from './find-lab-ensemble.ts';
+import { findWritableLocalEnsemble } from './find-lab-ensemble.ts';
 import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
@@ -21,12 +21,12 @@ registerView('lab', {
   order: 100,
   icon: Microscope,
   place: 'tab',
-  isAvailable: (state) => findLocalEnsembleForLab(state) !== undefined,
+  isAvailable: (state) => findWritableLocalEnsemble(state) !== undefined,
   component: defineAsyncComponent(() => import('./LabView.vue')),
 });
 
 statusBarWarningProviders.add((connection) => {
-  if (findLocalEnsembleForLab(connection)?.onStage !== true) return undefined;
+  if (findWritableLocalEnsemble(connection)?.onStage !== true) return undefined;
   const { t } = useText();
   const run = (): void => useWorkbenchStore().openView(connection.connectionId, 'lab');
   return { icon: Microscope, label: t('lab.isOpen'), tooltip: t('lab.isOpenAbout'), run };

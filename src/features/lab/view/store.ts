@@ -7,7 +7,7 @@ import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
 import type { LabSessionState } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { buildLabControlScript, buildLabWriteScript } from '../core/control-scripts.ts';
+import { buildLabButtonScript, buildLabWriteButtonScript } from '../core/control-scripts.ts';
 import {
   MAX_LAB_RECORDING_BYTES,
   parseLabRecording,
@@ -20,7 +20,7 @@ import { buildLabRepairScript } from '../core/cluster-state.ts';
 import type { WalkthroughStep } from '../core/walkthroughs/walkthrough.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { LabEvent } from '../../../core/model/server-events.ts';
-import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
+import { getBackend, toUiFailure, isCallCancelledError } from '../../../app/view/stores/backend.ts';
 
 export interface LabViewState {
   /** The state of the lab session, or null if no session is open. */
@@ -179,7 +179,7 @@ function createLabSessionController(ensembleId: string) {
       await call;
       return true;
     } catch (thrown) {
-      if (!isCancelledCall(thrown)) viewState.failure = toUiFailure(thrown);
+      if (!isCallCancelledError(thrown)) viewState.failure = toUiFailure(thrown);
       return false;
     } finally {
       await read(ensembleId, viewState);
@@ -220,8 +220,9 @@ function createLabSessionController(ensembleId: string) {
       })),
     openScript: (file: File | null) =>
       loadFile(viewState, file, MAX_LAB_SCRIPT_BYTES, 'failure', (bytes) => ({ script: decodeLabScriptFile(bytes) })),
-    runManualAction: (line: string) => manual.enqueue((state) => buildLabControlScript(state, line), abort.signal),
-    write: (id: number) => manual.enqueue((state) => buildLabWriteScript(state, id, viewState.events), abort.signal),
+    runManualAction: (line: string) => manual.enqueue((state) => buildLabButtonScript(state, line), abort.signal),
+    write: (id: number) =>
+      manual.enqueue((state) => buildLabWriteButtonScript(state, id, viewState.events), abort.signal),
     leaveWalkthrough(): Promise<boolean> {
       viewState.walk = null;
       cancel();

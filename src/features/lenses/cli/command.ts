@@ -5,9 +5,9 @@ import { hasConnectionOption } from '../../../app/cli/access/access-options.ts';
 import { parsePathArgument, SAVED_CONNECTION_PLACEHOLDER } from '../../../app/cli/arguments.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
 import {
-  parseEnsembleTarget,
-  createEnsembleTargetOptions,
-  type EnsembleTargetArguments,
+  parseEnsembleConnectionArguments,
+  createEnsembleConnectionOptions,
+  type EnsembleConnectionArguments,
 } from '../../../app/cli/one-ensemble-options.ts';
 
 interface LensOptions {
@@ -24,7 +24,7 @@ interface LensOptions {
 
 export interface LensCommand {
   readonly kind: 'lens';
-  readonly at: EnsembleTargetArguments;
+  readonly at: EnsembleConnectionArguments;
   readonly path: string;
   readonly options: LensOptions;
 }
@@ -71,13 +71,13 @@ export function addLensCommand(
     .option('--check', 'end with 3 where something is wrong or risky')
     .option('--file <export>', 'read an export; it stands in place of <connect>')
     .option('--edited', 'the export was changed on purpose');
-  for (const option of createEnsembleTargetOptions()) command.addOption(option);
+  for (const option of createEnsembleConnectionOptions()) command.addOption(option);
   command.action(() => {
     const [connect = '', path = '/'] = hasNamedSource ? [SAVED_CONNECTION_PLACEHOLDER, ...command.args] : command.args;
     try {
       onParsed({
         kind: 'lens',
-        at: parseEnsembleTarget(connect, command.opts(), env),
+        at: parseEnsembleConnectionArguments(connect, command.opts(), env),
         path: parsePathArgument(path),
         options: command.opts<LensOptions>(),
       });

@@ -6,7 +6,7 @@ import type {
   LensFinding,
   LensReport,
   LensTable,
-  NodeExplanation,
+  ZnodeExplanation,
   LocalizedText,
   DetectedProduct,
 } from '../contract.ts';
@@ -117,7 +117,7 @@ export const formatDetectedProducts = (products: readonly DetectedProduct[]): st
   );
 
 /** Formats the explanation of a znode, followed by the fields decoded from its value. */
-export const formatNodeExplanation = ({ product, text, fields, secret }: NodeExplanation): string =>
+export const formatNodeExplanation = ({ product, text, fields, secret }: ZnodeExplanation): string =>
   `${formatProductLocation(product)}: ${line(text)}${secret ? ' Its value is secret.' : ''}\n${fields.map(([name, value]) => `  ${line(name)}: ${line(value)}\n`).join('')}`;
 
 /** Converts a detected product to the object that `--json` prints. The lens documentation describes the fields. */
@@ -128,7 +128,7 @@ export const toDetectedProductJson = ({ lens, name, root, certain, brief }: Dete
   certain,
   brief: toEnglish(brief),
 });
-export const toNodeExplanationJson = (path: string, { product, text, fields, secret }: NodeExplanation) => ({
+export const toNodeExplanationJson = (path: string, { product, text, fields, secret }: ZnodeExplanation) => ({
   ...toDetectedProductJson(product),
   path: maskPath(path),
   text: toEnglish(text),

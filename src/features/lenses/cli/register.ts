@@ -1,10 +1,10 @@
 /** Registers `zooscope lens`. */
 
-import { HELP_GROUPS, type CliRegistration } from '../../../app/cli/registration.ts';
+import { HELP_GROUPS, type CliCommandRegistration } from '../../../app/cli/registration.ts';
 import { createClientCommandDeps, createTerminationSignal } from '../../../app/cli/run-context.ts';
 import { addLensCommand, type LensCommand } from './command.ts';
 
-export const lensesCli: CliRegistration<LensCommand> = {
+export const lensesCli: CliCommandRegistration<LensCommand> = {
   kind: 'lens',
   names: ['lens'],
   group: HELP_GROUPS.contents,

@@ -2,30 +2,38 @@
 
 import { join } from 'node:path';
 import type { LensReport, DetectedProduct } from '../contract.ts';
-import { explainNode } from '../core/explain.ts';
+import { explainZnodeWithLenses } from '../core/explain.ts';
 import { findEnclosingProducts, findProductsBelow } from '../core/detect-products.ts';
 import type { Lens } from '../core/kit/lens.ts';
-import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../core/kit/reader.ts';
+import { LENS_READ_BUDGETS, LensReader, type LensZnodeSource } from '../core/kit/reader.ts';
 import { readLensReport } from '../core/read-report.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import { toSingleLine, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { createCustomLensFolder } from '../node/lens-folder.ts';
-import { nodeClock } from '../../../platform/runtime/node-clock.ts';
+import { nodeJsClock } from '../../../platform/runtime/node-clock.ts';
 import { installNodeUtf8Codec } from '../../../platform/runtime/node-text.ts';
 import { createFileExportInput } from '../../../platform/transfer/export-input.ts';
-import { nodeTransferPlatformUtils } from '../../../platform/transfer/tools.ts';
+import { nodeJsTransferPlatformUtils } from '../../../platform/transfer/tools.ts';
 import { createEndpointReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
-import { createEnsembleLensSource, createFileLensSource, createDataDirLensSource } from '../service/lens-source.ts';
+import {
+  createLensSourceForLiveEnsemble,
+  createLensSourceForOpenedFile,
+  createLensSourceForDataDir,
+} from '../service/lens-source.ts';
 import { loadLenses } from '../service/lens-registry.ts';
 import { createExportFileSource } from '../../../app/service/sources/file-source.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
 import { indexExportFile } from '../../../core/transfer/format/index-file.ts';
-import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
+import { EXIT_USAGE, getExitCodeForSignal } from '../../../app/node/exit-codes.ts';
 import { readTreeFromDataDir } from '../../data-dir/cli/open-data-dir.ts';
-import { isDataDirSource } from '../../../app/cli/server-files/data-dir-arguments.ts';
+import { isDataDirConnectArgument } from '../../../app/cli/server-files/data-dir-arguments.ts';
 import { toTransferEndpoint } from '../../../app/cli/session-endpoint.ts';
 import { toJsonOutputLine } from '../../../app/cli/json.ts';
-import { describeSessionFailure, openEnsemble, type OpenEnsembleDeps } from '../../../app/cli/ensemble-connection.ts';
+import {
+  describeSessionFailure,
+  connectEnsembleAndCheckLogin,
+  type OpenEnsembleDeps,
+} from '../../../app/cli/ensemble-connection.ts';
 import { formatCount } from '../../../app/cli/text-format.ts';
 import type { LensCommand } from './command.ts';
 import {
@@ -79,13 +87,16 @@ export async function runLensCommand(run: LensCommandRunOptions): Promise<number
       : code;
   } catch (error) {
     if (!(error instanceof ZooError)) throw error;
-    if (signal.aborted) return signalExitCode('SIGINT');
+    if (signal.aborted) return getExitCodeForSignal('SIGINT');
     stderr(`zooscope: ${toSingleLine(error.message)}\n`);
     return EXIT_INCOMPLETE;
   }
 }
 
-async function withSource(run: LensCommandRunOptions, work: (source: LensSource) => Promise<number>): Promise<number> {
+async function withSource(
+  run: LensCommandRunOptions,
+  work: (source: LensZnodeSource) => Promise<number>,
+): Promise<number> {
   const {
     at,
     options: { file, edited = false },
@@ -96,28 +107,28 @@ async function withSource(run: LensCommandRunOptions, work: (source: LensSource)
   if (file !== undefined) {
     const indexed = await indexExportFile(
       { ...createFileExportInput(file), edited },
-      nodeTransferPlatformUtils,
+      nodeJsTransferPlatformUtils,
       signal,
       () => undefined,
     );
     return work(
-      await createFileLensSource(
+      await createLensSourceForOpenedFile(
         createExportFileSource({ file, edited }, indexed, {
           server: file,
           zxid: 0n,
-          atMs: indexed.facts.atMs ?? nodeClock.wallMs(),
+          atMs: indexed.facts.atMs ?? nodeJsClock.wallMs(),
         }),
         signal,
       ),
     );
   }
-  if (isDataDirSource(at.connect))
-    return work(createDataDirLensSource(await readTreeFromDataDir(at.connect, at.moment, run), signal));
-  const ensemble = await openEnsemble(at, run);
+  if (isDataDirConnectArgument(at.connect))
+    return work(createLensSourceForDataDir(await readTreeFromDataDir(at.connect, at.moment, run), signal));
+  const ensemble = await connectEnsembleAndCheckLogin(at, run);
   try {
     if (!ensemble.isSessionEstablished) throw new UsageError('Unreachable', describeSessionFailure(ensemble));
     return await work(
-      createEnsembleLensSource(
+      createLensSourceForLiveEnsemble(
         createEndpointReadOperations(toTransferEndpoint(ensemble, signal)),
         ensemble.serverQueries,
         signal,
@@ -133,12 +144,17 @@ async function withSource(run: LensCommandRunOptions, work: (source: LensSource)
  * (a product-specific viewer) recognizes its path.
  */
 async function printNodeExplanation(
-  source: LensSource,
+  source: LensZnodeSource,
   lenses: readonly Lens[],
   { command: { path, at }, stdout, stderr }: LensCommandRunOptions,
 ): Promise<number> {
   const reader = new LensReader(source, LENS_READ_BUDGETS.search);
-  const explanation = await explainNode(reader, lenses, await findEnclosingProducts(reader, lenses, path), path);
+  const explanation = await explainZnodeWithLenses(
+    reader,
+    lenses,
+    await findEnclosingProducts(reader, lenses, path),
+    path,
+  );
   if (explanation !== null)
     stdout(at.json ? toJsonOutputLine(toNodeExplanationJson(path, explanation)) : formatNodeExplanation(explanation));
   const isMissing = (await reader.stat(path)) === null;
@@ -154,7 +170,7 @@ async function printNodeExplanation(
  * @throws UsageError if no product is recognized.
  */
 async function findProductsAt(
-  source: LensSource,
+  source: LensZnodeSource,
   lenses: readonly Lens[],
   { command: { path }, stderr }: LensCommandRunOptions,
 ): Promise<DetectedProduct[]> {
@@ -164,7 +180,7 @@ async function findProductsAt(
   const enclosing =
     path === '/'
       ? null
-      : await explainNode(
+      : await explainZnodeWithLenses(
           reader,
           lenses,
           await findEnclosingProducts(
@@ -199,7 +215,7 @@ async function findProductsAt(
 }
 
 async function reportOnProducts(
-  source: LensSource,
+  source: LensZnodeSource,
   lenses: readonly Lens[],
   run: LensCommandRunOptions,
 ): Promise<number> {

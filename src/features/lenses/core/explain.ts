@@ -1,10 +1,10 @@
 /** Explains the role of a znode in the product that owns it. */
 
-import type { NodeExplanation, DetectedProduct } from '../contract.ts';
+import type { ZnodeExplanation, DetectedProduct } from '../contract.ts';
 import { isInSubtree } from '../../../core/model/znode-path.ts';
 import type { Lens } from './kit/lens.ts';
 import { matchPathPattern, splitPathSegments } from './kit/patterns.ts';
-import { renderBilingual } from './kit/phrases.ts';
+import { renderBilingualTemplate } from './kit/phrases.ts';
 import type { LensReader } from './kit/reader.ts';
 import { LensTree } from './kit/tree.ts';
 
@@ -12,12 +12,12 @@ import { LensTree } from './kit/tree.ts';
  * Explains what a znode is for. It uses the nearest enclosing product (such as Kafka) whose lens has a description for
  * the path. The znode's data is read only if the lens decodes it, and never if the lens marks it as secret.
  */
-export async function explainNode(
+export async function explainZnodeWithLenses(
   reader: LensReader,
   lenses: readonly Lens[],
   products: readonly DetectedProduct[],
   path: string,
-): Promise<NodeExplanation | null> {
+): Promise<ZnodeExplanation | null> {
   for (const product of products
     .filter(({ root }) => isInSubtree(path, root))
     .sort((a, b) => b.root.length - a.root.length)) {
@@ -25,7 +25,12 @@ export async function explainNode(
     for (const [pattern, texts, value] of lenses.find(({ id }) => id === product.lens)?.nodes ?? []) {
       const captures = matchPathPattern(pattern, names);
       if (captures === null) continue;
-      const explanation = { product, text: renderBilingual(texts, captures), fields: [], secret: value === 'secret' };
+      const explanation = {
+        product,
+        text: renderBilingualTemplate(texts, captures),
+        fields: [],
+        secret: value === 'secret',
+      };
       if (typeof value !== 'function') return explanation;
       const node = await new LensTree(reader, path).read('');
       return node == null ? explanation : { ...explanation, fields: value(node) };

@@ -14,7 +14,7 @@ import type { LensReader, ZnodeLookupResult } from './kit/reader.ts';
  * Finds the product, such as Kafka, that owns a znode. A product owns a znode if the znode is below the product's root
  * and matches a pattern in the `nodes` list of the product's lens. The product found at each root is cached.
  */
-export class ProductOwnershipResolver {
+export class OwningProductFinder {
   readonly #reader: LensReader;
   readonly #lenses: readonly Lens[];
   readonly #products = new Map<string, DetectedProduct | null>();

@@ -5,7 +5,7 @@
 
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { decodeTextFile, findGarbledLines } from '../../../core/base/text-file.ts';
+import { decodeTextFile, findLinesGarbledByLatin1 } from '../../../core/base/text-file.ts';
 import type { CustomLensFolder } from '../service/lens-registry.ts';
 
 export const MAX_LENS_FILES = 100;
@@ -25,7 +25,7 @@ export function createCustomLensFolder(dataDirectory: string): CustomLensFolder 
     if (!stats.isFile() || stats.size > MAX_LENS_FILE_BYTES)
       return { file, problem: `must be a file of ${MAX_LENS_FILE_BYTES / 1_000} kB at most` };
     const decoded = decodeTextFile(await readFile(join(path, file)));
-    const [garbled] = findGarbledLines(decoded);
+    const [garbled] = findLinesGarbledByLatin1(decoded);
     if (garbled !== undefined) return { file, problem: `is not UTF-8 in line ${garbled}: save it as UTF-8` };
     return { file, text: decoded.text };
   }

@@ -4,7 +4,7 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { explainNode } from '../core/explain.ts';
+import { explainZnodeWithLenses } from '../core/explain.ts';
 import { findEnclosingProducts, findProductsBelow, findProductsAtDefaultPaths } from '../core/detect-products.ts';
 import { splitPathSegments } from '../core/kit/patterns.ts';
 import { LENS_READ_BUDGETS, LensReader, type LensReadBudget } from '../core/kit/reader.ts';
@@ -12,24 +12,24 @@ import { readLensReport } from '../core/read-report.ts';
 import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { createThrottle } from '../../../core/tasks/throttle.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
-import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
+import type { CommandHandlersFor, ServiceEventEmitFn } from '../../../app/service/context.ts';
 import { createNodeSourceReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
-import type { ServerCommandSender, PlatformPorts } from '../../../app/service/ports.ts';
-import { createServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
+import type { MonitoringCommandSender, PlatformAdapters } from '../../../app/service/ports.ts';
+import { createServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
 import type { NodeSourceRegistry } from '../../../app/service/sources/source-registry.ts';
-import { createEnsembleLensSource, createFileLensSource } from './lens-source.ts';
+import { createLensSourceForLiveEnsemble, createLensSourceForOpenedFile } from './lens-source.ts';
 import { loadLenses, type CustomLensFolder, type LensRegistry } from './lens-registry.ts';
 
 const PROGRESS_INTERVAL_MS = 250;
 
 export interface LensHandlerDeps {
-  readonly ports: Pick<PlatformPorts, 'clock'>;
+  readonly ports: Pick<PlatformAdapters, 'clock'>;
   readonly lensFolder: CustomLensFolder | undefined;
-  readonly askServer: ServerCommandSender;
-  readonly askAdmin: ServerCommandSender;
+  readonly askServer: MonitoringCommandSender;
+  readonly askAdmin: MonitoringCommandSender;
   readonly connections: ConnectionsService;
   readonly sources: NodeSourceRegistry;
-  readonly emit: EmitEvent;
+  readonly emit: ServiceEventEmitFn;
 }
 
 /**
@@ -38,7 +38,7 @@ export interface LensHandlerDeps {
  */
 export function createLensHandlers(
   deps: LensHandlerDeps,
-): HandlersOf<'lenses.find' | 'lenses.read' | 'lenses.explain'> {
+): CommandHandlersFor<'lenses.find' | 'lenses.read' | 'lenses.explain'> {
   const { ports, lensFolder, emit } = deps;
   /**
    * The result of the most recent load of the lens folder. This cache avoids reading the folder each time the user
@@ -80,12 +80,12 @@ export function createLensHandlers(
     async 'lenses.explain'({ connectionId, path, known }, { signal }) {
       const { lenses } = await (registry ?? reload());
       const reader = await openReader(deps, connectionId, LENS_READ_BUDGETS.glance, signal);
-      const explanation = await explainNode(reader, lenses, known, path);
+      const explanation = await explainZnodeWithLenses(reader, lenses, known, path);
       if (explanation !== null || known.some(({ root }) => root !== '/' && isInSubtree(path, root))) return explanation;
       const hinted = lenses.filter(({ markerNames }) =>
         splitPathSegments(path).some((name) => markerNames.includes(name)),
       );
-      return explainNode(reader, lenses, await findEnclosingProducts(reader, hinted, path), path);
+      return explainZnodeWithLenses(reader, lenses, await findEnclosingProducts(reader, hinted, path), path);
     },
   };
 }
@@ -101,11 +101,11 @@ async function openReader(
   const connection = connections.find(connectionId);
   const isPartial = sources.files.find(connectionId)?.pointInTime?.isPartial === true;
   if (connection === undefined)
-    return new LensReader({ ...(await createFileLensSource(source, signal)), isPartial }, budget, onRequest);
+    return new LensReader({ ...(await createLensSourceForOpenedFile(source, signal)), isPartial }, budget, onRequest);
   return new LensReader(
-    createEnsembleLensSource(
+    createLensSourceForLiveEnsemble(
       createNodeSourceReadOperations(source, signal),
-      createServerQueryContext(connection, askServer, ports.clock, askAdmin),
+      createServerQueryDeps(connection, askServer, ports.clock, askAdmin),
       signal,
     ),
     budget,

@@ -2,12 +2,12 @@
 
 import type { BudgetedNodeReader, NodeReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../core/kit/reader.ts';
+import { LENS_READ_BUDGETS, LensReader, type LensZnodeSource } from '../core/kit/reader.ts';
 
 /** Adapts the app's znode read operations to the interface that lenses use. */
 export const toLensReadOperations = (
   nodes: NodeReadOperations,
-): Pick<LensSource, 'stat' | 'listChildren' | 'read'> => ({
+): Pick<LensZnodeSource, 'stat' | 'listChildren' | 'read'> => ({
   stat: (path) => nodes.stat(path),
   read: (path) => nodes.read(path),
   async listChildren(path) {
@@ -20,12 +20,12 @@ export const toLensReadOperations = (
  * Creates a lens reader that may send at most `requestsMax` requests. These requests also count toward the request
  * limit of `parent`. The reader cannot look up which client owns a session.
  */
-export function openLensReader(
+export function createBudgetedLensReader(
   parent: BudgetedNodeReader,
   { nowMs, signal }: { readonly nowMs: number; readonly signal: CancelSignal },
   requestsMax: number,
 ): LensReader {
-  const source: LensSource = {
+  const source: LensZnodeSource = {
     ...toLensReadOperations(parent.nodes),
     signal,
     atMs: nowMs,

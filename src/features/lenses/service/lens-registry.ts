@@ -3,7 +3,7 @@
  * effect immediately.
  */
 
-import type { ProductSearchResult } from '../contract.ts';
+import type { ProductDetectionResult } from '../contract.ts';
 import { BUILT_IN_LENSES } from '../core/built-in.ts';
 import type { Lens } from '../core/kit/lens.ts';
 import { parseCustomLensFile } from '../core/custom/lens-file.ts';
@@ -22,7 +22,7 @@ export const CUSTOM_LENS_FOLDER_KEY = new ServiceKey<CustomLensFolder | undefine
 
 export interface LensRegistry {
   readonly lenses: readonly Lens[];
-  readonly own: ProductSearchResult['own'];
+  readonly own: ProductDetectionResult['own'];
 }
 
 /** Loads all lenses. An invalid file is reported with its problem, and does not affect the others. */

@@ -1,26 +1,26 @@
-/** Creates the `LensSource` objects that supply znodes to a lens, from a live ensemble, a data directory or a file. */
+/** Creates the `LensZnodeSource` objects that supply znodes to a lens, from a live ensemble, a data directory or a file. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { LensSource } from '../core/kit/reader.ts';
+import type { LensZnodeSource } from '../core/kit/reader.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { ReplayedTree } from '../../data-dir/core/replayed-tree.ts';
 import { cancellableSleep } from '../../../core/tasks/cancel.ts';
 import { createNodeSourceReadOperations, type NodeReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
 import { toLensReadOperations } from './lens-reads.ts';
-import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
+import type { ServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
 import { lookUpSessions } from '../../sessions/service/find-sessions.ts';
-import type { NodeSource } from '../../../app/service/sources/node-source.ts';
+import type { ZnodeTreeSource } from '../../../app/service/sources/node-source.ts';
 
 /**
  * Creates the object that supplies a lens with the znodes of a live ensemble. It queries the servers to identify the
  * client behind a session.
  */
-export const createEnsembleLensSource = (
+export const createLensSourceForLiveEnsemble = (
   nodes: NodeReadOperations,
-  queryContext: ServerQueryContext,
+  queryContext: ServerQueryDeps,
   signal: CancelSignal,
-): LensSource => ({
+): LensZnodeSource => ({
   ...toLensReadOperations(nodes),
   signal,
   hasEphemerals: true,
@@ -30,7 +30,10 @@ export const createEnsembleLensSource = (
 });
 
 /** Creates the object that supplies a lens with the znodes of a data directory, as they were at one point in time. */
-export const createDataDirLensSource = ({ tree, atMs, precision }: ReplayedTree, signal: CancelSignal): LensSource => ({
+export const createLensSourceForDataDir = (
+  { tree, atMs, precision }: ReplayedTree,
+  signal: CancelSignal,
+): LensZnodeSource => ({
   signal,
   atMs,
   hasEphemerals: true,
@@ -50,7 +53,10 @@ export const createDataDirLensSource = ({ tree, atMs, precision }: ReplayedTree,
  * Creates the object that supplies a lens with the znodes of an opened file. The ages of znodes are measured from the
  * time of the tree in the file, not from now.
  */
-export const createFileLensSource = async (source: NodeSource, signal: CancelSignal): Promise<LensSource> => ({
+export const createLensSourceForOpenedFile = async (
+  source: ZnodeTreeSource,
+  signal: CancelSignal,
+): Promise<LensZnodeSource> => ({
   ...toLensReadOperations(createNodeSourceReadOperations(source, signal)),
   signal,
   hasEphemerals: source.lacksEphemerals !== true,

@@ -4,7 +4,7 @@
  * if no lens knows the znode.
  */
 import { computed, shallowRef, watch } from 'vue';
-import type { NodeExplanation } from '../contract.ts';
+import type { ZnodeExplanation } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useLensesStore } from './store.ts';
 import { formatProductName, localizeLensText } from './lens-text.ts';
@@ -20,7 +20,7 @@ const { connectionId, path, mzxid } = defineProps<{
 const { t } = useText();
 const lenses = useLensesStore();
 
-const explanation = shallowRef<NodeExplanation | null>(null);
+const explanation = shallowRef<ZnodeExplanation | null>(null);
 const problems = computed(() => lenses.getProblems(connectionId).filter(({ paths }) => paths.includes(path)));
 
 let latestRequestId = 0;

@@ -3,7 +3,7 @@
 import { Share2 } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { registerView } from '../../../app/view/base/views.ts';
-import { nodeBannerSlot, secretNodeDetectors } from '../../../app/view/components/node/extensions.ts';
+import { znodeViewBannerSlot, sensitiveZnodeDetectors } from '../../../app/view/components/node/extensions.ts';
 import { treeDecorators } from '../../../app/view/components/tree/decorations.ts';
 import { viewListRowProviders } from '../../../app/view/components/workbench/extensions.ts';
 import { pointInTimeChangedListeners } from '../../../app/view/stores/source-events.ts';
@@ -19,9 +19,9 @@ declare module '../../../app/view/base/views.ts' {
   }
 }
 
-nodeBannerSlot.add(LensNodeExplanation);
+znodeViewBannerSlot.add(LensNodeExplanation);
 treeDecorators.add(useLensProblemDecorations);
-secretNodeDetectors.add((connectionId, path) => useLensesStore().isSecret(connectionId, path));
+sensitiveZnodeDetectors.add((connectionId, path) => useLensesStore().isSecret(connectionId, path));
 
 pointInTimeChangedListeners.add((connectionId) => {
   const lenses = useLensesStore();

@@ -5,10 +5,10 @@
 
 import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
-import type { LensReport, NodeExplanation, DetectedProduct, ProductSearchResult } from '../contract.ts';
+import type { LensReport, ZnodeExplanation, DetectedProduct, ProductDetectionResult } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { isInSubtree } from '../../../core/model/znode-path.ts';
-import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
+import { getBackend, toUiFailure, isCallCancelledError } from '../../../app/view/stores/backend.ts';
 import { onConnectionClosed } from '../../../app/view/stores/connection-state.ts';
 import { useTreeStore } from '../../../app/view/stores/tree.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
@@ -17,7 +17,7 @@ type ProductRef = Pick<DetectedProduct, 'lens' | 'root'>;
 
 export interface ProductDetectionState {
   readonly products: readonly DetectedProduct[];
-  readonly search: (ProductSearchResult & { readonly below: string | null; readonly atMs: number }) | null;
+  readonly search: (ProductDetectionResult & { readonly below: string | null; readonly atMs: number }) | null;
   readonly failure: Failure | null;
   readonly busy: boolean;
 }
@@ -113,7 +113,7 @@ function createProductRegistry() {
       add(connectionId, search.products);
       update(connectionId, { search: { ...search, below, atMs: Date.now() }, failure: null, busy: false });
     } catch (thrown) {
-      update(connectionId, { failure: isCancelledCall(thrown) ? null : toUiFailure(thrown), busy: false });
+      update(connectionId, { failure: isCallCancelledError(thrown) ? null : toUiFailure(thrown), busy: false });
     }
   }
 
@@ -164,7 +164,7 @@ function createReportCache({ add, drop }: Pick<ReturnType<typeof createProductRe
       )
       .then(
         (report) => ({ report, all, failure: null }),
-        (thrown: unknown) => ({ failure: isCancelledCall(thrown) ? null : toUiFailure(thrown) }),
+        (thrown: unknown) => ({ failure: isCallCancelledError(thrown) ? null : toUiFailure(thrown) }),
       );
     if (getReportState(connectionId, productRef).running !== running) return;
     update(connectionId, productRef, { ...outcome, running: null });
@@ -184,10 +184,7 @@ export const useLensesStore = defineStore('lenses', () => {
     byConnection.delete(connectionId);
   });
 
-  /**
-   * The znodes whose data is secret, according to the lens of their product. Each key is a connection id followed by a
-   * path. A znode is added when the user opens it.
-   */
+  /** The opened znodes that a lens has marked as secret. Each key is a connection ID followed by a path. */
   const secrets = shallowReactive(new Set<string>());
   const isSecret = (connectionId: string, path: string): boolean => secrets.has(connectionId + path);
 
@@ -195,7 +192,7 @@ export const useLensesStore = defineStore('lenses', () => {
    * Returns an explanation of what a znode means to its product, such as Kafka. Returns null if no lens recognizes the
    * znode. It also returns null on an error, because the znode's tab already shows that error.
    */
-  async function explain(connectionId: string, path: string): Promise<NodeExplanation | null> {
+  async function explain(connectionId: string, path: string): Promise<ZnodeExplanation | null> {
     const known = of(connectionId).products.filter(({ root }) => isInSubtree(path, root));
     const explanation = await getBackend()
       .call('lenses.explain', { connectionId, path, known })

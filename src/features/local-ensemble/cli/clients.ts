@@ -8,18 +8,18 @@ import { sendFourLetterCommand } from '../../../core/client/four-letter.ts';
 import { silentLogger } from '../../../core/base/logger.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { LOOPBACK_ADDRESS, type LocalServerLayout } from '../node/layout.ts';
-import { nodeClock } from '../../../platform/runtime/node-clock.ts';
+import { nodeJsClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeSha1Hasher } from '../../../platform/runtime/node-hash.ts';
-import { nodeRandom } from '../../../platform/runtime/node-random.ts';
+import { cryptoRandomGenerator } from '../../../platform/runtime/node-random.ts';
 import { createNodeTcpTransport } from '../../../platform/network/node-transport.ts';
 import { waitForFirstWrite, openLocalClient, type LocalClientDeps } from '../service/first-write.ts';
 import { installSampleTree } from '../service/sample-tree.ts';
 
 const PROBE_TIMEOUT_MS = 1_000;
 
-const transport = createNodeTcpTransport({ random: nodeRandom });
+const transport = createNodeTcpTransport({ random: cryptoRandomGenerator });
 const deps: LocalClientDeps = {
-  ports: { transport, clock: nodeClock, random: nodeRandom, logger: silentLogger },
+  ports: { transport, clock: nodeJsClock, random: cryptoRandomGenerator, logger: silentLogger },
   openClient: connectZooKeeper,
 };
 
@@ -71,7 +71,7 @@ async function findServingPorts(servers: readonly LocalServerLayout[]): Promise<
   const ports = servers.map(({ clientPort }) => clientPort);
   const responses = await Promise.all(
     ports.map((port) =>
-      sendFourLetterCommand(transport, nodeClock, { host: LOOPBACK_ADDRESS, port }, 'srvr', {
+      sendFourLetterCommand(transport, nodeJsClock, { host: LOOPBACK_ADDRESS, port }, 'srvr', {
         timeoutMs: PROBE_TIMEOUT_MS,
       }).catch(() => ''),
     ),

@@ -5,7 +5,7 @@
 
 import { spawn } from 'node:child_process';
 import { killChildProcess } from '../../../platform/processes/windows-command.ts';
-import { signalExitCode } from '../../../app/node/exit-codes.ts';
+import { getExitCodeForSignal } from '../../../app/node/exit-codes.ts';
 
 /** The environment variable that passes the connect string to the command. */
 const CONNECT_VARIABLE = 'ZOOKEEPER_CONNECT';
@@ -17,7 +17,7 @@ const EXIT_NOT_FOUND = 127;
  *
  * @returns The command's exit code, as a shell would report it.
  */
-export function execWithConnectString(commandLine: string, connectString: string): Promise<number> {
+export function runShellCommandWithConnectString(commandLine: string, connectString: string): Promise<number> {
   return new Promise((resolve) => {
     const child = spawn(commandLine, {
       shell: true,
@@ -35,6 +35,8 @@ export function execWithConnectString(commandLine: string, connectString: string
       resolve(code);
     };
     child.once('error', () => finish(EXIT_NOT_FOUND));
-    child.once('exit', (code, signal) => finish(signal === null ? (code ?? EXIT_NOT_FOUND) : signalExitCode(signal)));
+    child.once('exit', (code, signal) =>
+      finish(signal === null ? (code ?? EXIT_NOT_FOUND) : getExitCodeForSignal(signal)),
+    );
   });
 }

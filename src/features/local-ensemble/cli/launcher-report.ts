@@ -9,7 +9,7 @@ import {
   type EnsembleSize,
 } from '../node/layout.ts';
 import { findExitCauseInLog } from '../service/log-cause.ts';
-import type { LaunchedServer, LaunchedServerExitInfo, ServerProcessGroup } from './servers.ts';
+import type { LaunchedServer, LaunchedServerExit, ServerProcessGroup } from './servers.ts';
 
 /** Formats the connect string and the running servers as one line of JSON. */
 export function formatEnsembleReadyJson(servers: ServerProcessGroup, engine: LocalServerEngineName): string {
@@ -37,13 +37,13 @@ export function formatEnsembleReadyText(
 }
 
 /** Formats the message for a server that exited before the ensemble was ready. */
-export function formatServerStartFailure({ place, exit }: LaunchedServerExitInfo): string {
+export function formatServerStartFailure({ place, exit }: LaunchedServerExit): string {
   return `server ${place.id} did not start: ${formatExitStatus(exit)}${formatExitCause(exit)}; its log: ${place.logFile}`;
 }
 
 /** Formats the message for a server that exited after start-up, including the effect on the quorum. */
 export function formatUnexpectedServerExit(
-  { place, pid, exit }: LaunchedServerExitInfo,
+  { place, pid, exit }: LaunchedServerExit,
   servers: ServerProcessGroup,
   size: EnsembleSize,
 ): string {

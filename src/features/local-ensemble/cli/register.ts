@@ -1,11 +1,11 @@
 /** Registers `zooscope ensemble` and `demo`. */
 
-import { HELP_GROUPS, type CliRegistration } from '../../../app/cli/registration.ts';
+import { HELP_GROUPS, type CliCommandRegistration } from '../../../app/cli/registration.ts';
 import { createTerminationSignal } from '../../../app/cli/run-context.ts';
 import { addEnsembleCommand, type EnsembleCommand } from './command.ts';
 import { addDemoCommand, type DemoCommand } from './demo/command.ts';
 
-export const localEnsembleCli: CliRegistration<EnsembleCommand> = {
+export const localEnsembleCli: CliCommandRegistration<EnsembleCommand> = {
   kind: 'ensemble',
   names: ['ensemble'],
   group: HELP_GROUPS.localServers,
@@ -17,7 +17,7 @@ export const localEnsembleCli: CliRegistration<EnsembleCommand> = {
   },
 };
 
-export const demoCli: CliRegistration<DemoCommand> = {
+export const demoCli: CliCommandRegistration<DemoCommand> = {
   kind: 'demo',
   names: ['demo'],
   group: HELP_GROUPS.localServers,

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { installNodeUtf8Codec } from '../../../platform/runtime/node-text.ts';
 import type { AppFilePaths } from '../../../app/node/app-files.ts';
 import { createApacheLaunchSpec, createEmbeddedLaunchSpec } from '../node/engines.ts';
-import { createGuardCommand } from '../node/guard-command.ts';
+import { createGuardProcessCommand } from '../node/guard-command.ts';
 import { spawnDetachedLauncher, createDetachedLauncherOutput } from './detach.ts';
 import { resolveEnsembleDirectory, runEnsembleLauncher, type EnsembleLauncherOptions } from './run-ensemble.ts';
 import { stopLocalEnsemble } from './stop.ts';
@@ -59,7 +59,7 @@ function launch(options: RunEnsembleCommandOptions, defaultRoot: string): Promis
       command.engine === 'apache'
         ? createApacheLaunchSpec({ env, platform }, command.zookeeper)
         : Promise.resolve(createEmbeddedLaunchSpec(execPath, files.serverEntry)),
-    guard: createGuardCommand(files.cliEntry),
+    guard: createGuardProcessCommand(files.cliEntry),
     readSample: () => readFile(join(files.resources, 'sample-tree.json'), 'utf8'),
   });
 }

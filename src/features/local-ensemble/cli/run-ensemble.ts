@@ -10,18 +10,18 @@ import { isSystemError } from '../../../core/base/error-info.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import { acquireInstanceLock } from '../../../platform/files/instance-lock.ts';
 import { checkMyidFiles, openEnsembleDirectory, type OpenedEnsembleDirectory } from '../node/directory.ts';
-import { startProcessGuard, type GuardProcessCommand, type ProcessGuard } from '../node/guard.ts';
+import { startProcessGuard, type GuardProcessCommandLine, type ServerProcessGuard } from '../node/guard.ts';
 import { formatLocalConnectString } from '../node/layout.ts';
 import { findRunningServer } from '../node/process-record.ts';
 import { checkEnsemblePortsFree } from '../node/ports.ts';
-import { whenAborted } from '../../../core/tasks/cancel.ts';
+import { waitForAbort } from '../../../core/tasks/cancel.ts';
 import { EXIT_USAGE } from '../../../app/node/exit-codes.ts';
 import type { EnsembleCommand } from './command.ts';
 import type { ServerLaunchSpec } from '../node/engines.ts';
 import { readLocalServerConfig } from '../node/read-config.ts';
 import { checkForUnmanagedServers, formatEnsembleStopCommand } from './unmanaged-servers.ts';
 import { seedSampleTreeOnServers, waitUntilEnsembleAcceptsWrites } from './clients.ts';
-import { execWithConnectString } from './exec-command.ts';
+import { runShellCommandWithConnectString } from './exec-command.ts';
 import {
   formatUnexpectedServerExit,
   formatEnsembleReadyJson,
@@ -30,7 +30,7 @@ import {
   formatDirectoryError,
   getDefaultEnsembleName,
 } from './launcher-report.ts';
-import { startServerProcesses, type LaunchedServerExitInfo, type ServerProcessGroup } from './servers.ts';
+import { startServerProcesses, type LaunchedServerExit, type ServerProcessGroup } from './servers.ts';
 
 export interface EnsembleLauncherOptions {
   readonly command: EnsembleCommand;
@@ -42,7 +42,7 @@ export interface EnsembleLauncherOptions {
    * @throws UsageError if Java or Apache ZooKeeper is needed but not found.
    */
   readonly findEngine: () => Promise<ServerLaunchSpec>;
-  readonly guard: GuardProcessCommand;
+  readonly guard: GuardProcessCommandLine;
   readonly readSample: () => Promise<string>;
   readonly stdout: (line: string) => void;
   readonly stderr: (line: string) => void;
@@ -154,7 +154,7 @@ class EnsembleLaunch {
   /** Aborted when a server exits before the ensemble is ready, or when the launcher is asked to stop. */
   readonly #startAbort = new AbortController();
   #state: 'starting' | 'works' | 'stopping' = 'starting';
-  #firstExit: LaunchedServerExitInfo | null = null;
+  #firstExit: LaunchedServerExit | null = null;
   #resolveAllExited: () => void = () => undefined;
   readonly #allExited = new Promise<void>((resolve) => {
     this.#resolveAllExited = resolve;
@@ -164,7 +164,7 @@ class EnsembleLaunch {
     directory: string,
     opened: OpenedEnsembleDirectory,
     engine: ServerLaunchSpec,
-    guard: ProcessGuard,
+    guard: ServerProcessGuard,
     options: EnsembleLauncherOptions,
   ) {
     this.#directory = directory;
@@ -189,9 +189,9 @@ class EnsembleLaunch {
       await this.#start();
       const { mode } = this.#options.command;
       if (mode?.kind === 'exec')
-        return await execWithConnectString(mode.line, formatLocalConnectString(this.#ensemble.places));
+        return await runShellCommandWithConnectString(mode.line, formatLocalConnectString(this.#ensemble.places));
       this.#reportReady();
-      await Promise.race([whenAborted(signal), this.#allExited]);
+      await Promise.race([waitForAbort(signal), this.#allExited]);
       return signal.aborted ? EXIT_OK : EXIT_FAILED;
     } catch (error) {
       if (this.#firstExit !== null) return this.#reportStartFailure(this.#firstExit);
@@ -240,7 +240,7 @@ class EnsembleLaunch {
     stdout(`${formatLocalConnectString(places)}\n`);
   }
 
-  #onServerExit(serverExit: LaunchedServerExitInfo): void {
+  #onServerExit(serverExit: LaunchedServerExit): void {
     if (this.#state === 'stopping' || this.#options.signal.aborted) return;
     if (this.#state === 'starting') {
       this.#firstExit ??= serverExit;
@@ -251,7 +251,7 @@ class EnsembleLaunch {
     if (this.#servers.countRunning() === 0) this.#resolveAllExited();
   }
 
-  #reportStartFailure(serverExit: LaunchedServerExitInfo): number {
+  #reportStartFailure(serverExit: LaunchedServerExit): number {
     this.#options.stderr(`zooscope: ${formatServerStartFailure(serverExit)}\n`);
     return serverExit.exit.code === EXIT_USAGE ? EXIT_USAGE : EXIT_FAILED;
   }
@@ -265,7 +265,7 @@ class EnsembleLaunch {
 async function raceWithAbort<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
   // If `work` rejects after the abort, ignore that error instead of leaving the rejection unhandled.
   work.catch(() => undefined);
-  await Promise.race([work, whenAborted(signal)]);
+  await Promise.race([work, waitForAbort(signal)]);
   signal.throwIfAborted();
   return work;
 }

@@ -9,7 +9,7 @@ import {
   type ServerProcessExit,
   type SpawnedServerProcess,
 } from '../../../platform/processes/server-process.ts';
-import type { ProcessGuard } from '../node/guard.ts';
+import type { ServerProcessGuard } from '../node/guard.ts';
 import type { LocalServerLayout } from '../node/layout.ts';
 import type { ServerLaunchSpec } from '../node/engines.ts';
 
@@ -18,7 +18,7 @@ export interface LaunchedServer {
   readonly pid: number;
 }
 
-export interface LaunchedServerExitInfo {
+export interface LaunchedServerExit {
   readonly place: LocalServerLayout;
   readonly pid: number;
   readonly exit: ServerProcessExit;
@@ -39,10 +39,10 @@ export interface ServerProcessGroup {
 
 export interface StartServerProcessesOptions {
   readonly engine: ServerLaunchSpec;
-  readonly guard: ProcessGuard;
+  readonly guard: ServerProcessGuard;
   readonly listenWithinMs: number;
   /** Called once for each server that exits, in the order of the exits. This includes servers ended by `stop`. */
-  readonly onExit: (end: LaunchedServerExitInfo) => void;
+  readonly onExit: (end: LaunchedServerExit) => void;
 }
 
 /** Starts one process for each server. */

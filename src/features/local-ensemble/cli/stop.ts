@@ -6,7 +6,7 @@
 import { existsSync } from 'node:fs';
 import { realpath } from 'node:fs/promises';
 import { UsageError } from '../../../core/model/errors.ts';
-import { requestLockHolderStop } from '../../../platform/files/instance-lock.ts';
+import { askLockHolderToStop } from '../../../platform/files/instance-lock.ts';
 import { openEnsembleDirectory } from '../node/directory.ts';
 import type { LocalServerLayout } from '../node/layout.ts';
 import { findRunningServer } from '../node/process-record.ts';
@@ -29,7 +29,7 @@ export async function stopLocalEnsemble(directory: string, stderr: (line: string
     print(`there is no ensemble in ${directory}: name its directory with --dir`);
     return EXIT_USAGE;
   }
-  const launcher = await requestLockHolderStop(directory);
+  const launcher = await askLockHolderToStop(directory);
   if (launcher === 'deaf') {
     print(`${directory} is held by a launcher that does not end on request: end its process`);
     return EXIT_FAILED;
@@ -41,7 +41,7 @@ export async function stopLocalEnsemble(directory: string, stderr: (line: string
       print(`server ${id} is run by the app: stop it there`);
       return EXIT_FAILED;
     }
-    if (existsSync(dataDir) && (await requestLockHolderStop(dataDir)) === 'stopped') stoppedCount++;
+    if (existsSync(dataDir) && (await askLockHolderToStop(dataDir)) === 'stopped') stoppedCount++;
   }
   const stillRunning = await findRunningServers(servers);
   for (const { id, clientPort } of stillRunning)

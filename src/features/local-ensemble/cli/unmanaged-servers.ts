@@ -10,8 +10,8 @@ import { UsageError } from '../../../core/model/errors.ts';
 import { isInstanceLockHeld } from '../../../platform/files/instance-lock.ts';
 import { LOOPBACK_ADDRESS, type LocalServerLayout } from '../node/layout.ts';
 import { isPortFree } from '../node/ports.ts';
-import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { nodeRandom } from '../../../platform/runtime/node-random.ts';
+import { nodeJsClock } from '../../../platform/runtime/node-clock.ts';
+import { cryptoRandomGenerator } from '../../../platform/runtime/node-random.ts';
 import { createNodeTcpTransport } from '../../../platform/network/node-transport.ts';
 import { quoteFileName } from '../../../app/cli/shell-quoting.ts';
 
@@ -71,8 +71,8 @@ export const formatEnsembleStopCommand = (directory: string): string =>
  */
 async function probeServer(port: number): Promise<{ readonly dataDir: string | null } | null> {
   if (await isPortFree(port)) return null;
-  const transport = createNodeTcpTransport({ random: nodeRandom });
-  const response = await sendFourLetterCommand(transport, nodeClock, { host: LOOPBACK_ADDRESS, port }, 'conf', {
+  const transport = createNodeTcpTransport({ random: cryptoRandomGenerator });
+  const response = await sendFourLetterCommand(transport, nodeJsClock, { host: LOOPBACK_ADDRESS, port }, 'conf', {
     timeoutMs: PROBE_TIMEOUT_MS,
   }).catch(() => '');
   const data = /^dataDir=(.+)$/m.exec(response)?.[1];

@@ -5,7 +5,7 @@
  */
 
 import { dirname, join } from 'node:path';
-import { requestLockHolderStop } from '../../../platform/files/instance-lock.ts';
+import { askLockHolderToStop } from '../../../platform/files/instance-lock.ts';
 import {
   ProcessFailedError,
   assertPauseSupported,
@@ -15,13 +15,13 @@ import {
   type ServerProcess,
 } from '../../../platform/processes/server-process.ts';
 import { processExists, ProcessQueryError } from '../../../platform/processes/process-info.ts';
-import { isRecordedServerRunning, type RunningServerInfo } from './process-record.ts';
+import { isRecordedServerRunning, type RunningServerProcess } from './process-record.ts';
 
 /** How often to check whether the server has exited. */
 const MONITOR_INTERVAL_MS = 250;
 const STOP_POLL_INTERVAL_MS = 20;
 
-export interface AdoptedServerFiles {
+export interface RunningServerFilePaths {
   readonly configFile: string;
   readonly logFile: string;
 }
@@ -32,9 +32,9 @@ export interface AdoptedServerFiles {
  * @param onExit Called once when the server has exited, including after `stop()`. The exit code and the signal are
  *   unknown.
  */
-export function adoptRunningServer(
-  { configFile, logFile }: AdoptedServerFiles,
-  identity: RunningServerInfo,
+export function takeControlOfRunningServer(
+  { configFile, logFile }: RunningServerFilePaths,
+  identity: RunningServerProcess,
   onExit: (exit: ServerProcessExit) => void,
   platform: string = process.platform,
 ): ServerProcess {
@@ -105,7 +105,7 @@ function requestStop(configFile: string): Promise<boolean> {
   return new Promise((resolve) => {
     // Give up after a timeout, in case the server hangs and never replies.
     setTimeout(() => resolve(false), SERVER_STOP_TIMEOUT_MS).unref();
-    requestLockHolderStop(join(dirname(configFile), 'data')).then(
+    askLockHolderToStop(join(dirname(configFile), 'data')).then(
       (result) => resolve(result !== 'free'),
       () => resolve(false),
     );

@@ -3,9 +3,9 @@
  * outlive the app are never registered with the guard.
  */
 
-import { startProcessGuard, type GuardProcessCommand, type ProcessGuard } from './guard.ts';
+import { startProcessGuard, type GuardProcessCommandLine, type ServerProcessGuard } from './guard.ts';
 
-export interface AppProcessGuard {
+export interface OrphanedServerGuard {
   /** Tracks a server that the app has just started or found running. `outlivesApp` can be changed later. */
   add(pid: number, outlivesApp: boolean): void;
   setOutlivesApp(pid: number, outlivesApp: boolean): void;
@@ -26,14 +26,14 @@ export interface AppProcessGuard {
  * @param directory The directory for the guard's lock. Each app data directory has its own.
  * @param onLost Called if the guard process has been killed so often that it is no longer restarted.
  */
-export function createAppProcessGuard(
-  command: GuardProcessCommand,
+export function createOrphanedServerGuard(
+  command: GuardProcessCommandLine,
   directory: string,
   onLost: () => void,
-): AppProcessGuard {
-  let guard: ProcessGuard | null = null;
+): OrphanedServerGuard {
+  let guard: ServerProcessGuard | null = null;
   const guarded = new Set<number>();
-  const ensureStarted = (): ProcessGuard => (guard ??= startProcessGuard(command, directory, onLost));
+  const ensureStarted = (): ServerProcessGuard => (guard ??= startProcessGuard(command, directory, onLost));
   const setOutlivesApp = (pid: number, outlivesApp: boolean): void => {
     if (outlivesApp === !guarded.has(pid)) return;
     if (outlivesApp) {

@@ -7,12 +7,12 @@
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { errorMessage } from '../../../core/base/error-info.ts';
+import { getErrorMessage } from '../../../core/base/error-info.ts';
 import type { LocalServerConfigAndLog } from '../contract.ts';
 import { createFailureReason } from '../../../app/contract/reasons.ts';
 import { UsageError, type TranslatableMessage } from '../../../core/model/errors.ts';
 import { openEnsembleDirectory } from './directory.ts';
-import type { PeerPorts } from './layout.ts';
+import type { QuorumAndElectionPorts } from './layout.ts';
 import { isPortFree, describePortProblem } from './ports.ts';
 import { findFreeLoopbackPort, readLogTail } from '../../../platform/processes/server-process.ts';
 import { updateTextFile, readTextFile } from '../../../platform/files/text-files.ts';
@@ -29,7 +29,7 @@ export interface ConfiguredLocalServer {
   readonly logFile: string;
   readonly clientPort: number;
   /** The quorum and election ports, or null for a standalone server. */
-  readonly peers: PeerPorts | null;
+  readonly peers: QuorumAndElectionPorts | null;
 }
 
 /** Creates a UsageError with code LocalServerFailed, the general error for problems with local servers. */
@@ -79,7 +79,7 @@ export async function readLocalServers(dir: string): Promise<readonly Configured
     if (fresh) throw createLocalServerError('there are no servers in it');
     return places;
   } catch (error) {
-    throw createLocalServerError(`the files of the local servers in ${dir} cannot be read: ${errorMessage(error)}`);
+    throw createLocalServerError(`the files of the local servers in ${dir} cannot be read: ${getErrorMessage(error)}`);
   }
 }
 
@@ -201,6 +201,6 @@ export async function readServerConfigAndLog({
       cut: bytes > MAX_LOG_BYTES,
     };
   } catch (error) {
-    throw createLocalServerError(`the files of the server cannot be read: ${errorMessage(error)}`);
+    throw createLocalServerError(`the files of the server cannot be read: ${getErrorMessage(error)}`);
   }
 }

@@ -4,7 +4,7 @@
  */
 
 import { join } from 'node:path';
-import { errorMessage } from '../../../core/base/error-info.ts';
+import { getErrorMessage } from '../../../core/base/error-info.ts';
 import { acquireInstanceLock } from '../../../platform/files/instance-lock.ts';
 import { createLocalServerError } from './configured-servers.ts';
 
@@ -47,7 +47,7 @@ export function createEnsembleDirectoryLocks(): EnsembleDirectoryLocks {
       };
       const lock = await entry.lock.catch((error: unknown) => {
         release();
-        throw createLocalServerError(`${dir} cannot be written: ${errorMessage(error)}`);
+        throw createLocalServerError(`${dir} cannot be written: ${getErrorMessage(error)}`);
       });
       if (lock !== null) return release;
       release();

@@ -17,7 +17,7 @@ import {
   formatEnsembleSize,
   formatLocalZooCfg,
   type EnsembleSize,
-  type PeerPorts,
+  type QuorumAndElectionPorts,
   type LocalServerLayout,
 } from './layout.ts';
 import { findFreePorts, findConsecutiveFreePorts } from './ports.ts';
@@ -31,7 +31,7 @@ export interface ParsedZooCfg {
   readonly members: ReadonlyMap<number, EnsembleMemberConfig>;
 }
 
-export interface EnsembleMemberConfig extends PeerPorts {
+export interface EnsembleMemberConfig extends QuorumAndElectionPorts {
   readonly observer: boolean;
   readonly clientPort: number | null;
 }

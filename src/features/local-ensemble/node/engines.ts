@@ -53,7 +53,7 @@ export function createEmbeddedLaunchSpec(command: string, entry: string): Server
  * @param command The executable that runs JavaScript.
  * @param entry The path of the built server script.
  */
-export function createDetachedEmbeddedLaunchSpec(
+export function createDetachedEmbeddedServerSpec(
   platform: string,
   command: string,
   entry: string,

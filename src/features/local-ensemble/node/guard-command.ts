@@ -3,11 +3,11 @@
  * runs as a hidden subcommand of `zooscope`.
  */
 
-import type { GuardProcessCommand } from './guard.ts';
+import type { GuardProcessCommandLine } from './guard.ts';
 import { getRunAsNodeEnv } from '../../../platform/processes/run-as-node.ts';
 
 /** The hidden subcommand that runs the guard process. */
-export const GUARD_SUBCOMMAND = 'ensemble-guard';
+export const GUARD_PROCESS_SUBCOMMAND = 'ensemble-guard';
 
 /**
  * Returns the command that starts the guard process.
@@ -15,9 +15,9 @@ export const GUARD_SUBCOMMAND = 'ensemble-guard';
  * @param cliEntry The path of the built `zooscope` script.
  * @param env The variables that make Electron run as plain Node.
  */
-export function createGuardCommand(
+export function createGuardProcessCommand(
   cliEntry: string,
   env: Readonly<Record<string, string>> = getRunAsNodeEnv(),
-): GuardProcessCommand {
-  return { command: process.execPath, args: [cliEntry, GUARD_SUBCOMMAND], env };
+): GuardProcessCommandLine {
+  return { command: process.execPath, args: [cliEntry, GUARD_PROCESS_SUBCOMMAND], env };
 }

@@ -9,8 +9,8 @@ import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { acquireInstanceLock, type InstanceLock } from '../../../platform/files/instance-lock.ts';
 
-export const GUARD_READY_MESSAGE = 'ready';
-const GUARD_BUSY_MESSAGE = 'busy';
+export const CLEANUP_PROCESS_READY_MESSAGE = 'ready';
+const CLEANUP_PROCESS_BUSY_MESSAGE = 'busy';
 
 /** The time that a process gets to exit cleanly before it is killed. */
 const STOP_TIMEOUT_MS = 4_000;
@@ -28,7 +28,7 @@ const LOCK_TIMEOUT_MS = STOP_TIMEOUT_MS + KILL_TIMEOUT_MS + 2_000;
  * @param argv The directory, followed by the ids of processes that are already running.
  * @returns The exit code.
  */
-export async function runGuardProcess([directory = '.', ...initialPids]: readonly string[]): Promise<number> {
+export async function runOrphanCleanupProcess([directory = '.', ...initialPids]: readonly string[]): Promise<number> {
   // Ignore termination signals. When its parent is terminated, this process must keep running to stop the servers.
   for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, () => undefined);
   process.stdout.on('error', () => undefined);
@@ -40,7 +40,7 @@ export async function runGuardProcess([directory = '.', ...initialPids]: readonl
     process.stdin.once('error', () => resolve());
   });
   const lock = await acquireLock(join(directory, '.guard'), inputClosed);
-  process.stdout.write(lock === null ? `${GUARD_BUSY_MESSAGE}\n` : `${GUARD_READY_MESSAGE}\n`);
+  process.stdout.write(lock === null ? `${CLEANUP_PROCESS_BUSY_MESSAGE}\n` : `${CLEANUP_PROCESS_READY_MESSAGE}\n`);
   await inputClosed;
   await terminateAll(pids);
   await lock?.release();

@@ -5,13 +5,13 @@
  */
 
 import { spawn, type ChildProcess } from 'node:child_process';
-import { GUARD_READY_MESSAGE } from './guard-main.ts';
+import { CLEANUP_PROCESS_READY_MESSAGE } from './guard-main.ts';
 
-export interface GuardProcessCommand {
+export interface GuardProcessCommandLine {
   /** The executable that runs JavaScript, normally `process.execPath`. */
   readonly command: string;
   /**
-   * The arguments that make `command` call `runGuardProcess`. The servers' directory and the process ids of the running
+   * The arguments that make `command` call `runOrphanCleanupProcess`. The servers' directory and the process ids of the running
    * servers are appended to them.
    */
   readonly args: readonly string[];
@@ -19,7 +19,7 @@ export interface GuardProcessCommand {
   readonly env?: Readonly<Record<string, string>>;
 }
 
-export interface ProcessGuard {
+export interface ServerProcessGuard {
   /**
    * Resolves to true if no other process runs servers in the directory. If servers from an earlier run are still
    * stopping, the promise waits for them to exit first.
@@ -43,15 +43,19 @@ const MAX_GUARD_STARTS = 5;
  *
  * @param onLost Called if the guard process has died and could not be restarted.
  */
-export function startProcessGuard(command: GuardProcessCommand, directory: string, onLost: () => void): ProcessGuard {
+export function startProcessGuard(
+  command: GuardProcessCommandLine,
+  directory: string,
+  onLost: () => void,
+): ServerProcessGuard {
   const guard = new Guard(command, directory, onLost);
   guard.start();
   return guard;
 }
 
-class Guard implements ProcessGuard {
+class Guard implements ServerProcessGuard {
   readonly alone: Promise<boolean>;
-  readonly #command: GuardProcessCommand;
+  readonly #command: GuardProcessCommandLine;
   readonly #directory: string;
   readonly #onLost: () => void;
   readonly #pids = new Set<number>();
@@ -60,7 +64,7 @@ class Guard implements ProcessGuard {
   #released = false;
   #resolveHasLock: (alone: boolean) => void = () => undefined;
 
-  constructor(command: GuardProcessCommand, directory: string, onLost: () => void) {
+  constructor(command: GuardProcessCommandLine, directory: string, onLost: () => void) {
     this.#command = command;
     this.#directory = directory;
     this.#onLost = onLost;
@@ -85,7 +89,7 @@ class Guard implements ProcessGuard {
     let output = '';
     child.stdout?.setEncoding('utf8').on('data', (text: string) => {
       output += text;
-      if (output.includes('\n')) this.#resolveHasLock(output.startsWith(GUARD_READY_MESSAGE));
+      if (output.includes('\n')) this.#resolveHasLock(output.startsWith(CLEANUP_PROCESS_READY_MESSAGE));
     });
     child.stdin?.on('error', () => undefined);
     let hasExited = false;

@@ -20,10 +20,10 @@ export interface LocalServerLayout {
   readonly logFile: string;
   readonly clientPort: number;
   /** The quorum and election ports, or null for a standalone server. */
-  readonly peers: PeerPorts | null;
+  readonly peers: QuorumAndElectionPorts | null;
 }
 
-export interface PeerPorts {
+export interface QuorumAndElectionPorts {
   readonly quorumPort: number;
   readonly electionPort: number;
 }

@@ -10,15 +10,15 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { errorMessage } from '../../../core/base/error-info.ts';
+import { getErrorMessage } from '../../../core/base/error-info.ts';
 import { createFailureReason } from '../../../app/contract/reasons.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import type { ProcessEnvAndPlatform } from './apache/search.ts';
 import { findJava } from './apache/java.ts';
 import { findZooKeeperJars } from './apache/zookeeper.ts';
 import { openEnsembleDirectory } from './directory.ts';
-import { adoptRunningServer } from './adopted-server.ts';
-import type { GuardProcessCommand } from './guard.ts';
+import { takeControlOfRunningServer } from './adopted-server.ts';
+import type { GuardProcessCommandLine } from './guard.ts';
 import { findRunningServer, removeServerProcessRecord, writeServerProcessRecord } from './process-record.ts';
 import {
   ProcessFailedError,
@@ -33,9 +33,9 @@ import type {
   LocalServerManager,
   LocalServerStartOptions,
 } from '../service/ports.ts';
-import { createAppProcessGuard, type AppProcessGuard } from './app-guard.ts';
+import { createOrphanedServerGuard, type OrphanedServerGuard } from './app-guard.ts';
 import { createEnsembleDirectoryLocks } from './directory-locks.ts';
-import { createApacheLaunchSpec, createDetachedEmbeddedLaunchSpec, type ServerLaunchSpec } from './engines.ts';
+import { createApacheLaunchSpec, createDetachedEmbeddedServerSpec, type ServerLaunchSpec } from './engines.ts';
 import {
   checkClientPortRangeFree,
   checkPeerPortsFree,
@@ -57,7 +57,7 @@ export interface LocalServerManagerOptions {
   readonly entry: string;
   /** The environment variables that make the `command` executable behave like plain Node.js if it is Electron. */
   readonly env?: Readonly<Record<string, string>>;
-  readonly guard: GuardProcessCommand;
+  readonly guard: GuardProcessCommandLine;
   /** The directory for the lock of the guard process. That process stops the local servers if the app is killed. */
   readonly guardDirectory: string;
   /**
@@ -89,7 +89,7 @@ class NodeLocalServerManager implements LocalServerManager {
   readonly #options: LocalServerManagerOptions;
   readonly #hostEnv: ProcessEnvAndPlatform;
   readonly #locks = createEnsembleDirectoryLocks();
-  readonly #guard: AppProcessGuard;
+  readonly #guard: OrphanedServerGuard;
   /**
    * Each running server has a file that records its process ID, and the file is deleted when the server exits. This map
    * holds the deletions that are still in progress, keyed by the path of the server's zoo.cfg.
@@ -99,7 +99,7 @@ class NodeLocalServerManager implements LocalServerManager {
   constructor(options: LocalServerManagerOptions) {
     this.#options = options;
     this.#hostEnv = options.surroundings ?? { env: process.env, platform: process.platform };
-    this.#guard = createAppProcessGuard(
+    this.#guard = createOrphanedServerGuard(
       options.guard,
       options.guardDirectory,
       options.onGuardLost ?? (() => undefined),
@@ -128,7 +128,7 @@ class NodeLocalServerManager implements LocalServerManager {
       // Remove the partly created directory, because no ensemble in the app would refer to it.
       if (isNew) await rm(dir, { recursive: true, force: true }).catch(() => undefined);
       if (error instanceof ZooError) throw error;
-      const why = errorMessage(error);
+      const why = getErrorMessage(error);
       throw new UsageError(
         'FileFailed',
         `the files of the local servers could not be made in ${dir}: ${why}`,
@@ -186,7 +186,7 @@ class NodeLocalServerManager implements LocalServerManager {
     const found = await findRunningServer(configFile);
     if (found === null) return null;
     const release = await this.#locks.acquire(dir);
-    const server = adoptRunningServer({ configFile, logFile }, found, (exit) => {
+    const server = takeControlOfRunningServer({ configFile, logFile }, found, (exit) => {
       this.#onProcessExit(configFile, found.pid);
       release();
       onExit(exit);
@@ -227,7 +227,7 @@ class NodeLocalServerManager implements LocalServerManager {
     try {
       await rm(resolvedDir, { recursive: true, maxRetries: MAX_REMOVE_RETRIES });
     } catch (error) {
-      throw createLocalServerError(`${resolvedDir} could not be removed: ${errorMessage(error)}`);
+      throw createLocalServerError(`${resolvedDir} could not be removed: ${getErrorMessage(error)}`);
     }
   }
 
@@ -244,7 +244,7 @@ class NodeLocalServerManager implements LocalServerManager {
     if (engine === 'embedded') {
       const options =
         ports === undefined ? [] : ['--events', `tcp:${ports.events}`, '--lab-proxy', String(ports.proxy)];
-      return createDetachedEmbeddedLaunchSpec(this.#hostEnv.platform, command, entry, options);
+      return createDetachedEmbeddedServerSpec(this.#hostEnv.platform, command, entry, options);
     }
     // By default, Java does not use the SOCKS proxy for 127.0.0.1. An empty `socksNonProxyHosts` turns off that
     // exception.
@@ -292,7 +292,7 @@ class NodeLocalServerManager implements LocalServerManager {
       await writeServerProcessRecord(configFile, started.pid, clientPort);
     } catch (error) {
       await started.kill();
-      throw createLocalServerError(`${directory} cannot be written: ${errorMessage(error)}`);
+      throw createLocalServerError(`${directory} cannot be written: ${getErrorMessage(error)}`);
     }
     if (engine.waitsForLine) started.writeLine('go');
     return started;

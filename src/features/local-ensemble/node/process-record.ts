@@ -25,7 +25,7 @@ export interface ServerProcessRecord {
 }
 
 /** The record of a running server, with the current state of its process. */
-export interface RunningServerInfo extends ServerProcessRecord {
+export interface RunningServerProcess extends ServerProcessRecord {
   readonly paused: boolean;
   /**
    * Set if the server's port is open, but the operating system could not confirm that this process is the server. The
@@ -92,7 +92,7 @@ export async function removeServerProcessRecord(configFile: string, pid: number)
 export async function findRunningServer(
   configFile: string,
   platform: string = process.platform,
-): Promise<RunningServerInfo | null> {
+): Promise<RunningServerProcess | null> {
   const record = await readRecord(configFile);
   if (record === null) return null;
   try {

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { registerNodeFeature } from '../../../app/node/features.ts';
 import { createLocalEnsembleFeature } from '../service/register.ts';
-import { createGuardCommand } from './guard-command.ts';
+import { createGuardProcessCommand } from './guard-command.ts';
 import { createLocalServerManager } from './local-servers.ts';
 import { startSampleClients } from './sample-clients.ts';
 
@@ -15,7 +15,7 @@ registerNodeFeature(({ files, dataDirectory, logger, serverEnv }) => {
       command: process.execPath,
       entry: files.serverEntry,
       env: localEnv,
-      guard: createGuardCommand(files.cliEntry, localEnv),
+      guard: createGuardProcessCommand(files.cliEntry, localEnv),
       guardDirectory: dataDirectory,
       onGuardLost: () =>
         logger.log(

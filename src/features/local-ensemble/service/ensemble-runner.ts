@@ -5,11 +5,11 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { LocalEnsembleInfo, LocalServerInfo } from '../contract.ts';
+import type { LocalEnsembleStatus, LocalServerStatus } from '../contract.ts';
 import { createFailureReason } from '../../../app/contract/reasons.ts';
 import { CancelledError, UsageError } from '../../../core/model/errors.ts';
 import { toFailure } from '../../../app/service/failure.ts';
-import type { ServerCommandSender } from '../../../app/service/ports.ts';
+import type { MonitoringCommandSender } from '../../../app/service/ports.ts';
 import type { LocalServerStartOptions, LocalEnsemblePlatformDeps } from './ports.ts';
 import { createCancelSource, throwIfCancelled, type CancelSource } from '../../../core/tasks/cancel.ts';
 import { waitForFirstWrite, formatLocalConnectString, type LocalClientDeps } from './first-write.ts';
@@ -17,7 +17,7 @@ import { LocalEnsembleMember } from './local-member.ts';
 
 export interface LocalEnsembleRunnerDeps extends LocalClientDeps {
   readonly ports: LocalClientDeps['ports'] & Pick<LocalEnsemblePlatformDeps, 'localServers'>;
-  readonly askServer: ServerCommandSender;
+  readonly askServer: MonitoringCommandSender;
   readonly dir: string;
   /** Returns the start options that the user chose. */
   readonly getStartOptions: () => LocalServerStartOptions;
@@ -36,7 +36,7 @@ export type InitialDataWriter = (signal: CancelSignal) => Promise<void>;
  * How long to wait for the first successful write. Apache's Java server takes longer to start than the embedded one.
  */
 const FIRST_WRITE_TIMEOUT_MS = { embedded: 20_000, apache: 60_000 };
-const SERVING_ROLES: ReadonlySet<LocalServerInfo['role']> = new Set([
+const SERVING_ROLES: ReadonlySet<LocalServerStatus['role']> = new Set([
   'leader',
   'follower',
   'observer',
@@ -46,8 +46,8 @@ const SERVING_ROLES: ReadonlySet<LocalServerInfo['role']> = new Set([
 export class LocalEnsembleRunner {
   readonly #deps: LocalEnsembleRunnerDeps;
   readonly #members = new Map<number, LocalEnsembleMember>();
-  #phase: LocalEnsembleInfo['phase'] = null;
-  #failure: LocalEnsembleInfo['failure'] = null;
+  #phase: LocalEnsembleStatus['phase'] = null;
+  #failure: LocalEnsembleStatus['failure'] = null;
   #starting: Promise<void> | null = null;
   #cancel: CancelSource | null = null;
   #stopping = false;
@@ -83,7 +83,7 @@ export class LocalEnsembleRunner {
     this.#deps.changed(true);
   }
 
-  getStatus(): Pick<LocalEnsembleInfo, 'state' | 'phase' | 'connectString' | 'servers' | 'failure'> {
+  getStatus(): Pick<LocalEnsembleStatus, 'state' | 'phase' | 'connectString' | 'servers' | 'failure'> {
     const { state } = this;
     const members = [...this.#members.values()];
     const serverFailure = members.find(({ failure }) => failure !== null)?.failure ?? null;
@@ -96,7 +96,7 @@ export class LocalEnsembleRunner {
     };
   }
 
-  get state(): LocalEnsembleInfo['state'] {
+  get state(): LocalEnsembleStatus['state'] {
     if (this.#phase !== null) return 'starting';
     if (this.#hasMajority) return 'running';
     if (this.#count('starting') > 0) return 'starting';
@@ -223,7 +223,7 @@ export class LocalEnsembleRunner {
     return voters.filter(({ state }) => state === 'running').length * 2 > voters.length;
   }
 
-  #count(state: LocalServerInfo['state']): number {
+  #count(state: LocalServerStatus['state']): number {
     return [...this.#members.values()].filter((member) => member.state === state).length;
   }
 
@@ -248,7 +248,7 @@ export class LocalEnsembleRunner {
       dir,
       getStartOptions,
     } = this.#deps;
-    const changed = (member: LocalEnsembleMember, previousRole: LocalServerInfo['role']): void =>
+    const changed = (member: LocalEnsembleMember, previousRole: LocalServerStatus['role']): void =>
       this.#onMemberChanged(member, previousRole);
     for (const config of await localServers.read(dir)) {
       const known = this.#members.get(config.id);
@@ -261,7 +261,7 @@ export class LocalEnsembleRunner {
     }
   }
 
-  #onMemberChanged({ state }: LocalEnsembleMember, previousRole: LocalServerInfo['role']): void {
+  #onMemberChanged({ state }: LocalEnsembleMember, previousRole: LocalServerStatus['role']): void {
     if (state !== 'running' && state !== 'starting') {
       // A server has stopped. If it was the leader, or if the quorum is lost, the other servers start an election.
       // Their last known roles are then out of date.
@@ -272,7 +272,7 @@ export class LocalEnsembleRunner {
     this.#deps.changed(true);
   }
 
-  #setPhase(phase: LocalEnsembleInfo['phase']): void {
+  #setPhase(phase: LocalEnsembleStatus['phase']): void {
     this.#phase = phase;
     this.#deps.changed(true);
   }

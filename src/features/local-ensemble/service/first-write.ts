@@ -4,7 +4,10 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
 import { PROFILE_DEFAULTS } from '../../../app/contract/connections.ts';
 import { KeeperError, ZooError } from '../../../core/model/errors.ts';
-import { toClientOptions, type ZooKeeperClientPorts } from '../../../app/service/connections/connections-service.ts';
+import {
+  toClientOptions,
+  type ZooKeeperClientPlatformDeps,
+} from '../../../app/service/connections/connections-service.ts';
 import { cancellableSleep, throwIfCancelled, withTimeout } from '../../../core/tasks/cancel.ts';
 
 const POLL_MS = 40;
@@ -15,11 +18,11 @@ const CATCH_UP_TIMEOUT_MS = 3_000;
 const CHECK_OPCODE = 13;
 
 export interface LocalClientDeps {
-  readonly ports: ZooKeeperClientPorts;
+  readonly ports: ZooKeeperClientPlatformDeps;
   readonly openClient: (options: ClientOptions) => ZooKeeper;
 }
 
-export interface FirstWriteOptions {
+export interface WaitForFirstWriteOptions {
   readonly withinMs: number;
   readonly signal: CancelSignal;
   /**
@@ -56,7 +59,7 @@ export function openLocalClient({ ports, openClient }: LocalClientDeps, clientPo
 export async function waitForFirstWrite(
   deps: LocalClientDeps,
   serving: () => Promise<readonly number[]>,
-  { withinMs, signal, servers = 0 }: FirstWriteOptions,
+  { withinMs, signal, servers = 0 }: WaitForFirstWriteOptions,
 ): Promise<FirstWriteResult> {
   const { clock } = deps.ports;
   let deadlineMs = clock.monotonicMs() + withinMs;

@@ -1,14 +1,14 @@
 /** The handlers of `localEnsemble.*`. */
 
 import type { CommandName } from '../../../app/contract/contract.ts';
-import type { HandlersOf } from '../../../app/service/context.ts';
+import type { CommandHandlersFor } from '../../../app/service/context.ts';
 import type { LocalEnsembleService, LocalServerAction } from './local-ensemble-service.ts';
 
 type LocalEnsembleCommand = Extract<CommandName, `localEnsemble.${string}`>;
 type ServerRef = { readonly labId: string; readonly serverId: number };
 
 /** Creates the handlers of the `localEnsemble.*` calls. A call that changes an ensemble returns its new state. */
-export function createLocalEnsembleHandlers(ensembles: LocalEnsembleService): HandlersOf<LocalEnsembleCommand> {
+export function createLocalEnsembleHandlers(ensembles: LocalEnsembleService): CommandHandlersFor<LocalEnsembleCommand> {
   const createServerHandler =
     (action: LocalServerAction) =>
     ({ labId, serverId }: ServerRef) =>

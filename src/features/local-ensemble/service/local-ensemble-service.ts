@@ -6,16 +6,16 @@
 import { Emitter, type Event } from '../../../core/base/emitter.ts';
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import type {
-  ApacheInstallationInfo,
+  ApacheInstallationSearchReport,
   LocalServerEngineName,
-  LocalEnsembleInfo,
+  LocalEnsembleStatus,
   LocalServerConfigAndLog,
   LocalEnsembleOptions,
 } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { NoticeService } from '../../../app/service/shell/notices.ts';
-import type { Caller, EmitEvent } from '../../../app/service/context.ts';
-import type { ServerCommandSender, PlatformPorts } from '../../../app/service/ports.ts';
+import type { UserNotificationService } from '../../../app/service/shell/notices.ts';
+import type { CallingRenderer, ServiceEventEmitFn } from '../../../app/service/context.ts';
+import type { MonitoringCommandSender, PlatformAdapters } from '../../../app/service/ports.ts';
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
 import { ServiceKey } from '../../../app/service/service-registry.ts';
 import { createRandomId } from '../../../app/service/util/ids.ts';
@@ -29,7 +29,7 @@ import {
   type LocalEnsembleRuntime,
 } from './ensemble-controller.ts';
 import type { LocalEnsemblePlatformDeps } from './ports.ts';
-import { createRolePoller, type RolePoller } from './role-poller.ts';
+import { createServerRolePoller, type ServerRolePoller } from './role-poller.ts';
 import { installSampleTree } from './sample-tree.ts';
 import {
   assertBelowLocalEnsembleLimit,
@@ -48,18 +48,18 @@ export type LocalServerAction =
   'startServer' | 'stopServer' | 'killServer' | 'restartServer' | 'pauseServer' | 'resumeServer';
 
 export interface LocalEnsembleService {
-  list(): Promise<LocalEnsembleInfo[]>;
+  list(): Promise<LocalEnsembleStatus[]>;
   /** @param seed Writes initial data into the ensemble's directory before its first start. */
-  create(options: LocalEnsembleOptions, seed?: (dir: string) => Promise<void>): Promise<LocalEnsembleInfo>;
-  findApache(zookeeper: string | null): Promise<ApacheInstallationInfo>;
-  setKeepRunning(labId: string, stays: boolean): Promise<LocalEnsembleInfo>;
-  setEngine(labId: string, engine: LocalServerEngineName, zookeeper: string | null): Promise<LocalEnsembleInfo>;
+  create(options: LocalEnsembleOptions, seed?: (dir: string) => Promise<void>): Promise<LocalEnsembleStatus>;
+  findApache(zookeeper: string | null): Promise<ApacheInstallationSearchReport>;
+  setKeepRunning(labId: string, stays: boolean): Promise<LocalEnsembleStatus>;
+  setEngine(labId: string, engine: LocalServerEngineName, zookeeper: string | null): Promise<LocalEnsembleStatus>;
   files(labId: string, serverId: number): Promise<LocalServerConfigAndLog>;
-  start(labId: string): Promise<LocalEnsembleInfo>;
-  stop(labId: string): Promise<LocalEnsembleInfo>;
-  runServerAction(action: LocalServerAction, labId: string, serverId: number): Promise<LocalEnsembleInfo>;
+  start(labId: string): Promise<LocalEnsembleStatus>;
+  stop(labId: string): Promise<LocalEnsembleStatus>;
+  runServerAction(action: LocalServerAction, labId: string, serverId: number): Promise<LocalEnsembleStatus>;
   remove(labId: string, typedName: string): Promise<void>;
-  watch(on: boolean, caller: Caller): void;
+  watch(on: boolean, caller: CallingRenderer): void;
   /** Stops all servers except those set to keep running. Called when the app exits. */
   stopAll(): Promise<void>;
   /** Emits an ensemble's profile id when one of its servers starts, exits or changes its role. */
@@ -77,11 +77,11 @@ export interface LocalEnsembleService {
 export const LOCAL_ENSEMBLE_SERVICE_KEY = new ServiceKey<LocalEnsembleService>('local ensembles');
 
 export interface LocalEnsembleDeps extends LocalClientDeps {
-  readonly ports: PlatformPorts & LocalEnsemblePlatformDeps;
-  readonly askServer: ServerCommandSender;
+  readonly ports: PlatformAdapters & LocalEnsemblePlatformDeps;
+  readonly askServer: MonitoringCommandSender;
   readonly profiles: ProfilesService;
-  readonly notices: NoticeService;
-  readonly emit: EmitEvent;
+  readonly notices: UserNotificationService;
+  readonly emit: ServiceEventEmitFn;
   /** Called before the profile of an ensemble is removed. */
   readonly closeConnections: (profileId: string) => Promise<void>;
   /** Called before an ensemble's profile is updated, if the Lab may have added or removed servers. */
@@ -105,7 +105,7 @@ class EnsembleManager implements LocalEnsembleService {
   readonly #entries = new Map<string, Promise<EnsembleEntry>>();
   /** The ensembles from `#entries` that have finished loading. */
   readonly #loaded = new Set<EnsembleEntry>();
-  readonly #poll: RolePoller;
+  readonly #poll: ServerRolePoller;
   readonly moved = new Emitter<string>();
   #controller = NOOP_ENSEMBLE_CONTROLLER;
   readonly isInLab = (labId: string): boolean => this.#controller.has(labId);
@@ -115,16 +115,16 @@ class EnsembleManager implements LocalEnsembleService {
   constructor(deps: LocalEnsembleDeps) {
     this.#deps = deps;
     this.#document = openLocalEnsembleListDocument(deps.ports, deps.notices);
-    this.#poll = createRolePoller(deps.ports.clock, () => [...this.#loaded].map(({ run }) => run));
+    this.#poll = createServerRolePoller(deps.ports.clock, () => [...this.#loaded].map(({ run }) => run));
   }
 
-  async list(): Promise<LocalEnsembleInfo[]> {
+  async list(): Promise<LocalEnsembleStatus[]> {
     return Promise.all(
       (await this.#document.get()).servers.map(async (stored) => this.#describe(await this.#load(stored))),
     );
   }
 
-  async create(options: LocalEnsembleOptions, seed?: (dir: string) => Promise<void>): Promise<LocalEnsembleInfo> {
+  async create(options: LocalEnsembleOptions, seed?: (dir: string) => Promise<void>): Promise<LocalEnsembleStatus> {
     const { ports } = this.#deps;
     const { name, servers: voters, observers, clientPort, engine, stays, sampleTree } = options;
     if (voters === 1 && observers > 0)
@@ -153,18 +153,22 @@ class EnsembleManager implements LocalEnsembleService {
     return this.#start(entry, sampleTree ? (signal) => this.#writeSample(entry.run, signal) : null);
   }
 
-  findApache(zookeeper: string | null): Promise<ApacheInstallationInfo> {
+  findApache(zookeeper: string | null): Promise<ApacheInstallationSearchReport> {
     return this.#deps.ports.localServers.findApache(zookeeper);
   }
 
-  async setKeepRunning(labId: string, stays: boolean): Promise<LocalEnsembleInfo> {
+  async setKeepRunning(labId: string, stays: boolean): Promise<LocalEnsembleStatus> {
     const entry = await this.#find(labId);
     await this.#store(entry, { stays });
     entry.run.setKeepRunning(stays && !this.#controller.has(labId));
     return this.#publish(entry);
   }
 
-  async setEngine(labId: string, engine: LocalServerEngineName, zookeeper: string | null): Promise<LocalEnsembleInfo> {
+  async setEngine(
+    labId: string,
+    engine: LocalServerEngineName,
+    zookeeper: string | null,
+  ): Promise<LocalEnsembleStatus> {
     const entry = await this.#find(labId);
     const chosen = await this.#checkEngine(engine, zookeeper);
     if (entry.run.isActive) throw new UsageError('LabRuns', 'its servers run: stop them first');
@@ -176,17 +180,17 @@ class EnsembleManager implements LocalEnsembleService {
     return this.#deps.ports.localServers.files((await this.#find(labId)).stored.dir, serverId);
   }
 
-  async start(labId: string): Promise<LocalEnsembleInfo> {
+  async start(labId: string): Promise<LocalEnsembleStatus> {
     return this.#start(await this.#find(labId), null);
   }
 
-  async stop(labId: string): Promise<LocalEnsembleInfo> {
+  async stop(labId: string): Promise<LocalEnsembleStatus> {
     const entry = await this.#find(labId);
     await this.#stop(entry);
     return this.#describe(entry);
   }
 
-  async runServerAction(action: LocalServerAction, labId: string, serverId: number): Promise<LocalEnsembleInfo> {
+  async runServerAction(action: LocalServerAction, labId: string, serverId: number): Promise<LocalEnsembleStatus> {
     const entry = await this.#find(labId);
     await entry.run[action](serverId);
     await this.#syncProfile(entry);
@@ -220,7 +224,7 @@ class EnsembleManager implements LocalEnsembleService {
     await profiles.remove(profileId);
   }
 
-  watch(on: boolean, caller: Caller): void {
+  watch(on: boolean, caller: CallingRenderer): void {
     this.#poll.watch(on, caller);
   }
 
@@ -314,7 +318,7 @@ class EnsembleManager implements LocalEnsembleService {
     this.moved.emit(entry.stored.profileId);
   }
 
-  async #start(entry: EnsembleEntry, writeInitialData: InitialDataWriter | null): Promise<LocalEnsembleInfo> {
+  async #start(entry: EnsembleEntry, writeInitialData: InitialDataWriter | null): Promise<LocalEnsembleStatus> {
     await entry.run.start(writeInitialData);
     this.#startClients(entry);
     await this.#syncProfile(entry);
@@ -350,11 +354,11 @@ class EnsembleManager implements LocalEnsembleService {
     entry.stored = { ...entry.stored, ...change };
   }
 
-  #describe(entry: EnsembleEntry): LocalEnsembleInfo {
+  #describe(entry: EnsembleEntry): LocalEnsembleStatus {
     return { ...toEnsembleInfo(entry), ...(this.#controller.has(entry.stored.labId) && { onStage: true }) };
   }
 
-  #publish(entry: EnsembleEntry): LocalEnsembleInfo {
+  #publish(entry: EnsembleEntry): LocalEnsembleStatus {
     this.#onChanged(entry, false);
     return this.#describe(entry);
   }
@@ -389,6 +393,6 @@ class EnsembleManager implements LocalEnsembleService {
 function toEnsembleInfo({
   stored: { labId, name, dir, profileId, engine, zookeeper, stays, clients },
   run,
-}: EnsembleEntry): LocalEnsembleInfo {
+}: EnsembleEntry): LocalEnsembleStatus {
   return { labId, name, engine, zookeeper, stays, clients, dataDir: dir, profileId, ...run.getStatus() };
 }

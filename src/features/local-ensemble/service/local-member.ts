@@ -3,11 +3,11 @@
  * process exits although this app did not stop it.
  */
 
-import type { LocalEnsembleInfo, LocalServerInfo } from '../contract.ts';
+import type { LocalEnsembleStatus, LocalServerStatus } from '../contract.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import { parseSrvr } from '../../../app/service/cluster/parse-srvr.ts';
 import { createFailure, toFailure } from '../../../app/service/failure.ts';
-import type { ServerCommandSender } from '../../../app/service/ports.ts';
+import type { MonitoringCommandSender } from '../../../app/service/ports.ts';
 import type {
   LocalServerExit,
   LocalServerConfig,
@@ -19,13 +19,13 @@ import { describeServerExit } from './exit-reason.ts';
 
 const REPLY_TIMEOUT_MS = 1_000;
 
-type ReportedState = Pick<LocalServerInfo, 'role' | 'zxid'>;
+type ReportedState = Pick<LocalServerStatus, 'role' | 'zxid'>;
 
 const NO_REPORT: ReportedState = { role: null, zxid: null };
 
 export interface LocalEnsembleMemberDeps {
   readonly localServers: LocalServerManager;
-  readonly askServer: ServerCommandSender;
+  readonly askServer: MonitoringCommandSender;
   readonly dir: string;
   readonly getStartOptions: () => LocalServerStartOptions;
   /**
@@ -33,7 +33,7 @@ export interface LocalEnsembleMemberDeps {
    *
    * @param previousRole The server's role before the change.
    */
-  readonly changed: (member: LocalEnsembleMember, previousRole: LocalServerInfo['role']) => void;
+  readonly changed: (member: LocalEnsembleMember, previousRole: LocalServerStatus['role']) => void;
 }
 
 export class LocalEnsembleMember {
@@ -41,8 +41,8 @@ export class LocalEnsembleMember {
   readonly observer: boolean;
   readonly #deps: LocalEnsembleMemberDeps;
   #clientPort: number;
-  #state: LocalServerInfo['state'] = 'stopped';
-  #failure: LocalEnsembleInfo['failure'] = null;
+  #state: LocalServerStatus['state'] = 'stopped';
+  #failure: LocalEnsembleStatus['failure'] = null;
   #process: LocalServerProcess | null = null;
   #starting: Promise<void> | null = null;
   /** Set once the process is being terminated deliberately, so that its exit is not treated as a failure. */
@@ -56,7 +56,7 @@ export class LocalEnsembleMember {
     this.#clientPort = clientPort;
   }
 
-  get state(): LocalServerInfo['state'] {
+  get state(): LocalServerStatus['state'] {
     return this.#state;
   }
 
@@ -64,15 +64,15 @@ export class LocalEnsembleMember {
     return this.#clientPort;
   }
 
-  get failure(): LocalEnsembleInfo['failure'] {
+  get failure(): LocalEnsembleStatus['failure'] {
     return this.#failure;
   }
 
-  get role(): LocalServerInfo['role'] {
+  get role(): LocalServerStatus['role'] {
     return this.#reported.role;
   }
 
-  getStatus(): LocalServerInfo {
+  getStatus(): LocalServerStatus {
     return {
       id: this.id,
       observer: this.observer,
@@ -172,7 +172,7 @@ export class LocalEnsembleMember {
     if (process === null || this.#state !== 'running') return false;
     const reported = await this.#querySrvr(process.clientPort);
     // Discard the reply if the process exited, was paused or was replaced in the meantime.
-    if (this.#process !== process || this.#state !== ('running' as LocalServerInfo['state'])) return false;
+    if (this.#process !== process || this.#state !== ('running' as LocalServerStatus['state'])) return false;
     const { role, zxid } = this.#reported;
     this.#reported = reported;
     return reported.role !== role || reported.zxid !== zxid;
@@ -232,7 +232,7 @@ export class LocalEnsembleMember {
     if (this.#process !== null) this.#setState(state, null);
   }
 
-  #setState(state: LocalServerInfo['state'], failure: LocalEnsembleInfo['failure']): void {
+  #setState(state: LocalServerStatus['state'], failure: LocalEnsembleStatus['failure']): void {
     const previousRole = this.#reported.role;
     this.#state = state;
     this.#failure = failure;

@@ -1,6 +1,6 @@
 /** The interfaces through which the local ensemble service uses processes and files. */
 
-import type { ApacheInstallationInfo, LocalServerEngineName, LocalServerConfigAndLog } from '../contract.ts';
+import type { ApacheInstallationSearchReport, LocalServerEngineName, LocalServerConfigAndLog } from '../contract.ts';
 
 export interface LocalServerExit {
   readonly code: number | null;
@@ -114,7 +114,7 @@ export interface LocalServerManager {
   /** Returns a server's files for display. @throws UsageError `LocalServerFailed` if they cannot be read. */
   files(dir: string, id: number): Promise<LocalServerConfigAndLog>;
   /** Locates Apache ZooKeeper and Java. @param zookeeper If not null, only this folder is searched. */
-  findApache(zookeeper: string | null): Promise<ApacheInstallationInfo>;
+  findApache(zookeeper: string | null): Promise<ApacheInstallationSearchReport>;
   /**
    * Deletes an ensemble directory.
    *

@@ -4,8 +4,8 @@
  * slow, and runs only while a view shows the servers. Polls never overlap.
  */
 
-import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
-import type { Caller } from '../../../app/service/context.ts';
+import type { CancelTimerFn, Clock } from '../../../core/base/clock.ts';
+import type { CallingRenderer } from '../../../app/service/context.ts';
 
 /** The poll interval during a leader election. */
 const FAST_POLL_MS = 150;
@@ -13,39 +13,42 @@ const FAST_POLL_MS = 150;
 const MAX_FAST_POLLING_MS = 15_000;
 const SLOW_POLL_MS = 2_000;
 
-export interface RolePollTarget {
+export interface EnsembleToPollForRoles {
   readonly isActive: boolean;
   readonly isUnsettled: boolean;
   pollRoles(): Promise<unknown>;
 }
 
-export interface RolePoller {
-  watch(on: boolean, caller: Caller): void;
+export interface ServerRolePoller {
+  watch(on: boolean, caller: CallingRenderer): void;
   /** Reports that a server has started, exited or changed its role. */
   notifyChange(): void;
   stop(): void;
 }
 
 /** @param getTargets Returns all ensembles that may need polling. */
-export function createRolePoller(clock: Clock, getTargets: () => readonly RolePollTarget[]): RolePoller {
+export function createServerRolePoller(
+  clock: Clock,
+  getTargets: () => readonly EnsembleToPollForRoles[],
+): ServerRolePoller {
   return new TimerRolePoller(clock, getTargets);
 }
 
-class TimerRolePoller implements RolePoller {
+class TimerRolePoller implements ServerRolePoller {
   readonly #clock: Clock;
-  readonly #getTargets: () => readonly RolePollTarget[];
-  readonly #callers = new Map<Caller, () => void>();
-  #timer: CancelTimer | null = null;
+  readonly #getTargets: () => readonly EnsembleToPollForRoles[];
+  readonly #callers = new Map<CallingRenderer, () => void>();
+  #timer: CancelTimerFn | null = null;
   #isPolling = false;
   #stopped = false;
   #lastChangeMs = Number.NEGATIVE_INFINITY;
 
-  constructor(clock: Clock, getTargets: () => readonly RolePollTarget[]) {
+  constructor(clock: Clock, getTargets: () => readonly EnsembleToPollForRoles[]) {
     this.#clock = clock;
     this.#getTargets = getTargets;
   }
 
-  watch(on: boolean, caller: Caller): void {
+  watch(on: boolean, caller: CallingRenderer): void {
     this.#callers.get(caller)?.();
     this.#callers.delete(caller);
     if (on) {

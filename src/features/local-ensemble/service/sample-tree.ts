@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { fromHex } from '../../../core/base/bytes.ts';
 import { encodeUtf8 } from '../../../core/base/utf8.ts';
-import { errorMessage } from '../../../core/base/error-info.ts';
+import { getErrorMessage } from '../../../core/base/error-info.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { znodeExists } from '../../../core/client/znode-existence.ts';
 import { OPEN_ACL, parsePerms, type Acl } from '../../../core/model/acl.ts';
@@ -131,7 +131,7 @@ function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
-    throw createParseError(errorMessage(error));
+    throw createParseError(getErrorMessage(error));
   }
 }
 

@@ -7,9 +7,9 @@ import * as v from 'valibot';
 import { LOCAL_SERVER_ENGINES } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { openStoredDocument, type StoredDocument } from '../../../app/service/shell/documents.ts';
-import type { NoticeService } from '../../../app/service/shell/notices.ts';
+import type { UserNotificationService } from '../../../app/service/shell/notices.ts';
 import type { LocalServerStartOptions, LocalEnsemblePlatformDeps } from './ports.ts';
-import type { PlatformPorts } from '../../../app/service/ports.ts';
+import type { PlatformAdapters } from '../../../app/service/ports.ts';
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
 import { formatLocalConnectString } from './first-write.ts';
 import { upsertLocalEnsembleProfile } from './local-profile.ts';
@@ -36,7 +36,10 @@ const DocumentSchema = v.object({ servers: v.array(StoredEnsembleSchema) });
 export type StoredLocalEnsemble = v.InferOutput<typeof StoredEnsembleSchema>;
 export type LocalEnsembleListDocument = StoredDocument<v.InferOutput<typeof DocumentSchema>>;
 
-export function openLocalEnsembleListDocument(ports: PlatformPorts, notices: NoticeService): LocalEnsembleListDocument {
+export function openLocalEnsembleListDocument(
+  ports: PlatformAdapters,
+  notices: UserNotificationService,
+): LocalEnsembleListDocument {
   return openStoredDocument(ports.openStore('lab'), notices, {
     title: 'local servers',
     version: DOCUMENT_VERSION,
@@ -55,7 +58,7 @@ export async function saveNewEnsemble(
   {
     ports,
     profiles,
-  }: { readonly ports: PlatformPorts & LocalEnsemblePlatformDeps; readonly profiles: ProfilesService },
+  }: { readonly ports: PlatformAdapters & LocalEnsemblePlatformDeps; readonly profiles: ProfilesService },
   document: LocalEnsembleListDocument,
   created: StoredLocalEnsemble,
 ): Promise<StoredLocalEnsemble> {

@@ -4,7 +4,7 @@
  */
 import { Cog, Ellipsis, FolderOpen, FolderSearch, Link2, Pin, Play, Square, Trash2, X } from '@lucide/vue';
 import { computed } from 'vue';
-import type { LocalEnsembleInfo } from '../contract.ts';
+import type { LocalEnsembleStatus } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
 import { useEnsembleStatusStore } from '../../../app/view/stores/status-store.ts';
@@ -17,7 +17,7 @@ import HealthSummaryLine from '../../../app/view/components/status/HealthSummary
 import LocalServerFailureNote from './LocalServerFailureNote.vue';
 import LocalServerRow from './LocalServerRow.vue';
 
-const { lab } = defineProps<{ lab: LocalEnsembleInfo }>();
+const { lab } = defineProps<{ lab: LocalEnsembleStatus }>();
 const emit = defineEmits<{
   open: [];
   start: [];

@@ -5,7 +5,7 @@
  */
 import { Play, Plus, SlidersHorizontal, Waypoints } from '@lucide/vue';
 import { computed, onBeforeUnmount, onMounted, ref, shallowRef, watch } from 'vue';
-import type { LocalEnsembleInfo, LocalEnsembleOptions } from '../contract.ts';
+import type { LocalEnsembleStatus, LocalEnsembleOptions } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { toUiFailure } from '../../../app/view/stores/backend.ts';
@@ -31,9 +31,9 @@ const copy = useCopyToClipboard();
 const store = useLocalEnsemblesStore();
 const toasts = useToastsStore();
 const workbench = useWorkbenchStore();
-const ensembleToStop = ref<LocalEnsembleInfo | null>(null);
-const ensembleToRemove = ref<LocalEnsembleInfo | null>(null);
-const ensembleToSwitch = ref<LocalEnsembleInfo | null>(null);
+const ensembleToStop = ref<LocalEnsembleStatus | null>(null);
+const ensembleToRemove = ref<LocalEnsembleStatus | null>(null);
+const ensembleToSwitch = ref<LocalEnsembleStatus | null>(null);
 /** The initial server count for the options dialog, or null while the dialog is closed. */
 const dialogServerCount = ref<number | null>(asksAtOnce ? DEFAULT_LOCAL_ENSEMBLE_OPTIONS.servers : null);
 const createFailure = shallowRef<Failure | null>(null);
@@ -52,7 +52,7 @@ async function runOrShowError(failureTitle: string, work: () => Promise<unknown>
 }
 
 /** Starts an ensemble. Failures that the list already shows are not repeated in a toast. */
-async function start({ labId }: LocalEnsembleInfo): Promise<void> {
+async function start({ labId }: LocalEnsembleStatus): Promise<void> {
   await runOrShowError(t('localEnsemble.startFailed'), () =>
     store.startEnsemble(labId).catch((thrown: unknown) => {
       if (!isErrorShownInServerList(thrown)) throw thrown;

@@ -2,12 +2,12 @@
 /** Shows the start-up of a local ensemble as a checklist of steps. */
 import { Circle, CircleCheck } from '@lucide/vue';
 import { computed } from 'vue';
-import type { LocalEnsembleInfo } from '../contract.ts';
+import type { LocalEnsembleStatus } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import EmptyState from '../../../app/view/components/base/EmptyState.vue';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
 
-const { lab } = defineProps<{ lab: LocalEnsembleInfo }>();
+const { lab } = defineProps<{ lab: LocalEnsembleStatus }>();
 const { t, count } = useText();
 
 const steps = computed(() => {

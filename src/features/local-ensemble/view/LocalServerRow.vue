@@ -2,7 +2,7 @@
 /** Shows one server of a local ensemble with its state, client port and menu. */
 import { Crown, Ellipsis } from '@lucide/vue';
 import { computed } from 'vue';
-import type { LocalEnsembleInfo, LocalServerInfo } from '../contract.ts';
+import type { LocalEnsembleStatus, LocalServerStatus } from '../contract.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import Badge from '../../../app/view/components/base/Badge.vue';
@@ -11,7 +11,7 @@ import DropdownMenu from '../../../app/view/components/base/DropdownMenu.vue';
 import LocalServerFailureNote from './LocalServerFailureNote.vue';
 import { useLocalServerMenu } from './use-server-menu.ts';
 
-const { lab, server } = defineProps<{ lab: LocalEnsembleInfo; server: LocalServerInfo }>();
+const { lab, server } = defineProps<{ lab: LocalEnsembleStatus; server: LocalServerStatus }>();
 const { t } = useText();
 const buildServerMenu = useLocalServerMenu(true);
 const menu = computed(() => buildServerMenu(lab, server));

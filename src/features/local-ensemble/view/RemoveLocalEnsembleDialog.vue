@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Deletes a local ensemble and its data after the user has typed its name. */
 import { computed, ref, useTemplateRef, watch } from 'vue';
-import type { LocalEnsembleInfo } from '../contract.ts';
+import type { LocalEnsembleStatus } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useLocalEnsemblesStore } from './store.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
@@ -11,7 +11,7 @@ import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
 import { useAsyncActionState } from '../../../app/view/components/base/use-attempt.ts';
 
-const { lab } = defineProps<{ lab: LocalEnsembleInfo }>();
+const { lab } = defineProps<{ lab: LocalEnsembleStatus }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const store = useLocalEnsemblesStore();

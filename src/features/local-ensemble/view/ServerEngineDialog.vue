@@ -4,7 +4,7 @@
  * data files stay the same.
  */
 import { computed, ref } from 'vue';
-import type { LocalServerEngineName, LocalEnsembleInfo } from '../contract.ts';
+import type { LocalServerEngineName, LocalEnsembleStatus } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useLocalEnsemblesStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
@@ -13,7 +13,7 @@ import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import { useAsyncActionState } from '../../../app/view/components/base/use-attempt.ts';
 import ServerEnginePicker from './ServerEnginePicker.vue';
 
-const { lab } = defineProps<{ lab: LocalEnsembleInfo }>();
+const { lab } = defineProps<{ lab: LocalEnsembleStatus }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const store = useLocalEnsemblesStore();

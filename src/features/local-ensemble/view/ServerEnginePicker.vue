@@ -5,7 +5,7 @@
  */
 import { CircleCheck, CircleX } from '@lucide/vue';
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
-import type { ApacheInstallationInfo, LocalServerEngineName } from '../contract.ts';
+import type { ApacheInstallationSearchReport, LocalServerEngineName } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { toUiFailure } from '../../../app/view/stores/backend.ts';
@@ -25,7 +25,7 @@ const { t } = useText();
 const store = useLocalEnsemblesStore();
 
 const DETECT_DEBOUNCE_MS = 250;
-const installation = shallowRef<ApacheInstallationInfo | null>(null);
+const installation = shallowRef<ApacheInstallationSearchReport | null>(null);
 const failure = shallowRef<Failure | null>(null);
 const detecting = ref<boolean>(false);
 const ready = computed(

@@ -1,7 +1,7 @@
 /** Provides the state of a connection's local servers, and an action that starts them, to the banner above the tree. */
 
 import type { ConnectionState } from '../../../app/contract/connections.ts';
-import type { AppManagedServers } from '../../../app/view/components/workbench/extensions.ts';
+import type { AppManagedServerStatus } from '../../../app/view/components/workbench/extensions.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useLocalEnsemblesStore } from './store.ts';
@@ -18,7 +18,7 @@ async function startServers(ensembleId: string): Promise<void> {
   }
 }
 
-export function findLocalServersForConnection(connection: ConnectionState): AppManagedServers | undefined {
+export function findLocalServersForConnection(connection: ConnectionState): AppManagedServerStatus | undefined {
   const { t } = useText();
   const ensemble = useLocalEnsemblesStore().ensembles.find(({ profileId }) => profileId === connection.profileId);
   if (ensemble === undefined) return undefined;

@@ -12,7 +12,7 @@ import { findLocalServersForConnection } from './managed-servers.ts';
 import LocalServerFilesDialog from './LocalServerFilesDialog.vue';
 import { useLocalEnsemblesStore } from './store.ts';
 import { useLocalServerControls } from './use-server-controls.ts';
-import { useLocalEnsembleStartPageSection } from './use-start-section.ts';
+import { useStartPageSectionForLocalEnsembles } from './use-start-section.ts';
 import './messages.ts';
 
 declare module '../../../app/view/base/commands.ts' {
@@ -36,5 +36,5 @@ registerCommand('startLocalServer', { title: 'localEnsemble.command.startLocalSe
 registerDialog('serverFiles', ({ labId, serverId }) => bindComponentProps(LocalServerFilesDialog, { labId, serverId }));
 
 appStartHooks.add(() => useLocalEnsemblesStore().start());
-startPageSections.add(useLocalEnsembleStartPageSection);
+startPageSections.add(useStartPageSectionForLocalEnsembles);
 managedServerProviders.add(findLocalServersForConnection);

@@ -3,18 +3,18 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
 import type {
-  ApacheInstallationInfo,
+  ApacheInstallationSearchReport,
   LocalServerEngineName,
-  LocalEnsembleInfo,
+  LocalEnsembleStatus,
   LocalServerConfigAndLog,
   LocalEnsembleOptions,
-  LocalServerInfo,
+  LocalServerStatus,
 } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { getBackend, toUiFailure } from '../../../app/view/stores/backend.ts';
 import { DEFAULT_WORKBENCH_LAYOUT, loadWorkbenchLayout, saveWorkbenchLayout } from '../../../app/view/stores/layout.ts';
-import { deleteMapRefEntry, setMapRefEntry } from '../../../app/view/stores/map-ref.ts';
-import { useRolePolling } from './use-role-polling.ts';
+import { deleteFromMapRef, setInMapRef } from '../../../app/view/stores/map-ref.ts';
+import { useServerRolePolling } from './use-role-polling.ts';
 
 /** The default options, used by the buttons that create a local ensemble with one click. */
 export const DEFAULT_LOCAL_ENSEMBLE_OPTIONS: LocalEnsembleOptions = {
@@ -47,7 +47,7 @@ const ensembleQueries = {
    * @param zookeeper The directory that the user selected, or null to detect it.
    * @throws ApiError
    */
-  findApache: (zookeeper: string | null): Promise<ApacheInstallationInfo> =>
+  findApache: (zookeeper: string | null): Promise<ApacheInstallationSearchReport> =>
     getBackend().call('localEnsemble.findApache', { zookeeper }),
   /**
    * Reads a server's log and configuration.
@@ -60,7 +60,7 @@ const ensembleQueries = {
 
 /** Creates the backend actions for local ensembles. An action that changes an ensemble also stores its new state. */
 function createEnsembleActions(
-  storeEnsemble: (ensemble: LocalEnsembleInfo) => LocalEnsembleInfo,
+  storeEnsemble: (ensemble: LocalEnsembleStatus) => LocalEnsembleStatus,
   removeEnsemble: (ensembleId: string) => void,
 ) {
   return {
@@ -69,14 +69,14 @@ function createEnsembleActions(
      *
      * @throws ApiError
      */
-    startEnsemble: async (ensembleId: string): Promise<LocalEnsembleInfo> =>
+    startEnsemble: async (ensembleId: string): Promise<LocalEnsembleStatus> =>
       storeEnsemble(await getBackend().call('localEnsemble.start', { labId: ensembleId })),
     /**
      * Stops the ensemble.
      *
      * @throws ApiError
      */
-    stop: async (ensembleId: string): Promise<LocalEnsembleInfo> =>
+    stop: async (ensembleId: string): Promise<LocalEnsembleStatus> =>
       storeEnsemble(await getBackend().call('localEnsemble.stop', { labId: ensembleId })),
     /**
      * Starts, stops, kills, restarts, pauses or resumes one server.
@@ -87,14 +87,14 @@ function createEnsembleActions(
       action: LocalServerAction,
       ensembleId: string,
       serverId: number,
-    ): Promise<LocalEnsembleInfo> =>
+    ): Promise<LocalEnsembleStatus> =>
       storeEnsemble(await getBackend().call(`localEnsemble.${action}`, { labId: ensembleId, serverId })),
     /**
      * Sets whether the servers keep running after the app exits.
      *
      * @throws ApiError
      */
-    setKeepRunning: async (ensembleId: string, stays: boolean): Promise<LocalEnsembleInfo> =>
+    setKeepRunning: async (ensembleId: string, stays: boolean): Promise<LocalEnsembleStatus> =>
       storeEnsemble(await getBackend().call('localEnsemble.setStays', { labId: ensembleId, stays })),
     /**
      * Sets the server implementation.
@@ -106,7 +106,7 @@ function createEnsembleActions(
       ensembleId: string,
       engine: LocalServerEngineName,
       zookeeper: string | null,
-    ): Promise<LocalEnsembleInfo> =>
+    ): Promise<LocalEnsembleStatus> =>
       storeEnsemble(await getBackend().call('localEnsemble.setEngine', { labId: ensembleId, engine, zookeeper })),
     /**
      * Deletes the ensemble and its data.
@@ -125,7 +125,7 @@ function createEnsembleActions(
  * For an ensemble with the sample znodes, opens the `/readme` znode in a tab next to the Overview. Does nothing if the
  * user already has a saved tab layout.
  */
-function addReadmeTab({ clients, profileId }: LocalEnsembleInfo): void {
+function addReadmeTab({ clients, profileId }: LocalEnsembleStatus): void {
   if (clients !== true || profileId === '' || loadWorkbenchLayout(profileId) !== DEFAULT_WORKBENCH_LAYOUT) return;
   saveWorkbenchLayout(profileId, {
     ...DEFAULT_WORKBENCH_LAYOUT,
@@ -140,7 +140,7 @@ function addReadmeTab({ clients, profileId }: LocalEnsembleInfo): void {
  *
  * @param base The default name in the user's language.
  */
-function findUnusedName(ensembles: readonly LocalEnsembleInfo[], base: string): string {
+function findUnusedName(ensembles: readonly LocalEnsembleStatus[], base: string): string {
   const taken = new Set(ensembles.map(({ name }) => name));
   for (let number = 1; ; number++) {
     const name = number === 1 ? base : `${base} ${number}`;
@@ -149,8 +149,8 @@ function findUnusedName(ensembles: readonly LocalEnsembleInfo[], base: string): 
 }
 
 interface LocalServerMatch {
-  readonly ensemble: LocalEnsembleInfo;
-  readonly server: LocalServerInfo;
+  readonly ensemble: LocalEnsembleStatus;
+  readonly server: LocalServerStatus;
 }
 
 /**
@@ -159,7 +159,7 @@ interface LocalServerMatch {
  * @param address The address as `host:port`.
  */
 function findServer(
-  ensembles: readonly LocalEnsembleInfo[],
+  ensembles: readonly LocalEnsembleStatus[],
   profileId: string,
   address: string,
 ): LocalServerMatch | null {
@@ -170,20 +170,20 @@ function findServer(
 
 export const useLocalEnsemblesStore = defineStore('lab', () => {
   const { t } = useText();
-  const byId = shallowRef<ReadonlyMap<string, LocalEnsembleInfo>>(new Map());
+  const byId = shallowRef<ReadonlyMap<string, LocalEnsembleStatus>>(new Map());
   const ensembles = computed(() => [...byId.value.values()]);
   /** The options of the ensemble that is being created, or null. */
   const creating = shallowRef<LocalEnsembleOptions | null>(null);
-  const { subscribe, unsubscribe, resubscribeOnReconnect } = useRolePolling();
+  const { subscribe, unsubscribe, resubscribeOnReconnect } = useServerRolePolling();
 
-  function storeEnsemble(ensemble: LocalEnsembleInfo): LocalEnsembleInfo {
+  function storeEnsemble(ensemble: LocalEnsembleStatus): LocalEnsembleStatus {
     if (!byId.value.has(ensemble.labId)) addReadmeTab(ensemble);
-    setMapRefEntry(byId, ensemble.labId, ensemble);
+    setInMapRef(byId, ensemble.labId, ensemble);
     return ensemble;
   }
 
   function removeEnsemble(ensembleId: string): void {
-    deleteMapRefEntry(byId, ensembleId);
+    deleteFromMapRef(byId, ensembleId);
   }
 
   /**
@@ -204,7 +204,7 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
    * @param options If the name is null, an unused name is generated.
    * @throws ApiError
    */
-  async function create(options: LocalEnsembleOptions): Promise<LocalEnsembleInfo> {
+  async function create(options: LocalEnsembleOptions): Promise<LocalEnsembleStatus> {
     creating.value = options;
     const nameKey = options.servers === 1 ? 'localEnsemble.serverName' : 'localEnsemble.ensembleName';
     const name = options.name ?? findUnusedName(ensembles.value, t(nameKey));

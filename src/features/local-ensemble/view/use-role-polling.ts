@@ -11,7 +11,7 @@ function setRolePolling(on: boolean): void {
     .catch(() => undefined);
 }
 
-export function useRolePolling() {
+export function useServerRolePolling() {
   let subscriberCount = 0;
 
   /** Makes the backend poll the server roles until `unsubscribe` is called. */

@@ -2,7 +2,7 @@
 
 import type { ServerControlsFinder } from '../../../app/view/components/panels/server-controls.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import type { LocalServerInfo } from '../contract.ts';
+import type { LocalServerStatus } from '../contract.ts';
 import { useLocalEnsemblesStore } from './store.ts';
 import { useLocalServerMenu } from './use-server-menu.ts';
 
@@ -11,7 +11,7 @@ export function useLocalServerControls(): ServerControlsFinder {
   const store = useLocalEnsemblesStore();
   const buildServerMenu = useLocalServerMenu(false);
 
-  function explainDown({ state, failure }: LocalServerInfo): string | null {
+  function explainDown({ state, failure }: LocalServerStatus): string | null {
     if (state === 'running') return null;
     const reason = failure?.reason;
     const failureText = reason === undefined || state !== 'failed' ? undefined : any(reason.key, reason.params);

@@ -1,7 +1,7 @@
 /** Builds the action menu of a local server. The start page and the cluster panel share it. */
 
 import { FileText, Pause, Play, RotateCw, Square, OctagonX } from '@lucide/vue';
-import type { LocalEnsembleInfo, LocalServerInfo } from '../contract.ts';
+import type { LocalEnsembleStatus, LocalServerStatus } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
@@ -12,10 +12,10 @@ import type { MenuItem } from '../../../app/view/components/base/menu-item.ts';
 /** Creates the handler of a menu item. `failureTitle` is shown when the action fails. */
 type HandlerFactory = (action: LocalServerAction, failureTitle: string) => () => void;
 
-const isAlive = (state: LocalServerInfo['state']): boolean => state === 'running' || state === 'paused';
+const isAlive = (state: LocalServerStatus['state']): boolean => state === 'running' || state === 'paused';
 
 /** Creates the items that start, stop and restart the server gracefully. */
-function createLifecycleItems(state: LocalServerInfo['state'], run: HandlerFactory): MenuItem[] {
+function createLifecycleItems(state: LocalServerStatus['state'], run: HandlerFactory): MenuItem[] {
   const { t } = useText();
   return [
     {
@@ -43,7 +43,7 @@ function createLifecycleItems(state: LocalServerInfo['state'], run: HandlerFacto
 }
 
 /** Creates the items that send a signal to the server's process. */
-function createSignalItems(state: LocalServerInfo['state'], run: HandlerFactory, isWindows: boolean): MenuItem[] {
+function createSignalItems(state: LocalServerStatus['state'], run: HandlerFactory, isWindows: boolean): MenuItem[] {
   const { t } = useText();
   const pause: MenuItem =
     state === 'paused'
@@ -81,7 +81,7 @@ function createSignalItems(state: LocalServerInfo['state'], run: HandlerFactory,
  */
 export function useLocalServerMenu(
   showsFailuresInline: boolean,
-): (lab: LocalEnsembleInfo, server: LocalServerInfo) => MenuItem[] {
+): (lab: LocalEnsembleStatus, server: LocalServerStatus) => MenuItem[] {
   const { t } = useText();
   const store = useLocalEnsemblesStore();
   const app = useAppStore();

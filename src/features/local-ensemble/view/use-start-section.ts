@@ -17,7 +17,7 @@ interface SectionInstance {
   ask(servers: number): void;
 }
 
-export function useLocalEnsembleStartPageSection(): ComputedRef<StartPageSection> {
+export function useStartPageSectionForLocalEnsembles(): ComputedRef<StartPageSection> {
   const { t } = useText();
   const app = useAppStore();
   const store = useLocalEnsemblesStore();

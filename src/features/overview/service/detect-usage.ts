@@ -9,11 +9,11 @@ import type { NodeReadResult } from '../../../app/contract/nodes.ts';
 import type { DetectedUsage } from '../contract.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import { joinPath, nodeName } from '../../../core/model/znode-path.ts';
+import { joinPath, getZnodeName } from '../../../core/model/znode-path.ts';
 import { recognizeRecipe } from '../../../core/recipes/recognize.ts';
 import { extractParticipantIdentity } from '../../../core/recipes/participant-identity.ts';
 import { RawChildNameList } from '../../../core/transfer/walk/name-list.ts';
-import type { NodeSource } from '../../../app/service/sources/node-source.ts';
+import type { ZnodeTreeSource } from '../../../app/service/sources/node-source.ts';
 import { findPathsInNamespaces } from '../../../app/core/discovery/namespaces.ts';
 import { PRODUCT_MARKER_PATHS, WELL_KNOWN_NODE_NAMES } from '../../../app/core/discovery/well-known.ts';
 
@@ -39,13 +39,13 @@ type OwnershipCheck = (path: string, holder: string) => Promise<boolean>;
 
 /** Reads znodes until MAX_READS requests have been sent. */
 class BoundedReader {
-  readonly #source: NodeSource;
+  readonly #source: ZnodeTreeSource;
   readonly #signal: CancelSignal;
   readonly isOwnedByProduct: OwnershipCheck;
   readonly unreadable: string[] = [];
   #remaining = MAX_READS;
 
-  constructor(source: NodeSource, signal: CancelSignal, isOwnedByProduct: OwnershipCheck) {
+  constructor(source: ZnodeTreeSource, signal: CancelSignal, isOwnedByProduct: OwnershipCheck) {
     this.isOwnedByProduct = isOwnedByProduct;
     this.#source = source;
     this.#signal = signal;
@@ -82,8 +82,8 @@ class BoundedReader {
  *
  * @throws Any error of the source except KeeperError.
  */
-export async function detectEnsembleUsage(
-  source: NodeSource,
+export async function detectEnsembleUseCases(
+  source: ZnodeTreeSource,
   signal: CancelSignal,
   isOwnedByProduct: OwnershipCheck = () => Promise.resolve(false),
 ): Promise<{ inhabitants: DetectedUsage[]; children: number; unreadable: string[] }> {
@@ -100,7 +100,9 @@ export async function detectEnsembleUsage(
   );
   for (const paths of [[...names].map((name) => `/${name}`), nested]) {
     for (const [kind, detect] of Object.entries(DETECTORS) as [keyof typeof WELL_KNOWN_NODE_NAMES, UsageDetector][]) {
-      for (const path of WELL_KNOWN_NODE_NAMES[kind].flatMap((name) => paths.filter((each) => nodeName(each) === name)))
+      for (const path of WELL_KNOWN_NODE_NAMES[kind].flatMap((name) =>
+        paths.filter((each) => getZnodeName(each) === name),
+      ))
         found.push(await detect(reader, path));
     }
   }

@@ -14,13 +14,13 @@ import { countServerSessions } from './store.ts';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
 import DropdownMenu from '../../../app/view/components/base/DropdownMenu.vue';
 import GlossaryTerm from '../../../app/view/components/base/GlossaryTerm.vue';
-import { useHealthText } from '../../../app/view/components/status/use-health-text.ts';
+import { useHealthTextFormatter } from '../../../app/view/components/status/use-health-text.ts';
 import { useLocalServerMenu } from '../../local-ensemble/view/use-server-menu.ts';
 
 const { server, profileId } = defineProps<{ server: ServerStatus; profileId: string }>();
 const { t, count } = useText();
 const { duration } = useFormat();
-const { explainFailure } = useHealthText();
+const { explainFailure } = useHealthTextFormatter();
 const ensembleStatus = useEnsembleStatusStore();
 const localEnsembles = useLocalEnsemblesStore();
 const buildServerMenu = useLocalServerMenu(false);

@@ -7,14 +7,14 @@ import { Copy } from '@lucide/vue';
 import { computed, onMounted, watch } from 'vue';
 import type { DetectedProduct } from '../../lenses/contract.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
-import { isInSubtree, parentPath } from '../../../core/model/znode-path.ts';
+import { isInSubtree, getParentPath } from '../../../core/model/znode-path.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useClusterStore } from '../../../app/view/stores/cluster.ts';
 import { useCommandsStore } from '../../../app/view/stores/commands.ts';
 import { useConfigurationStore } from '../../configuration/view/store.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import { isEntryLogGap, useFeedStore, type EventFeedEntry } from '../../../app/view/stores/feed.ts';
+import { isSequencedLogGap, useEventFeedStore, type EventFeedEntry } from '../../../app/view/stores/feed.ts';
 import { useEnsembleStatusStore } from '../../../app/view/stores/status-store.ts';
 import { toProductTabId, useLensesStore } from '../../lenses/view/store.ts';
 import { countConnectedSessions, useOverviewStore, type DetectedUsage } from './store.ts';
@@ -27,11 +27,11 @@ import GlossaryTerm from '../../../app/view/components/base/GlossaryTerm.vue';
 import { useCopyToClipboard } from '../../../app/view/components/base/use-copy-to-clipboard.ts';
 import { useIsOnScreen, runWhileOnScreen } from '../../../app/view/components/base/use-is-on-screen.ts';
 import HealthSummaryLine from '../../../app/view/components/status/HealthSummaryLine.vue';
-import { findLocalEnsembleForLab } from '../../lab/view/find-lab-ensemble.ts';
+import { findWritableLocalEnsemble } from '../../lab/view/find-lab-ensemble.ts';
 import CheckAllProductsButton from '../../lenses/view/CheckAllProductsButton.vue';
 import { formatProductName } from '../../lenses/view/lens-text.ts';
 import { useDetectedProductStatus } from '../../lenses/view/use-product-status.ts';
-import { formatFeedEntryType } from '../../../app/view/components/panels/feed-text.ts';
+import { formatEventFeedEntryType } from '../../../app/view/components/panels/feed-text.ts';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import OverviewListItem from './OverviewListItem.vue';
 import OverviewServerCard from './OverviewServerCard.vue';
@@ -50,7 +50,7 @@ const { bytes, time } = useFormat();
 const cluster = useClusterStore();
 const commands = useCommandsStore();
 const connections = useConnectionsStore();
-const feed = useFeedStore();
+const feed = useEventFeedStore();
 const ensembleStatus = useEnsembleStatusStore();
 const configurations = useConfigurationStore();
 const lenses = useLensesStore();
@@ -63,7 +63,7 @@ const describeStatus = useDetectedProductStatus();
 
 const connection = computed(() => connections.byId.get(connectionId));
 const profile = computed(() => profiles.byId(connection.value?.profileId ?? ''));
-const hasLab = computed(() => (findLocalEnsembleForLab(connection.value)?.servers.length ?? 0) > 1);
+const hasLab = computed(() => (findWritableLocalEnsemble(connection.value)?.servers.length ?? 0) > 1);
 const isConnected = computed(() => connection.value?.state === 'connected');
 const servers = computed(() => cluster.of(connectionId).status?.servers ?? []);
 const healthSummary = computed(() => ensembleStatus.of(connectionId));
@@ -76,7 +76,7 @@ const products = computed(() => lenses.of(connectionId).products.filter(({ ordin
 const usages = computed(() =>
   (state.value.inhabitants ?? []).filter(
     ({ path }) =>
-      !products.value.some(({ root }) => root !== '/' && (isInSubtree(path, root) || path === parentPath(root))),
+      !products.value.some(({ root }) => root !== '/' && (isInSubtree(path, root) || path === getParentPath(root))),
   ),
 );
 
@@ -122,13 +122,13 @@ const changes = computed(() => {
   const { rows } = feed.log(connectionId);
   for (let at = rows.length - 1, told = 0; at >= 0 && told < MAX_CHANGES_SHOWN; at--) {
     const entry = rows[at];
-    if (entry === undefined || isEntryLogGap(entry) || !isChange(entry)) continue;
+    if (entry === undefined || isSequencedLogGap(entry) || !isChange(entry)) continue;
     told++;
     entries.push({
       key: String(entry.seq),
       atMs: entry.atMs,
       path: entry.path ?? '',
-      what: formatFeedEntryType(entry, text),
+      what: formatEventFeedEntryType(entry, text),
     });
   }
   return entries.sort((one, other) => other.atMs - one.atMs).slice(0, MAX_CHANGES_SHOWN);

@@ -14,7 +14,7 @@ import { useEnsembleStatusStore } from '../../../app/view/stores/status-store.ts
 import { toProductTabId, useLensesStore } from '../../lenses/view/store.ts';
 import { useOverviewStore } from './store.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
-import { useHealthText } from '../../../app/view/components/status/use-health-text.ts';
+import { useHealthTextFormatter } from '../../../app/view/components/status/use-health-text.ts';
 import { localizeLensText } from '../../lenses/view/lens-text.ts';
 import { useWrongPasswordHint } from '../../../app/view/components/node/use-wrong-password-hint.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
@@ -23,7 +23,7 @@ import { findPersistentLockHolders } from './persistent-holders.ts';
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
 const { time } = useFormat();
-const { formatNotes } = useHealthText();
+const { formatNotes } = useHealthTextFormatter();
 const ensembleStatus = useEnsembleStatusStore();
 const connections = useConnectionsStore();
 const lenses = useLensesStore();

@@ -6,13 +6,13 @@ import {
   connectionHomePageProviders,
   viewListBadgeProviders,
 } from '../../../app/view/components/workbench/extensions.ts';
-import { treeBulkChangeListeners } from '../../../app/view/stores/source-events.ts';
+import { bulkZnodeChangeListeners } from '../../../app/view/stores/source-events.ts';
 import { configRootPathProviders } from '../../configuration/view/extensions.ts';
 import { useOverviewStore } from './store.ts';
-import { useViewBadges } from './use-view-badges.ts';
+import { useViewCountBadges } from './use-view-badges.ts';
 import './messages.ts';
 
-treeBulkChangeListeners.add((connectionId) => void useOverviewStore().refresh(connectionId));
+bulkZnodeChangeListeners.add((connectionId) => void useOverviewStore().refresh(connectionId));
 configRootPathProviders.add((connectionId) => {
   const { inhabitants } = useOverviewStore().of(connectionId);
   return (inhabitants ?? []).filter(({ kind }) => kind === 'config').map(({ path }) => path);
@@ -23,4 +23,4 @@ const OverviewView = defineAsyncComponent(() => import('./OverviewView.vue'));
 connectionHomePageProviders.add(({ connectionId, source }) =>
   source ? undefined : bindComponentProps(OverviewView, { connectionId }),
 );
-viewListBadgeProviders.add(useViewBadges);
+viewListBadgeProviders.add(useViewCountBadges);

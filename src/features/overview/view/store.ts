@@ -7,7 +7,7 @@ import { defineStore } from 'pinia';
 import type { DetectedUsage } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { isWindowVisible } from '../../../app/view/base/window-visibility.ts';
-import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
+import { getBackend, toUiFailure, isCallCancelledError } from '../../../app/view/stores/backend.ts';
 import { usePerConnectionState } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 
@@ -99,7 +99,7 @@ export const useOverviewStore = defineStore('overview', () => {
         news: mergeUsageChanges(of(connectionId), inhabitants, atMs),
       });
     } catch (thrown) {
-      if (!isCancelledCall(thrown)) update(connectionId, { failure: toUiFailure(thrown) });
+      if (!isCallCancelledError(thrown)) update(connectionId, { failure: toUiFailure(thrown) });
     }
   }
 

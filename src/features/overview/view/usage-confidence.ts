@@ -3,11 +3,11 @@
  * each detection is.
  */
 
-import { weakestConfidence, type Confidence } from '../../../core/model/confidence.ts';
+import { getLowestConfidence, type Confidence } from '../../../core/model/confidence.ts';
 import type { DetectedUsage } from './store.ts';
 
 export function getDetectedUsageConfidence(usage: DetectedUsage): Confidence {
-  if (usage.kind === 'locks') return weakestConfidence(usage.locks.map(({ holder }) => holder.confidence));
+  if (usage.kind === 'locks') return getLowestConfidence(usage.locks.map(({ holder }) => holder.confidence));
   if (usage.kind === 'election') return usage.leader.confidence;
   // The confidence for a queue is only "inferred", because a queue is recognised only by the name of its parent znode.
   return usage.kind === 'queue' ? 'inferred' : 'confirmed';

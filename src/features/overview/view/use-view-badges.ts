@@ -13,7 +13,7 @@ import { useSessionsStore } from '../../sessions/view/store.ts';
 import { countConnectedSessions, useOverviewStore } from './store.ts';
 import { computeViewBadgeCounts } from './view-counts.ts';
 
-export function useViewBadges(connection: () => ConnectionState): ComputedRef<BadgesByViewName> {
+export function useViewCountBadges(connection: () => ConnectionState): ComputedRef<BadgesByViewName> {
   const { t, count } = useText();
   const { number } = useFormat();
   const cluster = useClusterStore();

@@ -4,7 +4,7 @@ import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { HOLDABLE_PLAYGROUND_RECIPES, PlaygroundClientId } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { nodeName, parentPath } from '../../../core/model/znode-path.ts';
+import { getZnodeName, getParentPath } from '../../../core/model/znode-path.ts';
 import { waitForNodeChange } from '../../../core/recipes/client/wait-for-change.ts';
 import { joinWaitQueue } from '../../../core/recipes/client/lock.ts';
 import type { LockContender } from '../../../core/recipes/client/lock-contender.ts';
@@ -34,7 +34,7 @@ export interface RecipeAcquireRequest {
   readonly onDeleted: () => void;
 }
 
-export interface AcquiredRecipe {
+export interface AcquiredRecipeResource {
   readonly node: string;
   /** The ephemeral znode that disappears when the session ends. */
   readonly ephemeralPath: string;
@@ -51,7 +51,7 @@ const SERVICE_PORTS: Readonly<Record<PlaygroundClientId, number>> = { you: 8081,
  * @throws CancelledError, UsageError (PlaceLost), or KeeperError if the servers reject a request.
  */
 export const ACQUIRE_FUNCTIONS_BY_RECIPE: Readonly<
-  Record<AcquirableRecipe, (request: RecipeAcquireRequest) => Promise<AcquiredRecipe>>
+  Record<AcquirableRecipe, (request: RecipeAcquireRequest) => Promise<AcquiredRecipeResource>>
 > = {
   lock: (request) => acquireLockOrLeadership(request, 'lock'),
   election: (request) => acquireLockOrLeadership(request, 'election'),
@@ -69,10 +69,10 @@ export const ACQUIRE_FUNCTIONS_BY_RECIPE: Readonly<
   },
 
   async service({ deps, path, who, name, signal, nowMs }) {
-    const base = parentPath(path);
+    const base = getParentPath(path);
     if (base === null) throw new UsageError('BadPath', 'a service has a name below a path');
     const instance = { id: who, address: '127.0.0.1', port: SERVICE_PORTS[who], payload: { name } };
-    const registration = await registerService(deps, base, nodeName(path), instance, nowMs, { signal });
+    const registration = await registerService(deps, base, getZnodeName(path), instance, nowMs, { signal });
     return {
       node: registration.path,
       ephemeralPath: registration.path,
@@ -86,7 +86,7 @@ export const ACQUIRE_FUNCTIONS_BY_RECIPE: Readonly<
 async function acquireLockOrLeadership(
   request: RecipeAcquireRequest,
   kind: 'lock' | 'election',
-): Promise<AcquiredRecipe> {
+): Promise<AcquiredRecipeResource> {
   const { deps, path, name, signal, onDeleted } = request;
   const contender = await joinWaitQueue(deps, path, kind, { signal, data: encodeUtf8(name) });
   let isFirst = false;

@@ -16,7 +16,7 @@ import { retryOnConnectionLoss, type RecipeDeps } from '../../../core/recipes/cl
 import { createCancelSource, cancellableSleep, type CancelSource } from '../../../core/tasks/cancel.ts';
 import { toFailure } from '../../../app/service/failure.ts';
 import { readInheritedAcl } from '../../../app/service/nodes/ancestors.ts';
-import { ACQUIRE_FUNCTIONS_BY_RECIPE, type AcquirableRecipe, type AcquiredRecipe } from './acquire-recipe.ts';
+import { ACQUIRE_FUNCTIONS_BY_RECIPE, type AcquirableRecipe, type AcquiredRecipeResource } from './acquire-recipe.ts';
 
 const RETRY_DELAY_MS = 1_000;
 
@@ -44,7 +44,7 @@ export interface PlaygroundParticipantDeps {
 interface Attempt {
   readonly cancel: CancelSource;
   session: PlaygroundSession | null;
-  acquired: AcquiredRecipe | null;
+  acquired: AcquiredRecipeResource | null;
 }
 
 const CLEARED_FIELDS = { node: null, ahead: null, entry: null } as const;

@@ -9,8 +9,8 @@ import { UsageError } from '../../../core/model/errors.ts';
 import { addToCounter } from '../../../core/recipes/client/counter.ts';
 import { openQueue } from '../../../core/recipes/client/queue.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
-import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
-import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
+import type { ActiveEnsembleConnection } from '../../../app/service/connections/open-connection.ts';
+import type { CommandHandlersFor, ServiceEventEmitFn } from '../../../app/service/context.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
 import { PlaygroundParticipant, type PlaygroundSession } from './participant.ts';
 
@@ -22,7 +22,7 @@ const SESSION_TIMEOUT_MS = 10_000;
 
 export interface PlaygroundDeps extends JobSessionDeps {
   readonly connections: ConnectionsService;
-  readonly emit: EmitEvent;
+  readonly emit: ServiceEventEmitFn;
 }
 
 type CallName =
@@ -35,7 +35,7 @@ type CallName =
 type ParticipantKey = Pick<PlaygroundClientInfo, 'recipe' | 'who'>;
 
 export interface PlaygroundService {
-  readonly handlers: HandlersOf<CallName>;
+  readonly handlers: CommandHandlersFor<CallName>;
   /** Resolves when all sessions have ended. */
   close(): Promise<void>;
 }
@@ -108,7 +108,7 @@ interface ParticipantRegistry {
   readonly getOrCreate: (connectionId: string, who: ParticipantKey, path: string) => PlaygroundParticipant;
 }
 
-function createHandlers({ list, find, getOrCreate }: ParticipantRegistry): HandlersOf<CallName> {
+function createHandlers({ list, find, getOrCreate }: ParticipantRegistry): CommandHandlersFor<CallName> {
   return {
     'playground.list': ({ connectionId }) => list(connectionId),
     'playground.begin'({ connectionId, recipe, who, path, name }) {
@@ -140,7 +140,7 @@ function createHandlers({ list, find, getOrCreate }: ParticipantRegistry): Handl
 }
 
 /** Opens a session with the connection's settings, but with the playground's session timeout. */
-async function openSession(deps: JobSessionDeps, connection: OpenConnection): Promise<PlaygroundSession> {
+async function openSession(deps: JobSessionDeps, connection: ActiveEnsembleConnection): Promise<PlaygroundSession> {
   const source = await createJobSessionProvider(
     { ...deps, openClient: (options) => deps.openClient({ ...options, sessionTimeoutMs: SESSION_TIMEOUT_MS }) },
     connection,

@@ -1,12 +1,12 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
-import { playgroundFailures, playgroundCommands, playgroundEvents } from '../contract.ts';
+import { playgroundFailureAdvice, playgroundCommands, playgroundEvents } from '../contract.ts';
 import { createPlaygroundService } from './playground-service.ts';
 
 export function createPlaygroundFeature(): BackendFeature {
   return defineFeature({
     commands: playgroundCommands,
     events: playgroundEvents,
-    failures: playgroundFailures,
+    failures: playgroundFailureAdvice,
     activate(app) {
       const service = createPlaygroundService(app);
       app.hooks.onShutdown('withConnections', () => service.close());

@@ -3,7 +3,7 @@
 import { registerCauses } from '../../../app/view/i18n/causes.ts';
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
 import { playgroundMessages as en } from './en.ts';
-import { playgroundErrorCauses, playgroundMessages as zhCn } from './zh-cn.ts';
+import { playgroundErrorTranslations, playgroundMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {
@@ -12,4 +12,4 @@ declare module '../../../app/view/i18n/messages.ts' {
 }
 
 registerMessages('playground', { en, 'zh-CN': zhCn });
-registerCauses('zh-CN', playgroundErrorCauses);
+registerCauses('zh-CN', playgroundErrorTranslations);

@@ -82,7 +82,7 @@ export const playgroundMessages: TranslationOf<typeof en> = {
   },
 };
 
-export const playgroundErrorCauses: ErrorCauseTranslations = {
+export const playgroundErrorTranslations: ErrorCauseTranslations = {
   '{n} clients take part: let one of them end': '已有 {n} 个客户端参与：请先结束一个',
   'locks and their like are tried on local ensembles alone': '锁等协调功能只能在本地集群上试用',
   'a service has a name below a path': '服务需要在某个路径下有名称',

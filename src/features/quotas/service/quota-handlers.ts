@@ -26,11 +26,11 @@ import {
 import { joinPath, listPathsFromRoot, findCommonAncestor } from '../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
-import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
-import type { HandlersOf } from '../../../app/service/context.ts';
+import type { ActiveEnsembleConnection } from '../../../app/service/connections/open-connection.ts';
+import type { CommandHandlersFor } from '../../../app/service/context.ts';
 import type { UndoJournal } from '../../../app/service/history/journal.ts';
 import type { JournaledWriter } from '../../../app/service/history/write-recorder.ts';
-import { prepareTransaction, sendRecordedMulti } from '../../../app/service/history/record-multi.ts';
+import { prepareUndoableMulti, sendUndoableMulti } from '../../../app/service/history/record-multi.ts';
 
 /** The maximum number of znodes below /zookeeper/quota that one call lists. */
 export const MAX_LISTED_QUOTA_NODES = 500;
@@ -40,8 +40,8 @@ export function createQuotaHandlers(
   connections: ConnectionsService,
   journaledWrites: JournaledWriter,
   journal: UndoJournal,
-): HandlersOf<'quotas.list' | 'quotas.write'> {
-  const getConnectionWithoutChroot = (connectionId: string): OpenConnection => {
+): CommandHandlersFor<'quotas.list' | 'quotas.write'> {
+  const getConnectionWithoutChroot = (connectionId: string): ActiveEnsembleConnection => {
     const connection = connections.get(connectionId);
     if (connection.client.chroot.length > 1)
       throw new UsageError('BadPath', `quotas stand in ${QUOTA_ROOT}, outside the chroot: connect without it`);
@@ -116,7 +116,7 @@ export async function listQuotas(
 }
 
 async function writeQuota(
-  connection: OpenConnection,
+  connection: ActiveEnsembleConnection,
   journaledWrites: JournaledWriter,
   journal: UndoJournal,
   { path, limits, shown }: CommandParams<'quotas.write'>,
@@ -143,7 +143,7 @@ async function writeQuota(
       kind: 'create',
       path: findCommonAncestor(ops.map(({ request }) => request.path)),
     } as const;
-    const { reply } = await sendRecordedMulti(deps, operationInfo, await prepareTransaction(deps, ops));
+    const { reply } = await sendUndoableMulti(deps, operationInfo, await prepareUndoableMulti(deps, ops));
     feed.addWrite('create', node, reply, null, command);
     return;
   }
@@ -163,7 +163,7 @@ async function writeQuota(
   const ops = nodes.map((each) => Op.delete(each, each === node ? version : -1));
   const below = nodes.includes(QUOTA_ROOT + path) ? {} : { below: true as const };
   const operationInfo = { ...ensembleInfo, kind: 'delete', path: findCommonAncestor(nodes), ...below } as const;
-  const { reply } = await sendRecordedMulti(deps, operationInfo, await prepareTransaction(deps, ops));
+  const { reply } = await sendUndoableMulti(deps, operationInfo, await prepareUndoableMulti(deps, ops));
   feed.addWrite('delete', node, reply, null, command);
 }
 

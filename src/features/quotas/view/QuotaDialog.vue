@@ -7,7 +7,7 @@ import { computed, reactive, ref, watch } from 'vue';
 import type { QuotaLimits } from '../contract.ts';
 import { COUNT_UNITS, parseAmountWithUnit, SIZE_UNITS } from '../../../core/filter/amounts.ts';
 import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/display-escape.ts';
-import { nodeName } from '../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../core/model/znode-path.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
@@ -18,7 +18,7 @@ import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
 import { useAsyncActionState } from '../../../app/view/components/base/use-attempt.ts';
-import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
+import { useZnodeEditRestrictions } from '../../../app/view/components/node/use-node-access.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 
 const MEASURE_BY_LIMIT = { count: 'count', countHardLimit: 'count', bytes: 'bytes', byteHardLimit: 'bytes' } as const;
@@ -33,7 +33,7 @@ const { t, count } = useText();
 const { bytes } = useFormat();
 const dialogs = useDialogsStore();
 const toasts = useToastsStore();
-const access = useNodeAccess(
+const access = useZnodeEditRestrictions(
   () => connectionId,
   () => path,
 );
@@ -75,7 +75,7 @@ const canEdit = computed(
   () =>
     access.value.canWrite &&
     !busy.value &&
-    (!access.value.production || matchesTypedConfirmation(typedName.value, nodeName(path))),
+    (!access.value.production || matchesTypedConfirmation(typedName.value, getZnodeName(path))),
 );
 const canSave = computed(
   () =>
@@ -130,7 +130,9 @@ async function save(next: QuotaLimits): Promise<void> {
         <TextField
           v-model="typedName"
           mono
-          :label="t('common.typeName', { name: escapeForDisplay(nodeName(path)), connection: access.connectionName })"
+          :label="
+            t('common.typeName', { name: escapeForDisplay(getZnodeName(path)), connection: access.connectionName })
+          "
         />
       </div>
       <ErrorNote v-if="failure" class="wide" :failure="failure" :title="t('quotas.failed')" />

@@ -16,7 +16,7 @@ import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
 import ProportionBar from '../../../app/view/components/patterns/ProportionBar.vue';
 import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
-import { QUOTA_MEASURES, getQuotaUsage, type QuotaMeasure } from './quota-usage.ts';
+import { QUOTA_LIMIT_KINDS, getQuotaUsage, type QuotaLimitKind } from './quota-usage.ts';
 
 const { connectionId, path, selected } = defineProps<{ connectionId: string; path: string; selected: string | null }>();
 const { t } = useText();
@@ -35,10 +35,10 @@ const columns = computed<TableColumn<Quota>[]>(() => [
     mono: true,
     text: (quota) => escapeForDisplay(quota.path),
   },
-  ...QUOTA_MEASURES.map((key) => ({ key, label: t(`quotas.${key}`), width: 'minmax(0, 240px)', numeric: true })),
+  ...QUOTA_LIMIT_KINDS.map((key) => ({ key, label: t(`quotas.${key}`), width: 'minmax(0, 240px)', numeric: true })),
 ]);
 
-function formatUsage(quota: Quota, measure: QuotaMeasure): string {
+function formatUsage(quota: Quota, measure: QuotaLimitKind): string {
   const { used, limit, hard } = getQuotaUsage(quota, measure);
   const format = (amount: number | null): string =>
     amount === null ? t('common.unknown') : (measure === 'bytes' ? bytes : number)(amount);
@@ -68,7 +68,7 @@ const edit = (at: string | null): void => void (at !== null && dialogs.open({ ki
       :key-of="(quota: Quota) => quota.path"
       @update:selected="edit"
     >
-      <template v-for="measure in QUOTA_MEASURES" :key="measure" #[measure]="{ row }">
+      <template v-for="measure in QUOTA_LIMIT_KINDS" :key="measure" #[measure]="{ row }">
         {{ formatUsage(row, measure) }}
         <ProportionBar v-if="getQuotaUsage(row, measure).limit !== null" v-bind="getQuotaUsage(row, measure).bar" />
       </template>

@@ -2,15 +2,15 @@
 
 import type { Quota } from '../contract.ts';
 
-export const QUOTA_MEASURES = ['count', 'bytes'] as const;
-export type QuotaMeasure = (typeof QUOTA_MEASURES)[number];
+export const QUOTA_LIMIT_KINDS = ['count', 'bytes'] as const;
+export type QuotaLimitKind = (typeof QUOTA_LIMIT_KINDS)[number];
 export const QUOTA_HARD_LIMIT_KEYS = { count: 'countHardLimit', bytes: 'byteHardLimit' } as const;
 
 /**
  * Returns the usage and the effective limit. Servers ignore the soft limit if a hard limit is set
  * (ZooKeeperServer.checkQuota).
  */
-export function getQuotaUsage({ limits, used }: Quota, measure: QuotaMeasure) {
+export function getQuotaUsage({ limits, used }: Quota, measure: QuotaLimitKind) {
   const hard = limits[QUOTA_HARD_LIMIT_KEYS[measure]];
   const limit = hard ?? limits[measure];
   const share = limit === null ? 0 : (used[measure] ?? 0) / limit;

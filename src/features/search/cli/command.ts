@@ -2,14 +2,14 @@
 
 import { InvalidArgumentError, type Command } from 'commander';
 import { FILTER_KEYWORD_EXAMPLES } from '../../../core/filter/filter.ts';
-import { FIND_COMMAND_OPTIONS, joinFilterArguments } from '../../../core/filter/find-options.ts';
+import { CLI_FILTER_OPTION_DEFINITIONS, joinFilterArguments } from '../../../core/filter/find-options.ts';
 import { hasConnectionOption } from '../../../app/cli/access/access-options.ts';
 import { parsePathArgument, parseRateArgument, SAVED_CONNECTION_PLACEHOLDER } from '../../../app/cli/arguments.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
 import {
-  parseEnsembleTarget,
-  createEnsembleTargetOptions,
-  type EnsembleTargetArguments,
+  parseEnsembleConnectionArguments,
+  createEnsembleConnectionOptions,
+  type EnsembleConnectionArguments,
 } from '../../../app/cli/one-ensemble-options.ts';
 
 export const SEARCH_COMMAND_NAMES = ['find', 'du'] as const;
@@ -31,7 +31,7 @@ export interface DiskUsageCommandArguments {
 export interface SearchCommand {
   readonly kind: 'search';
   readonly task: FindCommandArguments | DiskUsageCommandArguments;
-  readonly at: EnsembleTargetArguments;
+  readonly at: EnsembleConnectionArguments;
   /** An export file to search instead of a live ensemble. */
   readonly file: { readonly name: string; readonly edited: boolean } | null;
   readonly path: string;
@@ -73,7 +73,7 @@ export function addSearchCommands(
       .option('--edited', 'the export was changed on purpose')
       .option('--rate <nodes>', 'nodes a second at most', parseRateArgument)
       .option('-q, --quiet', 'say nothing of cost and progress');
-    for (const option of createEnsembleTargetOptions()) command.addOption(option);
+    for (const option of createEnsembleConnectionOptions()) command.addOption(option);
     command.action(() => {
       const {
         file,
@@ -85,7 +85,7 @@ export function addSearchCommands(
         ? [SAVED_CONNECTION_PLACEHOLDER, ...command.args]
         : command.args;
       try {
-        const at = parseEnsembleTarget(connect, command.opts(), env);
+        const at = parseEnsembleConnectionArguments(connect, command.opts(), env);
         onParsed({
           kind: 'search',
           task: createTask(filterArgs),
@@ -118,7 +118,7 @@ function addFindCommand(program: Command, positionals: string, finish: FinishCom
       'after',
       `\nA filter is one argument, such as 'name *.json value db-7 not kind ephemeral' (docs/filter.md):\n  ${Object.values(FILTER_KEYWORD_EXAMPLES).join('\n  ')}`,
     );
-  for (const [flags, help, filterArgs] of FIND_COMMAND_OPTIONS)
+  for (const [flags, help, filterArgs] of CLI_FILTER_OPTION_DEFINITIONS)
     find.option(flags, help, (text: string) => filters.push(filterArgs(text)));
   find.option('--limit <hits>', 'stop after so many', createIntegerParser(1));
   finish(find, (filterArgs) => ({

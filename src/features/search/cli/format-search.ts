@@ -1,7 +1,7 @@
 /** Formats the output of `zooscope find` and `zooscope du`. */
 
-import type { NodeReplySize, SearchHit, SpaceUsageReport } from '../contract.ts';
-import type { ScanCounts } from '../../../app/contract/scan.ts';
+import type { ZnodeDataOrChildListSize, SearchHit, SpaceUsageReport } from '../contract.ts';
+import type { SubtreeScanCounters } from '../../../app/contract/scan.ts';
 import type { NodeFilter } from '../../../core/filter/filter.ts';
 import { parseFilter } from '../../../core/filter/parse-filter.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
@@ -61,16 +61,16 @@ export function formatSpaceReport(
  * Formats the notes below the `du` table. The notes say what the table omits. They also name the largest znode value,
  * the largest child list, and any other value or child list that exceeds half of jute.maxbuffer.
  */
-export function formatSpaceNotes(
+export function formatSpaceUsageFootnotes(
   { subtrees, values, lists, estimated, counts }: SpaceUsageReport,
   { top }: DiskUsageCommandArguments,
   juteMaxBuffer: number,
 ): string {
-  const isNearLimit = ({ bytes }: NodeReplySize): boolean => bytes > juteMaxBuffer / 2;
+  const isNearLimit = ({ bytes }: ZnodeDataOrChildListSize): boolean => bytes > juteMaxBuffer / 2;
   const describeLargest = (
-    items: readonly NodeReplySize[],
+    items: readonly ZnodeDataOrChildListSize[],
     label: string,
-    formatDetail: (item: NodeReplySize) => string,
+    formatDetail: (item: ZnodeDataOrChildListSize) => string,
   ): string[] =>
     items
       .filter((item, at) => at === 0 || isNearLimit(item))
@@ -92,7 +92,7 @@ export function formatSpaceNotes(
     .join('');
 }
 
-export const formatUnreadableNodesNote = ({ unreadable, unreadablePaths }: ScanCounts): string =>
+export const formatUnreadableNodesNote = ({ unreadable, unreadablePaths }: SubtreeScanCounters): string =>
   unreadable === 0
     ? ''
     : `zooscope: ${formatNodeCount(unreadable)} could not be read (--auth gives credentials): ${unreadablePaths.map(escapeForDisplay).join(', ')}${unreadable > unreadablePaths.length ? ', ...' : ''}\n`;

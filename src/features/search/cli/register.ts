@@ -1,10 +1,10 @@
 /** Registers `zooscope find` and `du`. */
 
-import { HELP_GROUPS, type CliRegistration } from '../../../app/cli/registration.ts';
+import { HELP_GROUPS, type CliCommandRegistration } from '../../../app/cli/registration.ts';
 import { createClientCommandDeps, createTerminationSignal } from '../../../app/cli/run-context.ts';
 import { addSearchCommands, SEARCH_COMMAND_NAMES, type SearchCommand } from './command.ts';
 
-export const searchCli: CliRegistration<SearchCommand> = {
+export const searchCli: CliCommandRegistration<SearchCommand> = {
   kind: 'search',
   names: SEARCH_COMMAND_NAMES,
   group: HELP_GROUPS.contents,

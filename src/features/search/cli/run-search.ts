@@ -5,18 +5,18 @@
 
 import { onCancel } from '../../../core/base/signal.ts';
 import { znodeExists } from '../../../core/client/znode-existence.ts';
-import { createEmptyScanCounts, type ScanCounts } from '../../../app/contract/scan.ts';
+import { createEmptyScanCounts, type SubtreeScanCounters } from '../../../app/contract/scan.ts';
 import type { NodeFilter } from '../../../core/filter/filter.ts';
 import { getFilterRootPath } from '../../../core/filter/matcher.ts';
 import { suggestBroaderFilter } from '../../../core/filter/suggestions.ts';
 import { CancelledError, isKeeperError, UsageError, ZooError } from '../../../core/model/errors.ts';
 import { escapeControlCharacters, toSingleLine, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { getUtcOffsetMinutes } from '../../../platform/runtime/local-time.ts';
-import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { nodeRandom } from '../../../platform/runtime/node-random.ts';
+import { nodeJsClock } from '../../../platform/runtime/node-clock.ts';
+import { cryptoRandomGenerator } from '../../../platform/runtime/node-random.ts';
 import { installNodeUtf8Codec } from '../../../platform/runtime/node-text.ts';
 import { createFileExportInput } from '../../../platform/transfer/export-input.ts';
-import { nodeTransferPlatformUtils } from '../../../platform/transfer/tools.ts';
+import { nodeJsTransferPlatformUtils } from '../../../platform/transfer/tools.ts';
 import { findMatchingNodes } from '../service/find-nodes.ts';
 import {
   openFileScanSource,
@@ -24,14 +24,14 @@ import {
   type ScanSource,
   type ScanContext,
 } from '../../../app/service/scan/scan-source.ts';
-import { findSessionsOfHostsInFilter } from '../service/host-sessions.ts';
+import { findSessionIdsForFilteredHosts } from '../service/host-sessions.ts';
 import { measureSpaceUsage } from '../service/measure-space.ts';
 import { estimateSpaceUsage } from '../service/sample-space.ts';
-import { createReplayedTreeScanSource } from '../../data-dir/service/tree-scan-source.ts';
-import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
+import { createScanSourceForReplayedTree } from '../../data-dir/service/tree-scan-source.ts';
+import type { ServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
 import { JobController } from '../../../core/transfer/control.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../../core/wire/framing.ts';
-import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
+import { EXIT_USAGE, getExitCodeForSignal } from '../../../app/node/exit-codes.ts';
 import { toTransferEndpoint } from '../../../app/cli/session-endpoint.ts';
 import { describeSessionFailure, type OpenEnsembleDeps } from '../../../app/cli/ensemble-connection.ts';
 import { formatCount, formatNodeCount } from '../../../app/cli/text-format.ts';
@@ -41,7 +41,7 @@ import {
   parseSearchFilters,
   formatSearchHit,
   formatSpaceReport,
-  formatSpaceNotes,
+  formatSpaceUsageFootnotes,
   formatUnreadableNodesNote,
 } from './format-search.ts';
 
@@ -72,14 +72,14 @@ export async function runSearchCommand(options: RunSearchOptions): Promise<numbe
     return EXIT_USAGE;
   }
   installNodeUtf8Codec();
-  const control = new JobController(nodeClock, rate, () => undefined);
+  const control = new JobController(nodeJsClock, rate, () => undefined);
   onCancel(signal, () => control.cancel());
   try {
     if (file !== null)
       return await scanAndPrint(
         await openFileScanSource(
           { ...createFileExportInput(file.name), edited: file.edited },
-          nodeTransferPlatformUtils,
+          nodeJsTransferPlatformUtils,
           control,
         ),
         null,
@@ -91,7 +91,7 @@ export async function runSearchCommand(options: RunSearchOptions): Promise<numbe
     try {
       if (ensemble.past !== undefined)
         return await scanAndPrint(
-          createReplayedTreeScanSource(ensemble.past, nodeTransferPlatformUtils),
+          createScanSourceForReplayedTree(ensemble.past, nodeJsTransferPlatformUtils),
           null,
           filter,
           control,
@@ -114,7 +114,7 @@ export async function runSearchCommand(options: RunSearchOptions): Promise<numbe
     }
   } catch (error) {
     if (!(error instanceof ZooError)) throw error;
-    if (signal.aborted) return signalExitCode('SIGINT');
+    if (signal.aborted) return getExitCodeForSignal('SIGINT');
     // This cancellation is not an error. The scan has reached `--limit`, or the program that reads the output has
     // closed the pipe.
     if (error instanceof CancelledError) return 0;
@@ -127,7 +127,7 @@ export async function runSearchCommand(options: RunSearchOptions): Promise<numbe
 
 async function scanAndPrint(
   source: ScanSource,
-  queryContext: ServerQueryContext | null,
+  queryContext: ServerQueryDeps | null,
   filter: NodeFilter,
   control: JobController,
   { command, stdout, stderr }: RunSearchOptions,
@@ -162,9 +162,9 @@ async function scanAndPrint(
   };
   if (task.verb === 'find') {
     const filterContext = {
-      nowMs: nodeClock.wallMs(),
+      nowMs: nodeJsClock.wallMs(),
       zoneMinutes: getUtcOffsetMinutes(),
-      ...(await findSessionsOfHostsInFilter(filter, queryContext, control.signal)),
+      ...(await findSessionIdsForFilteredHosts(filter, queryContext, control.signal)),
     };
     await findMatchingNodes(context, filter, filterContext, (hit) => {
       if (counts.found <= task.limit) lines.push(formatSearchHit(hit, json));
@@ -186,11 +186,11 @@ async function scanAndPrint(
       );
   } else {
     const report = await (task.sample
-      ? estimateSpaceUsage(context, path, nodeRandom, task.depth)
+      ? estimateSpaceUsage(context, path, cryptoRandomGenerator, task.depth)
       : measureSpaceUsage(context, path, task.depth));
     lines.push(formatSpaceReport(report, task, json));
     await flush();
-    stderr(formatSpaceNotes(report, task, source.endpoint?.requestBytesMax ?? DEFAULT_JUTE_MAX_BUFFER));
+    stderr(formatSpaceUsageFootnotes(report, task, source.endpoint?.requestBytesMax ?? DEFAULT_JUTE_MAX_BUFFER));
   }
   stderr(formatUnreadableNodesNote(counts));
   return counts.unreadable > 0 ? EXIT_INCOMPLETE : 0;
@@ -204,7 +204,7 @@ async function scanAndPrint(
 async function createProgressReporter(
   { endpoint }: ScanSource,
   root: string,
-  counts: ScanCounts,
+  counts: SubtreeScanCounters,
   stderr: (text: string) => void,
 ): Promise<() => void> {
   const total = (await endpoint?.countSubtree(root)) ?? 0;
@@ -212,10 +212,10 @@ async function createProgressReporter(
     stderr(
       `going through ${formatNodeCount(total)} at ${escapeForDisplay(root)}, a small request each; --rate slows it down\n`,
     );
-  let lastProgressMs = nodeClock.monotonicMs();
+  let lastProgressMs = nodeJsClock.monotonicMs();
   return () => {
-    if (nodeClock.monotonicMs() - lastProgressMs < PROGRESS_INTERVAL_MS) return;
-    lastProgressMs = nodeClock.monotonicMs();
+    if (nodeJsClock.monotonicMs() - lastProgressMs < PROGRESS_INTERVAL_MS) return;
+    lastProgressMs = nodeJsClock.monotonicMs();
     stderr(`${formatNodeCount(counts.nodes)}${counts.found > 0 ? `, ${formatCount(counts.found)} found` : ''}\n`);
   };
 }

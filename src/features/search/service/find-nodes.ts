@@ -12,7 +12,7 @@ import {
   getFilterRootPath,
   evaluateFilter,
   type FilterCandidateNode,
-  type FilterContext,
+  type FilterEvaluationContext,
 } from '../../../core/filter/matcher.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { toAbsolutePath } from '../../../core/transfer/relative-path.ts';
@@ -33,7 +33,7 @@ const MAX_EXCERPT_LENGTH = 160;
 export async function findMatchingNodes(
   context: ScanContext,
   filter: NodeFilter,
-  filterContext: FilterContext,
+  filterContext: FilterEvaluationContext,
   onHit: (hit: SearchHit) => void,
 ): Promise<void> {
   const { source, counts } = context;

@@ -5,12 +5,12 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { listFilterConditions, type NodeFilter } from '../../../core/filter/filter.ts';
-import type { FilterContext } from '../../../core/filter/matcher.ts';
+import type { FilterEvaluationContext } from '../../../core/filter/matcher.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { matchesIpPattern } from '../../../core/model/ip-address.ts';
 import { splitAddress } from '../../../core/model/server-address.ts';
 import { queryEnsembleClients } from '../../sessions/service/query-clients.ts';
-import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
+import type { ServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
 import { indexConnectionsBySession } from '../../sessions/service/find-sessions.ts';
 
 /**
@@ -20,11 +20,11 @@ import { indexConnectionsBySession } from '../../sessions/service/find-sessions.
  * @param queryContext Null when searching a file.
  * @throws UsageError (ClientsUnknown) if a running server does not list its clients, or CancelledError.
  */
-export async function findSessionsOfHostsInFilter(
+export async function findSessionIdsForFilteredHosts(
   filter: NodeFilter,
-  queryContext: ServerQueryContext | null,
+  queryContext: ServerQueryDeps | null,
   signal: CancelSignal,
-): Promise<Pick<FilterContext, 'sessionsOf' | 'listedSessions'>> {
+): Promise<Pick<FilterEvaluationContext, 'sessionsOf' | 'listedSessions'>> {
   const hosts = listFilterConditions(filter).flatMap((each) => (each.on === 'machine' ? [each.address] : []));
   if (hosts.length === 0) return { sessionsOf: new Map() };
   if (queryContext === null)

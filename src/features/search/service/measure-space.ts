@@ -4,9 +4,9 @@
  */
 
 import { encodeUtf8 } from '../../../core/base/utf8.ts';
-import type { NodeReplySize, SpaceUsageReport, SubtreeSize } from '../contract.ts';
-import type { ScanCounts } from '../../../app/contract/scan.ts';
-import { nodeName, parentPath } from '../../../core/model/znode-path.ts';
+import type { ZnodeDataOrChildListSize, SpaceUsageReport, SubtreeSize } from '../contract.ts';
+import type { SubtreeScanCounters } from '../../../app/contract/scan.ts';
+import { getZnodeName, getParentPath } from '../../../core/model/znode-path.ts';
 import { isSkippedEntry } from '../../../core/transfer/source.ts';
 import { recordUnreadablePath, scanSubtree, type ScanContext } from '../../../app/service/scan/scan-source.ts';
 
@@ -17,7 +17,7 @@ const MAX_LARGEST_REPLIES = 50;
 const EMPTY_LIST_BYTES = 20;
 
 /** Returns the bytes that a znode's name adds to its parent's getChildren reply. */
-const getListEntrySize = (path: string): number => 4 + encodeUtf8(nodeName(path)).length;
+const getListEntrySize = (path: string): number => 4 + encodeUtf8(getZnodeName(path)).length;
 
 /**
  * Keeps only the largest of the added items. If two sizes are equal, the item with the shorter path is preferred. A
@@ -47,7 +47,7 @@ class TopItems<T extends { readonly path: string }> {
 }
 
 /** The size of a znode's subtree. The totals are final only after the sizes of all children have been added. */
-export interface MeasuredSubtree extends SubtreeSize {
+export interface SubtreeMeasurement extends SubtreeSize {
   readonly depth: number;
   readonly ownBytes: number;
   children: number;
@@ -62,7 +62,7 @@ const toSubtreeSize = ({ path, bytes, nodes, ephemerals }: SubtreeSize): Subtree
 });
 
 /** Collects the largest subtrees, values and child lists for a space usage report. */
-export class SpaceReportBuilder {
+export class SpaceUsageReportBuilder {
   readonly #maxDepth: number;
   /**
    * Two pairs of lists. Each pair holds the largest subtrees by bytes and by znode count. The first pair covers all
@@ -73,14 +73,14 @@ export class SpaceReportBuilder {
     new TopItems<SubtreeSize>(MAX_SUBTREES, ({ bytes }) => bytes),
     new TopItems<SubtreeSize>(MAX_SUBTREES, ({ nodes }) => nodes),
   ]);
-  readonly #values = new TopItems<NodeReplySize>(MAX_LARGEST_REPLIES, ({ bytes }) => bytes);
-  readonly #lists = new TopItems<NodeReplySize>(MAX_LARGEST_REPLIES, ({ bytes }) => bytes);
+  readonly #values = new TopItems<ZnodeDataOrChildListSize>(MAX_LARGEST_REPLIES, ({ bytes }) => bytes);
+  readonly #lists = new TopItems<ZnodeDataOrChildListSize>(MAX_LARGEST_REPLIES, ({ bytes }) => bytes);
 
   constructor(maxDepth: number) {
     this.#maxDepth = maxDepth;
   }
 
-  add(node: MeasuredSubtree): void {
+  add(node: SubtreeMeasurement): void {
     const { path, depth, ownBytes, children, namesBytes } = node;
     if (depth > 0 && depth <= this.#maxDepth)
       for (const largest of this.#subtrees.slice(0, depth === 1 ? 2 : 1).flat()) largest.add(node);
@@ -88,7 +88,7 @@ export class SpaceReportBuilder {
     if (children > 0) this.#lists.add({ path, bytes: EMPTY_LIST_BYTES + Math.round(namesBytes), children });
   }
 
-  report(total: SubtreeSize, counts: ScanCounts, estimated: boolean): SpaceUsageReport {
+  report(total: SubtreeSize, counts: SubtreeScanCounters, estimated: boolean): SpaceUsageReport {
     const subtrees = [...new Set(this.#subtrees.flat().flatMap((largest) => largest.list()))].map(toSubtreeSize);
     return {
       total: toSubtreeSize(total),
@@ -101,12 +101,12 @@ export class SpaceReportBuilder {
   }
 }
 
-export const createMeasuredSubtree = (
+export const createSubtreeMeasurement = (
   path: string,
   depth: number,
   bytes: number,
   ephemeral: boolean,
-): MeasuredSubtree => ({
+): SubtreeMeasurement => ({
   path,
   depth,
   bytes,
@@ -122,7 +122,7 @@ export const createMeasuredSubtree = (
  *
  * @param weight When sampling, the number of children that this child represents. Otherwise 1.
  */
-export function addChildMeasurement(parent: MeasuredSubtree, child: MeasuredSubtree, weight: number): void {
+export function addChildMeasurement(parent: SubtreeMeasurement, child: SubtreeMeasurement, weight: number): void {
   parent.bytes += child.bytes * weight;
   parent.nodes += child.nodes * weight;
   parent.ephemerals += child.ephemerals * weight;
@@ -140,25 +140,25 @@ export async function measureSpaceUsage(
   root: string,
   maxDepth = Infinity,
 ): Promise<SpaceUsageReport> {
-  const builder = new SpaceReportBuilder(maxDepth);
-  const open: MeasuredSubtree[] = [];
+  const builder = new SpaceUsageReportBuilder(maxDepth);
+  const open: SubtreeMeasurement[] = [];
   const finishSubtreesUpTo = (path: string | null): void => {
     while (open.length > 1 && open.at(-1)?.path !== path) {
-      const node = open.pop() as MeasuredSubtree;
-      const parent = open.at(-1) as MeasuredSubtree;
+      const node = open.pop() as SubtreeMeasurement;
+      const parent = open.at(-1) as SubtreeMeasurement;
       builder.add(node);
       addChildMeasurement(parent, node, 1);
       parent.children++;
     }
   };
   await scanSubtree(context, root, { acl: false, data: false, within: null }, (path, entry) => {
-    finishSubtreesUpTo(parentPath(path));
+    finishSubtreesUpTo(getParentPath(path));
     if (isSkippedEntry(entry)) recordUnreadablePath(context.counts, path);
     const bytes = isSkippedEntry(entry) ? entry.head?.stat.dataLength : (entry.data?.length ?? entry.stat?.dataLength);
-    open.push(createMeasuredSubtree(path, open.length, bytes ?? 0, entry.kind === 'ephemeral'));
+    open.push(createSubtreeMeasurement(path, open.length, bytes ?? 0, entry.kind === 'ephemeral'));
   });
   finishSubtreesUpTo(root);
-  const total = open[0] as MeasuredSubtree;
+  const total = open[0] as SubtreeMeasurement;
   builder.add(total);
   return builder.report(total, context.counts, false);
 }

@@ -3,25 +3,25 @@
  * requests is bounded for any tree, but one large znode among many small ones may be missed.
  */
 
-import { randomIntBelow, toShuffled, type Random } from '../../../core/base/random.ts';
+import { randomIntBelow, createShuffledCopy, type Random } from '../../../core/base/random.ts';
 import type { SpaceUsageReport } from '../contract.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import { joinPath } from '../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
+import type { TransferEnsembleConnection } from '../../../core/transfer/endpoint.ts';
 import { isSystemPath } from '../../../core/transfer/path-guards.ts';
 import { NodeReader } from '../../../core/transfer/walk/node-reader.ts';
 import { recordUnreadablePath, type ScanContext } from '../../../app/service/scan/scan-source.ts';
 import {
   addChildMeasurement,
-  createMeasuredSubtree,
+  createSubtreeMeasurement,
   measureSpaceUsage,
-  SpaceReportBuilder,
-  type MeasuredSubtree,
+  SpaceUsageReportBuilder,
+  type SubtreeMeasurement,
 } from './measure-space.ts';
 
-export const MAX_SPACE_SAMPLE_NODES = 10_000;
+export const MAX_ZNODES_IN_SPACE_USAGE_SAMPLE = 10_000;
 const MAX_NODES_PER_LEVEL = 1_000;
 /**
  * Parents with a similar number of children form a width class. This is the maximum number of child names to list for
@@ -39,7 +39,7 @@ const MAX_CONCURRENCY = 16;
  * Returns the number of the group (width class) that a parent belongs to, based on its child count. The child counts in
  * one group differ by less than a factor of four.
  */
-const getWidthClass = ({ children }: MeasuredSubtree): number => Math.floor(Math.log2(children) / 2);
+const getWidthClass = ({ children }: SubtreeMeasurement): number => Math.floor(Math.log2(children) / 2);
 
 /**
  * Estimates space usage from a sample of znodes. If the source is a file, all znodes are measured instead, because
@@ -73,10 +73,18 @@ class SpaceSampler {
    * For each parent whose children were listed, the sampled children. `weight` is the number of real children that one
    * sampled child represents.
    */
-  readonly #samples = new Map<MeasuredSubtree, { readonly children: MeasuredSubtree[]; readonly weight: number }>();
+  readonly #samples = new Map<
+    SubtreeMeasurement,
+    { readonly children: SubtreeMeasurement[]; readonly weight: number }
+  >();
   #names = 0;
 
-  constructor(context: ScanContext, endpoint: TransferEndpoint, random: Random, isExcluded: (path: string) => boolean) {
+  constructor(
+    context: ScanContext,
+    endpoint: TransferEnsembleConnection,
+    random: Random,
+    isExcluded: (path: string) => boolean,
+  ) {
     this.#context = context;
     this.#reader = new NodeReader(endpoint, false);
     this.#random = random;
@@ -86,9 +94,9 @@ class SpaceSampler {
   async run(root: string, maxDepth: number): Promise<SpaceUsageReport> {
     const total = await this.#read(root, 0);
     if (total === null) throw new KeeperError(ErrorCode.NoNode, root);
-    const levels: MeasuredSubtree[][] = [];
+    const levels: SubtreeMeasurement[][] = [];
     for (let level = [total]; level.length > 0; level = await this.#sampleNextLevel(level)) levels.unshift(level);
-    const builder = new SpaceReportBuilder(maxDepth);
+    const builder = new SpaceUsageReportBuilder(maxDepth);
     for (const level of levels) {
       for (const node of level) {
         if (node.children > 0) this.#estimate(node, level);
@@ -107,7 +115,7 @@ class SpaceSampler {
    * estimate uses the samples of other parents at the same level with a similar child count. If those parents have no
    * samples either, the children are assumed to be empty.
    */
-  #estimate(parent: MeasuredSubtree, level: readonly MeasuredSubtree[]): void {
+  #estimate(parent: SubtreeMeasurement, level: readonly SubtreeMeasurement[]): void {
     const own = this.#samples.get(parent);
     const children =
       own?.children ??
@@ -118,12 +126,12 @@ class SpaceSampler {
     if (own !== undefined || children.length > 0) return;
     addChildMeasurement(
       parent,
-      createMeasuredSubtree(joinPath(parent.path, String(parent.children)), parent.depth + 1, 0, false),
+      createSubtreeMeasurement(joinPath(parent.path, String(parent.children)), parent.depth + 1, 0, false),
       parent.children,
     );
   }
 
-  async #read(path: string, depth: number): Promise<MeasuredSubtree | null> {
+  async #read(path: string, depth: number): Promise<SubtreeMeasurement | null> {
     const { control, counts, onStep } = this.#context;
     await control.acquire(1);
     const head = await this.#reader.readMetadata(path);
@@ -131,20 +139,20 @@ class SpaceSampler {
     await onStep();
     if (head.absent === null)
       return {
-        ...createMeasuredSubtree(path, depth, head.stat.dataLength, head.stat.ephemeralOwner !== 0n),
+        ...createSubtreeMeasurement(path, depth, head.stat.dataLength, head.stat.ephemeralOwner !== 0n),
         children: head.stat.numChildren,
       };
     if (head.absent === 'vanished') return null;
     recordUnreadablePath(counts, path);
-    return createMeasuredSubtree(path, depth, 0, false);
+    return createSubtreeMeasurement(path, depth, 0, false);
   }
 
-  async #sampleNextLevel(level: readonly MeasuredSubtree[]): Promise<MeasuredSubtree[]> {
+  async #sampleNextLevel(level: readonly SubtreeMeasurement[]): Promise<SubtreeMeasurement[]> {
     const {
       control: { signal },
       counts,
     } = this.#context;
-    let budget = Math.min(MAX_NODES_PER_LEVEL, Math.ceil((MAX_SPACE_SAMPLE_NODES - counts.nodes) / 4));
+    let budget = Math.min(MAX_NODES_PER_LEVEL, Math.ceil((MAX_ZNODES_IN_SPACE_USAGE_SAMPLE - counts.nodes) / 4));
     // Divide the number of znodes to sample among the parents. Start with the parents that have the fewest children. If
     // such a parent cannot use its whole share, the rest goes to the larger parents.
     const parents = this.#selectParents(level, budget).sort((a, b) => a.children - b.children);
@@ -163,10 +171,10 @@ class SpaceSampler {
     return parents.flatMap((parent) => this.#samples.get(parent)?.children ?? []);
   }
 
-  #selectParents(level: readonly MeasuredSubtree[], limit: number): MeasuredSubtree[] {
+  #selectParents(level: readonly SubtreeMeasurement[], limit: number): SubtreeMeasurement[] {
     const namesByWidth = new Map<number, number>();
-    const parents: MeasuredSubtree[] = [];
-    for (const node of toShuffled(this.#random, level)) {
+    const parents: SubtreeMeasurement[] = [];
+    for (const node of createShuffledCopy(this.#random, level)) {
       const names = namesByWidth.get(getWidthClass(node)) ?? 0;
       if (
         node.children === 0 ||
@@ -183,7 +191,7 @@ class SpaceSampler {
   }
 
   /** Divides the child list into `share` equal segments, and returns the path of one random child from each. */
-  async #sampleChildren(parent: MeasuredSubtree, share: number): Promise<string[]> {
+  async #sampleChildren(parent: SubtreeMeasurement, share: number): Promise<string[]> {
     await this.#context.control.acquire(1);
     const listing = await this.#reader.readChildren(parent.path);
     if (listing.absent === 'unreadable') recordUnreadablePath(this.#context.counts, parent.path);

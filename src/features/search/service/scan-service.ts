@@ -7,16 +7,16 @@ import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import type { CommandParams } from '../../../app/contract/contract.ts';
 import { MAX_SEARCH_HITS, type SearchHit } from '../contract.ts';
 import { createEmptyScanCounts } from '../../../app/contract/scan.ts';
-import type { TransferSide } from '../../../app/contract/jobs.ts';
+import type { TransferSourceOrTarget } from '../../../app/contract/jobs.ts';
 import { parseFilter } from '../../../core/filter/parse-filter.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { createThrottle } from '../../../core/tasks/throttle.ts';
 import { JobController } from '../../../core/transfer/control.ts';
-import { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
+import { TransferEnsembleConnection } from '../../../core/transfer/endpoint.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
-import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
-import type { ServerCommandSender, PlatformPorts } from '../../../app/service/ports.ts';
-import { createServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
+import type { CommandHandlersFor, ServiceEventEmitFn } from '../../../app/service/context.ts';
+import type { MonitoringCommandSender, PlatformAdapters } from '../../../app/service/ports.ts';
+import { createServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
 import type { NodeSourceRegistry } from '../../../app/service/sources/source-registry.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
 import { findMatchingNodes } from './find-nodes.ts';
@@ -26,7 +26,7 @@ import {
   type ScanSource,
   type ScanContext,
 } from '../../../app/service/scan/scan-source.ts';
-import { findSessionsOfHostsInFilter } from './host-sessions.ts';
+import { findSessionIdsForFilteredHosts } from './host-sessions.ts';
 import { measureSpaceUsage } from './measure-space.ts';
 import { estimateSpaceUsage } from './sample-space.ts';
 
@@ -36,11 +36,11 @@ const PROGRESS_INTERVAL_MS = 150;
 const MAX_HITS_PER_EVENT = 500;
 
 export interface TreeScanServiceDeps extends JobSessionDeps {
-  readonly ports: PlatformPorts;
-  readonly askAdmin: ServerCommandSender;
+  readonly ports: PlatformAdapters;
+  readonly askAdmin: MonitoringCommandSender;
   readonly connections: ConnectionsService;
   readonly sources: NodeSourceRegistry;
-  readonly emit: EmitEvent;
+  readonly emit: ServiceEventEmitFn;
 }
 
 type ScanRequest = Pick<CommandParams<'search.run'>, 'connectionId' | 'walkId' | 'nodesPerSecondMax'>;
@@ -56,7 +56,7 @@ export class TreeScanService {
     });
   }
 
-  readonly handlers: HandlersOf<'search.steer' | 'search.run' | 'search.measure'> = {
+  readonly handlers: CommandHandlersFor<'search.steer' | 'search.run' | 'search.measure'> = {
     'search.steer': ({ walkId, paused, nodesPerSecondMax }) => {
       const [control] = [...this.#running].find(([, request]) => request.walkId === walkId) ?? [];
       control?.setNodesPerSecondMax(nodesPerSecondMax);
@@ -76,9 +76,9 @@ export class TreeScanService {
         throw new UsageError('InvalidParams', `the filter, at character ${problem.start + 1}: ${problem.message}`);
       const connection = connections.find(params.connectionId);
       return this.#runScan(params, signal, async (context, onHit) => {
-        const owners = await findSessionsOfHostsInFilter(
+        const owners = await findSessionIdsForFilteredHosts(
           filter,
-          connection === undefined ? null : createServerQueryContext(connection, askServer, clock, askAdmin),
+          connection === undefined ? null : createServerQueryDeps(connection, askServer, clock, askAdmin),
           signal,
         );
         await findMatchingNodes(
@@ -99,7 +99,7 @@ export class TreeScanService {
   };
 
   async #openFileSource(
-    { file, edited = false, at }: Extract<TransferSide, { kind: 'file' }>,
+    { file, edited = false, at }: Extract<TransferSourceOrTarget, { kind: 'file' }>,
     control: JobController,
   ): Promise<ScanSource> {
     const {
@@ -141,13 +141,13 @@ export class TreeScanService {
     };
     const release = onCancel(signal, () => control.cancel());
     this.#running.set(control, request);
-    let endpoint: TransferEndpoint | undefined;
+    let endpoint: TransferEnsembleConnection | undefined;
     try {
       const source =
         side.kind === 'file'
           ? await this.#openFileSource(side, control)
           : await openLiveScanSource(
-              (endpoint = new TransferEndpoint(
+              (endpoint = new TransferEnsembleConnection(
                 await createJobSessionProvider(this.#deps, connections.get(request.connectionId)),
                 clock,
                 control.signal,

@@ -7,7 +7,7 @@ import { ChevronDown, ChevronRight, Zap } from '@lucide/vue';
 import { computed, ref, shallowRef } from 'vue';
 import type { SearchHit } from '../contract.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
-import { nodeName } from '../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../core/model/znode-path.ts';
 import { EMPTY_ROW_SELECTION, toggleRowSelection, type RowSelection } from '../../../app/view/base/row-selection.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -23,7 +23,7 @@ import {
   getNextSortOrder,
   type TableSortOrder,
 } from '../../../app/view/components/patterns/table-rows.ts';
-import { runSelectionShortcut, useRowSelection } from '../../../app/view/components/patterns/use-row-selection.ts';
+import { runBulkActionForShortcut, useRowSelection } from '../../../app/view/components/patterns/use-row-selection.ts';
 import { groupSearchHitsByParent, SEARCH_HIT_COLUMNS, sortSearchHits, type SearchHitRow } from './hit-rows.ts';
 
 const ROW_HEIGHT_PX = 30;
@@ -70,7 +70,8 @@ function open(row: SearchHitRow): void {
 function onKey(event: KeyboardEvent): void {
   const row = rows.value[activeIndex.value];
   if (event.key === 'Enter' && row !== undefined) open(row);
-  else if (!choice.handleKey(event) && !(chosen.value.names.size > 0 && runSelectionShortcut(event, actions))) return;
+  else if (!choice.handleKey(event) && !(chosen.value.names.size > 0 && runBulkActionForShortcut(event, actions)))
+    return;
   event.preventDefault();
   event.stopPropagation();
 }
@@ -132,7 +133,7 @@ function onKey(event: KeyboardEvent): void {
         </span>
         <template v-else>
           <span class="name" :class="{ within: grouped }" :title="escapeForDisplay(item.path)">
-            <span class="mono truncate">{{ escapeForDisplay((grouped && nodeName(item.path)) || item.path) }}</span>
+            <span class="mono truncate">{{ escapeForDisplay((grouped && getZnodeName(item.path)) || item.path) }}</span>
             <Zap v-if="item.stat?.ephemeralOwner" :size="12" role="img" :aria-label="t('tree.marks.ephemeral')" />
           </span>
           <HighlightedText

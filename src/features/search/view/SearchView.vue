@@ -25,7 +25,7 @@ import DropdownMenu from '../../../app/view/components/base/DropdownMenu.vue';
 import SegmentedSwitch from '../../../app/view/components/base/SegmentedSwitch.vue';
 import { saveLocalFileOrShowError } from '../../../app/view/components/node/local-files.ts';
 import { useBulkNodeCommands } from '../../../app/view/components/node/use-bulk-node-commands.ts';
-import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
+import { useZnodeEditRestrictions } from '../../../app/view/components/node/use-node-access.ts';
 import AllowWritesButton from '../../../app/view/components/connection/AllowWritesButton.vue';
 import SelectionActionBar from '../../../app/view/components/patterns/SelectionActionBar.vue';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
@@ -46,7 +46,7 @@ const store = useSearchStore();
 const workbench = useWorkbenchStore();
 const history = useHistoryStore();
 const tree = useTreeStore();
-const access = useNodeAccess(
+const access = useZnodeEditRestrictions(
   () => connectionId,
   () => '/',
 );

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Reports the znodes that a scan could not fully examine, with their count and example paths. */
-import type { ScanCounts } from '../../../app/contract/scan.ts';
+import type { SubtreeScanCounters } from '../../../app/contract/scan.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useTreeStore } from '../../../app/view/stores/tree.ts';
@@ -8,7 +8,7 @@ import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 
 const MAX_LISTED_PATHS = 4;
 
-defineProps<{ connectionId: string; counts: ScanCounts }>();
+defineProps<{ connectionId: string; counts: SubtreeScanCounters }>();
 const { t, count } = useText();
 const tree = useTreeStore();
 </script>

@@ -3,9 +3,9 @@
 import type { SearchHit } from '../contract.ts';
 import { listFilterConditions, type NodeFilter } from '../../../core/filter/filter.ts';
 import { escapeRegExp } from '../../../core/filter/text-pattern.ts';
-import { parentPath } from '../../../core/model/znode-path.ts';
+import { getParentPath } from '../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
-import type { SearchResultSelection } from '../../../app/view/stores/dialogs.ts';
+import type { ZnodesSelectedFromSearch } from '../../../app/view/stores/dialogs.ts';
 import {
   groupTableRows,
   type TableRowGroup,
@@ -36,7 +36,7 @@ export const groupSearchHitsByParent = (
   hits: readonly SearchHit[],
   collapsed: ReadonlySet<string>,
 ): readonly SearchHitRow[] =>
-  groupTableRows(hits, ({ path }) => parentPath(path) ?? '/').flatMap((group): SearchHitRow[] =>
+  groupTableRows(hits, ({ path }) => getParentPath(path) ?? '/').flatMap((group): SearchHitRow[] =>
     collapsed.has(group.name) ? [group] : [group, ...group.rows],
   );
 
@@ -45,7 +45,7 @@ export const groupSearchHitsByParent = (
  * some hits contain that text in a different letter case, the text is returned as a case-insensitive regular
  * expression.
  */
-export function toBulkEditSelection(filter: NodeFilter | null, hits: readonly SearchHit[]): SearchResultSelection {
+export function toBulkEditSelection(filter: NodeFilter | null, hits: readonly SearchHit[]): ZnodesSelectedFromSearch {
   const [pattern] = (filter === null ? [] : listFilterConditions(filter, true)).flatMap((each) =>
     each.on === 'value' ? each.pattern : [],
   );

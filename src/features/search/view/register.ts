@@ -2,7 +2,7 @@
 
 import { ChartPie, Search } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { hasTargetNode } from '../../../app/view/base/app-commands.ts';
+import { hasCommandTargetZnode } from '../../../app/view/base/app-commands.ts';
 import { registerNodeCommand } from '../../../app/view/base/commands.ts';
 import { registerView } from '../../../app/view/base/views.ts';
 import { nodeNameSearchProviders } from '../../../app/view/components/workbench/extensions.ts';
@@ -64,7 +64,7 @@ registerNodeCommand('searchBelow', {
   title: 'search.command.searchBelow',
   icon: Search,
   menu: 'node:read',
-  when: hasTargetNode,
+  when: hasCommandTargetZnode,
   run: ({ connectionId, path }) =>
     useSearchStore().showSearch(connectionId, `below ${quoteFilterTextIfNeeded(escapeForDisplay(path))} `, 'focus'),
 });
@@ -73,7 +73,7 @@ registerNodeCommand('spaceBelow', {
   title: 'search.command.spaceBelow',
   icon: ChartPie,
   menu: 'node:read',
-  when: hasTargetNode,
+  when: hasCommandTargetZnode,
   run: ({ connectionId, path }) => useSearchStore().showSpace(connectionId, path),
 });
 

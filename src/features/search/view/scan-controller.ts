@@ -5,10 +5,10 @@
 import { shallowReactive } from 'vue';
 import type { EventPayload } from '../../../app/contract/contract.ts';
 import type { SearchHit } from '../contract.ts';
-import { createEmptyScanCounts, type ScanCounts } from '../../../app/contract/scan.ts';
+import { createEmptyScanCounts, type SubtreeScanCounters } from '../../../app/contract/scan.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { randomId } from '../../../app/view/base/random-id.ts';
-import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
+import { getBackend, toUiFailure, isCallCancelledError } from '../../../app/view/stores/backend.ts';
 
 export const THROTTLED_SCAN_NODES_PER_SECOND = 2_000;
 export type ScanSpeed = 'gentle' | 'quick';
@@ -16,7 +16,7 @@ export type ScanSpeed = 'gentle' | 'quick';
 export interface ScanProgressState {
   phase: 'idle' | 'running' | 'paused' | 'stopped' | 'failed' | 'done';
   pace: ScanSpeed;
-  counts: ScanCounts;
+  counts: SubtreeScanCounters;
   /** The total number of znodes to scan, or null if it is unknown. */
   total: number | null;
   /** The recent scan rate in znodes per second, or 0 before the first measurement. */
@@ -124,7 +124,7 @@ export class ScanController {
       update({ phase: 'done', endedAtMs: Date.now() });
       return this.#current === scan ? result : null;
     } catch (thrown) {
-      update(isCancelledCall(thrown) ? { phase: 'stopped' } : { phase: 'failed', failure: toUiFailure(thrown) });
+      update(isCallCancelledError(thrown) ? { phase: 'stopped' } : { phase: 'failed', failure: toUiFailure(thrown) });
       return null;
     } finally {
       unsubscribe();

@@ -7,10 +7,13 @@ import { InvalidArgumentError, Option, type Command } from 'commander';
 import { parseHexId } from '../../../core/model/zxid.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
 import { parsePathArgument } from '../../../app/cli/arguments.ts';
-import type { EnsembleTargetArguments, RawEnsembleTargetOptions } from '../../../app/cli/one-ensemble-options.ts';
-import { addQueryCommand } from '../../../app/cli/query-command.ts';
+import type {
+  EnsembleConnectionArguments,
+  RawEnsembleConnectionOptions,
+} from '../../../app/cli/one-ensemble-options.ts';
+import { addReadOnlySubcommand } from '../../../app/cli/query-command.ts';
 
-export type SessionsCommandTask =
+export type SessionsOrWhoArguments =
   | { readonly verb: 'sessions'; readonly watches: boolean; readonly everything: boolean; readonly further: boolean }
   | {
       readonly verb: 'who';
@@ -20,13 +23,13 @@ export type SessionsCommandTask =
 
 export interface SessionsCommand {
   readonly kind: 'look';
-  readonly task: SessionsCommandTask;
-  readonly at: EnsembleTargetArguments;
+  readonly task: SessionsOrWhoArguments;
+  readonly at: EnsembleConnectionArguments;
 }
 
 export const SESSIONS_COMMAND_NAMES = ['sessions', 'who'] as const;
 
-interface RawOptions extends RawEnsembleTargetOptions {
+interface RawOptions extends RawEnsembleConnectionOptions {
   readonly watches?: true;
   readonly everything?: true;
   readonly further?: true;
@@ -44,7 +47,7 @@ export function addSessionsCommands(
   argv: readonly string[],
   env: EnvironmentVariables,
 ): void {
-  const chooseTask = (task: SessionsCommandTask, at: EnsembleTargetArguments): void =>
+  const chooseTask = (task: SessionsOrWhoArguments, at: EnsembleConnectionArguments): void =>
     onParsed({ kind: 'look', task, at });
   const everything = new Option(
     '--everything',
@@ -54,7 +57,7 @@ export function addSessionsCommands(
     '--further',
     'where servers do not tell who owns what: read a few thousand nodes for it, not only well-known paths',
   );
-  addQueryCommand<RawOptions, SessionsCommandTask>(program, chooseTask, argv, env, {
+  addReadOnlySubcommand<RawOptions, SessionsOrWhoArguments>(program, chooseTask, argv, env, {
     name: 'sessions',
     description: 'list the clients of all servers: who, from where, since when, what is theirs',
     page: 'sessions.md',
@@ -66,7 +69,7 @@ export function addSessionsCommands(
       further: options.further === true,
     }),
   });
-  addQueryCommand<RawOptions, SessionsCommandTask>(program, chooseTask, argv, env, {
+  addReadOnlySubcommand<RawOptions, SessionsOrWhoArguments>(program, chooseTask, argv, env, {
     name: 'who',
     argument: '<path-or-session>',
     description: 'tell whose a node is, or who a session is: machine, server, what else it has',

@@ -4,7 +4,7 @@ import type {
   ClientSession,
   IncompleteConnectionListReason,
   SessionLastSeen,
-  NodeOwnerAndWatchers,
+  ZnodeOwnerAndWatchers,
   SessionsReport,
 } from '../contract.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
@@ -79,11 +79,11 @@ const GAP_REASONS: Readonly<Record<IncompleteConnectionListReason, string>> = {
  * Returns an array with one note, which explains why it is unknown whether some sessions are connected. The array is
  * empty if `gap` is null, which means that the servers listed all their connections.
  */
-export const describeConnectionListGap = (gap: IncompleteConnectionListReason | null): string[] =>
+export const explainIncompleteConnectionList = (gap: IncompleteConnectionListReason | null): string[] =>
   gap === null ? [] : [`unlisted sessions may still be connected: ${GAP_REASONS[gap]}`];
 
 /** Formats notes for standard error that say what the table lacks and how to get it. */
-export function formatSessionsNotes({
+export function formatSessionTableNotes({
   servers,
   more,
   nodesBy,
@@ -101,7 +101,7 @@ export function formatSessionsNotes({
       ? []
       : [`no list of connections from ${unlistedServers.map(({ server }) => server).join(', ')}`]),
     ...(unlistedServers.length > 0 && known.length > 0 ? [`connections: ${known.join(', ')}`] : []),
-    ...(unlistedServers.length === 0 ? describeConnectionListGap(gap) : []),
+    ...(unlistedServers.length === 0 ? explainIncompleteConnectionList(gap) : []),
     ...(nodesBy === 'reading'
       ? [
           `known through their nodes below ${looked.length === 0 ? 'no well-known path' : looked.map(escapeForDisplay).join(', ')} (--further looks at more)`,
@@ -161,7 +161,7 @@ function formatServer({ server, beganOn, sinceMs, connected }: ClientSession, no
  * @param nodes All ephemeral znodes of the owning session.
  */
 export function formatNodeOwnerAndWatchers(
-  { path, stat, owner, watchers, listsAllWatchers, gap, setting }: NodeOwnerAndWatchers,
+  { path, stat, owner, watchers, listsAllWatchers, gap, setting }: ZnodeOwnerAndWatchers,
   nodes: readonly string[],
   nowMs: number,
 ): string {
@@ -186,7 +186,7 @@ export function formatNodeOwnerAndWatchers(
   return [
     ...lines,
     ...watcherLines,
-    ...describeConnectionListGap(gap),
+    ...explainIncompleteConnectionList(gap),
     ...(setting === null ? [] : [`to see more, in zoo.cfg of each server: ${setting}`]),
     '',
   ].join('\n');

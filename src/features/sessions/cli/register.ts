@@ -1,10 +1,10 @@
 /** Registers `zooscope sessions` and `who`. */
 
-import { HELP_GROUPS, type CliRegistration } from '../../../app/cli/registration.ts';
+import { HELP_GROUPS, type CliCommandRegistration } from '../../../app/cli/registration.ts';
 import { createClientCommandDeps, createTerminationSignal } from '../../../app/cli/run-context.ts';
 import { addSessionsCommands, SESSIONS_COMMAND_NAMES, type SessionsCommand } from './command.ts';
 
-export const sessionsCli: CliRegistration<SessionsCommand> = {
+export const sessionsCli: CliCommandRegistration<SessionsCommand> = {
   kind: 'look',
   names: SESSIONS_COMMAND_NAMES,
   group: HELP_GROUPS.contents,

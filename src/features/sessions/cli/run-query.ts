@@ -2,15 +2,15 @@
 
 import { join } from 'node:path';
 import { formatHexId } from '../../../core/model/zxid.ts';
-import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { createNodeLogFolder } from '../../../platform/transfer/log-folder.ts';
-import { ClientRegistry } from '../service/client-registry.ts';
+import { nodeJsClock } from '../../../platform/runtime/node-clock.ts';
+import { cryptoRandomGenerator } from '../../../platform/runtime/node-random.ts';
+import { createLogFolderOnDisk } from '../../../platform/transfer/log-folder.ts';
+import { EnsembleSessionCollector } from '../service/client-registry.ts';
 import { SessionHistory } from '../service/session-history.ts';
-import type { SessionsCommand, SessionsCommandTask } from './command.ts';
+import type { SessionsCommand, SessionsOrWhoArguments } from './command.ts';
 import {
   describeSessionFailure,
-  openEnsemble,
+  connectEnsembleAndCheckLogin,
   type CliEnsembleConnection,
 } from '../../../app/cli/ensemble-connection.ts';
 import { toJsonOutputLine } from '../../../app/cli/json.ts';
@@ -23,7 +23,7 @@ import {
 import {
   formatSessionLastSeen,
   formatNodeOwnerAndWatchers,
-  formatSessionsNotes,
+  formatSessionTableNotes,
   formatSessionsTable,
   formatSessionDetails,
 } from './format-sessions.ts';
@@ -41,28 +41,28 @@ export function runSessionsCommand(options: RunSessionsCommandOptions): Promise<
   return runQueryCommand(options, {
     path,
     readsNodes: path !== null,
-    open: () => openEnsemble(at, options),
+    open: () => connectEnsembleAndCheckLogin(at, options),
     answer: (ensemble, printMessage) => queryAndPrint(task, ensemble, options, printMessage),
   });
 }
 
-type Report = Awaited<ReturnType<ClientRegistry['list']>>;
-const pathOf = (task: SessionsCommandTask): string | null =>
+type Report = Awaited<ReturnType<EnsembleSessionCollector['list']>>;
+const pathOf = (task: SessionsOrWhoArguments): string | null =>
   task.verb === 'who' && 'path' in task.of ? task.of.path : null;
 
 function queryAndPrint(
-  task: SessionsCommandTask,
+  task: SessionsOrWhoArguments,
   ensemble: CliEnsembleConnection,
   options: RunSessionsCommandOptions,
   printMessage: MessagePrinter,
 ): Promise<number> {
   const sessionHistory = new SessionHistory({
-    folder: createNodeLogFolder(join(options.dataDirectory, 'sessions')),
-    clock: nodeClock,
-    random: nodeRandom,
+    folder: createLogFolderOnDisk(join(options.dataDirectory, 'sessions')),
+    clock: nodeJsClock,
+    random: cryptoRandomGenerator,
     logger: options.logger,
   });
-  const registry = new ClientRegistry({
+  const registry = new EnsembleSessionCollector({
     asking: () => ensemble.serverQueries,
     client: () => ensemble.client,
     // The CLI reads the session history but does not add to it. Only the app records sessions.
@@ -85,8 +85,8 @@ const isUnreachable = ({ isSessionEstablished }: CliEnsembleConnection, { server
   !isSessionEstablished && servers.every(({ connections }) => connections === null);
 
 async function printSessions(
-  { watches, everything, further }: SessionsCommandTask & { verb: 'sessions' },
-  registry: ClientRegistry,
+  { watches, everything, further }: SessionsOrWhoArguments & { verb: 'sessions' },
+  registry: EnsembleSessionCollector,
   ensemble: CliEnsembleConnection,
   { command, stdout, stderr, signal }: RunSessionsCommandOptions,
   printMessage: MessagePrinter,
@@ -101,14 +101,14 @@ async function printSessions(
     printMessage(`no session, so no node can be read: ${ensemble.describeFailure() ?? 'no server took one in time'}`);
   if (command.at.json) for (const session of report.sessions) stdout(toJsonOutputLine({ ...session }));
   else if (report.sessions.length > 0) stdout(formatSessionsTable(report));
-  stderr(formatSessionsNotes(report));
+  stderr(formatSessionTableNotes(report));
   return EXIT_OK;
 }
 
 async function printNodeOwner(
   path: string,
   watches: boolean,
-  registry: ClientRegistry,
+  registry: EnsembleSessionCollector,
   ensemble: CliEnsembleConnection,
   { command, stdout, signal }: RunSessionsCommandOptions,
   printMessage: MessagePrinter,
@@ -139,7 +139,7 @@ async function printNodeOwner(
 async function printSession(
   session: bigint,
   watches: boolean,
-  registry: ClientRegistry,
+  registry: EnsembleSessionCollector,
   ensemble: CliEnsembleConnection,
   { command, stdout, stderr, signal }: RunSessionsCommandOptions,
   printMessage: MessagePrinter,
@@ -159,7 +159,7 @@ async function printSession(
         ? toJsonOutputLine({ session, connected, last })
         : `${formatHexId(session)} was ${formatSessionLastSeen(last)}\n`,
     );
-    if (connected === null) stderr(formatSessionsNotes(report));
+    if (connected === null) stderr(formatSessionTableNotes(report));
     return EXIT_OK;
   }
   if (found === undefined) {
@@ -168,7 +168,7 @@ async function printSession(
         ? `there is no session ${formatHexId(session)}: it has ended`
         : `no server lists the session ${formatHexId(session)}; whether it has ended is unknown`,
     );
-    stderr(formatSessionsNotes(report));
+    stderr(formatSessionTableNotes(report));
     return EXIT_QUERY_FAILED;
   }
   const { nodes, watched } = registry.getSessionPaths(session);

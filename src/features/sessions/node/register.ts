@@ -1,6 +1,8 @@
 import { join } from 'node:path';
 import { registerNodeFeature } from '../../../app/node/features.ts';
-import { createNodeLogFolder } from '../../../platform/transfer/log-folder.ts';
+import { createLogFolderOnDisk } from '../../../platform/transfer/log-folder.ts';
 import { createSessionsFeature } from '../service/register.ts';
 
-registerNodeFeature(({ dataDirectory }) => createSessionsFeature(createNodeLogFolder(join(dataDirectory, 'sessions'))));
+registerNodeFeature(({ dataDirectory }) =>
+  createSessionsFeature(createLogFolderOnDisk(join(dataDirectory, 'sessions'))),
+);

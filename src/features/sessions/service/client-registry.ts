@@ -7,23 +7,23 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
-import type { ClientSession, SessionLastSeen, NodeOwnerAndWatchers, SessionsReport } from '../contract.ts';
+import type { ClientSession, SessionLastSeen, ZnodeOwnerAndWatchers, SessionsReport } from '../contract.ts';
 import { KeeperError, ZooError } from '../../../core/model/errors.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import { queryEnsembleClients, fetchSessionDump, type EnsembleClientsSnapshot } from './query-clients.ts';
 import { queryWatchersOfPath, queryWatchesBySession } from './query-watches.ts';
-import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
+import type { ServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
 import { indexConnectionsBySession } from './find-sessions.ts';
 import { scanEphemeralOwners } from './scan-owners.ts';
 import type { SessionHistory } from './session-history.ts';
 import {
   findWatchedPaths,
   buildSessionsReport,
-  buildClientSession,
+  buildClientSessionSummary,
   type EphemeralOwnership,
   type SessionReportInputs,
 } from './report.ts';
-import { suggestWhitelistSetting } from './whitelist-setting.ts';
+import { suggestFourLetterWhitelistLine } from './whitelist-setting.ts';
 import { parseClientIdentityHint, type ClientIdentityHint } from './client-name.ts';
 
 /** The maximum number of znodes that are read per refresh to find the names of clients. */
@@ -32,12 +32,15 @@ const MAX_CONCURRENT_READS = 8;
 /** The maximum number of ephemeral znodes that are listed for one session. The same limit applies to its watches. */
 const MAX_PATHS_PER_SESSION = 1_000;
 
-export type ClientRegistryZooKeeper = Pick<ZooKeeper, 'getData' | 'getChildren' | 'chroot' | 'sessionId' | 'state'>;
+export type SessionCollectorZooKeeperClient = Pick<
+  ZooKeeper,
+  'getData' | 'getChildren' | 'chroot' | 'sessionId' | 'state'
+>;
 
 export interface ClientRegistryDeps {
   /** Returns a query context for the ensemble's current servers. */
-  readonly asking: () => ServerQueryContext;
-  readonly client: () => ClientRegistryZooKeeper;
+  readonly asking: () => ServerQueryDeps;
+  readonly client: () => SessionCollectorZooKeeperClient;
   /** The stored history of sessions from recent days. */
   readonly memory: Pick<SessionHistory, 'recordConnected' | 'find'>;
 }
@@ -51,7 +54,7 @@ export interface SessionListOptions {
   readonly further?: boolean | undefined;
 }
 
-export class ClientRegistry {
+export class EnsembleSessionCollector {
   readonly #deps: ClientRegistryDeps;
   /** The name and host of each session. They are cached because they rarely change, even if the session's znodes do. */
   readonly #hints = new Map<bigint, ClientIdentityHint>();
@@ -132,7 +135,7 @@ export class ClientRegistry {
    *
    * @throws KeeperError (NoNode, NoAuth) or CancelledError.
    */
-  async getOwnerAndWatchers(path: string, watchers: boolean, signal?: CancelSignal): Promise<NodeOwnerAndWatchers> {
+  async getOwnerAndWatchers(path: string, watchers: boolean, signal?: CancelSignal): Promise<ZnodeOwnerAndWatchers> {
     const client = this.#deps.client();
     const { stat, data } = await client.getData(path, { signal });
     const context = this.#deps.asking();
@@ -145,7 +148,7 @@ export class ClientRegistry {
     await this.#readClientNames(owned, signal);
     const inputs = this.#buildInputs(snapshot, owned);
     this.#snapshot = snapshot;
-    const describe = (session: bigint): ClientSession => buildClientSession(session, inputs);
+    const describe = (session: bigint): ClientSession => buildClientSessionSummary(session, inputs);
     const [ownerSession = null] = owner === 0n ? [] : await this.#addLastSeen([describe(owner)]);
     return {
       path,
@@ -156,7 +159,7 @@ export class ClientRegistry {
       watchers: ids?.found.map(describe) ?? null,
       listsAllWatchers: ids?.servers.size === context.servers.length && snapshot.listsAllMembers,
       gap: ownerSession?.connected === null ? snapshot.gap : null,
-      setting: suggestWhitelistSetting(snapshot, watchers && ids === null),
+      setting: suggestFourLetterWhitelistLine(snapshot, watchers && ids === null),
     };
   }
 
@@ -227,8 +230,8 @@ export class ClientRegistry {
   }
 }
 
-const listServerNames = ({ servers }: ServerQueryContext): string[] => servers.map(formatServer);
-const isConnected = ({ state }: ClientRegistryZooKeeper): boolean =>
+const listServerNames = ({ servers }: ServerQueryDeps): string[] => servers.map(formatServer);
+const isConnected = ({ state }: SessionCollectorZooKeeperClient): boolean =>
   state === 'connected' || state === 'connectedReadOnly';
 
 /** Converts a client path to the full path that servers report, because they know nothing of a chroot. */
@@ -250,7 +253,7 @@ function toClientPaths(paths: readonly string[], chroot: string): string[] {
  * @throws CancelledError if `signal` aborts.
  */
 export async function listEphemeralPaths(
-  context: ServerQueryContext,
+  context: ServerQueryDeps,
   chroot: string,
   signal?: CancelSignal,
 ): Promise<string[] | null> {

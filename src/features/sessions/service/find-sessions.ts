@@ -7,11 +7,11 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { IncompleteConnectionListReason } from '../contract.ts';
 import { queryEnsembleClients, type EnsembleClientsSnapshot } from './query-clients.ts';
-import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
-import type { ClientConnection } from '../../../app/service/server-queries/parse-cons.ts';
-import { suggestWhitelistSetting } from './whitelist-setting.ts';
+import type { ServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
+import type { ParsedConsConnection } from '../../../app/service/server-queries/parse-cons.ts';
+import { suggestFourLetterWhitelistLine } from './whitelist-setting.ts';
 
-export interface SessionLocation {
+export interface SessionConnectionStatus {
   readonly session: bigint;
   /** The client's address, such as `10.0.5.17:40112`. Null if it is disconnected or no server reports it. */
   readonly address: string | null;
@@ -30,7 +30,7 @@ export interface SessionLocation {
 }
 
 export interface SessionLookupResult {
-  readonly at: ReadonlyMap<bigint, SessionLocation>;
+  readonly at: ReadonlyMap<bigint, SessionConnectionStatus>;
   /**
    * A line for zoo.cfg that enables the four-letter commands needed to look up sessions. Null if they are enabled
    * already.
@@ -47,7 +47,7 @@ export interface SessionLookupResult {
  * @throws CancelledError if `signal` aborts.
  */
 export async function lookUpSessions(
-  context: ServerQueryContext,
+  context: ServerQueryDeps,
   sessions: readonly bigint[],
   signal?: CancelSignal,
 ): Promise<SessionLookupResult> {
@@ -55,29 +55,31 @@ export async function lookUpSessions(
   const snapshot = await queryEnsembleClients(context, false, signal);
   const connected = indexConnectionsBySession(snapshot);
   return {
-    at: new Map(sessions.map((session) => [session, toSessionLocation(session, connected.get(session), snapshot)])),
-    setting: suggestWhitelistSetting(snapshot, false),
+    at: new Map(
+      sessions.map((session) => [session, toSessionConnectionStatus(session, connected.get(session), snapshot)]),
+    ),
+    setting: suggestFourLetterWhitelistLine(snapshot, false),
     gap: sessions.every((session) => connected.has(session)) ? null : snapshot.gap,
   };
 }
 
-export type ServerClientConnection = ClientConnection & { readonly server: string };
+export type ClientConnectionWithServer = ParsedConsConnection & { readonly server: string };
 
 /** Maps each connected session to its connection. */
 export const indexConnectionsBySession = ({
   servers,
-}: EnsembleClientsSnapshot): ReadonlyMap<bigint, ServerClientConnection> =>
+}: EnsembleClientsSnapshot): ReadonlyMap<bigint, ClientConnectionWithServer> =>
   new Map(
     servers.flatMap(({ server, clients }) =>
       clients.flatMap((client) => (client.session === null ? [] : [[client.session, { ...client, server }] as const])),
     ),
   );
 
-export const toSessionLocation = (
+export const toSessionConnectionStatus = (
   session: bigint,
-  at: ServerClientConnection | undefined,
+  at: ClientConnectionWithServer | undefined,
   { dump, gap }: EnsembleClientsSnapshot,
-): SessionLocation => ({
+): SessionConnectionStatus => ({
   session,
   address: at?.address ?? null,
   server: at?.server ?? null,

@@ -7,18 +7,18 @@ import type { SrvrReport } from '../../../app/service/cluster/parse-srvr.ts';
 import {
   queryAdminServer,
   queryFourLetterCommand,
-  type ServerQueryContext,
+  type ServerQueryDeps,
 } from '../../../app/service/server-queries/server-queries.ts';
-import { parseAdminConnections } from '../../../app/service/server-queries/parse-admin.ts';
+import { parseAdminConnectionsReply } from '../../../app/service/server-queries/parse-admin.ts';
 import {
   hasUnreadableConsLine,
   parseCons,
-  type ClientConnection,
+  type ParsedConsConnection,
 } from '../../../app/service/server-queries/parse-cons.ts';
 
 export interface ClientConnectionList {
   readonly toldBy: ServerConnectionSummary['toldBy'];
-  readonly clients: readonly ClientConnection[];
+  readonly clients: readonly ParsedConsConnection[];
   /** The reason why `clients` may be missing some of the server's connections. Null if the list is complete. */
   readonly gap: IncompleteConnectionListReason | null;
 }
@@ -32,7 +32,7 @@ export const UNAVAILABLE_CONNECTION_LIST: ClientConnectionList = { toldBy: null,
  * @throws CancelledError if `signal` aborts.
  */
 export async function listClientConnections(
-  context: ServerQueryContext,
+  context: ServerQueryDeps,
   server: ServerAddress,
   report: SrvrReport | null,
   signal: CancelSignal | undefined,
@@ -41,11 +41,11 @@ export async function listClientConnections(
   if (list.gap === null) return list;
   const fields = await queryAdminServer(context, server, 'connections', signal);
   if (fields === null || !Array.isArray(fields['connections'])) return list;
-  return { toldBy: 'adminServer', clients: parseAdminConnections(fields), gap: null };
+  return { toldBy: 'adminServer', clients: parseAdminConnectionsReply(fields), gap: null };
 }
 
 async function listWithCons(
-  context: ServerQueryContext,
+  context: ServerQueryDeps,
   server: ServerAddress,
   report: SrvrReport | null,
   signal: CancelSignal | undefined,
@@ -73,7 +73,7 @@ async function listWithCons(
  * From `cons`, only connections with a session are counted. Otherwise a connection without a session could make the
  * counts match although a client on the other port is missing.
  */
-function accountsForAllConnections(clients: readonly ClientConnection[], report: SrvrReport | null): boolean {
+function accountsForAllConnections(clients: readonly ParsedConsConnection[], report: SrvrReport | null): boolean {
   const sessions = clients.filter(({ session }) => session !== null).length;
   return report?.connections != null && sessions + 1 >= report.connections;
 }

@@ -20,10 +20,10 @@ import {
   queryAdminServer,
   queryFourLetterCommand,
   getRefusedCommands,
-  type ServerQueryContext,
+  type ServerQueryDeps,
 } from '../../../app/service/server-queries/server-queries.ts';
 import { listClientConnections, UNAVAILABLE_CONNECTION_LIST, type ClientConnectionList } from './list-connections.ts';
-import { parseAdminEphemerals } from '../../../app/service/server-queries/parse-admin.ts';
+import { parseAdminDumpEphemerals } from '../../../app/service/server-queries/parse-admin.ts';
 import { parseSessionDump, type SessionDump } from './parse-dump.ts';
 import { parseWatchSummary } from './parse-watches.ts';
 
@@ -67,7 +67,7 @@ type ServerReply = ServerClientList & ServerState;
  * @throws CancelledError if `signal` aborts.
  */
 export async function queryEnsembleClients(
-  context: ServerQueryContext,
+  context: ServerQueryDeps,
   forceDump: boolean,
   signal?: CancelSignal,
 ): Promise<EnsembleClientsSnapshot> {
@@ -94,10 +94,7 @@ export async function queryEnsembleClients(
  *
  * @throws CancelledError if `signal` aborts.
  */
-export async function fetchSessionDump(
-  context: ServerQueryContext,
-  signal?: CancelSignal,
-): Promise<SessionDump | null> {
+export async function fetchSessionDump(context: ServerQueryDeps, signal?: CancelSignal): Promise<SessionDump | null> {
   const servers = await mapWithConcurrency(context.servers, MAX_CONCURRENT_SERVER_QUERIES, signal, async (address) => ({
     address,
     report: parseSrvr((await queryFourLetterCommand(context, address, 'srvr', signal)) ?? ''),
@@ -107,7 +104,7 @@ export async function fetchSessionDump(
 
 /** Reads the ensemble's member list. If a server's address matches no member, that server is queried for its id. */
 async function readMembers(
-  context: ServerQueryContext,
+  context: ServerQueryDeps,
   servers: readonly ServerReply[],
   signal: CancelSignal | undefined,
 ): Promise<ClusterMember[] | null> {
@@ -167,7 +164,7 @@ function hasUnlistedSession(servers: readonly ServerReply[], dump: SessionDump |
  * session may have connected, or moved to another server, after the first query.
  */
 function listAgain(
-  context: ServerQueryContext,
+  context: ServerQueryDeps,
   servers: readonly ServerReply[],
   signal: CancelSignal | undefined,
 ): Promise<ServerReply[]> {
@@ -184,7 +181,7 @@ function listAgain(
 }
 
 async function queryServerClients(
-  context: ServerQueryContext,
+  context: ServerQueryDeps,
   address: ServerAddress,
   signal: CancelSignal | undefined,
 ): Promise<ServerReply> {
@@ -218,7 +215,7 @@ async function queryServerClients(
 }
 
 async function queryDump(
-  context: ServerQueryContext,
+  context: ServerQueryDeps,
   leader: ServerState | undefined,
   forceDump: boolean,
   signal: CancelSignal | undefined,
@@ -234,7 +231,7 @@ async function queryDump(
     sessions: null,
     expiresAtMs: new Map(),
     timeoutMs: new Map(),
-    ephemerals: parseAdminEphemerals(fields),
+    ephemerals: parseAdminDumpEphemerals(fields),
   };
   return { dump, dumpLeft: false };
 }
@@ -244,7 +241,7 @@ async function queryDump(
  * then false. For a large tree, the numbers of ephemeral znodes and sessions are read with `mntr`.
  */
 async function isDumpLarge(
-  context: ServerQueryContext,
+  context: ServerQueryDeps,
   server: ServerAddress,
   { nodeCount }: SrvrReport,
   signal: CancelSignal | undefined,

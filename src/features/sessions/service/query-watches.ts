@@ -8,7 +8,7 @@ import { formatServer } from '../../../core/client/connect-string.ts';
 import {
   queryAdminServer,
   queryFourLetterCommand,
-  type ServerQueryContext,
+  type ServerQueryDeps,
 } from '../../../app/service/server-queries/server-queries.ts';
 import {
   parseAdminWatchesByPath,
@@ -28,7 +28,7 @@ export interface WatchQueryResult<T> {
  * @throws CancelledError if `signal` aborts.
  */
 export async function queryWatchesBySession(
-  context: ServerQueryContext,
+  context: ServerQueryDeps,
   signal?: CancelSignal,
 ): Promise<WatchQueryResult<ReadonlyMap<bigint, readonly string[]>> | null> {
   const lists = await queryEachServer(
@@ -47,7 +47,7 @@ export async function queryWatchesBySession(
  * @throws CancelledError if `signal` aborts.
  */
 export async function queryWatchersOfPath(
-  context: ServerQueryContext,
+  context: ServerQueryDeps,
   path: string,
   signal?: CancelSignal,
 ): Promise<WatchQueryResult<readonly bigint[]> | null> {
@@ -63,7 +63,7 @@ export async function queryWatchersOfPath(
 type Fields = Parameters<typeof parseAdminWatchesByPath>[0];
 
 async function queryEachServer<T>(
-  context: ServerQueryContext,
+  context: ServerQueryDeps,
   [fourLetterCommand, parse]: readonly [string, (text: string) => T],
   [command, read]: readonly [string, (fields: Fields) => T],
   signal: CancelSignal | undefined,

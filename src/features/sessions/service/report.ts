@@ -3,8 +3,12 @@
 import type { ClientSession, SessionsReport } from '../contract.ts';
 import type { EnsembleClientsSnapshot } from './query-clients.ts';
 import type { WatchQueryResult } from './query-watches.ts';
-import { indexConnectionsBySession, toSessionLocation, type ServerClientConnection } from './find-sessions.ts';
-import { suggestWhitelistSetting } from './whitelist-setting.ts';
+import {
+  indexConnectionsBySession,
+  toSessionConnectionStatus,
+  type ClientConnectionWithServer,
+} from './find-sessions.ts';
+import { suggestFourLetterWhitelistLine } from './whitelist-setting.ts';
 import { guessClientNameFromPaths, guessClientName, type ClientIdentityHint } from './client-name.ts';
 
 export const MAX_REPORTED_SESSIONS = 5_000;
@@ -36,7 +40,7 @@ export function buildSessionsReport(inputs: SessionReportInputs): Omit<SessionsR
   const ids = new Set([...connected.keys(), ...(round.dump?.sessions ?? []), ...(owned?.ephemerals.keys() ?? [])]);
   const before = inputs.before === null ? null : indexConnectionsBySession(inputs.before);
   const sessions = [...ids]
-    .map((session) => buildClientSession(session, inputs, connected, before))
+    .map((session) => buildClientSessionSummary(session, inputs, connected, before))
     .sort(compareSessions);
   return {
     atMs: round.atMs,
@@ -57,7 +61,7 @@ export function buildSessionsReport(inputs: SessionReportInputs): Omit<SessionsR
     // sessions, and only `cons` lists local sessions.
     listsAllSessions: round.gap === null && round.dump?.sessions != null && sessions.length <= MAX_REPORTED_SESSIONS,
     watchesAtMs: watches?.atMs ?? null,
-    setting: suggestWhitelistSetting(round, false),
+    setting: suggestFourLetterWhitelistLine(round, false),
   };
 }
 
@@ -71,7 +75,7 @@ function compareSessions(one: ClientSession, other: ClientSession): number {
 }
 
 /** Collects everything that is known about one session, which may already have ended. */
-export function buildClientSession(
+export function buildClientSessionSummary(
   session: bigint,
   { round, before: previousSnapshot, owned, watches, sayings, own }: SessionReportInputs,
   connected = indexConnectionsBySession(round),
@@ -81,7 +85,7 @@ export function buildClientSession(
   const nodes = owned?.ephemerals.get(session) ?? [];
   const hint = sayings.get(session);
   return {
-    ...toSessionLocation(session, connection, round),
+    ...toSessionConnectionStatus(session, connection, round),
     who: guessClientName(nodes, hint),
     whoFromPath: guessClientNameFromPaths(nodes) !== null,
     says: hint?.machine ?? null,
@@ -108,7 +112,7 @@ export function buildClientSession(
  */
 export function findWatchedPaths(
   session: bigint,
-  connection: ServerClientConnection | undefined,
+  connection: ClientConnectionWithServer | undefined,
   watches: SessionReportInputs['watches'],
 ): readonly string[] | null {
   const isListed = connection !== undefined && watches?.servers.has(connection.server) === true;
@@ -120,8 +124,8 @@ export function findWatchedPaths(
  * request counter then restarts at zero.
  */
 function computeRequestRate(
-  before: ServerClientConnection | undefined,
-  now: ServerClientConnection | undefined,
+  before: ClientConnectionWithServer | undefined,
+  now: ClientConnectionWithServer | undefined,
   beforeMs: number,
   nowMs: number,
 ): number | null {

@@ -8,7 +8,7 @@ import type { ZooKeeper } from '../../../core/client/api.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import { joinPath } from '../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import { findPathsInNamespaces, MAX_NAMESPACE_CHILDREN } from '../../../app/core/discovery/namespaces.ts';
+import { findPathsInNamespaces, MAX_CHILDREN_OF_APP_NAMESPACE } from '../../../app/core/discovery/namespaces.ts';
 import {
   HBASE_ROOT_NAMES,
   KAFKA_ROOT_NAMES,
@@ -110,7 +110,7 @@ async function listChildrenIfFew(
   signal: CancelSignal | undefined,
 ): Promise<readonly string[]> {
   const count = (await readOrNull(() => client.getData(path, { signal })))?.stat.numChildren ?? 0;
-  return count === 0 || count > MAX_NAMESPACE_CHILDREN ? [] : listChildren(client, path, signal);
+  return count === 0 || count > MAX_CHILDREN_OF_APP_NAMESPACE ? [] : listChildren(client, path, signal);
 }
 
 async function readOrNull<T>(read: () => Promise<T>): Promise<T | null> {

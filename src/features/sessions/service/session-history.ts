@@ -19,7 +19,7 @@ import { ServiceKey } from '../../../app/service/service-registry.ts';
 /** The service key of the folder that stores the session history. */
 export const SESSION_HISTORY_FOLDER_KEY = new ServiceKey<LogFolder>('sessions folder');
 
-export const SESSION_HISTORY_DAYS = 7;
+export const SESSION_HISTORY_RETENTION_DAYS = 7;
 /** The maximum number of lines that one process writes per day. Further sessions are not written. */
 const MAX_LINES_PER_LOG = 50_000;
 /**
@@ -138,7 +138,7 @@ export class SessionHistory {
   }
 
   async #pruneOldLogs(atMs: number): Promise<void> {
-    const oldest = toDayName(atMs - (SESSION_HISTORY_DAYS - 1) * DAY_MS);
+    const oldest = toDayName(atMs - (SESSION_HISTORY_RETENTION_DAYS - 1) * DAY_MS);
     for (const name of await this.#deps.folder.names()) if (name < oldest) await this.#deps.folder.remove(name);
   }
 

@@ -4,24 +4,26 @@
  */
 
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
-import type { HandlersOf } from '../../../app/service/context.ts';
-import type { ServerCommandSender, LogFolder, PlatformPorts } from '../../../app/service/ports.ts';
-import { createServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
-import { ClientRegistry } from './client-registry.ts';
+import type { CommandHandlersFor } from '../../../app/service/context.ts';
+import type { MonitoringCommandSender, LogFolder, PlatformAdapters } from '../../../app/service/ports.ts';
+import { createServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
+import { EnsembleSessionCollector } from './client-registry.ts';
 import { SessionHistory } from './session-history.ts';
 
 export interface SessionsDeps {
-  readonly ports: Pick<PlatformPorts, 'clock' | 'random' | 'logger'>;
+  readonly ports: Pick<PlatformAdapters, 'clock' | 'random' | 'logger'>;
   readonly folder: LogFolder;
-  readonly askServer: ServerCommandSender;
-  readonly askAdmin: ServerCommandSender;
+  readonly askServer: MonitoringCommandSender;
+  readonly askAdmin: MonitoringCommandSender;
   readonly connections: ConnectionsService;
 }
 
 /** Creates the handlers of the `sessions.*` calls. */
 export function createSessionHandlers(
   deps: SessionsDeps,
-): HandlersOf<'sessions.list' | 'sessions.watches' | 'sessions.belongings' | 'sessions.remembered' | 'sessions.who'> {
+): CommandHandlersFor<
+  'sessions.list' | 'sessions.watches' | 'sessions.belongings' | 'sessions.remembered' | 'sessions.who'
+> {
   const {
     ports: { clock, random, logger },
     folder,
@@ -30,14 +32,14 @@ export function createSessionHandlers(
     connections,
   } = deps;
   const sessionHistory = new SessionHistory({ folder, clock, random, logger });
-  const registries = new Map<string, ClientRegistry>();
+  const registries = new Map<string, EnsembleSessionCollector>();
   connections.onClosed((connectionId) => void registries.delete(connectionId));
-  const getRegistry = (connectionId: string): ClientRegistry => {
+  const getRegistry = (connectionId: string): EnsembleSessionCollector => {
     const connection = connections.get(connectionId);
     const registry =
       registries.get(connectionId) ??
-      new ClientRegistry({
-        asking: () => createServerQueryContext(connection, askServer, clock, askAdmin),
+      new EnsembleSessionCollector({
+        asking: () => createServerQueryDeps(connection, askServer, clock, askAdmin),
         client: () => connection.client,
         memory: sessionHistory,
       });

@@ -12,7 +12,7 @@ const WATCH_COMMANDS = ['wchc', 'wchp'];
  *
  * @param watches Whether to also enable `wchc` and `wchp`, because the watches could not be listed.
  */
-export function suggestWhitelistSetting({ servers }: EnsembleClientsSnapshot, watches: boolean): string | null {
+export function suggestFourLetterWhitelistLine({ servers }: EnsembleClientsSnapshot, watches: boolean): string | null {
   const isIncomplete = servers.some(
     ({ toldBy, refused }) =>
       (toldBy === null && refused.includes('cons')) || (toldBy === 'cons' && refused.includes('dump')),

@@ -20,9 +20,9 @@ import ProportionBar from '../../../app/view/components/patterns/ProportionBar.v
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import {
   matchesSessionFilter,
-  getSessionLoad,
+  getSessionRequestLoad,
   getSessionHost,
-  countSessionHosts,
+  countDistinctSessionHosts,
   computeLoadShareByHost,
 } from './session-text.ts';
 import SessionDetail from './SessionDetail.vue';
@@ -49,7 +49,7 @@ const rows = computed(() =>
 );
 const columns = useSessionTableColumns(() => report.value);
 const reportingServerCount = computed(() => report.value?.servers.filter(({ toldBy }) => toldBy !== null).length ?? 0);
-const maxLoad = computed(() => Math.max(1, ...allSessions.value.map(getSessionLoad)));
+const maxLoad = computed(() => Math.max(1, ...allSessions.value.map(getSessionRequestLoad)));
 const loadShareByHost = computed(() => computeLoadShareByHost(allSessions.value));
 const groupings = computed(
   () =>
@@ -66,7 +66,7 @@ const title = computed(() => {
   const known = allSessions.value.length + more;
   if (reportingServerCount.value > 0)
     return count('sessions.title', known, {
-      machines: count('sessions.machines', countSessionHosts(allSessions.value)),
+      machines: count('sessions.machines', countDistinctSessionHosts(allSessions.value)),
     });
   return count(
     'sessions.partly',
@@ -193,8 +193,8 @@ runWhileOnScreen(
         <template #load="{ row }">
           <span v-if="row.connected === false" class="wrong">{{ formatExpiry(row) }}</span>
           <span v-else-if="row.requests !== null" class="load">
-            <ProportionBar :share="getSessionLoad(row) / maxLoad" />
-            <span class="figure">{{ number(Math.round(getSessionLoad(row) * 10) / 10) }}</span>
+            <ProportionBar :share="getSessionRequestLoad(row) / maxLoad" />
+            <span class="figure">{{ number(Math.round(getSessionRequestLoad(row) * 10) / 10) }}</span>
           </span>
         </template>
       </DataTable>

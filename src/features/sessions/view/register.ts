@@ -3,7 +3,7 @@
 import { Users } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { hasLiveServers, registerView } from '../../../app/view/base/views.ts';
-import { ephemeralOwnerLinks } from '../../../app/view/components/node/extensions.ts';
+import { ephemeralOwnerLinkExtensions } from '../../../app/view/components/node/extensions.ts';
 import { useSessionsStore } from './store.ts';
 import './messages.ts';
 
@@ -13,7 +13,7 @@ declare module '../../../app/view/base/views.ts' {
   }
 }
 
-ephemeralOwnerLinks.add({
+ephemeralOwnerLinkExtensions.add({
   label: 'sessions.owner',
   open: (connectionId, sessionId) => void useSessionsStore().show(connectionId, sessionId),
 });

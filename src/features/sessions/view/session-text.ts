@@ -13,7 +13,7 @@ export const getSessionHost = ({ address, says, last }: ClientSession): string |
 const stripPort = (address: string | null): string | null => address?.replace(/:\d+$/, '') ?? null;
 
 /** Returns the requests per second since the previous poll, or the total request count if no rate is known yet. */
-export const getSessionLoad = ({ perSecond, requests }: ClientSession): number => perSecond ?? requests ?? 0;
+export const getSessionRequestLoad = ({ perSecond, requests }: ClientSession): number => perSecond ?? requests ?? 0;
 
 /** Whether a session's name, host, ID, server or znode paths contain the filter text. */
 export function matchesSessionFilter(session: ClientSession, filterText: string): boolean {
@@ -32,16 +32,16 @@ export function matchesSessionFilter(session: ClientSession, filterText: string)
 }
 
 /** Returns the number of distinct known hosts among the sessions. */
-export const countSessionHosts = (sessions: readonly ClientSession[]): number =>
+export const countDistinctSessionHosts = (sessions: readonly ClientSession[]): number =>
   new Set(sessions.map(getSessionHost).filter((machine) => machine !== null)).size;
 
 /** Returns each host's fraction of all requests, from 0 to 1. */
 export function computeLoadShareByHost(sessions: readonly ClientSession[]): ReadonlyMap<string, number> {
-  const total = sessions.reduce((sum, session) => sum + getSessionLoad(session), 0);
+  const total = sessions.reduce((sum, session) => sum + getSessionRequestLoad(session), 0);
   const loads = new Map<string, number>();
   for (const session of sessions) {
     const machine = getSessionHost(session) ?? '';
-    loads.set(machine, (loads.get(machine) ?? 0) + getSessionLoad(session));
+    loads.set(machine, (loads.get(machine) ?? 0) + getSessionRequestLoad(session));
   }
   return new Map([...loads].map(([machine, load]) => [machine, total === 0 ? 0 : load / total]));
 }

@@ -8,7 +8,7 @@ import type { CommandParams, CommandResult } from '../../../app/contract/contrac
 import type { SessionsReport } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { isWindowVisible } from '../../../app/view/base/window-visibility.ts';
-import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
+import { getBackend, toUiFailure, isCallCancelledError } from '../../../app/view/stores/backend.ts';
 import { usePerConnectionState } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
@@ -102,7 +102,7 @@ export const useSessionsStore = defineStore('sessions', () => {
       });
       await loadSelectedSession(connectionId);
     } catch (thrown) {
-      if (!isCancelledCall(thrown)) update(connectionId, { failure: toUiFailure(thrown) });
+      if (!isCallCancelledError(thrown)) update(connectionId, { failure: toUiFailure(thrown) });
     } finally {
       inFlight.delete(connectionId);
       if (isManual) update(connectionId, { busy: null });

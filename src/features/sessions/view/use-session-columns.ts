@@ -7,7 +7,7 @@ import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
-import { getSessionLoad } from './session-text.ts';
+import { getSessionRequestLoad } from './session-text.ts';
 
 type SessionColumn = TableColumn<ClientSession>;
 const compareByText =
@@ -73,7 +73,7 @@ function createFullColumns(sessionsReport: SessionsReport): SessionColumn[] {
       label: t(hasRates ? 'sessions.column.load' : 'sessions.column.total'),
       width: '116px',
       numeric: true,
-      compare: compareDescending(getSessionLoad),
+      compare: compareDescending(getSessionRequestLoad),
     },
     createEphemeralsColumn(),
     ...(sessionsReport.watchesAtMs === null

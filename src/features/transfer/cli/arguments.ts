@@ -7,7 +7,7 @@ import { InvalidArgumentError } from 'commander';
 import { CONFLICT_POLICIES, type ConflictPolicy } from '../../../core/transfer/api.ts';
 import { parsePathArgument, parseSourceArgument } from '../../../app/cli/arguments.ts';
 import { looksLikeDataDirPath } from '../../../app/cli/server-files/data-dir-arguments.ts';
-import type { ExportFileArgument, EnsembleSubtreeArgument, TransferSideArgument } from './parsed-command.ts';
+import type { ExportFileArgument, EnsembleSubtreeArgument, SubtreeOrExportFileArgument } from './parsed-command.ts';
 
 /**
  * Parses the connect string and path that identify a subtree of an ensemble. If the user named a saved connection,
@@ -15,7 +15,7 @@ import type { ExportFileArgument, EnsembleSubtreeArgument, TransferSideArgument 
  *
  * @throws InvalidArgumentError if the connect string or the path is invalid.
  */
-export function parseLiveSideArguments(connect: string, path: string): EnsembleSubtreeArgument {
+export function parseEnsembleSubtreeArguments(connect: string, path: string): EnsembleSubtreeArgument {
   return { kind: 'live', connect: parseSourceArgument(connect), path: parsePathArgument(path) };
 }
 
@@ -46,7 +46,7 @@ export function parseConflictPolicy(text: string): ConflictPolicy {
  *
  * @param edited Whether the user has deliberately edited the file.
  */
-export const toFileSideArgument = (file: string, part: string, edited: boolean): ExportFileArgument => ({
+export const toExportFileArgument = (file: string, part: string, edited: boolean): ExportFileArgument => ({
   kind: 'file',
   file,
   part,
@@ -62,18 +62,19 @@ export const toFileSideArgument = (file: string, part: string, edited: boolean):
  *
  * @throws InvalidArgumentError if the arguments do not form two valid operands.
  */
-export function parseDiffSides(
+export function parseDiffOperands(
   args: readonly string[],
   part: string,
   edited = false,
-): readonly [TransferSideArgument, TransferSideArgument] {
+): readonly [SubtreeOrExportFileArgument, SubtreeOrExportFileArgument] {
   const [first = '', second = '', third = '', fourth = ''] = args;
-  const file = (name: string): TransferSideArgument => toFileSideArgument(name, part, edited);
+  const file = (name: string): SubtreeOrExportFileArgument => toExportFileArgument(name, part, edited);
   if (args.length === 2) return [file(first), file(second)];
-  if (args.length === 4) return [parseLiveSideArguments(first, second), parseLiveSideArguments(third, fourth)];
+  if (args.length === 4)
+    return [parseEnsembleSubtreeArguments(first, second), parseEnsembleSubtreeArguments(third, fourth)];
   if (args.length !== 3) throw new InvalidArgumentError('Two sides are needed, each a FILE or a <connect> <path>.');
   const beginsWithExport = /\.(?:jsonl?|txt)(?:\.gz|\.zst)?$/i.test(first) && looksLikeDataDirPath(second);
   return second.startsWith('/') && !beginsWithExport
-    ? [parseLiveSideArguments(first, second), file(third)]
-    : [file(first), parseLiveSideArguments(second, third)];
+    ? [parseEnsembleSubtreeArguments(first, second), file(third)]
+    : [file(first), parseEnsembleSubtreeArguments(second, third)];
 }

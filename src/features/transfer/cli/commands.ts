@@ -19,22 +19,22 @@ import {
   type AuthArgument,
 } from '../../../app/cli/arguments.ts';
 import {
-  createAccessOptions,
+  createConnectionCliOptions,
   hasConnectionOption,
-  parseAccessOptions,
-  type AccessOptionSuffix,
+  parseConnectionCliOptions,
+  type SourceOrTargetOptionSuffix,
 } from '../../../app/cli/access/access-options.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
 import { applyPointInTimeOptions } from './data-dir-sides.ts';
-import type { TransferCommand, TransferCommandSettings, TransferTask } from './parsed-command.ts';
+import type { TransferCommand, TransferCommandSettings, TransferOperationAndOperands } from './parsed-command.ts';
 import type { RawTransferOptions } from './raw-options.ts';
 import { insertConnectionPlaceholders } from './connection-placeholders.ts';
 import {
-  toFileSideArgument,
-  parseLiveSideArguments,
+  toExportFileArgument,
+  parseEnsembleSubtreeArguments,
   parseExportSubtreePath,
   parseConflictPolicy,
-  parseDiffSides,
+  parseDiffOperands,
 } from './arguments.ts';
 
 type OnParsed = (command: TransferCommand) => void;
@@ -62,7 +62,7 @@ export function addTransferCommands(
   const named = hasConnectionOption(argv);
   const add = (
     spec: CommandSpec,
-    task: (args: readonly string[], options: RawTransferOptions) => TransferTask,
+    task: (args: readonly string[], options: RawTransferOptions) => TransferOperationAndOperands,
   ): void => {
     const [verb = ''] = spec.usage.split(' ', 1);
     const command = program
@@ -105,7 +105,7 @@ interface CommandSpec {
 }
 type AddCommand = (
   spec: CommandSpec,
-  task: (args: readonly string[], options: RawTransferOptions) => TransferTask,
+  task: (args: readonly string[], options: RawTransferOptions) => TransferOperationAndOperands,
 ) => void;
 
 function addReadCommands(add: AddCommand): void {
@@ -137,7 +137,7 @@ function addReadCommands(add: AddCommand): void {
         throw new InvalidArgumentError('--json does not go with -o -: standard output is the export.');
       return {
         verb: 'export',
-        from: parseLiveSideArguments(connect, path),
+        from: parseEnsembleSubtreeArguments(connect, path),
         file: output,
         compression: selectCompression(output, gzip === true, zstd === true),
         overwriteFile: overwriteFile === true,
@@ -161,7 +161,7 @@ function addReadCommands(add: AddCommand): void {
       ],
     },
     (args, options) => {
-      const [a, b] = parseDiffSides(args, options.part ?? '', options.edited === true);
+      const [a, b] = parseDiffOperands(args, options.part ?? '', options.edited === true);
       return { verb: 'diff', a, b };
     },
   );
@@ -192,8 +192,8 @@ function addWriteCommands(add: AddCommand): void {
     },
     ([file = '', connect = '', path = ''], options) => ({
       verb: 'import',
-      from: toFileSideArgument(file, options.part ?? '', options.edited === true),
-      to: parseLiveSideArguments(connect, path),
+      from: toExportFileArgument(file, options.part ?? '', options.edited === true),
+      to: parseEnsembleSubtreeArguments(connect, path),
       ...parseConflictOptions(options),
     }),
   );
@@ -214,8 +214,8 @@ function addWriteCommands(add: AddCommand): void {
     },
     ([connect = '', path = '', toConnect = '', toPath = ''], options) => ({
       verb: 'copy',
-      from: parseLiveSideArguments(connect, path),
-      to: parseLiveSideArguments(toConnect, toPath),
+      from: parseEnsembleSubtreeArguments(connect, path),
+      to: parseEnsembleSubtreeArguments(toConnect, toPath),
       ...parseConflictOptions(options),
     }),
   );
@@ -229,8 +229,8 @@ function addWriteCommands(add: AddCommand): void {
     },
     ([connect = '', path = '', toConnect = '', toPath = ''], options) => ({
       verb: 'move',
-      from: parseLiveSideArguments(connect, path),
-      to: parseLiveSideArguments(toConnect, toPath),
+      from: parseEnsembleSubtreeArguments(connect, path),
+      to: parseEnsembleSubtreeArguments(toConnect, toPath),
       policy: parseConflictOptions(options).policy,
     }),
   );
@@ -252,7 +252,7 @@ function addDeleteCommand(add: AddCommand): void {
     ([connect = '', path = ''], { recursive, yes }) => {
       if (recursive !== true)
         throw new InvalidArgumentError('It deletes a node with everything below it: say --recursive.');
-      return { verb: 'delete', at: parseLiveSideArguments(connect, path), yes: yes === true };
+      return { verb: 'delete', at: parseEnsembleSubtreeArguments(connect, path), yes: yes === true };
     },
   );
 }
@@ -306,7 +306,7 @@ function createSharedOptions({ hasTwoEnsembles, isResumable }: CommandSpec): Opt
           auth('--auth-to <scheme:credentials>', 'for the second ensemble only; or ZOOSCOPE_AUTH_TO'),
         ]
       : []),
-    ...createAccessOptions(hasTwoEnsembles),
+    ...createConnectionCliOptions(hasTwoEnsembles),
     new Option('--no-acl', 'ignore ACLs; new znodes are open to everyone'),
     new Option('--timeout <seconds>', 'session timeout to ask for (30)').argParser(parseSecondsToMs),
     new Option('--request-bytes-max <bytes>', "the servers' jute.maxbuffer (1048575)").argParser(
@@ -353,8 +353,8 @@ function parseAccessSettings(
   options: RawTransferOptions,
   isTwoEnsembleCommand: boolean,
 ): Pick<TransferCommandSettings, 'accessFrom' | 'accessTo'> {
-  const parseSide = (suffix: AccessOptionSuffix): ReturnType<typeof parseAccessOptions> =>
-    parseAccessOptions(options, isTwoEnsembleCommand ? suffix : '');
+  const parseSide = (suffix: SourceOrTargetOptionSuffix): ReturnType<typeof parseConnectionCliOptions> =>
+    parseConnectionCliOptions(options, isTwoEnsembleCommand ? suffix : '');
   const accessFrom = parseSide('From');
   const accessTo = parseSide('To');
   return { ...(accessFrom === null ? {} : { accessFrom }), ...(accessTo === null ? {} : { accessTo }) };

@@ -5,11 +5,11 @@
 
 import { InvalidArgumentError } from 'commander';
 import {
-  isDataDirSource,
+  isDataDirConnectArgument,
   requireDataDirForOption,
   type PointInTimeArgument,
 } from '../../../app/cli/server-files/data-dir-arguments.ts';
-import type { PastStateSelection, TransferSideArgument, TransferTask } from './parsed-command.ts';
+import type { PastTreeSelector, SubtreeOrExportFileArgument, TransferOperationAndOperands } from './parsed-command.ts';
 
 export interface PointInTimeOptions {
   readonly at?: PointInTimeArgument;
@@ -17,9 +17,9 @@ export interface PointInTimeOptions {
   readonly undoSession?: bigint;
 }
 
-const connectOf = (side: TransferSideArgument): string => (side.kind === 'live' ? side.connect : '');
-const withPointInTime = <S extends TransferSideArgument>(side: S, past: PastStateSelection): S =>
-  isDataDirSource(connectOf(side)) ? { ...side, past } : side;
+const connectOf = (side: SubtreeOrExportFileArgument): string => (side.kind === 'live' ? side.connect : '');
+const withPointInTime = <S extends SubtreeOrExportFileArgument>(side: S, past: PastTreeSelector): S =>
+  isDataDirConnectArgument(connectOf(side)) ? { ...side, past } : side;
 
 /**
  * Applies `--at`, `--at-to` and `--undo-session` to the sides that are data directories.
@@ -28,11 +28,11 @@ const withPointInTime = <S extends TransferSideArgument>(side: S, past: PastStat
  *   a data directory.
  */
 export function applyPointInTimeOptions(
-  task: TransferTask,
+  task: TransferOperationAndOperands,
   { at, atTo, undoSession }: PointInTimeOptions,
-): TransferTask {
+): TransferOperationAndOperands {
   if (task.verb === 'diff') {
-    const isFirstDataDir = isDataDirSource(connectOf(task.a));
+    const isFirstDataDir = isDataDirConnectArgument(connectOf(task.a));
     requireDataDirForOption('--at', at, connectOf(isFirstDataDir ? task.a : task.b));
     requireDataDirForOption('--at-to', atTo, connectOf(task.b));
     return {
@@ -49,7 +49,7 @@ export function applyPointInTimeOptions(
         : task.verb === 'move'
           ? [task.from, task.to]
           : [task.to];
-  const dataDirSide = written.find(({ connect }) => isDataDirSource(connect));
+  const dataDirSide = written.find(({ connect }) => isDataDirConnectArgument(connect));
   if (dataDirSide !== undefined)
     throw new InvalidArgumentError(
       `'${dataDirSide.connect}' is no connect string, and a data directory is only read: export, copy and diff take from it.`,

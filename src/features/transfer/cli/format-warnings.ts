@@ -28,7 +28,7 @@ export function formatCliJobWarning(warning: JobWarning): string {
 }
 
 /** Returns the notices that the user must see before a command starts to write. */
-export function listTransferNotices({ task, settings }: TransferCommand): string[] {
+export function listWarningsBeforeTransferWrites({ task, settings }: TransferCommand): string[] {
   if (task.verb === 'export' || task.verb === 'diff') return [];
   const notices: string[] = [];
   if (!settings.dryRun) notices.push(`this ${task.verb} is not recorded in History and cannot be undone`);

@@ -3,7 +3,7 @@
  * gives up if the server stops replying.
  */
 
-import { nodeClock } from '../../../platform/runtime/node-clock.ts';
+import { nodeJsClock } from '../../../platform/runtime/node-clock.ts';
 import type { JobIdleTimer } from './idle-timer.ts';
 
 /**
@@ -21,7 +21,7 @@ export interface ProcessSignalHooks {
   readonly exitNow: (exitCode: number) => void;
 }
 
-export interface TransferInterruption {
+export interface TerminationSignalListener {
   /** Returns the exit code for the received signal, or null if no signal has arrived. */
   readonly exitCode: () => number | null;
   /**
@@ -34,11 +34,11 @@ export interface TransferInterruption {
 }
 
 /** Listens for termination signals. A second signal exits the process immediately. */
-export function listenForInterruption(
+export function listenForTerminationSignals(
   { onSignal, exitNow }: ProcessSignalHooks,
   silence: JobIdleTimer,
   onFirstSignal: () => void,
-): TransferInterruption {
+): TerminationSignalListener {
   let signalExitCode: number | null = null;
   let cancelCheck = (): void => undefined;
   let giveUp: (nothing: null) => void = () => undefined;
@@ -46,15 +46,15 @@ export function listenForInterruption(
     giveUp = resolve;
   });
   const checkSilence = (signalledAtMs: number): void => {
-    const remainingMs = MAX_SILENCE_MS - Math.min(silence.getIdleMs(), nodeClock.monotonicMs() - signalledAtMs);
+    const remainingMs = MAX_SILENCE_MS - Math.min(silence.getIdleMs(), nodeJsClock.monotonicMs() - signalledAtMs);
     if (remainingMs <= 0) giveUp(null);
-    else cancelCheck = nodeClock.after(remainingMs, () => checkSilence(signalledAtMs));
+    else cancelCheck = nodeJsClock.after(remainingMs, () => checkSilence(signalledAtMs));
   };
   const stopListening = onSignal((exitCode) => {
     if (signalExitCode !== null) return exitNow(exitCode);
     signalExitCode = exitCode;
     onFirstSignal();
-    checkSilence(nodeClock.monotonicMs());
+    checkSilence(nodeJsClock.monotonicMs());
   });
   return {
     exitCode: () => signalExitCode,

@@ -9,9 +9,9 @@ import { rm, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { UsageError } from '../../../core/model/errors.ts';
 import { acquireInstanceLock } from '../../../platform/files/instance-lock.ts';
-import { createFileAppendLog } from '../../../platform/transfer/append-log.ts';
+import { createAppendOnlyLogFile } from '../../../platform/transfer/append-log.ts';
 import type { AppendOnlyLog } from '../../../core/transfer/ports.ts';
-import type { TransferSideArgument, TransferCommand, TransferTask } from './parsed-command.ts';
+import type { SubtreeOrExportFileArgument, TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 
 export interface TransferJobFolder {
   readonly folder: string;
@@ -39,7 +39,7 @@ export async function openTransferJobFolder(home: string, command: TransferComma
   const folder = join(home, 'transfers', await computeJobKey(command));
   const lock = await acquireInstanceLock(folder);
   if (lock === null) throw new UsageError('AlreadyRunning', 'the same command is running already');
-  const log = createFileAppendLog(join(folder, 'job.log'));
+  const log = createAppendOnlyLogFile(join(folder, 'job.log'));
   return {
     folder,
     log,
@@ -77,9 +77,9 @@ async function computeJobKey({ task, settings, networks = [] }: TransferCommand)
   return `${task.verb}-${createHash('sha256').update(text).digest('hex').slice(0, 16)}`;
 }
 
-function listTaskFiles(task: TransferTask): readonly string[] {
+function listTaskFiles(task: TransferOperationAndOperands): readonly string[] {
   if (task.verb === 'export') return [task.file];
-  const sides: readonly TransferSideArgument[] =
+  const sides: readonly SubtreeOrExportFileArgument[] =
     task.verb === 'import' ? [task.from] : task.verb === 'diff' ? [task.a, task.b] : [];
   return sides.flatMap((side) => (side.kind === 'file' ? [side.file] : []));
 }

@@ -11,20 +11,26 @@ import {
   STANDARD_STREAM_ARGUMENT,
   createStreamExportOutput,
 } from '../../../platform/transfer/standard-streams.ts';
-import { withoutPartialExport } from '../../../core/transfer/restart-export.ts';
-import type { FileSubtreeRef, JobOptions, LiveSubtreeRef, SubtreeRef, JobSpec } from '../../../core/transfer/api.ts';
+import { wrapOutputToIgnorePartialExport } from '../../../core/transfer/restart-export.ts';
+import type {
+  ExportFileSubtreeRef,
+  JobOptions,
+  LiveSubtreeRef,
+  SubtreeRef,
+  JobSpec,
+} from '../../../core/transfer/api.ts';
 import type { OpenDataDirDeps } from '../../data-dir/cli/open-data-dir.ts';
 import { checkPipedInput, detectWindowsPipeShell } from '../../../app/cli/windows-pipes.ts';
-import type { DataDirTransferSide } from './read-data-dir-side.ts';
+import type { DataDirTransferSource } from './read-data-dir-side.ts';
 import type {
   ExportFileArgument,
   EnsembleSubtreeArgument,
-  TransferSideArgument,
+  SubtreeOrExportFileArgument,
   TransferCommandSettings,
 } from './parsed-command.ts';
 import type { ExportInput } from '../../../core/transfer/ports.ts';
 import { readNodeKindsFromDataDir } from './node-kinds-from-data-dir.ts';
-import type { OpenedTransferSides } from './transfer-sides.ts';
+import type { TransferSourceAndTarget } from './transfer-sides.ts';
 
 /** Converts the command-line settings to the options that apply to every kind of job. */
 export function toTransferJobOptions({
@@ -44,14 +50,14 @@ export function toTransferJobOptions({
  *   instead of discarding it.
  */
 export async function prepareTransferJobSpec(
-  sides: OpenedTransferSides,
+  sides: TransferSourceAndTarget,
   isResuming: boolean,
   deps: OpenDataDirDeps,
 ): Promise<JobSpec> {
   const { task, settings } = sides.command;
   const { readDataDirSide, openSource, openTarget } = await createLiveSideOpeners(sides, deps);
   const openSide = (
-    side: TransferSideArgument,
+    side: SubtreeOrExportFileArgument,
     openLive: (side: EnsembleSubtreeArgument) => Promise<LiveSubtreeRef>,
   ): Promise<SubtreeRef> => (side.kind === 'file' ? openFileSide(side) : openLive(side));
   switch (task.verb) {
@@ -68,7 +74,7 @@ export async function prepareTransferJobSpec(
       return {
         kind: 'export',
         from: await openSource(task.from),
-        to: isResuming ? output : withoutPartialExport(output),
+        to: isResuming ? output : wrapOutputToIgnorePartialExport(output),
         format: task.format,
       };
     }
@@ -105,13 +111,13 @@ export async function prepareTransferJobSpec(
  * Creates the functions that open the source or the target of a transfer, if it is an ensemble or a server's data
  * directory.
  */
-async function createLiveSideOpeners(sides: OpenedTransferSides, deps: OpenDataDirDeps) {
+async function createLiveSideOpeners(sides: TransferSourceAndTarget, deps: OpenDataDirDeps) {
   const { task, settings } = sides.command;
   const kinds = settings.dataDir === null ? null : await readNodeKindsFromDataDir(settings.dataDir);
-  const readDataDirSide = async (side: EnsembleSubtreeArgument): Promise<DataDirTransferSide | null> =>
+  const readDataDirSide = async (side: EnsembleSubtreeArgument): Promise<DataDirTransferSource | null> =>
     side.past === undefined
       ? null
-      : (await import('./read-data-dir-side.ts')).readDataDirTransferSide(side, task.verb !== 'diff', deps);
+      : (await import('./read-data-dir-side.ts')).readDataDirAsTransferSource(side, task.verb !== 'diff', deps);
   const openSource = async (side: EnsembleSubtreeArgument): Promise<LiveSubtreeRef> =>
     (await readDataDirSide(side))?.side ?? {
       kind: 'live',
@@ -137,7 +143,7 @@ async function rejectExistingFile(file: string): Promise<void> {
   throw new UsageError('FileExists', `${file} is there already; --overwrite-file replaces it`);
 }
 
-async function openFileSide({ file, part, edited }: ExportFileArgument): Promise<FileSubtreeRef> {
+async function openFileSide({ file, part, edited }: ExportFileArgument): Promise<ExportFileSubtreeRef> {
   const input = await openInput(file);
   return { kind: 'file', input: edited === true ? { ...input, edited } : input, below: part };
 }

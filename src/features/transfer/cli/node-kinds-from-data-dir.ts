@@ -7,18 +7,18 @@
 import { open, readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { decodeUtf8 } from '../../../core/base/utf8.ts';
-import { errorMessage } from '../../../core/base/error-info.ts';
+import { getErrorMessage } from '../../../core/base/error-info.ts';
 import { SnapshotCodecs } from '../../../server/log/compression.ts';
 import {
-  selectLogsFromZxid,
-  filterLogFiles,
-  filterSnapshotFiles,
-  type ZxidFile,
+  selectLogsWithTxnsAfterZxid,
+  selectTxnLogFiles,
+  selectSnapshotFiles,
+  type LogOrSnapshotFile,
 } from '../../../server/log/file-names.ts';
 import { parseInMemoryLog } from '../../../server/log/log-format.ts';
 import { readSnapshot } from '../../../server/log/snapshot-reader.ts';
 import { StorageError } from '../../../server/log/storage-error.ts';
-import type { SnapshotNode, SnapshotTarget } from '../../../server/txn/snapshot-content.ts';
+import type { SnapshotNode, SnapshotLoadTarget } from '../../../server/txn/snapshot-content.ts';
 import type { Transaction, TxnBody } from '../../../server/txn/transaction.ts';
 import { classifyEphemeralOwner, decodeTtlFromOwner } from '../../../core/model/create-mode.ts';
 import { UsageError } from '../../../core/model/errors.ts';
@@ -39,11 +39,11 @@ export async function readNodeKindsFromDataDir(folder: string): Promise<NodeKind
   const versionFolder = await resolveVersionFolder(folder);
   const names = await readdir(versionFolder).catch((error: unknown) => throwBadDataDirectory(folder, error));
   const kinds = new KindCollector();
-  const zxid = await loadNewestSnapshot(versionFolder, filterSnapshotFiles(names).reverse(), kinds);
-  const logs = filterLogFiles(names);
+  const zxid = await loadNewestSnapshot(versionFolder, selectSnapshotFiles(names).reverse(), kinds);
+  const logs = selectTxnLogFiles(names);
   if (zxid === null && logs.length === 0)
     return throwBadDataDirectory(folder, 'neither a snapshot nor a log is there that can be read');
-  for (const { name } of selectLogsFromZxid(logs, zxid ?? 0n)) await replay(versionFolder, name, kinds);
+  for (const { name } of selectLogsWithTxnsAfterZxid(logs, zxid ?? 0n)) await replay(versionFolder, name, kinds);
   return kinds;
 }
 
@@ -54,7 +54,7 @@ async function resolveVersionFolder(folder: string): Promise<string> {
 }
 
 function throwBadDataDirectory(folder: string, cause: unknown): never {
-  throw new UsageError('BadDataDirectory', `${folder}: ${errorMessage(cause)}`);
+  throw new UsageError('BadDataDirectory', `${folder}: ${getErrorMessage(cause)}`);
 }
 
 /**
@@ -65,7 +65,7 @@ function throwBadDataDirectory(folder: string, cause: unknown): never {
  */
 async function loadNewestSnapshot(
   versionFolder: string,
-  snapshots: readonly ZxidFile[],
+  snapshots: readonly LogOrSnapshotFile[],
   kinds: KindCollector,
 ): Promise<bigint | null> {
   const codecs = new SnapshotCodecs(nodeGzip);
@@ -106,7 +106,7 @@ interface SpecialNodeInfo {
   readonly ttlMs: bigint | null;
 }
 
-class KindCollector implements SnapshotTarget, NodeKindResolver {
+class KindCollector implements SnapshotLoadTarget, NodeKindResolver {
   readonly awaitedDigest = null;
   #specialNodes = new Map<string, SpecialNodeInfo>();
 

@@ -2,14 +2,14 @@
 
 import type { ExportFormat, ConflictPolicy } from '../../../core/transfer/api.ts';
 import type { ExportCompression } from '../../../core/transfer/ports.ts';
-import type { AccessArguments } from '../../../app/cli/access/access-options.ts';
+import type { ConnectionAccessArguments } from '../../../app/cli/access/access-options.ts';
 import type { PointInTimeArgument } from '../../../app/cli/server-files/data-dir-arguments.ts';
 import type { AuthArgument } from '../../../app/cli/arguments.ts';
 
 /**
  * Selects a past version of the tree. It applies when the user gives a server's data files instead of a connect string.
  */
-export interface PastStateSelection {
+export interface PastTreeSelector {
   readonly moment?: PointInTimeArgument | undefined;
   /**
    * A session id. If it is set, only the znodes that this session changed after `moment` are selected. Each znode is
@@ -19,15 +19,15 @@ export interface PastStateSelection {
 }
 
 /** One side of a transfer: a subtree of an ensemble, or all or part of an export file. */
-export type TransferSideArgument =
-  | { readonly kind: 'live'; readonly connect: string; readonly path: string; readonly past?: PastStateSelection }
+export type SubtreeOrExportFileArgument =
+  | { readonly kind: 'live'; readonly connect: string; readonly path: string; readonly past?: PastTreeSelector }
   | { readonly kind: 'file'; readonly file: string; readonly part: string; readonly edited?: boolean };
 
-export type EnsembleSubtreeArgument = Extract<TransferSideArgument, { kind: 'live' }>;
-export type ExportFileArgument = Extract<TransferSideArgument, { kind: 'file' }>;
+export type EnsembleSubtreeArgument = Extract<SubtreeOrExportFileArgument, { kind: 'live' }>;
+export type ExportFileArgument = Extract<SubtreeOrExportFileArgument, { kind: 'file' }>;
 
 /** The operation of a transfer command and its operands. `from` is read and `to` is written. */
-export type TransferTask =
+export type TransferOperationAndOperands =
   | {
       readonly verb: 'export';
       readonly from: EnsembleSubtreeArgument;
@@ -57,7 +57,7 @@ export type TransferTask =
       readonly policy: ConflictPolicy;
     }
   | { readonly verb: 'delete'; readonly at: EnsembleSubtreeArgument; readonly yes: boolean }
-  | { readonly verb: 'diff'; readonly a: TransferSideArgument; readonly b: TransferSideArgument };
+  | { readonly verb: 'diff'; readonly a: SubtreeOrExportFileArgument; readonly b: SubtreeOrExportFileArgument };
 
 export interface TransferCommandSettings {
   readonly dryRun: boolean;
@@ -80,8 +80,8 @@ export interface TransferCommandSettings {
    * The connection options for the source. `accessTo` has those for the target. If omitted, a plain TCP connection is
    * used.
    */
-  readonly accessFrom?: AccessArguments;
-  readonly accessTo?: AccessArguments;
+  readonly accessFrom?: ConnectionAccessArguments;
+  readonly accessTo?: ConnectionAccessArguments;
   /** The session timeout to request from the server. */
   readonly sessionTimeoutMs: number;
   /** The servers' jute.maxbuffer, in bytes, or null if the option was not given. */
@@ -97,7 +97,7 @@ export interface TransferCommandSettings {
 
 export interface TransferCommand {
   readonly kind: 'transfer';
-  readonly task: TransferTask;
+  readonly task: TransferOperationAndOperands;
   readonly settings: TransferCommandSettings;
   /**
    * For the source and the target, an identifier of the network in which their server names are resolved

@@ -1,9 +1,9 @@
-import type { RawAccessOptions } from '../../../app/cli/access/access-options.ts';
+import type { RawConnectionCliOptions } from '../../../app/cli/access/access-options.ts';
 import type { ConflictPolicy, ExportFormat } from '../../../core/transfer/api.ts';
 import type { PointInTimeOptions } from './data-dir-sides.ts';
 
 /** The option values that commander collects. The property names are derived from the flags. */
-export interface RawTransferOptions extends RawAccessOptions, PointInTimeOptions {
+export interface RawTransferOptions extends RawConnectionCliOptions, PointInTimeOptions {
   readonly output?: string;
   readonly gzip?: true;
   readonly zstd?: true;

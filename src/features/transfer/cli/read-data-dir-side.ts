@@ -3,21 +3,21 @@
 import { UsageError } from '../../../core/model/errors.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { throwIfPartialTree } from '../../data-dir/core/point-in-time.ts';
-import { rebuildStateBeforeSession, toRestoreSelections } from '../../data-dir/core/undo-session.ts';
-import type { NodeSelection, LiveSubtreeRef } from '../../../core/transfer/api.ts';
+import { rebuildStateBeforeSessionChanges, toRestoreSelections } from '../../data-dir/core/undo-session.ts';
+import type { SelectedTransferZnode, LiveSubtreeRef } from '../../../core/transfer/api.ts';
 import {
   readTreeFromDataDir,
-  toReplayedSubtreeRef,
+  wrapReplayedTreeAsLiveSubtree,
   withDataDir,
   resolvePointInTimeToZxid,
   type OpenDataDirDeps,
 } from '../../data-dir/cli/open-data-dir.ts';
 import type { EnsembleSubtreeArgument } from './parsed-command.ts';
 
-export interface DataDirTransferSide {
+export interface DataDirTransferSource {
   readonly side: LiveSubtreeRef;
   /** The znodes to transfer, or null for the whole subtree. */
-  readonly only: readonly NodeSelection[] | null;
+  readonly only: readonly SelectedTransferZnode[] | null;
 }
 
 /**
@@ -27,17 +27,17 @@ export interface DataDirTransferSide {
  *   path.
  * @throws UsageError with code NoNode if the path is missing, or with another code if the tree cannot be rebuilt.
  */
-export async function readDataDirTransferSide(
+export async function readDataDirAsTransferSource(
   { connect, path, past: { moment, undoSession: session } = {} }: EnsembleSubtreeArgument,
   requireCompleteTree: boolean,
   deps: OpenDataDirDeps,
-): Promise<DataDirTransferSide> {
+): Promise<DataDirTransferSource> {
   const { past, touched } =
     session === undefined
       ? { past: await readTreeFromDataDir(connect, moment, deps), touched: null }
       : await withDataDir(connect, deps, async (dir, readOptions) => {
           const firstZxid = moment && (await resolvePointInTimeToZxid(dir, moment, readOptions)) + 1n;
-          return rebuildStateBeforeSession(dir, { session, path, firstZxid, onlyDeletions: false }, readOptions);
+          return rebuildStateBeforeSessionChanges(dir, { session, path, firstZxid, onlyDeletions: false }, readOptions);
         });
   if (requireCompleteTree) throwIfPartialTree(past);
   if (requireCompleteTree && !past.tree.has(path)) {
@@ -45,7 +45,7 @@ export async function readDataDirTransferSide(
     throw new UsageError('NoNode', `${path} is not there at ${formatHexId(past.zxid)}: ${advice}`);
   }
   return {
-    side: toReplayedSubtreeRef(connect, past, path),
+    side: wrapReplayedTreeAsLiveSubtree(connect, past, path),
     only: touched && toRestoreSelections(path, touched, false),
   };
 }

@@ -1,12 +1,12 @@
 /** Registers `zooscope export`, `import`, `copy`, `move`, `delete` and `diff`. */
 
 import { createPasswordMasker } from '../../../app/cli/mask-arguments.ts';
-import type { CliRegistration } from '../../../app/cli/registration.ts';
+import type { CliCommandRegistration } from '../../../app/cli/registration.ts';
 import { rawOutputWriters } from '../../../app/cli/run-context.ts';
 import { addTransferCommands, TRANSFER_COMMAND_NAMES } from './commands.ts';
 import type { TransferCommand } from './parsed-command.ts';
 
-export const transferCli: CliRegistration<TransferCommand> = {
+export const transferCli: CliCommandRegistration<TransferCommand> = {
   kind: 'transfer',
   names: TRANSFER_COMMAND_NAMES,
   group: 'Subtrees:',

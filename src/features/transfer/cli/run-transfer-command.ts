@@ -2,10 +2,10 @@
 
 import { setMaxListeners } from 'node:events';
 import { installNodeUtf8Codec } from '../../../platform/runtime/node-text.ts';
-import { createJob } from '../../../core/transfer/job.ts';
-import { signalExitCode } from '../../../app/node/exit-codes.ts';
+import { createTransferJob } from '../../../core/transfer/job.ts';
+import { getExitCodeForSignal } from '../../../app/node/exit-codes.ts';
 import { createProcessTerminal } from '../../../app/cli/terminal.ts';
-import { runTransfer, type RunTransferOptions } from './run-transfer.ts';
+import { runTransfer, type TransferCliRunOptions } from './run-transfer.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 const DEFAULT_COLUMNS = 80;
@@ -17,13 +17,13 @@ const MAX_SIGNAL_LISTENERS = 1_000;
 
 /** Runs a transfer command in this process and returns the exit code. */
 export function runTransferCommand(
-  options: Pick<RunTransferOptions, 'command' | 'dataDirectory' | 'logger' | 'stdout' | 'stderr' | 'env'>,
+  options: Pick<TransferCliRunOptions, 'command' | 'dataDirectory' | 'logger' | 'stdout' | 'stderr' | 'env'>,
 ): Promise<number> {
   installNodeUtf8Codec();
   setMaxListeners(MAX_SIGNAL_LISTENERS);
   return runTransfer({
     ...options,
-    createJob,
+    createJob: createTransferJob,
     // Some terminals report a width of 0.
     columns: process.stderr.isTTY ? process.stderr.columns || DEFAULT_COLUMNS : null,
     terminal: createProcessTerminal(),
@@ -34,7 +34,7 @@ export function runTransferCommand(
 
 function onSignal(fn: (exitCode: number) => void): () => void {
   const listeners = SIGNALS.map((name) => {
-    const listener = (): void => fn(signalExitCode(name));
+    const listener = (): void => fn(getExitCodeForSignal(name));
     process.on(name, listener);
     return () => void process.off(name, listener);
   });

@@ -9,27 +9,27 @@ import { getJobWarningMessageParams, ENGLISH_JOB_WARNING_MESSAGES } from '../../
 import { toSingleLine } from '../../../core/model/display-escape.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { toFileError } from '../../../platform/files/file-error.ts';
-import { nodeClock } from '../../../platform/runtime/node-clock.ts';
+import { nodeJsClock } from '../../../platform/runtime/node-clock.ts';
 import { STANDARD_STREAM_ARGUMENT } from '../../../platform/transfer/standard-streams.ts';
-import { nodeTransferPlatformUtils } from '../../../platform/transfer/tools.ts';
+import { nodeJsTransferPlatformUtils } from '../../../platform/transfer/tools.ts';
 import type { JobFactory, JobHandle, JobResult, JobNodeResult } from '../../../core/transfer/api.ts';
-import { EDITED_EXPORT_MESSAGE_KEY } from '../../../core/transfer/format/layout.ts';
+import { EXPORT_WAS_EDITED_MESSAGE_KEY } from '../../../core/transfer/format/layout.ts';
 import { EXIT_USAGE } from '../../../app/node/exit-codes.ts';
-import { createSafePrinter, type Terminal } from '../../../app/cli/terminal.ts';
+import { createControlCharEscapingPrinter, type Terminal } from '../../../app/cli/terminal.ts';
 import { confirmSubtreeDeletion } from './confirm-delete.ts';
-import type { TransferCommand, TransferTask } from './parsed-command.ts';
+import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 import { getTransferExitCode } from './exit-code.ts';
-import { listenForInterruption } from './interruption.ts';
+import { listenForTerminationSignals } from './interruption.ts';
 import { openTransferJobFolder, type TransferJobFolder } from './job-folder.ts';
 import { createJsonTransferReport } from './json-report.ts';
 import { createTransferProgressLine } from './progress.ts';
 import { createTextTransferReport } from './text-report.ts';
-import { openTransferSides, type OpenedTransferSides } from './transfer-sides.ts';
+import { openTransferSourceAndTarget, type TransferSourceAndTarget } from './transfer-sides.ts';
 import { createJobIdleTimer } from './idle-timer.ts';
-import { formatCliJobWarning, listTransferNotices, listPrintableJobWarnings } from './format-warnings.ts';
+import { formatCliJobWarning, listWarningsBeforeTransferWrites, listPrintableJobWarnings } from './format-warnings.ts';
 import { toTransferJobOptions, prepareTransferJobSpec } from './job-input.ts';
 
-export interface RunTransferOptions {
+export interface TransferCliRunOptions {
   readonly command: TransferCommand;
   readonly createJob: JobFactory;
   /** The app's data directory. */
@@ -53,24 +53,24 @@ export interface RunTransferOptions {
   readonly exitNow: (exitCode: number) => void;
 }
 
-interface RunOptions extends RunTransferOptions {
+interface RunOptions extends TransferCliRunOptions {
   /** Writes terminal control sequences to standard error without sanitizing them. */
   readonly writeRawStderr: (text: string) => void;
 }
 
-const nowMs = (): number => nodeClock.monotonicMs();
+const nowMs = (): number => nodeJsClock.monotonicMs();
 
 /** Runs a transfer and returns the exit code. */
-export async function runTransfer(rawOptions: RunTransferOptions): Promise<number> {
+export async function runTransfer(rawOptions: TransferCliRunOptions): Promise<number> {
   const options: RunOptions = {
     ...rawOptions,
-    stdout: createSafePrinter(rawOptions.stdout),
-    stderr: createSafePrinter(rawOptions.stderr),
+    stdout: createControlCharEscapingPrinter(rawOptions.stdout),
+    stderr: createControlCharEscapingPrinter(rawOptions.stderr),
     writeRawStderr: rawOptions.stderr,
   };
   const { command, stdout, stderr } = options;
   try {
-    const sides = await openTransferSides(options);
+    const sides = await openTransferSourceAndTarget(options);
     try {
       return await runWithSides(sides, { ...options, command: sides.command });
     } finally {
@@ -84,7 +84,7 @@ export async function runTransfer(rawOptions: RunTransferOptions): Promise<numbe
   }
 }
 
-async function runWithSides(sides: OpenedTransferSides, options: RunOptions): Promise<number> {
+async function runWithSides(sides: TransferSourceAndTarget, options: RunOptions): Promise<number> {
   await confirmIfDeleting(options);
   warnAboutFormatLimits(options);
   const folder = await openFolderIfResumable(options);
@@ -100,7 +100,7 @@ async function runWithSides(sides: OpenedTransferSides, options: RunOptions): Pr
   }
 }
 
-async function confirmIfDeleting({ command: { task, settings }, terminal }: RunTransferOptions): Promise<void> {
+async function confirmIfDeleting({ command: { task, settings }, terminal }: TransferCliRunOptions): Promise<void> {
   if (task.verb !== 'delete' || task.yes || settings.dryRun) return;
   if (!terminal.isTty)
     throw new UsageError(
@@ -113,7 +113,7 @@ async function confirmIfDeleting({ command: { task, settings }, terminal }: RunT
 }
 
 /** Warns about what the zkui format cannot store, before anything is written. */
-function warnAboutFormatLimits({ command: { task, settings }, stderr }: RunTransferOptions): void {
+function warnAboutFormatLimits({ command: { task, settings }, stderr }: TransferCliRunOptions): void {
   if (task.verb !== 'export' || task.format !== 'zkui' || settings.quiet) return;
   stderr(
     `zooscope: zkui's format has no ACLs and kinds, and null is empty in it; values that are no text are left out${settings.dryRun ? '' : ' (--dry-run lists them)'}\n`,
@@ -124,7 +124,7 @@ function warnAboutFormatLimits({ command: { task, settings }, stderr }: RunTrans
 async function openFolderIfResumable({
   command,
   dataDirectory,
-}: RunTransferOptions): Promise<TransferJobFolder | null> {
+}: TransferCliRunOptions): Promise<TransferJobFolder | null> {
   const { task, settings } = command;
   if (settings.dryRun || task.verb === 'diff' || exportsToStdout(task)) return null;
   return openTransferJobFolder(dataDirectory, command).catch((error: unknown) => {
@@ -133,7 +133,7 @@ async function openFolderIfResumable({
 }
 
 async function applyResumeOption(
-  { command: { settings }, stderr }: RunTransferOptions,
+  { command: { settings }, stderr }: TransferCliRunOptions,
   folder: TransferJobFolder,
 ): Promise<void> {
   if (settings.resume === 'go-on' && !folder.interrupted)
@@ -149,7 +149,7 @@ async function applyResumeOption(
 }
 
 /** Returns whether the export is written to standard output, which is then not available for the report. */
-const exportsToStdout = (task: TransferTask): boolean =>
+const exportsToStdout = (task: TransferOperationAndOperands): boolean =>
   task.verb === 'export' && task.file === STANDARD_STREAM_ARGUMENT;
 
 /** Returns whether the znode was transferred but its ACL could not be read or set. */
@@ -168,7 +168,7 @@ function addConnectionFailure(jobResult: JobResult, connectionFailure: string | 
 /**
  * Adds a hint to a NoNode failure if the chroot itself does not exist, because the user may have mistyped the chroot.
  */
-async function addMissingChrootHint(jobResult: JobResult, sides: OpenedTransferSides): Promise<JobResult> {
+async function addMissingChrootHint(jobResult: JobResult, sides: TransferSourceAndTarget): Promise<JobResult> {
   const { failure } = jobResult;
   if (failure?.code !== 'NoNode') return jobResult;
   const chroot = await sides.findMissingChroot();
@@ -191,7 +191,7 @@ function addOptionHint(jobResult: JobResult, isExport: boolean): JobResult {
       ...jobResult,
       failure: new UsageError(failure.code, `${failure.message} (-o - writes to standard output)`, failure.reason),
     };
-  if (failure.reason?.key !== EDITED_EXPORT_MESSAGE_KEY) return jobResult;
+  if (failure.reason?.key !== EXPORT_WAS_EDITED_MESSAGE_KEY) return jobResult;
   return {
     ...jobResult,
     failure: new UsageError(
@@ -204,15 +204,15 @@ function addOptionHint(jobResult: JobResult, isExport: boolean): JobResult {
 
 async function addFailureHints(
   jobResult: JobResult,
-  sides: OpenedTransferSides,
-  { verb }: TransferTask,
+  sides: TransferSourceAndTarget,
+  { verb }: TransferOperationAndOperands,
 ): Promise<JobResult> {
   const withCause = addConnectionFailure(jobResult, sides.describeFailure());
   return addOptionHint(await addMissingChrootHint(withCause, sides), verb === 'export');
 }
 
 /** Prints the warnings and the failure on standard error, so that standard output stays parsable for scripts. */
-function printWarningsAndFailure(jobResult: JobResult, { command: { settings }, stderr }: RunTransferOptions): void {
+function printWarningsAndFailure(jobResult: JobResult, { command: { settings }, stderr }: TransferCliRunOptions): void {
   const { state, failure, cautions = [] } = jobResult;
   for (const warning of listPrintableJobWarnings(jobResult)) {
     // A znode that still has its temporary ACL grants more access than the user requested. Print that warning even with
@@ -231,7 +231,11 @@ interface IncompleteNodeCounts {
   withoutAcl: number;
 }
 
-function countIncompleteNodes(count: IncompleteNodeCounts, task: TransferTask, items: readonly JobNodeResult[]): void {
+function countIncompleteNodes(
+  count: IncompleteNodeCounts,
+  task: TransferOperationAndOperands,
+  items: readonly JobNodeResult[],
+): void {
   if ('policy' in task && task.policy === 'skip')
     count.skipped += items.filter(({ action, reason }) => action === 'leave' && reason === 'exists').length;
   count.withoutAcl += items.filter(isWithoutAcl).length;
@@ -265,7 +269,7 @@ interface JobRunResult {
 }
 
 async function runJob(
-  sides: OpenedTransferSides,
+  sides: TransferSourceAndTarget,
   options: RunOptions,
   folder: TransferJobFolder | null,
 ): Promise<JobRunResult> {
@@ -275,7 +279,7 @@ async function runJob(
   // This step reads the input files and has no request in flight. A signal can therefore end the process directly, so
   // pass an abort signal that never fires.
   const jobSpec = await prepareTransferJobSpec(sides, isResuming, { ...options, signal: new AbortController().signal });
-  if (!settings.quiet) for (const notice of listTransferNotices(command)) stderr(`zooscope: ${notice}\n`);
+  if (!settings.quiet) for (const notice of listWarningsBeforeTransferWrites(command)) stderr(`zooscope: ${notice}\n`);
   const progressDisplay = createTransferProgressLine({ columns, write: writeRawStderr, nowMs });
   const jsonOutput = settings.json ? createJsonTransferReport(stdout, nowMs) : null;
   const report =
@@ -284,8 +288,8 @@ async function runJob(
   const count: IncompleteNodeCounts = { skipped: 0, withoutAcl: 0 };
   const idleTimer = createJobIdleTimer(nowMs);
   const job: JobHandle = createJob(jobSpec, toTransferJobOptions(settings), {
-    clock: nodeClock,
-    tools: nodeTransferPlatformUtils,
+    clock: nodeJsClock,
+    tools: nodeJsTransferPlatformUtils,
     log: folder?.log ?? null,
     before: null,
     onItems(items: readonly JobNodeResult[]) {
@@ -299,7 +303,7 @@ async function runJob(
       if (!settings.quiet) progressDisplay.show(progress, sides.describeFailure(), idleTimer.getIdleMs());
     },
   });
-  const interruption = listenForInterruption(options, idleTimer, () => {
+  const interruption = listenForTerminationSignals(options, idleTimer, () => {
     progressDisplay.clear();
     stderr('zooscope: ending when what is under way is finished (again: at once)\n');
     sides.cancelPrompts();

@@ -8,7 +8,7 @@ import { formatHexId } from '../../../core/model/zxid.ts';
 import type { JobResult, JobNodeResult } from '../../../core/transfer/api.ts';
 import { toAbsolutePath } from '../../../core/transfer/relative-path.ts';
 import { hasStoppedOnConflict } from './exit-code.ts';
-import type { TransferSideArgument, TransferTask } from './parsed-command.ts';
+import type { SubtreeOrExportFileArgument, TransferOperationAndOperands } from './parsed-command.ts';
 import { formatByteSize, formatCount, formatNodeCount, formatElapsedTime } from '../../../app/cli/text-format.ts';
 
 export interface TransferReport {
@@ -22,7 +22,7 @@ export interface TransferReport {
 }
 
 export interface TextTransferReportOptions {
-  readonly task: TransferTask;
+  readonly task: TransferOperationAndOperands;
   readonly dryRun: boolean;
   readonly write: (text: string) => void;
 }
@@ -54,7 +54,7 @@ export function createTextTransferReport({ task, dryRun, write }: TextTransferRe
   };
 }
 
-function formatItem(item: JobNodeResult, task: TransferTask, dryRun: boolean): string | null {
+function formatItem(item: JobNodeResult, task: TransferOperationAndOperands, dryRun: boolean): string | null {
   const { action, path, differences, reason, message, dataLength, kind } = item;
   const name = escapeForDisplay(toAbsolutePath(getReportRoot(task), path));
   if (action === 'fail') return `failed   ${name}  ${formatReason(reason, message)}`;
@@ -81,7 +81,7 @@ function listItemWarnings({ warnings = [] }: JobNodeResult): string[] {
  * Returns the base path for the relative paths in the report. The base is the target of a write, or the source of an
  * export. A diff has two roots, so its base is `/`.
  */
-function getReportRoot(task: TransferTask): string {
+function getReportRoot(task: TransferOperationAndOperands): string {
   if (task.verb === 'diff') return '/';
   if (task.verb === 'export') return task.from.path;
   return task.verb === 'delete' ? task.at.path : task.to.path;
@@ -91,7 +91,12 @@ function formatReason(reason: string | null, message: string | null): string {
   return [reason, message === null ? null : toSingleLine(message)].filter((text) => text !== null).join(': ');
 }
 
-function formatSummary(end: JobResult, task: TransferTask, dryRun: boolean, isResumable: boolean): string[] {
+function formatSummary(
+  end: JobResult,
+  task: TransferOperationAndOperands,
+  dryRun: boolean,
+  isResumable: boolean,
+): string[] {
   const { progress, state, changed, zxidBefore, zxidAfter } = end;
   const { counts, leftOut, nodes, bytes, elapsedMs, sessionsLost } = progress;
   const rate = elapsedMs > 0 ? `, ${formatCount((nodes * 1000) / elapsedMs)}/s` : '';
@@ -122,7 +127,11 @@ function formatSummary(end: JobResult, task: TransferTask, dryRun: boolean, isRe
  *
  * @param isWritten Whether an export has produced its file.
  */
-function formatCounts(task: TransferTask, counts: JobResult['progress']['counts'], isWritten: boolean): string {
+function formatCounts(
+  task: TransferOperationAndOperands,
+  counts: JobResult['progress']['counts'],
+  isWritten: boolean,
+): string {
   const exported = isWritten ? 'written' : 'read';
   const labelledCounts: readonly (readonly [number, string])[] =
     task.verb === 'diff'
@@ -146,12 +155,12 @@ function formatCounts(task: TransferTask, counts: JobResult['progress']['counts'
   return shown.join(', ');
 }
 
-const formatSide = (side: TransferSideArgument): string =>
+const formatSide = (side: SubtreeOrExportFileArgument): string =>
   side.kind === 'file'
     ? `${escapeForDisplay(side.file)}${side.part === '' ? '' : ` (${escapeForDisplay(side.part)})`}`
     : `${side.connect} ${escapeForDisplay(side.path)}`;
 
-function formatTitle(task: TransferTask): string {
+function formatTitle(task: TransferOperationAndOperands): string {
   if (task.verb === 'export') return `export ${formatSide(task.from)} to ${escapeForDisplay(task.file)}`;
   if (task.verb === 'delete') return `delete ${formatSide(task.at)}`;
   if (task.verb === 'diff') return `diff A ${formatSide(task.a)}, B ${formatSide(task.b)}`;

@@ -7,11 +7,11 @@
 import { join } from 'node:path';
 import type { Logger } from '../../../core/base/logger.ts';
 import { onCancel } from '../../../core/base/signal.ts';
-import { createDirectAccess, getKubernetesNetworkKey } from '../../../app/contract/access.ts';
+import { createPlainTcpAccessSettings, getKubernetesClusterAndNamespaceKey } from '../../../app/contract/access.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { nodeRandom } from '../../../platform/runtime/node-random.ts';
+import { cryptoRandomGenerator } from '../../../platform/runtime/node-random.ts';
 import { createJsonFileStore } from '../../../platform/files/json-file-store.ts';
-import { createNodeRouteFactory } from '../../../platform/routes/node-route.ts';
+import { createNodeJsRouteFactory } from '../../../platform/routes/node-route.ts';
 import { createLocalSshEnvironment, createSshTunnelOpener } from '../../../platform/routes/ssh/ssh-route.ts';
 import type { RoutePrompter, ConnectionRoute, RouteSettings } from '../../../app/service/ports.ts';
 import type { JobSessionProvider } from '../../../core/transfer/endpoint.ts';
@@ -21,29 +21,29 @@ import { resolveEnsembleAccess, type ResolvedEnsembleAccess } from '../../../app
 import {
   createPasswordProviders,
   type EnvironmentVariables,
-  type TransferSideName,
+  type TransferSourceOrTargetLabel,
 } from '../../../app/cli/access/passwords.ts';
-import { checkProductionTarget } from '../../../app/cli/access/production-warning.ts';
+import { checkIfEnsembleIsProduction } from '../../../app/cli/access/production-warning.ts';
 import { withPassphrasePrompt } from '../../../app/cli/access/passphrase-prompt.ts';
-import { combineEnsembleFailures } from '../../../app/cli/access/connection-failures.ts';
-import type { AccessArguments } from '../../../app/cli/access/access-options.ts';
-import { isDataDirSource } from '../../../app/cli/server-files/data-dir-arguments.ts';
+import { joinFailureTextsOfTwoEnsembles } from '../../../app/cli/access/connection-failures.ts';
+import type { ConnectionAccessArguments } from '../../../app/cli/access/access-options.ts';
+import { isDataDirConnectArgument } from '../../../app/cli/server-files/data-dir-arguments.ts';
 import type { Terminal } from '../../../app/cli/terminal.ts';
 import { createTerminalRoutePrompter } from '../../../app/cli/route-prompts.ts';
 import type {
   EnsembleSubtreeArgument,
-  TransferSideArgument,
+  SubtreeOrExportFileArgument,
   TransferCommand,
   TransferCommandSettings,
-  TransferTask,
+  TransferOperationAndOperands,
 } from './parsed-command.ts';
 import { createCliSessionProvider, type CliSessionProvider } from '../../../app/cli/ensemble-source.ts';
 import { SAVED_CONNECTION_PLACEHOLDER } from '../../../app/cli/arguments.ts';
 
-export interface OpenedTransferSides {
+export interface TransferSourceAndTarget {
   readonly command: TransferCommand;
   /** Creates the provider that opens the job's sessions on the source (`FROM`) or target (`TO`) ensemble. */
-  createSource(side: EnsembleSubtreeArgument, which: TransferSideName): Promise<JobSessionProvider>;
+  createSource(side: EnsembleSubtreeArgument, which: TransferSourceOrTargetLabel): Promise<JobSessionProvider>;
   /**
    * Returns why an ensemble is currently unreachable, or null if no reason is known. If the command uses two ensembles,
    * the text names the affected one.
@@ -60,7 +60,7 @@ export interface OpenedTransferSides {
   close(): void;
 }
 
-export interface OpenTransferSidesOptions {
+export interface OpenSourceAndTargetOptions {
   readonly command: TransferCommand;
   /** The app's data directory. */
   readonly dataDirectory: string;
@@ -74,7 +74,9 @@ export interface OpenTransferSidesOptions {
  *
  * @throws UsageError if the access options or the saved connections cannot be used.
  */
-export async function openTransferSides(options: OpenTransferSidesOptions): Promise<OpenedTransferSides> {
+export async function openTransferSourceAndTarget(
+  options: OpenSourceAndTargetOptions,
+): Promise<TransferSourceAndTarget> {
   const {
     command: { task, settings },
     dataDirectory,
@@ -88,23 +90,23 @@ export async function openTransferSides(options: OpenTransferSidesOptions): Prom
     TO: to && (await resolveAccess(settings.accessTo, to, 'TO')),
   };
   if (!settings.dryRun) await checkWrittenSides(options, access);
-  const openRoute = createNodeRouteFactory({
-    random: nodeRandom,
+  const openRoute = createNodeJsRouteFactory({
+    random: cryptoRandomGenerator,
     openTunnel: createSshTunnelOpener(createLocalSshEnvironment(dataDirectory)),
   });
   const promptAbort = new AbortController();
   const promptSettings = toCancellablePrompt(createTerminalRoutePrompter(terminal), promptAbort.signal);
   const networks = [access.FROM, access.TO].map((side) =>
-    getKubernetesNetworkKey(side?.route.access ?? createDirectAccess()),
+    getKubernetesClusterAndNamespaceKey(side?.route.access ?? createPlainTcpAccessSettings()),
   );
   const routes: ConnectionRoute[] = [];
-  const sources: Partial<Record<TransferSideName, CliSessionProvider>> = {};
+  const sources: Partial<Record<TransferSourceOrTargetLabel, CliSessionProvider>> = {};
   return {
     command: { kind: 'transfer', settings, networks, task: withSavedConnectStrings(task, access.FROM, access.TO) },
     async createSource({ connect }, which) {
       const side = access[which];
       const routeSettings: RouteSettings = {
-        ...(side?.route ?? { name: connect, access: createDirectAccess(), secrets: {} }),
+        ...(side?.route ?? { name: connect, access: createPlainTcpAccessSettings(), secrets: {} }),
         ...promptSettings,
       };
       const route = openRoute(routeSettings);
@@ -126,7 +128,7 @@ export async function openTransferSides(options: OpenTransferSidesOptions): Prom
       return source;
     },
     describeFailure: () =>
-      combineEnsembleFailures(
+      joinFailureTextsOfTwoEnsembles(
         sources.FROM?.describeFailure() ?? null,
         sources.TO?.describeFailure() ?? null,
         from !== null && to !== null,
@@ -147,8 +149,8 @@ async function findFirstMissingChroot(sources: readonly (CliSessionProvider | un
 
 /** Rejects writes to a read-only connection, and warns about writes to a production ensemble. */
 async function checkWrittenSides(
-  options: OpenTransferSidesOptions,
-  access: Readonly<Record<TransferSideName, ResolvedEnsembleAccess | null>>,
+  options: OpenSourceAndTargetOptions,
+  access: Readonly<Record<TransferSourceOrTargetLabel, ResolvedEnsembleAccess | null>>,
 ): Promise<void> {
   const { task } = options.command;
   const [from, to] = getLiveSides(task);
@@ -158,13 +160,13 @@ async function checkWrittenSides(
 }
 
 async function warnIfProduction(
-  options: OpenTransferSidesOptions,
+  options: OpenSourceAndTargetOptions,
   side: EnsembleSubtreeArgument | null,
   opened: ResolvedEnsembleAccess | null,
 ): Promise<void> {
   if (side === null) return;
   const target = { connect: side.connect, access: opened?.route.access, profile: opened?.profile };
-  (await checkProductionTarget(options.dataDirectory, target, (text) => options.terminal.print(text))).warn();
+  (await checkIfEnsembleIsProduction(options.dataDirectory, target, (text) => options.terminal.print(text))).warn();
 }
 
 /** Wraps a prompt function so that `promptAbort` cancels any open prompt. */
@@ -191,15 +193,15 @@ function createAccessResolver({
   env,
   terminal,
   logger,
-}: OpenTransferSidesOptions) {
+}: OpenSourceAndTargetOptions) {
   const secrets = withPassphrasePrompt(terminal, openAppSecrets({ dataDirectory, logger }));
   const passwords = createPasswordProviders(env, terminal);
   return async (
-    text: AccessArguments | undefined,
+    text: ConnectionAccessArguments | undefined,
     { connect }: EnsembleSubtreeArgument,
-    side: TransferSideName,
+    side: TransferSourceOrTargetLabel,
   ): Promise<ResolvedEnsembleAccess | null> => {
-    if (text === undefined || isDataDirSource(connect)) return null;
+    if (text === undefined || isDataDirConnectArgument(connect)) return null;
     const own = side === 'FROM' ? settings.authFrom : settings.authTo;
     return resolveEnsembleAccess(text, connect, {
       store: createJsonFileStore(join(dataDirectory, 'profiles.json')),
@@ -215,8 +217,11 @@ function createAccessResolver({
  * `diff`, they are the two subtrees that are compared. An element is null if the task uses a file instead, or has no
  * such subtree.
  */
-function getLiveSides(task: TransferTask): readonly [EnsembleSubtreeArgument | null, EnsembleSubtreeArgument | null] {
-  const live = (side: TransferSideArgument): EnsembleSubtreeArgument | null => (side.kind === 'live' ? side : null);
+function getLiveSides(
+  task: TransferOperationAndOperands,
+): readonly [EnsembleSubtreeArgument | null, EnsembleSubtreeArgument | null] {
+  const live = (side: SubtreeOrExportFileArgument): EnsembleSubtreeArgument | null =>
+    side.kind === 'live' ? side : null;
   if (task.verb === 'export') return [task.from, null];
   if (task.verb === 'import') return [null, task.to];
   if (task.verb === 'delete') return [null, task.at];
@@ -224,7 +229,7 @@ function getLiveSides(task: TransferTask): readonly [EnsembleSubtreeArgument | n
 }
 
 function rejectReadOnlyTargets(
-  { verb }: TransferTask,
+  { verb }: TransferOperationAndOperands,
   from: ResolvedEnsembleAccess | null,
   to: ResolvedEnsembleAccess | null,
 ): void {
@@ -238,11 +243,11 @@ function rejectReadOnlyTargets(
 }
 
 function withSavedConnectStrings(
-  task: TransferTask,
+  task: TransferOperationAndOperands,
   from: ResolvedEnsembleAccess | null,
   to: ResolvedEnsembleAccess | null,
-): TransferTask {
-  const fill = <S extends TransferSideArgument>(side: S, access: ResolvedEnsembleAccess | null): S =>
+): TransferOperationAndOperands {
+  const fill = <S extends SubtreeOrExportFileArgument>(side: S, access: ResolvedEnsembleAccess | null): S =>
     side.kind === 'live' && side.connect === SAVED_CONNECTION_PLACEHOLDER && access?.profile
       ? { ...side, connect: access.profile.connectString }
       : side;

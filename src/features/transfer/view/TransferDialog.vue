@@ -6,8 +6,8 @@
  */
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
 import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/display-escape.ts';
-import { nodeName } from '../../../core/model/znode-path.ts';
-import { toTransferSelection } from '../../../app/view/base/selection-choices.ts';
+import { getZnodeName } from '../../../core/model/znode-path.ts';
+import { listSelectedPathsForTransfer } from '../../../app/view/base/selection-choices.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { isJobActive, useJobsStore, type TransferJobSpec } from '../../../app/view/stores/jobs.ts';
@@ -18,7 +18,7 @@ import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
 import { useAsyncActionState } from '../../../app/view/components/base/use-attempt.ts';
-import { useTransferTargetDefaults } from './use-transfer-target.ts';
+import { useDefaultTransferDestination } from './use-transfer-target.ts';
 import TransferPreviewPane from './TransferPreviewPane.vue';
 import TransferFormFields from './TransferFormFields.vue';
 import { isRestoreJobSpec, listJobSourceAndTarget } from '../../../app/view/components/jobs/job-display.ts';
@@ -28,7 +28,7 @@ import {
   createTransferForm,
   buildTransferJobSpec,
   type TransferForm,
-  type TransferKind,
+  type TransferDialogJobKind,
 } from './transfer-form.ts';
 import { useJobOutcomeReporter } from '../../../app/view/components/jobs/use-job-outcome.ts';
 
@@ -42,7 +42,7 @@ const {
   exact = false,
   ready = null,
 } = defineProps<{
-  kind: TransferKind;
+  kind: TransferDialogJobKind;
   connectionId: string;
   path: string;
   /** Limits an export or a copy to these znodes. The paths are relative to `path`. */
@@ -61,7 +61,7 @@ const transfers = useJobsStore();
 const connections = useConnectionsStore();
 const showJobResult = useJobOutcomeReporter();
 
-const otherEndpoint = useTransferTargetDefaults({ kind, connectionId, path, many: only !== undefined });
+const otherEndpoint = useDefaultTransferDestination({ kind, connectionId, path, many: only !== undefined });
 const form = ref<TransferForm>(
   createTransferForm({ otherId: otherEndpoint.id, otherPath: otherEndpoint.getDefaultPath(otherEndpoint.id) }),
 );
@@ -79,13 +79,13 @@ const { busy, failure, attempt } = useAsyncActionState();
 const typedName = ref<string>('');
 const isFileRejected = ref<boolean>(false);
 const withDescendants = ref<boolean>(!exact);
-const choices = computed(() => (only === undefined ? null : toTransferSelection(only, withDescendants.value)));
+const choices = computed(() => (only === undefined ? null : listSelectedPathsForTransfer(only, withDescendants.value)));
 
 /** Whether the job applies only selected znodes, such as those selected in a comparison. */
 const isComparisonSubset = ready?.kind === 'write' && ready.only !== null;
 const isRestore = ready !== null && isRestoreJobSpec(ready);
 const isReadOnlyJob = computed(() => kind === 'export' || kind === 'compare');
-const name = computed(() => nodeName(path) || '/');
+const name = computed(() => getZnodeName(path) || '/');
 const spec = computed<TransferJobSpec | null>(() => {
   const { value } = form;
   return buildTransferJobSpec(
@@ -102,7 +102,7 @@ const changeCount = computed(() =>
     ? 0
     : preview.value.counts.create + preview.value.counts.change + preview.value.counts.remove,
 );
-const targetName = computed(() => (writeSpec.value === null ? '' : nodeName(writeSpec.value.path) || '/'));
+const targetName = computed(() => (writeSpec.value === null ? '' : getZnodeName(writeSpec.value.path) || '/'));
 const target = computed(() => connections.byId.get(writeSpec.value?.connectionId ?? ''));
 const production = computed(() => target.value?.environment === 'production');
 const canWrite = computed(

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The form fields for one kind of transfer. */
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { ExportFileInfo } from '../../../app/contract/jobs.ts';
+import type { ExportFileSummary } from '../../../app/contract/jobs.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -26,10 +26,10 @@ import {
   canDeleteExtraNodes,
   suggestTransferTargetPaths,
   TRANSFER_CONFLICT_POLICIES,
-  setCompressionExtension,
-  setExportFormatExtension,
+  matchFileExtensionToCompression,
+  matchFileExtensionToFormat,
   type TransferForm,
-  type TransferKind,
+  type TransferDialogJobKind,
 } from './transfer-form.ts';
 
 const {
@@ -37,7 +37,7 @@ const {
   path,
   many = false,
 } = defineProps<{
-  kind: TransferKind;
+  kind: TransferDialogJobKind;
   /** The path of the selected znode. */
   path: string;
   /** Whether the transfer covers several selected znodes below `path`. Each of them keeps its name. */
@@ -56,14 +56,14 @@ const compressions = computed(() => EXPORT_COMPRESSIONS.filter((value) => value 
 watch(
   () => form.value.compression,
   (compression) => {
-    form.value.file = setCompressionExtension(form.value.file, compression);
+    form.value.file = matchFileExtensionToCompression(form.value.file, compression);
   },
 );
 
 watch(
   () => form.value.format,
   (format) => {
-    form.value.file = setExportFormatExtension(form.value.file, format);
+    form.value.file = matchFileExtensionToFormat(form.value.file, format);
   },
 );
 
@@ -76,7 +76,7 @@ watch(
 );
 
 const FILE_INFO_DEBOUNCE_MS = 200;
-const info = shallowRef<ExportFileInfo | null>(null);
+const info = shallowRef<ExportFileSummary | null>(null);
 const fileFailure = shallowRef<Failure | null>(null);
 const readsFile = computed(() => kind === 'import' || (kind === 'compare' && form.value.against === 'file'));
 const isWriteJob = computed(() => kind === 'import' || kind === 'copy' || kind === 'move');

@@ -1,18 +1,22 @@
 /** Adds the transfer feature to the UI. */
 
 import { Download, FolderInput, GitCompare, MoveRight, Upload } from '@lucide/vue';
-import { isTargetMovable, hasTargetNode, isTargetWritable } from '../../../app/view/base/app-commands.ts';
+import {
+  canRenameOrDeleteTargetZnode,
+  hasCommandTargetZnode,
+  canModifyTargetZnode,
+} from '../../../app/view/base/app-commands.ts';
 import { bindComponentProps } from '../../../app/view/base/bound-component.ts';
-import { registerNodeCommand, type NodeTarget } from '../../../app/view/base/commands.ts';
+import { registerNodeCommand, type ZnodeCommandTarget } from '../../../app/view/base/commands.ts';
 import { groupUnderCommonParent } from '../../../app/view/base/common-parent.ts';
 import { jobConflictActionsSlot } from '../../../app/view/components/jobs/extensions.ts';
 import {
   registerSelectionCommand,
-  type NodeSelection,
+  type SelectedZnodes,
 } from '../../../app/view/components/node/use-bulk-node-commands.ts';
 import { registerDialog, useDialogsStore } from '../../../app/view/stores/dialogs.ts';
 import RetryWithPolicyButtons from './RetryWithPolicyButtons.vue';
-import type { TransferKind } from './transfer-form.ts';
+import type { TransferDialogJobKind } from './transfer-form.ts';
 import TransferDialog from './TransferDialog.vue';
 import './messages.ts';
 
@@ -33,13 +37,13 @@ registerDialog('transfer', ({ what, connectionId, path, only, exact, ready }) =>
 );
 
 const openForNode =
-  (what: TransferKind) =>
-  (node: NodeTarget): void =>
+  (what: TransferDialogJobKind) =>
+  (node: ZnodeCommandTarget): void =>
     useDialogsStore().open({ kind: 'transfer', what, ...node });
 
 const openForSelection =
-  (what: TransferKind) =>
-  ({ connectionId, paths, found }: NodeSelection): void =>
+  (what: TransferDialogJobKind) =>
+  ({ connectionId, paths, found }: SelectedZnodes): void =>
     useDialogsStore().open({
       kind: 'transfer',
       what,
@@ -55,7 +59,7 @@ registerNodeCommand('exportNode', {
   order: 10,
   live: true,
   fileFormats: ['dataDir'],
-  when: hasTargetNode,
+  when: hasCommandTargetZnode,
   run: openForNode('export'),
 });
 
@@ -66,7 +70,7 @@ registerNodeCommand('importNode', {
   order: 20,
   live: true,
   destroys: true,
-  when: isTargetWritable,
+  when: canModifyTargetZnode,
   run: openForNode('import'),
 });
 
@@ -76,7 +80,7 @@ registerNodeCommand('copyNode', {
   icon: FolderInput,
   menu: 'node:subtree',
   order: 30,
-  when: hasTargetNode,
+  when: hasCommandTargetZnode,
   run: openForNode('copy'),
 });
 
@@ -88,7 +92,7 @@ registerNodeCommand('moveNode', {
   order: 40,
   live: true,
   destroys: true,
-  when: isTargetMovable,
+  when: canRenameOrDeleteTargetZnode,
   run: openForNode('move'),
 });
 
@@ -98,7 +102,7 @@ registerNodeCommand('compareNode', {
   icon: GitCompare,
   menu: 'node:subtree',
   order: 50,
-  when: hasTargetNode,
+  when: hasCommandTargetZnode,
   run: openForNode('compare'),
 });
 

@@ -1,8 +1,8 @@
 /** Defines the form of the transfer dialog, and converts it to a job specification. */
 
-import type { ExportFileInfo } from '../../../app/contract/jobs.ts';
-import { isInSubtree, joinPath, nodeName, describeInvalidPath } from '../../../core/model/znode-path.ts';
-import type { TransferSide, TransferJobSpec } from '../../../app/view/stores/jobs.ts';
+import type { ExportFileSummary } from '../../../app/contract/jobs.ts';
+import { isInSubtree, joinPath, getZnodeName, describeInvalidPath } from '../../../core/model/znode-path.ts';
+import type { TransferSourceOrTarget, TransferJobSpec } from '../../../app/view/stores/jobs.ts';
 import type { TransferSelectionEntry } from '../../../app/view/base/selection-choices.ts';
 
 export const TRANSFER_KINDS = ['export', 'import', 'copy', 'move', 'compare'] as const;
@@ -10,7 +10,7 @@ export const TRANSFER_KINDS = ['export', 'import', 'copy', 'move', 'compare'] as
  * The kinds of job that the transfer dialog can run. `delete` has no form, so the dialog receives it as a complete job
  * specification.
  */
-export type TransferKind = (typeof TRANSFER_KINDS)[number] | 'delete';
+export type TransferDialogJobKind = (typeof TRANSFER_KINDS)[number] | 'delete';
 export const TRANSFER_CONFLICT_POLICIES = ['skip', 'unchanged', 'overwrite', 'stop'] as const;
 export const EXPORT_COMPRESSIONS = ['gzip', 'zstd', 'none'] as const;
 export const EXPORT_FORMATS = ['zooscope', 'zkui'] as const;
@@ -33,7 +33,7 @@ export interface TransferForm {
 }
 
 /** The information from which the default target path is derived. */
-export interface TransferTargetContext {
+export interface DefaultTargetPathInputs {
   readonly isSameEnsemble: boolean;
   /**
    * The target parent path that the previous transfer to this connection used, or null if there was no such transfer.
@@ -53,12 +53,12 @@ export interface TransferTargetContext {
  * suffix `-copy`, and a move gets the source path for the user to edit.
  */
 export function getDefaultTransferTargetPath(
-  kind: TransferKind,
+  kind: TransferDialogJobKind,
   path: string,
-  { isSameEnsemble, lastFolder, many }: TransferTargetContext,
+  { isSameEnsemble, lastFolder, many }: DefaultTargetPathInputs,
 ): string {
   if (!isSameEnsemble || (kind !== 'copy' && kind !== 'move')) return path;
-  const below = lastFolder === null ? path : many ? lastFolder : joinPath(lastFolder, nodeName(path));
+  const below = lastFolder === null ? path : many ? lastFolder : joinPath(lastFolder, getZnodeName(path));
   if (below !== path && !isInSubtree(below, path)) return below;
   return kind === 'copy' && !many ? `${path === '/' ? '' : path}-copy` : path;
 }
@@ -72,10 +72,10 @@ export function suggestTransferTargetPaths(
   enteredPath: string,
   lastFolder: string | null,
 ): readonly string[] {
-  const name = nodeName(path);
+  const name = getZnodeName(path);
   if (name === '' || describeInvalidPath(enteredPath) !== null) return [];
   const candidates = [
-    ...(nodeName(enteredPath) === name || enteredPath === `${path}-copy` ? [] : [enteredPath]),
+    ...(getZnodeName(enteredPath) === name || enteredPath === `${path}-copy` ? [] : [enteredPath]),
     ...(lastFolder === null ? [] : [lastFolder]),
   ].map((folder) => joinPath(folder, name));
   return [...new Set(candidates)].filter(
@@ -98,7 +98,7 @@ export interface ImportPathSuggestions {
  * @param chroot The chroot of the target connection.
  */
 export function suggestImportPaths(
-  { format, source, root }: Pick<ExportFileInfo, 'format' | 'source' | 'root'>,
+  { format, source, root }: Pick<ExportFileSummary, 'format' | 'source' | 'root'>,
   here: string,
   chroot: string,
 ): ImportPathSuggestions {
@@ -114,7 +114,7 @@ export function suggestImportPaths(
   const serverPath = `${sourceChroot}${root === '/' ? '' : root}` || '/';
   const isInsideChroot = chroot !== '' && (serverPath === chroot || serverPath.startsWith(`${chroot}/`));
   const original = isInsideChroot ? serverPath.slice(chroot.length) || '/' : root;
-  const name = nodeName(serverPath);
+  const name = getZnodeName(serverPath);
   return { original, below: name === '' ? here : joinPath(here, name) };
 }
 
@@ -149,7 +149,7 @@ export function inferCompressionFromFileName(file: string): TransferForm['compre
 }
 
 /** Changes the extension of a `.jsonl` file name to match the compression. Other names are returned unchanged. */
-export function setCompressionExtension(file: string, compression: TransferForm['compression']): string {
+export function matchFileExtensionToCompression(file: string, compression: TransferForm['compression']): string {
   return file.replace(
     /(\.jsonl)(\.gz|\.zst)?$/i,
     (_all, name: string) => `${name}${COMPRESSION_EXTENSIONS[compression]}`,
@@ -160,7 +160,7 @@ export function setCompressionExtension(file: string, compression: TransferForm[
  * Returns the file name with the default extension of the given export format. A custom extension is left unchanged.
  * The zkui format gets `.txt` and no compression, because users edit such files by hand.
  */
-export function setExportFormatExtension(file: string, format: TransferForm['format']): string {
+export function matchFileExtensionToFormat(file: string, format: TransferForm['format']): string {
   return format === 'zkui' ? file.replace(/\.jsonl(\.gz|\.zst)?$/i, '.txt') : file.replace(/\.txt$/i, '.jsonl.gz');
 }
 
@@ -171,7 +171,7 @@ export function setExportFormatExtension(file: string, format: TransferForm['for
  * @param choices The selected znodes of an export or a copy, or null for all.
  */
 export function buildTransferJobSpec(
-  kind: TransferKind,
+  kind: TransferDialogJobKind,
   connectionId: string,
   path: string,
   form: TransferForm,
@@ -180,7 +180,7 @@ export function buildTransferJobSpec(
   const { acl, ephemerals, policy, removeExtra } = form;
   const here = { connectionId, path };
   const other = { connectionId: form.otherId, path: form.otherPath };
-  const live: TransferSide = { kind: 'live', ...here };
+  const live: TransferSourceOrTarget = { kind: 'live', ...here };
   const file = form.file.trim();
   const isItself = kind !== 'import' && other.connectionId === connectionId && other.path === path;
   const isOtherValid = other.connectionId !== '' && describeInvalidPath(other.path) === null && !isItself;
@@ -222,7 +222,7 @@ export function buildTransferJobSpec(
       return isOtherValid
         ? {
             kind: 'move',
-            from: live as Extract<TransferSide, { kind: 'live' }>,
+            from: live as Extract<TransferSourceOrTarget, { kind: 'live' }>,
             ...other,
             policy,
             acl,

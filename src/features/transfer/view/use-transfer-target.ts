@@ -1,12 +1,12 @@
 /** Provides the default target of a copy, a move or a comparison, and remembers the parent path that was used last. */
 
-import { parentPath } from '../../../core/model/znode-path.ts';
+import { getParentPath } from '../../../core/model/znode-path.ts';
 import { getSourceCapabilities, useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import type { TransferJobSpec } from '../../../app/view/stores/jobs.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
-import { getDefaultTransferTargetPath, type TransferKind } from './transfer-form.ts';
+import { getDefaultTransferTargetPath, type TransferDialogJobKind } from './transfer-form.ts';
 
-export interface TransferTargetDefaults {
+export interface DefaultTransferDestination {
   /** The ID of the default target connection. It is empty if no suitable connection is open. */
   readonly id: string;
   readonly getDefaultPath: (connectionId: string) => string;
@@ -20,17 +20,17 @@ export interface TransferTargetDefaults {
  * @param many Whether several znodes are transferred. The destination path is then their common parent, and each znode
  *   keeps its name.
  */
-export function useTransferTargetDefaults({
+export function useDefaultTransferDestination({
   kind,
   connectionId,
   path,
   many,
 }: {
-  kind: TransferKind;
+  kind: TransferDialogJobKind;
   connectionId: string;
   path: string;
   many: boolean;
-}): TransferTargetDefaults {
+}): DefaultTransferDestination {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
   const sourceConnection = connections.byId.get(connectionId);
@@ -62,8 +62,8 @@ export function useTransferTargetDefaults({
     remember(spec) {
       if (spec.kind !== 'write' && spec.kind !== 'move') return;
       const workspace = workbench.getWorkspace(spec.connectionId);
-      const folder = many ? spec.path : parentPath(spec.path);
-      const isSiblingOfSource = spec.connectionId === connectionId && folder !== null && folder === parentPath(path);
+      const folder = many ? spec.path : getParentPath(spec.path);
+      const isSiblingOfSource = spec.connectionId === connectionId && folder !== null && folder === getParentPath(path);
       if (workspace !== undefined && folder !== null && !isSiblingOfSource) workspace.lastFolder = folder;
     },
   };

@@ -6,20 +6,20 @@
 import { invariant } from '../../../core/base/invariant.ts';
 import { locateAppFiles } from '../../../app/node/app-files.ts';
 import { extractPasswordsFromEnv } from '../../../app/cli/access/passwords.ts';
-import { createRunContext, stderr } from '../../../app/cli/run-context.ts';
-import { runAsMainProcess } from '../../../app/cli/run-process.ts';
+import { createCliRunContext, stderr } from '../../../app/cli/run-context.ts';
+import { runCliAndExit } from '../../../app/cli/run-process.ts';
 // Register only the console. Importing the list of all features would bundle every command into this file.
 import { consoleCli } from '../../../features/console/cli/register.ts';
-import { parseCommandLineWithSyntaxes } from '../program.ts';
+import { parseCommandLineArguments } from '../program.ts';
 
-runAsMainProcess(async (argv) => {
+runCliAndExit(async (argv) => {
   const files = locateAppFiles(import.meta.dirname);
-  const command = parseCommandLineWithSyntaxes([consoleCli], argv, files.version, process.env);
+  const command = parseCommandLineArguments([consoleCli], argv, files.version, process.env);
   invariant(command !== undefined, 'this entry is for sh');
   if (command.kind === 'end') {
     process.stdout.write(command.out);
     stderr(command.err);
     return command.exitCode;
   }
-  return consoleCli.run(command, createRunContext(files, extractPasswordsFromEnv(process.env)));
+  return consoleCli.run(command, createCliRunContext(files, extractPasswordsFromEnv(process.env)));
 });

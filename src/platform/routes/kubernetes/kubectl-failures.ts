@@ -26,7 +26,7 @@ const REFUSED_PORT =
 const joinLogBlocks = (stderr: string): string => stderr.replace(/\r?\n(?=\t| >)/g, '');
 
 /** Returns an error if kubectl's output shows that the pod refused a forwarded connection. Otherwise returns null. */
-export function findPodRefusalError(stderr: string): DialError | null {
+export function detectConnectionRefusedByPod(stderr: string): DialError | null {
   const ports = REFUSED_PORT.exec(joinLogBlocks(stderr))?.groups;
   const port = ports?.['before'] ?? ports?.['after'];
   return port === undefined
@@ -63,7 +63,8 @@ export function parseKubectlError(stderr: string): DialError {
     return createKubernetesError('KubeUnreachable', `the cluster cannot be reached; ${detail}`);
   if (/pod is not running|lost connection to pod|error upgrading connection|timed out waiting/.test(detail)) {
     return (
-      findPodRefusalError(stderr) ?? createKubernetesError('PodUnreachable', `the pod cannot be reached; ${detail}`)
+      detectConnectionRefusedByPod(stderr) ??
+      createKubernetesError('PodUnreachable', `the pod cannot be reached; ${detail}`)
     );
   }
   return detail === ''

@@ -7,11 +7,11 @@ import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { Duplex, PassThrough } from 'node:stream';
 import type { ServerAddress, ConnectProgressStep } from '../../../core/client/transport.ts';
-import type { KubernetesAccess } from '../../../app/service/access-ports.ts';
+import type { KubectlTunnelSettings } from '../../../app/service/access-ports.ts';
 import { DialError, type ClosableDialer } from '../dial.ts';
 import { DeferredStream } from '../deferred-stream.ts';
 import { createKubernetesError } from './kubectl-failures.ts';
-import { resolveKubernetesContext, type PinnedKubernetesAccess } from './lookups.ts';
+import { resolveKubernetesContext, type KubernetesAccessWithExplicitContext } from './lookups.ts';
 import { KubectlPortForward } from './port-forward.ts';
 
 /**
@@ -34,11 +34,11 @@ interface ServerForwardState {
 }
 
 /** Creates a route through `kubectl port-forward`. No process is started until the first stream is opened. */
-export function createKubectlRoute(access: KubernetesAccess): ClosableDialer {
+export function createKubectlRoute(access: KubectlTunnelSettings): ClosableDialer {
   const destinations = new Map<string, ServerForwardState>();
   const closed = new AbortController();
-  let pinned: Promise<PinnedKubernetesAccess> | null = null;
-  const getPinnedAccess = (): Promise<PinnedKubernetesAccess> =>
+  let pinned: Promise<KubernetesAccessWithExplicitContext> | null = null;
+  const getPinnedAccess = (): Promise<KubernetesAccessWithExplicitContext> =>
     (pinned ??= resolveKubernetesContext(access, closed.signal).catch((error: unknown) => {
       pinned = null;
       throw error;

@@ -7,9 +7,9 @@ import { spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import { CancelledError } from '../../../core/model/errors.ts';
-import type { KubernetesAccess } from '../../../app/service/access-ports.ts';
-import { nodeHomeFolder } from '../../files/home-folder.ts';
-import { waitForLoginPath } from '../../processes/login-path.ts';
+import type { KubectlTunnelSettings } from '../../../app/service/access-ports.ts';
+import { localHomeDirectoryAccess } from '../../files/home-folder.ts';
+import { waitForLoginShellPath } from '../../processes/login-path.ts';
 import { killChildProcess, prepareSpawnArguments } from '../../processes/windows-command.ts';
 import type { DialError } from '../dial.ts';
 import { createKubernetesError, parseKubectlError } from './kubectl-failures.ts';
@@ -45,7 +45,7 @@ export interface KubectlProcess {
  * shell.
  */
 export function startKubectl(
-  { context, namespace, kubeconfig }: KubernetesAccess,
+  { context, namespace, kubeconfig }: KubectlTunnelSettings,
   commandArgs: readonly string[],
 ): KubectlProcess {
   const { ZOOSCOPE_KUBECTL: override = '' } = process.env;
@@ -53,7 +53,7 @@ export function startKubectl(
   const options = Object.entries({
     context,
     namespace,
-    kubeconfig: kubeconfig === null ? null : nodeHomeFolder.expand(kubeconfig),
+    kubeconfig: kubeconfig === null ? null : localHomeDirectoryAccess.expand(kubeconfig),
   });
   const args = [...commandArgs, ...options.flatMap(([name, value]) => (value === null ? [] : `--${name}=${value}`))];
   const plan = prepareSpawnArguments(program, args, {
@@ -108,11 +108,11 @@ export const createKubectlTimeoutError = (): DialError =>
  * @throws CancelledError if the signal is aborted.
  */
 export async function runKubectlJson(
-  access: KubernetesAccess,
+  access: KubectlTunnelSettings,
   commandArgs: readonly string[],
   signal: CancelSignal,
 ): Promise<unknown> {
-  await waitForLoginPath();
+  await waitForLoginShellPath();
   const kubectl = startKubectl(access, [...commandArgs, '--output=json']);
   let output = '';
   kubectl.stdout.on('data', (text: string) => {

@@ -6,8 +6,8 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type {
   KubeContext,
-  KubernetesPort,
-  KubernetesAccess,
+  KubernetesDiscovery,
+  KubectlTunnelSettings,
   KubeServerGroup,
 } from '../../../app/service/access-ports.ts';
 import { DialError } from '../dial.ts';
@@ -36,13 +36,16 @@ interface PodOrService {
 /**
  * Kubernetes settings with an explicit context and namespace, so that they do not depend on kubectl's current context.
  */
-export type PinnedKubernetesAccess = KubernetesAccess & { readonly context: string; readonly namespace: string };
+export type KubernetesAccessWithExplicitContext = KubectlTunnelSettings & {
+  readonly context: string;
+  readonly namespace: string;
+};
 
 /** ZooKeeper's default client port, the ports commonly used for TLS, and ClickHouse Keeper's port. */
 const CLIENT_PORTS = [2181, 2281, 2182, 3181, 9181];
 const MAX_CONTEXTS_IN_MESSAGE = 10;
 
-async function listContexts({ kubeconfig }: KubernetesAccess, signal: CancelSignal): Promise<KubeContext[]> {
+async function listContexts({ kubeconfig }: KubectlTunnelSettings, signal: CancelSignal): Promise<KubeContext[]> {
   const config = (await runKubectlJson(
     { kubeconfig, context: null, namespace: null },
     ['config', 'view'],
@@ -65,9 +68,9 @@ async function listContexts({ kubeconfig }: KubernetesAccess, signal: CancelSign
  * @throws CancelledError if the signal is aborted.
  */
 export async function resolveKubernetesContext(
-  access: KubernetesAccess,
+  access: KubectlTunnelSettings,
   signal: CancelSignal,
-): Promise<PinnedKubernetesAccess> {
+): Promise<KubernetesAccessWithExplicitContext> {
   const contexts = await listContexts(access, signal);
   const found = contexts.find(({ name, current }) => (access.context === null ? current : name === access.context));
   if (found !== undefined) return { ...access, context: found.name, namespace: access.namespace ?? found.namespace };
@@ -80,7 +83,7 @@ export async function resolveKubernetesContext(
   throw createKubernetesError('KubeConfig', `kubectl has no context ${access.context}; name one of ${contextNames}`);
 }
 
-async function discoverServers(access: KubernetesAccess, signal: CancelSignal): Promise<KubeServerGroup[]> {
+async function discoverServers(access: KubectlTunnelSettings, signal: CancelSignal): Promise<KubeServerGroup[]> {
   const { items } = (await runKubectlJson(
     await resolveKubernetesContext(access, signal),
     ['get', 'pods,services'],
@@ -120,7 +123,7 @@ export function rethrowDialErrorAsUsageError(error: unknown): never {
 }
 
 /** Lists Kubernetes contexts and ZooKeeper servers with the installed kubectl. */
-export const kubectlDiscovery: KubernetesPort = {
+export const kubectlContextAndServerLister: KubernetesDiscovery = {
   contexts: (access, signal) => listContexts(access, signal).catch(rethrowDialErrorAsUsageError),
   servers: (access, signal) => discoverServers(access, signal).catch(rethrowDialErrorAsUsageError),
 };

@@ -7,9 +7,9 @@ import { createInterface } from 'node:readline';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import { guessKubernetesTargets } from '../../../core/model/kubernetes-names.ts';
 import { DialError } from '../dial.ts';
-import { createKubernetesError, parseKubectlError, findPodRefusalError } from './kubectl-failures.ts';
+import { createKubernetesError, parseKubectlError, detectConnectionRefusedByPod } from './kubectl-failures.ts';
 import { KUBECTL_TIMEOUT_MS, startKubectl, createKubectlTimeoutError, type KubectlProcess } from './kubectl.ts';
-import type { PinnedKubernetesAccess } from './lookups.ts';
+import type { KubernetesAccessWithExplicitContext } from './lookups.ts';
 
 const IDLE_TIMEOUT_MS = 60_000;
 
@@ -30,7 +30,7 @@ export class KubectlPortForward {
   #streamCount = 0;
   #ended = false;
 
-  constructor(access: Promise<PinnedKubernetesAccess>, server: ServerAddress) {
+  constructor(access: Promise<KubernetesAccessWithExplicitContext>, server: ServerAddress) {
     this.listening = access.then((pinned) => this.#open(pinned, server));
     this.listening
       .then(() => this.#kubectl?.ended)
@@ -67,7 +67,7 @@ export class KubectlPortForward {
    * accepts every local connection. It reports the refusal later, on standard error.
    */
   findRefusalError(): DialError | null {
-    return findPodRefusalError(this.#kubectl?.getStderrTail() ?? '');
+    return detectConnectionRefusedByPod(this.#kubectl?.getStderrTail() ?? '');
   }
 
   close(): void {
@@ -76,7 +76,10 @@ export class KubectlPortForward {
     this.#kubectl?.stop();
   }
 
-  async #open(access: PinnedKubernetesAccess, { host, port }: ServerAddress): Promise<PortForwardEndpoint> {
+  async #open(
+    access: KubernetesAccessWithExplicitContext,
+    { host, port }: ServerAddress,
+  ): Promise<PortForwardEndpoint> {
     const tried: string[] = [];
     for (const target of guessKubernetesTargets(host)) {
       const namespace = target.namespace ?? access.namespace;
@@ -98,7 +101,11 @@ export class KubectlPortForward {
   }
 
   /** Starts kubectl for one resource, and returns the local port or the error. */
-  async #start(access: PinnedKubernetesAccess, resource: string, port: number): Promise<number | DialError> {
+  async #start(
+    access: KubernetesAccessWithExplicitContext,
+    resource: string,
+    port: number,
+  ): Promise<number | DialError> {
     if (this.#ended) return parseKubectlError('');
     const kubectl = startKubectl(access, [
       'port-forward',

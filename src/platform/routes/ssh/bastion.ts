@@ -6,13 +6,13 @@
 
 import type { ServerAddress, ConnectProgressStep } from '../../../core/client/transport.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { waitForLoginPath } from '../../processes/login-path.ts';
+import { waitForLoginShellPath } from '../../processes/login-path.ts';
 import type { DialError } from '../dial.ts';
 import { SshPromptResponder, type SshTunnelConsumer } from './prompt-responder.ts';
 import { ASKPASS_FILES } from './askpass-listener.ts';
 import { PerStreamLoginTunnel } from './per-stream-login-tunnel.ts';
-import { createSshPrivateFolder, type SshPrivateFolder } from './private-folder.ts';
-import { SharedLoginTunnel } from './shared-login-tunnel.ts';
+import { createSshTemporaryFolder, type SshTemporaryFolder } from './private-folder.ts';
+import { MultiplexedSshTunnel } from './shared-login-tunnel.ts';
 import type { SshDestination } from './ssh-command.ts';
 import { SSH_LOGIN_REFUSED_CODES, createSshTunnelError } from './ssh-output-parser.ts';
 import type { SshStreamProcessSpec } from './ssh-stream.ts';
@@ -26,7 +26,7 @@ export class SshBastion {
   readonly #host: LocalSshEnvironment;
   readonly #destination: SshDestination;
   readonly #responder: SshPromptResponder;
-  #folder: SshPrivateFolder | null = null;
+  #folder: SshTemporaryFolder | null = null;
   #tunnel: SshTunnel | null = null;
   #consumerCount = 0;
   #refusal: { readonly error: DialError; readonly untilMs: number } | null = null;
@@ -68,7 +68,7 @@ export class SshBastion {
     onStep: (step: ConnectProgressStep) => void,
     stopSsh: () => void,
   ): Promise<SshStreamProcessSpec> {
-    await waitForLoginPath();
+    await waitForLoginShellPath();
     if (this.#consumerCount === 0)
       throw createSshTunnelError(this.#destination.destination, 'TunnelClosed', 'the connection was closed');
     if (this.#refusal !== null && performance.now() < this.#refusal.untilMs) throw this.#refusal.error;
@@ -92,12 +92,12 @@ export class SshBastion {
       return error;
     };
     const deps = { ssh, node, to: this.#destination, folder, answers: this.#responder, recordLoginFailure: refuse };
-    return shares ? new SharedLoginTunnel(deps) : new PerStreamLoginTunnel(deps);
+    return shares ? new MultiplexedSshTunnel(deps) : new PerStreamLoginTunnel(deps);
   }
 
-  #openFolder(fallbackFolders: readonly string[]): SshPrivateFolder {
+  #openFolder(fallbackFolders: readonly string[]): SshTemporaryFolder {
     try {
-      return createSshPrivateFolder(ASKPASS_FILES, fallbackFolders);
+      return createSshTemporaryFolder(ASKPASS_FILES, fallbackFolders);
     } catch (error) {
       throw error instanceof UsageError
         ? createSshTunnelError(this.#destination.destination, 'NoPrivateFolder', error.message)

@@ -8,7 +8,7 @@ import { accessSync, constants, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { encodeUtf8 } from '../../../core/base/utf8.ts';
-import { errorMessage } from '../../../core/base/error-info.ts';
+import { getErrorMessage } from '../../../core/base/error-info.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 
 /**
@@ -25,7 +25,7 @@ const OWNER_EXECUTABLE_MODE = 0o700;
 const CLEANUP_SCRIPT =
   'pid=; while read -r line; do pid=$line; done; [ -z "$pid" ] || kill "$pid" 2>/dev/null; rm -rf "$1"';
 
-export interface SshPrivateFolder {
+export interface SshTemporaryFolder {
   readonly path: string;
   /** Sets the id of the ssh process to kill when Zooscope exits. Pass null if no ssh process is running. */
   setGuardedPid(pid: number | null): void;
@@ -45,10 +45,10 @@ export interface ExecutableScriptFile {
  * @param fallbackParents The directories to try after the system's temporary directory.
  * @throws UsageError with code NoPrivateFolder if no directory works.
  */
-export function createSshPrivateFolder(
+export function createSshTemporaryFolder(
   files: readonly ExecutableScriptFile[],
   fallbackParents: readonly string[],
-): SshPrivateFolder {
+): SshTemporaryFolder {
   const isWindows = process.platform === 'win32';
   let failure = 'the paths are too long for a socket';
   for (const parent of [tmpdir(), ...(isWindows ? [] : ['/tmp']), ...fallbackParents]) {
@@ -66,7 +66,7 @@ export function createSshPrivateFolder(
         throw error;
       }
     } catch (error) {
-      failure = errorMessage(error);
+      failure = getErrorMessage(error);
     }
   }
   throw new UsageError(
@@ -75,7 +75,7 @@ export function createSshPrivateFolder(
   );
 }
 
-function withCleanupProcess(path: string): SshPrivateFolder {
+function withCleanupProcess(path: string): SshTemporaryFolder {
   // The cleanup process has its own process group, so that a signal from the terminal cannot kill it before it has
   // cleaned up.
   const child: ChildProcess = spawn('/bin/sh', ['-c', CLEANUP_SCRIPT, 'zooscope-tunnel', path], {
@@ -94,6 +94,6 @@ function withCleanupProcess(path: string): SshPrivateFolder {
 }
 
 /** On Windows, ssh exits when its standard input closes, so no cleanup process is needed to kill it. */
-function withoutCleanupProcess(path: string): SshPrivateFolder {
+function withoutCleanupProcess(path: string): SshTemporaryFolder {
   return { path, setGuardedPid: () => undefined, close: () => rmSync(path, { recursive: true, force: true }) };
 }

@@ -13,7 +13,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ServerAddress, ConnectProgressStep } from '../../../core/client/transport.ts';
 import { SshLogin, createSshStartError, spawnDetachedSsh } from './login.ts';
-import { buildSshControlMasterArgs, ENGLISH_LOCALE_ENV, buildSshSharedStreamArgs } from './ssh-command.ts';
+import { buildSshControlMasterArgs, ENGLISH_LOCALE_ENV, buildSshMultiplexedStreamArgs } from './ssh-command.ts';
 import { createSshForwardError, SshOutputParser, createSshTunnelError } from './ssh-output-parser.ts';
 import type { SshStreamProcessSpec } from './ssh-stream.ts';
 import type { SshTunnelDeps, SshTunnel } from './tunnel.ts';
@@ -32,7 +32,7 @@ interface ControlMaster {
   readonly refusals: ForwardFailureTracker;
 }
 
-export class SharedLoginTunnel implements SshTunnel {
+export class MultiplexedSshTunnel implements SshTunnel {
   readonly #deps: SshTunnelDeps;
   #loginCount = 0;
   #current: Promise<ControlMaster> | null = null;
@@ -52,7 +52,7 @@ export class SharedLoginTunnel implements SshTunnel {
     const report = new SshOutputParser();
     return {
       program: ssh.program,
-      args: buildSshSharedStreamArgs(master.controlPath, server),
+      args: buildSshMultiplexedStreamArgs(master.controlPath, server),
       env: { ...process.env, ...ENGLISH_LOCALE_ENV },
       onStderr: (text) => report.add(text).some((line) => line.includes('master session id')),
       onSpawnError: (error) => createSshStartError(to.destination, error),

@@ -104,7 +104,7 @@ export function buildSshControlMasterArgs(
  * Returns the arguments for a stream through the ControlMaster. `ProxyCommand=false` makes ssh fail instead of logging
  * in again if the master is gone.
  */
-export function buildSshSharedStreamArgs(controlPath: string, server: ServerAddress): string[] {
+export function buildSshMultiplexedStreamArgs(controlPath: string, server: ServerAddress): string[] {
   return [
     '-v',
     '-F',

@@ -7,7 +7,7 @@ import type { ServerAddress, ConnectProgressStep } from '../../../core/client/tr
 import type { DialError } from '../dial.ts';
 import type { SshPromptResponder } from './prompt-responder.ts';
 import type { NodeExecutable } from './askpass-listener.ts';
-import type { SshPrivateFolder } from './private-folder.ts';
+import type { SshTemporaryFolder } from './private-folder.ts';
 import type { SshDestination, SshProgram } from './ssh-command.ts';
 import type { SshStreamProcessSpec } from './ssh-stream.ts';
 
@@ -24,7 +24,7 @@ export interface LocalSshEnvironment {
 
 export interface SshTunnelDeps extends Pick<LocalSshEnvironment, 'ssh' | 'node'> {
   readonly to: SshDestination;
-  readonly folder: SshPrivateFolder;
+  readonly folder: SshTemporaryFolder;
   readonly answers: SshPromptResponder;
   /**
    * Records a failed login and returns the same error.

@@ -4,9 +4,9 @@ import type { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import type { ServerAddress } from '../../../core/client/transport.ts';
-import type { CertificateInfo, CertificateProblem, TlsHandshakeReport } from '../../../core/model/certificate.ts';
+import type { CertificateSummary, CertificateProblem, TlsHandshakeReport } from '../../../core/model/certificate.ts';
 import { hasTrustedSigner } from './ca-certificates.ts';
-import type { TlsAccess } from './tls-files.ts';
+import type { TlsAccessSettings } from './tls-files.ts';
 
 /** Limits the length of a chain, because no legitimate chain is longer. */
 const MAX_CHAIN_LENGTH = 20;
@@ -23,7 +23,7 @@ export function getPeerCertificateChain(socket: TLSSocket): readonly X509Certifi
   return chain;
 }
 
-function describeCertificate(certificate: X509Certificate): CertificateInfo {
+function describeCertificate(certificate: X509Certificate): CertificateSummary {
   return {
     subject: getDisplayName(certificate.subject),
     names: listHostNames(certificate),
@@ -61,14 +61,14 @@ function listHostNames(certificate: X509Certificate): string[] {
   return names.length > 0 || common === undefined ? names : [common];
 }
 
-export interface CertificateCheckContext {
+export interface CertificateVerificationInput {
   readonly protocol: string;
   /** OpenSSL's verification error code, such as CERT_HAS_EXPIRED. Null if the chain is valid. */
   readonly verdict: string | null;
   readonly server: ServerAddress;
   /** The trusted CA certificates, in PEM. */
   readonly trusted: readonly string[];
-  readonly accepted: TlsAccess['accepted'];
+  readonly accepted: TlsAccessSettings['accepted'];
 }
 
 /**
@@ -78,7 +78,7 @@ export interface CertificateCheckContext {
  */
 export function buildCertificateReport(
   chain: readonly X509Certificate[],
-  { protocol, verdict, server, trusted, accepted }: CertificateCheckContext,
+  { protocol, verdict, server, trusted, accepted }: CertificateVerificationInput,
 ): TlsHandshakeReport {
   const problem = findCertificateProblem(chain, server.host, verdict, trusted);
   const fingerprint = chain[0]?.fingerprint256;

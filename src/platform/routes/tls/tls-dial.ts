@@ -23,14 +23,14 @@ import {
   PLAINTEXT_PORT_DIAGNOSIS,
   TLS_HANDSHAKE_TIMEOUT_DIAGNOSIS,
 } from './tls-failures.ts';
-import type { TlsAccess, TlsCredentialsLoader, TlsClientCredentials } from './tls-files.ts';
+import type { TlsAccessSettings, TlsCredentialsLoader, TlsClientCredentials } from './tls-files.ts';
 import { findUnverifiableAlgorithm } from './unverifiable-chain.ts';
 
 export interface TlsDialOptions {
   /** Opens the unencrypted stream over which TLS runs. */
   readonly dial: StreamDialer;
   readonly files: TlsCredentialsLoader;
-  readonly settings: TlsAccess;
+  readonly settings: TlsAccessSettings;
   readonly prober: ProtocolProber;
   /** The handshake timeout in milliseconds. The default is 10,000, the same as in Apache's server. */
   readonly handshakeMs?: number;

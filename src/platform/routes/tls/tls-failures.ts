@@ -1,6 +1,6 @@
 /** Converts TLS failures to short messages that tell the user what to do. */
 
-import type { CertificateInfo, CertificateProblem, TlsHandshakeReport } from '../../../core/model/certificate.ts';
+import type { CertificateSummary, CertificateProblem, TlsHandshakeReport } from '../../../core/model/certificate.ts';
 import type { TlsErrorCode } from '../../../core/model/failure-codes.ts';
 import { describeSocketError } from '../../network/socket-error.ts';
 import { getTlsErrorReason, USES_BORINGSSL } from '../../runtime/crypto-library.ts';
@@ -83,7 +83,7 @@ const MESSAGES_BY_ALERT: Readonly<Record<string, string>> = {
   ALERT_CERTIFICATE_REQUIRED: 'it does not count as one',
 };
 
-export interface TlsHandshakeInfo {
+export interface TlsHandshakeDetails {
   /** Whether the client had a certificate to present. */
   readonly hasClientCertificate: boolean;
   /** The details of the TLS handshake. Null if the handshake failed before the server's certificate arrived. */
@@ -94,7 +94,7 @@ export const isTlsError = (error: Error & { readonly code?: string }): boolean =
   error.code?.startsWith('ERR_SSL_') ?? false;
 
 /** Converts a TLS socket error, from during or after the handshake, to a DialError with advice. */
-export function toTlsHandshakeError(error: Error, handshake: TlsHandshakeInfo): DialError {
+export function toTlsHandshakeError(error: Error, handshake: TlsHandshakeDetails): DialError {
   const { reason, failure } = diagnoseTlsError(error, handshake);
   return new DialError(reason, handshake.report === null ? failure : { ...failure, report: handshake.report });
 }
@@ -112,7 +112,7 @@ export function createClientCertificateError(report: TlsHandshakeReport, hasClie
 
 function diagnoseTlsError(
   error: Error & { readonly code?: string; readonly reason?: string },
-  { hasClientCertificate, report }: TlsHandshakeInfo,
+  { hasClientCertificate, report }: TlsHandshakeDetails,
 ): ConnectionDiagnosis {
   const code = error.code ?? '';
   if (
@@ -171,7 +171,7 @@ function describeCertificateProblem(
 ): string {
   const [leaf] = chain;
   if (leaf === undefined) return 'the server shows no certificate';
-  const describeOwner = (one: CertificateInfo): string =>
+  const describeOwner = (one: CertificateSummary): string =>
     one === leaf ? 'the certificate of the server' : `${CA_CERTIFICATE_LABEL} ${one.subject}`;
   switch (problem) {
     case 'name':
@@ -197,8 +197,8 @@ function describeCertificateProblem(
  * Explains why the server's certificate chain is not trusted. If the server sends only its own certificate, a common
  * cause is that its key store lacks the intermediate CA certificate.
  */
-function describeUntrustedChain(chain: readonly CertificateInfo[], usesTrustFile: boolean): string {
-  const last = chain.at(-1) as CertificateInfo;
+function describeUntrustedChain(chain: readonly CertificateSummary[], usesTrustFile: boolean): string {
+  const last = chain.at(-1) as CertificateSummary;
   const advice = usesTrustFile
     ? 'add its certificate to the file of trusted authorities'
     : 'choose a file with its certificate as the trusted authorities';

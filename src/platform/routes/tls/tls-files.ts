@@ -8,12 +8,12 @@ import type { RouteSettings } from '../../../app/service/ports.ts';
 import { Unreadable, type KeyFileContents } from '../../key-files/contents.ts';
 import { findKeyWithChain, readKeyFile, type PemKeyWithChain } from '../../key-files/key-file.ts';
 import { TLS_ALGORITHM_OPTIONS } from '../../runtime/crypto-library.ts';
-import { computeFilesSignature } from '../../tls/store-watch.ts';
+import { computeFileChangeFingerprint } from '../../tls/store-watch.ts';
 import { readRegularFile } from '../../transfer/regular-file.ts';
 import { DialError } from '../dial.ts';
 import { loadSystemCaCertificates } from './ca-certificates.ts';
 
-export type TlsAccess = NonNullable<RouteSettings['access']['tls']>;
+export type TlsAccessSettings = NonNullable<RouteSettings['access']['tls']>;
 export type TlsFileSetting = 'trustFile' | 'certificateFile' | 'keyFile';
 
 /** Thrown if a file in the TLS settings cannot be used. `file` names the setting. */
@@ -46,12 +46,12 @@ const READ_ERROR_MESSAGES: Readonly<Record<string, string>> = {
 };
 
 export class TlsCredentialsLoader {
-  readonly #settings: TlsAccess;
+  readonly #settings: TlsAccessSettings;
   readonly #secrets: RouteSettings['secrets'];
   #signature: string | null = null;
   #credentials: Promise<TlsClientCredentials> | null = null;
 
-  constructor(settings: TlsAccess, secrets: RouteSettings['secrets']) {
+  constructor(settings: TlsAccessSettings, secrets: RouteSettings['secrets']) {
     this.#settings = settings;
     this.#secrets = secrets;
   }
@@ -63,7 +63,7 @@ export class TlsCredentialsLoader {
    */
   async load(): Promise<TlsClientCredentials> {
     const { trustFile, certificateFile, keyFile } = this.#settings;
-    const signature = await computeFilesSignature(
+    const signature = await computeFileChangeFingerprint(
       [trustFile, certificateFile, keyFile].filter((file) => file !== null),
     );
     if (this.#credentials === null || signature !== this.#signature) {

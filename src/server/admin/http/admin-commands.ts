@@ -3,7 +3,7 @@
  * HTTP handler appends the `command` and `error` fields.
  */
 
-import type { AdminView, AdminConnectionView } from '../admin-view.ts';
+import type { ServerStateForAdminCommands, ClientConnectionAdminStatus } from '../admin-view.ts';
 import { listConnectionsOnPort } from '../connection-commands.ts';
 import { listServerMetrics } from '../mntr.ts';
 import { formatJavaDouble } from '../java-format.ts';
@@ -12,7 +12,7 @@ import {
   getLeaderCommandFields,
   getObserversCommandFields,
   getProposalStatsFields,
-  getVotingViewFields,
+  getVotingViewCommandFields,
   getZabStateFields,
 } from './ensemble-commands.ts';
 import { RawJsonNumber, type AdminJsonValue, type AdminJsonObject } from './admin-json.ts';
@@ -26,7 +26,10 @@ export interface AdminCommandResult {
 export interface AdminCommand {
   /** The primary name, followed by its aliases. */
   readonly names: readonly string[];
-  run(view: AdminView, query: ReadonlyMap<string, string>): Promise<AdminCommandResult> | AdminCommandResult;
+  run(
+    view: ServerStateForAdminCommands,
+    query: ReadonlyMap<string, string>,
+  ): Promise<AdminCommandResult> | AdminCommandResult;
 }
 
 const success = (fields: AdminJsonObject): AdminCommandResult => ({ fields, error: null });
@@ -34,7 +37,7 @@ const success = (fields: AdminJsonObject): AdminCommandResult => ({ fields, erro
 /** Defines a command that takes no query parameters and never reports an error. */
 const defineCommand = (
   names: readonly string[],
-  getFields: (view: AdminView) => AdminJsonObject | Promise<AdminJsonObject>,
+  getFields: (view: ServerStateForAdminCommands) => AdminJsonObject | Promise<AdminJsonObject>,
 ): AdminCommand => ({
   names,
   run: async (view) => success(await getFields(view)),
@@ -110,7 +113,7 @@ export const ADMIN_COMMANDS: readonly AdminCommand[] = [
     ...listConnectionFields(view, true),
   })),
   defineCommand(['system_properties', 'sysp'], (view) => systemProperties(view)),
-  defineCommand(['voting_view'], getVotingViewFields),
+  defineCommand(['voting_view'], getVotingViewCommandFields),
   defineCommand(['watch_summary', 'wchs'], (view) => {
     const { connections, paths, watches } = view.watches.summary();
     return { num_connections: connections, num_paths: paths, num_total_watches: watches };
@@ -142,7 +145,7 @@ export function findAdminCommand(name: string): AdminCommand | undefined {
  * Groups session ids by expiry time. On a follower or observer, the result is always empty, even if that server has
  * local sessions. Apache's server behaves the same way.
  */
-function groupSessionsByExpiry(view: AdminView): AdminJsonObject {
+function groupSessionsByExpiry(view: ServerStateForAdminCommands): AdminJsonObject {
   if (view.knownSessions() !== null) return {};
   const all = new Map<number, bigint[]>();
   for (const { deadlineMs, sessions } of [...(view.localSessionBuckets() ?? []), ...view.sessionBuckets()]) {
@@ -165,13 +168,13 @@ function toSnakeCaseFields(pairs: readonly (readonly [string, string | number])[
   return { ...rest, server_id: serverId ?? 0, client_port_listen_backlog: backlog ?? -1 };
 }
 
-function listConnectionFields(view: AdminView, brief: boolean): AdminJsonObject {
+function listConnectionFields(view: ServerStateForAdminCommands, brief: boolean): AdminJsonObject {
   const on = (securePort: boolean): AdminJsonValue =>
     listConnectionsOnPort(view, securePort).map((connection) => connectionFields(connection, brief));
   return { connections: on(false), secure_connections: on(true) };
 }
 
-function connectionFields(connection: AdminConnectionView, brief: boolean): AdminJsonObject {
+function connectionFields(connection: ClientConnectionAdminStatus, brief: boolean): AdminJsonObject {
   const { stats, sessionId, remoteAddress } = connection;
   const head = {
     remote_socket_address: `${remoteAddress.includes(':') ? `[${remoteAddress}]` : remoteAddress}:${connection.remotePort}`,
@@ -197,7 +200,7 @@ function connectionFields(connection: AdminConnectionView, brief: boolean): Admi
   };
 }
 
-async function serverStats(view: AdminView): Promise<AdminJsonObject> {
+async function serverStats(view: ServerStateForAdminCommands): Promise<AdminJsonObject> {
   const { stats, tree } = view;
   const { dataBytes, logBytes } = await view.directorySizes();
   const { last, min, max } = stats.replySizes;
@@ -232,7 +235,7 @@ async function serverStats(view: AdminView): Promise<AdminJsonObject> {
   };
 }
 
-function setTraceMask(view: AdminView, query: ReadonlyMap<string, string>): AdminCommandResult {
+function setTraceMask(view: ServerStateForAdminCommands, query: ReadonlyMap<string, string>): AdminCommandResult {
   const text = query.get('traceMask');
   if (text === undefined) return { fields: {}, error: 'setTraceMask requires long traceMask argument' };
   const mask = /^[+-]?\d{1,19}$/.test(text) ? BigInt(text.replace('+', '')) : null;
@@ -258,7 +261,7 @@ function redactSecrets(configuration: string): string {
  * Returns the system properties for `sysp`. Unlike Apache's server, it omits properties that contain secrets, because
  * the command needs no authentication.
  */
-function systemProperties(view: AdminView): AdminJsonObject {
+function systemProperties(view: ServerStateForAdminCommands): AdminJsonObject {
   const visible = [...view.properties].filter(([name]) => !SECRET_KEY_PATTERN.test(name));
   return Object.fromEntries(visible.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
@@ -272,7 +275,7 @@ function toMonitorValue(name: string, value: string | number): AdminJsonValue {
   return typeof value === 'string' && !isText ? new RawJsonNumber(value) : value;
 }
 
-function createSessionIdLookup(view: AdminView): (key: number) => bigint {
+function createSessionIdLookup(view: ServerStateForAdminCommands): (key: number) => bigint {
   const ids = new Map(view.connections().map(({ key, sessionId }) => [key, sessionId]));
   return (key) => ids.get(key) ?? 0n;
 }

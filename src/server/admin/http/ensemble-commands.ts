@@ -4,26 +4,26 @@
  */
 
 import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
-import type { AdminView } from '../admin-view.ts';
+import type { ServerStateForAdminCommands } from '../admin-view.ts';
 import {
-  getActiveEnsembleView,
-  type EnsembleAdminView,
-  type MemberAdminView,
-  type ObserverConnectionView,
+  getEnsembleStatusIfInQuorum,
+  type EnsembleAdminStatus,
+  type EnsembleMemberAdminStatus,
+  type ObserverConnectionStats,
 } from '../ensemble-view.ts';
 import type { AdminJsonObject } from './admin-json.ts';
 import { toUnsignedHex } from '../java-format.ts';
 
 /** Returns the fields that identify the leader, or null on a standalone or read-only server. */
-export function getLeaderCommandFields(view: AdminView): AdminJsonObject | null {
-  const ensemble = getActiveEnsembleView(view);
+export function getLeaderCommandFields(view: ServerStateForAdminCommands): AdminJsonObject | null {
+  const ensemble = getEnsembleStatusIfInQuorum(view);
   if (ensemble === null) return null;
   return { is_leader: ensemble.leading !== null, leader_id: ensemble.leader.sid, leader_ip: ensemble.leader.host };
 }
 
 /** Returns the voting members. The result is empty on a standalone or read-only server. */
-export function getVotingViewFields(view: AdminView): AdminJsonObject {
-  const ensemble = getActiveEnsembleView(view);
+export function getVotingViewCommandFields(view: ServerStateForAdminCommands): AdminJsonObject {
+  const ensemble = getEnsembleStatusIfInQuorum(view);
   if (ensemble === null) return { current_config: {} };
   return {
     current_config: Object.fromEntries(ensemble.voters.map((voter) => [String(voter.sid), memberFields(voter)])),
@@ -31,8 +31,8 @@ export function getVotingViewFields(view: AdminView): AdminJsonObject {
 }
 
 /** Returns the fields of `zabstate`, which describe this server's role and progress in the ZAB protocol. */
-export function getZabStateFields(view: AdminView): AdminJsonObject {
-  const ensemble = getActiveEnsembleView(view);
+export function getZabStateFields(view: ServerStateForAdminCommands): AdminJsonObject {
+  const ensemble = getEnsembleStatusIfInQuorum(view);
   const { lastZxid } = view.tree;
   if (ensemble === null) return { voting: false, zabstate: '' };
   const own = ensemble.own;
@@ -51,7 +51,7 @@ export function getZabStateFields(view: AdminView): AdminJsonObject {
 }
 
 /** Returns the observers that sync from this server, which is either the leader or an observer master. */
-export function getObserversCommandFields({ ensemble }: AdminView): AdminJsonObject {
+export function getObserversCommandFields({ ensemble }: ServerStateForAdminCommands): AdminJsonObject {
   const leading = ensemble?.leading ?? null;
   return {
     synced_observers: leading?.syncedObservers ?? ensemble?.learning?.syncedObservers ?? 0,
@@ -59,7 +59,7 @@ export function getObserversCommandFields({ ensemble }: AdminView): AdminJsonObj
   };
 }
 
-function toObserverFields(view: ObserverConnectionView): AdminJsonObject {
+function toObserverFields(view: ObserverConnectionStats): AdminJsonObject {
   return {
     remote_socket_address: `/${view.remote}`,
     sid: view.sid,
@@ -74,13 +74,18 @@ function toObserverFields(view: ObserverConnectionView): AdminJsonObject {
 }
 
 /** Returns the leader's proposal sizes for `server_stats`. Other servers return no fields. */
-export function getProposalStatsFields({ ensemble }: AdminView): AdminJsonObject {
+export function getProposalStatsFields({ ensemble }: ServerStateForAdminCommands): AdminJsonObject {
   const sizes = ensemble?.leading?.proposalSizes ?? null;
   if (sizes === null) return {};
   return { proposal_stats: { last_buffer_size: sizes.last, min_buffer_size: sizes.min, max_buffer_size: sizes.max } };
 }
 
-function memberFields({ quorumAddresses, electionAddresses, clientAddress, role }: MemberAdminView): AdminJsonObject {
+function memberFields({
+  quorumAddresses,
+  electionAddresses,
+  clientAddress,
+  role,
+}: EnsembleMemberAdminStatus): AdminJsonObject {
   return {
     server_addresses: [...quorumAddresses],
     election_addresses: [...electionAddresses],
@@ -89,7 +94,7 @@ function memberFields({ quorumAddresses, electionAddresses, clientAddress, role 
   };
 }
 
-function addressFields(addresses: EnsembleAdminView['voters'][number]['quorumAddresses']): AdminJsonObject {
+function addressFields(addresses: EnsembleAdminStatus['voters'][number]['quorumAddresses']): AdminJsonObject {
   const all = [...addresses];
   const one = all[0] ?? '';
   const ports = all.map((address) => Number(address.slice(address.lastIndexOf(':') + 1)));

@@ -2,12 +2,16 @@
 
 import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { SnapshotCommandSettings } from '../../config/admin-settings.ts';
-import type { AdminControl } from '../admin-control.ts';
+import type { AdminServerOperations } from '../admin-control.ts';
 import { ADMIN_COMMANDS, findAdminCommand } from './admin-commands.ts';
 import type { HttpHandler, HttpResponse } from './http-types.ts';
 import { formatAdminJson } from './admin-json.ts';
 import { formatPrometheusMetrics } from './prometheus.ts';
-import { findSnapshotRestoreCommand, SNAPSHOT_RESTORE_COMMANDS, SnapshotRestoreHandler } from './snapshot-commands.ts';
+import {
+  findSnapshotOrRestoreCommand,
+  SNAPSHOT_AND_RESTORE_COMMANDS,
+  SnapshotAndRestoreHandler,
+} from './snapshot-commands.ts';
 
 const textResponse = (status: number, body: string, contentType = 'text/plain; charset=utf-8'): HttpResponse => ({
   status,
@@ -25,11 +29,11 @@ const READ_METHODS: ReadonlySet<string> = new Set(['GET', 'HEAD']);
  * @param url The value of admin.commandURL, such as /commands.
  */
 export function createAdminServerHandler(
-  server: AdminControl,
+  server: AdminServerOperations,
   url: string,
   settings: SnapshotCommandSettings,
 ): HttpHandler {
-  const snapshotCommands = new SnapshotRestoreHandler(server, settings);
+  const snapshotCommands = new SnapshotAndRestoreHandler(server, settings);
   return async (request) => {
     const { method, path, query } = request;
     if (path === url || path === `${url}/`) {
@@ -40,7 +44,7 @@ export function createAdminServerHandler(
     if (!path.startsWith(`${url}/`))
       return textResponse(404, `there is nothing at ${path}; the commands are at ${url}\n`);
     const name = path.slice(url.length + 1);
-    const snapshotCommand = findSnapshotRestoreCommand(name);
+    const snapshotCommand = findSnapshotOrRestoreCommand(name);
     if (snapshotCommand === undefined ? !READ_METHODS.has(method) : method !== snapshotCommand.method)
       return textResponse(405, `${method} is not allowed\n`);
     if (snapshotCommand !== undefined) return snapshotCommands.handle(snapshotCommand, request);
@@ -62,12 +66,12 @@ export function createAdminServerHandler(
 }
 
 function renderCommandLinks(url: string): string {
-  const names = [...ADMIN_COMMANDS, ...SNAPSHOT_RESTORE_COMMANDS].map(({ names: [name] }) => name ?? '').sort();
+  const names = [...ADMIN_COMMANDS, ...SNAPSHOT_AND_RESTORE_COMMANDS].map(({ names: [name] }) => name ?? '').sort();
   return names.map((name) => `<a href="${url}/${name}">${name}</a>\n<br/>\n`).join('');
 }
 
 /** Creates the HTTP handler that serves Prometheus metrics at /metrics. */
-export function createMetricsHandler(server: Pick<AdminControl, 'view'>): HttpHandler {
+export function createMetricsHandler(server: Pick<AdminServerOperations, 'view'>): HttpHandler {
   return ({ method, path }) => {
     if (!READ_METHODS.has(method)) return Promise.resolve(textResponse(405, `${method} is not allowed\n`));
     if (path !== '/metrics')

@@ -4,17 +4,17 @@
  * quantiles.
  */
 
-import type { AdminView } from '../admin-view.ts';
+import type { ServerStateForAdminCommands } from '../admin-view.ts';
 import {
   listServerCounters,
   listServerGauges,
   listQuorumGauges,
-  getSummaryTotal,
+  getSumOfRecordedValues,
   listServerSummaries,
 } from '../mntr.ts';
 
 /** Returns the complete response body of the metrics endpoint. */
-export function formatPrometheusMetrics(view: AdminView): string {
+export function formatPrometheusMetrics(view: ServerStateForAdminCommands): string {
   const lines: string[] = [];
   for (const [name, value] of [...listServerGauges(view), ...listQuorumGauges(view)])
     lines.push(...formatFamilyHeader(name, 'gauge'), `${name} ${formatDouble(value)}`);
@@ -24,7 +24,7 @@ export function formatPrometheusMetrics(view: AdminView): string {
     lines.push(
       ...formatFamilyHeader(name, 'summary'),
       `${name}_count ${formatDouble(values.count)}`,
-      `${name}_sum ${formatDouble(getSummaryTotal(values))}`,
+      `${name}_sum ${formatDouble(getSumOfRecordedValues(values))}`,
     );
   }
   return `${lines.join('\n')}\n`;

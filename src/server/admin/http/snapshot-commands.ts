@@ -4,12 +4,12 @@
  */
 
 import { encodeUtf8 } from '../../../core/base/utf8.ts';
-import { errorMessage } from '../../../core/base/error-info.ts';
+import { getErrorMessage } from '../../../core/base/error-info.ts';
 import { Perms, type Id } from '../../../core/model/acl.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { SnapshotCommandSettings } from '../../config/admin-settings.ts';
-import type { AdminControl } from '../admin-control.ts';
-import type { AdminView } from '../admin-view.ts';
+import type { AdminServerOperations } from '../admin-control.ts';
+import type { ServerStateForAdminCommands } from '../admin-view.ts';
 import type { HttpRequest, HttpResponse } from './http-types.ts';
 import { formatAdminJson, type AdminJsonObject } from './admin-json.ts';
 
@@ -21,10 +21,10 @@ interface SnapshotCommand {
 const SNAPSHOT: SnapshotCommand = { names: ['snapshot', 'snap'], method: 'GET' };
 const RESTORE: SnapshotCommand = { names: ['restore', 'rest'], method: 'POST' };
 
-export const SNAPSHOT_RESTORE_COMMANDS: readonly SnapshotCommand[] = [RESTORE, SNAPSHOT];
+export const SNAPSHOT_AND_RESTORE_COMMANDS: readonly SnapshotCommand[] = [RESTORE, SNAPSHOT];
 
-export function findSnapshotRestoreCommand(name: string): SnapshotCommand | undefined {
-  return SNAPSHOT_RESTORE_COMMANDS.find(({ names }) => names.includes(name));
+export function findSnapshotOrRestoreCommand(name: string): SnapshotCommand | undefined {
+  return SNAPSHOT_AND_RESTORE_COMMANDS.find(({ names }) => names.includes(name));
 }
 
 /** Allows at most one call per interval, like Apache's RateLimiter. */
@@ -46,13 +46,13 @@ class RateLimiter {
 const TOO_LARGE = 'TooLarge';
 const ALL_PERMS = [Perms.READ, Perms.WRITE, Perms.CREATE, Perms.DELETE, Perms.ADMIN];
 
-export class SnapshotRestoreHandler {
-  readonly #server: AdminControl;
+export class SnapshotAndRestoreHandler {
+  readonly #server: AdminServerOperations;
   readonly #settings: SnapshotCommandSettings;
   readonly #snapshots: RateLimiter;
   readonly #restores: RateLimiter;
 
-  constructor(server: AdminControl, settings: SnapshotCommandSettings) {
+  constructor(server: AdminServerOperations, settings: SnapshotCommandSettings) {
     this.#server = server;
     this.#settings = settings;
     this.#snapshots = new RateLimiter(settings.intervalMs);
@@ -77,7 +77,7 @@ export class SnapshotRestoreHandler {
       return command === SNAPSHOT ? await this.#snapshot(request) : await this.#restore(request);
     } catch (error) {
       stats.count(command === SNAPSHOT ? 'snapshot_error_count' : 'restore_error_count');
-      this.#server.warn(`the AdminServer's ${command.names[0] ?? ''} failed`, errorMessage(error));
+      this.#server.warn(`the AdminServer's ${command.names[0] ?? ''} failed`, getErrorMessage(error));
       return jsonResponse(command, error instanceof UsageError && error.code === TOO_LARGE ? 413 : 500);
     }
   }
@@ -120,7 +120,7 @@ function jsonResponse(
  * scheme and an optional credential (Commands.handleAuthentication, handleAuthorization).
  */
 function checkAuthorization(
-  { access, tree }: AdminView,
+  { access, tree }: ServerStateForAdminCommands,
   { authorization, remoteAddress }: HttpRequest,
 ): { status: number; error: string } | null {
   if (authorization === null) return { status: 401, error: 'Auth info is missing for the command' };
@@ -132,7 +132,11 @@ function checkAuthorization(
     : { status: 403, error: 'Not authorized' };
 }
 
-function authenticateHeader(access: AdminView['access'], authorization: string, remoteAddress: string): readonly Id[] {
+function authenticateHeader(
+  access: ServerStateForAdminCommands['access'],
+  authorization: string,
+  remoteAddress: string,
+): readonly Id[] {
   const [scheme = '', credential, ...more] = authorization.split(' ');
   if (more.length > 0) return [];
   if (scheme === 'ip') return [{ scheme, id: remoteAddress }];

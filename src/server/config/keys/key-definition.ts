@@ -10,7 +10,7 @@
 export type ConfigValueKind = 'text' | 'whole' | 'hexWhole' | 'port' | 'decimal' | 'flag' | 'yesNo';
 
 /** How this server treats a key. `ensemble` means that only ensemble members use it, not a standalone server. */
-export type ConfigKeySupport = 'honoured' | 'ensemble' | 'no effect' | 'refused';
+export type ConfigKeySupportLevel = 'honoured' | 'ensemble' | 'no effect' | 'refused';
 
 export interface ConfigKeyDefinition {
   readonly key: string;
@@ -20,7 +20,7 @@ export interface ConfigKeyDefinition {
    * (`here` is 'refused'), the key may still be set to this default value.
    */
   readonly standard: string | null;
-  readonly here: ConfigKeySupport;
+  readonly here: ConfigKeySupportLevel;
   /** The key's description in the documentation, in Markdown. */
   readonly does: string;
   /** The minimum value of a numeric key. */
@@ -53,29 +53,29 @@ const defineSupportedKey =
   (kind: ConfigValueKind): KeyDefinitionFactory =>
   (key, standard, does, { of, ...options } = {}) => ({ key, kind, standard, here: of ?? 'honoured', does, ...options });
 const defineUnsupportedKey =
-  (here: ConfigKeySupport): KeyDefinitionFactory =>
+  (here: ConfigKeySupportLevel): KeyDefinitionFactory =>
   (key, standard, does) => ({ key, kind: 'text', standard, here, does });
 
-export const defineTextKey = defineSupportedKey('text');
-export const defineIntegerKey = defineSupportedKey('whole');
-export const defineHexIntegerKey = defineSupportedKey('hexWhole');
-export const definePortKey = defineSupportedKey('port');
-export const defineDecimalKey = defineSupportedKey('decimal');
-export const defineBooleanKey = defineSupportedKey('flag');
-export const defineYesNoKey = defineSupportedKey('yesNo');
+export const defineTextConfigKey = defineSupportedKey('text');
+export const defineIntegerConfigKey = defineSupportedKey('whole');
+export const defineHexIntegerConfigKey = defineSupportedKey('hexWhole');
+export const definePortConfigKey = defineSupportedKey('port');
+export const defineDecimalConfigKey = defineSupportedKey('decimal');
+export const defineBooleanConfigKey = defineSupportedKey('flag');
+export const defineYesNoConfigKey = defineSupportedKey('yesNo');
 /**
  * Defines a key that is accepted but has no effect. Such keys tune or monitor parts of Apache's server that work
  * differently here.
  */
-export const defineIgnoredKey = defineUnsupportedKey('no effect');
+export const defineIgnoredConfigKey = defineUnsupportedKey('no effect');
 /** Defines a key for an optional feature that this server does not implement. Setting it logs a warning. */
-export const defineIgnoredKeyWithWarning: KeyDefinitionFactory = (key, standard, does) => ({
-  ...defineIgnoredKey(key, standard, does),
+export const defineIgnoredConfigKeyWithWarning: KeyDefinitionFactory = (key, standard, does) => ({
+  ...defineIgnoredConfigKey(key, standard, does),
   told: true,
 });
-export const defineRejectedKey = defineUnsupportedKey('refused');
-export const defineKeyRejectedIfEnabled: KeyDefinitionFactory = (key, standard, does, { named } = {}) => ({
-  ...defineRejectedKey(key, standard, does),
+export const defineRejectedConfigKey = defineUnsupportedKey('refused');
+export const defineConfigKeyRejectedIfEnabled: KeyDefinitionFactory = (key, standard, does, { named } = {}) => ({
+  ...defineRejectedConfigKey(key, standard, does),
   byPart: true,
   ...(named === undefined ? {} : { named }),
 });

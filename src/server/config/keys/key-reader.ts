@@ -4,7 +4,7 @@
  */
 
 import type { ConfigKeyDefinition } from './key-definition.ts';
-import { getKeyDefinition } from './key-registry.ts';
+import { getConfigKeyDefinition } from './key-registry.ts';
 import {
   parseConfigDecimal,
   parseConfigBoolean,
@@ -34,11 +34,11 @@ export class ConfigKeyReader {
 
   /** Returns the value exactly as configured, or null if the key is not set. */
   rawValue(key: string): string | null {
-    return this.#lookUp(getKeyDefinition(key))?.text ?? null;
+    return this.#lookUp(getConfigKeyDefinition(key))?.text ?? null;
   }
 
   text(key: string): string | null {
-    return this.rawValue(key) ?? getKeyDefinition(key).standard;
+    return this.rawValue(key) ?? getConfigKeyDefinition(key).standard;
   }
 
   /**
@@ -57,14 +57,14 @@ export class ConfigKeyReader {
    * @throws ConfigError if the value is not a valid boolean.
    */
   flag(key: string, fallback = false): boolean {
-    if (getKeyDefinition(key).standard === null && this.rawValue(key) === null) return fallback;
+    if (getConfigKeyDefinition(key).standard === null && this.rawValue(key) === null) return fallback;
     return this.#parse(key, (name, text, { kind }) =>
       kind === 'yesNo' ? parseConfigYesNo(name, text) : parseConfigBoolean(name, text),
     );
   }
 
   #parse<T>(key: string, parse: (name: string, text: string, definition: ConfigKeyDefinition) => T): T {
-    const definition = getKeyDefinition(key);
+    const definition = getConfigKeyDefinition(key);
     const entry = this.#lookUp(definition);
     return parse(entry?.name ?? key, entry?.text ?? definition.standard ?? '', definition);
   }

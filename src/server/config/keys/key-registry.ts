@@ -38,7 +38,7 @@ export function isKnownSystemProperty(key: string): boolean {
  *
  * @throws InvariantError if the key is unknown.
  */
-export function getKeyDefinition(key: string): ConfigKeyDefinition {
+export function getConfigKeyDefinition(key: string): ConfigKeyDefinition {
   const definition = DEFINITIONS.get(key);
   if (definition === undefined) throw new InvariantError(`${key} has no row among the keys of the configuration`);
   return definition;

@@ -7,7 +7,7 @@ import { equalIds, type Acl, type Id } from '../../../core/model/acl.ts';
 import { createDigestAuthProvider } from './digest-provider.ts';
 import { sortIdentitiesLikeApache } from './identity-order.ts';
 import { ipAuthProvider } from './ip-provider.ts';
-import type { MessageDigests } from '../../../core/base/message-digests.ts';
+import type { HashFunctionProvider } from '../../../core/base/message-digests.ts';
 import type { AuthProvider, AuthProviders } from './auth-provider.ts';
 
 export interface AccessControlOptions {
@@ -28,7 +28,7 @@ export class AccessControl {
   readonly #skip: boolean;
   readonly #providers: AuthProviders;
 
-  constructor(options: AccessControlOptions, digests: MessageDigests) {
+  constructor(options: AccessControlOptions, digests: HashFunctionProvider) {
     this.#skip = options.skipAcl;
     const providers: AuthProvider[] = [ipAuthProvider];
     if (options.digestEnabled) {

@@ -5,7 +5,7 @@ import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';
 import { InvariantError } from '../../../core/base/invariant.ts';
 import type { Id } from '../../../core/model/acl.ts';
 import type { AuthProvider } from './auth-provider.ts';
-import type { MessageDigests } from '../../../core/base/message-digests.ts';
+import type { HashFunctionProvider } from '../../../core/base/message-digests.ts';
 
 export const SUPER_USER_ID: Id = { scheme: 'super', id: '' };
 
@@ -17,7 +17,7 @@ export interface DigestProviderOptions {
 }
 
 /** Computes the ACL id for a credential of the form `user:password`. */
-export function computeDigestAclId(userAndPassword: string, algorithm: string, digests: MessageDigests): string {
+export function computeDigestAclId(userAndPassword: string, algorithm: string, digests: HashFunctionProvider): string {
   const colon = userAndPassword.indexOf(':');
   const user = colon < 0 ? userAndPassword : userAndPassword.slice(0, colon);
   const hash = digests.digest(algorithm, encodeUtf8(userAndPassword));
@@ -25,7 +25,7 @@ export function computeDigestAclId(userAndPassword: string, algorithm: string, d
   return `${user}:${toBase64(hash)}`;
 }
 
-export function createDigestAuthProvider(options: DigestProviderOptions, digests: MessageDigests): AuthProvider {
+export function createDigestAuthProvider(options: DigestProviderOptions, digests: HashFunctionProvider): AuthProvider {
   return {
     scheme: 'digest',
     isValid: (id) => id.replace(/:+$/, '').split(':').length === 2,

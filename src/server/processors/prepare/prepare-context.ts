@@ -150,7 +150,7 @@ export function checkAndIncrementVersion(current: number, expected: number): num
  * Returns the text before the last slash, as Apache's server does. So for a child of the root, the result is '' and not
  * '/'. The path is not validated, and the caller must ensure that it contains a slash.
  */
-export function getUncheckedParentPath(path: string): string {
+export function getParentPathWithoutValidation(path: string): string {
   return path.slice(0, path.lastIndexOf('/'));
 }
 

@@ -24,7 +24,7 @@ import {
   assertPathValid,
   assertSessionValid,
   resolveRequestedAcl,
-  getUncheckedParentPath,
+  getParentPathWithoutValidation,
   type PrepRequestContext,
 } from './prepare-context.ts';
 import { copyNodeSummary } from './outstanding-changes.ts';
@@ -56,7 +56,7 @@ export function prepareCreateTxn(
   const requestedPath = request.path;
   if (!requestedPath.includes('/') || requestedPath.includes('\0')) rejectRequest(ErrorCode.BadArguments);
   const acl = resolveRequestedAcl(context, request.acl);
-  const parent = context.outstanding.get(getUncheckedParentPath(requestedPath));
+  const parent = context.outstanding.get(getParentPathWithoutValidation(requestedPath));
   assertAccessAllowed(context, parent.acl, getRequiredPerms(CREATE_OPERATION));
   const path = isSequentialMode(mode) ? requestedPath + formatSequenceSuffix(parent.cversion) : requestedPath;
   assertPathValid(path);

@@ -14,7 +14,7 @@ import {
   assertSessionValid,
   isSpecialPath,
   checkAndIncrementVersion,
-  getUncheckedParentPath,
+  getParentPathWithoutValidation,
   type PrepRequestContext,
 } from './prepare-context.ts';
 import { copyNodeSummary } from './outstanding-changes.ts';
@@ -33,7 +33,7 @@ export function prepareDeleteTxn(context: PrepRequestContext, request: DeleteReq
   const node = context.outstanding.get(path);
   checkAndIncrementVersion(node.version, request.version);
   if (node.childCount > 0) rejectRequest(ErrorCode.NotEmpty);
-  recordNodeRemoval(context, parent, node);
+  recordOutstandingZnodeDeletion(context, parent, node);
   return { type: 2, path };
 }
 
@@ -47,17 +47,21 @@ export function prepareDeleteContainerTxn(context: PrepRequestContext, path: str
   if (node.childCount > 0) rejectRequest(ErrorCode.NotEmpty);
   if (classifyEphemeralOwner(node.ephemeralOwner, context.options.extendedTypes) === 'session')
     rejectRequest(ErrorCode.BadVersion);
-  recordNodeRemoval(context, parent, node);
+  recordOutstandingZnodeDeletion(context, parent, node);
   return { type: 20, path };
 }
 
 function getValidatedParent(context: PrepRequestContext, path: string): NodeSummary {
   if (!path.includes('/') || path.includes('\0') || isSpecialPath(path)) rejectRequest(ErrorCode.BadArguments);
-  return context.outstanding.get(getUncheckedParentPath(path));
+  return context.outstanding.get(getParentPathWithoutValidation(path));
 }
 
 /** Records the two changes of a deletion: the update of the parent, then the removal of the znode. */
-export function recordNodeRemoval(context: PrepRequestContext, parent: NodeSummary, node: NodeSummary): void {
+export function recordOutstandingZnodeDeletion(
+  context: PrepRequestContext,
+  parent: NodeSummary,
+  node: NodeSummary,
+): void {
   const { outstanding, zxid } = context;
   const after = copyNodeSummary(parent);
   after.childCount--;

@@ -3,8 +3,8 @@
 import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
 import type { PrepRequestContext } from './prepare-context.ts';
-import { getUncheckedParentPath } from './prepare-context.ts';
-import { recordNodeRemoval } from './prepare-delete.ts';
+import { getParentPathWithoutValidation } from './prepare-context.ts';
+import { recordOutstandingZnodeDeletion } from './prepare-delete.ts';
 
 /** The size of the length prefix before each path. */
 const LENGTH_BYTES = 4;
@@ -29,8 +29,8 @@ export function prepareCloseSessionTxn(context: PrepRequestContext): TxnBody {
   const paths = outstanding.ephemeralsOf(request.sessionId);
   for (const path of paths) {
     const node = outstanding.find(path);
-    const parent = outstanding.find(getUncheckedParentPath(path));
-    if (node !== undefined && parent !== undefined) recordNodeRemoval(context, parent, node);
+    const parent = outstanding.find(getParentPathWithoutValidation(path));
+    if (node !== undefined && parent !== undefined) recordOutstandingZnodeDeletion(context, parent, node);
   }
   context.sessions.setClosing(request.sessionId);
   return {

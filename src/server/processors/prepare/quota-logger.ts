@@ -12,7 +12,7 @@ const LOG_INTERVAL_MS = 60_000;
 const MAX_TRACKED_QUOTAS = 1000;
 
 /** Creates a listener that logs at most one warning per minute for each quota path and kind of limit. */
-export function createQuotaLogger(logger: Logger, clock: Clock): QuotaExceededListener {
+export function createQuotaWarningLogger(logger: Logger, clock: Clock): QuotaExceededListener {
   const loggedAtMs = new Map<string, number>();
   return (path, what, used, limit, hard) => {
     const key = `${what} ${path}`;

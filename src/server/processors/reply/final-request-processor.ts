@@ -10,7 +10,7 @@ import { KeeperError, WireError } from '../../../core/model/errors.ts';
 import { ReservedXid } from '../../../core/wire/records/headers.ts';
 import type { TxnApplyResult, TreeReader } from '../../tree/tree-reader.ts';
 import type { TreeChange } from '../../tree/tree-change.ts';
-import type { ConnectionKey, WatchNotification, ServerWatchRegistry } from '../../watches/server-watches.ts';
+import type { ClientConnectionId, WatchNotification, ServerWatchRegistry } from '../../watches/server-watches.ts';
 import type { AccessControl } from '../auth/access-control.ts';
 import { isRejectedByEagerAclCheck } from '../eager-acl-check.ts';
 import { OpCode, type ServerRequest } from '../server-request.ts';
@@ -36,8 +36,8 @@ export interface EncodedReply {
 /** Delivers watch events to client connections. */
 export interface WatchEventSink {
   /** Returns the identities of a connection, or null if it has closed. */
-  identitiesOf(connection: ConnectionKey): readonly Id[] | null;
-  sendEvent(connection: ConnectionKey, frame: Uint8Array, notice: WatchNotification): void;
+  identitiesOf(connection: ClientConnectionId): readonly Id[] | null;
+  sendEvent(connection: ClientConnectionId, frame: Uint8Array, notice: WatchNotification): void;
 }
 
 export interface FinalRequestProcessorDeps {
@@ -64,7 +64,7 @@ export class FinalRequestProcessor {
   }
 
   /** Executes a read and returns its reply. */
-  processRead(connection: ConnectionKey, request: ServerRequest): EncodedReply {
+  processRead(connection: ClientConnectionId, request: ServerRequest): EncodedReply {
     return this.#reply(request, () => {
       if (request.refusal !== undefined) return request.refusal;
       return dispatchRead(this.#replyDeps, { connection, request });

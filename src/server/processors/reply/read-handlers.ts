@@ -18,7 +18,7 @@ import {
   WHO_AM_I_OPERATION,
 } from '../../../core/wire/operations/queries.ts';
 import { StatRecord } from '../../../core/wire/records/shared.ts';
-import type { NodeForReply } from '../../tree/tree-reader.ts';
+import type { ZnodeFieldsForReadReply } from '../../tree/tree-reader.ts';
 import { OpCode } from '../server-request.ts';
 import {
   createReplyPayload,
@@ -36,7 +36,12 @@ import {
  *
  * @throws KeeperError with the code NoNode or NoAuth.
  */
-function getReadableNode(deps: ReadHandlerDeps, path: string, perms: number, identities: readonly Id[]): NodeForReply {
+function getReadableNode(
+  deps: ReadHandlerDeps,
+  path: string,
+  perms: number,
+  identities: readonly Id[],
+): ZnodeFieldsForReadReply {
   const node = deps.tree.getNodeForReply(path) ?? rejectRequest(ErrorCode.NoNode);
   requirePermission(deps, node.acl, perms, identities);
   return node;
@@ -49,7 +54,7 @@ function getReadableNode(deps: ReadHandlerDeps, path: string, perms: number, ide
  */
 function defineNodeHandler<Req extends { readonly path: string; readonly watch?: boolean }, Res>(
   operation: WireOperation<Req, Res>,
-  read: (deps: ReadHandlerDeps, node: NodeForReply, context: ReadRequestContext) => Res,
+  read: (deps: ReadHandlerDeps, node: ZnodeFieldsForReadReply, context: ReadRequestContext) => Res,
   watch: 'data' | 'child' | null = null,
 ): readonly [number, ReadHandler] {
   const perms = getRequiredPerms(operation);
@@ -65,7 +70,7 @@ function defineChildrenHandler(
   operation: typeof GET_CHILDREN_OPERATION | typeof GET_CHILDREN2_OPERATION,
 ): readonly [number, ReadHandler] {
   const perms = getRequiredPerms(operation);
-  const response: Pick<JuteCodec<{ readonly names: Uint8Array; readonly node: NodeForReply }>, 'write'> = {
+  const response: Pick<JuteCodec<{ readonly names: Uint8Array; readonly node: ZnodeFieldsForReadReply }>, 'write'> = {
     write(writer, { names, node }) {
       writer.raw(names);
       if (operation === GET_CHILDREN2_OPERATION) StatRecord.write(writer, node.stat);

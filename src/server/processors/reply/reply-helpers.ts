@@ -7,7 +7,7 @@ import type { JuteCodec } from '../../../core/wire/jute/codec.ts';
 import { JuteReader } from '../../../core/wire/jute/jute-reader.ts';
 import type { WireOperation } from '../../../core/wire/operation.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
-import type { ConnectionKey, WatchNotification, ServerWatchRegistry } from '../../watches/server-watches.ts';
+import type { ClientConnectionId, WatchNotification, ServerWatchRegistry } from '../../watches/server-watches.ts';
 import type { AccessControl } from '../auth/access-control.ts';
 import type { ServerRequest } from '../server-request.ts';
 
@@ -38,7 +38,7 @@ export interface ReadHandlerDeps {
 
 /** A read request together with the connection that is waiting for its reply. */
 export interface ReadRequestContext {
-  readonly connection: ConnectionKey;
+  readonly connection: ClientConnectionId;
   readonly request: ServerRequest;
 }
 

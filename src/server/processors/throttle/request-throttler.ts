@@ -4,9 +4,9 @@
  * connection is closed. If it waits too long, it is rejected.
  */
 
-import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
+import type { CancelTimerFn, Clock } from '../../../core/base/clock.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
-import type { ConnectionKey } from '../../watches/server-watches.ts';
+import type { ClientConnectionId } from '../../watches/server-watches.ts';
 import { OpCode, type ServerRequest } from '../server-request.ts';
 import type { ServerStats } from '../server-stats.ts';
 
@@ -38,7 +38,7 @@ export interface RequestThrottlerDeps {
   /** Passes a request to the first request processor. */
   readonly submit: (request: ServerRequest) => void;
   /** Returns the connection with this key, or undefined if it has closed. */
-  readonly getConnection: (connection: ConnectionKey) => ThrottledConnection | undefined;
+  readonly getConnection: (connection: ClientConnectionId) => ThrottledConnection | undefined;
   /** Called for a request that is dropped without a reply. */
   readonly onDropped: (request: ServerRequest) => void;
 }
@@ -55,7 +55,7 @@ export class RequestThrottler {
   readonly #deps: RequestThrottlerDeps;
   #queue: QueuedRequest[] = [];
   #next = 0;
-  #timer: CancelTimer | null = null;
+  #timer: CancelTimerFn | null = null;
   #draining = false;
 
   constructor(options: RequestThrottlerOptions, deps: RequestThrottlerDeps) {

@@ -23,7 +23,7 @@ export interface ElectionOptions {
 export const ELECTION_DEFAULTS = { finalizeWaitMs: 200, minIntervalMs: 200, maxIntervalMs: 60_000 } as const;
 
 /** The last zxid and the current epoch that this server has on disk when an election starts. */
-export interface LocalHistoryState {
+export interface LastZxidAndEpoch {
   readonly lastZxid: bigint;
   readonly currentEpoch: bigint;
 }

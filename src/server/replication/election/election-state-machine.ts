@@ -8,14 +8,14 @@ import type { ServerEventSink } from '../../../core/model/server-events.ts';
 import type { PeerAuthenticator } from '../quorum/peer-auth.ts';
 import type { HostPort } from '../quorum/server-spec.ts';
 import type { EnsembleMembership } from '../quorum/membership.ts';
-import { QuorumCnxManager, type QuorumCnxEffects } from './quorum-cnx-manager.ts';
+import { QuorumCnxManager, type QuorumCnxManagerOutput } from './quorum-cnx-manager.ts';
 import type { ElectionEffects, ElectionOutcome } from './election-effects.ts';
-import type { ElectionOptions, LocalHistoryState } from './election-options.ts';
+import type { ElectionOptions, LastZxidAndEpoch } from './election-options.ts';
 import { FastLeaderElection } from './fast-leader-election.ts';
 import { getElectionAddresses, type ActiveAndPendingConfigs } from './memberships.ts';
-import type { ElectionNetworkEffect, ElectionNetworkInput } from './network.ts';
+import type { ElectionNetworkEffect, ElectionNetworkEvent } from './network.ts';
 import type { Vote } from './vote.ts';
-import { ElectionEventTap } from './election-tap.ts';
+import { ElectionEventReporter } from './election-tap.ts';
 
 export interface ElectionStateMachineOptions extends ElectionOptions {
   readonly events?: ServerEventSink | undefined;
@@ -28,8 +28,8 @@ export interface ElectionStateMachineOptions extends ElectionOptions {
   readonly auth?: PeerAuthenticator | undefined;
 }
 
-export type ElectionInput =
-  ElectionNetworkInput | { readonly kind: 'look'; readonly standing: LocalHistoryState } | { readonly kind: 'tick' };
+export type ElectionStateMachineInput =
+  ElectionNetworkEvent | { readonly kind: 'look'; readonly standing: LastZxidAndEpoch } | { readonly kind: 'tick' };
 
 export interface ElectionStepResult {
   readonly network: readonly ElectionNetworkEffect[];
@@ -53,11 +53,11 @@ interface MutableStepResult {
 export class ElectionStateMachine {
   readonly #election: FastLeaderElection;
   readonly #connections: QuorumCnxManager;
-  readonly #tap: ElectionEventTap | null;
+  readonly #tap: ElectionEventReporter | null;
 
   constructor(options: ElectionStateMachineOptions) {
     this.#election = new FastLeaderElection(options);
-    this.#tap = options.events === undefined ? null : new ElectionEventTap(options.events, options.sid);
+    this.#tap = options.events === undefined ? null : new ElectionEventReporter(options.events, options.sid);
     this.#connections = new QuorumCnxManager({
       sid: options.sid,
       ownAddresses: options.ownAddresses,
@@ -109,7 +109,7 @@ export class ElectionStateMachine {
     this.#election.assume(state, leader, zxid);
   }
 
-  step(input: ElectionInput, nowMs: number): ElectionStepResult {
+  step(input: ElectionStateMachineInput, nowMs: number): ElectionStepResult {
     const out: MutableStepResult = { network: [], adopted: null, outcome: null, looking: [], turned: [] };
     switch (input.kind) {
       case 'look':
@@ -125,7 +125,11 @@ export class ElectionStateMachine {
     return out;
   }
 
-  #collectConnectionEffects({ network, delivered }: QuorumCnxEffects, out: MutableStepResult, nowMs: number): void {
+  #collectConnectionEffects(
+    { network, delivered }: QuorumCnxManagerOutput,
+    out: MutableStepResult,
+    nowMs: number,
+  ): void {
     out.network.push(...network);
     for (const { sid, payload } of delivered) {
       this.#tap?.notification('received', sid, payload);

@@ -18,7 +18,7 @@ const toVotedFor = ({ leader, zxid, peerEpoch }: LeaderCandidate): VoteSummary =
   epoch: Number(peerEpoch),
 });
 
-export class ElectionEventTap {
+export class ElectionEventReporter {
   readonly #emit: ServerEventSink;
   readonly #sid: bigint;
   #voters: ReadonlySet<bigint> | null = null;

@@ -14,7 +14,7 @@ import { parseMembershipLeniently } from '../quorum/lenient-membership.ts';
 import { formatMembership, type EnsembleMembership } from '../quorum/membership.ts';
 import { NonVoterReplyLimiter } from './non-voter-reply-limiter.ts';
 import { createEmptyElectionEffects, type ElectionEffects } from './election-effects.ts';
-import type { ElectionOptions, LocalHistoryState } from './election-options.ts';
+import type { ElectionOptions, LastZxidAndEpoch } from './election-options.ts';
 import {
   isCurrentOrNextVoter,
   isObserver,
@@ -35,7 +35,7 @@ const NO_ROUND = -1n;
 const NO_ZXID = -1n;
 
 interface ActiveElection {
-  readonly standing: LocalHistoryState;
+  readonly standing: LastZxidAndEpoch;
   readonly received: Map<bigint, Vote>;
   readonly outOfElection: Map<bigint, Vote>;
   intervalMs: number;
@@ -99,7 +99,7 @@ export class FastLeaderElection {
   }
 
   /** Starts an election. */
-  lookForLeader(history: LocalHistoryState, nowMs: number): ElectionEffects {
+  lookForLeader(history: LastZxidAndEpoch, nowMs: number): ElectionEffects {
     if (this.#vote.round === NO_ROUND) {
       this.#vote = { ...this.#vote, zxid: history.lastZxid, peerEpoch: history.currentEpoch };
     }
@@ -150,7 +150,7 @@ export class FastLeaderElection {
     this.#vote = { ...this.#vote, leader, zxid };
   }
 
-  #begin(history: LocalHistoryState, nowMs: number): void {
+  #begin(history: LastZxidAndEpoch, nowMs: number): void {
     const { minIntervalMs } = this.#options;
     this.#state = PEER_STATE.looking;
     this.#round += 1n;
@@ -348,7 +348,7 @@ export class FastLeaderElection {
   }
 
   /** Returns this server as a candidate. A server that must not lead gets the lowest values, so any other vote wins. */
-  #ownCandidate({ lastZxid, currentEpoch }: LocalHistoryState): LeaderCandidate {
+  #ownCandidate({ lastZxid, currentEpoch }: LastZxidAndEpoch): LeaderCandidate {
     return this.#mayLead
       ? { leader: this.#options.sid, zxid: lastZxid, peerEpoch: currentEpoch }
       : { leader: MIN_LONG, zxid: MIN_LONG, peerEpoch: MIN_LONG };

@@ -9,7 +9,7 @@ import type { HostPort } from '../quorum/server-spec.ts';
 export type ElectionLinkId = number;
 
 /** An event on the election network. */
-export type ElectionNetworkInput =
+export type ElectionNetworkEvent =
   | { readonly kind: 'accepted'; readonly link: ElectionLinkId }
   /** A requested connection has been established. */
   | { readonly kind: 'connected'; readonly sid: bigint; readonly link: ElectionLinkId }

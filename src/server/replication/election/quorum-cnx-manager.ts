@@ -11,9 +11,9 @@ import {
   type ElectionInitialMessage,
 } from '../../../core/wire/quorum/election-initial-message.ts';
 import { QuorumWireError } from '../../../core/wire/quorum/quorum-wire-error.ts';
-import type { PeerAuthResult, PeerAuthExchange, PeerAuthProgress, PeerAuthenticator } from '../quorum/peer-auth.ts';
+import type { PeerAuthResult, PeerAuthExchange, PeerAuthStepResult, PeerAuthenticator } from '../quorum/peer-auth.ts';
 import type { HostPort } from '../quorum/server-spec.ts';
-import type { ElectionLinkId, ElectionNetworkEffect, ElectionNetworkInput } from './network.ts';
+import type { ElectionLinkId, ElectionNetworkEffect, ElectionNetworkEvent } from './network.ts';
 import { UnreachableMemberLogger } from './unreachable-member-logger.ts';
 
 export interface QuorumCnxManagerOptions {
@@ -33,7 +33,7 @@ export interface QuorumCnxManagerOptions {
   readonly logger: Logger;
 }
 
-export interface QuorumCnxEffects {
+export interface QuorumCnxManagerOutput {
   readonly network: readonly ElectionNetworkEffect[];
   readonly delivered: readonly { readonly sid: bigint; readonly payload: Uint8Array }[];
 }
@@ -106,7 +106,7 @@ export class QuorumCnxManager {
   }
 
   /** Queues a message for server `sid`, replacing any unsent message. Connects if necessary (Apache's toSend). */
-  send(sid: bigint, payload: Uint8Array): QuorumCnxEffects {
+  send(sid: bigint, payload: Uint8Array): QuorumCnxManagerOutput {
     this.#outgoing.set(sid, payload);
     const peer = this.#bySid.get(sid);
     if (peer !== undefined) this.#pump(peer);
@@ -115,13 +115,13 @@ export class QuorumCnxManager {
   }
 
   /** Reconnects to each disconnected server for which `send` was ever called (Apache's connectAll). */
-  connectAll(): QuorumCnxEffects {
+  connectAll(): QuorumCnxManagerOutput {
     for (const sid of this.#outgoing.keys()) this.#connect(sid, this.#options.addressesOf(sid));
     return this.#takeEffects();
   }
 
   /** Processes a network event. */
-  step(input: ElectionNetworkInput, nowMs: number): QuorumCnxEffects {
+  step(input: ElectionNetworkEvent, nowMs: number): QuorumCnxManagerOutput {
     switch (input.kind) {
       case 'accepted':
         this.#onAccepted(input.link, nowMs);
@@ -155,7 +155,7 @@ export class QuorumCnxManager {
   }
 
   /** Closes the connections that have not identified themselves or authenticated in time. */
-  tick(nowMs: number): QuorumCnxEffects {
+  tick(nowMs: number): QuorumCnxManagerOutput {
     for (const [link, { deadlineMs }] of this.#authenticating) {
       if (deadlineMs <= nowMs) this.#abortAuth(link, 'it took too long');
     }
@@ -239,7 +239,7 @@ export class QuorumCnxManager {
     this.#applyAuthProgress(link, exchange.begin());
   }
 
-  #applyAuthProgress(link: ElectionLinkId, { send, end }: PeerAuthProgress): void {
+  #applyAuthProgress(link: ElectionLinkId, { send, end }: PeerAuthStepResult): void {
     for (const bytes of send) this.#network.push({ kind: 'write', link, bytes });
     if (end !== null) this.#finishAuth(link, end);
   }
@@ -371,7 +371,7 @@ export class QuorumCnxManager {
     return [...all].filter((sid) => this.#isNonMember(sid)).length;
   }
 
-  #takeEffects(): QuorumCnxEffects {
+  #takeEffects(): QuorumCnxManagerOutput {
     const effects = { network: this.#network, delivered: this.#delivered };
     this.#network = [];
     this.#delivered = [];

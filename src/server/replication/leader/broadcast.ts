@@ -7,14 +7,14 @@
 import { invariant } from '../../../core/base/invariant.ts';
 import { getZxidCounter, formatHexId, makeZxid } from '../../../core/model/zxid.ts';
 import type { Transaction } from '../../txn/transaction.ts';
-import type { LeaderMessage, LearnerLinkId } from '../messages.ts';
+import type { LeaderMessage, LearnerConnectionId } from '../messages.ts';
 import { SyncLimitCheck } from '../sync-limit-check.ts';
 import { getRequiredQuorumRules, type LeaderOptions } from './leader-input.ts';
 import type { LearnerRegistry } from './learner-registry.ts';
 import type { LearnerLivenessTracker } from './learner-liveness.ts';
 import type { LeaderOutbox } from './outbox.ts';
 import { OutstandingProposals } from './proposals.ts';
-import { PendingSyncQueue } from './pending-syncs.ts';
+import { PendingSyncRequestQueue } from './pending-syncs.ts';
 
 /** The transaction type of a reconfiguration (ZooDefs.OpCode.reconfig). */
 const RECONFIG = 16;
@@ -25,7 +25,7 @@ export class ZabBroadcast {
   readonly #learners: LearnerRegistry;
   readonly #liveness: LearnerLivenessTracker;
   readonly #out: LeaderOutbox;
-  readonly #syncs = new PendingSyncQueue();
+  readonly #syncs = new PendingSyncRequestQueue();
   readonly #disk = new SyncLimitCheck();
   #proposals: OutstandingProposals | null = null;
   #retired = false;
@@ -125,7 +125,7 @@ export class ZabBroadcast {
    * Apache's leader does not wait for that confirmation. After a long pause, it may reply even though another server
    * has become the leader. The client can then read stale data.
    */
-  sync(link: LearnerLinkId | null, nowMs: number): void {
+  sync(link: LearnerConnectionId | null, nowMs: number): void {
     this.#syncs.enqueue(link, this.lastProposed);
     this.confirmSyncs(nowMs);
   }

@@ -12,7 +12,7 @@ export interface StateSummary {
 }
 
 /** Returns whether the history of `a` is more recent than that of `b` (StateSummary.isMoreRecentThan). */
-export function isMoreRecentState(a: StateSummary, b: StateSummary): boolean {
+export function hasMoreRecentHistory(a: StateSummary, b: StateSummary): boolean {
   return a.currentEpoch > b.currentEpoch || (a.currentEpoch === b.currentEpoch && a.lastZxid > b.lastZxid);
 }
 
@@ -74,7 +74,7 @@ export class EpochAgreement {
    */
   ack(sid: bigint, summary: StateSummary): boolean {
     if (this.#agreed || summary.currentEpoch === -1) return true;
-    if (isMoreRecentState(summary, this.#own)) return false;
+    if (hasMoreRecentHistory(summary, this.#own)) return false;
     if (this.#rule.isVoter(sid)) this.#acked.add(sid);
     this.#agreed = this.#acked.has(this.#self) && this.#rule.hasQuorum(this.#acked);
     return true;

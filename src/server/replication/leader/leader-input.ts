@@ -2,7 +2,7 @@
 
 import type { Transaction } from '../../txn/transaction.ts';
 import type { ReplicationDiskTask } from '../effects.ts';
-import type { LearnerMessage, LearnerLinkId, QuorumRule } from '../messages.ts';
+import type { LearnerMessage, LearnerConnectionId, QuorumRule } from '../messages.ts';
 import type { CommittedLog } from './committed-log.ts';
 import type { LearnerLivenessOptions } from './learner-liveness.ts';
 
@@ -13,7 +13,7 @@ export interface LeaderOptions extends LearnerLivenessOptions {
    * Gives the leader access to the ensemble configuration, which a reconfig can change. Absent if the configuration can
    * never change.
    */
-  readonly reconfiguration?: LeaderReconfigSupport;
+  readonly reconfiguration?: LeaderReconfigHooks;
   /** The version of the active configuration at the start of the epoch. A learner with a later version is rejected. */
   readonly configVersion: bigint;
   /** Returns the configuration text to send with NEWLEADER in the given epoch. */
@@ -31,7 +31,7 @@ export interface LeaderOptions extends LearnerLivenessOptions {
 }
 
 /** Gives the leader access to a configuration that can change during its epoch. */
-export interface LeaderReconfigSupport {
+export interface LeaderReconfigHooks {
   /** Returns the version of the current configuration. */
   version(): bigint;
   /**
@@ -55,17 +55,27 @@ export function getRequiredQuorumRules({ reconfiguration, rule }: LeaderOptions)
   return reconfiguration?.rules() ?? [rule];
 }
 
-export type LeaderInput =
+export type LeaderStateMachineInput =
   | { readonly kind: 'start'; readonly nowMs: number }
-  | { readonly kind: 'message'; readonly link: LearnerLinkId; readonly message: LearnerMessage; readonly nowMs: number }
-  | { readonly kind: 'linkClosed'; readonly link: LearnerLinkId }
+  | {
+      readonly kind: 'message';
+      readonly link: LearnerConnectionId;
+      readonly message: LearnerMessage;
+      readonly nowMs: number;
+    }
+  | { readonly kind: 'linkClosed'; readonly link: LearnerConnectionId }
   /** A learner has received more of the snapshot that is being sent to it. */
-  | { readonly kind: 'progress'; readonly link: LearnerLinkId; readonly nowMs: number }
+  | { readonly kind: 'progress'; readonly link: LearnerConnectionId; readonly nowMs: number }
   /** A prepared transaction to propose. Transactions must arrive in zxid order. */
   | { readonly kind: 'propose'; readonly txn: Transaction }
   /** A sync request from a learner's client or, if `link` is null, from a local client. */
-  | { readonly kind: 'sync'; readonly link: LearnerLinkId | null; readonly nowMs: number }
-  | { readonly kind: 'revalidated'; readonly link: LearnerLinkId; readonly sessionId: bigint; readonly valid: boolean }
+  | { readonly kind: 'sync'; readonly link: LearnerConnectionId | null; readonly nowMs: number }
+  | {
+      readonly kind: 'revalidated';
+      readonly link: LearnerConnectionId;
+      readonly sessionId: bigint;
+      readonly valid: boolean;
+    }
   | { readonly kind: 'durable'; readonly zxid: bigint }
   /** The configuration from the last `activate` event is now active. */
   | { readonly kind: 'activated' }

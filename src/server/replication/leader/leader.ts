@@ -11,10 +11,10 @@ import { invariant } from '../../../core/base/invariant.ts';
 import { getZxidCounter, getZxidEpoch, formatHexId, makeZxid } from '../../../core/model/zxid.ts';
 import type { Transaction } from '../../txn/transaction.ts';
 import type { LeaderEffects, ReplicationDiskTask } from '../effects.ts';
-import type { LearnerMessage, LearnerLinkId } from '../messages.ts';
+import type { LearnerMessage, LearnerConnectionId } from '../messages.ts';
 import { ZabBroadcast } from './broadcast.ts';
 import { EpochAgreement } from './epoch-agreement.ts';
-import { getRequiredQuorumRules, type LeaderInput, type LeaderOptions } from './leader-input.ts';
+import { getRequiredQuorumRules, type LeaderStateMachineInput, type LeaderOptions } from './leader-input.ts';
 import { LeaderOutbox } from './outbox.ts';
 import { LearnerLivenessTracker } from './learner-liveness.ts';
 import {
@@ -88,14 +88,14 @@ export class LeaderStateMachine {
     return this.#learners.view();
   }
 
-  step(input: LeaderInput): LeaderEffects {
+  step(input: LeaderStateMachineInput): LeaderEffects {
     if (!this.#ended) this.#handleInput(input);
     const effects = this.#out.take();
     if (effects.ended !== null) this.#ended = true;
     return effects;
   }
 
-  #handleInput(input: LeaderInput): void {
+  #handleInput(input: LeaderStateMachineInput): void {
     switch (input.kind) {
       case 'start':
         return this.#start(input.nowMs);
@@ -130,7 +130,7 @@ export class LeaderStateMachine {
     this.#considerEpoch();
   }
 
-  #onMessage(link: LearnerLinkId, message: LearnerMessage, nowMs: number): void {
+  #onMessage(link: LearnerConnectionId, message: LearnerMessage, nowMs: number): void {
     if (message.kind === 'info') {
       this.#onLearnerInfo(link, message, nowMs);
       return;
@@ -169,7 +169,7 @@ export class LeaderStateMachine {
     }
   }
 
-  #onLearnerInfo(link: LearnerLinkId, info: Extract<LearnerMessage, { kind: 'info' }>, nowMs: number): void {
+  #onLearnerInfo(link: LearnerConnectionId, info: Extract<LearnerMessage, { kind: 'info' }>, nowMs: number): void {
     const { sid, reconfiguration, configVersion } = this.#options;
     const known = this.#learners.get(link);
     if (known !== undefined || info.sid === sid || info.configVersion > (reconfiguration?.version() ?? configVersion)) {
@@ -199,7 +199,7 @@ export class LeaderStateMachine {
     if (epoch !== null) this.#out.task({ kind: 'saveAcceptedEpoch', epoch });
   }
 
-  #offerEpoch(link: LearnerLinkId): void {
+  #offerEpoch(link: LearnerConnectionId): void {
     const { epoch } = this.#agreement;
     // Send the epoch only after this leader has saved it to disk as its accepted epoch. When that write finishes,
     // `#onTaskDone` offers the epoch to all waiting learners.
@@ -344,7 +344,7 @@ export class LeaderStateMachine {
    *
    * @param close Whether its connection is still open and must be closed.
    */
-  #drop(link: LearnerLinkId, close = false): void {
+  #drop(link: LearnerConnectionId, close = false): void {
     if (close) this.#out.close(link);
     const learner = this.#learners.remove(link);
     this.#liveness.remove(link);

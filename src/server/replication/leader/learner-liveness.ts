@@ -3,7 +3,7 @@
  * LearnerHandler.synced).
  */
 
-import type { LearnerLinkId, QuorumRule } from '../messages.ts';
+import type { LearnerConnectionId, QuorumRule } from '../messages.ts';
 import { SyncLimitCheck } from '../sync-limit-check.ts';
 
 export interface LearnerLivenessOptions {
@@ -40,7 +40,7 @@ interface LinkState {
 
 export class LearnerLivenessTracker {
   readonly #options: LearnerLivenessOptions;
-  readonly #links = new Map<LearnerLinkId, LinkState>();
+  readonly #links = new Map<LearnerConnectionId, LinkState>();
 
   constructor(options: LearnerLivenessOptions) {
     this.#options = options;
@@ -51,7 +51,7 @@ export class LearnerLivenessTracker {
    *
    * @param sid The learner's id, or null for an observer.
    */
-  add(link: LearnerLinkId, sid: bigint | null, nowMs: number): void {
+  add(link: LearnerConnectionId, sid: bigint | null, nowMs: number): void {
     const { tickMs, initLimit, syncLimit } = this.#options;
     this.#links.set(link, {
       sid,
@@ -68,7 +68,7 @@ export class LearnerLivenessTracker {
    * Extends the deadline of a learner that is still receiving a snapshot, so that a large snapshot does not time out.
    * Apache's LearnerHandler also has no timeout for the whole transfer.
    */
-  recordProgress(link: LearnerLinkId, nowMs: number): void {
+  recordProgress(link: LearnerConnectionId, nowMs: number): void {
     const { tickMs, initLimit, syncLimit } = this.#options;
     const state = this.#links.get(link);
     if (state !== undefined && !state.synced) state.deadlineMs = nowMs + tickMs * (initLimit + syncLimit);
@@ -79,7 +79,7 @@ export class LearnerLivenessTracker {
    *
    * @param zxid The last proposed zxid.
    */
-  markSynced(link: LearnerLinkId, zxid: bigint, nowMs: number): void {
+  markSynced(link: LearnerConnectionId, zxid: bigint, nowMs: number): void {
     const state = this.#links.get(link);
     if (state === undefined) return;
     state.synced = true;
@@ -89,30 +89,30 @@ export class LearnerLivenessTracker {
   }
 
   /** Records that a ping was sent to a serving learner. */
-  recordPingSent(link: LearnerLinkId, nowMs: number): void {
+  recordPingSent(link: LearnerConnectionId, nowMs: number): void {
     this.#links.get(link)?.pings.push(nowMs);
   }
 
   /** Records the reply to the learner's oldest unanswered ping. */
-  recordPingReply(link: LearnerLinkId): void {
+  recordPingReply(link: LearnerConnectionId): void {
     const state = this.#links.get(link);
     const sentMs = state?.pings.shift();
     if (state !== undefined && sentMs !== undefined) state.lastConfirmedPingMs = sentMs;
   }
 
   /** Records that the learner has logged this transaction. */
-  recordAck(link: LearnerLinkId, zxid: bigint): void {
+  recordAck(link: LearnerConnectionId, zxid: bigint): void {
     const state = this.#links.get(link);
     if (state !== undefined && zxid > state.lastAckedZxid) state.lastAckedZxid = zxid;
   }
 
-  recordActivity(link: LearnerLinkId, nowMs: number): void {
+  recordActivity(link: LearnerConnectionId, nowMs: number): void {
     const state = this.#links.get(link);
     if (state === undefined || !state.synced) return;
     state.deadlineMs = nowMs + this.#options.tickMs * this.#options.syncLimit;
   }
 
-  remove(link: LearnerLinkId): void {
+  remove(link: LearnerConnectionId): void {
     this.#links.delete(link);
   }
 
@@ -123,7 +123,7 @@ export class LearnerLivenessTracker {
    *
    * @param proposed The last proposed zxid, or 0 if the learners do not send acknowledgements.
    */
-  findUnresponsive(proposed: bigint, nowMs: number): LearnerLinkId[] {
+  findUnresponsive(proposed: bigint, nowMs: number): LearnerConnectionId[] {
     const limitMs = this.#options.tickMs * this.#options.syncLimit;
     return [...this.#links]
       .filter(([, { sid, synced, deadlineMs, pings, lastAckedZxid, syncLimit }]) => {

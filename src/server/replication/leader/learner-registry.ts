@@ -1,6 +1,6 @@
 /** Tracks a leader's learners by connection, together with the progress of each. */
 
-import type { LearnerLinkId } from '../messages.ts';
+import type { LearnerConnectionId } from '../messages.ts';
 
 /**
  * The stages that a learner goes through.
@@ -16,7 +16,7 @@ import type { LearnerLinkId } from '../messages.ts';
 export type LearnerStage = 'epoch' | 'promised' | 'reading' | 'syncing' | 'acked' | 'serving';
 
 export interface LearnerProgress {
-  readonly link: LearnerLinkId;
+  readonly link: LearnerConnectionId;
   readonly sid: bigint;
   readonly observer: boolean;
   stage: LearnerStage;
@@ -32,7 +32,7 @@ export interface LearnerStatus extends Pick<LearnerProgress, 'link' | 'sid' | 'o
 }
 
 export class LearnerRegistry {
-  readonly #byLink = new Map<LearnerLinkId, LearnerProgress>();
+  readonly #byLink = new Map<LearnerConnectionId, LearnerProgress>();
   /**
    * Whether a quorum has accepted the new epoch. After that, a learner that connects does not have to wait for the
    * others.
@@ -43,7 +43,7 @@ export class LearnerRegistry {
     this.#byLink.set(learner.link, learner);
   }
 
-  get(link: LearnerLinkId): LearnerProgress | undefined {
+  get(link: LearnerConnectionId): LearnerProgress | undefined {
     return this.#byLink.get(link);
   }
 
@@ -51,7 +51,7 @@ export class LearnerRegistry {
     return this.all().find((learner) => learner.sid === sid);
   }
 
-  remove(link: LearnerLinkId): LearnerProgress | undefined {
+  remove(link: LearnerConnectionId): LearnerProgress | undefined {
     const learner = this.#byLink.get(link);
     this.#byLink.delete(link);
     return learner;

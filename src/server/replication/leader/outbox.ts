@@ -1,17 +1,17 @@
 /** Collects the outputs of one step of the leader state machine, such as messages to send and transactions to log. */
 
 import type { Transaction } from '../../txn/transaction.ts';
-import type { LeaderEffects, LeaderEvent, LeaderStep, ReplicationDiskTask } from '../effects.ts';
-import type { LeaderMessage, LearnerLinkId } from '../messages.ts';
+import type { LeaderEffects, LeaderEvent, LeaderTxnOrEvent, ReplicationDiskTask } from '../effects.ts';
+import type { LeaderMessage, LearnerConnectionId } from '../messages.ts';
 import type { LearnerRegistry } from './learner-registry.ts';
-import type { SyncRequester } from './pending-syncs.ts';
+import type { SyncRequestOrigin } from './pending-syncs.ts';
 
 interface MutableEffects {
   persist: Transaction[];
   tasks: ReplicationDiskTask[];
-  send: { link: LearnerLinkId; message: LeaderMessage }[];
-  steps: LeaderStep[];
-  close: LearnerLinkId[];
+  send: { link: LearnerConnectionId; message: LeaderMessage }[];
+  steps: LeaderTxnOrEvent[];
+  close: LearnerConnectionId[];
   ended: string | null;
 }
 
@@ -35,7 +35,7 @@ export class LeaderOutbox {
     this.#draft.tasks.push(task);
   }
 
-  send(link: LearnerLinkId, message: LeaderMessage): void {
+  send(link: LearnerConnectionId, message: LeaderMessage): void {
     this.#draft.send.push({ link, message });
   }
 
@@ -48,14 +48,14 @@ export class LeaderOutbox {
   }
 
   /** Replies to sync requests in order. Requests from learners that have disconnected are skipped. */
-  replyToSyncs(requesters: readonly SyncRequester[], learners: LearnerRegistry): void {
+  replyToSyncs(requesters: readonly SyncRequestOrigin[], learners: LearnerRegistry): void {
     for (const requester of requesters) {
       if (requester === null) this.event({ kind: 'synced', count: 1 });
       else if (learners.get(requester) !== undefined) this.send(requester, { kind: 'sync' });
     }
   }
 
-  close(link: LearnerLinkId): void {
+  close(link: LearnerConnectionId): void {
     this.#draft.close.push(link);
   }
 

@@ -5,20 +5,20 @@
  * Replies are sent in order. Each reply is sent before any later proposal is committed.
  */
 
-import type { LearnerLinkId } from '../messages.ts';
+import type { LearnerConnectionId } from '../messages.ts';
 
 /** The link of the learner that forwarded a sync request, or null for a local client. */
-export type SyncRequester = LearnerLinkId | null;
+export type SyncRequestOrigin = LearnerConnectionId | null;
 
 interface PendingSync {
-  readonly requester: SyncRequester;
+  readonly requester: SyncRequestOrigin;
   /** The last zxid that was proposed before this sync. */
   readonly behind: bigint;
   /** Whether this server's leadership was confirmed after the sync arrived. */
   isConfirmed: boolean;
 }
 
-export class PendingSyncQueue {
+export class PendingSyncRequestQueue {
   #queue: PendingSync[] = [];
 
   get size(): number {
@@ -30,7 +30,7 @@ export class PendingSyncQueue {
     return this.#queue.at(-1)?.isConfirmed === false;
   }
 
-  enqueue(requester: SyncRequester, behind: bigint): void {
+  enqueue(requester: SyncRequestOrigin, behind: bigint): void {
     this.#queue.push({ requester, behind, isConfirmed: false });
   }
 
@@ -43,7 +43,7 @@ export class PendingSyncQueue {
   }
 
   /** Removes and returns, in order, the sync requests that can get a reply now that this zxid is committed. */
-  takeReady(committed: bigint): SyncRequester[] {
+  takeReady(committed: bigint): SyncRequestOrigin[] {
     return this.#take(({ behind, isConfirmed }) => isConfirmed && behind <= committed);
   }
 
@@ -54,11 +54,11 @@ export class PendingSyncQueue {
    * No separate check of the leadership is needed. A quorum has acknowledged `zxid`, which proves that this server was
    * still the leader after the requests arrived.
    */
-  takeBefore(zxid: bigint): SyncRequester[] {
+  takeBefore(zxid: bigint): SyncRequestOrigin[] {
     return this.#take(({ behind }) => behind < zxid);
   }
 
-  #take(canReply: (sync: PendingSync) => boolean): SyncRequester[] {
+  #take(canReply: (sync: PendingSync) => boolean): SyncRequestOrigin[] {
     const stop = this.#queue.findIndex((sync) => !canReply(sync));
     return this.#queue.splice(0, stop === -1 ? this.#queue.length : stop).map(({ requester }) => requester);
   }

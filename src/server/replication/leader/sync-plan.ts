@@ -10,7 +10,7 @@ import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
 import type { Transaction } from '../../txn/transaction.ts';
 import type { LeaderMessage } from '../messages.ts';
 
-export interface LearnerSyncInput {
+export interface LearnerSyncPlanInput {
   /** The last zxid in the learner's log. */
   readonly peerZxid: bigint;
   /**
@@ -42,7 +42,7 @@ export type LearnerSyncPlan =
       readonly lastQueued: bigint;
     };
 
-export function planLearnerSync(input: LearnerSyncInput): LearnerSyncPlan {
+export function planLearnerSync(input: LearnerSyncPlanInput): LearnerSyncPlan {
   const { peerZxid, lastProcessed, committed } = input;
   const min = committed[0]?.header.zxid ?? lastProcessed;
   const max = committed.at(-1)?.header.zxid ?? lastProcessed;

@@ -5,12 +5,12 @@
  */
 
 import type { Transaction } from '../../txn/transaction.ts';
-import type { LearnerEvent, LearnerStep } from '../effects.ts';
+import type { LearnerEvent, LearnerTxnOrEvent } from '../effects.ts';
 
 export class LearnerCommitQueue {
   /** The uncommitted proposals, oldest first. */
   #proposed: Transaction[] = [];
-  #ready: LearnerStep[] = [];
+  #ready: LearnerTxnOrEvent[] = [];
   #durable: bigint;
 
   /** @param durable The last zxid that is on disk. */
@@ -61,7 +61,7 @@ export class LearnerCommitQueue {
    * Removes and returns the transactions and events that can be processed now. It stops at the first transaction that
    * is not on disk yet.
    */
-  takeReady(): LearnerStep[] {
+  takeReady(): LearnerTxnOrEvent[] {
     let count = 0;
     for (const step of this.#ready) {
       if (step.kind === 'apply' && step.txn.header.zxid > this.#durable) break;

@@ -6,8 +6,8 @@
 
 import { getZxidCounter, getZxidEpoch, formatHexId, makeZxid } from '../../../core/model/zxid.ts';
 import type { Transaction } from '../../txn/transaction.ts';
-import type { LearnerEffects, LearnerEvent, LearnerStep, ReplicationDiskTask } from '../effects.ts';
-import type { ForwardedRequest, LeaderMessage, LearnerMessage, TouchedSession } from '../messages.ts';
+import type { LearnerEffects, LearnerEvent, LearnerTxnOrEvent, ReplicationDiskTask } from '../effects.ts';
+import type { ForwardedRequest, LeaderMessage, LearnerMessage, RecentlyActiveSession } from '../messages.ts';
 import { SyncLimitCheck } from '../sync-limit-check.ts';
 import { LearnerCommitQueue } from './commit-queue.ts';
 
@@ -30,10 +30,10 @@ export interface LearnerOptions {
   /** The number of ticks that the leader may be silent after synchronization. */
   readonly syncLimit: number;
   /** Returns the sessions that have been active since the previous call. */
-  readonly touched: () => readonly TouchedSession[];
+  readonly touched: () => readonly RecentlyActiveSession[];
 }
 
-export type LearnerInput =
+export type LearnerStateMachineInput =
   | { readonly kind: 'start'; readonly nowMs: number }
   /** A message from the leader. `snap` is delivered only after the whole snapshot has arrived. */
   | { readonly kind: 'message'; readonly message: LeaderMessage; readonly nowMs: number }
@@ -81,7 +81,7 @@ interface MutableEffects {
   persist: Transaction[];
   tasks: ReplicationDiskTask[];
   send: LearnerMessage[];
-  events: LearnerStep[];
+  events: LearnerTxnOrEvent[];
   ended: string | null;
 }
 
@@ -133,7 +133,7 @@ export class LearnerStateMachine {
     return this.#queue.unapplied;
   }
 
-  step(input: LearnerInput): LearnerEffects {
+  step(input: LearnerStateMachineInput): LearnerEffects {
     if (!this.#ended) this.#handleInput(input);
     const { persist, tasks, send, events, ended } = this.#draft;
     this.#draft = emptyDraft();
@@ -141,7 +141,7 @@ export class LearnerStateMachine {
     return { persist, tasks, send, steps: [...this.#queue.takeReady(), ...events], ended };
   }
 
-  #handleInput(input: LearnerInput): void {
+  #handleInput(input: LearnerStateMachineInput): void {
     switch (input.kind) {
       case 'start':
         return this.#start(input.nowMs);

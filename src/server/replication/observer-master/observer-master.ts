@@ -11,7 +11,7 @@ import { LearnerRegistry, type LearnerProgress } from '../leader/learner-registr
 import { LearnerLivenessTracker, type LearnerLivenessOptions } from '../leader/learner-liveness.ts';
 import { LeaderOutbox } from '../leader/outbox.ts';
 import { buildSyncMessages, planLearnerSync } from '../leader/sync-plan.ts';
-import type { LearnerMessage, LearnerLinkId } from '../messages.ts';
+import type { LearnerMessage, LearnerConnectionId } from '../messages.ts';
 
 export interface ObserverMasterOptions extends LearnerLivenessOptions {
   /** The epoch in which this server is a follower. */
@@ -30,16 +30,26 @@ export interface ObserverMasterOptions extends LearnerLivenessOptions {
   readonly syncsMax: { readonly snap: number; readonly diff: number };
 }
 
-export type ObserverMasterInput =
-  | { readonly kind: 'message'; readonly link: LearnerLinkId; readonly message: LearnerMessage; readonly nowMs: number }
-  | { readonly kind: 'linkClosed'; readonly link: LearnerLinkId }
+export type ObserverMasterInputEvent =
+  | {
+      readonly kind: 'message';
+      readonly link: LearnerConnectionId;
+      readonly message: LearnerMessage;
+      readonly nowMs: number;
+    }
+  | { readonly kind: 'linkClosed'; readonly link: LearnerConnectionId }
   /** An observer has received more of the snapshot that is being sent to it. */
-  | { readonly kind: 'progress'; readonly link: LearnerLinkId; readonly nowMs: number }
+  | { readonly kind: 'progress'; readonly link: LearnerConnectionId; readonly nowMs: number }
   /** This server has applied a transaction. `designatedLeader` is null unless it is a reconfiguration. */
   | { readonly kind: 'committed'; readonly txn: Transaction; readonly designatedLeader: bigint | null }
   /** The leader has replied to an observer's sync request. */
-  | { readonly kind: 'synced'; readonly link: LearnerLinkId }
-  | { readonly kind: 'revalidated'; readonly link: LearnerLinkId; readonly sessionId: bigint; readonly valid: boolean }
+  | { readonly kind: 'synced'; readonly link: LearnerConnectionId }
+  | {
+      readonly kind: 'revalidated';
+      readonly link: LearnerConnectionId;
+      readonly sessionId: bigint;
+      readonly valid: boolean;
+    }
   | { readonly kind: 'done'; readonly task: ReplicationDiskTask; readonly txns: readonly Transaction[] }
   /** The timer has fired, which happens every half tick. */
   | { readonly kind: 'tick'; readonly nowMs: number };
@@ -71,7 +81,7 @@ export class ObserverMaster {
    * Processes one input and returns the resulting effects. Unlike a leader's effects, they never persist a transaction,
    * apply one, or end the epoch. The only events that they contain are `forwarded`, `touched` and `revalidate`.
    */
-  step(input: ObserverMasterInput): LeaderEffects {
+  step(input: ObserverMasterInputEvent): LeaderEffects {
     switch (input.kind) {
       case 'message':
         this.#onMessage(input.link, input.message, input.nowMs);
@@ -102,7 +112,7 @@ export class ObserverMaster {
     return this.#out.take();
   }
 
-  #onMessage(link: LearnerLinkId, message: LearnerMessage, nowMs: number): void {
+  #onMessage(link: LearnerConnectionId, message: LearnerMessage, nowMs: number): void {
     if (message.kind === 'info') {
       this.#onObserverInfo(link, message, nowMs);
       return;
@@ -129,7 +139,7 @@ export class ObserverMaster {
     else this.#out.event({ kind: 'revalidate', link, sessionId: message.sessionId, timeoutMs: message.timeoutMs });
   }
 
-  #onObserverInfo(link: LearnerLinkId, info: Extract<LearnerMessage, { kind: 'info' }>, nowMs: number): void {
+  #onObserverInfo(link: LearnerConnectionId, info: Extract<LearnerMessage, { kind: 'info' }>, nowMs: number): void {
     // Accept only observers. A voter must connect to the leader, which counts its acknowledgements.
     if (
       !info.observer ||
@@ -221,7 +231,7 @@ export class ObserverMaster {
    *
    * @param close Whether its connection is still open and must be closed.
    */
-  #drop(link: LearnerLinkId, close = false): void {
+  #drop(link: LearnerConnectionId, close = false): void {
     if (close) this.#out.close(link);
     this.#observers.remove(link);
     this.#liveness.remove(link);

@@ -10,7 +10,7 @@ export type PeerAuthResult =
   /** Authentication failed. `reason` is a short, human-readable explanation. */
   | { readonly passed: false; readonly reason: string };
 
-export interface PeerAuthProgress {
+export interface PeerAuthStepResult {
   /** The bytes to send to the peer. They must be sent even if `end` reports that authentication has finished. */
   readonly send: readonly Uint8Array[];
   /** The result, or null if the exchange continues. */
@@ -19,12 +19,12 @@ export interface PeerAuthProgress {
 
 /** One side of an authentication exchange. No method is called after the exchange has ended. */
 export interface PeerAuthExchange {
-  begin(): PeerAuthProgress;
+  begin(): PeerAuthStepResult;
   /**
    * Processes bytes received from the peer. This object keeps a reference to `chunk`, so the caller must not reuse that
    * buffer.
    */
-  push(chunk: Uint8Array): PeerAuthProgress;
+  push(chunk: Uint8Array): PeerAuthStepResult;
   /**
    * Ends the exchange because the connection has closed or timed out.
    *

@@ -6,7 +6,7 @@
 
 import { randomIntBelow, type Random } from '../../../../src/core/base/random.ts';
 import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
-import { encodeConnectPayload, jute, parseReply } from '../../../support/raw-client.ts';
+import { encodeConnectPayload, juteEncoders, parseReply } from '../../../support/raw-client.ts';
 import type { SimScheduler } from '../scheduler.ts';
 import type { SimNetwork, SimSocket } from '../sim-network.ts';
 import {
@@ -183,7 +183,7 @@ export class SimEnsembleClient {
 
   #send(xid: number, type: number, body: Uint8Array): void {
     this.#sentMs.set(xid, this.#deps.scheduler.nowMs);
-    this.#writeFrame(Buffer.concat([jute.int(xid), jute.int(type), body]));
+    this.#writeFrame(Buffer.concat([juteEncoders.int(xid), juteEncoders.int(type), body]));
   }
 
   #ping(): void {
@@ -193,7 +193,7 @@ export class SimEnsembleClient {
   }
 
   #writeFrame(payload: Uint8Array): void {
-    this.#socket?.write(new Uint8Array(Buffer.concat([jute.int(payload.length), payload])));
+    this.#socket?.write(new Uint8Array(Buffer.concat([juteEncoders.int(payload.length), payload])));
   }
 
   #connect(): void {

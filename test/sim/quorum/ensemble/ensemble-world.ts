@@ -13,7 +13,7 @@ import { SimNetwork } from '../sim-network.ts';
 import { SimEnsembleClient } from './ensemble-client.ts';
 import { planFaults, type PlannedFault, type ProcessFaultKind } from './faults.ts';
 import { CommitHistory } from './history.ts';
-import { verifyClientRecords } from './verify-clients.ts';
+import { verifyClientResultsAgainstCommits } from './verify-clients.ts';
 import { createSimMembership } from './member-network.ts';
 import { setServerInstrumentationListener } from './probes.ts';
 import { setOldReleasePredicate } from './old-member.ts';
@@ -262,7 +262,7 @@ class EnsembleSimulation {
   #verifyFinalState(): void {
     const last = this.#lastZxid();
     const heldSessions = new Set(this.#clients.flatMap(({ session }) => (session === null ? [] : [session.id])));
-    const { tree, openSessions } = verifyClientRecords(
+    const { tree, openSessions } = verifyClientResultsAgainstCommits(
       {
         history: this.#history,
         committed: this.#history.listCommitted(last),

@@ -4,14 +4,14 @@ import type { SocketListener, SocketHandler } from '../../../../src/server/clien
 import type { ElectionNetwork, QuorumNetwork } from '../../../../src/server/peer/quorum-network.ts';
 import type {
   ElectionNetworkEffect,
-  ElectionNetworkInput,
+  ElectionNetworkEvent,
 } from '../../../../src/server/replication/election/network.ts';
 import { createMembership, type EnsembleMembership } from '../../../../src/server/replication/quorum/membership.ts';
 import type { SimScheduler } from '../scheduler.ts';
 import type { SimSocketHandler, SimNetwork, SimSocket } from '../sim-network.ts';
 import { SimSocketAdapter, type SimProcessCallbackRunner } from './sim-socket-adapter.ts';
 
-export interface SimMemberNetworkContext {
+export interface SimulatedServerNetworkDeps {
   readonly host: string;
   readonly scheduler: SimScheduler;
   readonly network: SimNetwork;
@@ -47,7 +47,7 @@ type Accept = (socket: SimSocketAdapter) => SocketHandler | null;
  * @param address The port to listen on. Any host in it is ignored.
  */
 export function listenOnSimNetwork(
-  context: SimMemberNetworkContext,
+  context: SimulatedServerNetworkDeps,
   address: { readonly port: number },
   accept: Accept,
 ): Promise<SocketListener> {
@@ -72,7 +72,7 @@ export function listenOnSimNetwork(
   });
 }
 
-export function createSimQuorumNetwork(context: SimMemberNetworkContext): QuorumNetwork {
+export function createSimQuorumNetwork(context: SimulatedServerNetworkDeps): QuorumNetwork {
   const { host, scheduler, network, enter, alive } = context;
   return {
     election: (onInput) => new SimElectionNetwork(context, onInput),
@@ -97,14 +97,14 @@ export function createSimQuorumNetwork(context: SimMemberNetworkContext): Quorum
 }
 
 class SimElectionNetwork implements ElectionNetwork {
-  readonly #context: SimMemberNetworkContext;
-  readonly #onInput: (input: ElectionNetworkInput) => void;
+  readonly #context: SimulatedServerNetworkDeps;
+  readonly #onInput: (input: ElectionNetworkEvent) => void;
   readonly #sockets = new Map<number, SimSocket>();
   #nextLink = 1;
   #stop: () => void = () => undefined;
   #closed = false;
 
-  constructor(context: SimMemberNetworkContext, onInput: (input: ElectionNetworkInput) => void) {
+  constructor(context: SimulatedServerNetworkDeps, onInput: (input: ElectionNetworkEvent) => void) {
     this.#context = context;
     this.#onInput = onInput;
   }
@@ -179,7 +179,7 @@ class SimElectionNetwork implements ElectionNetwork {
     return { link, handler };
   }
 
-  #emit(input: ElectionNetworkInput): void {
+  #emit(input: ElectionNetworkEvent): void {
     this.#context.enter(() => {
       if (!this.#closed) this.#onInput(input);
     });

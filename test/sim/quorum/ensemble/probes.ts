@@ -9,7 +9,7 @@ import { MemberDatabase } from '../../../../src/server/peer/member-database.ts';
 import type { LeaderEffects } from '../../../../src/server/replication/effects.ts';
 import { LeaderStateMachine } from '../../../../src/server/replication/leader/leader.ts';
 import { LearnerStateMachine } from '../../../../src/server/replication/learner/learner.ts';
-import type { LearnerLinkId } from '../../../../src/server/replication/messages.ts';
+import type { LearnerConnectionId } from '../../../../src/server/replication/messages.ts';
 import type { EnsembleMembership } from '../../../../src/server/replication/quorum/membership.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
@@ -73,7 +73,7 @@ function install(): void {
   const { step } = LeaderStateMachine.prototype;
   LeaderStateMachine.prototype.step = function (this: LeaderStateMachine, input) {
     const effects = step.call(this, input);
-    const lastZxidByLink = learnerLastZxids.get(this) ?? new Map<LearnerLinkId, bigint>();
+    const lastZxidByLink = learnerLastZxids.get(this) ?? new Map<LearnerConnectionId, bigint>();
     learnerLastZxids.set(this, lastZxidByLink);
     if (input.kind === 'message' && input.message.kind === 'ackEpoch')
       lastZxidByLink.set(input.link, input.message.lastZxid);
@@ -94,14 +94,14 @@ function install(): void {
 const STREAM_GAP_PATTERN = /not the next one|something is missing|before the leader said|said twice|is not awaited/;
 
 /** Maps each leader to the last logged zxids of its learners. The inner map is keyed by the learner's connection ID. */
-const learnerLastZxids = new WeakMap<LeaderStateMachine, Map<LearnerLinkId, bigint>>();
+const learnerLastZxids = new WeakMap<LeaderStateMachine, Map<LearnerConnectionId, bigint>>();
 
 /**
  * Checks the DIFF, TRUNC and SNAP messages that a leader sends. A TRUNC must normally stay within the epoch of the
  * learner's last transaction. It may go back to an earlier epoch only if it truncates to the leader's last zxid
  * (LearnerHandler.syncFollower).
  */
-function checkSyncMessages({ send }: LeaderEffects, lastZxidByLink: ReadonlyMap<LearnerLinkId, bigint>): void {
+function checkSyncMessages({ send }: LeaderEffects, lastZxidByLink: ReadonlyMap<LearnerConnectionId, bigint>): void {
   send.forEach(({ link, message }, i) => {
     const { kind } = message;
     if (kind !== 'diff' && kind !== 'trunc' && kind !== 'snap') return;

@@ -6,7 +6,7 @@
 import { randomIntBelow, createSeededRandom, type Random } from '../../../../src/core/base/random.ts';
 import { formatHexId } from '../../../../src/core/model/zxid.ts';
 import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
-import { encodeConnectPayload, jute, parseReply } from '../../../support/raw-client.ts';
+import { encodeConnectPayload, juteEncoders, parseReply } from '../../../support/raw-client.ts';
 import type { SimScheduler } from '../scheduler.ts';
 import type { SimNetwork, SimSocket } from '../sim-network.ts';
 import type { CommitHistory } from './history.ts';
@@ -118,7 +118,9 @@ export class SimReadOnlyClient {
         if (replyCount >= 0) this.#verifyReply(host, order[replyCount] as readonly [number, Uint8Array], frame);
         else if (this.#onConnectResponse(frame))
           order.forEach(([type, body], i) =>
-            socket.write(new Uint8Array(toFrame(Buffer.concat([jute.int(i + 1), jute.int(type), body])))),
+            socket.write(
+              new Uint8Array(toFrame(Buffer.concat([juteEncoders.int(i + 1), juteEncoders.int(type), body]))),
+            ),
           );
         else socket.close();
       }
@@ -149,5 +151,5 @@ export class SimReadOnlyClient {
 }
 
 function toFrame(payload: Uint8Array): Buffer {
-  return Buffer.concat([jute.int(payload.length), payload]);
+  return Buffer.concat([juteEncoders.int(payload.length), payload]);
 }

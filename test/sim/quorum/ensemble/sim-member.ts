@@ -15,12 +15,12 @@ import {
   type EnsembleMembership,
 } from '../../../../src/server/replication/quorum/membership.ts';
 import type { QuorumServerSpec } from '../../../../src/server/replication/quorum/server-spec.ts';
-import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
+import { nodeJsMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
 import { SimDisk } from '../../sim-disk.ts';
 import type { SimScheduler } from '../scheduler.ts';
 import type { SimNetwork } from '../sim-network.ts';
-import { listenOnSimNetwork, createSimQuorumNetwork, type SimMemberNetworkContext } from './member-network.ts';
+import { listenOnSimNetwork, createSimQuorumNetwork, type SimulatedServerNetworkDeps } from './member-network.ts';
 
 export interface SimEnsembleMemberDeps {
   readonly scheduler: SimScheduler;
@@ -254,7 +254,7 @@ export class SimEnsembleMember {
     this.disk.onProcessKilled();
     const storage = this.disk.open();
     const enter = (fn: () => void): void => this.#enter(serverProcess, fn);
-    const networkContext: SimMemberNetworkContext = {
+    const networkContext: SimulatedServerNetworkDeps = {
       host: this.host,
       scheduler,
       network,
@@ -265,7 +265,7 @@ export class SimEnsembleMember {
       clock: this.#createClock(enter),
       random: createSeededRandom(random.uint32()),
       logger: this.#createLogger(),
-      digests: nodeMessageDigests,
+      digests: nodeJsMessageDigests,
       gzip: nodeGzip,
       snapshots: storage,
       logs: storage,

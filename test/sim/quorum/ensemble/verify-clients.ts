@@ -16,7 +16,7 @@ const BAD_VERSION = -103;
 const NODE_EXISTS = -110;
 const parentOf = (path: string): string => path.slice(0, Math.max(1, path.lastIndexOf('/')));
 
-export interface ClientVerificationInput {
+export interface SimulatedRunToVerify {
   readonly history: CommitHistory;
   readonly committed: readonly ProposedTransaction[];
   readonly clients: readonly SimEnsembleClient[];
@@ -34,8 +34,8 @@ export interface HistoryReplayResult {
   readonly openSessions: ReadonlySet<bigint>;
 }
 
-export function verifyClientRecords(
-  input: ClientVerificationInput,
+export function verifyClientResultsAgainstCommits(
+  input: SimulatedRunToVerify,
   fail: (message: string) => void,
 ): HistoryReplayResult {
   const byZxid = new Map(input.committed.map((proposed) => [proposed.txn.header.zxid, proposed]));
@@ -62,7 +62,7 @@ export function verifyClientRecords(
  * Checks that every committed write was requested by a client, was committed only once, and is in the order in which
  * its client sent it.
  */
-function verifyWrites({ committed, clients }: ClientVerificationInput, fail: (message: string) => void): void {
+function verifyWrites({ committed, clients }: SimulatedRunToVerify, fail: (message: string) => void): void {
   const asked = new Map<string, RecordedClientCall>();
   for (const { calls } of clients) for (const call of calls) asked.set(`${call.sessionId} ${call.xid}`, call);
   const last = new Map<bigint, number>();
@@ -154,7 +154,7 @@ function matchesRequest({ asked }: RecordedClientCall, body: TxnBody): boolean {
  * cover all writes that were acknowledged before it.
  */
 function verifyOrder(
-  { clients, epochOf, committed, localSessions }: ClientVerificationInput,
+  { clients, epochOf, committed, localSessions }: SimulatedRunToVerify,
   calls: readonly RecordedClientCall[],
   byZxid: ReadonlyMap<bigint, ProposedTransaction>,
   fail: (message: string) => void,
@@ -228,14 +228,14 @@ class Replay {
   readonly open = new Set<bigint>();
   readonly made = new Set<bigint>();
   readonly triggers: Trigger[] = [];
-  readonly #input: ClientVerificationInput;
+  readonly #input: SimulatedRunToVerify;
   readonly #reads: RecordedClientCall[];
   readonly #writes = new Map<bigint, RecordedClientCall>();
   readonly #fail: (message: string) => void;
   readonly #applied = new Set<bigint>();
   #at = 0;
 
-  constructor(input: ClientVerificationInput, calls: readonly RecordedClientCall[], fail: (message: string) => void) {
+  constructor(input: SimulatedRunToVerify, calls: readonly RecordedClientCall[], fail: (message: string) => void) {
     this.#input = input;
     this.#fail = fail;
     const answered = calls.filter((call) => call.answered !== null);

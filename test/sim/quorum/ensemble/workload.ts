@@ -4,7 +4,7 @@
  */
 
 import { randomIntBelow, type Random } from '../../../../src/core/base/random.ts';
-import { jute } from '../../../support/raw-client.ts';
+import { juteEncoders } from '../../../support/raw-client.ts';
 import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
 
 export interface WorkloadRequest {
@@ -142,7 +142,7 @@ function setData(path: string, data: string, version: number): WorkloadRequest {
 }
 
 function sync(path: string): WorkloadRequest {
-  return { type: 9, kind: 'sync', path, body: jute.string(path) };
+  return { type: 9, kind: 'sync', path, body: juteEncoders.string(path) };
 }
 
 /**
@@ -157,7 +157,12 @@ function reconfig(joins: string | null, leaves: string | null): WorkloadRequest 
     kind: 'reconfig',
     path: '',
     writes: true,
-    body: Buffer.concat([jute.string(joins), jute.string(leaves), jute.string(null), jute.long(-1n)]),
+    body: Buffer.concat([
+      juteEncoders.string(joins),
+      juteEncoders.string(leaves),
+      juteEncoders.string(null),
+      juteEncoders.long(-1n),
+    ]),
   };
 }
 

@@ -5,7 +5,7 @@ import {
   checkPipedInput,
   createWindowsPipeFilter,
   guessWindowsPipeShell,
-  type WindowsPipeShell,
+  type WindowsShellKind,
 } from '../../../../src/app/cli/windows-pipes.ts';
 
 const SYSTEM = String.raw`C:\Program Files\WindowsPowerShell\Modules;C:\Windows\system32\WindowsPowerShell\v1.0\Modules`;
@@ -39,7 +39,7 @@ test('JSON output becomes ASCII, and text and raw values stay unchanged with one
   expect(warnings).toEqual([expect.stringContaining('PowerShell may garble it')]);
 });
 
-async function pipe(text: string, kind: 'text' | 'value', peer: WindowsPipeShell | null): Promise<string[]> {
+async function pipe(text: string, kind: 'text' | 'value', peer: WindowsShellKind | null): Promise<string[]> {
   const warnings: string[] = [];
   const chunks = checkPipedInput(Readable.from([Buffer.from(text)]), kind, peer, (each) => warnings.push(each));
   for await (const chunk of chunks) expect(chunk.toString()).toBe(text);

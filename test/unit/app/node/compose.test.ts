@@ -8,9 +8,9 @@ import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { PROFILE_DEFAULTS } from '../../../../src/app/contract/connections.ts';
 import { locateAppFiles } from '../../../../src/app/node/app-files.ts';
 import { composeApp, type ComposedApp } from '../../../../src/app/node/compose.ts';
-import { serveRenderer } from '../../../../src/app/node/renderer-session.ts';
+import { serveRendererRpc } from '../../../../src/app/node/renderer-session.ts';
 import { createMemorySecretStore } from '../../../../src/platform/secrets/memory-secrets.ts';
-import { createApi, type Api } from '../../../../src/app/view/api/api-client.ts';
+import { createBackendApiClient, type BackendApiClient } from '../../../../src/app/view/api/api-client.ts';
 import { createMemoryLinkPair } from '../../../../src/app/view/api/memory-link.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 import { BACKEND_FEATURES } from '../../../../src/hosts/features.ts';
@@ -36,10 +36,10 @@ describe('the composed app', () => {
     apps.push(app);
     return app;
   };
-  const connectApi = (app: ComposedApp): Api => {
+  const connectApi = (app: ComposedApp): BackendApiClient => {
     const { link, host } = createMemoryLinkPair();
-    serveRenderer(host, app.createDispatcher, silentLogger);
-    return createApi(link);
+    serveRendererRpc(host, app.createDispatcher, silentLogger);
+    return createBackendApiClient(link);
   };
   afterEach(async () => {
     await Promise.all(apps.splice(0).map((app) => app.close()));

@@ -8,31 +8,31 @@ import { expect, describe, test, vi } from 'vitest';
 import { SERVER_VERSION } from '../../../../src/server/admin/version.ts';
 import { locateAppFiles } from '../../../../src/app/node/app-files.ts';
 import { decodeMessagePackFrame, encodeMessagePackFrame } from '../../../../src/app/node/message-pack.ts';
-import { unshareByteArrays } from '../../../../src/app/node/unshare-bytes.ts';
+import { copyByteArraysToOwnBuffers } from '../../../../src/app/node/unshare-bytes.ts';
 import { parseLogLevel, createStreamLogger } from '../../../../src/app/node/stream-logger.ts';
 import { decodeRpcFrame as decodeInView, encodeRpcFrame as encodeInView } from '../../../../src/app/view/api/frames.ts';
 
-describe('unshareByteArrays', () => {
+describe('copyByteArraysToOwnBuffers', () => {
   test('returns the same object when no byte array shares its buffer', () => {
     const value = { list: [Uint8Array.of(1, 2), null, 'x', 5n], none: undefined };
-    expect(unshareByteArrays(value)).toBe(value);
+    expect(copyByteArraysToOwnBuffers(value)).toBe(value);
   });
 
   test('copies subarrays and Buffers without modifying the original', () => {
     const slice = new Uint8Array(100).subarray(10, 12);
     const value = { a: { list: [slice, 1] }, b: { same: true } };
-    const unshared = unshareByteArrays(value) as typeof value;
+    const unshared = copyByteArraysToOwnBuffers(value) as typeof value;
     expect(unshared).toStrictEqual({ a: { list: [Uint8Array.of(0, 0), 1] }, b: { same: true } });
     expect((unshared.a.list[0] as Uint8Array).buffer.byteLength).toBe(2);
     expect(unshared.b).toBe(value.b);
     expect(value.a.list[0]).toBe(slice);
-    expect(Object.getPrototypeOf(unshareByteArrays(Buffer.from('x')))).toBe(Uint8Array.prototype);
+    expect(Object.getPrototypeOf(copyByteArraysToOwnBuffers(Buffer.from('x')))).toBe(Uint8Array.prototype);
   });
 
   test('throws on a cyclic object', () => {
     const cyclic: Record<string, unknown> = {};
     cyclic['self'] = cyclic;
-    expect(() => unshareByteArrays(cyclic)).toThrow(RangeError);
+    expect(() => copyByteArraysToOwnBuffers(cyclic)).toThrow(RangeError);
   });
 });
 

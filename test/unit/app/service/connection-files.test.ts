@@ -5,17 +5,17 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { createDirectAccess } from '../../../../src/app/contract/access.ts';
+import { createPlainTcpAccessSettings } from '../../../../src/app/contract/access.ts';
 import { PROFILE_DEFAULTS, type ConnectionProfile } from '../../../../src/app/contract/connections.ts';
 import { UsageError } from '../../../../src/core/model/errors.ts';
-import type { HomeFolderPort } from '../../../../src/app/service/access-ports.ts';
+import type { HomeFolderFiles } from '../../../../src/app/service/access-ports.ts';
 import { selectDraftsToSave, planConnectionImport } from '../../../../src/app/service/profiles/files/import-plan.ts';
 import { formatTeamConnectionFile } from '../../../../src/app/service/profiles/files/team-file.ts';
 
 const readSample = (name: string): string =>
   readFileSync(new URL(`../../../vectors/connection-files/${name}`, import.meta.url), 'utf8');
 const SAMPLES = ['prettyZoo.cfg', 'defaultConnectionSettings.cfg', 'compose.yml'];
-const createHomeFolder = (folder: string): HomeFolderPort => ({
+const createHomeFolder = (folder: string): HomeFolderFiles => ({
   expand: (path) => path.replace(/^~/, folder),
   abbreviate: (path) => path.replace(folder, '~'),
   read: () => Promise.reject(new Error('unused')),
@@ -203,7 +203,7 @@ test('a team file contains the shared settings, but no secrets, ids or home path
     group: 'shop',
     environment: 'staging',
     auth: [{ id: 'own-auth', scheme: 'digest', user: 'ann', hasSecret: true }],
-    access: { ...createDirectAccess(), tls, kerberos, kubernetes },
+    access: { ...createPlainTcpAccessSettings(), tls, kerberos, kubernetes },
   });
   const text = formatTeamConnectionFile([ownProfile], createHomeFolder('/home/ann'));
   expect(text).not.toMatch(/own-|secret|home\/ann/i);

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { formatServer, parseConnectString } from '../../../../src/core/client/connect-string.ts';
-import { createDirectAccess, type AccessSettings } from '../../../../src/app/contract/access.ts';
+import { createPlainTcpAccessSettings, type AccessSettings } from '../../../../src/app/contract/access.ts';
 import {
   reconcileServerList,
   parseConfigMembers,
@@ -30,7 +30,7 @@ describe('reconcileServerList', () => {
     const { servers } = parseConnectString(list);
     const input = {
       servers,
-      access: { ...createDirectAccess(), ...access },
+      access: { ...createPlainTcpAccessSettings(), ...access },
       unknownNames: new Set(unknownNames),
       wereMembers: new Set(wereMembers),
     };
@@ -185,7 +185,7 @@ describe('an open connection', () => {
     await h.call('profiles.save', {
       ...profile!,
       auth: [],
-      access: { ...createDirectAccess(), addresses: [{ name: 'ZK1', address: '10.0.0.1' }] },
+      access: { ...createPlainTcpAccessSettings(), addresses: [{ name: 'ZK1', address: '10.0.0.1' }] },
     });
     expect((await readState(h)).ensemble.unknownNames).toEqual(['zk2', 'zk3']);
   });
@@ -199,7 +199,7 @@ describe('an open connection', () => {
     expect((await readState(h)).ensemble.unknownNames).toEqual([]);
     h.ensemble.put('/zookeeper/config', config(serverLine(1), serverLine(2), serverLine(3)));
     expect((await readState(h)).ensemble.unknownNames).toEqual(['zk3']);
-    await h.open({ access: { ...createDirectAccess(), ssh: { destination: 'bastion', port: null } } });
+    await h.open({ access: { ...createPlainTcpAccessSettings(), ssh: { destination: 'bastion', port: null } } });
     await flushAsyncWork();
     expect((await h.call('connections.list', {}))[1]).toMatchObject({
       servers: ['zk1:2181', 'zk2:2181', 'zk3:2181'],

@@ -10,7 +10,7 @@ import type {
   CallOptions,
   ClientOptions,
   ClientState,
-  RequestRecord,
+  CompletedRequestRecord,
   StateChange,
   WatchedEvent,
   Watcher,
@@ -35,8 +35,8 @@ import {
   formatSequenceSuffix,
   isInSubtree,
   joinPath,
-  nodeName,
-  parentPath,
+  getZnodeName,
+  getParentPath,
 } from '../../../../src/core/model/znode-path.ts';
 
 interface FakeNode {
@@ -49,7 +49,7 @@ interface FakeNode {
 type WatchKind = 'data' | 'child' | 'persistent' | 'recursive';
 
 /** Encodes names as a server does: the count, then the length and UTF-8 bytes of each name. */
-export function encodeNamesVector(names: readonly string[]): Uint8Array<ArrayBuffer> {
+export function encodeJuteStringVector(names: readonly string[]): Uint8Array<ArrayBuffer> {
   const encodeInt32 = (length: number): number[] => [24, 16, 8, 0].map((shift) => (length >>> shift) & 255);
   const encoder = new TextEncoder();
   return Uint8Array.from([
@@ -82,7 +82,7 @@ export class FakeEnsemble {
       this.set(path, bytes);
       return;
     }
-    const parent = parentPath(path);
+    const parent = getParentPath(path);
     if (parent !== null && !this.nodes.has(parent)) this.put(parent);
     this.add(path, bytes, acl, 0n);
   }
@@ -105,7 +105,7 @@ export class FakeEnsemble {
     this.nodes.set(path, { data, acl, stat, created: 0 });
     this.#touchParent(path, 1);
     this.fire(EventType.NodeCreated, path);
-    this.fire(EventType.NodeChildrenChanged, parentPath(path));
+    this.fire(EventType.NodeChildrenChanged, getParentPath(path));
   }
 
   set(path: string, data: Uint8Array | null): Stat {
@@ -122,7 +122,7 @@ export class FakeEnsemble {
     this.nodes.delete(path);
     this.#touchParent(path, -1);
     this.fire(EventType.NodeDeleted, path);
-    this.fire(EventType.NodeChildrenChanged, parentPath(path));
+    this.fire(EventType.NodeChildrenChanged, getParentPath(path));
   }
 
   node(path: string): FakeNode {
@@ -133,8 +133,8 @@ export class FakeEnsemble {
 
   children(path: string): string[] {
     return [...this.nodes.keys()]
-      .filter((candidate) => candidate !== '/' && parentPath(candidate) === path)
-      .map(nodeName);
+      .filter((candidate) => candidate !== '/' && getParentPath(candidate) === path)
+      .map(getZnodeName);
   }
 
   fire(type: EventType, path: string | null): void {
@@ -144,7 +144,7 @@ export class FakeEnsemble {
   }
 
   #touchParent(path: string, change: number): void {
-    const parent = parentPath(path);
+    const parent = getParentPath(path);
     if (parent === null) return;
     const node = this.node(parent);
     const { stat } = node;
@@ -160,7 +160,7 @@ export class FakeZooKeeper implements ZooKeeper {
   readonly ensemble: FakeEnsemble;
   readonly options: ClientOptions;
   readonly stateChanges = new Emitter<StateChange>();
-  readonly requests = new Emitter<RequestRecord>();
+  readonly requests = new Emitter<CompletedRequestRecord>();
   readonly watchEvents = new Emitter<WatchedEvent>();
   servers: ZooKeeper['servers'];
   readonly chroot;
@@ -254,7 +254,7 @@ export class FakeZooKeeper implements ZooKeeper {
     );
 
   #add(path: string, data: Uint8Array | null, mode: CreateMode, acl: readonly Acl[]): { path: string; stat: Stat } {
-    const parent = parentPath(path) as string;
+    const parent = getParentPath(path) as string;
     this.#requirePermission(parent, Perms.CREATE);
     const created = isSequentialMode(mode) ? path + formatSequenceSuffix(this.ensemble.node(parent).created) : path;
     if (this.ensemble.nodes.has(created)) throw new KeeperError(ErrorCode.NodeExists, created);
@@ -266,7 +266,7 @@ export class FakeZooKeeper implements ZooKeeper {
     this.#request('delete', path, options, () => this.#remove(path, version)).then(() => undefined);
 
   #remove(path: string, version: number): object {
-    this.#requirePermission(parentPath(path) as string, Perms.DELETE);
+    this.#requirePermission(getParentPath(path) as string, Perms.DELETE);
     const { stat } = this.ensemble.node(path);
     if (version !== -1 && version !== stat.version) throw new KeeperError(ErrorCode.BadVersion, path);
     if (stat.numChildren > 0) throw new KeeperError(ErrorCode.NotEmpty, path);
@@ -330,7 +330,7 @@ export class FakeZooKeeper implements ZooKeeper {
     const { children, stat, reply } = await this.#request('getChildren2', path, options, () =>
       this.#list(path, options.watch),
     );
-    return { names: encodeNamesVector(children), count: children.length, stat, reply };
+    return { names: encodeJuteStringVector(children), count: children.length, stat, reply };
   };
 
   addWatch: ZooKeeper['addWatch'] = (path, mode, watch, options = {}) =>

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { createCallDispatcher } from '../../../../src/app/node/dispatcher.ts';
 import { defineFeature, type BackendFeature } from '../../../../src/app/service/feature.ts';
-import type { ServiceGraph } from '../../../../src/app/service/service-graph.ts';
+import type { SharedBackendServices } from '../../../../src/app/service/service-graph.ts';
 import { ServiceKey, ServiceRegistry } from '../../../../src/app/service/service-registry.ts';
 import { createServices } from '../../../../src/app/service/services.ts';
 import { quotaCommands } from '../../../../src/features/quotas/contract.ts';
@@ -15,7 +15,7 @@ function startBackend(...features: BackendFeature[]) {
 }
 
 /** Returns a feature that has no calls and only runs `setUp` when it is activated. */
-const createSetupFeature = (setUp: (app: ServiceGraph) => void): BackendFeature => ({
+const createSetupFeature = (setUp: (app: SharedBackendServices) => void): BackendFeature => ({
   commands: {},
   activate(app) {
     setUp(app);

@@ -1,9 +1,9 @@
 /** Tests finding saved connections by name and by target. */
 
 import { describe, expect, test } from 'vitest';
-import { createDirectAccess, type AccessSettings } from '../../../../src/app/contract/access.ts';
+import { createPlainTcpAccessSettings, type AccessSettings } from '../../../../src/app/contract/access.ts';
 import { PROFILE_DEFAULTS, type ConnectionProfile } from '../../../../src/app/contract/connections.ts';
-import { getProfileByName, findProfileByTarget } from '../../../../src/app/service/profiles/find-profile.ts';
+import { getProfileByName, findProfileByServersAndAccess } from '../../../../src/app/service/profiles/find-profile.ts';
 
 const createProfile = (name: string, overrides: Partial<ConnectionProfile> = {}): ConnectionProfile => ({
   ...PROFILE_DEFAULTS,
@@ -52,7 +52,7 @@ describe('finding a profile by name', () => {
 test('finding a profile by target ignores accepted certificates and address overrides', () => {
   const tls = { trustFile: '/ca', certificateFile: null, keyFile: null, accepted: [] };
   const customizedAccess: AccessSettings = {
-    ...createDirectAccess(),
+    ...createPlainTcpAccessSettings(),
     tls: { ...tls, accepted: [{ server: 'a:1', fingerprint: 'f' }] },
     addresses: [{ name: 'a', address: 'b' }],
   };
@@ -61,9 +61,15 @@ test('finding a profile by target ignores accepted certificates and address over
     createProfile('secure', { connectString: 'a:1', access: customizedAccess }),
     createProfile('other', { connectString: 'b:1', access: customizedAccess }),
   ];
-  expect(findProfileByTarget(profiles, 'a:1', { ...createDirectAccess(), tls })?.name).toBe('secure');
-  expect(findProfileByTarget(profiles, 'b:1', createDirectAccess())?.name).toBe('other');
+  expect(findProfileByServersAndAccess(profiles, 'a:1', { ...createPlainTcpAccessSettings(), tls })?.name).toBe(
+    'secure',
+  );
+  expect(findProfileByServersAndAccess(profiles, 'b:1', createPlainTcpAccessSettings())?.name).toBe('other');
   expect(
-    findProfileByTarget(profiles, 'a:1', { ...createDirectAccess(), tls, ssh: { destination: 'h', port: null } }),
+    findProfileByServersAndAccess(profiles, 'a:1', {
+      ...createPlainTcpAccessSettings(),
+      tls,
+      ssh: { destination: 'h', port: null },
+    }),
   ).toBeUndefined();
 });

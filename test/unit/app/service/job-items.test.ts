@@ -1,12 +1,12 @@
 /** Tests a job's list of per-znode results when the list reaches its size limit. */
 
 import { expect, test } from 'vitest';
-import type { TransferItem } from '../../../../src/app/contract/jobs.ts';
-import { MAX_JOB_ITEMS, JobItemList } from '../../../../src/app/service/jobs/job-items.ts';
+import type { TransferZnodeResult } from '../../../../src/app/contract/jobs.ts';
+import { MAX_JOB_ITEMS, TransferJobItemList } from '../../../../src/app/service/jobs/job-items.ts';
 
 test('a page reports that the list was truncated, even when it is filtered to failures', () => {
-  const created = { path: 'a', action: 'create' } as TransferItem;
-  const items = new JobItemList();
+  const created = { path: 'a', action: 'create' } as TransferZnodeResult;
+  const items = new TransferJobItemList();
   items.add(Array.from({ length: MAX_JOB_ITEMS }, () => created));
   expect(items.page(['fail'], 0, 10)).toStrictEqual({ items: [], total: 0 });
   items.add([{ ...created, action: 'fail' }]);

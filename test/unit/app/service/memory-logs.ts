@@ -1,11 +1,11 @@
 /** In-memory logs and export files. Tests can make log writes fail. */
 
 import { UsageError } from '../../../../src/core/model/errors.ts';
-import { nodeTransferPlatformUtils } from '../../../../src/platform/transfer/tools.ts';
-import type { ExportFileSystem, LogFolder, TransferPorts } from '../../../../src/app/service/ports.ts';
+import { nodeJsTransferPlatformUtils } from '../../../../src/platform/transfer/tools.ts';
+import type { ExportFileSystem, LogFolder, TransferStorageAdapters } from '../../../../src/app/service/ports.ts';
 import type { AppendOnlyLog, ExportOutput } from '../../../../src/core/transfer/ports.ts';
 
-export interface MemoryLogFolder extends LogFolder {
+export interface InMemoryLogFolder extends LogFolder {
   readonly files: Map<string, string[]>;
   /** The number of writes so far. */
   appends: number;
@@ -15,8 +15,8 @@ export interface MemoryLogFolder extends LogFolder {
 
 const diskFullError = (): UsageError => new UsageError('FileFailed', 'memory: the disk is full (ENOSPC)');
 
-export function createMemoryLogFolder(files = new Map<string, string[]>()): MemoryLogFolder {
-  const folder: MemoryLogFolder = {
+export function createInMemoryLogFolder(files = new Map<string, string[]>()): InMemoryLogFolder {
+  const folder: InMemoryLogFolder = {
     files,
     appends: 0,
     failFrom: Number.POSITIVE_INFINITY,
@@ -27,7 +27,7 @@ export function createMemoryLogFolder(files = new Map<string, string[]>()): Memo
   return folder;
 }
 
-function openMemoryLog(folder: MemoryLogFolder, name: string): AppendOnlyLog {
+function openMemoryLog(folder: InMemoryLogFolder, name: string): AppendOnlyLog {
   const { files } = folder;
   const write = async (lines: readonly string[]): Promise<void> => {
     if (folder.appends++ >= folder.failFrom) throw diskFullError();
@@ -44,11 +44,11 @@ function openMemoryLog(folder: MemoryLogFolder, name: string): AppendOnlyLog {
   };
 }
 
-export interface MemoryExportFiles extends ExportFileSystem {
+export interface InMemoryExportFileSystem extends ExportFileSystem {
   readonly contents: Map<string, Uint8Array>;
 }
 
-export function createMemoryExportFiles(): MemoryExportFiles {
+export function createInMemoryExportFileSystem(): InMemoryExportFileSystem {
   const contents = new Map<string, Uint8Array>();
   const read = (file: string): Uint8Array => {
     const bytes = contents.get(file);
@@ -95,19 +95,19 @@ function createMemoryOutput(contents: Map<string, Uint8Array>, file: string, ove
   };
 }
 
-export interface MemoryTransferPorts extends TransferPorts {
-  readonly files: MemoryExportFiles;
-  readonly jobs: MemoryLogFolder;
-  readonly history: MemoryLogFolder;
-  readonly sessions: MemoryLogFolder;
+export interface InMemoryTransferStorage extends TransferStorageAdapters {
+  readonly files: InMemoryExportFileSystem;
+  readonly jobs: InMemoryLogFolder;
+  readonly history: InMemoryLogFolder;
+  readonly sessions: InMemoryLogFolder;
 }
 
-export function createMemoryTransferPorts(): MemoryTransferPorts {
+export function createInMemoryTransferStorage(): InMemoryTransferStorage {
   return {
-    tools: nodeTransferPlatformUtils,
-    files: createMemoryExportFiles(),
-    jobs: createMemoryLogFolder(),
-    history: createMemoryLogFolder(),
-    sessions: createMemoryLogFolder(),
+    tools: nodeJsTransferPlatformUtils,
+    files: createInMemoryExportFileSystem(),
+    jobs: createInMemoryLogFolder(),
+    history: createInMemoryLogFolder(),
+    sessions: createInMemoryLogFolder(),
   };
 }

@@ -4,10 +4,10 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { createDirectAccess, type AccessSettings } from '../../../../src/app/contract/access.ts';
+import { createPlainTcpAccessSettings, type AccessSettings } from '../../../../src/app/contract/access.ts';
 import { PROFILE_DEFAULTS, type ConnectionProfile } from '../../../../src/app/contract/connections.ts';
 import { planConnectionImport } from '../../../../src/app/service/profiles/files/import-plan.ts';
-import { findProductionProfile } from '../../../../src/app/service/profiles/production-match.ts';
+import { findMatchingProductionProfile } from '../../../../src/app/service/profiles/production-match.ts';
 import { createServiceHarness, createProfileDraft } from './service-harness.ts';
 
 function createProfile(fields: Partial<ConnectionProfile>): ConnectionProfile {
@@ -58,21 +58,21 @@ describe('importing a manually written connection', () => {
 
 describe('matching servers with a saved production connection', () => {
   const viaSsh = (destination: string): AccessSettings => ({
-    ...createDirectAccess(),
+    ...createPlainTcpAccessSettings(),
     ssh: { destination, port: null },
   });
   const inNamespace = (namespace: string): AccessSettings => ({
-    ...createDirectAccess(),
+    ...createPlainTcpAccessSettings(),
     kubernetes: { context: null, namespace, kubeconfig: null },
   });
   function matches(
     saved: string,
     connectString: string,
-    savedAccess = createDirectAccess(),
-    access = createDirectAccess(),
+    savedAccess = createPlainTcpAccessSettings(),
+    access = createPlainTcpAccessSettings(),
   ): boolean {
     const production = createProfile({ environment: 'production', connectString: saved, access: savedAccess });
-    return findProductionProfile([production], { connectString, access }) !== undefined;
+    return findMatchingProductionProfile([production], { connectString, access }) !== undefined;
   }
 
   test.each([
@@ -95,7 +95,10 @@ describe('matching servers with a saved production connection', () => {
     expect(matches('zk1', 'zk1', viaSsh('prod'))).toBe(true);
     expect(matches('zk-0', 'zk-0', inNamespace('prod'), inNamespace('test'))).toBe(false);
     expect(
-      matches('zk1', '10.0.0.1', { ...createDirectAccess(), addresses: [{ name: 'zk1', address: '10.0.0.1' }] }),
+      matches('zk1', '10.0.0.1', {
+        ...createPlainTcpAccessSettings(),
+        addresses: [{ name: 'zk1', address: '10.0.0.1' }],
+      }),
     ).toBe(true);
   });
 });

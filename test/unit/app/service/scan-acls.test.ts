@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
 import { groupZnodesByAcl } from '../../../../src/app/service/acl/scan-acls.ts';
-import type { NodeStreamEntry } from '../../../../src/core/transfer/source.ts';
+import type { ZnodeRecordOrSkippedEntry } from '../../../../src/core/transfer/source.ts';
 
 /** Yields one batch of `count` znodes, each readable by the user that `userOf` returns. */
-async function* listZnodes(count: number, userOf: (index: number) => string): AsyncGenerator<NodeStreamEntry[]> {
+async function* listZnodes(
+  count: number,
+  userOf: (index: number) => string,
+): AsyncGenerator<ZnodeRecordOrSkippedEntry[]> {
   yield Array.from({ length: count }, (_, index) => ({
     path: index === 0 ? '' : `n${index}`,
     kind: 'persistent',

@@ -17,13 +17,13 @@ import type {
   CommandParams,
   CommandResult,
 } from '../../../../src/app/contract/contract.ts';
-import type { ApacheInstallationInfo } from '../../../../src/features/local-ensemble/contract.ts';
+import type { ApacheInstallationSearchReport } from '../../../../src/features/local-ensemble/contract.ts';
 import type { Failure } from '../../../../src/app/contract/shapes.ts';
-import { createNodeConsoleEnvironment } from '../../../../src/features/console/node/console-machine.ts';
-import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
+import { createNodeJsConsoleEnvironment } from '../../../../src/features/console/node/console-machine.ts';
+import { nodeJsMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { createCallDispatcher, type CallDispatcher } from '../../../../src/app/node/dispatcher.ts';
 import type {
-  ServerCommandSender,
+  MonitoringCommandSender,
   DnsLookupResult,
   SecretStorageState,
   SecretStore,
@@ -40,7 +40,7 @@ import { ConnectionLostError, UsageError } from '../../../../src/core/model/erro
 import * as v from 'valibot';
 import { expect } from 'vitest';
 import { createFakeClock, flushAsyncWork, type FakeClock } from './fake-clock.ts';
-import { createMemoryTransferPorts, type MemoryTransferPorts } from './memory-logs.ts';
+import { createInMemoryTransferStorage, type InMemoryTransferStorage } from './memory-logs.ts';
 import { FakeEnsemble, FakeZooKeeper } from './fake-zookeeper.ts';
 import { createTestServices, type TestBackendPorts } from '../../../support/features.ts';
 
@@ -121,7 +121,7 @@ export interface FakeLocalServers extends LocalServerManager {
   electing: boolean;
   /** The ids of the servers that fail to start. */
   readonly broken: Set<number>;
-  apache: ApacheInstallationInfo;
+  apache: ApacheInstallationSearchReport;
   /** Makes a running server the leader and all other running servers followers. */
   elect(leader: FakeLocalServer): void;
 }
@@ -266,7 +266,7 @@ export function createFakeTransport(
 }
 
 export interface ServiceHarness {
-  readonly transfer: MemoryTransferPorts;
+  readonly transfer: InMemoryTransferStorage;
   readonly ports: TestBackendPorts;
   readonly services: AppServices;
   readonly dispatcher: CallDispatcher;
@@ -308,7 +308,7 @@ export interface ServiceHarnessOptions {
   /** The local servers from an earlier run of the app, including any that it left running. */
   readonly localServers?: FakeLocalServers;
   /** The transfer files and logs from an earlier run of the app. */
-  readonly transfer?: MemoryTransferPorts;
+  readonly transfer?: InMemoryTransferStorage;
   /** Whether local servers may keep running after the app exits. */
   readonly serversMayStay?: boolean;
   /** The dependencies of the Health feature. If they are omitted, connections are not monitored. */
@@ -337,7 +337,7 @@ export function createServiceHarness(options: ServiceHarnessOptions = {}): Servi
   const names = new Map<string, DnsLookupResult>();
   const commandReplies: ServiceHarness['commandReplies'] = new Map();
   const sentCommands: string[] = [];
-  const askServer: ServerCommandSender = async ({ host, port }, command) => {
+  const askServer: MonitoringCommandSender = async ({ host, port }, command) => {
     sentCommands.push(`${host}:${port} ${command}`);
     const reply =
       commandReplies.get(`${host}:${port} ${command}`) ??
@@ -345,7 +345,7 @@ export function createServiceHarness(options: ServiceHarnessOptions = {}): Servi
     if (reply === undefined) throw new ConnectionLostError(`${host}:${port}: connection refused`, false);
     return typeof reply === 'string' ? reply : reply();
   };
-  const transfer = options.transfer ?? createMemoryTransferPorts();
+  const transfer = options.transfer ?? createInMemoryTransferStorage();
   const ports: TestBackendPorts = {
     app: {
       version: '0.0.0',
@@ -363,11 +363,11 @@ export function createServiceHarness(options: ServiceHarnessOptions = {}): Servi
     },
     transport,
     consoleMachine: {
-      ...createNodeConsoleEnvironment({ dataDirectory: '.', folder: '.' }),
-      histories: createMemoryTransferPorts().history,
+      ...createNodeJsConsoleEnvironment({ dataDirectory: '.', folder: '.' }),
+      histories: createInMemoryTransferStorage().history,
     },
     resolver: { lookup: async (host) => names.get(host) ?? { ok: true, addresses: ['10.0.0.1'] } },
-    digests: nodeMessageDigests,
+    digests: nodeJsMessageDigests,
     hash: { sha1: (bytes) => new Uint8Array(createHash('sha1').update(bytes).digest()) },
     clock,
     random: createSeededRandom(1),

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { Perms, type Acl } from '../../../../src/core/model/acl.ts';
 import { flushAsyncWork } from './fake-clock.ts';
-import { encodeNamesVector } from './fake-zookeeper.ts';
+import { encodeJuteStringVector } from './fake-zookeeper.ts';
 import { createServiceHarness } from './service-harness.ts';
 
 const onlyBob: Acl[] = [{ perms: Perms.ALL, id: { scheme: 'digest', id: 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=' } }];
@@ -15,7 +15,7 @@ describe('tree.children', () => {
     expect(listed).toMatchObject({
       kind: 'listed',
       count: 3,
-      names: encodeNamesVector(['n0', 'n1', 'n2']),
+      names: encodeJuteStringVector(['n0', 'n1', 'n2']),
       read: { server: 'zk1:2181' },
     });
     expect([...h.client.counts]).toEqual([['getChildren2', 1]]);

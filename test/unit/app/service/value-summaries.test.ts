@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { ErrorCode } from '../../../../src/core/model/error-code.ts';
 import { KeeperError } from '../../../../src/core/model/errors.ts';
-import { readValueSummaries } from '../../../../src/app/service/nodes/value-summaries.ts';
-import type { NodeSource } from '../../../../src/app/service/sources/node-source.ts';
+import { readZnodeDataSummaries } from '../../../../src/app/service/nodes/value-summaries.ts';
+import type { ZnodeTreeSource } from '../../../../src/app/service/sources/node-source.ts';
 
 const signal = { aborted: false, addEventListener: () => undefined, removeEventListener: () => undefined } as never;
 
@@ -39,7 +39,7 @@ test('summarizes each value in one line, does not read long values, and marks un
     },
   };
   const paths = [...Object.keys(values), '/gone'];
-  const summaries = await readValueSummaries(source as unknown as NodeSource, paths, signal);
+  const summaries = await readZnodeDataSummaries(source as unknown as ZnodeTreeSource, paths, signal);
   expect(
     Object.fromEntries(
       summaries.map(({ value }, index) => [paths[index], value.kind === 'text' ? value.text : value.kind]),

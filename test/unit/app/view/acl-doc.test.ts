@@ -3,7 +3,7 @@ import type { AclReadResult } from '../../../../src/app/contract/nodes.ts';
 import type { Failure } from '../../../../src/app/contract/shapes.ts';
 import { OPEN_ACL, READ_ACL, type Acl } from '../../../../src/core/model/acl.ts';
 import {
-  applyAclRead,
+  applyAclReadResult,
   applyAclReadFailure,
   applyAclWriteOutcome,
   applyAclEdit,
@@ -13,7 +13,7 @@ import {
 
 const createAclValue = (acl: readonly Acl[], aversion: number) =>
   ({ acl, stat: { aversion, czxid: 1n } }) as AclReadResult;
-const loaded = applyAclRead(INITIAL_ACL_EDITOR_STATE, createAclValue(OPEN_ACL, 0));
+const loaded = applyAclReadResult(INITIAL_ACL_EDITOR_STATE, createAclValue(OPEN_ACL, 0));
 const edited = applyAclEdit(loaded, READ_ACL);
 
 test.each([
@@ -32,8 +32,8 @@ test('a refresh that is denied removes the outdated ACL, but keeps an edit', () 
 
 test('a refresh keeps the failure of a save until the server has the edit', () => {
   const failed = { ...edited, saveFailure: { code: 'ConnectionLoss' } as Failure };
-  expect(applyAclRead(failed, createAclValue(OPEN_ACL, 0)).saveFailure).not.toBeNull();
-  expect(applyAclRead(failed, createAclValue(READ_ACL, 1))).toMatchObject({ saveFailure: null, draft: null });
+  expect(applyAclReadResult(failed, createAclValue(OPEN_ACL, 0)).saveFailure).not.toBeNull();
+  expect(applyAclReadResult(failed, createAclValue(READ_ACL, 1))).toMatchObject({ saveFailure: null, draft: null });
 });
 
 test('a repeated save does not conflict with its own earlier write', () => {

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
-import { runSlicedTaskSync, runSlicedTask } from '../../../../src/app/view/base/time-slicing.ts';
+import { runSlicedTaskWithoutPausing, runTimeSlicedTask } from '../../../../src/app/view/base/time-slicing.ts';
 import {
   compareNames,
   findNameIndex,
   NATURAL_NAME_ORDER,
-  type NameOrder,
+  type NameSortOrder,
 } from '../../../../src/app/view/base/tree/name-order.ts';
-import { NamesError, readNameOffsets, PackedChildNames } from '../../../../src/app/view/base/tree/child-names.ts';
-import { sortNameVector } from '../../../../src/app/view/base/tree/sort-names.ts';
+import { NamesError, readChildNameOffsets, PackedChildNames } from '../../../../src/app/view/base/tree/child-names.ts';
+import { sortJuteNameVector } from '../../../../src/app/view/base/tree/sort-names.ts';
 
 const parseNames = (raw: Uint8Array): string[] => [
-  ...new PackedChildNames(raw, runSlicedTaskSync(readNameOffsets(raw))),
+  ...new PackedChildNames(raw, runSlicedTaskWithoutPausing(readChildNameOffsets(raw))),
 ];
-const sortNames = (names: readonly string[], order: NameOrder): string[] => [
-  ...runSlicedTaskSync(sortNameVector(encodeVector(names), order)),
+const sortNames = (names: readonly string[], order: NameSortOrder): string[] => [
+  ...runSlicedTaskWithoutPausing(sortJuteNameVector(encodeVector(names), order)),
 ];
 
 /** Encodes names as a Jute vector, independently of the code under test. */
@@ -69,8 +69,8 @@ describe('the child names of a listing', () => {
   });
 });
 
-const BY_UNIT: NameOrder = { ...NATURAL_NAME_ORDER, by: 'codeUnit' };
-const ORDERS: readonly NameOrder[] = [NATURAL_NAME_ORDER, BY_UNIT].flatMap((order) => [
+const BY_UNIT: NameSortOrder = { ...NATURAL_NAME_ORDER, by: 'codeUnit' };
+const ORDERS: readonly NameSortOrder[] = [NATURAL_NAME_ORDER, BY_UNIT].flatMap((order) => [
   order,
   { ...order, ignoreCase: true },
   { ...order, ignoreCase: true, descending: true },
@@ -174,8 +174,8 @@ describe('sorting siblings', () => {
     const count = 70_000;
     const nameOf = (n: number): string => `${n < count - 9 ? 'n' : 'ü'}-${n}`;
     const vector = encodeVector(Array.from({ length: count }, (_, i) => nameOf((i * 7_919) % count)));
-    expect([...sortNameVector(vector, NATURAL_NAME_ORDER)].length).toBeGreaterThan(20);
-    const sorted = [...(await runSlicedTask(sortNameVector(vector, NATURAL_NAME_ORDER)))];
+    expect([...sortJuteNameVector(vector, NATURAL_NAME_ORDER)].length).toBeGreaterThan(20);
+    const sorted = [...(await runTimeSlicedTask(sortJuteNameVector(vector, NATURAL_NAME_ORDER)))];
     expect([sorted.length, sorted.findIndex((name, at) => name !== nameOf(at))]).toEqual([count, -1]);
   });
 

@@ -9,7 +9,7 @@ import {
   getMenuGroups,
 } from '../../../../src/app/view/base/commands.ts';
 import { listKeyBindings } from '../../../../src/app/view/base/key-bindings.ts';
-import { closeTab, isViewTabPath, EMPTY_TAB_SET, openTab } from '../../../../src/app/view/base/tab-set.ts';
+import { closeTab, isNonZnodeTabPath, EMPTY_TAB_SET, openTab } from '../../../../src/app/view/base/tab-set.ts';
 import { listConnectionViews } from '../../../../src/app/view/base/views.ts';
 import { getCommandLabelKey } from '../../../../src/app/view/i18n/command-name.ts';
 import { i18n } from '../../../../src/app/view/i18n/i18n.ts';
@@ -114,7 +114,7 @@ describe('views', () => {
 
   test('open as tabs like znodes, and are not confused with a znode of the same name', () => {
     const set = openTab(openTab(EMPTY_TAB_SET, '/feed', true), 'feed', true);
-    expect(set.tabs.map(({ path }) => [path, isViewTabPath(path)])).toEqual([
+    expect(set.tabs.map(({ path }) => [path, isNonZnodeTabPath(path)])).toEqual([
       ['/feed', false],
       ['feed', true],
     ]);

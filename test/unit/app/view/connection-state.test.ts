@@ -5,7 +5,7 @@ import type { ConnectionState } from '../../../../src/app/contract/connections.t
 import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
 import { onConnectionClosed, usePerConnectionState } from '../../../../src/app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../../src/app/view/stores/connections.ts';
-import { deleteMapRefEntry, setMapRefEntry } from '../../../../src/app/view/stores/map-ref.ts';
+import { deleteFromMapRef, setInMapRef } from '../../../../src/app/view/stores/map-ref.ts';
 import { createFakeApi, type FakeApi } from './fake-api.ts';
 
 const INITIAL = { count: 0, name: '' };
@@ -62,12 +62,12 @@ describe('onConnectionClosed', () => {
   });
 });
 
-describe('setMapRefEntry and deleteMapRefEntry', () => {
+describe('setInMapRef and deleteFromMapRef', () => {
   it('replace the Map, leave the old one unchanged and keep the order of keys', () => {
     const before = new Map(Object.entries({ a: 1, b: 2, c: 3 }));
     const map = shallowRef<ReadonlyMap<string, number>>(before);
-    deleteMapRefEntry(map, 'b');
-    setMapRefEntry(map, 'a', 4);
+    deleteFromMapRef(map, 'b');
+    setInMapRef(map, 'a', 4);
     expect([...map.value.values()]).toEqual([4, 3]);
     expect([...before.values()]).toEqual([1, 2, 3]);
   });

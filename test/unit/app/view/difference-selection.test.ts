@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import {
-  getDifferenceNodesToWrite,
+  listZnodesToWriteForCheckedRows,
   hasCheckedAncestor,
   isPathChecked,
-  type SelectableDifference,
+  type DifferenceWithAction,
 } from '../../../../src/app/view/base/difference-selection.ts';
 import { buildDifferenceRows } from '../../../../src/app/view/base/difference-tree.ts';
 
-const item = (path: string, action: string): SelectableDifference => ({ path, action });
+const item = (path: string, action: string): DifferenceWithAction => ({ path, action });
 const ITEMS = [
   item('config', 'change'),
   item('config/db', 'create'),
@@ -20,29 +20,29 @@ const paths = (selected: readonly { path: string; below: boolean }[]): string[] 
 
 describe('the selection in a comparison', () => {
   test('expands a checked branch to every listed difference below it', () => {
-    expect(paths(getDifferenceNodesToWrite(ITEMS, new Set(['config']), 'remove', true))).toEqual([
+    expect(paths(listZnodesToWriteForCheckedRows(ITEMS, new Set(['config']), 'remove', true))).toEqual([
       'config',
       'config/db',
       'config/db/replica',
       'config/old',
     ]);
-    expect(paths(getDifferenceNodesToWrite(ITEMS, new Set(['']), 'remove', true))).toHaveLength(ITEMS.length);
+    expect(paths(listZnodesToWriteForCheckedRows(ITEMS, new Set(['']), 'remove', true))).toHaveLength(ITEMS.length);
   });
 
   test('includes each missing ancestor once, before its descendant', () => {
-    expect(paths(getDifferenceNodesToWrite(ITEMS, new Set(['config/db/replica']), 'create', true))).toEqual([
+    expect(paths(listZnodesToWriteForCheckedRows(ITEMS, new Set(['config/db/replica']), 'create', true))).toEqual([
       'config/db',
       'config/db/replica',
     ]);
     // With `remove`, the difference is applied by deleting the znode, so no ancestor has to be created.
-    expect(paths(getDifferenceNodesToWrite(ITEMS, new Set(['config/db/replica']), 'remove', true))).toEqual([
+    expect(paths(listZnodesToWriteForCheckedRows(ITEMS, new Set(['config/db/replica']), 'remove', true))).toEqual([
       'config/db/replica',
     ]);
   });
 
   test('selects the whole subtree of a branch if the list of differences is incomplete', () => {
     expect(
-      paths(getDifferenceNodesToWrite(ITEMS, new Set(['config', 'config/db', 'limits']), 'create', false)),
+      paths(listZnodesToWriteForCheckedRows(ITEMS, new Set(['config', 'config/db', 'limits']), 'create', false)),
     ).toEqual(['config/**', 'limits/**']);
   });
 
@@ -78,6 +78,6 @@ describe('the tree of differences', () => {
   test('handles 20,000 differences below one znode', () => {
     const differences = Array.from({ length: 20_000 }, (_, i) => item(`wide/n-${i}`, 'change'));
     expect(buildDifferenceRows(differences, new Set(), 'root')).toHaveLength(20_002);
-    expect(getDifferenceNodesToWrite(differences, new Set(['wide']), 'create', true)).toHaveLength(20_000);
+    expect(listZnodesToWriteForCheckedRows(differences, new Set(['wide']), 'create', true)).toHaveLength(20_000);
   });
 });

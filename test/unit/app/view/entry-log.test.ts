@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import {
   appendLogEntries,
-  EMPTY_ENTRY_LOG,
-  findGapBeforeBatch,
-  type EntryLog,
+  EMPTY_SEQUENCED_LOG,
+  findSequenceGapBeforeBatch,
+  type SequencedLog,
 } from '../../../../src/app/view/stores/entry-log.ts';
-import { createEntryLogTracker } from '../../../../src/app/view/stores/entry-tracker.ts';
+import { createConnectionLogTracker } from '../../../../src/app/view/stores/entry-tracker.ts';
 import { computeRequestTotals, type RequestLogRow } from '../../../../src/app/view/stores/requests.ts';
 import { flushMicrotasks } from './fake-api.ts';
 
@@ -16,13 +16,13 @@ interface Entry {
 const entriesBetween = (from: number, to: number, connectionId = 'c'): Entry[] =>
   Array.from({ length: to - from + 1 }, (_, i) => ({ seq: from + i, connectionId }));
 /** Lists the sequence numbers of a log, with each gap as `from-to`. */
-const listSequenceNumbers = (log: EntryLog<Entry> | undefined): (number | string)[] =>
+const listSequenceNumbers = (log: SequencedLog<Entry> | undefined): (number | string)[] =>
   (log?.rows ?? []).map((row) => ('missing' in row ? `${row.fromSeq}-${row.toSeq}` : row.seq));
 
 describe('an entry log', () => {
   it('merges batches, ignores duplicates and sorts the entries', () => {
     const log = appendLogEntries(
-      appendLogEntries(EMPTY_ENTRY_LOG as EntryLog<Entry>, entriesBetween(1, 3), 10),
+      appendLogEntries(EMPTY_SEQUENCED_LOG as SequencedLog<Entry>, entriesBetween(1, 3), 10),
       [...entriesBetween(5, 5), ...entriesBetween(2, 4)],
       10,
     );
@@ -30,10 +30,10 @@ describe('an entry log', () => {
   });
 
   it('shows gaps, except for entries that were dropped before the first read', () => {
-    const log = appendLogEntries(EMPTY_ENTRY_LOG as EntryLog<Entry>, entriesBetween(100, 101), 10, false);
+    const log = appendLogEntries(EMPTY_SEQUENCED_LOG as SequencedLog<Entry>, entriesBetween(100, 101), 10, false);
     expect(listSequenceNumbers(log)).toEqual([100, 101]);
-    expect(findGapBeforeBatch(log, entriesBetween(105, 106))).toBe(101);
-    expect(findGapBeforeBatch(log, entriesBetween(102, 103))).toBeNull();
+    expect(findSequenceGapBeforeBatch(log, entriesBetween(105, 106))).toBe(101);
+    expect(findSequenceGapBeforeBatch(log, entriesBetween(102, 103))).toBeNull();
     expect(listSequenceNumbers(appendLogEntries(log, entriesBetween(105, 106), 10))).toEqual([
       100,
       101,
@@ -44,7 +44,7 @@ describe('an entry log', () => {
   });
 
   it('keeps no more rows than its limit', () => {
-    let log: EntryLog<Entry> = EMPTY_ENTRY_LOG;
+    let log: SequencedLog<Entry> = EMPTY_SEQUENCED_LOG;
     for (let i = 0; i < 40; i++) log = appendLogEntries(log, entriesBetween(i * 50 + 1, i * 50 + 50), 100);
     expect(log.rows).toHaveLength(100);
     expect(log.lastSeq).toBe(2000);
@@ -55,11 +55,11 @@ describe('the entry tracker', () => {
   it('reads the history once, buffers entries that arrive meanwhile, and reads again after a gap', async () => {
     const requestedSeqs: number[] = [];
     const pendingReplies: ((entries: Entry[]) => void)[] = [];
-    const tracker = createEntryLogTracker<Entry>(100, (_, afterSeq) => {
+    const tracker = createConnectionLogTracker<Entry>(100, (_, afterSeq) => {
       requestedSeqs.push(afterSeq);
       return new Promise((resolve) => pendingReplies.push(resolve));
     });
-    const log = (): EntryLog<Entry> | undefined => tracker.logs.value.get('c');
+    const log = (): SequencedLog<Entry> | undefined => tracker.logs.value.get('c');
     tracker.addBatch(entriesBetween(1, 2));
     expect(log()).toBeUndefined();
 
@@ -89,7 +89,7 @@ describe('the entry tracker', () => {
 
   it('shows a gap if the history cannot be read', async () => {
     let shouldFail = false;
-    const tracker = createEntryLogTracker<Entry>(100, () =>
+    const tracker = createConnectionLogTracker<Entry>(100, () =>
       shouldFail ? Promise.reject(new RangeError('lost')) : Promise.resolve(entriesBetween(1, 2)),
     );
     await tracker.track('c');

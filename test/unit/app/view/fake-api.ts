@@ -1,6 +1,6 @@
 /** A fake of the renderer's backend API. Tests stub the replies to calls and emit backend events. */
 
-import { ApiError, type Api } from '../../../../src/app/view/api/api-client.ts';
+import { ApiError, type BackendApiClient } from '../../../../src/app/view/api/api-client.ts';
 import type {
   CommandName,
   EventName,
@@ -13,7 +13,7 @@ import type { NodeReadResult } from '../../../../src/app/contract/nodes.ts';
 
 type CallHandler = (params: never, signal: AbortSignal | undefined) => unknown;
 
-export interface FakeApi extends Api {
+export interface FakeApi extends BackendApiClient {
   stub<N extends CommandName>(
     name: N,
     handler: (
@@ -29,7 +29,7 @@ export interface FakeApi extends Api {
 export function createFakeApi(): FakeApi {
   const handlers = new Map<string, CallHandler>();
   const listeners = new Map<string, ((payload: never) => void)[]>();
-  const linkListeners: ((state: Api['linkState']) => void)[] = [];
+  const linkListeners: ((state: BackendApiClient['linkState']) => void)[] = [];
   const calls: { name: string; params: unknown }[] = [];
   return {
     calls,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { ConnectionState } from '../../../../src/app/contract/connections.ts';
 import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
 import { useConnectionsStore } from '../../../../src/app/view/stores/connections.ts';
-import { useFeedStore, type EventFeedEntry } from '../../../../src/app/view/stores/feed.ts';
+import { useEventFeedStore, type EventFeedEntry } from '../../../../src/app/view/stores/feed.ts';
 import { createFakeApi } from './fake-api.ts';
 
 test('the feed forgets how far a connection was cleared when that connection closes', async () => {
@@ -14,7 +14,7 @@ test('the feed forgets how far a connection was cleared when that connection clo
   provideBackend(api);
   setActivePinia(createPinia());
   await useConnectionsStore().start();
-  const feed = useFeedStore();
+  const feed = useEventFeedStore();
   for (const id of ids) {
     await feed.track(id);
     feed.clear(id);

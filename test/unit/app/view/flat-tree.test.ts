@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest';
-import { runSlicedTaskSync } from '../../../../src/app/view/base/time-slicing.ts';
+import { runSlicedTaskWithoutPausing } from '../../../../src/app/view/base/time-slicing.ts';
 import type { ChildNames } from '../../../../src/app/view/base/tree/child-names.ts';
 import { FlatTree, STATUS_NOTE_ROW_INDEX, type TreeNodeRef } from '../../../../src/app/view/base/tree/flat-tree.ts';
-import type { ChildListingStatusNote } from '../../../../src/app/view/base/tree/listing.ts';
+import type { ChildListingStatusRow } from '../../../../src/app/view/base/tree/listing.ts';
 import { compareNames, NATURAL_NAME_ORDER } from '../../../../src/app/view/base/tree/name-order.ts';
 
 /** A simple reference implementation of the tree, which uses objects and recomputes all rows on every call. */
@@ -39,7 +39,7 @@ class ReferenceTree {
 interface ReferenceNode {
   name: string;
   children: ReferenceNode[] | null;
-  note: ChildListingStatusNote | null;
+  note: ChildListingStatusRow | null;
   expanded: boolean;
 }
 
@@ -60,7 +60,7 @@ function locate(tree: FlatTree, path: string): TreeNodeRef {
   return position;
 }
 
-function listChildren(tree: FlatTree, path: string, names: string[], note: ChildListingStatusNote | null = null): void {
+function listChildren(tree: FlatTree, path: string, names: string[], note: ChildListingStatusRow | null = null): void {
   tree.setChildren(locate(tree, path), names, note);
   tree.expand(locate(tree, path));
 }
@@ -153,7 +153,7 @@ describe('the flat tree', () => {
       Array.from({ length: 70_000 }, (_, n) => `n-${n}`),
     );
     expect([...tree.prepareQuery('n-69999')].length).toBeGreaterThan(5);
-    const prepared = runSlicedTaskSync(tree.prepareQuery('n-69999'));
+    const prepared = runSlicedTaskWithoutPausing(tree.prepareQuery('n-69999'));
     const reads = vi.spyOn(tree.listingOf(locate(tree, '/a'))?.names as ChildNames, 'at');
     tree.setQuery('n-69999', prepared);
     listChildren(tree, '/b', ['n-699990', 'other']);
@@ -187,7 +187,7 @@ function createRandom(seed: number): (below: number) => number {
   };
 }
 
-const NOTES: readonly (ChildListingStatusNote | null)[] = [
+const NOTES: readonly (ChildListingStatusRow | null)[] = [
   null,
   null,
   null,
@@ -209,7 +209,7 @@ function applyRandomOperation(tree: FlatTree, reference: ReferenceTree, pick: (b
     case 0:
     case 1: {
       const names = [...new Set(Array.from({ length: pick(6) }, () => `${'ab'[pick(2)] as string}${pick(12)}`))];
-      const note = NOTES[pick(NOTES.length)] as ChildListingStatusNote | null;
+      const note = NOTES[pick(NOTES.length)] as ChildListingStatusRow | null;
       tree.setChildren(position, names, note);
       const old = node.children ?? [];
       node.children = names
@@ -235,7 +235,7 @@ function applyRandomOperation(tree: FlatTree, reference: ReferenceTree, pick: (b
     }
     default: {
       const listing = tree.listingOf(position);
-      const note = NOTES[pick(NOTES.length)] as ChildListingStatusNote | null;
+      const note = NOTES[pick(NOTES.length)] as ChildListingStatusRow | null;
       if (listing !== undefined) {
         tree.setNote(listing, note);
         node.note = note;

@@ -4,10 +4,10 @@ import { nextTick, ref, type Ref } from 'vue';
 import type { ClusterStatus, ServerStatus } from '../../../../src/app/contract/cluster.ts';
 import type { ConnectionState } from '../../../../src/app/contract/connections.ts';
 import type { HealthAlert, HealthMonitorState } from '../../../../src/features/health/contract.ts';
-import type { LocalEnsembleInfo } from '../../../../src/features/local-ensemble/contract.ts';
+import type { LocalEnsembleStatus } from '../../../../src/features/local-ensemble/contract.ts';
 import { createHealthFinding } from '../../../../src/features/health/core/rules/violations.ts';
 import { isWindowVisible } from '../../../../src/app/view/base/window-visibility.ts';
-import { useHealthText } from '../../../../src/app/view/components/status/use-health-text.ts';
+import { useHealthTextFormatter } from '../../../../src/app/view/components/status/use-health-text.ts';
 import { useAppStore } from '../../../../src/app/view/stores/app.ts';
 import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
 import { useClusterStore } from '../../../../src/app/view/stores/cluster.ts';
@@ -102,7 +102,7 @@ describe('the health of a connection', () => {
       };
       api.emit('health.changed', { connectionId: 'c', alarms: [alert] } as HealthMonitorState);
       const view = health.of('c')!;
-      return [view.tone, useHealthText().formatAssessment(view)];
+      return [view.tone, useHealthTextFormatter().formatAssessment(view)];
     };
     api.emit('cluster.changed', status(['up', 'up', 'up']));
     expect(fire('errors')).toEqual(['bad', '3 of 3 up; 1 alarm']);
@@ -136,7 +136,7 @@ describe('the health of a connection', () => {
       labId: 'l',
       profileId: 'p',
       servers: [server(1, 'running', 'leader'), server(2, 'killed', null), server(3, 'paused', null)],
-    } as unknown as LocalEnsembleInfo;
+    } as unknown as LocalEnsembleStatus;
     api.emit('localEnsemble.changed', ensemble);
     const lost = { verdict: 'stopped', up: 1, all: 3 };
     expect(health.of('c')?.health).toMatchObject(lost);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { createFakeTransferItems, createFakeTransferJobs } from '../../../support/fake-transfers.ts';
-import { useJobItemDescription } from '../../../../src/app/view/components/jobs/use-item-description.ts';
+import { useZnodeJobResultFormatter } from '../../../../src/app/view/components/jobs/use-item-description.ts';
 import {
   getJobKind,
   getDisplayedJobNodeCount,
@@ -65,7 +65,7 @@ describe('the description of a job', () => {
 });
 
 describe('the description of a job item', () => {
-  const describeItem = useJobItemDescription();
+  const describeItem = useZnodeJobResultFormatter();
   const base = { action: 'change', differences: ['data', 'acl'], reason: null, message: null } as const;
   const describeWith = (change: Partial<Parameters<typeof describeItem>[0]>): string =>
     describeItem({ ...base, differences: [...base.differences], ...change });

@@ -3,7 +3,7 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import type { Stat } from '../../../../src/core/model/stat.ts';
 import { encodeValueLayers } from '../../../../src/core/values/decode-value.ts';
-import { isNodeChangePreview, previewValueEdit } from '../../../../src/features/bulk-edit/view/preview-rows.ts';
+import { isPreviewOfChangedZnode, previewValueEdit } from '../../../../src/features/bulk-edit/view/preview-rows.ts';
 import { detectSingleLineJsonStyle } from '../../../../src/core/values/json-text.ts';
 import { hasJsonTable, findJsonTables } from '../../../../src/app/view/editor/value/json-tables.ts';
 import {
@@ -13,7 +13,7 @@ import {
 } from '../../../../src/app/view/editor/value/layered-value.ts';
 import { createTextReplaceEdit } from '../../../../src/app/view/editor/value/value-edits.ts';
 import {
-  toSimilarPathPattern,
+  toWildcardPathPattern,
   saveValueViewPreference,
   loadValueViewPreference,
 } from '../../../../src/app/view/stores/value-view-preferences.ts';
@@ -63,7 +63,7 @@ test('similar objects in an array or a map form a table, and long numbers keep a
 
 test('view preferences apply to all paths of the same pattern, even if the stored data is invalid', () => {
   expect(
-    ['/', '/brokers/ids/12', '/s/a/123e4567-e89b-12d3-a456-426614174000', '/config/app/db'].map(toSimilarPathPattern),
+    ['/', '/brokers/ids/12', '/s/a/123e4567-e89b-12d3-a456-426614174000', '/config/app/db'].map(toWildcardPathPattern),
   ).toEqual(['/', '/brokers/*/*', '/s/*/*', '/config/*/db']);
   for (const storage of ['null', '{', '{"version":1,"kinds":{"/b":{"layers":["rar"],"mode":7}}}'].map(createStorage)) {
     saveValueViewPreference('p', '/a/job-1', { mode: 'hex' }, storage);
@@ -90,7 +90,7 @@ test('a bulk edit skips values that it would corrupt', () => {
       createTextReplaceEdit(search, replacement),
       1_000,
     );
-    return isNodeChangePreview(preview) ? Buffer.from(preview.data).toString() : preview.stays;
+    return isPreviewOfChangedZnode(preview) ? Buffer.from(preview.data).toString() : preview.stays;
   }
   const token = encodeValueLayers(['base64'], 'hunter2');
   expect([outcome(token, '2', '3'), outcome(token, btoa('hunter2'), 'other'), outcome(token, 'V', 'W')]).toEqual([

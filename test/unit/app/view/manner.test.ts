@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { nextTick, ref } from 'vue';
 import type { SpaceUsageReport } from '../../../../src/features/search/contract.ts';
 import { escapeValueForDisplay } from '../../../../src/core/model/display-escape.ts';
-import { getShortestUniqueSuffix } from '../../../../src/app/view/base/short-names.ts';
+import { getShortestUniquePathSuffix } from '../../../../src/app/view/base/short-names.ts';
 import { EMPTY_TAB_SET, openTab } from '../../../../src/app/view/base/tab-set.ts';
 import { BUILT_IN_ALERT_RULES } from '../../../../src/features/health/core/rules/rules.ts';
 import { getSizeLimitSeverity, findLargestSubtrees } from '../../../../src/features/search/view/space/space-rows.ts';
@@ -71,7 +71,7 @@ describe('shared UI code', () => {
 
 test('tabs of znodes with the same name show just enough parents to distinguish them', () => {
   const paths = ['/', '/app', '/eu/app', '/topics/a/0/state', '/topics/b/0/state', '/topics/b/1/state', '/topics/b'];
-  expect(paths.map((path) => getShortestUniqueSuffix(path, paths))).toEqual([
+  expect(paths.map((path) => getShortestUniquePathSuffix(path, paths))).toEqual([
     '/',
     '/app',
     'eu/app',

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
   markNodeDeleted,
-  applyNodeRead,
+  applyZnodeReadResult,
   applyNodeReadFailure,
   applyNodeStat,
   applyNodeWriteOutcome,
@@ -16,7 +16,7 @@ import {
 import { toUtf8Bytes, createApiError, createNodeReadResult } from './fake-api.ts';
 
 const openDoc = (text: string | null, version: number) =>
-  applyNodeRead(createNodeEditorState('c', '/a'), createNodeReadResult(text, version));
+  applyZnodeReadResult(createNodeEditorState('c', '/a'), createNodeReadResult(text, version));
 const displayedText = (doc: ReturnType<typeof openDoc>): string | null => {
   const data = getCurrentNodeData(doc);
   return data === null ? null : new TextDecoder().decode(data);
@@ -31,16 +31,19 @@ describe('an open znode', () => {
   });
 
   it('follows the server while it is not edited, and counts the refreshes', () => {
-    const doc = applyNodeRead(openDoc('one', 0), createNodeReadResult('two', 1));
+    const doc = applyZnodeReadResult(openDoc('one', 0), createNodeReadResult('two', 1));
     expect(displayedText(doc)).toBe('two');
     expect(doc.refreshes).toBe(1);
-    expect(applyNodeRead(doc, createNodeReadResult('two', 2)).refreshes).toBe(1);
+    expect(applyZnodeReadResult(doc, createNodeReadResult('two', 2)).refreshes).toBe(1);
     // Discarding an edit shows the server's value again, but must not increment `refreshes`.
     expect(revertNodeEdit(applyNodeEdit(doc, toUtf8Bytes('mine'))).refreshes).toBe(1);
   });
 
   it('keeps an edit when a newer value is read, and stores that value separately', () => {
-    const doc = applyNodeRead(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), createNodeReadResult('theirs', 1));
+    const doc = applyZnodeReadResult(
+      applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')),
+      createNodeReadResult('theirs', 1),
+    );
     expect(displayedText(doc)).toBe('mine');
     expect(doc.base?.stat.version).toBe(0);
     expect(doc.theirs?.stat.version).toBe(1);
@@ -49,15 +52,18 @@ describe('an open znode', () => {
 
   it('shows the banner again for a value newer than the one that the user has seen', () => {
     const seen = {
-      ...applyNodeRead(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), createNodeReadResult('two', 1)),
+      ...applyZnodeReadResult(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), createNodeReadResult('two', 1)),
       theirsSeen: true,
     };
-    expect(applyNodeRead(seen, createNodeReadResult('two', 1)).theirsSeen).toBe(true);
-    expect(applyNodeRead(seen, createNodeReadResult('three', 2)).theirsSeen).toBe(false);
+    expect(applyZnodeReadResult(seen, createNodeReadResult('two', 1)).theirsSeen).toBe(true);
+    expect(applyZnodeReadResult(seen, createNodeReadResult('three', 2)).theirsSeen).toBe(false);
   });
 
   it('ends the edit when the server already has the same data', () => {
-    const doc = applyNodeRead(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('same')), createNodeReadResult('same', 1));
+    const doc = applyZnodeReadResult(
+      applyNodeEdit(openDoc('one', 0), toUtf8Bytes('same')),
+      createNodeReadResult('same', 1),
+    );
     expect(hasUnsavedData(doc)).toBe(false);
     expect(doc.base?.stat.version).toBe(1);
   });
@@ -65,11 +71,14 @@ describe('an open znode', () => {
   it('treats a recreated znode as a different one, although the versions are equal', () => {
     const doc = applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine'));
     const other = createNodeReadResult('other', 0, { mzxid: 500n });
-    expect(applyNodeRead(doc, { ...other, stat: { ...other.stat, czxid: 500n } }).theirs).not.toBeNull();
+    expect(applyZnodeReadResult(doc, { ...other, stat: { ...other.stat, czxid: 500n } }).theirs).not.toBeNull();
   });
 
   it('switches to the newer value when the user types the original text again', () => {
-    const doc = applyNodeRead(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), createNodeReadResult('two', 1));
+    const doc = applyZnodeReadResult(
+      applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')),
+      createNodeReadResult('two', 1),
+    );
     const undone = applyNodeEdit(doc, toUtf8Bytes('one'));
     expect(hasUnsavedData(undone)).toBe(false);
     expect(displayedText(undone)).toBe('two');

@@ -7,7 +7,7 @@ import { getInitialNodeViewTab, rememberNodeViewTab } from '../../../../src/app/
 import {
   isSequentialCreateMode,
   validateNewNodePath,
-  getParentOfPathInput,
+  getParentOfTypedPath,
   resolveRenameTarget,
   predictSequentialPath,
   parseTtlMs,
@@ -15,7 +15,7 @@ import {
 } from '../../../../src/app/view/components/node/new-node-form.ts';
 import { findChangedLines } from '../../../../src/core/model/line-diff.ts';
 import {
-  applyAclRead,
+  applyAclReadResult,
   applyAclWriteOutcome,
   applyAclEdit,
   revertAclEdit,
@@ -60,9 +60,9 @@ describe('the form for a new znode', () => {
 
   it("predicts the number of a sequential znode from its parent's stat", () => {
     expect(predictSequentialPath('/q/n-', { cversion: 7, numChildren: 3 })).toBe('/q/n-0000000005');
-    expect(getParentOfPathInput('/q/n-')).toBe('/q');
-    expect(getParentOfPathInput('/q/')).toBe('/q');
-    expect(getParentOfPathInput('q')).toBeNull();
+    expect(getParentOfTypedPath('/q/n-')).toBe('/q');
+    expect(getParentOfTypedPath('/q/')).toBe('/q');
+    expect(getParentOfTypedPath('q')).toBeNull();
   });
 });
 
@@ -175,9 +175,9 @@ describe('an ACL edit', () => {
   };
 
   it("survives reads, and the server's newer ACL is stored separately", () => {
-    const edited = applyAclEdit(applyAclRead(INITIAL_ACL_EDITOR_STATE, value(open, 0)), readable);
-    expect(applyAclRead(edited, value(open, 0)).theirs).toBeNull();
-    const changed = applyAclRead(edited, value([...open, ...readable], 1));
+    const edited = applyAclEdit(applyAclReadResult(INITIAL_ACL_EDITOR_STATE, value(open, 0)), readable);
+    expect(applyAclReadResult(edited, value(open, 0)).theirs).toBeNull();
+    const changed = applyAclReadResult(edited, value([...open, ...readable], 1));
     expect(getCurrentAclEntries(changed)).toEqual(readable);
     expect(changed.theirs?.stat.aversion).toBe(1);
     expect(changed.base?.stat.aversion).toBe(0);
@@ -185,7 +185,7 @@ describe('an ACL edit', () => {
   });
 
   it('ends when it is saved, and is kept on a conflict', () => {
-    const edited = applyAclEdit(applyAclRead(INITIAL_ACL_EDITOR_STATE, value(open, 0)), readable);
+    const edited = applyAclEdit(applyAclReadResult(INITIAL_ACL_EDITOR_STATE, value(open, 0)), readable);
     expect(applyAclWriteOutcome(edited, readable, { kind: 'written', value: value(readable, 1) })).toMatchObject({
       draft: null,
       theirs: null,
@@ -197,7 +197,7 @@ describe('an ACL edit', () => {
   });
 
   it('ends when the ACL is changed back to the original', () => {
-    const edited = applyAclEdit(applyAclRead(INITIAL_ACL_EDITOR_STATE, value(open, 0)), readable);
+    const edited = applyAclEdit(applyAclReadResult(INITIAL_ACL_EDITOR_STATE, value(open, 0)), readable);
     expect(applyAclEdit(edited, open).draft).toBeNull();
   });
 });

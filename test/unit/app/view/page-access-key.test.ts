@@ -1,10 +1,10 @@
 /** Tests how the browser page obtains the access key for the web host's API, and how it handles a failure. */
 
 import { expect, test } from 'vitest';
-import { PageAccessKey, type AccessKeyWindow } from '../../../../src/app/view/api/page-access-key.ts';
+import { PageAccessKey, type BrowserApisForAccessKey } from '../../../../src/app/view/api/page-access-key.ts';
 
 interface FakePage {
-  readonly page: AccessKeyWindow;
+  readonly page: BrowserApisForAccessKey;
   readonly stored: Map<string, string>;
   /** The URLs that the page has written to the address bar. */
   readonly shown: string[];
@@ -15,7 +15,7 @@ function createPage(hash: string, respond: () => Promise<Response>, isStorageFul
   const stored = new Map<string, string>();
   const shown: string[] = [];
   const asked: string[] = [];
-  const page: AccessKeyWindow = {
+  const page: BrowserApisForAccessKey = {
     location: { hash, origin: 'http://127.0.0.1:1', pathname: '/' },
     history: { replaceState: (_data, _unused, url) => void shown.push(url) },
     localStorage: {

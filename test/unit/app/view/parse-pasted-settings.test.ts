@@ -5,7 +5,7 @@ import { createSeededRandom, randomIntBelow } from '../../../../src/core/base/ra
 import { validateConnectString } from '../../../../src/app/view/base/connect-string.ts';
 import { parsePastedConnectionSettings } from '../../../../src/app/view/base/paste/parse-pasted-settings.ts';
 import { JAAS_SAMPLE_JVM_OPTION, JAAS_SAMPLES } from '../../../support/jaas-samples.ts';
-import { pickRegularOrSoak } from '../../../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../../../support/soak.ts';
 
 const THREE_SERVERS = 'zk1.example:2181,zk2.example:2181,zk3.example:2181';
 
@@ -281,7 +281,7 @@ test('servers extracted from random text always form a valid connect string', ()
     '\\',
   ];
   let taken = 0;
-  const rounds = pickRegularOrSoak({ regular: 4_000, soak: 20_000 });
+  const rounds = pickValueForRegularOrSoakRun({ regular: 4_000, soak: 20_000 });
   for (let round = 0; round < rounds; round++) {
     const text = Array.from(
       { length: 1 + randomIntBelow(random, 12) },

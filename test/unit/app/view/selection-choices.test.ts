@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { getNodesToWriteForDifference } from '../../../../src/app/view/base/difference-selection.ts';
-import { toTransferSelection } from '../../../../src/app/view/base/selection-choices.ts';
+import { listZnodesToWriteForOneDifference } from '../../../../src/app/view/base/difference-selection.ts';
+import { listSelectedPathsForTransfer } from '../../../../src/app/view/base/selection-choices.ts';
 
 test('search results are transferred without descendants, and their parents only where missing', () => {
-  expect(toTransferSelection(['a', 'a/b/c'], false)).toEqual([
+  expect(listSelectedPathsForTransfer(['a', 'a/b/c'], false)).toEqual([
     { path: 'a', below: false },
     { path: 'a/b/c', below: false },
     { path: 'a/b', below: false, ifMissing: true },
@@ -11,7 +11,7 @@ test('search results are transferred without descendants, and their parents only
 });
 
 test('a parent inside a selected subtree is transferred like any other descendant', () => {
-  expect(toTransferSelection(['a', 'a/b/c'], true)).toEqual([
+  expect(listSelectedPathsForTransfer(['a', 'a/b/c'], true)).toEqual([
     { path: 'a', below: true },
     { path: 'a/b/c', below: true },
   ]);
@@ -19,7 +19,7 @@ test('a parent inside a selected subtree is transferred like any other descendan
 
 test('applying a changed root applies the root alone', () => {
   const root = { path: '', action: 'change' };
-  expect(getNodesToWriteForDifference([root, { path: 'a', action: 'remove' }], root, 'create')).toEqual([
+  expect(listZnodesToWriteForOneDifference([root, { path: 'a', action: 'remove' }], root, 'create')).toEqual([
     { path: '', below: false },
   ]);
 });

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { createTreeKeyHandler } from '../../../../src/app/view/components/tree/tree-keys.ts';
 import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
-import { TreeSession } from '../../../../src/app/view/stores/tree/tree-session.ts';
+import { ZnodeTreeController } from '../../../../src/app/view/stores/tree/tree-session.ts';
 import { createFakeApi } from './fake-api.ts';
 
-let tree: TreeSession;
+let tree: ZnodeTreeController;
 let press: (key: string) => void;
 
 beforeEach(() => {
@@ -12,7 +12,7 @@ beforeEach(() => {
   const api = createFakeApi();
   api.stub('tree.stats', () => []);
   provideBackend(api);
-  tree = new TreeSession({
+  tree = new ZnodeTreeController({
     connectionId: 'c1',
     getMaxAutoListChildren: () => 50,
     isLiveRefreshOn: () => true,

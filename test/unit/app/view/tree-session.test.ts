@@ -5,7 +5,7 @@ import { NATURAL_NAME_ORDER } from '../../../../src/app/view/base/tree/name-orde
 import { buildTreeRowViewModel } from '../../../../src/app/view/components/tree/tree-row-view.ts';
 import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
 import { resolveTypedPath } from '../../../../src/app/view/stores/tree/existence.ts';
-import { TreeSession } from '../../../../src/app/view/stores/tree/tree-session.ts';
+import { ZnodeTreeController } from '../../../../src/app/view/stores/tree/tree-session.ts';
 import { FakeZnodeTree } from '../../../support/fake-tree.ts';
 import { createApiError, createFakeApi, type FakeApi } from './fake-api.ts';
 
@@ -14,7 +14,7 @@ const WIDE_ABOVE = 50;
 interface Fixture {
   readonly api: FakeApi;
   readonly nodes: FakeZnodeTree;
-  readonly tree: TreeSession;
+  readonly tree: ZnodeTreeController;
   readonly saved: { expanded: readonly string[]; roots: readonly string[] };
   /** The expanded paths that the tree saved, with one list per save, oldest first. */
   readonly savedHistory: (readonly string[])[];
@@ -42,7 +42,7 @@ beforeEach(() => {
   api.stub('tree.children', ({ path, wideAbove }) => listChildren(nodes, path, wideAbove));
   api.stub('tree.stats', ({ paths }) => paths.map((path) => nodes.rowStat(path)));
   provideBackend(api);
-  const tree = new TreeSession({
+  const tree = new ZnodeTreeController({
     connectionId: 'c1',
     getMaxAutoListChildren: () => WIDE_ABOVE,
     isLiveRefreshOn: () => fixture.live,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   encodeUtf8Text,
   detectLineEnding,
-  measureLines,
+  measureLineCountAndMaxLength,
   decodeUtf8Text,
   convertLineEndings,
 } from '../../../../src/app/view/editor/value/utf8-text.ts';
@@ -80,16 +80,16 @@ describe('conversion between bytes and text', () => {
   });
 
   it('measures the number of lines and the longest line', () => {
-    expect(measureLines('')).toEqual({ longest: 0, lines: 1 });
-    expect(measureLines('ab\r\nabcd\r\na')).toEqual({ longest: 4, lines: 3 });
-    expect(measureLines('ab\rabc\n')).toEqual({ longest: 3, lines: 3 });
+    expect(measureLineCountAndMaxLength('')).toEqual({ longest: 0, lines: 1 });
+    expect(measureLineCountAndMaxLength('ab\r\nabcd\r\na')).toEqual({ longest: 4, lines: 3 });
+    expect(measureLineCountAndMaxLength('ab\rabc\n')).toEqual({ longest: 3, lines: 3 });
   });
 
   it('measures long texts in linear time, with or without line breaks', () => {
     const startMs = performance.now();
-    measureLines('x'.repeat(3_000_000));
-    measureLines('x\n'.repeat(1_000_000));
-    measureLines('x\r'.repeat(500_000));
+    measureLineCountAndMaxLength('x'.repeat(3_000_000));
+    measureLineCountAndMaxLength('x\n'.repeat(1_000_000));
+    measureLineCountAndMaxLength('x\r'.repeat(500_000));
     expect(performance.now() - startMs).toBeLessThan(3000);
   });
 });

@@ -13,7 +13,7 @@ import {
   getPathCompletions,
   normalizeTypedPath,
 } from '../../../../src/app/view/base/path-completion.ts';
-import { ScrollMap } from '../../../../src/app/view/base/tree/scroll-map.ts';
+import { ScrollPositionMapper } from '../../../../src/app/view/base/tree/scroll-map.ts';
 import { findTypeaheadRow } from '../../../../src/app/view/base/tree/typeahead.ts';
 import { englishMessages } from '../../../support/messages.ts';
 import './load-features.ts';
@@ -132,14 +132,14 @@ describe('connect strings', () => {
 
 describe('scroll positions', () => {
   test('map one to one up to the height limit', () => {
-    const map = new ScrollMap(10_000, 500, 20_000);
+    const map = new ScrollPositionMapper(10_000, 500, 20_000);
     expect(map.height).toBe(10_000);
     expect(map.offsetAt(1_234, { bar: 0, offset: 0 })).toBe(1_234);
     expect(map.barAt(77)).toBe(77);
   });
 
   test('are scaled above the limit, so that both ends are reachable', () => {
-    const map = new ScrollMap(22_000_000, 500, 1_000_000);
+    const map = new ScrollPositionMapper(22_000_000, 500, 1_000_000);
     expect(map.height).toBe(1_000_000);
     expect(map.offsetAt(999_500, { bar: 0, offset: 0 })).toBe(21_999_500);
     expect(map.offsetAt(0, { bar: 999_500, offset: 21_999_500 })).toBe(0);
@@ -148,7 +148,7 @@ describe('scroll positions', () => {
   });
 
   test('move pixel by pixel for small scrolls above the limit', () => {
-    const map = new ScrollMap(22_000_000, 500, 1_000_000);
+    const map = new ScrollPositionMapper(22_000_000, 500, 1_000_000);
     expect(map.offsetAt(500_100, { bar: 500_000, offset: 11_000_000 })).toBe(11_000_100);
   });
 });

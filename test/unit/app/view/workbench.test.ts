@@ -20,7 +20,7 @@ import {
   validateProfileForm,
 } from '../../../../src/app/view/components/connection/profile-form.ts';
 import { groupProfiles, profileMatchesSearch } from '../../../../src/app/view/components/start/profile-groups.ts';
-import { areServersBehindSession } from '../../../../src/app/view/components/workbench/servers-behind-session.ts';
+import { areServerZxidsOlderThanSession } from '../../../../src/app/view/components/workbench/servers-behind-session.ts';
 import {
   DEFAULT_WORKBENCH_LAYOUT,
   loadWorkbenchLayout,
@@ -232,9 +232,9 @@ test('servers count as behind a lost session if every server that has replied si
       serversAt(101, null),
       serversAt(99, 3n),
       [],
-    ].map((servers) => areServersBehindSession(lost, servers)),
+    ].map((servers) => areServerZxidsOlderThanSession(lost, servers)),
   ).toEqual([true, true, false, false, false, false]);
-  expect(areServersBehindSession({ ...lost, state: 'connected' }, serversAt(101, 3n))).toBe(false);
+  expect(areServerZxidsOlderThanSession({ ...lost, state: 'connected' }, serversAt(101, 3n))).toBe(false);
 });
 
 describe('saved connections on the start page', () => {

@@ -1,7 +1,7 @@
 import { crc32 as nodeCrc32 } from 'node:zlib';
 import { deflateSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { adler32, crc32, crc32Text, setNativeCrc32 } from '../../../../src/core/base/checksum.ts';
+import { adler32, crc32, computeCrc32OfText, setNativeCrc32 } from '../../../../src/core/base/checksum.ts';
 import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
 
 /** Computes Adler-32 with zlib: a zlib stream ends with the checksum of its input. */
@@ -41,6 +41,6 @@ test('crc32 and adler32 return the published check values', () => {
 test.each(['', '/', '/a/path-12', '/größe', '/\u{1f512}x', '/\ud800'])(
   'crc32Text equals the CRC-32 of the UTF-8 encoding of %j',
   (text) => {
-    expect(crc32Text(text)).toBe(nodeCrc32(new TextEncoder().encode(text)));
+    expect(computeCrc32OfText(text)).toBe(nodeCrc32(new TextEncoder().encode(text)));
   },
 );

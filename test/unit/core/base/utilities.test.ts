@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { concatBytes, equalBytes, fromHex, toHex } from '../../../../src/core/base/bytes.ts';
+import { concatBytes, areBytesEqual, fromHex, toHex } from '../../../../src/core/base/bytes.ts';
 import { Emitter } from '../../../../src/core/base/emitter.ts';
 import { invariant, InvariantError, unreachable } from '../../../../src/core/base/invariant.ts';
-import { randomIntBelow, createSeededRandom, toShuffled } from '../../../../src/core/base/random.ts';
+import { randomIntBelow, createSeededRandom, createShuffledCopy } from '../../../../src/core/base/random.ts';
 import { onCancel } from '../../../../src/core/base/signal.ts';
 
 describe('byte utilities', () => {
@@ -17,9 +17,9 @@ describe('byte utilities', () => {
     expect(concatBytes([new Uint8Array([1]), new Uint8Array(0), new Uint8Array([2, 3])])).toEqual(
       new Uint8Array([1, 2, 3]),
     );
-    expect(equalBytes(new Uint8Array([1, 2]), new Uint8Array([1, 2]))).toBe(true);
-    expect(equalBytes(new Uint8Array([1, 2]), new Uint8Array([1, 3]))).toBe(false);
-    expect(equalBytes(new Uint8Array([1]), new Uint8Array([1, 2]))).toBe(false);
+    expect(areBytesEqual(new Uint8Array([1, 2]), new Uint8Array([1, 2]))).toBe(true);
+    expect(areBytesEqual(new Uint8Array([1, 2]), new Uint8Array([1, 3]))).toBe(false);
+    expect(areBytesEqual(new Uint8Array([1]), new Uint8Array([1, 2]))).toBe(false);
   });
 });
 
@@ -44,7 +44,7 @@ describe('seeded random numbers', () => {
   test('shuffling produces every permutation and does not modify the input', () => {
     const items = ['a', 'b', 'c'];
     const random = createSeededRandom(10);
-    const orders = new Set(Array.from({ length: 500 }, () => toShuffled(random, items).join('')));
+    const orders = new Set(Array.from({ length: 500 }, () => createShuffledCopy(random, items).join('')));
     expect(items).toEqual(['a', 'b', 'c']);
     expect([...orders].sort()).toEqual(['abc', 'acb', 'bac', 'bca', 'cab', 'cba']);
   });

@@ -6,7 +6,7 @@ import { compareVersions, deriveCapabilities, parseSrvrProbeInfo } from '../../.
 import { CreateMode } from '../../../../src/core/model/create-mode.ts';
 import { ErrorCode } from '../../../../src/core/model/error-code.ts';
 import { AddWatchMode, EventType } from '../../../../src/core/model/watch.ts';
-import { framePart, type FramePart } from '../../../../src/core/wire/framing.ts';
+import { toFramePart, type FramePart } from '../../../../src/core/wire/framing.ts';
 import { getOperationName } from '../../../../src/core/wire/operations.ts';
 import { StatResponse } from '../../../../src/core/wire/operations/exists.ts';
 import { PathRecord } from '../../../../src/core/wire/operations/get-acl.ts';
@@ -54,7 +54,7 @@ async function connect(versions: Record<string, string>, connectString = 'a:1,b:
   const answerConfig = (config: string | null): Promise<void> =>
     config === null
       ? reply(ErrorCode.NoNode)
-      : reply(0, framePart(GetDataResponse, { data: encodeUtf8(config), stat: STAT }));
+      : reply(0, toFramePart(GetDataResponse, { data: encodeUtf8(config), stat: STAT }));
   return { ...world, link, answerSrvr, answerConfig, reply };
 }
 
@@ -139,8 +139,8 @@ describe('server identification', () => {
     const created = zk.create('/a', null);
     await answerConfig(null);
     await answerSrvr();
-    await reply(0, framePart(PathRecord, { path: '/a' }));
-    await reply(err, framePart(StatResponse, { stat }));
+    await reply(0, toFramePart(PathRecord, { path: '/a' }));
+    await reply(err, toFramePart(StatResponse, { stat }));
     const ctime = hasServerTime ? STAT.ctime : BigInt(clock.wallMs());
     expect((await created).stat).toEqual({ ...STAT, ctime, mtime: ctime });
   });

@@ -1,6 +1,6 @@
 /** A clock that only the test advances. Timers fire in time order, and promise callbacks run between timers. */
 
-import type { CancelTimer, Clock } from '../../../../src/core/base/clock.ts';
+import type { CancelTimerFn, Clock } from '../../../../src/core/base/clock.ts';
 
 interface Timer {
   readonly atMs: number;
@@ -26,7 +26,7 @@ export class FakeClock implements Clock {
     return this.#timers.length;
   }
 
-  after(delayMs: number, fn: () => void): CancelTimer {
+  after(delayMs: number, fn: () => void): CancelTimerFn {
     const timer = { atMs: this.nowMs + delayMs, order: this.#order++, fn };
     this.#timers.push(timer);
     return () => {

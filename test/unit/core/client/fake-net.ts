@@ -4,7 +4,7 @@
  */
 
 import type { Connection, ConnectionEvents, ServerAddress, Transport } from '../../../../src/core/client/transport.ts';
-import { encodeFrame, FrameDecoder, framePart, type FramePart } from '../../../../src/core/wire/framing.ts';
+import { encodeFrame, FrameDecoder, toFramePart, type FramePart } from '../../../../src/core/wire/framing.ts';
 import { decodeJute } from '../../../../src/core/wire/jute/encode.ts';
 import { JuteReader } from '../../../../src/core/wire/jute/jute-reader.ts';
 import { ConnectRequest, ConnectResponse } from '../../../../src/core/wire/records/connect.ts';
@@ -87,17 +87,17 @@ export class FakeServerConnection implements Connection {
       readOnly: false,
       ...response,
     };
-    this.frame(framePart(ConnectResponse, fullResponse));
+    this.frame(toFramePart(ConnectResponse, fullResponse));
   }
 
   reply(xid: number, zxid: bigint, err: number, ...body: readonly FramePart[]): void {
-    this.frame(framePart(ReplyHeader, { xid, zxid, err }), ...body);
+    this.frame(toFramePart(ReplyHeader, { xid, zxid, err }), ...body);
   }
 
   event(type: number, path: string, zxid = -1n): void {
     this.frame(
-      framePart(ReplyHeader, { xid: ReservedXid.NOTIFICATION, zxid, err: 0 }),
-      framePart(WatcherEvent, { type, state: 3, path }),
+      toFramePart(ReplyHeader, { xid: ReservedXid.NOTIFICATION, zxid, err: 0 }),
+      toFramePart(WatcherEvent, { type, state: 3, path }),
     );
   }
 

@@ -6,8 +6,8 @@ import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import {
   addChrootToOps,
   removeChrootFromResults,
-  withChroot,
-  withoutChroot,
+  toServerPathWithChroot,
+  toClientPathWithoutChroot,
 } from '../../../../src/core/client/chroot.ts';
 import { ClientCall } from '../../../../src/core/client/call.ts';
 import { DELETE_REQUEST_DEFINITION } from '../../../../src/core/client/call-kinds.ts';
@@ -89,13 +89,13 @@ describe('chroot', () => {
     ['/r', '/', '/r'],
     ['/r', '/a', '/r/a'],
   ])('adds and removes the chroot %j for the path %s', (chroot, path, server) => {
-    expect(withChroot(chroot, path)).toBe(server);
-    expect(withoutChroot(chroot, server)).toBe(path);
+    expect(toServerPathWithChroot(chroot, path)).toBe(server);
+    expect(toClientPathWithoutChroot(chroot, server)).toBe(path);
   });
 
   test('leaves a path outside the chroot unchanged', () => {
-    expect(withoutChroot('/r', '/rx/a')).toBe('/rx/a');
-    expect(withoutChroot('/r', '/zookeeper/config')).toBe('/zookeeper/config');
+    expect(toClientPathWithoutChroot('/r', '/rx/a')).toBe('/rx/a');
+    expect(toClientPathWithoutChroot('/r', '/zookeeper/config')).toBe('/zookeeper/config');
   });
 
   test('applies to the operations and results of a multi', () => {

@@ -9,16 +9,22 @@ import { CreateMode } from '../../../../src/core/model/create-mode.ts';
 import { ErrorCode } from '../../../../src/core/model/error-code.ts';
 import { AddWatchMode, EventType, WatcherType } from '../../../../src/core/model/watch.ts';
 import { createNodeTcpTransport } from '../../../../src/platform/network/node-transport.ts';
-import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
-import { nodeRandom } from '../../../../src/platform/runtime/node-random.ts';
+import { nodeJsClock } from '../../../../src/platform/runtime/node-clock.ts';
+import { cryptoRandomGenerator } from '../../../../src/platform/runtime/node-random.ts';
 import { startFakeKeeper } from '../../../support/keeper.ts';
 
 const clients: ZooKeeper[] = [];
 afterEach(() => Promise.all(clients.splice(0).map((client) => client.close())));
 
 function connect(connectString: string, options: Partial<ClientOptions> = {}): ZooKeeper {
-  const transport = createNodeTcpTransport({ random: nodeRandom });
-  const client = connectZooKeeper({ connectString, transport, clock: nodeClock, random: nodeRandom, ...options });
+  const transport = createNodeTcpTransport({ random: cryptoRandomGenerator });
+  const client = connectZooKeeper({
+    connectString,
+    transport,
+    clock: nodeJsClock,
+    random: cryptoRandomGenerator,
+    ...options,
+  });
   clients.push(client);
   return client;
 }

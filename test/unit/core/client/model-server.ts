@@ -3,7 +3,7 @@
  * decides when requests are processed and when replies are delivered. It can break the connection before either step.
  */
 
-import { encodeFrame, framePart, type FramePart } from '../../../../src/core/wire/framing.ts';
+import { encodeFrame, toFramePart, type FramePart } from '../../../../src/core/wire/framing.ts';
 import { decodeJute } from '../../../../src/core/wire/jute/encode.ts';
 import { JuteReader } from '../../../../src/core/wire/jute/jute-reader.ts';
 import { PathWatchRequest, StatResponse } from '../../../../src/core/wire/operations/exists.ts';
@@ -118,8 +118,8 @@ export class SimulatedZooKeeperServer {
 
   #sendEvent(server: ServerLink, path: string): void {
     server.write(
-      framePart(ReplyHeader, { xid: -1, zxid: -1n, err: 0 }),
-      framePart(WatcherEvent, { type: 3, state: 3, path }),
+      toFramePart(ReplyHeader, { xid: -1, zxid: -1n, err: 0 }),
+      toFramePart(WatcherEvent, { type: 3, state: 3, path }),
     );
   }
 
@@ -131,17 +131,17 @@ export class SimulatedZooKeeperServer {
     const reader = new JuteReader(payload);
     const { xid, type } = RequestHeader.read(reader);
     const reply = (err: number, ...body: readonly FramePart[]): void =>
-      server.write(framePart(ReplyHeader, { xid, zxid: this.zxid, err }), ...body);
+      server.write(toFramePart(ReplyHeader, { xid, zxid: this.zxid, err }), ...body);
     if (type === 4) {
       const { path, watch } = PathWatchRequest.read(reader);
       const node = this.nodes.get(path)!;
       if (watch) server.watched.add(path);
-      reply(0, framePart(GetDataResponse, { data: node.data, stat: toStat(node) }));
+      reply(0, toFramePart(GetDataResponse, { data: node.data, stat: toStat(node) }));
     } else if (type === 5) {
       const { path, data } = SetDataRequest.read(reader);
       const id = Buffer.from(data!).toString();
       this.applied.set(id, (this.applied.get(id) ?? 0) + 1);
-      reply(0, framePart(StatResponse, { stat: toStat(this.#write(path, data!)) }));
+      reply(0, toFramePart(StatResponse, { stat: toStat(this.#write(path, data!)) }));
     } else if (type === 101) {
       const { relativeZxid, dataWatches } = SetWatchesRequest.read(reader);
       for (const path of dataWatches) {
@@ -164,14 +164,20 @@ export class SimulatedZooKeeperServer {
     const password = new Uint8Array(16);
     if (!known) {
       server.write(
-        framePart(ConnectResponse, { protocolVersion: 0, timeoutMs: 0, sessionId: 0n, password, readOnly: false }),
+        toFramePart(ConnectResponse, {
+          protocolVersion: 0,
+          timeoutMs: 0,
+          sessionId: 0n,
+          password,
+          readOnly: false,
+        }),
       );
       return;
     }
     Object.assign(server, { greeted: true, sessionId: sessionId === 0n ? this.#nextSession++ : sessionId });
     this.sessions.add(server.sessionId);
     server.write(
-      framePart(ConnectResponse, {
+      toFramePart(ConnectResponse, {
         protocolVersion: 0,
         timeoutMs: this.timeoutMs,
         sessionId: server.sessionId,

@@ -7,17 +7,17 @@ import { describe, expect, test } from 'vitest';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { createDigestMd5Login, type SaslLogin, type SaslStep } from '../../../../src/core/client/sasl.ts';
 import { AuthFailedError } from '../../../../src/core/model/errors.ts';
-import { framePart } from '../../../../src/core/wire/framing.ts';
+import { toFramePart } from '../../../../src/core/wire/framing.ts';
 import { SaslToken } from '../../../../src/core/wire/operations/session.ts';
 import { DigestMd5ServerExchange } from '../../../../src/core/wire/sasl/digest-md5-server.ts';
-import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
+import { nodeJsMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { createClientFixture } from './client-fixture.ts';
 import { flushPromises } from './fake-clock.ts';
 import type { FakeServerConnection } from './fake-net.ts';
 
 const SASL = 102;
 const AUTH = 100;
-const tools = { random: createSeededRandom(3), digests: nodeMessageDigests };
+const tools = { random: createSeededRandom(3), digests: nodeJsMessageDigests };
 const sasl = createDigestMd5Login({ ...tools, user: 'bob', password: 'secret' });
 
 /** Replies to the latest SASL request with the next step of the server's `exchange`. */
@@ -26,7 +26,7 @@ async function replyToSaslRequest(link: FakeServerConnection, exchange: DigestMd
   expect(request.type).toBe(SASL);
   const step = exchange.next(SaslToken.read(request.reader).token!);
   if (step.kind === 'refused') link.reply(request.xid, 0n, -115);
-  else link.reply(request.xid, 0n, 0, framePart(SaslToken, { token: step.token }));
+  else link.reply(request.xid, 0n, 0, toFramePart(SaslToken, { token: step.token }));
   await flushPromises();
 }
 
@@ -138,7 +138,7 @@ describe('a SASL login', () => {
   test('fails with a hint about FIPS mode when the server does not support it', async () => {
     const { zk, accept } = createClientFixture({ sasl });
     const link = await accept();
-    link.reply(1, 0n, 0, framePart(SaslToken, { token: null }));
+    link.reply(1, 0n, 0, toFramePart(SaslToken, { token: null }));
     await flushPromises();
     await expect(zk.ready()).rejects.toThrow(/takes no logins by DIGEST-MD5.*FIPS/);
   });

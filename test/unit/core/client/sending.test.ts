@@ -4,10 +4,10 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { joinBytes } from '../../../../src/core/base/bytes.ts';
+import { joinBytesAvoidingCopy } from '../../../../src/core/base/bytes.ts';
 import { MIN_IN_FLIGHT_TO_DELAY_FLUSH, MAX_FLUSH_DELAY_MS } from '../../../../src/core/client/flush-scheduler.ts';
 import { encodeRequestFrame } from '../../../../src/core/client/request-frame.ts';
-import { encodeFrame, framePart } from '../../../../src/core/wire/framing.ts';
+import { encodeFrame, toFramePart } from '../../../../src/core/wire/framing.ts';
 import { bufferCodec, intCodec } from '../../../../src/core/wire/jute/codec.ts';
 import { OpCode } from '../../../../src/core/wire/operations.ts';
 import { createClientFixture } from './client-fixture.ts';
@@ -81,8 +81,11 @@ test('frames of any length stay intact while later frames are built or rejected'
     return encodeRequestFrame(1, bufferCodec, value, 50_000);
   });
   const expected = values.map((value) =>
-    encodeFrame(framePart(intCodec, 0), framePart(intCodec, 1), framePart(bufferCodec, value)),
+    encodeFrame(toFramePart(intCodec, 0), toFramePart(intCodec, 1), toFramePart(bufferCodec, value)),
   );
   for (let n = 0; n < values.length; n++)
-    expect(Buffer.concat(expected.slice(n, n + 3)).equals(joinBytes(frames.slice(n, n + 3))), `from ${n}`).toBe(true);
+    expect(
+      Buffer.concat(expected.slice(n, n + 3)).equals(joinBytesAvoidingCopy(frames.slice(n, n + 3))),
+      `from ${n}`,
+    ).toBe(true);
 });

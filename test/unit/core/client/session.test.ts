@@ -9,7 +9,7 @@ import {
   WireError,
 } from '../../../../src/core/model/errors.ts';
 import { AddWatchMode, EventType } from '../../../../src/core/model/watch.ts';
-import { framePart, rawFramePart } from '../../../../src/core/wire/framing.ts';
+import { toFramePart, createRawFramePart } from '../../../../src/core/wire/framing.ts';
 import { GetDataResponse } from '../../../../src/core/wire/operations/get-data.ts';
 import { SetWatches2Request, SetWatchesRequest } from '../../../../src/core/wire/operations/watches.ts';
 import { AuthPacket, ErrorResponse } from '../../../../src/core/wire/records/headers.ts';
@@ -33,7 +33,7 @@ const stat = {
   numChildren: 0,
   pzxid: 1n,
 };
-const dataReply = framePart(GetDataResponse, { data: null, stat });
+const dataReply = toFramePart(GetDataResponse, { data: null, stat });
 const catchError = (promise: Promise<unknown>): Promise<unknown> =>
   promise.then(
     () => 'fulfilled',
@@ -298,7 +298,8 @@ describe('a connection', () => {
     ],
     [
       'a body cut short',
-      (link: ReturnType<FakeClientTransport['links']['at']>) => link!.reply(1, 1n, 0, rawFramePart(new Uint8Array(9))),
+      (link: ReturnType<FakeClientTransport['links']['at']>) =>
+        link!.reply(1, 1n, 0, createRawFramePart(new Uint8Array(9))),
       WireError,
       /truncated/,
     ],
@@ -407,7 +408,7 @@ describe('watches and credentials after a reconnect', () => {
     let link = await accept();
     const added = zk.addWatch('/p', AddWatchMode.PERSISTENT_RECURSIVE, () => undefined);
     await flushPromises();
-    link.reply(1, 3n, 0, framePart(ErrorResponse, { err: 0 }));
+    link.reply(1, 3n, 0, toFramePart(ErrorResponse, { err: 0 }));
     await added;
     await clock.advance(1_000);
     link.drop();

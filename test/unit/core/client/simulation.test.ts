@@ -20,7 +20,7 @@ import { EventType } from '../../../../src/core/model/watch.ts';
 import { FakeClock, flushPromises } from './fake-clock.ts';
 import { FakeClientTransport } from './fake-net.ts';
 import { SimulatedZooKeeperServer } from './model-server.ts';
-import { pickRegularOrSoak } from '../../../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../../../support/soak.ts';
 
 const PATHS = ['/a', '/b', '/c'];
 const MAX_IN_FLIGHT = 4;
@@ -214,7 +214,7 @@ async function runSimulation(seed: number): Promise<SimulationRun> {
   return run;
 }
 
-const RUN_COUNT = pickRegularOrSoak({ regular: 400, soak: 2_000 });
+const RUN_COUNT = pickValueForRegularOrSoakRun({ regular: 400, soak: 2_000 });
 
 test('a session keeps its guarantees in random runs with faults', { timeout: 120_000 }, async () => {
   const onlySeed = process.env['ZOOSCOPE_SEED'];

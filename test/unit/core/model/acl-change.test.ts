@@ -3,7 +3,7 @@ import {
   toCanonicalAclKey,
   applyAclChange,
   assessAclChange,
-  resolveAuthEntries,
+  expandAuthSchemeAclEntries,
 } from '../../../../src/core/model/acl-change.ts';
 import type { SessionIdentities } from '../../../../src/core/model/acl-rights.ts';
 import { formatAcl, parseAcl, type Acl } from '../../../../src/core/model/acl.ts';
@@ -37,8 +37,8 @@ test.each([
 
 test('resolveAuthEntries expands auth to every login, but not to the IP address', () => {
   const identities = { ...BOB, reported: [...(BOB.reported ?? []), { scheme: 'sasl', id: 'ann' }] };
-  expect(format(resolveAuthEntries(acl('auth::rw'), identities))).toBe('digest:bob:HASH:rw sasl:ann:rw');
-  expect(format(resolveAuthEntries(acl('auth::rw'), OLD_SERVER))).toBe('auth::rw');
+  expect(format(expandAuthSchemeAclEntries(acl('auth::rw'), identities))).toBe('digest:bob:HASH:rw sasl:ann:rw');
+  expect(format(expandAuthSchemeAclEntries(acl('auth::rw'), OLD_SERVER))).toBe('auth::rw');
 });
 
 describe('assessAclChange', () => {

@@ -7,7 +7,7 @@ import {
   formatConnectStringProblem,
   tryParseConnectString,
 } from '../../../../src/core/model/connect-string.ts';
-import { pickRegularOrSoak } from '../../../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../../../support/soak.ts';
 
 const normalize = (typed: string): string => {
   const result = tryParseConnectString(typed);
@@ -125,7 +125,7 @@ test('random text is either rejected with a reason or normalized idempotently', 
     '\u0000',
   ];
   let parsedCount = 0;
-  const rounds = pickRegularOrSoak({ regular: 5_000, soak: 20_000 });
+  const rounds = pickValueForRegularOrSoakRun({ regular: 5_000, soak: 20_000 });
   for (let round = 0; round < rounds; round++) {
     const typed = randomList(random, 9, () => pick(random, fragments)).join('');
     const first = tryParseConnectString(typed);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type {
   ServerProbeOutcome,
-  ConfiguredMemberInfo,
+  ConfiguredEnsembleMember,
   EnsemblePollResult,
   ServerProbeResult,
 } from '../../../../src/core/model/ensemble-poll.ts';
@@ -23,7 +23,7 @@ const PROBE_OUTCOMES: Readonly<Record<string, ServerProbeOutcome>> = {
  * ROLES or PROBE_OUTCOMES. An optional second character is either a digit or `o`. A digit is the number of servers that
  * the leader reports as in sync. An `o` marks an observer.
  */
-function servers(text: string): ServerProbeResult[] {
+function buildProbeResults(text: string): ServerProbeResult[] {
   return text.split(' ').map((token, index) => {
     const [letter = '', more] = token;
     const count = more === 'o' ? undefined : more;
@@ -39,7 +39,7 @@ function servers(text: string): ServerProbeResult[] {
 }
 
 /** Builds a member list with the voters first, then the observers. Member N has the address `zkN`. */
-const members = (voters: number, observers = 0): ConfiguredMemberInfo[] =>
+const members = (voters: number, observers = 0): ConfiguredEnsembleMember[] =>
   Array.from({ length: voters + observers }, (_, index) => ({
     id: BigInt(index + 1),
     votes: index < voters,
@@ -48,7 +48,7 @@ const members = (voters: number, observers = 0): ConfiguredMemberInfo[] =>
 
 function assess(text: string, more: Partial<EnsemblePollResult> = {}): string {
   const { verdict, tone, up, all, notes } = assessEnsembleHealth({
-    servers: servers(text),
+    servers: buildProbeResults(text),
     members: null,
     grouping: null,
     takesWrites: false,
@@ -82,7 +82,7 @@ describe('ensemble health', () => {
   test('reports how many more servers may fail', () => {
     const more = (text: string): number =>
       assessEnsembleHealth({
-        servers: servers(text),
+        servers: buildProbeResults(text),
         members: null,
         grouping: null,
         takesWrites: false,
@@ -122,7 +122,7 @@ describe('ensemble health', () => {
     ['m m m', true, 'unknown'],
     ['S', false, 'confirmed'],
   ])('for %s (member list: %s) has the confidence %s', (text, hasMembers, expected) => {
-    const pollResult = { servers: servers(text), grouping: null, takesWrites: false, isLocal: false };
+    const pollResult = { servers: buildProbeResults(text), grouping: null, takesWrites: false, isLocal: false };
     expect(assessEnsembleHealth({ ...pollResult, members: hasMembers ? members(3) : null }).confidence).toBe(expected);
   });
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { formatAcl, parseAcl, type Acl, type Id } from '../../../../src/core/model/acl.ts';
 import {
-  findParentAclRisks,
+  findAclRisksForMissingParents,
   inheritAcl,
-  restoreParentAcls,
+  chooseAclsForRecreatedParents,
   type InheritedAcl,
 } from '../../../../src/core/model/inherited-acl.ts';
 
@@ -38,14 +38,18 @@ describe('inheritAcl', () => {
   });
 });
 
-describe('restoreParentAcls', () => {
+describe('chooseAclsForRecreatedParents', () => {
   it('restores a stricter ACL, and inherits in place of an unknown, wider or masked one', () => {
     const previous = [
       { path: '/a', acl: parse('digest:al:x:cr') },
       { path: '/a/b', acl: parse('digest:bob:HASH:cr') },
       { path: '/a/b/c', acl: parse('world:anyone:cr') },
     ];
-    const parents = restoreParentAcls(['/a', '/a/b', '/a/b/c', '/a/b/c/d'], parse('world:anyone:cdrwa'), previous);
+    const parents = chooseAclsForRecreatedParents(
+      ['/a', '/a/b', '/a/b/c', '/a/b/c/d'],
+      parse('world:anyone:cdrwa'),
+      previous,
+    );
     expect(parents.map(({ acl }) => acl.map(formatAcl).join())).toEqual([
       'world:anyone:cdrwa',
       'digest:bob:HASH:cr',
@@ -55,11 +59,11 @@ describe('restoreParentAcls', () => {
   });
 });
 
-describe('findParentAclRisks', () => {
+describe('findAclRisksForMissingParents', () => {
   function findRisks(ancestor: string) {
     const inherited = inheritAcl(parse(ancestor), [BOB]);
     const parentAcl = inherited.kind === 'known' ? inherited.acl : inherited.fallback;
-    return findParentAclRisks(parse(ancestor), parentAcl ?? [], [BOB]);
+    return findAclRisksForMissingParents(parse(ancestor), parentAcl ?? [], [BOB]);
   }
   const none = { droppedUsers: [], lacksAdmin: false, lacksDelete: false };
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseLabScriptLeniently } from '../../../../src/features/lab/core/script/parse.ts';
 import { tokenizeCommands, type CommandToken } from '../../../../src/core/model/command-tokenizer.ts';
-import { tokenToLocalFileName } from '../../../../src/core/model/windows-file-tokens.ts';
+import { getLocalFileNameFromToken } from '../../../../src/core/model/windows-file-tokens.ts';
 
 const { raw } = String;
 const firstToken = (text: string): CommandToken => tokenizeCommands(text).commands[0]?.[0] as CommandToken;
@@ -20,7 +20,7 @@ test.each([
   [raw`D:\my\ files\it\'s`, raw`D:\my files\it's`, raw`D:\my files\it's`],
 ])('the file name %s is %s on Windows, and %s elsewhere', (typed, onWindows, elsewhere) => {
   const token = firstToken(typed);
-  expect([tokenToLocalFileName(token, 'win32'), tokenToLocalFileName(token, 'linux'), token.text]).toEqual([
+  expect([getLocalFileNameFromToken(token, 'win32'), getLocalFileNameFromToken(token, 'linux'), token.text]).toEqual([
     onWindows,
     elsewhere,
     elsewhere,

@@ -4,8 +4,8 @@ import {
   formatSequenceSuffix,
   isInSubtree,
   joinPath,
-  nodeName,
-  parentPath,
+  getZnodeName,
+  getParentPath,
   listPathsFromRoot,
   describeInvalidPath,
   splitSequenceSuffix,
@@ -61,8 +61,8 @@ describe('path validation (PathUtils)', () => {
 });
 
 test('the path helpers return parents, names, joined paths, ancestors and subtree membership', () => {
-  expect([parentPath('/a/b'), parentPath('/a'), parentPath('/')]).toEqual(['/a', '/', null]);
-  expect([nodeName('/a/b'), nodeName('/a'), nodeName('/')]).toEqual(['b', 'a', '']);
+  expect([getParentPath('/a/b'), getParentPath('/a'), getParentPath('/')]).toEqual(['/a', '/', null]);
+  expect([getZnodeName('/a/b'), getZnodeName('/a'), getZnodeName('/')]).toEqual(['b', 'a', '']);
   expect([joinPath('/', 'a'), joinPath('/a', 'b')]).toEqual(['/a', '/a/b']);
   expect(listPathsFromRoot('/')).toEqual(['/']);
   expect(listPathsFromRoot('/a/b/c')).toEqual(['/', '/a', '/a/b', '/a/b/c']);

@@ -4,7 +4,12 @@
  */
 
 import { expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom, toShuffled, type Random } from '../../../../src/core/base/random.ts';
+import {
+  randomIntBelow,
+  createSeededRandom,
+  createShuffledCopy,
+  type Random,
+} from '../../../../src/core/base/random.ts';
 import { formatSequenceSuffix } from '../../../../src/core/model/znode-path.ts';
 import type { RecipeChildNode } from '../../../../src/core/recipes/types.ts';
 import { recognizeRecipe } from '../../../../src/core/recipes/recognize.ts';
@@ -55,7 +60,7 @@ test.each([
   for (let round = 0; round < 3_000; round++) {
     const library = LIBRARIES[randomIntBelow(random, LIBRARIES.length)] as Library;
     const nodes = generateQueue(random, library, hasStats);
-    const recipe = recognizeRecipe({ path: '/x', children: toShuffled(random, nodes) });
+    const recipe = recognizeRecipe({ path: '/x', children: createShuffledCopy(random, nodes) });
     // All client libraries follow the same rule. A writer holds the lock only if it is first in the queue. A reader
     // holds it only if no writer is ahead.
     const holds = nodes.map(({ reads }, index) =>

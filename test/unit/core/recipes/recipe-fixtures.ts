@@ -38,4 +38,4 @@ const PROTECTED_PREFIX = '_c_0a1b2c3d-0000-4000-8000-00000000000';
 export const toProtectedName = (id: number, name: string): string => `${PROTECTED_PREFIX}${id}-${name}`;
 
 /** Returns 32 hexadecimal digits, like the prefix that kazoo puts before a name. */
-export const createKazooPrefix = (id: number): string => id.toString(16).padStart(2, '0').repeat(16);
+export const createKazooNodeNamePrefix = (id: number): string => id.toString(16).padStart(2, '0').repeat(16);

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { RecipeParentNode, RecipeChildNode } from '../../../../src/core/recipes/types.ts';
 import { recognizeRecipe } from '../../../../src/core/recipes/recognize.ts';
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
-import { toProtectedName, createKazooPrefix, createRecipeNode, createStat } from './recipe-fixtures.ts';
+import { toProtectedName, createKazooNodeNamePrefix, createRecipeNode, createStat } from './recipe-fixtures.ts';
 
 /** Returns a short summary of the recipe that is recognized at `path`, or null if there is none. */
 function summarize(
@@ -46,13 +46,13 @@ describe('recipes with a wait queue', () => {
 
   test("a kazoo lock and a kazoo election are distinguished only by the parent's name", () => {
     const children = [
-      createRecipeNode(`${createKazooPrefix(9)}__lock__0000000003`),
-      createRecipeNode(`${createKazooPrefix(1)}__lock__0000000004`),
+      createRecipeNode(`${createKazooNodeNamePrefix(9)}__lock__0000000003`),
+      createRecipeNode(`${createKazooNodeNamePrefix(1)}__lock__0000000004`),
     ];
     expect(summarize('/locks/a', children)).toMatchObject({
       kind: 'lock',
       madeBy: 'kazoo Lock',
-      holders: [`/${createKazooPrefix(9)}__lock__0000000003`],
+      holders: [`/${createKazooNodeNamePrefix(9)}__lock__0000000003`],
     });
     expect(summarize('/election/scheduler', children)).toMatchObject({ kind: 'election' });
   });
@@ -111,7 +111,7 @@ describe('recipes with a wait queue', () => {
       path: '/locks/a',
       children: [
         createRecipeNode(toProtectedName(1, 'lock-0000000001')),
-        createRecipeNode(`${createKazooPrefix(1)}__lock__0000000002`),
+        createRecipeNode(`${createKazooNodeNamePrefix(1)}__lock__0000000002`),
         createRecipeNode(toProtectedName(1, 'lock-0000000003')),
       ],
     });
@@ -160,13 +160,16 @@ describe('semaphores', () => {
   });
 
   test('a kazoo semaphore stores its limit as the value', () => {
-    const children = [createRecipeNode(createKazooPrefix(2), 5n), createRecipeNode(createKazooPrefix(1), 6n)];
-    const beside = { '-__lock__': [createRecipeNode(`${createKazooPrefix(3)}__lock__0000000004`, 7n)] };
+    const children = [
+      createRecipeNode(createKazooNodeNamePrefix(2), 5n),
+      createRecipeNode(createKazooNodeNamePrefix(1), 6n),
+    ];
+    const beside = { '-__lock__': [createRecipeNode(`${createKazooNodeNamePrefix(3)}__lock__0000000004`, 7n)] };
     expect(recognizeRecipe({ path: '/slots', value: encodeUtf8('2'), children, beside })).toMatchObject({
       kind: 'semaphore',
       limit: 2,
       holders: [{}, {}],
-      waiting: [{ node: `-__lock__/${createKazooPrefix(3)}__lock__0000000004` }],
+      waiting: [{ node: `-__lock__/${createKazooNodeNamePrefix(3)}__lock__0000000004` }],
     });
     expect(recognizeRecipe({ path: '/slots', value: encodeUtf8('hello'), children, beside })).toMatchObject({
       kind: 'group',
@@ -208,14 +211,16 @@ test('a queue is recognized while it contains the receipt znode of a put', () =>
 });
 
 test('barriers, parties and groups are recognized', () => {
-  expect(summarize('/b', [createRecipeNode('ready', 0n), createRecipeNode(createKazooPrefix(1), 5n)])).toMatchObject({
+  expect(
+    summarize('/b', [createRecipeNode('ready', 0n), createRecipeNode(createKazooNodeNamePrefix(1), 5n)]),
+  ).toMatchObject({
     kind: 'barrier',
-    holders: [`/${createKazooPrefix(1)}`],
+    holders: [`/${createKazooNodeNamePrefix(1)}`],
   });
   expect(
     summarize('/p', [
-      createRecipeNode(`${createKazooPrefix(1)}__party__`),
-      createRecipeNode(`${createKazooPrefix(2)}__party__`),
+      createRecipeNode(`${createKazooNodeNamePrefix(1)}__party__`),
+      createRecipeNode(`${createKazooNodeNamePrefix(2)}__party__`),
     ]),
   ).toMatchObject({
     kind: 'group',

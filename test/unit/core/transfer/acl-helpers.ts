@@ -3,7 +3,7 @@
 import { formatAcl, parseAcl, type Acl, type Id } from '../../../../src/core/model/acl.ts';
 import type { SubtreeRef, JobSpec } from '../../../../src/core/transfer/api.ts';
 import type { JobSessionProvider } from '../../../../src/core/transfer/endpoint.ts';
-import { FakeTransferEnsemble, createLiveSubtreeRef, createSeededRandom } from './engine-helpers.ts';
+import { FakeTransferEnsemble, createLiveEnsembleSubtreeRef, createSeededRandom } from './engine-helpers.ts';
 
 export const ALICE_IDENTITY: Id = { scheme: 'digest', id: 'alice:hash' };
 export const SUPER_USER_IDENTITY: Id = { scheme: 'super', id: '' };
@@ -38,7 +38,7 @@ export function createWriteJobSpec(
   return {
     kind: 'write',
     from,
-    to: createLiveSubtreeRef(to, path),
+    to: createLiveEnsembleSubtreeRef(to, path),
     policy: 'stop',
     removeExtra: false,
     only: null,
@@ -54,7 +54,7 @@ export function createCopyJobSpec(
   path = '/a',
 ): WriteJobSpec {
   return createWriteJobSpec(
-    createLiveSubtreeRef(from.source({ ids: [SUPER_USER_IDENTITY] }), '/a'),
+    createLiveEnsembleSubtreeRef(from.source({ ids: [SUPER_USER_IDENTITY] }), '/a'),
     to,
     path,
     overrides,

@@ -17,18 +17,18 @@ import {
   createWriteJobSpec,
 } from './acl-helpers.ts';
 import {
-  createFileSubtreeRef,
+  createExportFileSubtreeRef,
   listJobOutcomesForPath,
-  createLiveSubtreeRef,
+  createLiveEnsembleSubtreeRef,
   MemoryExportFile,
-  runJob,
-  startJob,
+  runTransferJob,
+  startTransferJob,
 } from './engine-helpers.ts';
 
 const PRIVATE = 'digest:alice:hash:cdrwa';
 const LOCAL = 'ip:127.0.0.0/8:cdrwa';
 const OLD_SERVER = { server: { product: 'zookeeper', version: '3.6.4' } } as const;
-const fileSideOf = (text: string) => createFileSubtreeRef(new MemoryExportFile(encodeUtf8(text)));
+const fileSideOf = (text: string) => createExportFileSubtreeRef(new MemoryExportFile(encodeUtf8(text)));
 
 describe('temporary ACLs', () => {
   test.each([
@@ -45,7 +45,7 @@ describe('temporary ACLs', () => {
     const target = createEnsembleWithAcls();
     const seen: string[] = [];
     target.after = (operation) => void (operation === 'create' && seen.push(formatZnodeAcl(target, '/a')));
-    await runJob(
+    await runTransferJob(
       createCopyJobSpec(createEnsembleWithAcls({ '/a': `v ${finalAcl}`, '/a/b': 'v' }), target.source(session)),
     );
     expect(seen).toEqual([initial, initial]);
@@ -55,7 +55,7 @@ describe('temporary ACLs', () => {
   test('a session without any known identity is refused', async () => {
     const target = createEnsembleWithAcls();
     const source = createEnsembleWithAcls({ '/a': 'v world:anyone:r', '/a/b': 'v' });
-    const { items } = await runJob(createCopyJobSpec(source, target.source(OLD_SERVER)));
+    const { items } = await runTransferJob(createCopyJobSpec(source, target.source(OLD_SERVER)));
     expect(listJobOutcomesForPath(items, '')).toEqual(['fail needsLogin']);
     expect(target.nodes.has('/a')).toBe(false);
   });
@@ -69,7 +69,7 @@ describe('temporary ACLs', () => {
     ])('repairs %s with a leftover %s and the data %s', async (finalAcl, leftover, data) => {
       const target = createEnsembleWithAcls({ '/a': `${data} ${finalAcl},${leftover}` });
       const source = createEnsembleWithAcls({ '/earlier': 'v', '/a': `v ${finalAcl}`, '/a/b': 'v' });
-      const { items } = await runJob(createCopyJobSpec(source, target.source(), { policy }));
+      const { items } = await runTransferJob(createCopyJobSpec(source, target.source(), { policy }));
       expect(formatZnodeAcl(target, '/a')).toBe(finalAcl);
       expect(readZnodeText(target, '/a')).toBe(data);
       expect(listJobOutcomesForPath(items, '')).toContain('change aclRepaired');
@@ -80,7 +80,7 @@ describe('temporary ACLs', () => {
   test('an entry that a user added later is not treated as a leftover', async () => {
     const target = createEnsembleWithAcls({ '/a': 'v' });
     target.setAcl('/a', parseAclEntries(LOCAL, 'world:anyone:ca'));
-    const { items } = await runJob(
+    const { items } = await runTransferJob(
       createCopyJobSpec(createEnsembleWithAcls({ '/a': `v ${LOCAL}` }), target.source(), { policy: 'skip' }),
     );
     expect(listJobOutcomesForPath(items, '')).toEqual(['leave exists']);
@@ -91,7 +91,7 @@ describe('temporary ACLs', () => {
     for (let i = 0; i < 300; i++) source.put(`/a/n${i}`);
     source.put('/a/z');
     const target = createEnsembleWithAcls();
-    const { job } = startJob(createCopyJobSpec(source, target.source()), {}, { patienceMs: 20 });
+    const { job } = startTransferJob(createCopyJobSpec(source, target.source()), {}, { patienceMs: 20 });
     target.after = (_operation, path) => {
       if (path === '/a/n1' && cause === 'cancel') job.cancel();
       if (path === '/a/n1' && cause === 'outage') for (const session of target.sessions) disconnect(session);
@@ -116,14 +116,14 @@ describe('inherited ACLs', () => {
     ['a zk_shell file without ACLs', '{"/x/y":{"content":""}}', ['/p/a', '/p/a/x', '/p/a/x/y']],
   ])('znodes and parents from %s inherit from the nearest ancestor', async (_title, text, paths) => {
     const target = createEnsembleWithAcls({ '/p': `v ${PRIVATE}` });
-    await runJob(createWriteJobSpec(fileSideOf(text), target.source({ ids: [ALICE_IDENTITY] }), '/p/a'));
+    await runTransferJob(createWriteJobSpec(fileSideOf(text), target.source({ ids: [ALICE_IDENTITY] }), '/p/a'));
     expect(paths.map((path) => formatZnodeAcl(target, path))).toEqual(paths.map(() => PRIVATE));
   });
 
   test('a copy without ACLs inherits from each existing parent', async () => {
     const source = createEnsembleWithAcls({ '/a': 'v', '/a/x': 'v', '/a/x/new': 'v', '/a/y': 'v' });
     const target = createEnsembleWithAcls({ '/a': `v ${LOCAL}`, '/a/x': `v ${PRIVATE}` });
-    await runJob(createCopyJobSpec(source, target.source({ ids: [ALICE_IDENTITY] })), { acl: false });
+    await runTransferJob(createCopyJobSpec(source, target.source({ ids: [ALICE_IDENTITY] })), { acl: false });
     expect([formatZnodeAcl(target, '/a/x/new'), formatZnodeAcl(target, '/a/y')]).toEqual([PRIVATE, LOCAL]);
   });
 
@@ -135,7 +135,7 @@ describe('inherited ACLs', () => {
       {},
       '/p/a',
     );
-    await runJob(work, { acl: false, openAcl: true });
+    await runTransferJob(work, { acl: false, openAcl: true });
     expect([formatZnodeAcl(target, '/p/a'), formatZnodeAcl(target, '/p/a/x')]).toEqual([
       'world:anyone:cdrwa',
       'world:anyone:cdrwa',
@@ -149,7 +149,7 @@ describe('inherited ACLs', () => {
       { path: '', below: false, ifMissing: true },
       { path: 'b', below: true },
     ];
-    await runJob(createCopyJobSpec(source, target.source(), { only }, '/p/a'));
+    await runTransferJob(createCopyJobSpec(source, target.source(), { only }, '/p/a'));
     expect([formatZnodeAcl(target, '/p/a'), formatZnodeAcl(target, '/p/a/b')]).toEqual([
       'ip:127.0.0.0/8:cdr',
       'world:anyone:cdrwa',
@@ -158,7 +158,7 @@ describe('inherited ACLs', () => {
 
   test.each([`${PRIVATE},world:anyone:cr`, 'world:anyone:c'])('nothing inherits from a hidden %s', async (parent) => {
     const target = createEnsembleWithAcls({ '/p': `v ${parent}` });
-    const { items } = await runJob(
+    const { items } = await runTransferJob(
       createCopyJobSpec(createEnsembleWithAcls({ '/a': 'v' }), target.source(), {}, '/p/a'),
       {
         acl: false,
@@ -169,7 +169,7 @@ describe('inherited ACLs', () => {
 
   test('a file without ACLs does not open a znode that it overwrites', async () => {
     const target = createEnsembleWithAcls({ '/a': 'v', '/a/x': `old ${LOCAL}` });
-    await runJob(
+    await runTransferJob(
       createWriteJobSpec(fileSideOf('{"/x":{"content":"bmV3"}}'), target.source(), '/a', { policy: 'overwrite' }),
     );
     expect([readZnodeText(target, '/a/x'), formatZnodeAcl(target, '/a/x')]).toEqual(['new', LOCAL]);
@@ -178,7 +178,7 @@ describe('inherited ACLs', () => {
   test('a masked digest in a third-party file is not written', async () => {
     const target = createEnsembleWithAcls();
     const text = '{"/":{"content":"","acls":[{"perms":31,"id":{"scheme":"digest","id":"bob:x"}}]}}';
-    const { items } = await runJob(createWriteJobSpec(fileSideOf(text), target.source(), '/a'));
+    const { items } = await runTransferJob(createWriteJobSpec(fileSideOf(text), target.source(), '/a'));
     expect(listJobOutcomesForPath(items, '')).toEqual(['fail aclMasked']);
   });
 });
@@ -197,7 +197,7 @@ describe('overwriting with a narrower ACL', () => {
           exposed ||= isPublic && readZnodeText(target, '/a') === 'secret';
         };
         const work = createCopyJobSpec(source, target.source({ ids: [ALICE_IDENTITY] }), { policy: 'overwrite' });
-        const { end, images } = await runJob(work);
+        const { end, images } = await runTransferJob(work);
         expect([exposed, readZnodeText(target, '/a'), formatZnodeAcl(target, '/a')]).toEqual([
           false,
           'secret',
@@ -214,14 +214,14 @@ describe('overwriting with a narrower ACL', () => {
     async (oldAcl) => {
       const source = createEnsembleWithAcls({ '/a': `secret ${PRIVATE}` });
       const target = createEnsembleWithAcls({ '/a': `old ${oldAcl}` });
-      const from = createLiveSubtreeRef(source.source({ ids: [SUPER_USER_IDENTITY] }), '/a');
+      const from = createLiveEnsembleSubtreeRef(source.source({ ids: [SUPER_USER_IDENTITY] }), '/a');
       const work: JobSpec = {
         kind: 'move',
         from,
-        to: createLiveSubtreeRef(target.source({ ids: [ALICE_IDENTITY] }), '/a'),
+        to: createLiveEnsembleSubtreeRef(target.source({ ids: [ALICE_IDENTITY] }), '/a'),
         policy: 'overwrite',
       };
-      const { items } = await runJob(work);
+      const { items } = await runTransferJob(work);
       expect(listJobOutcomesForPath(items, '')).toEqual(['fail wouldExpose']);
       expect([readZnodeText(source, '/a'), readZnodeText(target, '/a')]).toEqual(['secret', 'old']);
     },
@@ -232,7 +232,7 @@ describe.each([true, false])('warnings with dryRun %s', (dryRun) => {
   test('name the znodes that lock the session out or become more accessible', async () => {
     const source = createEnsembleWithAcls({ '/a': 'v', '/a/local': `v ${LOCAL}`, '/a/private': `v ${PRIVATE}` });
     const target = createEnsembleWithAcls({ '/a': `v ${LOCAL}` });
-    const { end, items } = await runJob(createCopyJobSpec(source, target.source(), { policy: 'overwrite' }), {
+    const { end, items } = await runTransferJob(createCopyJobSpec(source, target.source(), { policy: 'overwrite' }), {
       dryRun,
     });
     expect(end.warnings).toEqual([
@@ -247,15 +247,21 @@ describe.each([true, false])('warnings with dryRun %s', (dryRun) => {
       createEnsembleWithAcls({ '/a': `v ${LOCAL}` }),
       createEnsembleWithAcls().source(OLD_SERVER),
     );
-    expect((await runJob(work, { dryRun })).end.warnings).toMatchObject([{ kind: 'possibleLockout' }]);
+    expect((await runTransferJob(work, { dryRun })).end.warnings).toMatchObject([{ kind: 'possibleLockout' }]);
   });
 });
 
 test('setAcl skips a znode whose ACL was not approved', async () => {
   const ensemble = createEnsembleWithAcls({ '/a': `v ${LOCAL},world:anyone:r`, '/a/b': 'v' });
   const onlyIfAcl = [parseAclEntries('world:anyone:r', LOCAL)];
-  const at = createLiveSubtreeRef(ensemble.source(), '/a');
-  const { items } = await runJob({ kind: 'setAcl', at, acl: parseAclEntries(LOCAL), mode: 'replace', onlyIfAcl });
+  const at = createLiveEnsembleSubtreeRef(ensemble.source(), '/a');
+  const { items } = await runTransferJob({
+    kind: 'setAcl',
+    at,
+    acl: parseAclEntries(LOCAL),
+    mode: 'replace',
+    onlyIfAcl,
+  });
   expect([...listJobOutcomesForPath(items, ''), ...listJobOutcomesForPath(items, 'b')]).toEqual([
     'change',
     'leave aclChanged',

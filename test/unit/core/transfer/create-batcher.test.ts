@@ -5,17 +5,17 @@
 
 import { expect, test } from 'vitest';
 import { OPEN_ACL, Perms, type Acl } from '../../../../src/core/model/acl.ts';
-import { MAX_REQUEST_WINDOW } from '../../../../src/core/transfer/concurrency-limiter.ts';
-import { SINGLE_CREATES_BEFORE_BATCHING } from '../../../../src/core/transfer/write/create-batcher.ts';
+import { MAX_CONCURRENT_REQUEST_LIMIT } from '../../../../src/core/transfer/concurrency-limiter.ts';
+import { SUCCESSFUL_CREATES_BEFORE_BATCHING } from '../../../../src/core/transfer/write/create-batcher.ts';
 import {
   FakeTransferEnsemble,
   listJobOutcomesForPath,
-  createLiveSubtreeRef,
-  runJob,
+  createLiveEnsembleSubtreeRef,
+  runTransferJob,
   createSeededRandom,
 } from './engine-helpers.ts';
 
-const LEAVES = SINGLE_CREATES_BEFORE_BATCHING + 800;
+const LEAVES = SUCCESSFUL_CREATES_BEFORE_BATCHING + 800;
 const READ_ONLY: readonly Acl[] = [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }];
 
 /** Creates a source with parents of 100 leaves each below /a, and an empty target ensemble. */
@@ -29,10 +29,10 @@ function setUp({ seed = 1, folderAcl = OPEN_ACL } = {}) {
     from.put(`${folder}/${n}`, n % 7 === 0 ? null : `value ${n}`, n % 5 === 0 ? READ_ONLY : OPEN_ACL);
   }
   const copy = () =>
-    runJob({
+    runTransferJob({
       kind: 'write',
-      from: createLiveSubtreeRef(from.source(), '/a'),
-      to: createLiveSubtreeRef(to.source(), '/a'),
+      from: createLiveEnsembleSubtreeRef(from.source(), '/a'),
+      to: createLiveEnsembleSubtreeRef(to.source(), '/a'),
       policy: 'skip',
       removeExtra: false,
       only: null,
@@ -44,7 +44,7 @@ test('after the first creates, leaves are batched and arrive with their data and
   const { from, to, copy } = setUp();
   await copy();
   expect(to.dump('/a')).toEqual(from.dump('/a'));
-  expect(to.requests.get('create')! + to.requests.get('multi')!).toBeLessThan(SINGLE_CREATES_BEFORE_BATCHING + 250);
+  expect(to.requests.get('create')! + to.requests.get('multi')!).toBeLessThan(SUCCESSFUL_CREATES_BEFORE_BATCHING + 250);
 });
 
 test('a znode that another client creates meanwhile is kept, and the rest of its batch is created within the concurrency limit', async () => {
@@ -60,7 +60,7 @@ test('a znode that another client creates meanwhile is kept, and the rest of its
   expect(listJobOutcomesForPath(items, contestedPath.slice('/a/'.length))).toEqual(['leave exists']);
   from.put(contestedPath, 'theirs');
   expect(to.dump('/a')).toEqual(from.dump('/a'));
-  expect(maxInFlight).toBeLessThanOrEqual(MAX_REQUEST_WINDOW);
+  expect(maxInFlight).toBeLessThanOrEqual(MAX_CONCURRENT_REQUEST_LIMIT);
 });
 
 test.each([

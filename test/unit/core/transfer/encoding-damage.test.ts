@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
-import { nodeTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
-import { EDITED_EXPORT_MESSAGE_KEY } from '../../../../src/core/transfer/format/layout.ts';
+import { nodeJsTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
+import { EXPORT_WAS_EDITED_MESSAGE_KEY } from '../../../../src/core/transfer/format/layout.ts';
 import { validateExportFile } from '../../../../src/core/transfer/format/open.ts';
-import { buildExportText, createMemoryExportInput, createNodeRecord } from './memory-export.ts';
+import { buildExportText, createInMemoryExportInput, createNodeRecord } from './memory-export.ts';
 
 const exportWith = (value: string): string =>
   buildExportText([createNodeRecord(''), createNodeRecord('a', { data: encodeUtf8(value) })]).text;
 const check = (file: string | Uint8Array, edited = false): Promise<unknown> =>
   validateExportFile(
-    { ...createMemoryExportInput(typeof file === 'string' ? encodeUtf8(file) : file), edited },
+    { ...createInMemoryExportInput(typeof file === 'string' ? encodeUtf8(file) : file), edited },
     tools,
     () => undefined,
   );
@@ -48,7 +48,7 @@ test.each(['配置中心', '联通', 'café', 'тест', 'jdbc:mysql://db/a?ssl
   'a deliberate edit beside %s is still reported as an edit, and can be accepted',
   async (value) => {
     const file = exportWith(`${value} 10`).replace(`${value} 10`, `${value} 9`);
-    await expect(check(file)).rejects.toMatchObject(failsWith(EDITED_EXPORT_MESSAGE_KEY));
+    await expect(check(file)).rejects.toMatchObject(failsWith(EXPORT_WAS_EDITED_MESSAGE_KEY));
     await expect(check(file, true)).resolves.toMatchObject({ nodes: 2 });
   },
 );

@@ -8,15 +8,15 @@ import { JobController } from '../../../../src/core/transfer/control.ts';
 import { JobProgressMeter } from '../../../../src/core/transfer/meter.ts';
 import { createFakeClock, flushAsyncWork } from '../../app/service/fake-clock.ts';
 import {
-  dumpCopyableNodes,
+  dumpNonEphemeralZnodes,
   FakeTransferEnsemble,
-  createRandomEnsemble,
-  createLiveSubtreeRef,
+  createFakeEnsembleWithRandomTree,
+  createLiveEnsembleSubtreeRef,
   MemoryExportFile,
   MemoryAppendLog,
-  runJob,
+  runTransferJob,
   createSeededRandom,
-  startJob,
+  startTransferJob,
 } from './engine-helpers.ts';
 
 const ALICE = { scheme: 'digest', id: 'alice:hash' };
@@ -98,8 +98,8 @@ describe('a running job', () => {
   test('finishes its requests in flight and starts no more when it is paused', async () => {
     const ensemble = createOpenTree(3_000);
     const states: string[] = [];
-    const { job } = startJob(
-      { kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/src') },
+    const { job } = startTransferJob(
+      { kind: 'delete', at: createLiveEnsembleSubtreeRef(ensemble.source(), '/src') },
       {},
       { onProgress: ({ state }) => states.push(state) },
     );
@@ -122,8 +122,8 @@ describe('a running job', () => {
   test('reports exact counts when it is cancelled, and can resume from its log', async () => {
     const ensemble = createOpenTree(3_000);
     const log = new MemoryAppendLog();
-    const work = { kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/src') } as const;
-    const { job } = startJob(work, {}, { log });
+    const work = { kind: 'delete', at: createLiveEnsembleSubtreeRef(ensemble.source(), '/src') } as const;
+    const { job } = startTransferJob(work, {}, { log });
     const running = job.run();
     await waitUntil(() => ensemble.nodes.size < 2_000);
     job.cancel();
@@ -132,7 +132,7 @@ describe('a running job', () => {
     const remaining = ensemble.nodes.size;
     expect(remaining).toBeGreaterThan(10);
     expect(end.progress.counts.remove).toBe(3_004 - remaining);
-    const resumed = await runJob(work, {}, { log: new MemoryAppendLog(log.lines) });
+    const resumed = await runTransferJob(work, {}, { log: new MemoryAppendLog(log.lines) });
     expect(resumed.end.state).toBe('done');
     expect(ensemble.nodes.has('/src')).toBe(false);
   });
@@ -140,8 +140,8 @@ describe('a running job', () => {
   test('emits progress, and the last update matches its result', async () => {
     const ensemble = createOpenTree(500);
     const updates: JobProgress[] = [];
-    const { end } = await runJob(
-      { kind: 'export', from: createLiveSubtreeRef(ensemble.source(), '/src'), to: new MemoryExportFile() },
+    const { end } = await runTransferJob(
+      { kind: 'export', from: createLiveEnsembleSubtreeRef(ensemble.source(), '/src'), to: new MemoryExportFile() },
       {},
       { onProgress: (progress) => updates.push(progress) },
     );
@@ -162,45 +162,45 @@ describe('a running job', () => {
   });
 
   test('works when the source and the target share one session', async () => {
-    const ensemble = createRandomEnsemble(31, 900);
+    const ensemble = createFakeEnsembleWithRandomTree(31, 900);
     const shared = connectAsAlice(ensemble);
-    const { end } = await runJob({
+    const { end } = await runTransferJob({
       kind: 'write',
-      from: createLiveSubtreeRef(shared, '/src'),
-      to: createLiveSubtreeRef(shared, '/dst'),
+      from: createLiveEnsembleSubtreeRef(shared, '/src'),
+      to: createLiveEnsembleSubtreeRef(shared, '/dst'),
       policy: 'stop',
       removeExtra: false,
       only: null,
     });
     expect(end.state).toBe('done');
-    expect(ensemble.dump('/dst')).toEqual(dumpCopyableNodes(ensemble, '/src'));
+    expect(ensemble.dump('/dst')).toEqual(dumpNonEphemeralZnodes(ensemble, '/src'));
     expect(ensemble.sessions.size).toBe(0);
   });
 
   test('reads znodes one by one from a server without multiRead', async () => {
-    const ensemble = createRandomEnsemble(32, 500);
+    const ensemble = createFakeEnsembleWithRandomTree(32, 500);
     const source = ensemble.source({ ids: [ALICE], server: { product: 'zookeeper', version: '3.5.10' } });
-    const { end } = await runJob({
+    const { end } = await runTransferJob({
       kind: 'write',
-      from: createLiveSubtreeRef(source, '/src'),
-      to: createLiveSubtreeRef(source, '/dst'),
+      from: createLiveEnsembleSubtreeRef(source, '/src'),
+      to: createLiveEnsembleSubtreeRef(source, '/dst'),
       policy: 'stop',
       removeExtra: false,
       only: null,
     });
     expect(end.state).toBe('done');
-    expect(ensemble.dump('/dst')).toEqual(dumpCopyableNodes(ensemble, '/src'));
+    expect(ensemble.dump('/dst')).toEqual(dumpNonEphemeralZnodes(ensemble, '/src'));
     expect(ensemble.requests.get('multiRead')).toBeUndefined();
   });
 });
 
 describe('a job that ends early', () => {
   test('stops when the disk is full, and resumes when there is space', async () => {
-    const ensemble = createRandomEnsemble(33, 2_000);
+    const ensemble = createFakeEnsembleWithRandomTree(33, 2_000);
     const work = (to: MemoryExportFile) =>
-      ({ kind: 'export', from: createLiveSubtreeRef(connectAsAlice(ensemble), '/src'), to }) as const;
+      ({ kind: 'export', from: createLiveEnsembleSubtreeRef(connectAsAlice(ensemble), '/src'), to }) as const;
     const complete = new MemoryExportFile();
-    await runJob(work(complete));
+    await runTransferJob(work(complete));
     class SmallDisk extends MemoryExportFile {
       override write(lines: Uint8Array): Promise<void> {
         if (this.bytes.length > 40_000)
@@ -210,26 +210,26 @@ describe('a job that ends early', () => {
     }
     const small = new SmallDisk();
     const log = new MemoryAppendLog();
-    const { end } = await runJob(work(small), {}, { log });
+    const { end } = await runTransferJob(work(small), {}, { log });
     expect(end).toMatchObject({ state: 'stopped', resumable: true, failure: { code: 'FileFailed' } });
     expect(small.finished).toBe(false);
     const resumedFile = new MemoryExportFile(small.bytes);
-    const resumed = await runJob(work(resumedFile), {}, { log: new MemoryAppendLog(log.lines) });
+    const resumed = await runTransferJob(work(resumedFile), {}, { log: new MemoryAppendLog(log.lines) });
     expect(resumed.end.state).toBe('done');
     const nodes = (file: MemoryExportFile): string[] => new TextDecoder().decode(file.bytes).split('\n').slice(1, -2);
     expect(nodes(resumedFile)).toEqual(nodes(complete));
   });
 
   test('stops if its log cannot be written', async () => {
-    const ensemble = createRandomEnsemble(34, 1_000);
+    const ensemble = createFakeEnsembleWithRandomTree(34, 1_000);
     class FullLog extends MemoryAppendLog {
       override append(lines: readonly string[]): Promise<void> {
         if (this.appends >= 2) return Promise.reject(new UsageError('FileFailed', 'no space left on the device'));
         return super.append(lines);
       }
     }
-    const { end } = await runJob(
-      { kind: 'delete', at: createLiveSubtreeRef(connectAsAlice(ensemble), '/src') },
+    const { end } = await runTransferJob(
+      { kind: 'delete', at: createLiveEnsembleSubtreeRef(connectAsAlice(ensemble), '/src') },
       {},
       { log: new FullLog() },
     );
@@ -237,11 +237,11 @@ describe('a job that ends early', () => {
   });
 
   test('changes nothing if before-images cannot be stored', async () => {
-    const ensemble = createRandomEnsemble(35, 200);
+    const ensemble = createFakeEnsembleWithRandomTree(35, 200);
     const before = ensemble.dump('/');
     const save = (): Promise<void> => Promise.reject(new UsageError('FileFailed', 'no space left on the device'));
-    const { end } = await runJob(
-      { kind: 'delete', at: createLiveSubtreeRef(connectAsAlice(ensemble), '/src') },
+    const { end } = await runTransferJob(
+      { kind: 'delete', at: createLiveEnsembleSubtreeRef(connectAsAlice(ensemble), '/src') },
       {},
       { before: { save } },
     );
@@ -250,7 +250,7 @@ describe('a job that ends early', () => {
   });
 
   test("always stores a znode's before-image before it changes or deletes the znode", async () => {
-    const ensemble = createRandomEnsemble(36, 300);
+    const ensemble = createFakeEnsembleWithRandomTree(36, 300);
     for (const path of ensemble.dump('/src').keys()) {
       const copy = path === '' ? '/dst' : `/dst/${path}`;
       if (ensemble.nodes.get(`/src/${path}`)?.owner === 0n || path === '') ensemble.put(copy, 'older');
@@ -270,20 +270,20 @@ describe('a job that ends early', () => {
     };
     const work = {
       kind: 'write',
-      from: createLiveSubtreeRef(connectAsAlice(ensemble), '/src'),
-      to: createLiveSubtreeRef(connectAsAlice(ensemble), '/dst'),
+      from: createLiveEnsembleSubtreeRef(connectAsAlice(ensemble), '/src'),
+      to: createLiveEnsembleSubtreeRef(connectAsAlice(ensemble), '/dst'),
       policy: 'overwrite',
       removeExtra: true,
       only: null,
     } as const;
-    const { end } = await runJob(work, {}, { before });
+    const { end } = await runTransferJob(work, {}, { before });
     expect(end.progress.counts.change).toBeGreaterThan(100);
     expect(end.progress.counts.remove).toBeGreaterThan(0);
     expect(late).toEqual([]);
   });
 
   test('stops when the credentials are rejected midway, and resumes with valid ones', async () => {
-    const ensemble = createRandomEnsemble(37, 1_500);
+    const ensemble = createFakeEnsembleWithRandomTree(37, 1_500);
     let refuses = false;
     const source = connectAsAlice(ensemble);
     const failing = {
@@ -297,30 +297,30 @@ describe('a job that ends early', () => {
     };
     const work = {
       kind: 'write',
-      from: createLiveSubtreeRef(failing, '/src'),
-      to: createLiveSubtreeRef(failing, '/dst'),
+      from: createLiveEnsembleSubtreeRef(failing, '/src'),
+      to: createLiveEnsembleSubtreeRef(failing, '/dst'),
       policy: 'stop',
       removeExtra: false,
       only: null,
     } as const;
     const log = new MemoryAppendLog();
-    const { end } = await runJob(work, {}, { log });
+    const { end } = await runTransferJob(work, {}, { log });
     expect(end).toMatchObject({ state: 'stopped', resumable: true, failure: { code: 'AuthFailed' } });
     refuses = false;
     ensemble.after = () => undefined;
-    const resumed = await runJob(work, {}, { log: new MemoryAppendLog(log.lines) });
+    const resumed = await runTransferJob(work, {}, { log: new MemoryAppendLog(log.lines) });
     expect(resumed.end.state).toBe('done');
-    expect(ensemble.dump('/dst')).toEqual(dumpCopyableNodes(ensemble, '/src'));
+    expect(ensemble.dump('/dst')).toEqual(dumpNonEphemeralZnodes(ensemble, '/src'));
   });
 
   test('gives up on an unreachable ensemble after a timeout, and reports the last error', async () => {
-    const ensemble = createRandomEnsemble(38, 100);
+    const ensemble = createFakeEnsembleWithRandomTree(38, 100);
     const unreachable = {
       ...connectAsAlice(ensemble),
       open: () => Promise.reject(new UsageError('BadConnectString', 'no such host')),
     };
-    const { end } = await runJob(
-      { kind: 'delete', at: createLiveSubtreeRef(unreachable, '/src') },
+    const { end } = await runTransferJob(
+      { kind: 'delete', at: createLiveEnsembleSubtreeRef(unreachable, '/src') },
       {},
       { patienceMs: 50 },
     );
@@ -340,8 +340,8 @@ describe('a job that ends early', () => {
           ready: () => new Promise<void>(() => undefined),
         }),
     };
-    const late = await runJob(
-      { kind: 'delete', at: createLiveSubtreeRef(neverReady, '/src') },
+    const late = await runTransferJob(
+      { kind: 'delete', at: createLiveEnsembleSubtreeRef(neverReady, '/src') },
       {},
       { patienceMs: 50, log: new MemoryAppendLog() },
     );
@@ -350,19 +350,23 @@ describe('a job that ends early', () => {
 
   test('resumes successfully if it had already deleted its last znode', async () => {
     const ensemble = createOpenTree(20);
-    const work = { kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/src') } as const;
+    const work = { kind: 'delete', at: createLiveEnsembleSubtreeRef(ensemble.source(), '/src') } as const;
     const log = new MemoryAppendLog();
-    await runJob(work, {}, { log });
-    expect((await runJob(work, {}, { log: new MemoryAppendLog(log.lines) })).end.state).toBe('done');
-    expect((await runJob(work, {}, { log: new MemoryAppendLog() })).end.failure?.code).toBe('NoNode');
+    await runTransferJob(work, {}, { log });
+    expect((await runTransferJob(work, {}, { log: new MemoryAppendLog(log.lines) })).end.state).toBe('done');
+    expect((await runTransferJob(work, {}, { log: new MemoryAppendLog() })).end.failure?.code).toBe('NoNode');
   });
 
   test('rejects the log of a different job', async () => {
     const ensemble = createOpenTree(5);
     const log = new MemoryAppendLog();
-    await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/src/1') }, {}, { log });
-    const { end } = await runJob(
-      { kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/src/2') },
+    await runTransferJob(
+      { kind: 'delete', at: createLiveEnsembleSubtreeRef(ensemble.source(), '/src/1') },
+      {},
+      { log },
+    );
+    const { end } = await runTransferJob(
+      { kind: 'delete', at: createLiveEnsembleSubtreeRef(ensemble.source(), '/src/2') },
       {},
       { log },
     );
@@ -383,13 +387,13 @@ describe('selections and mirrors', () => {
     ];
     const work = {
       kind: 'write',
-      from: createLiveSubtreeRef(ensemble.source(), '/a'),
-      to: createLiveSubtreeRef(ensemble.source(), '/b'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'),
+      to: createLiveEnsembleSubtreeRef(ensemble.source(), '/b'),
       policy: 'overwrite',
       removeExtra: true,
       only,
     } as const;
-    await runJob(work);
+    await runTransferJob(work);
     expect([...ensemble.dump('/b').keys()]).toEqual(['', 'closed', 'closed/x']);
   });
 
@@ -399,10 +403,10 @@ describe('selections and mirrors', () => {
     for (const path of ['/app', '/app/zookeeper', '/app/zookeeper/new']) from.put(path, 'v');
     for (const path of ['/zookeeper', '/zookeeper/own', '/app', '/app/zookeeper', '/app/zookeeper/old'])
       to.put(path, 'v');
-    await runJob({
+    await runTransferJob({
       kind: 'write',
-      from: createLiveSubtreeRef(from.source(), '/'),
-      to: createLiveSubtreeRef(to.source(), '/'),
+      from: createLiveEnsembleSubtreeRef(from.source(), '/'),
+      to: createLiveEnsembleSubtreeRef(to.source(), '/'),
       policy: 'overwrite',
       removeExtra: true,
       only: null,
@@ -417,13 +421,13 @@ describe('selections and mirrors', () => {
     ensemble.put('/dst');
     const work = {
       kind: 'write',
-      from: createLiveSubtreeRef(ensemble.source(), '/src'),
-      to: createLiveSubtreeRef(ensemble.source(), '/dst'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source(), '/src'),
+      to: createLiveEnsembleSubtreeRef(ensemble.source(), '/dst'),
       policy: 'stop',
       removeExtra: false,
       only: [{ path: '7', below: true }],
     } as const;
-    const { end } = await runJob(work);
+    const { end } = await runTransferJob(work);
     expect(end.progress.requests).toBeLessThan(20);
     expect([...ensemble.dump('/dst').keys()]).toEqual(['', '7']);
   });

@@ -6,20 +6,20 @@ import { describe, expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
 import type { Clock } from '../../../../src/core/base/clock.ts';
 import type { Acl } from '../../../../src/core/model/acl.ts';
-import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
+import { nodeJsClock } from '../../../../src/platform/runtime/node-clock.ts';
 import type { JobResult, JobSpec } from '../../../../src/core/transfer/api.ts';
 import {
-  dumpCopyableNodes,
-  createFileSubtreeRef,
+  dumpNonEphemeralZnodes,
+  createExportFileSubtreeRef,
   FakeTransferEnsemble,
-  createRandomEnsemble,
-  createLiveSubtreeRef,
+  createFakeEnsembleWithRandomTree,
+  createLiveEnsembleSubtreeRef,
   MemoryExportFile,
   MemoryAppendLog,
-  runJob,
-  startJob,
+  runTransferJob,
+  startTransferJob,
 } from './engine-helpers.ts';
-import { pickRegularOrSoak } from '../../../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../../../support/soak.ts';
 
 const ALICE = { scheme: 'digest', id: 'alice:hash' };
 const OTHER_ACL: readonly Acl[] = [{ perms: 31, id: ALICE }];
@@ -29,7 +29,7 @@ const NODES = 1_200;
  * A clock that runs 100 times faster than real time. An export writes checkpoints on a timer, so with a real clock a
  * short test would finish before the first checkpoint.
  */
-const fastClock: Clock = { ...nodeClock, monotonicMs: () => nodeClock.monotonicMs() * 100 };
+const fastClock: Clock = { ...nodeJsClock, monotonicMs: () => nodeJsClock.monotonicMs() * 100 };
 
 /** The input of a job. The same seed always builds the same scenario. */
 interface Scenario {
@@ -40,7 +40,7 @@ interface Scenario {
 
 /** Creates a source at /src and an inexact copy at /dst, in which some znodes are missing, changed or extra. */
 function createDivergentTrees(seed: number): FakeTransferEnsemble {
-  const keeper = createRandomEnsemble(seed, NODES);
+  const keeper = createFakeEnsembleWithRandomTree(seed, NODES);
   const random = createSeededRandom(seed + 2);
   for (const [path, node] of [...keeper.nodes]) {
     if (!path.startsWith('/src') || node.owner !== 0n || randomIntBelow(random, 8) === 0) continue;
@@ -62,20 +62,20 @@ const source = (keeper: FakeTransferEnsemble) => keeper.source({ ids: [ALICE] })
 const superSource = (keeper: FakeTransferEnsemble) => keeper.source({ ids: [{ scheme: 'super', id: '' }] });
 
 async function exportRandomTree(seed: number): Promise<MemoryExportFile> {
-  const keeper = createRandomEnsemble(seed, NODES);
+  const keeper = createFakeEnsembleWithRandomTree(seed, NODES);
   const file = new MemoryExportFile();
-  await runJob({ kind: 'export', from: createLiveSubtreeRef(source(keeper), '/src'), to: file });
+  await runTransferJob({ kind: 'export', from: createLiveEnsembleSubtreeRef(source(keeper), '/src'), to: file });
   return file;
 }
 
 const SCENARIOS: Readonly<Record<string, (seed: number) => Promise<Scenario>>> = {
   export: async (seed) => {
-    const keeper = createRandomEnsemble(seed, NODES);
+    const keeper = createFakeEnsembleWithRandomTree(seed, NODES);
     const file = new MemoryExportFile();
     return Promise.resolve({
       keeper,
       file,
-      work: { kind: 'export', from: createLiveSubtreeRef(source(keeper), '/src'), to: file },
+      work: { kind: 'export', from: createLiveEnsembleSubtreeRef(source(keeper), '/src'), to: file },
     });
   },
   import: async (seed) => {
@@ -83,18 +83,25 @@ const SCENARIOS: Readonly<Record<string, (seed: number) => Promise<Scenario>>> =
     const keeper = new FakeTransferEnsemble(createSeededRandom(seed));
     // The target session is anonymous, so it cannot access znodes whose ACL allows only alice. The job therefore
     // creates those znodes with a temporary ACL, and sets the final ACL later.
-    const to = createLiveSubtreeRef(keeper.source(), '/dst');
+    const to = createLiveEnsembleSubtreeRef(keeper.source(), '/dst');
     return {
       keeper,
       file,
-      work: { kind: 'write', from: createFileSubtreeRef(file), to, policy: 'skip', removeExtra: false, only: null },
+      work: {
+        kind: 'write',
+        from: createExportFileSubtreeRef(file),
+        to,
+        policy: 'skip',
+        removeExtra: false,
+        only: null,
+      },
     };
   },
   'copy over': async (seed) => {
     const keeper = createDivergentTrees(seed);
     const file = new MemoryExportFile();
-    const from = createLiveSubtreeRef(superSource(keeper), '/src');
-    const to = createLiveSubtreeRef(superSource(keeper), '/dst');
+    const from = createLiveEnsembleSubtreeRef(superSource(keeper), '/src');
+    const to = createLiveEnsembleSubtreeRef(superSource(keeper), '/dst');
     return Promise.resolve({
       keeper,
       file,
@@ -102,33 +109,38 @@ const SCENARIOS: Readonly<Record<string, (seed: number) => Promise<Scenario>>> =
     });
   },
   move: async (seed) => {
-    const keeper = createRandomEnsemble(seed, NODES);
+    const keeper = createFakeEnsembleWithRandomTree(seed, NODES);
     const file = new MemoryExportFile();
     return Promise.resolve({
       keeper,
       file,
       work: {
         kind: 'move',
-        from: createLiveSubtreeRef(superSource(keeper), '/src'),
-        to: createLiveSubtreeRef(superSource(keeper), '/dst'),
+        from: createLiveEnsembleSubtreeRef(superSource(keeper), '/src'),
+        to: createLiveEnsembleSubtreeRef(superSource(keeper), '/dst'),
         policy: 'skip',
       },
     });
   },
   delete: async (seed) => {
-    const keeper = createRandomEnsemble(seed, NODES);
+    const keeper = createFakeEnsembleWithRandomTree(seed, NODES);
     return Promise.resolve({
       keeper,
       file: new MemoryExportFile(),
-      work: { kind: 'delete', at: createLiveSubtreeRef(source(keeper), '/src') },
+      work: { kind: 'delete', at: createLiveEnsembleSubtreeRef(source(keeper), '/src') },
     });
   },
   setAcl: async (seed) => {
-    const keeper = createRandomEnsemble(seed, NODES);
+    const keeper = createFakeEnsembleWithRandomTree(seed, NODES);
     return Promise.resolve({
       keeper,
       file: new MemoryExportFile(),
-      work: { kind: 'setAcl', at: createLiveSubtreeRef(source(keeper), '/src'), acl: OTHER_ACL, mode: 'replace' },
+      work: {
+        kind: 'setAcl',
+        at: createLiveEnsembleSubtreeRef(source(keeper), '/src'),
+        acl: OTHER_ACL,
+        mode: 'replace',
+      },
     });
   },
 };
@@ -159,7 +171,7 @@ const baselines = new Map<string, Promise<Baseline>>();
 function runBaseline(name: string, seed: number): Promise<Baseline> {
   const run = async (): Promise<Baseline> => {
     const scenario = await (SCENARIOS[name] as (typeof SCENARIOS)[string])(seed);
-    const { end } = await runJob(scenario.work, {}, { log: new MemoryAppendLog() });
+    const { end } = await runTransferJob(scenario.work, {}, { log: new MemoryAppendLog() });
     return { traces: captureState(scenario), outcome: summarizeOutcome(end) };
   };
   const key = `${name} ${seed}`;
@@ -171,16 +183,18 @@ function runBaseline(name: string, seed: number): Promise<Baseline> {
 describe.each(Object.keys(SCENARIOS))('the %s job', (name) => {
   test('gives the expected result without faults', async () => {
     const scenario = await (SCENARIOS[name] as (typeof SCENARIOS)[string])(1);
-    const expected = name === 'delete' || name === 'setAcl' ? null : dumpCopyableNodes(scenario.keeper, '/src');
-    const { end } = await runJob(scenario.work);
+    const expected = name === 'delete' || name === 'setAcl' ? null : dumpNonEphemeralZnodes(scenario.keeper, '/src');
+    const { end } = await runTransferJob(scenario.work);
     expect(end.state).toBe('done');
-    if (name === 'copy over') expect(dumpCopyableNodes(scenario.keeper, '/dst')).toEqual(expected);
+    if (name === 'copy over') expect(dumpNonEphemeralZnodes(scenario.keeper, '/dst')).toEqual(expected);
     if (name === 'import')
-      expect(scenario.keeper.dump('/dst')).toEqual(dumpCopyableNodes(createRandomEnsemble(1, NODES), '/src'));
+      expect(scenario.keeper.dump('/dst')).toEqual(
+        dumpNonEphemeralZnodes(createFakeEnsembleWithRandomTree(1, NODES), '/src'),
+      );
     if (name === 'export') expect(end.progress.counts.create).toBe(expected?.size);
   });
 
-  test.each(pickRegularOrSoak({ regular: [1], soak: [1, 2, 3] }))(
+  test.each(pickValueForRegularOrSoakRun({ regular: [1], soak: [1, 2, 3] }))(
     'gives the same result with lost connections and expired sessions (seed %i)',
     async (seed) => {
       const expected = await runBaseline(name, seed);
@@ -193,7 +207,7 @@ describe.each(Object.keys(SCENARIOS))('the %s job', (name) => {
         faults++;
         return number === 0 ? 'cut' : 'expire';
       };
-      const { end } = await runJob(scenario.work, {}, { log: new MemoryAppendLog() });
+      const { end } = await runTransferJob(scenario.work, {}, { log: new MemoryAppendLog() });
       expect(faults).toBeGreaterThan(0);
       expect(captureState(scenario)).toEqual(expected.traces);
       expect(summarizeOutcome(end)).toEqual(expected.outcome);
@@ -217,7 +231,7 @@ describe.each(Object.keys(SCENARIOS))('the %s job', (name) => {
           lines = log.lines;
           resolve();
         });
-        const { job } = startJob(scenario.work, {}, { log, clock: fastClock });
+        const { job } = startTransferJob(scenario.work, {}, { log, clock: fastClock });
         void job.run().then(() => resolve());
       });
       // The test kills the job at log append number `killAt`. Every job appends at least twice, for the header and a
@@ -227,7 +241,7 @@ describe.each(Object.keys(SCENARIOS))('the %s job', (name) => {
       const file = new MemoryExportFile(scenario.file.bytes);
       const work = scenario.work.kind === 'export' ? { ...scenario.work, to: file } : scenario.work;
       if (scenario.work.kind !== 'export') scenario.file.dead = false;
-      const { end } = await runJob(work, {}, { log: new MemoryAppendLog(lines) });
+      const { end } = await runTransferJob(work, {}, { log: new MemoryAppendLog(lines) });
       expect(end.failure).toBeNull();
       expect(captureState({ ...scenario, file: scenario.work.kind === 'export' ? file : scenario.file })).toEqual(
         expected.traces,

@@ -8,19 +8,19 @@ import { randomIntBelow, createSeededRandom, type Random } from '../../../../src
 import { OPEN_ACL, type Acl } from '../../../../src/core/model/acl.ts';
 import { CreateMode } from '../../../../src/core/model/create-mode.ts';
 import { joinPath, describeInvalidPath } from '../../../../src/core/model/znode-path.ts';
-import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
-import { nodeTransferPlatformUtils } from '../../../../src/platform/transfer/tools.ts';
+import { nodeJsClock } from '../../../../src/platform/runtime/node-clock.ts';
+import { nodeJsTransferPlatformUtils } from '../../../../src/platform/transfer/tools.ts';
 import type {
-  BeforeImage,
+  ZnodeBeforeImage,
   JobHandle,
-  JobDeps,
+  TransferJobDeps,
   JobResult,
   JobNodeResult,
   JobOptions,
   JobSpec,
 } from '../../../../src/core/transfer/api.ts';
 import type { JobSessionProvider } from '../../../../src/core/transfer/endpoint.ts';
-import { createJob } from '../../../../src/core/transfer/job.ts';
+import { createTransferJob } from '../../../../src/core/transfer/job.ts';
 import type { AppendOnlyLog, ExportInput, ExportOutput } from '../../../../src/core/transfer/ports.ts';
 import { FakeTransferEnsemble } from './fake-transfer-ensemble.ts';
 
@@ -72,7 +72,7 @@ function randomData(random: Random): Uint8Array | null {
 }
 
 /** Returns the expected content of a copy of the subtree: all its znodes except the ephemeral ones. */
-export function dumpCopyableNodes(ensemble: FakeTransferEnsemble, root: string): Map<string, string> {
+export function dumpNonEphemeralZnodes(ensemble: FakeTransferEnsemble, root: string): Map<string, string> {
   const out = ensemble.dump(root);
   const ephemeralPaths = [...out]
     .filter(([, text]) => text.endsWith(` ${CreateMode.EPHEMERAL} `))
@@ -190,27 +190,31 @@ export interface FinishedJobRun {
   readonly job: JobHandle;
   readonly end: JobResult;
   readonly items: readonly JobNodeResult[];
-  readonly images: readonly BeforeImage[];
+  readonly images: readonly ZnodeBeforeImage[];
 }
 
 export interface StartedJobRun {
   readonly job: JobHandle;
   readonly items: JobNodeResult[];
-  readonly images: BeforeImage[];
+  readonly images: ZnodeBeforeImage[];
 }
 
 /**
  * Creates a job without running it. The job's per-znode results and undo records are collected in the returned object.
  */
-export function startJob(work: JobSpec, options: Partial<JobOptions> = {}, deps: Partial<JobDeps> = {}): StartedJobRun {
+export function startTransferJob(
+  work: JobSpec,
+  options: Partial<JobOptions> = {},
+  deps: Partial<TransferJobDeps> = {},
+): StartedJobRun {
   const items: JobNodeResult[] = [];
-  const images: BeforeImage[] = [];
-  const job = createJob(
+  const images: ZnodeBeforeImage[] = [];
+  const job = createTransferJob(
     work,
     { ...DEFAULT_JOB_OPTIONS, ...options },
     {
-      clock: nodeClock,
-      tools: nodeTransferPlatformUtils,
+      clock: nodeJsClock,
+      tools: nodeJsTransferPlatformUtils,
       log: null,
       before: { save: (newImages) => nextTurn().then(() => void images.push(...newImages)) },
       onItems: (batch) => items.push(...batch),
@@ -221,24 +225,24 @@ export function startJob(work: JobSpec, options: Partial<JobOptions> = {}, deps:
   return { job, items, images };
 }
 
-export async function runJob(
+export async function runTransferJob(
   work: JobSpec,
   options: Partial<JobOptions> = {},
-  deps: Partial<JobDeps> = {},
+  deps: Partial<TransferJobDeps> = {},
 ): Promise<FinishedJobRun> {
-  const { job, items, images } = startJob(work, options, deps);
+  const { job, items, images } = startTransferJob(work, options, deps);
   const end = await job.run();
   return { job, end, items, images };
 }
 
-export function createLiveSubtreeRef(
+export function createLiveEnsembleSubtreeRef(
   source: JobSessionProvider,
   path: string,
 ): { readonly kind: 'live'; readonly source: JobSessionProvider; readonly path: string } {
   return { kind: 'live', source, path };
 }
 
-export const createFileSubtreeRef = (
+export const createExportFileSubtreeRef = (
   input: ExportInput,
   subtree = '',
 ): { readonly kind: 'file'; readonly input: ExportInput; readonly below: string } => ({
@@ -250,7 +254,7 @@ export const createFileSubtreeRef = (
 export { FakeTransferEnsemble, createSeededRandom };
 
 /** Creates a fake ensemble with a random tree of `count` znodes at /src. */
-export function createRandomEnsemble(seed: number, count: number): FakeTransferEnsemble {
+export function createFakeEnsembleWithRandomTree(seed: number, count: number): FakeTransferEnsemble {
   const ensemble = new FakeTransferEnsemble(createSeededRandom(seed));
   addRandomTree(ensemble, createSeededRandom(seed + 1), '/src', count);
   return ensemble;

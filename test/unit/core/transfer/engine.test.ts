@@ -5,17 +5,17 @@ import { decodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import type { Acl } from '../../../../src/core/model/acl.ts';
 import { CreateMode } from '../../../../src/core/model/create-mode.ts';
 import { validateExportFile } from '../../../../src/core/transfer/format/open.ts';
-import { nodeTransferPlatformUtils } from '../../../../src/platform/transfer/tools.ts';
+import { nodeJsTransferPlatformUtils } from '../../../../src/platform/transfer/tools.ts';
 import {
-  dumpCopyableNodes,
-  createFileSubtreeRef,
+  dumpNonEphemeralZnodes,
+  createExportFileSubtreeRef,
   FakeTransferEnsemble,
   listJobOutcomesForPath,
-  createRandomEnsemble,
-  createLiveSubtreeRef,
+  createFakeEnsembleWithRandomTree,
+  createLiveEnsembleSubtreeRef,
   MemoryExportFile,
   MemoryAppendLog,
-  runJob,
+  runTransferJob,
   createSeededRandom,
 } from './engine-helpers.ts';
 
@@ -26,27 +26,27 @@ const createEmptyEnsemble = (): FakeTransferEnsemble => new FakeTransferEnsemble
 
 describe('export and import', () => {
   test.each([1, 2, 3])('an import restores exactly what was exported (seed %i)', async (seed) => {
-    const ensemble = createRandomEnsemble(seed, 400);
+    const ensemble = createFakeEnsembleWithRandomTree(seed, 400);
     const file = new MemoryExportFile();
-    const { end } = await runJob({
+    const { end } = await runTransferJob({
       kind: 'export',
-      from: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src'),
       to: file,
     });
-    const expected = dumpCopyableNodes(ensemble, '/src');
+    const expected = dumpNonEphemeralZnodes(ensemble, '/src');
     expect(end).toMatchObject({ state: 'done', failure: null, changed: 0 });
     expect(end.progress.counts.create).toBe(expected.size);
     expect(file.finished).toBe(true);
-    const checked = await validateExportFile(file, nodeTransferPlatformUtils, () => undefined);
+    const checked = await validateExportFile(file, nodeJsTransferPlatformUtils, () => undefined);
     expect(checked.nodes).toBe(expected.size);
 
     const target = createEmptyEnsemble();
     target.put('/dst');
     target.remove('/dst');
-    const imported = await runJob({
+    const imported = await runTransferJob({
       kind: 'write',
-      from: createFileSubtreeRef(file),
-      to: createLiveSubtreeRef(target.source({ ids: [ALICE] }), '/dst'),
+      from: createExportFileSubtreeRef(file),
+      to: createLiveEnsembleSubtreeRef(target.source({ ids: [ALICE] }), '/dst'),
       ...writeOptions,
     });
     expect(imported.end.state).toBe('done');
@@ -55,39 +55,43 @@ describe('export and import', () => {
   });
 
   test('a subtree of a file can be imported, and a missing subtree is an error', async () => {
-    const ensemble = createRandomEnsemble(4, 200);
+    const ensemble = createFakeEnsembleWithRandomTree(4, 200);
     const file = new MemoryExportFile();
-    await runJob({ kind: 'export', from: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src'), to: file });
-    const part = [...dumpCopyableNodes(ensemble, '/src').keys()].find(
-      (path) => dumpCopyableNodes(ensemble, `/src/${path}`).size > 5 && path !== '',
+    await runTransferJob({
+      kind: 'export',
+      from: createLiveEnsembleSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src'),
+      to: file,
+    });
+    const part = [...dumpNonEphemeralZnodes(ensemble, '/src').keys()].find(
+      (path) => dumpNonEphemeralZnodes(ensemble, `/src/${path}`).size > 5 && path !== '',
     ) as string;
     const target = createEmptyEnsemble();
-    await runJob({
+    await runTransferJob({
       kind: 'write',
-      from: createFileSubtreeRef(file, part),
-      to: createLiveSubtreeRef(target.source({ ids: [ALICE] }), '/part'),
+      from: createExportFileSubtreeRef(file, part),
+      to: createLiveEnsembleSubtreeRef(target.source({ ids: [ALICE] }), '/part'),
       ...writeOptions,
     });
-    expect(target.dump('/part')).toEqual(dumpCopyableNodes(ensemble, `/src/${part}`));
-    const { end } = await runJob({
+    expect(target.dump('/part')).toEqual(dumpNonEphemeralZnodes(ensemble, `/src/${part}`));
+    const { end } = await runTransferJob({
       kind: 'write',
-      from: createFileSubtreeRef(file, 'no/such'),
-      to: createLiveSubtreeRef(target.source(), '/part2'),
+      from: createExportFileSubtreeRef(file, 'no/such'),
+      to: createLiveEnsembleSubtreeRef(target.source(), '/part2'),
       ...writeOptions,
     });
     expect(end.failure?.code).toBe('NotInFile');
   });
 
   test('a damaged file is rejected before anything is written', async () => {
-    const ensemble = createRandomEnsemble(5, 50);
+    const ensemble = createFakeEnsembleWithRandomTree(5, 50);
     const file = new MemoryExportFile();
-    await runJob({ kind: 'export', from: createLiveSubtreeRef(ensemble.source(), '/src'), to: file });
+    await runTransferJob({ kind: 'export', from: createLiveEnsembleSubtreeRef(ensemble.source(), '/src'), to: file });
     const target = createEmptyEnsemble();
     const truncated = new MemoryExportFile(file.bytes.slice(0, file.bytes.length - 20));
-    const { end } = await runJob({
+    const { end } = await runTransferJob({
       kind: 'write',
-      from: createFileSubtreeRef(truncated),
-      to: createLiveSubtreeRef(target.source(), '/dst'),
+      from: createExportFileSubtreeRef(truncated),
+      to: createLiveEnsembleSubtreeRef(target.source(), '/dst'),
       ...writeOptions,
     });
     expect(end).toMatchObject({ state: 'stopped', resumable: false, failure: { code: 'BadExport' } });
@@ -101,9 +105,9 @@ describe('export and import', () => {
     ensemble.put('/a/secret', 'y', ALL_ALICE);
     ensemble.put('/a/secret/below', 'z');
     const file = new MemoryExportFile();
-    const { end, items } = await runJob({
+    const { end, items } = await runTransferJob({
       kind: 'export',
-      from: createLiveSubtreeRef(ensemble.source(), '/'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source(), '/'),
       to: file,
     });
     expect(end.progress.leftOut).toEqual({ ephemeral: 1, system: 1, unreadable: 1 });
@@ -116,9 +120,9 @@ describe('export and import', () => {
   test('below a chroot, /zookeeper is exported like any other znode', async () => {
     const ensemble = createEmptyEnsemble();
     for (const path of ['/root', '/root/zookeeper', '/root/x']) ensemble.put(path, path);
-    const { end } = await runJob({
+    const { end } = await runTransferJob({
       kind: 'export',
-      from: createLiveSubtreeRef(ensemble.source({ chroot: '/root' }), '/'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source({ chroot: '/root' }), '/'),
       to: new MemoryExportFile(),
     });
     expect(end.progress.counts).toMatchObject({ create: 3, leave: 0 });
@@ -127,31 +131,31 @@ describe('export and import', () => {
   test('an export fails if its root is missing or unreadable', async () => {
     const ensemble = createEmptyEnsemble();
     ensemble.put('/secret', null, ALL_ALICE);
-    const none = await runJob({
+    const none = await runTransferJob({
       kind: 'export',
-      from: createLiveSubtreeRef(ensemble.source(), '/none'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source(), '/none'),
       to: new MemoryExportFile(),
     });
     expect(none.end).toMatchObject({ state: 'stopped', failure: { code: 'NoNode' } });
-    const secret = await runJob({
+    const secret = await runTransferJob({
       kind: 'export',
-      from: createLiveSubtreeRef(ensemble.source(), '/secret'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source(), '/secret'),
       to: new MemoryExportFile(),
     });
     expect(secret.end).toMatchObject({ state: 'stopped', failure: { code: 'NoAuth' } });
   });
 
   test('a znode that changes after the export starts is marked as changed', async () => {
-    const ensemble = createRandomEnsemble(6, 300);
+    const ensemble = createFakeEnsembleWithRandomTree(6, 300);
     const file = new MemoryExportFile();
     let seen = 0;
     ensemble.after = (operation) => {
       if (operation === 'multiRead' && seen++ === 0) ensemble.set('/src', new Uint8Array([1]));
       if (operation === 'sync' && seen === 0) ensemble.put('/src/zz', 'late');
     };
-    const { end, items } = await runJob({
+    const { end, items } = await runTransferJob({
       kind: 'export',
-      from: createLiveSubtreeRef(ensemble.source(), '/src'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source(), '/src'),
       to: file,
     });
     expect(listJobOutcomesForPath(items, 'zz')).toEqual(['create changed']);
@@ -160,31 +164,31 @@ describe('export and import', () => {
   });
 
   test('a dry run writes nothing and reports what would happen', async () => {
-    const ensemble = createRandomEnsemble(7, 60);
+    const ensemble = createFakeEnsembleWithRandomTree(7, 60);
     const file = new MemoryExportFile();
-    const { end } = await runJob(
-      { kind: 'export', from: createLiveSubtreeRef(ensemble.source(), '/src'), to: file },
+    const { end } = await runTransferJob(
+      { kind: 'export', from: createLiveEnsembleSubtreeRef(ensemble.source(), '/src'), to: file },
       { dryRun: true },
     );
     expect(file.bytes.length).toBe(0);
-    expect(end.progress.counts.create).toBe(dumpCopyableNodes(ensemble, '/src').size);
+    expect(end.progress.counts.create).toBe(dumpNonEphemeralZnodes(ensemble, '/src').size);
     const before = ensemble.dump('/');
-    const write = await runJob(
+    const write = await runTransferJob(
       {
         kind: 'write',
-        from: createLiveSubtreeRef(ensemble.source(), '/src'),
-        to: createLiveSubtreeRef(ensemble.source(), '/dst'),
+        from: createLiveEnsembleSubtreeRef(ensemble.source(), '/src'),
+        to: createLiveEnsembleSubtreeRef(ensemble.source(), '/dst'),
         ...writeOptions,
       },
       { dryRun: true },
     );
-    expect(write.end.progress.counts.create).toBe(dumpCopyableNodes(ensemble, '/src').size);
+    expect(write.end.progress.counts.create).toBe(dumpNonEphemeralZnodes(ensemble, '/src').size);
     expect(write.items.filter(({ action }) => action === 'create')).toHaveLength(
-      dumpCopyableNodes(ensemble, '/src').size,
+      dumpNonEphemeralZnodes(ensemble, '/src').size,
     );
     expect(ensemble.dump('/')).toEqual(before);
-    const deletion = await runJob(
-      { kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/src') },
+    const deletion = await runTransferJob(
+      { kind: 'delete', at: createLiveEnsembleSubtreeRef(ensemble.source(), '/src') },
       { dryRun: true },
     );
     expect(deletion.end.progress.counts.remove).toBeGreaterThan(0);
@@ -215,10 +219,10 @@ describe('conflict policies and selections', () => {
     policy: 'skip' | 'unchanged' | 'overwrite' | 'stop',
     removeExtra = false,
   ) =>
-    runJob({
+    runTransferJob({
       kind: 'write',
-      from: createLiveSubtreeRef(ensemble.source(), '/a'),
-      to: createLiveSubtreeRef(ensemble.source(), '/b'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'),
+      to: createLiveEnsembleSubtreeRef(ensemble.source(), '/b'),
       policy,
       removeExtra,
       only: null,
@@ -257,12 +261,12 @@ describe('conflict policies and selections', () => {
     const ensemble = createEmptyEnsemble();
     for (const path of ['/a', '/a/touched', '/a/as-it-was']) ensemble.put(path, 'then');
     const file = new MemoryExportFile();
-    await runJob({ kind: 'export', from: createLiveSubtreeRef(ensemble.source(), '/a'), to: file });
+    await runTransferJob({ kind: 'export', from: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'), to: file });
     ensemble.set('/a/touched', new Uint8Array([1]));
-    const { items } = await runJob({
+    const { items } = await runTransferJob({
       kind: 'write',
-      from: createFileSubtreeRef(file),
-      to: createLiveSubtreeRef(ensemble.source(), '/a'),
+      from: createExportFileSubtreeRef(file),
+      to: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'),
       ...writeOptions,
       policy: 'unchanged',
     });
@@ -277,10 +281,10 @@ describe('conflict policies and selections', () => {
       { path: 'x', below: false },
       { path: 'y', below: true },
     ];
-    await runJob({
+    await runTransferJob({
       kind: 'write',
-      from: createLiveSubtreeRef(ensemble.source(), '/a'),
-      to: createLiveSubtreeRef(ensemble.source(), '/b'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'),
+      to: createLiveEnsembleSubtreeRef(ensemble.source(), '/b'),
       ...writeOptions,
       only,
     });
@@ -291,10 +295,10 @@ describe('conflict policies and selections', () => {
     const ensemble = createEmptyEnsemble();
     for (const path of ['/a', '/a/x', '/a/x/1', '/a/y', '/a/kept']) ensemble.put(path, 'v');
     const copy = (...names: string[]) =>
-      runJob({
+      runTransferJob({
         kind: 'write',
-        from: createLiveSubtreeRef(ensemble.source(), '/a'),
-        to: createLiveSubtreeRef(ensemble.source(), '/a/kept'),
+        from: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'),
+        to: createLiveEnsembleSubtreeRef(ensemble.source(), '/a/kept'),
         ...writeOptions,
         only: names.map((path) => ({ path, below: true })),
       });
@@ -307,17 +311,17 @@ describe('conflict policies and selections', () => {
     const ensemble = createEmptyEnsemble();
     for (const path of ['/a', '/a/x', '/a/x/1', '/a/y', '/a/y/1', '/b']) ensemble.put(path, 'v');
     const file = new MemoryExportFile();
-    const { end } = await runJob({
+    const { end } = await runTransferJob({
       kind: 'export',
-      from: createLiveSubtreeRef(ensemble.source(), '/a'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'),
       to: file,
       only: [{ path: 'x', below: true }],
     });
     expect(end).toMatchObject({ state: 'done', progress: { nodes: 3, nodesTotal: 3 } });
-    await runJob({
+    await runTransferJob({
       kind: 'write',
-      from: createFileSubtreeRef(file),
-      to: createLiveSubtreeRef(ensemble.source(), '/c'),
+      from: createExportFileSubtreeRef(file),
+      to: createLiveEnsembleSubtreeRef(ensemble.source(), '/c'),
       ...writeOptions,
     });
     expect([...ensemble.dump('/c').keys()]).toEqual(['', 'x', 'x/1']);
@@ -346,11 +350,11 @@ describe('ACLs', () => {
     const target = createEmptyEnsemble();
     const work = {
       kind: 'write',
-      from: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/a'),
-      to: createLiveSubtreeRef(target.source(), '/a'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source({ ids: [ALICE] }), '/a'),
+      to: createLiveEnsembleSubtreeRef(target.source(), '/a'),
       ...writeOptions,
     } as const;
-    const { end } = await runJob(work);
+    const { end } = await runTransferJob(work);
     expect(end.progress.counts).toMatchObject({ create: 3, fail: 0 });
     expect(target.dump('/a')).toEqual(ensemble.dump('/a'));
   });
@@ -362,13 +366,13 @@ describe('ACLs', () => {
     const target = createEmptyEnsemble();
     const work = {
       kind: 'write',
-      from: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/a'),
-      to: createLiveSubtreeRef(target.source(), '/a'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source({ ids: [ALICE] }), '/a'),
+      to: createLiveEnsembleSubtreeRef(target.source(), '/a'),
       ...writeOptions,
     } as const;
     const readable: string[] = [];
-    const { startJob } = await import('./engine-helpers.ts');
-    const { job } = startJob(work);
+    const { startTransferJob } = await import('./engine-helpers.ts');
+    const { job } = startTransferJob(work);
     target.after = (operation, path) => {
       for (const [nodePath, node] of target.nodes) {
         if (nodePath.startsWith('/a') && node.acl.some(({ id, perms }) => id.scheme === 'world' && (perms & 3) !== 0))
@@ -390,11 +394,11 @@ describe('ACLs', () => {
     const target = createEmptyEnsemble();
     const work = {
       kind: 'write',
-      from: createLiveSubtreeRef(source.source({ ids: [bob] }), '/a'),
-      to: createLiveSubtreeRef(target.source({ ids: [bob] }), '/a'),
+      from: createLiveEnsembleSubtreeRef(source.source({ ids: [bob] }), '/a'),
+      to: createLiveEnsembleSubtreeRef(target.source({ ids: [bob] }), '/a'),
       ...writeOptions,
     } as const;
-    const { items } = await runJob(work);
+    const { items } = await runTransferJob(work);
     expect(listJobOutcomesForPath(items, '')).toEqual(['create aclMasked']);
     expect(target.node('/a').acl).toEqual([
       { perms: 1, id: { scheme: 'world', id: 'anyone' } },
@@ -421,11 +425,11 @@ describe('ACLs', () => {
     const source = createEmptyEnsemble();
     source.put('/a', 'x', [{ perms: 31, id: ALICE }]);
     const target = createEmptyEnsemble();
-    await runJob(
+    await runTransferJob(
       {
         kind: 'write',
-        from: createLiveSubtreeRef(source.source({ ids: [ALICE] }), '/a'),
-        to: createLiveSubtreeRef(target.source(), '/a'),
+        from: createLiveEnsembleSubtreeRef(source.source({ ids: [ALICE] }), '/a'),
+        to: createLiveEnsembleSubtreeRef(target.source(), '/a'),
         ...writeOptions,
       },
       { acl: false },
@@ -441,18 +445,18 @@ describe('ACLs', () => {
       { perms: 31, id: ALICE },
     ]);
     const reader: Acl = { perms: 1, id: { scheme: 'ip', id: '10.0.0.1' } };
-    const at = createLiveSubtreeRef(ensemble.source(), '/a');
-    const add = await runJob({ kind: 'setAcl', at, acl: [reader], mode: 'add' });
+    const at = createLiveEnsembleSubtreeRef(ensemble.source(), '/a');
+    const add = await runTransferJob({ kind: 'setAcl', at, acl: [reader], mode: 'add' });
     expect(listJobOutcomesForPath(add.items, 'closed')).toEqual(['leave aclMasked']);
     expect(add.end.progress.counts).toMatchObject({ change: 3, leave: 1 });
     expect(ensemble.node('/a/b/c').acl).toHaveLength(2);
-    const repeated = await runJob({ kind: 'setAcl', at, acl: [reader], mode: 'add' });
+    const repeated = await runTransferJob({ kind: 'setAcl', at, acl: [reader], mode: 'add' });
     expect(repeated.end.progress.counts).toMatchObject({ same: 3, change: 0 });
-    await runJob({ kind: 'setAcl', at, acl: [reader], mode: 'remove' });
+    await runTransferJob({ kind: 'setAcl', at, acl: [reader], mode: 'remove' });
     expect(ensemble.node('/a/b').acl).toEqual([{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]);
     // This ACL denies the job's own session all access. So the job must change children before their parents, or it
     // could not reach every znode.
-    const last = await runJob({ kind: 'setAcl', at, acl: ALL_ALICE, mode: 'replace' });
+    const last = await runTransferJob({ kind: 'setAcl', at, acl: ALL_ALICE, mode: 'replace' });
     expect(last.end.progress.counts).toMatchObject({ change: 3, fail: 0 });
     for (const path of ['/a', '/a/b', '/a/b/c']) expect(ensemble.node(path).acl).toEqual(ALL_ALICE);
   });
@@ -460,12 +464,12 @@ describe('ACLs', () => {
 
 describe('delete', () => {
   test('removes a subtree and stores a before-image of each znode', async () => {
-    const ensemble = createRandomEnsemble(11, 300);
+    const ensemble = createFakeEnsembleWithRandomTree(11, 300);
     for (const [path, node] of ensemble.nodes) if (node.owner !== 0n) ensemble.remove(path);
     const before = ensemble.dump('/src');
-    const { end, images } = await runJob({
+    const { end, images } = await runTransferJob({
       kind: 'delete',
-      at: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src'),
+      at: createLiveEnsembleSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src'),
     });
     const { remove, leave, fail } = end.progress.counts;
     expect(remove + leave + fail).toBe(before.size);
@@ -487,7 +491,10 @@ describe('delete', () => {
       ensemble.put('/a/3/new', 'child');
     };
     ensemble.random.uint32();
-    const { items, end } = await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a') });
+    const { items, end } = await runTransferJob({
+      kind: 'delete',
+      at: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'),
+    });
     expect(end.state).toBe('done');
     expect(listJobOutcomesForPath(items, '2/x')).toEqual(['leave changed']);
     expect(listJobOutcomesForPath(items, '3')).toEqual(['leave hasChildren']);
@@ -499,10 +506,16 @@ describe('delete', () => {
     const ensemble = createEmptyEnsemble();
     ensemble.put('/a', 'v');
     ensemble.put('/a/e', null, undefined, CreateMode.EPHEMERAL);
-    const { items } = await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a') });
+    const { items } = await runTransferJob({
+      kind: 'delete',
+      at: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'),
+    });
     expect(listJobOutcomesForPath(items, 'e')).toEqual(['leave ephemeral']);
     expect(listJobOutcomesForPath(items, '')).toEqual(['leave hasChildren']);
-    await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a') }, { ephemerals: true });
+    await runTransferJob(
+      { kind: 'delete', at: createLiveEnsembleSubtreeRef(ensemble.source(), '/a') },
+      { ephemerals: true },
+    );
     expect(ensemble.nodes.has('/a')).toBe(false);
   });
 
@@ -515,8 +528,8 @@ describe('delete', () => {
       ensemble.put('/a/closed', 'x', ALL_ALICE);
       ensemble.put('/a/full', 'x', ALL_ALICE);
       ensemble.put('/a/full/below', 'y');
-      const { items, images } = await runJob(
-        { kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a') },
+      const { items, images } = await runTransferJob(
+        { kind: 'delete', at: createLiveEnsembleSubtreeRef(ensemble.source(), '/a') },
         { ephemerals: true },
       );
       expect([...ensemble.dump('/a').keys()]).toEqual(['', 'full', 'full/below']);
@@ -533,10 +546,13 @@ describe('delete', () => {
     ensemble.existsNeedsRead = true;
     ensemble.put('/a', 'v');
     ensemble.put('/a/closed', 'x', ALL_ALICE);
-    const below = await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a') }, { acl: false });
+    const below = await runTransferJob(
+      { kind: 'delete', at: createLiveEnsembleSubtreeRef(ensemble.source(), '/a') },
+      { acl: false },
+    );
     expect(listJobOutcomesForPath(below.items, 'closed')).toEqual(['leave unreadable']);
-    const named = await runJob(
-      { kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a/closed') },
+    const named = await runTransferJob(
+      { kind: 'delete', at: createLiveEnsembleSubtreeRef(ensemble.source(), '/a/closed') },
       { acl: false },
     );
     expect(listJobOutcomesForPath(named.items, '')).toEqual(['remove unreadable']);
@@ -548,7 +564,10 @@ describe('delete', () => {
     ensemble.existsNeedsRead = true;
     ensemble.put('/a', 'v', [{ perms: 16, id: { scheme: 'world', id: 'anyone' } }]);
     ensemble.after = (operation) => void (operation === 'getACL' && ensemble.set('/a', null));
-    const { items } = await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a') });
+    const { items } = await runTransferJob({
+      kind: 'delete',
+      at: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'),
+    });
     expect(listJobOutcomesForPath(items, '')).toEqual(['leave changed']);
   });
 });
@@ -567,7 +586,10 @@ describe('a znode that another client deletes and recreates during a job', () =>
       ensemble.remove('/a');
       ensemble.put('/a', 'new');
     };
-    const { items, images } = await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a') });
+    const { items, images } = await runTransferJob({
+      kind: 'delete',
+      at: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'),
+    });
     expect(ensemble.nodes.get('/a')?.data).toEqual(new TextEncoder().encode('new'));
     expect(listJobOutcomesForPath(items, '')).toEqual(['leave changed']);
     expect(images.map(({ data }) => decodeUtf8(data as Uint8Array))).toEqual(['old', 'old', 'old']);
@@ -588,12 +610,12 @@ describe('a znode that another client deletes and recreates during a job', () =>
     };
     const work = {
       kind: 'write',
-      from: createLiveSubtreeRef(ensemble.source(), '/a'),
-      to: createLiveSubtreeRef(target.source(), '/a'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'),
+      to: createLiveEnsembleSubtreeRef(target.source(), '/a'),
       ...writeOptions,
       policy: 'overwrite',
     } as const;
-    const { images, items } = await runJob(work);
+    const { images, items } = await runTransferJob(work);
     expect(listJobOutcomesForPath(items, 'y')).toEqual(['change']);
     expect(images.filter(({ path }) => path === '/a/y').map(({ data }) => decodeUtf8(data as Uint8Array))).toEqual([
       'other',
@@ -607,13 +629,13 @@ describe('rejected jobs and writes', () => {
     [
       'the root is not deleted',
       (ensemble: FakeTransferEnsemble) =>
-        ({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/') }) as const,
+        ({ kind: 'delete', at: createLiveEnsembleSubtreeRef(ensemble.source(), '/') }) as const,
       'RootRefused',
     ],
     [
       '/zookeeper is not deleted',
       (ensemble: FakeTransferEnsemble) =>
-        ({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/zookeeper/quota') }) as const,
+        ({ kind: 'delete', at: createLiveEnsembleSubtreeRef(ensemble.source(), '/zookeeper/quota') }) as const,
       'SystemPath',
     ],
     [
@@ -621,8 +643,8 @@ describe('rejected jobs and writes', () => {
       (ensemble: FakeTransferEnsemble) =>
         ({
           kind: 'write',
-          from: createLiveSubtreeRef(ensemble.source(), '/src'),
-          to: createLiveSubtreeRef(ensemble.source(), '/src/a'),
+          from: createLiveEnsembleSubtreeRef(ensemble.source(), '/src'),
+          to: createLiveEnsembleSubtreeRef(ensemble.source(), '/src/a'),
           ...writeOptions,
         }) as const,
       'IntoItself',
@@ -632,16 +654,16 @@ describe('rejected jobs and writes', () => {
       (ensemble: FakeTransferEnsemble) =>
         ({
           kind: 'move',
-          from: createLiveSubtreeRef(ensemble.source(), '/src'),
-          to: createLiveSubtreeRef(ensemble.source(), '/src'),
+          from: createLiveEnsembleSubtreeRef(ensemble.source(), '/src'),
+          to: createLiveEnsembleSubtreeRef(ensemble.source(), '/src'),
           policy: 'skip',
         }) as const,
       'IntoItself',
     ],
   ])('%s', async (_name, work, code) => {
-    const ensemble = createRandomEnsemble(12, 20);
+    const ensemble = createFakeEnsembleWithRandomTree(12, 20);
     const before = ensemble.dump('/');
-    const { end } = await runJob(work(ensemble));
+    const { end } = await runTransferJob(work(ensemble));
     expect(end).toMatchObject({ state: 'stopped', resumable: false, failure: { code } });
     expect(ensemble.dump('/')).toEqual(before);
   });
@@ -655,30 +677,30 @@ describe('rejected jobs and writes', () => {
       (ensemble: FakeTransferEnsemble) => Object.assign(ensemble, { sessionsUseZxids: false }),
       'IntoItself',
     ],
-    ['two ensembles that are alike', () => createRandomEnsemble(12, 20), undefined],
+    ['two ensembles that are alike', () => createFakeEnsembleWithRandomTree(12, 20), undefined],
   ])('a copy or move is rejected only if both sides are the same ensemble: %s', async (_name, other, code) => {
-    const ensemble = createRandomEnsemble(12, 20);
+    const ensemble = createFakeEnsembleWithRandomTree(12, 20);
     const second = other(ensemble);
     second.zxid = ensemble.zxid;
     const before = ensemble.dump('/');
-    const from = createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src');
+    const from = createLiveEnsembleSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src');
     for (const path of code === undefined ? ['/src'] : ['/src', '/src/a', '/src/below']) {
-      const to = createLiveSubtreeRef(second.source({ ids: [ALICE], host: 'alias' }), path);
-      const copy = await runJob({ kind: 'write', from, to, ...writeOptions });
+      const to = createLiveEnsembleSubtreeRef(second.source({ ids: [ALICE], host: 'alias' }), path);
+      const copy = await runTransferJob({ kind: 'write', from, to, ...writeOptions });
       expect(copy.end.failure?.code).toBe(code);
-      const move = await runJob({ kind: 'move', from, to, policy: 'overwrite' });
+      const move = await runTransferJob({ kind: 'move', from, to, policy: 'overwrite' });
       expect(move.end.failure?.code).toBe(code);
     }
     if (code !== undefined) expect(ensemble.dump('/')).toEqual(before);
   });
 
   test('a move onto itself through a chroot and another host name is rejected', async () => {
-    const ensemble = createRandomEnsemble(12, 20);
+    const ensemble = createFakeEnsembleWithRandomTree(12, 20);
     const before = ensemble.dump('/');
-    const to = createLiveSubtreeRef(ensemble.source({ ids: [ALICE], host: 'alias', chroot: '/src' }), '/');
-    const { end } = await runJob({
+    const to = createLiveEnsembleSubtreeRef(ensemble.source({ ids: [ALICE], host: 'alias', chroot: '/src' }), '/');
+    const { end } = await runTransferJob({
       kind: 'move',
-      from: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src'),
       to,
       policy: 'overwrite',
     });
@@ -693,10 +715,10 @@ describe('rejected jobs and writes', () => {
     ensemble.put('/a/big/below', 'y');
     ensemble.put('/a/small', 'z');
     const target = createEmptyEnsemble();
-    const { items, end } = await runJob({
+    const { items, end } = await runTransferJob({
       kind: 'write',
-      from: createLiveSubtreeRef(ensemble.source(), '/a'),
-      to: createLiveSubtreeRef(target.source({ requestBytesMax: 1_500 }), '/a'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'),
+      to: createLiveEnsembleSubtreeRef(target.source({ requestBytesMax: 1_500 }), '/a'),
       ...writeOptions,
     });
     expect(listJobOutcomesForPath(items, 'big')).toEqual(['fail tooBig']);
@@ -705,7 +727,7 @@ describe('rejected jobs and writes', () => {
   });
 
   test('a request that makes the server close the connection fails without affecting the other znodes', async () => {
-    const ensemble = createRandomEnsemble(15, 120);
+    const ensemble = createFakeEnsembleWithRandomTree(15, 120);
     ensemble.put('/src/a poison', 'x', ALL_ALICE);
     ensemble.put('/src/a poison/below', 'x');
     ensemble.put('/src/b also', 'x');
@@ -713,26 +735,26 @@ describe('rejected jobs and writes', () => {
     target.fault = (operation, path) =>
       operation === 'create' && (path === '/dst/a poison' || path === '/dst/b also') ? 'drop' : null;
     const ids = [ALICE];
-    const { items, end } = await runJob({
+    const { items, end } = await runTransferJob({
       kind: 'write',
-      from: createLiveSubtreeRef(ensemble.source({ ids }), '/src'),
-      to: createLiveSubtreeRef(target.source({ ids }), '/dst'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source({ ids }), '/src'),
+      to: createLiveEnsembleSubtreeRef(target.source({ ids }), '/dst'),
       ...writeOptions,
     });
     expect(end.state).toBe('done');
     const failed = items.filter(({ action }) => action === 'fail').map(({ path, reason }) => `${path} ${reason}`);
     expect(failed).toEqual(['a poison ConnectionLoss', 'b also ConnectionLoss']);
-    const expected = dumpCopyableNodes(ensemble, '/src');
+    const expected = dumpNonEphemeralZnodes(ensemble, '/src');
     for (const path of ['a poison', 'a poison/below', 'b also']) expected.delete(path);
     expect(target.dump('/dst')).toEqual(expected);
   });
 
   test("a job fails if the target's parent is missing", async () => {
-    const ensemble = createRandomEnsemble(15, 20);
-    const { end } = await runJob({
+    const ensemble = createFakeEnsembleWithRandomTree(15, 20);
+    const { end } = await runTransferJob({
       kind: 'write',
-      from: createLiveSubtreeRef(ensemble.source(), '/src'),
-      to: createLiveSubtreeRef(ensemble.source(), '/no/such'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source(), '/src'),
+      to: createLiveEnsembleSubtreeRef(ensemble.source(), '/no/such'),
       ...writeOptions,
     });
     expect(end).toMatchObject({
@@ -742,35 +764,35 @@ describe('rejected jobs and writes', () => {
   });
 
   test('an unreadable parent or an unreadable existing target does not prevent a copy', async () => {
-    const ensemble = createRandomEnsemble(15, 20);
+    const ensemble = createFakeEnsembleWithRandomTree(15, 20);
     ensemble.existsNeedsRead = true;
     ensemble.put('/drop', 'box', [{ perms: 4, id: { scheme: 'world', id: 'anyone' } }]);
-    await runJob({
+    await runTransferJob({
       kind: 'write',
-      from: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src'),
-      to: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/drop/new'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src'),
+      to: createLiveEnsembleSubtreeRef(ensemble.source({ ids: [ALICE] }), '/drop/new'),
       ...writeOptions,
     });
-    expect(ensemble.dump('/drop/new')).toEqual(dumpCopyableNodes(ensemble, '/src'));
-    const { items } = await runJob({
+    expect(ensemble.dump('/drop/new')).toEqual(dumpNonEphemeralZnodes(ensemble, '/src'));
+    const { items } = await runTransferJob({
       kind: 'write',
-      from: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src'),
-      to: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/drop'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src'),
+      to: createLiveEnsembleSubtreeRef(ensemble.source({ ids: [ALICE] }), '/drop'),
       ...writeOptions,
     });
     expect(listJobOutcomesForPath(items, '')).toEqual(['leave unreadable']);
-    const [first] = [...dumpCopyableNodes(ensemble, '/src').keys()].filter((path) => path !== '');
+    const [first] = [...dumpNonEphemeralZnodes(ensemble, '/src').keys()].filter((path) => path !== '');
     expect(ensemble.nodes.has(`/drop/${first as string}`)).toBe(true);
   });
 
   test('a failed create is reported once, not for each descendant', async () => {
-    const ensemble = createRandomEnsemble(13, 200);
+    const ensemble = createFakeEnsembleWithRandomTree(13, 200);
     const target = createEmptyEnsemble();
     target.setAcl('/', [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }]);
-    const { items, end } = await runJob({
+    const { items, end } = await runTransferJob({
       kind: 'write',
-      from: createLiveSubtreeRef(ensemble.source(), '/src'),
-      to: createLiveSubtreeRef(target.source(), '/dst'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source(), '/src'),
+      to: createLiveEnsembleSubtreeRef(target.source(), '/dst'),
       ...writeOptions,
     });
     expect(items.filter(({ action }) => action === 'fail').map(({ path, reason }) => `${path}:${reason}`)).toEqual([
@@ -782,16 +804,16 @@ describe('rejected jobs and writes', () => {
 
 describe('move', () => {
   test('copies the whole subtree, then deletes the source', async () => {
-    const ensemble = createRandomEnsemble(14, 300);
+    const ensemble = createFakeEnsembleWithRandomTree(14, 300);
     for (const [path, node] of ensemble.nodes) {
       if (node.owner !== 0n) ensemble.remove(path);
       else ensemble.setAcl(path, [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]);
     }
     const before = ensemble.dump('/src');
-    const { end } = await runJob({
+    const { end } = await runTransferJob({
       kind: 'move',
-      from: createLiveSubtreeRef(ensemble.source(), '/src'),
-      to: createLiveSubtreeRef(ensemble.source(), '/dst'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source(), '/src'),
+      to: createLiveEnsembleSubtreeRef(ensemble.source(), '/dst'),
       policy: 'skip',
     });
     expect(end.state).toBe('done');
@@ -803,10 +825,10 @@ describe('move', () => {
     const ensemble = createEmptyEnsemble();
     for (const path of ['/a', '/a/x', '/a/y', '/b', '/b/y']) ensemble.put(path, 'v');
     ensemble.set('/b/y', new Uint8Array([1]));
-    const { end } = await runJob({
+    const { end } = await runTransferJob({
       kind: 'move',
-      from: createLiveSubtreeRef(ensemble.source(), '/a'),
-      to: createLiveSubtreeRef(ensemble.source(), '/b'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'),
+      to: createLiveEnsembleSubtreeRef(ensemble.source(), '/b'),
       policy: 'skip',
     });
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'MoveIncomplete' } });
@@ -818,8 +840,8 @@ describe('move', () => {
     for (const path of ['/a', '/a/x', '/a/y']) ensemble.put(path, 'v');
     const work = {
       kind: 'move',
-      from: createLiveSubtreeRef(ensemble.source(), '/a'),
-      to: createLiveSubtreeRef(ensemble.source(), '/b'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'),
+      to: createLiveEnsembleSubtreeRef(ensemble.source(), '/b'),
       policy: 'stop',
     } as const;
     let phase = '';
@@ -827,10 +849,10 @@ describe('move', () => {
       if (operation === 'sync' && phase === 'verifying' && !ensemble.nodes.has('/a/z')) ensemble.put('/a/z', 'late');
     };
     const log = new MemoryAppendLog();
-    const first = await runJob(work, {}, { log, onProgress: (progress) => (phase = progress.phase) });
+    const first = await runTransferJob(work, {}, { log, onProgress: (progress) => (phase = progress.phase) });
     expect(first.end).toMatchObject({ state: 'stopped', resumable: true, failure: { code: 'MoveIncomplete' } });
     expect([...ensemble.dump('/a').keys()]).toEqual(['', 'x', 'y', 'z']);
-    const second = await runJob(work, {}, { log });
+    const second = await runTransferJob(work, {}, { log });
     expect(second.end.state).toBe('done');
     expect(ensemble.nodes.has('/a')).toBe(false);
     expect([...ensemble.dump('/b').keys()]).toEqual(['', 'x', 'y', 'z']);
@@ -843,10 +865,10 @@ describe('move', () => {
       { perms: 1, id: { scheme: 'world', id: 'anyone' } },
       { perms: 31, id: ALICE },
     ]);
-    const { end } = await runJob({
+    const { end } = await runTransferJob({
       kind: 'move',
-      from: createLiveSubtreeRef(ensemble.source(), '/a'),
-      to: createLiveSubtreeRef(ensemble.source(), '/c'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'),
+      to: createLiveEnsembleSubtreeRef(ensemble.source(), '/c'),
       policy: 'skip',
     });
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'MoveIncomplete' } });
@@ -862,11 +884,11 @@ describe('move', () => {
     };
     const work = {
       kind: 'move',
-      from: createLiveSubtreeRef(ensemble.source(), '/a'),
-      to: createLiveSubtreeRef(ensemble.source(), '/b'),
+      from: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'),
+      to: createLiveEnsembleSubtreeRef(ensemble.source(), '/b'),
       policy: 'skip',
     } as const;
-    const { items, end } = await runJob(work, {}, { onProgress: (progress) => (phase = progress.phase) });
+    const { items, end } = await runTransferJob(work, {}, { onProgress: (progress) => (phase = progress.phase) });
     expect(end.state).toBe('done');
     expect(listJobOutcomesForPath(items, 'y')).toContain('leave changed');
     expect([...ensemble.dump('/a').keys()]).toEqual(['', 'y']);
@@ -880,10 +902,10 @@ describe('compare', () => {
     for (const path of ['/a', '/a/1', '/a/2', '/a/3', '/b', '/b/2', '/b/3', '/b/4']) ensemble.put(path, 'v');
     ensemble.set('/b/2', null);
     ensemble.setAcl('/b/3', ALL_ALICE);
-    const { items } = await runJob({
+    const { items } = await runTransferJob({
       kind: 'compare',
-      a: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/a'),
-      b: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/b'),
+      a: createLiveEnsembleSubtreeRef(ensemble.source({ ids: [ALICE] }), '/a'),
+      b: createLiveEnsembleSubtreeRef(ensemble.source({ ids: [ALICE] }), '/b'),
     });
     expect(items.map(({ path, action, differences }) => `${path} ${action} ${differences.join()}`)).toEqual([
       ' same ',

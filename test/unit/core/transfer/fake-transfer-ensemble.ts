@@ -16,13 +16,13 @@ import type {
   MultiReadOp,
   MultiResult,
   ReplyInfo,
-  RequestRecord,
+  CompletedRequestRecord,
   StateChange,
   WatchedEvent,
   ZooKeeper,
 } from '../../../../src/core/client/api.ts';
 import { OPEN_ACL, Perms, type Acl, type Id } from '../../../../src/core/model/acl.ts';
-import { deriveCapabilities, type ServerProbeInfo } from '../../../../src/core/model/capabilities.ts';
+import { deriveCapabilities, type ProbedServerProperties } from '../../../../src/core/model/capabilities.ts';
 import { CreateMode } from '../../../../src/core/model/create-mode.ts';
 import { ErrorCode } from '../../../../src/core/model/error-code.ts';
 import {
@@ -34,7 +34,7 @@ import {
 } from '../../../../src/core/model/errors.ts';
 import { matchesIpPattern } from '../../../../src/core/model/ip-address.ts';
 import type { Stat } from '../../../../src/core/model/stat.ts';
-import { joinPath, nodeName, parentPath } from '../../../../src/core/model/znode-path.ts';
+import { joinPath, getZnodeName, getParentPath } from '../../../../src/core/model/znode-path.ts';
 import type { JobSessionProvider } from '../../../../src/core/transfer/endpoint.ts';
 
 /** The address from which every session connects. */
@@ -69,11 +69,12 @@ let ensembleCount = 0;
 
 export class FakeTransferEnsemble {
   readonly nodes = new Map<string, FakeZnode>();
-  readonly sessions = new Set<FakeTransferSession>();
+  readonly sessions = new Set<FakeZooKeeperClientForTransfers>();
   zxid = 0x1_0000_0000n;
   requests = new Map<string, number>();
   /** Called before each request. Returns the fault to inject, or null. */
-  fault: (operation: string, path: string, session: FakeTransferSession) => InjectedConnectionFault = () => null;
+  fault: (operation: string, path: string, session: FakeZooKeeperClientForTransfers) => InjectedConnectionFault = () =>
+    null;
   /** Called after each request that was executed. */
   after: (operation: string, path: string) => void = () => undefined;
   /** Whether `exists` requires the READ permission, as it does since ZooKeeper 3.8.4 and 3.9.2. */
@@ -125,7 +126,7 @@ export class FakeTransferEnsemble {
       cversion: 0,
       children: new Set(),
     });
-    this.#updateParent(path, (parent) => parent.children.add(nodeName(path)));
+    this.#updateParent(path, (parent) => parent.children.add(getZnodeName(path)));
   }
 
   set(path: string, data: Uint8Array | null): void {
@@ -145,7 +146,7 @@ export class FakeTransferEnsemble {
   remove(path: string): void {
     this.zxid++;
     this.nodes.delete(path);
-    this.#updateParent(path, (parent) => parent.children.delete(nodeName(path)));
+    this.#updateParent(path, (parent) => parent.children.delete(getZnodeName(path)));
   }
 
   node(path: string): FakeZnode {
@@ -194,7 +195,7 @@ export class FakeTransferEnsemble {
       readonly ids?: readonly Id[];
       readonly chroot?: string;
       readonly host?: string;
-      readonly server?: ServerProbeInfo;
+      readonly server?: ProbedServerProperties;
     } = {},
   ): JobSessionProvider {
     const { ids = [], chroot = '', host = this.server.host, server = CURRENT_SERVER, ...rest } = options;
@@ -203,7 +204,9 @@ export class FakeTransferEnsemble {
       open: () => {
         if (this.sessionsUseZxids) this.zxid++;
         return Promise.resolve(
-          Object.assign(new FakeTransferSession(this, ids, chroot, host), { capabilities: deriveCapabilities(server) }),
+          Object.assign(new FakeZooKeeperClientForTransfers(this, ids, chroot, host), {
+            capabilities: deriveCapabilities(server),
+          }),
         );
       },
       close: (client) => client.close(),
@@ -214,7 +217,7 @@ export class FakeTransferEnsemble {
   }
 
   #updateParent(path: string, change: (parent: FakeZnode) => void): void {
-    const parent = path === '/' ? undefined : this.nodes.get(parentPath(path) as string);
+    const parent = path === '/' ? undefined : this.nodes.get(getParentPath(path) as string);
     if (parent === undefined) return;
     change(parent);
     parent.cversion++;
@@ -222,7 +225,7 @@ export class FakeTransferEnsemble {
   }
 }
 
-const CURRENT_SERVER: ServerProbeInfo = { product: 'zookeeper', version: '3.9.5' };
+const CURRENT_SERVER: ProbedServerProperties = { product: 'zookeeper', version: '3.9.5' };
 
 interface QueuedRequest {
   readonly operation: string;
@@ -232,7 +235,7 @@ interface QueuedRequest {
   readonly reject: (error: ZooError) => void;
 }
 
-export class FakeTransferSession implements ZooKeeper {
+export class FakeZooKeeperClientForTransfers implements ZooKeeper {
   readonly keeper: FakeTransferEnsemble;
   readonly ids: readonly Id[];
   readonly chroot: string;
@@ -242,7 +245,7 @@ export class FakeTransferSession implements ZooKeeper {
   readonly server;
   readonly servers;
   readonly stateChanges = new Emitter<StateChange>();
-  readonly requests = new Emitter<RequestRecord>();
+  readonly requests = new Emitter<CompletedRequestRecord>();
   readonly watchEvents = new Emitter<WatchedEvent>();
   capabilities = deriveCapabilities(CURRENT_SERVER);
   identifyServer = () => Promise.resolve(this.capabilities);
@@ -301,7 +304,7 @@ export class FakeTransferSession implements ZooKeeper {
 
   #checkCreate(path: string): void {
     const real = this.#toServerPath(path);
-    const parent = parentPath(real) as string;
+    const parent = getParentPath(real) as string;
     if (!this.keeper.nodes.has(parent)) throw new KeeperError(ErrorCode.NoNode, path);
     this.#requirePermission(parent, Perms.CREATE);
     if (this.keeper.nodes.has(real)) throw new KeeperError(ErrorCode.NodeExists, path);
@@ -328,7 +331,7 @@ export class FakeTransferSession implements ZooKeeper {
   delete(path: string, version: number) {
     return this.#enqueue('delete', path, () => {
       const real = this.#toServerPath(path);
-      const parent = parentPath(real) as string;
+      const parent = getParentPath(real) as string;
       if (!this.keeper.nodes.has(parent)) throw new KeeperError(ErrorCode.NoNode, path);
       this.#requirePermission(parent, Perms.DELETE);
       const node = this.keeper.node(real);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
-import { nodeTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
+import { nodeJsTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
 import { createBadExportError } from '../../../../src/core/transfer/format/layout.ts';
 import { validateExportFile } from '../../../../src/core/transfer/format/open.ts';
 import { validateExport, ExportReader, readExport } from '../../../../src/core/transfer/format/read.ts';
@@ -12,20 +12,20 @@ import type { NodeRecord } from '../../../../src/core/transfer/record.ts';
 import {
   buildExportText,
   SAMPLE_EXPORT_HEADER,
-  createMemoryExportInput,
+  createInMemoryExportInput,
   generateRandomNodeRecords,
   createNodeRecord,
 } from './memory-export.ts';
-import { pickRegularOrSoak } from '../../../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../../../support/soak.ts';
 
 async function readAll(bytes: Uint8Array, chunkBytes?: number): Promise<NodeRecord[]> {
   const nodes: NodeRecord[] = [];
-  for await (const part of readExport(createMemoryExportInput(bytes, chunkBytes), tools))
+  for await (const part of readExport(createInMemoryExportInput(bytes, chunkBytes), tools))
     if (part.kind === 'nodes') nodes.push(...part.nodes);
   return nodes;
 }
 const check = (text: string | Uint8Array): Promise<unknown> =>
-  validateExport(createMemoryExportInput(typeof text === 'string' ? encodeUtf8(text) : text), tools);
+  validateExport(createInMemoryExportInput(typeof text === 'string' ? encodeUtf8(text) : text), tools);
 const badExportAt = (line: number, reason: RegExp): unknown =>
   expect.objectContaining({
     code: 'BadExport',
@@ -103,7 +103,7 @@ describe('an export that another program has saved again', () => {
   ])('is read unchanged: %s', async (_what, bytes) => {
     for (const chunkBytes of [bytes.length, 1, 7]) {
       expect(await readAll(bytes, chunkBytes)).toStrictEqual(records);
-      expect(await validateExport(createMemoryExportInput(bytes, chunkBytes), tools)).toStrictEqual({
+      expect(await validateExport(createInMemoryExportInput(bytes, chunkBytes), tools)).toStrictEqual({
         header: SAMPLE_EXPORT_HEADER,
         trailer,
       });
@@ -115,7 +115,7 @@ describe('a deliberately edited export', () => {
   const nodes = [createNodeRecord('', { data: encodeUtf8('one') }), createNodeRecord('a', { data: encodeUtf8('two') })];
   const { text } = buildExportText(nodes);
   const edited = (text: string): Promise<{ readonly trailer: { readonly nodes: number } }> =>
-    validateExport({ ...createMemoryExportInput(encodeUtf8(text)), edited: true }, tools);
+    validateExport({ ...createInMemoryExportInput(encodeUtf8(text)), edited: true }, tools);
   const lines = text.trimEnd().split('\n');
 
   test.each([
@@ -160,7 +160,7 @@ describe('a deliberately edited export', () => {
 
   test('is rejected if it was saved in a code page, which would corrupt its characters', async () => {
     const bytes = Buffer.from(text.replace('"two"', '"zo\u00eb"'), 'latin1');
-    await expect(validateExport({ ...createMemoryExportInput(bytes), edited: true }, tools)).rejects.toStrictEqual(
+    await expect(validateExport({ ...createInMemoryExportInput(bytes), edited: true }, tools)).rejects.toStrictEqual(
       badExportAt(3, /not UTF-8/),
     );
   });
@@ -168,7 +168,7 @@ describe('a deliberately edited export', () => {
   test('is rejected with a specific message if jq pretty-printed it', async () => {
     const prettyPrinted = lines.map((line) => JSON.stringify(JSON.parse(line), null, 2)).join('\n');
     await expect(
-      validateExportFile(createMemoryExportInput(encodeUtf8(prettyPrinted)), tools, () => undefined),
+      validateExportFile(createInMemoryExportInput(encodeUtf8(prettyPrinted)), tools, () => undefined),
     ).rejects.toStrictEqual(badExportAt(1, /an export that was laid out/));
   });
 
@@ -177,7 +177,7 @@ describe('a deliberately edited export', () => {
       ['', 'db1', 'db1/port', 'db2', 'db2/port'].map((path) => createNodeRecord(path)),
     ).text.replaceAll('db1', 'pg1');
     const open = (changed: string, edited = true) =>
-      validateExportFile({ ...createMemoryExportInput(encodeUtf8(changed), 50), edited }, tools, () => undefined);
+      validateExportFile({ ...createInMemoryExportInput(encodeUtf8(changed), 50), edited }, tools, () => undefined);
 
     test('is rejected with a hint, and sorted when edits are allowed', async () => {
       await expect(open(hosts, false)).rejects.toMatchObject({
@@ -204,7 +204,7 @@ describe('a deliberately edited export', () => {
 test('a manually written export needs no counts in its trailer', async () => {
   const text = `${formatExportHeaderLine(SAMPLE_EXPORT_HEADER)}{"path":"","text":"x"}\n{"end":true}`;
   expect(
-    (await validateExport({ ...createMemoryExportInput(encodeUtf8(text)), edited: true }, tools)).trailer.nodes,
+    (await validateExport({ ...createInMemoryExportInput(encodeUtf8(text)), edited: true }, tools)).trailer.nodes,
   ).toBe(1);
 });
 
@@ -213,7 +213,7 @@ describe('a damaged export is rejected', () => {
   const { text } = buildExportText(records);
   const bytes = encodeUtf8(text);
 
-  const step = pickRegularOrSoak({ regular: 5, soak: 1 });
+  const step = pickValueForRegularOrSoakRun({ regular: 5, soak: 1 });
 
   test('when it is truncated at any byte', async () => {
     // The loop stops before the last byte. A file without its final line ending is still valid, because editors may
@@ -386,13 +386,13 @@ describe('a damaged export is rejected', () => {
   });
 
   test('when a line exceeds the length limit', async () => {
-    const endless = createMemoryExportInput(new Uint8Array(80 * 1024 * 1024).fill(0x20), 1024 * 1024);
+    const endless = createInMemoryExportInput(new Uint8Array(80 * 1024 * 1024).fill(0x20), 1024 * 1024);
     await expect(validateExport(endless, tools)).rejects.toStrictEqual(badExportAt(1, /longer than 67108864 bytes/));
   });
 
   test('by checkFile, which then returns no records', async () => {
     const edited = encodeUtf8(buildExportText(records).text.replace('"vanished":2', '"vanished":3'));
-    await expect(validateExportFile(createMemoryExportInput(edited), tools, () => undefined)).rejects.toMatchObject({
+    await expect(validateExportFile(createInMemoryExportInput(edited), tools, () => undefined)).rejects.toMatchObject({
       code: 'BadExport',
     });
   });
@@ -403,7 +403,7 @@ test('checkFile reports progress, and its result yields the same znodes on every
   const { text, trailer } = buildExportText(records);
   let reportedNodes = 0;
   const file = await validateExportFile(
-    createMemoryExportInput(encodeUtf8(text), 100),
+    createInMemoryExportInput(encodeUtf8(text), 100),
     tools,
     (nodes) => (reportedNodes = nodes),
   );
@@ -432,7 +432,7 @@ test('checkFile stops when its progress callback throws', async () => {
   const { text } = buildExportText(generateRandomNodeRecords(createSeededRandom(3), 50));
   const stop = createBadExportError(0, 'enough');
   await expect(
-    validateExportFile(createMemoryExportInput(encodeUtf8(text), 100), tools, () => {
+    validateExportFile(createInMemoryExportInput(encodeUtf8(text), 100), tools, () => {
       throw stop;
     }),
   ).rejects.toBe(stop);

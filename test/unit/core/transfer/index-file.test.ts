@@ -9,14 +9,14 @@ import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { createFileExportInput } from '../../../../src/platform/transfer/export-input.ts';
 import { createFileExportOutput } from '../../../../src/platform/transfer/export-output.ts';
-import { nodeTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
+import { nodeJsTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
 import { createCancelSource } from '../../../../src/core/tasks/cancel.ts';
 import { indexExportFile, type IndexedExportFile } from '../../../../src/core/transfer/format/index-file.ts';
 import type { ExportInput } from '../../../../src/core/transfer/ports.ts';
 import type { NodeRecord } from '../../../../src/core/transfer/record.ts';
 import {
   buildExportText,
-  createMemoryExportInput,
+  createInMemoryExportInput,
   generateRandomNodeRecords,
   createNodeRecord,
 } from './memory-export.ts';
@@ -54,8 +54,8 @@ async function expectSameRecords(file: IndexedExportFile, records: readonly Node
 test.each([1, 2, 3])('every znode of a random tree is found, whatever the chunk size (seed %i)', async (seed) => {
   const records = generateRandomNodeRecords(createSeededRandom(seed), 120);
   const bytes = encodeUtf8(buildExportText(records).text);
-  await expectSameRecords(await open(createMemoryExportInput(bytes, 777)), records);
-  const file = await open(createMemoryExportInput(bytes));
+  await expectSameRecords(await open(createInMemoryExportInput(bytes, 777)), records);
+  const file = await open(createInMemoryExportInput(bytes));
   expect(file.find('not there')).toBeNull();
   expect(file.find(`${records.at(-1)?.path ?? ''}/below`)).toBeNull();
 });
@@ -96,7 +96,7 @@ test("a file with an editor's byte order mark, CRLF or blank lines can be read",
 
 test('a third-party export has no stats, and its parents are implied by their children', async () => {
   const file = await open(
-    createMemoryExportInput(encodeUtf8('#App Config\n/app/db=host=db1\n/app/db=port=5432\n/other=x=1\n')),
+    createInMemoryExportInput(encodeUtf8('#App Config\n/app/db=host=db1\n/app/db=port=5432\n/other=x=1\n')),
   );
   expect(file.facts.format).toBe('zkui');
   const root = file.find('');
@@ -115,7 +115,7 @@ test('an edited export with renamed znodes is sorted', async () => {
     createNodeRecord('b'),
   ]);
   const file = await open({
-    ...createMemoryExportInput(encodeUtf8(text.replace('"path":"a"', '"path":"c"'))),
+    ...createInMemoryExportInput(encodeUtf8(text.replace('"path":"a"', '"path":"c"'))),
     edited: true,
   });
   const root = file.find('');
@@ -127,12 +127,12 @@ test('an edited export with renamed znodes is sorted', async () => {
 test('damage is reported with its line number when the file is opened', async () => {
   const { text } = buildExportText([createNodeRecord(''), createNodeRecord('a'), createNodeRecord('b')]);
   await expect(
-    open(createMemoryExportInput(encodeUtf8(text.replace('"path":"a"', '"path":"c"')))),
+    open(createInMemoryExportInput(encodeUtf8(text.replace('"path":"a"', '"path":"c"')))),
   ).rejects.toMatchObject({
     code: 'BadExport',
     message: expect.stringMatching(/^line 4: b: out of order/),
   });
-  await expect(open(createMemoryExportInput(encodeUtf8(text.slice(0, -40))))).rejects.toMatchObject({
+  await expect(open(createInMemoryExportInput(encodeUtf8(text.slice(0, -40))))).rejects.toMatchObject({
     code: 'BadExport',
     message: expect.stringMatching(/^line 5: truncated/),
   });
@@ -156,7 +156,7 @@ test('indexing reports progress and can be cancelled', async () => {
   const cancel = createCancelSource();
   const progress: number[] = [];
   await expect(
-    indexExportFile(createMemoryExportInput(bytes, 2_000), tools, cancel.signal, (nodes) => {
+    indexExportFile(createInMemoryExportInput(bytes, 2_000), tools, cancel.signal, (nodes) => {
       progress.push(nodes);
       if (nodes > 20) cancel.cancel();
     }),

@@ -1,14 +1,14 @@
 /** Tests the traversal of a live subtree: its order, resuming in the middle, and the limits on read-ahead. */
 
 import { expect, test } from 'vitest';
-import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
-import { TransferEndpoint } from '../../../../src/core/transfer/endpoint.ts';
+import { nodeJsClock } from '../../../../src/platform/runtime/node-clock.ts';
+import { TransferEnsembleConnection } from '../../../../src/core/transfer/endpoint.ts';
 import { compareInTraversalOrder } from '../../../../src/core/transfer/relative-path.ts';
-import { isSkippedEntry, type NodeStreamEntry } from '../../../../src/core/transfer/source.ts';
+import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../../../../src/core/transfer/source.ts';
 import { LiveSubtreeWalker, type LiveWalkOptions } from '../../../../src/core/transfer/walk/live-walk.ts';
 import { createCancelSource } from '../../../../src/core/tasks/cancel.ts';
 import { flushAsyncWork } from '../../app/service/fake-clock.ts';
-import { FakeTransferEnsemble, createRandomEnsemble, createSeededRandom } from './engine-helpers.ts';
+import { FakeTransferEnsemble, createFakeEnsembleWithRandomTree, createSeededRandom } from './engine-helpers.ts';
 
 const ALICE = { scheme: 'digest', id: 'alice:hash' };
 const OPTIONS: LiveWalkOptions = { ephemerals: true, acl: true, data: true, within: null, kinds: null, since: null };
@@ -18,31 +18,31 @@ async function createWalk(
   options: Partial<LiveWalkOptions> = {},
   multiRead = true,
 ): Promise<LiveSubtreeWalker> {
-  const endpoint = new TransferEndpoint(
+  const endpoint = new TransferEnsembleConnection(
     ensemble.source({ ids: [ALICE], singleReads: !multiRead }),
-    nodeClock,
+    nodeJsClock,
     createCancelSource().signal,
   );
   await endpoint.prepare();
   return new LiveSubtreeWalker(endpoint, '/src', { ...OPTIONS, ...options });
 }
 
-async function readEntries(walk: LiveSubtreeWalker, after: string | null = null): Promise<NodeStreamEntry[]> {
-  const out: NodeStreamEntry[] = [];
+async function readEntries(walk: LiveSubtreeWalker, after: string | null = null): Promise<ZnodeRecordOrSkippedEntry[]> {
+  const out: ZnodeRecordOrSkippedEntry[] = [];
   for await (const batch of walk.read(after)) out.push(...batch);
   return out;
 }
 
-const pathsOf = (entries: readonly NodeStreamEntry[]): string[] => entries.map(({ path }) => path);
+const pathsOf = (entries: readonly ZnodeRecordOrSkippedEntry[]): string[] => entries.map(({ path }) => path);
 
 test.each([1, 2, 3, 4])('visits every znode once, in the canonical order (seed %i)', async (seed) => {
-  const ensemble = createRandomEnsemble(seed, 1_500);
+  const ensemble = createFakeEnsembleWithRandomTree(seed, 1_500);
   const found = pathsOf(await readEntries(await createWalk(ensemble)));
   expect(found).toEqual([...ensemble.dump('/src').keys()].sort(compareInTraversalOrder));
 });
 
 test('resumes after any path, even one that no longer exists', async () => {
-  const ensemble = createRandomEnsemble(5, 120);
+  const ensemble = createFakeEnsembleWithRandomTree(5, 120);
   const all = [...ensemble.dump('/src').keys()].sort(compareInTraversalOrder);
   for (const after of [...all, ...all.map((path) => `${path === '' ? '' : `${path}/`}a9`), 'zzz', '!']) {
     const rest = all.filter((path) => compareInTraversalOrder(path, after) > 0);
@@ -164,7 +164,7 @@ test('reports znodes that are deleted, recreated or changed while they are read'
     ensemble.put(path, 'second', [{ perms: 31, id: ALICE }]);
   };
   const entries = await readEntries(await createWalk(ensemble));
-  const formatEntry = (entry: NodeStreamEntry): string =>
+  const formatEntry = (entry: ZnodeRecordOrSkippedEntry): string =>
     isSkippedEntry(entry)
       ? `${entry.path} ${entry.left}`
       : `${entry.path} ${String(entry.changed)} ${entry.data?.length ?? 'null'} ${entry.acl?.[0]?.id.scheme ?? ''}`;
@@ -179,7 +179,7 @@ test('reports znodes that are deleted, recreated or changed while they are read'
 });
 
 test('fails once when the ensemble becomes unreachable, however many requests are in flight', async () => {
-  const ensemble = createRandomEnsemble(9, 800);
+  const ensemble = createFakeEnsembleWithRandomTree(9, 800);
   let opened = 0;
   const source = ensemble.source();
   const open = async () => {
@@ -188,7 +188,7 @@ test('fails once when the ensemble becomes unreachable, however many requests ar
       ? session
       : Object.assign(session, { state: 'connecting' as const, ready: () => new Promise<void>(() => undefined) });
   };
-  const endpoint = new TransferEndpoint({ ...source, open }, nodeClock, createCancelSource().signal, {
+  const endpoint = new TransferEnsembleConnection({ ...source, open }, nodeJsClock, createCancelSource().signal, {
     patienceMs: 30,
   });
   await endpoint.prepare();
@@ -199,7 +199,7 @@ test('fails once when the ensemble becomes unreachable, however many requests ar
 });
 
 test('falls back to single reads if batches make the server close the connection', async () => {
-  const ensemble = createRandomEnsemble(10, 60);
+  const ensemble = createFakeEnsembleWithRandomTree(10, 60);
   ensemble.fault = (operation) => (operation === 'multiRead' ? 'cut' : null);
   const found = pathsOf(await readEntries(await createWalk(ensemble)));
   expect(found).toEqual([...ensemble.dump('/src').keys()].sort(compareInTraversalOrder));

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
 import type { JobSpec } from '../../../../src/core/transfer/api.ts';
-import { SINGLE_CREATES_BEFORE_BATCHING } from '../../../../src/core/transfer/write/create-batcher.ts';
+import { SUCCESSFUL_CREATES_BEFORE_BATCHING } from '../../../../src/core/transfer/write/create-batcher.ts';
 import {
   parseAclEntries,
   ALICE_IDENTITY,
@@ -15,7 +15,7 @@ import {
   createEnsembleWithAcls,
   readZnodeText,
 } from './acl-helpers.ts';
-import { listJobOutcomesForPath, createLiveSubtreeRef, runJob } from './engine-helpers.ts';
+import { listJobOutcomesForPath, createLiveEnsembleSubtreeRef, runTransferJob } from './engine-helpers.ts';
 import type { FakeTransferEnsemble } from './fake-transfer-ensemble.ts';
 
 /**
@@ -40,8 +40,8 @@ test.each(['auth::cdrwa', 'auth::r', 'digest:bob:hash:cdrwa'])('setAcl %s is wri
   const ensemble = createEnsembleWithAcls({ '/t': 'v' });
   for (let i = 0; i < 10; i++) ensemble.put(`/t/n${i}`);
   loseReply(ensemble, 'setACL', undefined, 3);
-  const at = createLiveSubtreeRef(ensemble.source({ ids: [ALICE_IDENTITY] }), '/t');
-  const { end, images } = await runJob({ kind: 'setAcl', at, acl: parseAclEntries(entry), mode: 'replace' });
+  const at = createLiveEnsembleSubtreeRef(ensemble.source({ ids: [ALICE_IDENTITY] }), '/t');
+  const { end, images } = await runTransferJob({ kind: 'setAcl', at, acl: parseAclEntries(entry), mode: 'replace' });
   expect(end.progress.counts).toMatchObject({ change: 11, leave: 0, fail: 0 });
   expect(images.map((image) => image.acl)).toEqual(Array.from({ length: 11 }, () => OPEN_ACL));
   expect(images.map(({ path }) => ensemble.node(path).aversion)).toEqual(images.map(() => 1));
@@ -49,10 +49,10 @@ test.each(['auth::cdrwa', 'auth::r', 'digest:bob:hash:cdrwa'])('setAcl %s is wri
 
 test('a repeated setAcl with an auth entry finds nothing to change', async () => {
   const ensemble = createEnsembleWithAcls({ '/t': 'v' });
-  const at = createLiveSubtreeRef(ensemble.source({ ids: [ALICE_IDENTITY] }), '/t');
+  const at = createLiveEnsembleSubtreeRef(ensemble.source({ ids: [ALICE_IDENTITY] }), '/t');
   const work: JobSpec = { kind: 'setAcl', at, acl: parseAclEntries('auth::cdrwa'), mode: 'replace' };
-  await runJob(work);
-  expect((await runJob(work)).end.progress.counts).toMatchObject({ same: 1, change: 0 });
+  await runTransferJob(work);
+  expect((await runTransferJob(work)).end.progress.counts).toMatchObject({ same: 1, change: 0 });
 });
 
 test.each([
@@ -62,7 +62,7 @@ test.each([
   const target = createEnsembleWithAcls(nodes);
   loseReply(target, operation, () => target.set('/a', encodeUtf8('theirs')));
   const work = createCopyJobSpec(createEnsembleWithAcls({ '/a': 'ours' }), target.source(), { policy: 'overwrite' });
-  const { items, images } = await runJob(work);
+  const { items, images } = await runTransferJob(work);
   expect(readZnodeText(target, '/a')).toBe('theirs');
   expect(listJobOutcomesForPath(items, '')).toEqual(['leave changed']);
   expect(images.map(({ action }) => action)).toEqual([operation]);
@@ -71,7 +71,7 @@ test.each([
 test('a lost create that locks the session out is counted and recorded', async () => {
   const target = createEnsembleWithAcls();
   loseReply(target, 'create');
-  const { items, images } = await runJob(
+  const { items, images } = await runTransferJob(
     createCopyJobSpec(createEnsembleWithAcls({ '/a': 'v digest:bob:hash:cdrwa' }), target.source()),
   );
   expect(listJobOutcomesForPath(items, '')).toEqual(['create']);
@@ -86,17 +86,17 @@ test('data that was written stays in the journal when its ACL meets a conflict',
   target.after = (operation) => void (operation === 'setData' && target.setAcl('/a', OPEN_ACL));
   const withdrawn: string[] = [];
   const before = { save: () => Promise.resolve(), discard: (_path: string, action: string) => withdrawn.push(action) };
-  await runJob(createCopyJobSpec(source, target.source(), { policy: 'unchanged' }), {}, { before });
+  await runTransferJob(createCopyJobSpec(source, target.source(), { policy: 'unchanged' }), {}, { before });
   expect([readZnodeText(target, '/a'), withdrawn]).toEqual(['new', []]);
 });
 
 test('every created znode is recorded with its czxid, also in a multi whose reply is lost', async () => {
   const source = createEnsembleWithAcls({ '/a': 'v' });
-  for (let i = 0; i < SINGLE_CREATES_BEFORE_BATCHING + 600; i++) source.put(`/a/n${i}`);
+  for (let i = 0; i < SUCCESSFUL_CREATES_BEFORE_BATCHING + 600; i++) source.put(`/a/n${i}`);
   const target = createEnsembleWithAcls();
   loseReply(target, 'multi', undefined, 5);
-  const { images } = await runJob(createCopyJobSpec(source, target.source()));
+  const { images } = await runTransferJob(createCopyJobSpec(source, target.source()));
   expect(target.requests.get('multi')).toBeGreaterThan(0);
-  expect(images).toHaveLength(SINGLE_CREATES_BEFORE_BATCHING + 601);
+  expect(images).toHaveLength(SUCCESSFUL_CREATES_BEFORE_BATCHING + 601);
   expect(images.filter(({ path, stat }) => stat.czxid !== target.node(path).czxid)).toEqual([]);
 });

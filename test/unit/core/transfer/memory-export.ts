@@ -4,7 +4,7 @@ import { randomIntBelow, type Random } from '../../../../src/core/base/random.ts
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import type { Acl } from '../../../../src/core/model/acl.ts';
 import { describeInvalidPath } from '../../../../src/core/model/znode-path.ts';
-import { nodeTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
+import { nodeJsTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
 import type { ExportHeader, ExportTrailer } from '../../../../src/core/transfer/format/layout.ts';
 import {
   formatExportHeaderLine,
@@ -26,7 +26,7 @@ export const SAMPLE_EXPORT_HEADER: ExportHeader = {
 };
 
 /** Wraps bytes as an export input that yields chunks of `chunkBytes` bytes. */
-export function createMemoryExportInput(bytes: Uint8Array, chunkBytes = bytes.length || 1): ExportInput {
+export function createInMemoryExportInput(bytes: Uint8Array, chunkBytes = bytes.length || 1): ExportInput {
   return {
     name: 'memory',
     async *chunks(from = 0) {

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { getJobWarningMessageParams } from '../../../../src/core/model/warning-message.ts';
-import { JobNoticeCollector } from '../../../../src/core/transfer/notices.ts';
+import { TransferWarningCollector } from '../../../../src/core/transfer/notices.ts';
 import type { NodeRecord } from '../../../../src/core/transfer/record.ts';
 
 test.each([
@@ -10,7 +10,7 @@ test.each([
   ['abcde', { key: 'secrets', paths: '/app/a, /app/b, /app/c, /app/d, /app/e' }],
   ['abcdefg', { key: 'moreSecrets', paths: '/app/a, /app/b, /app/c, /app/d, /app/e' }],
 ])('the warning names at most five of the znodes %s', (names, expected) => {
-  const notices = new JobNoticeCollector();
+  const notices = new TransferWarningCollector();
   const createRecord = (path: string, value: string) => ({ path, data: new TextEncoder().encode(value) }) as NodeRecord;
   notices.recordExported('/app', createRecord('', 'port=1'));
   for (const name of names) notices.recordExported('/app', createRecord(name, 'password=x'));

@@ -11,7 +11,7 @@ import {
   type ConflictPolicy,
   type JobSpec,
 } from '../../../../src/core/transfer/api.ts';
-import { addRandomTree, createLiveSubtreeRef, runJob } from './engine-helpers.ts';
+import { addRandomTree, createLiveEnsembleSubtreeRef, runTransferJob } from './engine-helpers.ts';
 import { FakeTransferEnsemble } from './fake-transfer-ensemble.ts';
 
 const EMPTY = new Uint8Array(0);
@@ -22,16 +22,16 @@ const SUPER_USER: readonly Id[] = [{ scheme: 'super', id: '' }];
 
 const createCopy = (ensemble: FakeTransferEnsemble, policy: ConflictPolicy, removeExtra = false): JobSpec => ({
   kind: 'write',
-  from: createLiveSubtreeRef(ensemble.source({ ids: SUPER_USER }), '/a'),
-  to: createLiveSubtreeRef(ensemble.source({ ids: SUPER_USER }), '/b'),
+  from: createLiveEnsembleSubtreeRef(ensemble.source({ ids: SUPER_USER }), '/a'),
+  to: createLiveEnsembleSubtreeRef(ensemble.source({ ids: SUPER_USER }), '/b'),
   policy,
   removeExtra,
   only: null,
 });
 const createMove = (ensemble: FakeTransferEnsemble, policy: ConflictPolicy): JobSpec => ({
   kind: 'move',
-  from: createLiveSubtreeRef(ensemble.source({ ids: SUPER_USER }), '/a'),
-  to: createLiveSubtreeRef(ensemble.source({ ids: SUPER_USER }), '/b'),
+  from: createLiveEnsembleSubtreeRef(ensemble.source({ ids: SUPER_USER }), '/a'),
+  to: createLiveEnsembleSubtreeRef(ensemble.source({ ids: SUPER_USER }), '/b'),
   policy,
 });
 
@@ -74,9 +74,9 @@ describe.each(CONFLICT_POLICIES)('with the policy %s', (policy) => {
     for (let seed = 1; seed <= 12; seed++) {
       const ensemble = createSimilarTrees(seed);
       const before = ensemble.dump('/');
-      const preview = await runJob(createCopy(ensemble, policy, seed % 2 === 0), { dryRun: true });
+      const preview = await runTransferJob(createCopy(ensemble, policy, seed % 2 === 0), { dryRun: true });
       expect(ensemble.dump('/')).toEqual(before);
-      const run = await runJob(createCopy(ensemble, policy, seed % 2 === 0));
+      const run = await runTransferJob(createCopy(ensemble, policy, seed % 2 === 0));
       expect(formatItems(run.items), `seed ${seed}`).toEqual(formatItems(preview.items));
       expect(run.end.progress.counts, `seed ${seed}`).toEqual(preview.end.progress.counts);
       expect([run.end.state, run.end.failure?.message]).toEqual([preview.end.state, preview.end.failure?.message]);
@@ -88,8 +88,8 @@ describe.each(CONFLICT_POLICIES)('with the policy %s', (policy) => {
   test('a move ends as its preview predicted', async () => {
     for (let seed = 1; seed <= 12; seed++) {
       const ensemble = createSimilarTrees(seed);
-      const preview = await runJob(createMove(ensemble, policy), { dryRun: true });
-      const run = await runJob(createMove(ensemble, policy));
+      const preview = await runTransferJob(createMove(ensemble, policy), { dryRun: true });
+      const run = await runTransferJob(createMove(ensemble, policy));
       const summarizeEnd = ({ end }: typeof run): unknown => [
         end.state,
         end.failure?.code,
@@ -110,11 +110,11 @@ describe.each(CONFLICT_POLICIES)('with the policy %s', (policy) => {
     for (let n = 0; n < 20; n++) ensemble.put(`/a/folder/${n}`, 'v');
     ensemble.put('/b', targetData);
     ensemble.put('/b/folder', targetData);
-    const preview = await runJob(createCopy(ensemble, policy), { dryRun: true });
+    const preview = await runTransferJob(createCopy(ensemble, policy), { dryRun: true });
     expect(preview.end).toMatchObject({ state: 'done', progress: { counts: { create: 20, fail: 0, leave: 0 } } });
-    const copied = await runJob(createCopy(ensemble, policy));
+    const copied = await runTransferJob(createCopy(ensemble, policy));
     expect(copied.end).toMatchObject({ state: 'done', progress: { counts: { create: 20, fail: 0, leave: 0 } } });
-    const moved = await runJob(createMove(ensemble, policy));
+    const moved = await runTransferJob(createMove(ensemble, policy));
     expect(moved.end).toMatchObject({ state: 'done', failure: null });
     expect(ensemble.nodes.has('/a')).toBe(false);
     expect([...ensemble.dump('/b').keys()]).toHaveLength(22);
@@ -138,7 +138,7 @@ test.each<[string, (ensemble: FakeTransferEnsemble) => void, string]>([
     const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
     for (const path of ['/a', '/a/x', '/b']) ensemble.put(path, 'v');
     change(ensemble);
-    const { end, items } = await runJob(createCopy(ensemble, 'stop'), { dryRun: true });
+    const { end, items } = await runTransferJob(createCopy(ensemble, 'stop'), { dryRun: true });
     expect(end).toMatchObject({
       state: 'stopped',
       resumable: false,
@@ -154,7 +154,7 @@ test('null data and empty data differ on a leaf', async () => {
   for (const path of ['/a', '/b']) ensemble.put(path, 'v');
   ensemble.put('/a/leaf', EMPTY);
   ensemble.put('/b/leaf', null);
-  expect((await runJob(createCopy(ensemble, 'stop'))).end).toMatchObject({
+  expect((await runTransferJob(createCopy(ensemble, 'stop'))).end).toMatchObject({
     state: 'stopped',
     failure: { code: 'Exists' },
   });

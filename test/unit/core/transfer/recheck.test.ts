@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { OPEN_ACL, type Acl } from '../../../../src/core/model/acl.ts';
 import type { NodeRecord } from '../../../../src/core/transfer/record.ts';
-import { recheckWrite } from '../../../../src/core/transfer/write/recheck.ts';
+import { decideWriteRetry } from '../../../../src/core/transfer/write/recheck.ts';
 import type { NodeWriteOperation } from '../../../../src/core/transfer/write/perform-write.ts';
 
 const READ_ONLY: readonly Acl[] = [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }];
@@ -55,13 +55,13 @@ const setData: NodeWriteOperation = { kind: 'change', data: { value: encodeUtf8(
 const setDataAndAcl: NodeWriteOperation = { ...setData, acl: { value: READ_ONLY, aversion: 1 } };
 
 /**
- * Runs `recheckWrite` for a planned write whose znode is now in the state `current`.
+ * Runs `decideWriteRetry` for a planned write whose znode is now in the state `current`.
  *
  * @returns Whether the job assumes that its own write caused that state. Null if the job does not plan the write again.
  */
 function isTreatedAsOwnWrite(action: NodeWriteOperation, isReplyLost: boolean, current: NodeRecord): boolean | null {
   let isOwn: boolean | null = null;
-  recheckWrite(
+  decideWriteRetry(
     {
       act: action,
       note,

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
-import { nodeTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
-import { limitStreamSize } from '../../../../src/core/transfer/third-party/bytes.ts';
+import { nodeJsTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
+import { enforceStreamSizeLimit } from '../../../../src/core/transfer/third-party/bytes.ts';
 import { formatZkuiLine } from '../../../../src/core/transfer/third-party/zkui-line.ts';
 import { validateExportFile } from '../../../../src/core/transfer/format/open.ts';
 import type { NodeRecord } from '../../../../src/core/transfer/record.ts';
 import type { ValidatedExportFile } from '../../../../src/core/transfer/source.ts';
-import { createMemoryExportInput, createNodeRecord } from './memory-export.ts';
+import { createInMemoryExportInput, createNodeRecord } from './memory-export.ts';
 
 const open = (text: string | Uint8Array): Promise<ValidatedExportFile> =>
   validateExportFile(
-    createMemoryExportInput(typeof text === 'string' ? encodeUtf8(text) : text, 7),
+    createInMemoryExportInput(typeof text === 'string' ? encodeUtf8(text) : text, 7),
     tools,
     () => undefined,
   );
@@ -208,7 +208,8 @@ test('invalid UTF-8 is rejected with its line number', async () => {
 
 test('a third-party file that exceeds the size limit is rejected', async () => {
   const readAll = async (): Promise<void> => {
-    for await (const _chunk of limitStreamSize(createMemoryExportInput(new Uint8Array(11), 5).chunks(), 10)) continue;
+    for await (const _chunk of enforceStreamSizeLimit(createInMemoryExportInput(new Uint8Array(11), 5).chunks(), 10))
+      continue;
   };
   await expect(readAll()).rejects.toMatchObject({
     code: 'BadExport',

@@ -11,7 +11,7 @@ import { planConnectionImport } from '../../../../src/app/service/profiles/files
 import {
   decodeUnicodeFile,
   haveLineEndingsChanged,
-  openEditableText,
+  decodeValueForTextEditing,
 } from '../../../../src/core/values/editable-text.ts';
 import { encodeValueLayers } from '../../../../src/core/values/decode-value.ts';
 
@@ -32,8 +32,8 @@ test('an editor file in GBK or in truncated UTF-16 is refused', () => {
 });
 
 test('replacement text is read as Unicode, in the encoding of the value, or as Western Latin-1', () => {
-  const intoUtf8 = openEditableText(Buffer.from('name=a'))!.decodeInput;
-  const intoGbk = openEditableText(gbk('name=订单服务'))!.decodeInput;
+  const intoUtf8 = decodeValueForTextEditing(Buffer.from('name=a'))!.decodeInput;
+  const intoGbk = decodeValueForTextEditing(gbk('name=订单服务'))!.decodeInput;
   expect(intoUtf8(Buffer.from('订单\ufffd'))).toEqual({ text: '订单\ufffd', assumedEncoding: null });
   expect(intoGbk(gbk('支付服务'))).toEqual({ text: '支付服务', assumedEncoding: 'GBK' });
   expect(intoUtf8(latin1('Größe'))).toEqual({ text: 'Größe', assumedEncoding: 'Latin-1' });

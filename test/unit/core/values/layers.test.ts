@@ -1,6 +1,6 @@
 import { deflateRawSync, deflateSync, gunzipSync, gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { concatBytes, equalBytes, fromHex, toHex } from '../../../../src/core/base/bytes.ts';
+import { concatBytes, areBytesEqual, fromHex, toHex } from '../../../../src/core/base/bytes.ts';
 import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
 import { toUtf8Bytes } from '../../../../src/core/values/charsets/unicode.ts';
 import {
@@ -38,7 +38,7 @@ test.each(COMPRESSIONS)('%s round-trips content of any size', (name) => {
   ]) {
     const content = createRepetitiveBytes(random, size);
     const { bytes, stopped } = decodeValueLayers(encodeValueLayers([name], content), { layers: [name] });
-    expect([stopped, equalBytes(bytes, content)], `${size} bytes`).toEqual([null, true]);
+    expect([stopped, areBytesEqual(bytes, content)], `${size} bytes`).toEqual([null, true]);
   }
 });
 
@@ -62,7 +62,7 @@ test.each(VALUE_LAYER_NAMES)('damaged %s still opens, and saves back unchanged',
     const stored = intact.slice(0, round % 4 === 0 ? randomIntBelow(random, intact.length) : undefined);
     stored[randomIntBelow(random, round % 2 === 0 ? stored.length : 40)] = random.uint32();
     for (const { opened } of [decodeValueAsText(stored), decodeValueAsText(stored, { layers: [name] })])
-      expect(equalBytes(reencodeValueLayers(opened, opened.bytes), stored)).toBe(true);
+      expect(areBytesEqual(reencodeValueLayers(opened, opened.bytes), stored)).toBe(true);
   }
 });
 

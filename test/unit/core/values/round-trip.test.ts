@@ -5,12 +5,12 @@
 import { expect, test } from 'vitest';
 import {
   decodeUnicodeFile,
-  openEditableText,
-  removeAddedLineEnding,
+  decodeValueForTextEditing,
+  removeEditorAddedLineEnding,
 } from '../../../../src/core/values/editable-text.ts';
 import { reencodeValueLayers, encodeValueLayers, decodeValueLayers } from '../../../../src/core/values/decode-value.ts';
-import { protectLeadingBom, restoreLineEndings } from '../../../../src/app/view/editor/monaco-text.ts';
-import { encodeLayeredEdit } from '../../../../src/app/view/editor/value/layered-value.ts';
+import { preserveLeadingByteOrderMark, restoreLineEndings } from '../../../../src/app/view/editor/monaco-text.ts';
+import { reencodeEditedValue } from '../../../../src/app/view/editor/value/layered-value.ts';
 import {
   isEditableLineEnding,
   encodeUtf8Text,
@@ -31,8 +31,8 @@ const EXTERNAL_EDITORS: Record<string, (text: string) => Buffer> = {
 
 test.each(Object.entries(EXTERNAL_EDITORS))('edit keeps all other bytes with an editor that %s', (_name, save) => {
   for (const value of VALUES) {
-    const { text, encode } = openEditableText(value.stored)!;
-    const edit = (changed: string) => encode(removeAddedLineEnding(text, decodeUnicodeFile(save(changed))!));
+    const { text, encode } = decodeValueForTextEditing(value.stored)!;
+    const edit = (changed: string) => encode(removeEditorAddedLineEnding(text, decodeUnicodeFile(save(changed))!));
     expect(toHex(edit(text)), value.title).toBe(toHex(value.stored));
     expect(toHex(value.decompress(edit(changeDigit(text)))), value.title).toBe(toHex(value.expected));
   }
@@ -43,7 +43,7 @@ test.each(Object.entries(EXTERNAL_EDITORS))('edit keeps all other bytes with an 
  * same.
  */
 const loadIntoMonaco = (text: string): string =>
-  protectLeadingBom(text)
+  preserveLeadingByteOrderMark(text)
     .replace(/^\ufeff/, '')
     .replace(/\r\n?|\n/g, text.includes('\r\n') ? '\r\n' : '\n');
 const loadIntoTextarea = (text: string): string => restoreLineEndings(text.replace(/\r\n?/g, '\n'), text);
@@ -57,7 +57,7 @@ test.each([
     const { text, bom, lineEnding } = decodeUtf8Text(opened.bytes)!;
     expect(isEditableLineEnding(lineEnding), value.title).toBe(value.hasUniformLineEndings);
     if (!value.hasUniformLineEndings) continue;
-    const { data } = encodeLayeredEdit(opened, encodeUtf8Text(changeDigit(load(text)), bom));
+    const { data } = reencodeEditedValue(opened, encodeUtf8Text(changeDigit(load(text)), bom));
     expect(toHex(value.decompress(data)), value.title).toBe(toHex(value.expected));
   }
 });

@@ -5,12 +5,12 @@ import {
   encodeFrame,
   FrameDecoder,
   DEFAULT_JUTE_MAX_BUFFER,
-  framePart,
-  rawFramePart,
+  toFramePart,
+  createRawFramePart,
 } from '../../../../src/core/wire/framing.ts';
 import { intCodec } from '../../../../src/core/wire/jute/codec.ts';
 
-const frame = (payload: Uint8Array): Uint8Array => encodeFrame(rawFramePart(payload));
+const frame = (payload: Uint8Array): Uint8Array => encodeFrame(createRawFramePart(payload));
 const concat = (parts: readonly Uint8Array[]): Uint8Array => new Uint8Array(Buffer.concat(parts));
 
 function decodeAll(chunks: Iterable<Uint8Array>, limit?: number): Uint8Array[] {
@@ -110,7 +110,7 @@ describe('framing', () => {
   });
 
   test('encodes a frame as its length followed by its parts', () => {
-    expect(encodeFrame(framePart(intCodec, 7), rawFramePart(new Uint8Array([1])))).toEqual(
+    expect(encodeFrame(toFramePart(intCodec, 7), createRawFramePart(new Uint8Array([1])))).toEqual(
       new Uint8Array([0, 0, 0, 5, 0, 0, 0, 7, 1]),
     );
     expect(encodeFrame()).toEqual(new Uint8Array(4));

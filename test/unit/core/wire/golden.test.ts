@@ -6,7 +6,7 @@
 import { describe, expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
 import { WireError } from '../../../../src/core/model/errors.ts';
-import { encodeFrame, FrameDecoder, rawFramePart } from '../../../../src/core/wire/framing.ts';
+import { encodeFrame, FrameDecoder, createRawFramePart } from '../../../../src/core/wire/framing.ts';
 import {
   getFrameBytes,
   getFrameCodecs,
@@ -85,7 +85,7 @@ describe.each([...new Set(readable.map((vector) => vector.file))])('the vectors 
 
   test('pass through the frame decoder in one chunk, byte by byte, and in random chunks', () => {
     const payloads = fileVectors.map(getFrameBytes);
-    const stream = new Uint8Array(Buffer.concat(payloads.map((payload) => encodeFrame(rawFramePart(payload)))));
+    const stream = new Uint8Array(Buffer.concat(payloads.map((payload) => encodeFrame(createRawFramePart(payload)))));
     const random = createSeededRandom(5);
     for (const size of [() => stream.length, () => 1, () => 1 + randomIntBelow(random, 70)]) {
       const decoder = new FrameDecoder();

@@ -5,9 +5,11 @@ import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/ra
 import { WireError } from '../../../../src/core/model/errors.ts';
 import { mutateFrame } from '../../../support/mutate.ts';
 import { getFrameBytes, getFrameCodecs, loadCapturedFrames, decodeRecords } from './vectors.ts';
-import { pickRegularOrSoak } from '../../../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../../../support/soak.ts';
 
-const FRAMES = Number(process.env['ZOOSCOPE_FRAMES'] ?? pickRegularOrSoak({ regular: 30_000, soak: 150_000 }));
+const FRAMES = Number(
+  process.env['ZOOSCOPE_FRAMES'] ?? pickValueForRegularOrSoakRun({ regular: 30_000, soak: 150_000 }),
+);
 
 test.each([1, 2])('a mutated frame either decodes or throws WireError (seed %i)', (seed) => {
   const random = createSeededRandom(seed);

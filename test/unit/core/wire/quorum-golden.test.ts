@@ -4,7 +4,7 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { concatBytes, equalBytes } from '../../../../src/core/base/bytes.ts';
+import { concatBytes, areBytesEqual } from '../../../../src/core/base/bytes.ts';
 import { formatMembership, parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
 import { decodeTransaction, encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
 import {
@@ -119,7 +119,7 @@ describe('captured election traffic', () => {
       ] as const) {
         const { greeting, notifications, pending } = readElection(bytes, size, hasInitialMessage);
         const complete = bytes.subarray(0, bytes.length - pending);
-        expect(equalBytes(concatBytes([greeting, ...notifications.map(reencode)]), complete)).toBe(true);
+        expect(areBytesEqual(concatBytes([greeting, ...notifications.map(reencode)]), complete)).toBe(true);
       }
     }
   });
@@ -149,7 +149,7 @@ describe('captured traffic between the leader and learners', () => {
       for (const bytes of [toListener, toCaller]) {
         const { packets, raw, pending } = readPackets(bytes, size);
         const complete = bytes.subarray(0, bytes.length - pending);
-        expect(equalBytes(writePackets(packets, raw), complete)).toBe(true);
+        expect(areBytesEqual(writePackets(packets, raw), complete)).toBe(true);
       }
     }
   });

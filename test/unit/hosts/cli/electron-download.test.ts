@@ -11,7 +11,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { downloadElectron, type ElectronDownloadLimits } from '../../../../src/hosts/cli/electron-download.ts';
-import { createHostSystem } from '../../../../src/app/cli/host-system.ts';
+import { createOperatingSystemAdapter } from '../../../../src/app/cli/host-system.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 
 const NODE_MODULES = join(import.meta.dirname, '../../../../node_modules');
@@ -53,7 +53,7 @@ async function download(
   // The mirror URL deliberately has no trailing slash. Electron's installer needs one, so downloadElectron must add it.
   vi.stubEnv('ELECTRON_MIRROR', `http://127.0.0.1:${(mirror.address() as AddressInfo).port}/electron`);
   await downloadElectron({
-    machine: createHostSystem(),
+    machine: createOperatingSystemAdapter(),
     installer: join(directory, 'install.js'),
     print(line) {
       lines.push(line);

@@ -9,13 +9,13 @@ import { openBrowser } from '../../../../src/hosts/cli/browser.ts';
 import { runDesktopApp, type DesktopLaunchResult } from '../../../../src/hosts/cli/desktop.ts';
 import {
   hasDisplay,
-  createHostSystem,
-  type HostSystem,
-  type ProgramExit,
+  createOperatingSystemAdapter,
+  type OperatingSystemAdapter,
+  type ProgramExitStatus,
 } from '../../../../src/app/cli/host-system.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 
-interface FakeMachine extends HostSystem {
+interface FakeMachine extends OperatingSystemAdapter {
   readonly ran: string[][];
   readonly started: string[][];
 }
@@ -24,7 +24,7 @@ interface FakeMachineOptions {
   readonly platform?: string;
   readonly env?: Record<string, string>;
   readonly programs?: readonly string[];
-  readonly ends?: (command: string, args: readonly string[]) => Partial<ProgramExit>;
+  readonly ends?: (command: string, args: readonly string[]) => Partial<ProgramExitStatus>;
   readonly startable?: boolean;
 }
 
@@ -100,7 +100,7 @@ describe('the desktop app', () => {
     touch(electronFile('path.txt'), 'electron');
     touch(electronFile('dist/electron'));
   };
-  const run = (machine: HostSystem, signal = new AbortController().signal): Promise<DesktopLaunchResult> =>
+  const run = (machine: OperatingSystemAdapter, signal = new AbortController().signal): Promise<DesktopLaunchResult> =>
     runDesktopApp({ machine, files, signal, print: (line) => printed.push(line) });
 
   test('receives the file to open as a file URL', async () => {
@@ -165,7 +165,7 @@ describe('the desktop app', () => {
     symlinkSync(process.execPath, electronFile('dist/electron'));
     touch(files.desktopEntry, "process.exit('ELECTRON_RUN_AS_NODE' in process.env ? 1 : 0)");
     vi.stubEnv('ELECTRON_RUN_AS_NODE', '1');
-    const end = await run({ ...createHostSystem(), env: { DISPLAY: ':0' } });
+    const end = await run({ ...createOperatingSystemAdapter(), env: { DISPLAY: ':0' } });
     vi.unstubAllEnvs();
     expect(end).toStrictEqual({ kind: 'ended', exitCode: 0 });
   });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { formatUnknownCommandError } from '../../../../src/app/cli/usage-help.ts';
 import type { CommandSyntax } from '../../../../src/app/cli/registration.ts';
 import { CLI_REGISTRATIONS } from '../../../../src/hosts/cli/command-line.ts';
-import { parseCommandLineWithSyntaxes } from '../../../../src/hosts/cli/program.ts';
+import { parseCommandLineArguments } from '../../../../src/hosts/cli/program.ts';
 
 type Syntax = CommandSyntax<{ readonly kind: string; readonly text: string }>;
 
@@ -30,7 +30,7 @@ test.each(CLI_REGISTRATIONS)('the registration $kind names exactly the commands 
 
 test('the help sorts groups and commands by their order', () => {
   const syntaxes = [createSyntax('c', 'Second:', 3), createSyntax('b', 'First:', 2), createSyntax('a', 'First:', 1)];
-  expect(parseCommandLineWithSyntaxes(syntaxes, ['--help'], '1', {})).toMatchObject({
+  expect(parseCommandLineArguments(syntaxes, ['--help'], '1', {})).toMatchObject({
     exitCode: 0,
     out: expect.stringMatching(/First:\s+a\s+b\s+Second:\s+c\s/),
   });
@@ -41,8 +41,8 @@ test('a registration rewrites the arguments of its own commands only', () => {
     { ...createSyntax('a', 'All:', 1), rewriteArguments: () => ['a', 'new'] },
     createSyntax('b', 'All:', 2),
   ];
-  expect(parseCommandLineWithSyntaxes(syntaxes, ['a', 'old'], '1', {})).toEqual({ kind: 'a', text: 'new' });
-  expect(parseCommandLineWithSyntaxes(syntaxes, ['b', 'old'], '1', {})).toEqual({ kind: 'b', text: 'old' });
+  expect(parseCommandLineArguments(syntaxes, ['a', 'old'], '1', {})).toEqual({ kind: 'a', text: 'new' });
+  expect(parseCommandLineArguments(syntaxes, ['b', 'old'], '1', {})).toEqual({ kind: 'b', text: 'old' });
 });
 
 test('an unknown command gets the suggested alternative, or else the list of commands', () => {

@@ -12,7 +12,7 @@ import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { createAppSchemeHandler, isAppPageUrl, RENDERER_START_URL } from '../../../../src/hosts/electron/app-scheme.ts';
 import {
   buildRelaunchArguments,
-  parseOpenRequests,
+  parseLinksAndFilesToOpen,
   collectOpenRequests,
 } from '../../../../src/hosts/electron/open-requests.ts';
 import { lockDownPages, isAllowedExternalUrl } from '../../../../src/hosts/electron/lock-down.ts';
@@ -325,7 +325,7 @@ describe('open requests', () => {
       'http://x/',
       'c.txt',
     ];
-    expect(parseOpenRequests(args, '/home/ann')).toStrictEqual([
+    expect(parseLinksAndFilesToOpen(args, '/home/ann')).toStrictEqual([
       { kind: 'link', link: 'zk://zk1:2181/a' },
       { kind: 'file', file: '/home/ann/a.jsonl.gz' },
       { kind: 'file', file: '/b.jsonl' },
@@ -333,7 +333,7 @@ describe('open requests', () => {
   });
 
   test('accept a file URL with any file name', () => {
-    expect(parseOpenRequests(['file:///home/ann/of%20today.txt', 'file:///%zz.jsonl'], '/')).toStrictEqual([
+    expect(parseLinksAndFilesToOpen(['file:///home/ann/of%20today.txt', 'file:///%zz.jsonl'], '/')).toStrictEqual([
       { kind: 'file', file: '/home/ann/of today.txt' },
       { kind: 'file', file: 'file:///%zz.jsonl' },
     ]);

@@ -7,7 +7,7 @@ import type { BrowserWindow } from 'electron';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { TransferJob } from '../../../../src/app/contract/jobs.ts';
 import { createHostWindow } from '../../../../src/hosts/electron/host-window.ts';
-import { createJobIndicators } from '../../../../src/hosts/electron/job-indicators.ts';
+import { createTaskbarJobIndicators } from '../../../../src/hosts/electron/job-indicators.ts';
 import type { JobsById } from '../../../../src/hosts/electron/job-status.ts';
 import { createLogFileWriter } from '../../../../src/hosts/electron/log-file.ts';
 import { getMainProcessTexts } from '../../../../src/hosts/electron/texts.ts';
@@ -62,7 +62,7 @@ describe('the job indicators', () => {
       isFocused: () => focused,
       setProgressBar: (fraction: number) => system.told.push(fraction),
     };
-    const update = createJobIndicators(window as unknown as BrowserWindow, {
+    const update = createTaskbarJobIndicators(window as unknown as BrowserWindow, {
       texts: () => getMainProcessTexts('en', []),
       onNotificationClick: (id) => chosen.push(id),
     });

@@ -21,10 +21,10 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { concatBytes } from '../../../../src/core/base/bytes.ts';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
-import { createFileAppendLog } from '../../../../src/platform/transfer/append-log.ts';
+import { createAppendOnlyLogFile } from '../../../../src/platform/transfer/append-log.ts';
 import { createFileExportInput } from '../../../../src/platform/transfer/export-input.ts';
 import { createFileExportOutput, getPartialExportPath } from '../../../../src/platform/transfer/export-output.ts';
-import { nodeTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
+import { nodeJsTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
 
 let folder: string;
 let file: string;
@@ -295,14 +295,14 @@ describe('an export input', () => {
 describe('an append log', () => {
   const readLines = async (path: string): Promise<string[]> => {
     const out: string[] = [];
-    for await (const line of createFileAppendLog(path).read()) out.push(line);
+    for await (const line of createAppendOnlyLogFile(path).read()) out.push(line);
     return out;
   };
 
   test('reads back the appended lines and drops a truncated last line', async () => {
     const path = join(folder, 'logs', 'job.log');
     expect(await readLines(path)).toStrictEqual([]);
-    const log = createFileAppendLog(path);
+    const log = createAppendOnlyLogFile(path);
     await log.append(['{"a":1}', 'ünï']);
     await Promise.all([log.append(['x'.repeat(200_000)]), log.append(['last'])]);
     expect(await log.size()).toBe(statSync(path).size);
@@ -316,7 +316,7 @@ describe('an append log', () => {
 
   test('is replaced atomically, and later lines are appended to the new content', async () => {
     const path = join(folder, 'job.log');
-    const log = createFileAppendLog(path);
+    const log = createAppendOnlyLogFile(path);
     await log.append(['one', 'two']);
     await log.replace(['three']);
     await log.append(['four']);
@@ -327,7 +327,7 @@ describe('an append log', () => {
 
   test('fails with FileFailed if the file cannot be created', async () => {
     writeFileSync(join(folder, 'plain'), '');
-    const log = createFileAppendLog(join(folder, 'plain', 'x'));
+    const log = createAppendOnlyLogFile(join(folder, 'plain', 'x'));
     await expect(log.append(['a'])).rejects.toMatchObject({ code: 'FileFailed' });
     await expect(log.replace(['a'])).rejects.toMatchObject({ code: 'FileFailed' });
     await log.close();

@@ -4,10 +4,10 @@ import { describe, expect, test } from 'vitest';
 import {
   getCompressionExtension,
   formatLogFileName,
-  selectLogsFromZxid,
-  filterLogFiles,
+  selectLogsWithTxnsAfterZxid,
+  selectTxnLogFiles,
   formatSnapshotFileName,
-  filterSnapshotFiles,
+  selectSnapshotFiles,
 } from '../../../../src/server/log/file-names.ts';
 import { purgeOldDataFiles } from '../../../../src/server/log/purge.ts';
 import { recoverFromDataDir } from '../../../../src/server/log/recovery.ts';
@@ -32,8 +32,8 @@ describe('log and snapshot file names', () => {
       'logs.1',
       'currentEpoch',
     ];
-    expect(filterLogFiles(names).map(({ zxid }) => zxid)).toEqual([9n, 10n, 0x1_0000_0001n]);
-    expect(filterSnapshotFiles(names).map(({ name }) => name)).toEqual(['snapshot.9', 'snapshot.10.gz']);
+    expect(selectTxnLogFiles(names).map(({ zxid }) => zxid)).toEqual([9n, 10n, 0x1_0000_0001n]);
+    expect(selectSnapshotFiles(names).map(({ name }) => name)).toEqual(['snapshot.9', 'snapshot.10.gz']);
     expect(formatLogFileName(0x1_0000_00abn)).toBe('log.1000000ab');
     expect(formatSnapshotFileName(0n)).toBe('snapshot.0');
     expect(['snapshot.1', 'snapshot.1.gz', 'snapshot.1.snappy'].map(getCompressionExtension)).toEqual([
@@ -44,13 +44,13 @@ describe('log and snapshot file names', () => {
   });
 
   test('select the covering logs, from the last one that starts at or before the zxid', () => {
-    const logs = filterLogFiles(['log.1', 'log.5', 'log.9']);
-    const covering = (zxid: bigint): string[] => selectLogsFromZxid(logs, zxid).map(({ name }) => name);
+    const logs = selectTxnLogFiles(['log.1', 'log.5', 'log.9']);
+    const covering = (zxid: bigint): string[] => selectLogsWithTxnsAfterZxid(logs, zxid).map(({ name }) => name);
     expect(covering(0n)).toEqual(['log.1', 'log.5', 'log.9']);
     expect(covering(4n)).toEqual(['log.1', 'log.5', 'log.9']);
     expect(covering(5n)).toEqual(['log.5', 'log.9']);
     expect(covering(100n)).toEqual(['log.9']);
-    expect(selectLogsFromZxid([], 5n)).toEqual([]);
+    expect(selectLogsWithTxnsAfterZxid([], 5n)).toEqual([]);
   });
 });
 

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { listenForElections } from '../../../../src/server/peer/election-port.ts';
+import { bindElectionPortWithRetry } from '../../../../src/server/peer/election-port.ts';
 import { waitUntilIdle, TestClock } from '../server/harness.ts';
 
 /** Creates a network whose port is in use for the first `times` attempts. */
 function createBusyPort(times: number): {
   readonly tries: (string | null)[];
-  readonly network: Parameters<typeof listenForElections>[0];
+  readonly network: Parameters<typeof bindElectionPortWithRetry>[0];
 } {
   const tries: (string | null)[] = [];
   const listen = (host: string | null): Promise<void> => {
@@ -20,7 +20,7 @@ test('binding the election port is retried once a second, up to the configured a
   const clock = new TestClock();
   const { tries, network } = createBusyPort(2);
   let done = false;
-  const listening = listenForElections(
+  const listening = bindElectionPortWithRetry(
     network,
     { host: 'h', port: 1, attempts: 3 },
     { clock, logger: silentLogger },
@@ -40,14 +40,14 @@ test('binding the election port fails with the last error, or retries forever if
   const clock = new TestClock();
   const limited = createBusyPort(9);
   const refused = expect(
-    listenForElections(limited.network, { host: null, port: 1, attempts: 2 }, { clock, logger: silentLogger }),
+    bindElectionPortWithRetry(limited.network, { host: null, port: 1, attempts: 2 }, { clock, logger: silentLogger }),
   ).rejects.toThrow('in use');
   await waitUntilIdle();
   await clock.advance(60_000);
   await refused;
   expect(limited.tries).toEqual([null, null]);
   const unlimited = createBusyPort(9);
-  const listening = listenForElections(
+  const listening = bindElectionPortWithRetry(
     unlimited.network,
     { host: null, port: 1, attempts: 0 },
     { clock, logger: silentLogger },

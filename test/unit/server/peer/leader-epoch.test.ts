@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { readMemberSettings } from '../../../../src/server/config/member-settings.ts';
 import { QuorumConfigTracker } from '../../../../src/server/peer/quorum-config-tracker.ts';
-import { LeaderEpoch } from '../../../../src/server/peer/leader-epoch.ts';
+import { LeaderEpochRunner } from '../../../../src/server/peer/leader-epoch.ts';
 import type { PeerEpochDeps } from '../../../../src/server/peer/peer-epoch.ts';
 import { ServerStats } from '../../../../src/server/processors/server-stats.ts';
 import { CommittedLog } from '../../../../src/server/replication/leader/committed-log.ts';
@@ -12,7 +12,7 @@ import { parseMembershipText } from '../../../../src/server/replication/quorum/m
 import { waitUntilIdle, TestClock } from '../server/harness.ts';
 
 async function startWaitingLeader(epochWaitMs: number): Promise<{
-  readonly term: LeaderEpoch;
+  readonly term: LeaderEpochRunner;
   readonly clock: TestClock;
   readonly ended: string[];
   readonly stats: ServerStats;
@@ -50,7 +50,7 @@ async function startWaitingLeader(epochWaitMs: number): Promise<{
     settings: readMemberSettings(new Map([['zookeeper.leader.maxTimeToWaitForEpoch', String(epochWaitMs)]])),
     events: { onEnded: (reason: string) => void ended.push(reason) },
   } as unknown as PeerEpochDeps;
-  const term = new LeaderEpoch(deps, new Set([1n, 2n]));
+  const term = new LeaderEpochRunner(deps, new Set([1n, 2n]));
   term.start();
   await waitUntilIdle();
   return { term, clock, ended, stats };

@@ -3,11 +3,11 @@
 import { describe, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import type { SocketHandler } from '../../../../src/server/clients/listener.ts';
-import { LearnerAcceptor, MAX_SILENT_LEARNER_CONNECTIONS } from '../../../../src/server/peer/learner-acceptor.ts';
+import { LearnerAcceptor, MAX_UNIDENTIFIED_LEARNER_CONNECTIONS } from '../../../../src/server/peer/learner-acceptor.ts';
 import { LearnerSyncStats } from '../../../../src/server/peer/learner-sync-stats.ts';
 import { encodeLearnerMessage } from '../../../../src/server/peer/quorum-packet-codec.ts';
 import { ServerStats } from '../../../../src/server/processors/server-stats.ts';
-import type { LearnerLinkId } from '../../../../src/server/replication/messages.ts';
+import type { LearnerConnectionId } from '../../../../src/server/replication/messages.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import { waitUntilIdle, TestClientSocket, TestClock } from '../server/harness.ts';
 
@@ -16,8 +16,8 @@ const FOLLOWER_INFO = { kind: 'info', sid: 2n, observer: false, acceptedEpoch: 0
 
 class LeaderPortFixture {
   readonly clock = new TestClock();
-  readonly received: LearnerLinkId[] = [];
-  readonly closed: LearnerLinkId[] = [];
+  readonly received: LearnerConnectionId[] = [];
+  readonly closed: LearnerConnectionId[] = [];
   readonly links: LearnerAcceptor;
 
   constructor() {
@@ -71,8 +71,8 @@ describe('a silent connection to the leader port', () => {
     const port = new LeaderPortFixture();
     const learner = port.connect();
     sendFollowerInfo(learner);
-    const callers = Array.from({ length: 3 * MAX_SILENT_LEARNER_CONNECTIONS }, () => port.connect());
-    expect(callers.filter(({ closed }) => !closed)).toEqual(callers.slice(-MAX_SILENT_LEARNER_CONNECTIONS));
+    const callers = Array.from({ length: 3 * MAX_UNIDENTIFIED_LEARNER_CONNECTIONS }, () => port.connect());
+    expect(callers.filter(({ closed }) => !closed)).toEqual(callers.slice(-MAX_UNIDENTIFIED_LEARNER_CONNECTIONS));
     const late = port.connect();
     sendFollowerInfo(late);
     expect([learner.closed, late.closed, port.received.length, port.links.learners]).toEqual([false, false, 2, 2]);

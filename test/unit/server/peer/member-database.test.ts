@@ -19,7 +19,7 @@ import { MemberDatabase } from '../../../../src/server/peer/member-database.ts';
 import { ServerStats } from '../../../../src/server/processors/server-stats.ts';
 import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
-import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
+import { nodeJsMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
 import { createMemoryDisk, type MemoryDisk } from '../log/memory-disk.ts';
 import { getMemoryDiskFileBytes, createTestDatabase, createTestDataDir } from '../log/test-data-dir.ts';
@@ -34,7 +34,7 @@ async function openDatabase(
     clock: new TestClock(),
     random: createSeededRandom(1),
     logger: silentLogger,
-    digests: nodeMessageDigests,
+    digests: nodeJsMessageDigests,
     gzip: nodeGzip,
     snapshots: disk,
     logs: disk,

@@ -11,7 +11,7 @@ import type {
   PeerAuthExchange,
   PeerAuthenticator,
 } from '../../../../src/server/replication/quorum/peer-auth.ts';
-import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
+import { nodeJsMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import {
   QUORUM_AUTH_STATUS,
   QuorumAuthPacketReader,
@@ -38,7 +38,7 @@ function createAuth(user: string, password: string, overrides: Partial<QuorumSas
   return {
     auth: createQuorumSaslAuth({ ...SETTINGS, ...overrides }, jaas, {
       random: createSeededRandom(7),
-      digests: nodeMessageDigests,
+      digests: nodeJsMessageDigests,
       logger,
     }),
     logged,

@@ -10,7 +10,7 @@ import type { QuorumNetwork } from '../../../../src/server/peer/quorum-network.t
 import { ReadOnlyRole } from '../../../../src/server/roles/read-only-role.ts';
 import { parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
 import { OPERATIONS_BY_CODE } from '../../../../src/core/wire/operations.ts';
-import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
+import { nodeJsMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
 import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
 import { encodeConnectPayload, type RawConnectOptions } from '../../../support/raw-client.ts';
@@ -59,7 +59,7 @@ class IsolatedMember {
       clock: isolated.clock,
       random: createSeededRandom(1),
       logger: silentLogger,
-      digests: nodeMessageDigests,
+      digests: nodeJsMessageDigests,
       gzip: nodeGzip,
       snapshots: disk,
       logs: disk,

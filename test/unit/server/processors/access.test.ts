@@ -4,7 +4,7 @@ import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { AccessControl } from '../../../../src/server/processors/auth/access-control.ts';
 import { computeDigestAclId } from '../../../../src/server/processors/auth/digest-provider.ts';
 import { ipAuthProvider } from '../../../../src/server/processors/auth/ip-provider.ts';
-import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
+import { nodeJsMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 
 const options = {
   skipAcl: false,
@@ -12,7 +12,7 @@ const options = {
   digestAlgorithm: 'SHA1',
   digestEnabled: true,
 };
-const access = new AccessControl(options, nodeMessageDigests);
+const access = new AccessControl(options, nodeJsMessageDigests);
 const bob: Id = { scheme: 'digest', id: 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=' };
 const localhostId: Id = { scheme: 'ip', id: '127.0.0.1' };
 const anyone: Id = { scheme: 'world', id: 'anyone' };
@@ -24,14 +24,14 @@ describe('digest ids', () => {
     ['user:pass', 'user:smGaoVKd/cQkjm7b88GyorAUz20='],
     ['bob:bobsecret', bob.id],
   ])('match the known value for %s', (secret, id) => {
-    expect(computeDigestAclId(secret, 'SHA1', nodeMessageDigests)).toBe(id);
+    expect(computeDigestAclId(secret, 'SHA1', nodeJsMessageDigests)).toBe(id);
   });
 
   test('support other algorithms under their Java names', () => {
     for (const algorithm of ['SHA-1', 'SHA-256', 'SHA-512', 'SHA3-256', 'MD5']) {
-      expect(computeDigestAclId('a:b', algorithm, nodeMessageDigests)).toMatch(/^a:[A-Za-z0-9+/]+=*$/);
+      expect(computeDigestAclId('a:b', algorithm, nodeJsMessageDigests)).toMatch(/^a:[A-Za-z0-9+/]+=*$/);
     }
-    expect(nodeMessageDigests.digest('NOPE', new Uint8Array(0))).toBeNull();
+    expect(nodeJsMessageDigests.digest('NOPE', new Uint8Array(0))).toBeNull();
   });
 });
 
@@ -96,7 +96,7 @@ describe('checkACL', () => {
 
   test('allows everything with skipACL', () => {
     expect(
-      new AccessControl({ ...options, skipAcl: true }, nodeMessageDigests).allows([entry(0, bob)], Perms.READ, []),
+      new AccessControl({ ...options, skipAcl: true }, nodeJsMessageDigests).allows([entry(0, bob)], Perms.READ, []),
     ).toBe(true);
   });
 });
@@ -144,7 +144,7 @@ describe('auth packets', () => {
   });
 
   test('are rejected for digest when that scheme is disabled', () => {
-    const digestDisabled = new AccessControl({ ...options, digestEnabled: false }, nodeMessageDigests);
+    const digestDisabled = new AccessControl({ ...options, digestEnabled: false }, nodeJsMessageDigests);
     expect(digestDisabled.authenticate([], 'digest', encodeUtf8('a:b'), '')).toBeNull();
     expect(digestDisabled.fixup([entry(31, bob)], [])).toBeNull();
   });

@@ -1,17 +1,24 @@
 import { describe, expect, test } from 'vitest';
-import { ClientInputDecoder, type ClientInput } from '../../../../src/server/processors/client-input-decoder.ts';
-import { encodeConnectPayload, jute } from '../../../support/raw-client.ts';
+import {
+  ClientInputDecoder,
+  type DecodedClientMessage,
+} from '../../../../src/server/processors/client-input-decoder.ts';
+import { encodeConnectPayload, juteEncoders } from '../../../support/raw-client.ts';
 
-const frame = (payload: Uint8Array): Buffer => Buffer.concat([jute.int(payload.length), payload]);
+const frame = (payload: Uint8Array): Buffer => Buffer.concat([juteEncoders.int(payload.length), payload]);
 const request = (xid: number, type: number, body: Uint8Array = Buffer.alloc(0)): Buffer =>
-  frame(Buffer.concat([jute.int(xid), jute.int(type), body]));
+  frame(Buffer.concat([juteEncoders.int(xid), juteEncoders.int(type), body]));
 const connect = frame(encodeConnectPayload({ timeoutMs: 4000, sessionId: 5n }));
-const auth = Buffer.concat([jute.int(0), jute.string('digest'), jute.buffer(Buffer.from('a:b'))]);
+const auth = Buffer.concat([
+  juteEncoders.int(0),
+  juteEncoders.string('digest'),
+  juteEncoders.buffer(Buffer.from('a:b')),
+]);
 
 /** Feeds the bytes to a decoder in chunks of the given size, and returns the decoded inputs. */
-function decodeInChunks(bytes: Uint8Array, chunkBytes: number, limit = 1000): ClientInput[] {
+function decodeInChunks(bytes: Uint8Array, chunkBytes: number, limit = 1000): DecodedClientMessage[] {
   const decoder = new ClientInputDecoder(limit);
-  const out: ClientInput[] = [];
+  const out: DecodedClientMessage[] = [];
   for (let at = 0; at < bytes.length; at += chunkBytes) {
     decoder.push(new Uint8Array(bytes.subarray(at, at + chunkBytes)));
     for (let next = decoder.next(); next !== null; next = decoder.next()) out.push(next);
@@ -23,9 +30,9 @@ describe.each([1, 3, 7, 10_000])('input in chunks of %i bytes', (chunkBytes) => 
   test('is decoded into connect, request, auth and SASL messages', () => {
     const bytes = Buffer.concat([
       connect,
-      request(1, 4, jute.string('/')),
+      request(1, 4, juteEncoders.string('/')),
       request(-4, 100, auth),
-      request(2, 102, jute.buffer(null)),
+      request(2, 102, juteEncoders.buffer(null)),
       request(3, -11),
     ]);
     expect(decodeInChunks(bytes, chunkBytes)).toEqual([
@@ -33,7 +40,7 @@ describe.each([1, 3, 7, 10_000])('input in chunks of %i bytes', (chunkBytes) => 
         kind: 'connect',
         request: expect.objectContaining({ timeoutMs: 4000, sessionId: 5n, readOnly: false }) as unknown,
       },
-      { kind: 'request', xid: 1, type: 4, body: new Uint8Array(jute.string('/')) },
+      { kind: 'request', xid: 1, type: 4, body: new Uint8Array(juteEncoders.string('/')) },
       { kind: 'auth', xid: -4, packet: { type: 0, scheme: 'digest', auth: new Uint8Array(Buffer.from('a:b')) } },
       { kind: 'sasl', xid: 2, token: null },
       { kind: 'request', xid: 3, type: -11, body: new Uint8Array(0) },
@@ -55,11 +62,15 @@ describe.each([1, 3, 7, 10_000])('input in chunks of %i bytes', (chunkBytes) => 
 
 describe('the client input decoder', () => {
   test.each([
-    ['a frame above the limit', Buffer.concat([connect, jute.int(1001)]), 'the limit is 1000'],
-    ['a negative length', Buffer.concat([connect, jute.int(-5)]), 'a frame of -5 bytes'],
+    ['a frame above the limit', Buffer.concat([connect, juteEncoders.int(1001)]), 'the limit is 1000'],
+    ['a negative length', Buffer.concat([connect, juteEncoders.int(-5)]), 'a frame of -5 bytes'],
     ['a short connect request', frame(Buffer.alloc(10)), 'truncated'],
     ['a request without a header', Buffer.concat([connect, frame(Buffer.alloc(7))]), 'truncated'],
-    ['an auth packet that cannot be read', Buffer.concat([connect, request(-4, 100, jute.int(0))]), 'truncated'],
+    [
+      'an auth packet that cannot be read',
+      Buffer.concat([connect, request(-4, 100, juteEncoders.int(0))]),
+      'truncated',
+    ],
   ])('closes the connection on %s', (_what, bytes, reason) => {
     expect(decodeInChunks(Buffer.concat([bytes, request(9, 4)]), 10_000).at(-1)).toEqual({
       kind: 'close',

@@ -8,7 +8,7 @@ import { LocalSessionTracker } from '../../../../src/server/processors/local-ses
 import type { ServerRequest } from '../../../../src/server/processors/server-request.ts';
 import { LocalSessionUpgrader } from '../../../../src/server/processors/session-upgrader.ts';
 import { computeFirstSessionId, SessionTracker } from '../../../../src/server/processors/session-tracker.ts';
-import { jute } from '../../../support/raw-client.ts';
+import { juteEncoders } from '../../../support/raw-client.ts';
 import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
 
 const TICK_MS = 1000;
@@ -151,8 +151,8 @@ describe('LocalSessionUpgrader', () => {
   });
 
   test('marks closeSession as local only for a local session', () => {
-    expect(createUpgrader().preprocess(request(-11, jute.int(0)))).toMatchObject([{ local: true }]);
-    expect(createUpgrader({ isLocal: false }).preprocess(request(-11, jute.int(0)))[0]?.local).toBeUndefined();
+    expect(createUpgrader().preprocess(request(-11, juteEncoders.int(0)))).toMatchObject([{ local: true }]);
+    expect(createUpgrader({ isLocal: false }).preprocess(request(-11, juteEncoders.int(0)))[0]?.local).toBeUndefined();
   });
 });
 

@@ -14,8 +14,8 @@ import { SessionTracker } from '../../../../src/server/processors/session-tracke
 import type { AppliedTxn } from '../../../../src/server/tree/tree-reader.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
-import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
-import { jute } from '../../../support/raw-client.ts';
+import { nodeJsMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
+import { juteEncoders } from '../../../support/raw-client.ts';
 
 export const SESSION_ID = 0x100n;
 export const OTHER_SESSION_ID = 0x200n;
@@ -44,7 +44,7 @@ export class PrepProcessorFixture {
     this.database = new ZkDatabase({ extendedTypes, digestEnabled });
     const access = new AccessControl(
       { skipAcl: false, superDigest: null, digestAlgorithm: 'SHA1', digestEnabled: true },
-      nodeMessageDigests,
+      nodeJsMessageDigests,
     );
     const { tree } = this.database;
     this.outstanding = new OutstandingChanges(tree, digestEnabled);
@@ -57,7 +57,7 @@ export class PrepProcessorFixture {
       onQuotaExceeded: this.#noteQuota,
     };
     this.prepProcessor = new PrepRequestProcessor(tools, 0n);
-    for (const id of [SESSION_ID, OTHER_SESSION_ID]) this.run(-10, jute.int(10_000), { sessionId: id });
+    for (const id of [SESSION_ID, OTHER_SESSION_ID]) this.run(-10, juteEncoders.int(10_000), { sessionId: id });
   }
 
   readonly #noteQuota: QuotaExceededListener = (top, what, used, limit, hard) => {

@@ -5,23 +5,27 @@ import type { TxnBody } from '../../../../src/server/txn/transaction.ts';
 import { encodeJute } from '../../../../src/core/wire/jute/encode.ts';
 import { ReconfigRequest } from '../../../../src/core/wire/operations/reconfig.ts';
 import { requestBodyEncoders, ENCODED_OPEN_ACL } from '../../../interop/server-scenario.ts';
-import { jute } from '../../../support/raw-client.ts';
+import { juteEncoders } from '../../../support/raw-client.ts';
 import { PrepProcessorFixture, OTHER_SESSION_ID, SESSION_ID, createTestRandom } from './prepare-fixture.ts';
 
-const restrictedAcl = jute.vector([jute.acl(31, 'digest', 'bob:x')]);
-const acl = (perms: number): Uint8Array => jute.vector([jute.acl(perms, 'world', 'anyone')]);
+const restrictedAcl = juteEncoders.vector([juteEncoders.acl(31, 'digest', 'bob:x')]);
+const acl = (perms: number): Uint8Array => juteEncoders.vector([juteEncoders.acl(perms, 'world', 'anyone')]);
 
 describe('the order of checks', () => {
   test('determines which error create returns', () => {
     const fixture = new PrepProcessorFixture({ extendedTypes: false });
     fixture.run(1, requestBodyEncoders.create('/shut', '', 0, acl(1)));
     fixture.run(1, requestBodyEncoders.create('/eph', '', 1));
-    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('nonsense', '', 99, jute.vector([])))).toBe(-8);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('nonsense', '', 99, juteEncoders.vector([])))).toBe(
+      -8,
+    );
     expect(fixture.runForErrorCode(1, requestBodyEncoders.create('nonsense', '', 5))).toBe(-6);
     expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/a', '', 1), { sessionId: 9n })).toBe(-112);
     expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/a', ''), { sessionId: 9n })).toBe(-12);
-    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('nonsense', '', 0, jute.vector([])))).toBe(-8);
-    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/missing/a', '', 0, jute.vector([])))).toBe(-114);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('nonsense', '', 0, juteEncoders.vector([])))).toBe(-8);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/missing/a', '', 0, juteEncoders.vector([])))).toBe(
+      -114,
+    );
     expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/missing/a//', ''))).toBe(-101);
     expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/shut/\u0001', ''))).toBe(-102);
     expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/eph/\u0001', ''))).toBe(-8);
@@ -47,7 +51,7 @@ describe('the order of checks', () => {
     expect(fixture.runForErrorCode(2, requestBodyEncoders.delete('/dir', 0))).toBe(-111);
     expect(fixture.runForErrorCode(5, requestBodyEncoders.setData('/shut', '', 5))).toBe(-102);
     expect(fixture.runForErrorCode(5, requestBodyEncoders.setData('/dir', '', 5))).toBe(-103);
-    expect(fixture.runForErrorCode(7, requestBodyEncoders.setAcl('/missing', jute.vector([])))).toBe(-114);
+    expect(fixture.runForErrorCode(7, requestBodyEncoders.setAcl('/missing', juteEncoders.vector([])))).toBe(-114);
     expect(fixture.runForErrorCode(7, requestBodyEncoders.setAcl('/missing', ENCODED_OPEN_ACL))).toBe(-101);
     expect(fixture.runForErrorCode(7, requestBodyEncoders.setAcl('/shut', ENCODED_OPEN_ACL, 5))).toBe(-102);
     expect(fixture.runForErrorCode(7, requestBodyEncoders.setAcl('/dir', ENCODED_OPEN_ACL, 5))).toBe(-103);
@@ -77,7 +81,10 @@ describe('a rejected write', () => {
       body: { err: -101 },
       digest,
     });
-    expect(fixture.run(1, jute.int(5)).txn).toMatchObject({ header: { zxid: 4n }, body: { type: -1, err: -5 } });
+    expect(fixture.run(1, juteEncoders.int(5)).txn).toMatchObject({
+      header: { zxid: 4n },
+      body: { type: -1, err: -5 },
+    });
     expect(fixture.database.tree.digest).toBe(digest);
   });
 });
@@ -319,7 +326,7 @@ describe.each([1, 2, 3, 4])('random writes, seed %i', (seed) => {
         kind === 0
           ? fixture.prepare(-11, undefined, { sessionId })
           : kind === 1
-            ? fixture.prepare(-10, jute.int(10_000), { sessionId })
+            ? fixture.prepare(-10, juteEncoders.int(10_000), { sessionId })
             : kind < 8
               ? fixture.prepare(
                   14,

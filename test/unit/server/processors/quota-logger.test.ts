@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { Clock } from '../../../../src/core/base/clock.ts';
-import { createQuotaLogger } from '../../../../src/server/processors/prepare/quota-logger.ts';
+import { createQuotaWarningLogger } from '../../../../src/server/processors/prepare/quota-logger.ts';
 
 test('an exceeded quota is logged once a minute', () => {
   const logged: unknown[] = [];
   let nowMs = 5;
   const clock: Clock = { wallMs: () => 0, monotonicMs: () => nowMs, after: () => () => undefined };
-  const logQuota = createQuotaLogger(
+  const logQuota = createQuotaWarningLogger(
     { log: (level, message, fields) => void logged.push([level, message, fields]) },
     clock,
   );

@@ -5,7 +5,7 @@ import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { DigestMd5ServerExchange } from '../../../../src/core/wire/sasl/digest-md5-server.ts';
 import { parseDigestDirectives } from '../../../../src/core/wire/sasl/directives.ts';
-import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
+import { nodeJsMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 
 describe('DIGEST-MD5 directives', () => {
   test('are parsed as tokens and quoted strings', () => {
@@ -23,7 +23,7 @@ describe('DIGEST-MD5 directives', () => {
 });
 
 describe('a DIGEST-MD5 server exchange', () => {
-  const tools = { random: createSeededRandom(1), digests: nodeMessageDigests, users: new Map([['bob', 'secret']]) };
+  const tools = { random: createSeededRandom(1), digests: nodeJsMessageDigests, users: new Map([['bob', 'secret']]) };
 
   test('uses a new nonce each time', () => {
     const challenges = [1, 2].map(() => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { fromHex, toHex } from '../../../../src/core/base/bytes.ts';
-import { buildConnectResponse, decideConnectRequest } from '../../../../src/server/processors/connect-decision.ts';
+import { buildConnectResponse, decideConnectReply } from '../../../../src/server/processors/connect-decision.ts';
 import { isValidSessionPassword, generateSessionPassword } from '../../../../src/server/processors/session-password.ts';
 import { SessionTracker, computeFirstSessionId } from '../../../../src/server/processors/session-tracker.ts';
 
@@ -94,24 +94,24 @@ describe('a connect request', () => {
     [-1, 1000],
     [99_999, 10_000],
   ])('with timeout %i is granted %i', (requested, negotiated) => {
-    expect(decideConnectRequest({ ...request, timeoutMs: requested }, serverInfo)).toEqual({
+    expect(decideConnectReply({ ...request, timeoutMs: requested }, serverInfo)).toEqual({
       kind: 'create',
       timeoutMs: negotiated,
     });
   });
 
   test('is rejected if the client has seen a later zxid than the server', () => {
-    expect(decideConnectRequest({ ...request, lastZxidSeen: 8n }, serverInfo).kind).toBe('close');
-    expect(decideConnectRequest({ ...request, lastZxidSeen: 7n }, serverInfo).kind).toBe('create');
+    expect(decideConnectReply({ ...request, lastZxidSeen: 8n }, serverInfo).kind).toBe('close');
+    expect(decideConnectReply({ ...request, lastZxidSeen: 7n }, serverInfo).kind).toBe('create');
   });
 
   test('that resumes a session has its password checked', () => {
     const resume = { ...request, sessionId: 5n };
-    expect(decideConnectRequest({ ...resume, password: generateSessionPassword(5n) }, serverInfo)).toMatchObject({
+    expect(decideConnectReply({ ...resume, password: generateSessionPassword(5n) }, serverInfo)).toMatchObject({
       kind: 'attach',
       passwordFits: true,
     });
-    expect(decideConnectRequest({ ...resume, password: generateSessionPassword(6n) }, serverInfo)).toMatchObject({
+    expect(decideConnectReply({ ...resume, password: generateSessionPassword(6n) }, serverInfo)).toMatchObject({
       kind: 'attach',
       passwordFits: false,
     });
@@ -120,15 +120,15 @@ describe('a connect request', () => {
   test('to a read-only server needs the read-only flag and must not resume a global session', () => {
     const readOnlyServer = { ...serverInfo, readOnly: { isEnsembleSession: (id: bigint) => id === 5n } };
     const kinds = [null, false, true].map(
-      (readOnly) => decideConnectRequest({ ...request, readOnly }, readOnlyServer).kind,
+      (readOnly) => decideConnectReply({ ...request, readOnly }, readOnlyServer).kind,
     );
     expect(kinds).toEqual(['close', 'close', 'create']);
     const resume = { ...request, readOnly: true };
     expect(
-      decideConnectRequest({ ...resume, sessionId: 5n, password: generateSessionPassword(5n) }, readOnlyServer).kind,
+      decideConnectReply({ ...resume, sessionId: 5n, password: generateSessionPassword(5n) }, readOnlyServer).kind,
     ).toBe('close');
     expect(
-      decideConnectRequest({ ...resume, sessionId: 6n, password: generateSessionPassword(6n) }, readOnlyServer),
+      decideConnectReply({ ...resume, sessionId: 6n, password: generateSessionPassword(6n) }, readOnlyServer),
     ).toMatchObject({
       kind: 'attach',
       passwordFits: true,

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import {
   QuorumCnxManager,
-  type QuorumCnxEffects,
+  type QuorumCnxManagerOutput,
 } from '../../../../src/server/replication/election/quorum-cnx-manager.ts';
 import type { PeerAuthExchange, PeerAuthenticator } from '../../../../src/server/replication/quorum/peer-auth.ts';
 import { encodeElectionFrame } from '../../../../src/core/wire/quorum/election-frame.ts';
@@ -47,7 +47,7 @@ class ElectionHost {
   }
 
   /** Summarizes the network effects as short strings. A vote frame appears as `vote`. */
-  static describeEffects({ network, delivered }: QuorumCnxEffects): string[] {
+  static describeEffects({ network, delivered }: QuorumCnxManagerOutput): string[] {
     return [
       ...network.map((effect) => {
         if (effect.kind !== 'write') return effect.kind === 'close' ? 'close' : `call ${effect.sid}`;

@@ -5,7 +5,7 @@ import { silentLogger } from '../../../../src/core/base/logger.ts';
 import {
   QuorumCnxManager,
   MAX_UNKNOWN_ELECTION_PEERS,
-  type QuorumCnxEffects,
+  type QuorumCnxManagerOutput,
 } from '../../../../src/server/replication/election/quorum-cnx-manager.ts';
 import { encodeElectionInitialMessage } from '../../../../src/core/wire/quorum/election-initial-message.ts';
 
@@ -24,7 +24,7 @@ function createManager(): QuorumCnxManager {
   });
 }
 
-const getClosedLinks = ({ network }: QuorumCnxEffects): number[] =>
+const getClosedLinks = ({ network }: QuorumCnxManagerOutput): number[] =>
   network.flatMap((effect) => (effect.kind === 'close' ? [effect.link] : []));
 
 test('unidentified connections are evicted or time out, and never lock out a member', () => {

@@ -1,7 +1,7 @@
 /** Tests the leader state machine through message transcripts. Server 1 leads, 2 and 3 follow, and 4 observes. */
 
 import { describe, expect, test } from 'vitest';
-import { parseEpochCounter } from './transcript-format.ts';
+import { parseZxidFromEpochAndCounter } from './transcript-format.ts';
 import { LeaderTestDriver, createNoopTxns } from './replication-drivers.ts';
 
 /** Creates a leader that serves epoch 1 with server 2 and has no transactions yet. */
@@ -570,11 +570,11 @@ test('a proposal after a reconfiguration does not wait for servers that lost the
   leader.info(2).completeDiskTask().ackEpoch(2, 0, '0:0').ack(2, '1:0').completeDiskTask();
   voters = [[1n, 2n], [1n]];
   leader.reconfigure('1:1').propose('1:2').durable('1:2').ack(2, '1:1');
-  expect(leader.machine.lastCommitted).toBe(parseEpochCounter('1:1'));
+  expect(leader.machine.lastCommitted).toBe(parseZxidFromEpochAndCounter('1:1'));
   leader.disconnect(2);
   voters = [[1n]];
   leader.activated();
-  expect(leader.machine.lastCommitted).toBe(parseEpochCounter('1:2'));
+  expect(leader.machine.lastCommitted).toBe(parseZxidFromEpochAndCounter('1:2'));
 });
 
 test('a follower that reconnects as an observer leaves the synced set, even if its disconnect went unnoticed', () => {

@@ -7,12 +7,17 @@ import { CommittedLog } from '../../../../src/server/replication/leader/committe
 import type { LearnerMessage } from '../../../../src/server/replication/messages.ts';
 import {
   ObserverMaster,
-  type ObserverMasterInput,
+  type ObserverMasterInputEvent,
 } from '../../../../src/server/replication/observer-master/observer-master.ts';
 import { parseMembership } from '../../../../src/server/replication/quorum/membership.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 import { createNoopTxn, createNoopTxns } from './replication-drivers.ts';
-import { formatReplicationEvent, formatLeaderMessage, formatDiskTask, parseEpochCounter } from './transcript-format.ts';
+import {
+  formatReplicationEvent,
+  formatLeaderMessage,
+  formatDiskTask,
+  parseZxidFromEpochAndCounter,
+} from './transcript-format.ts';
 
 const LIMITS = { tickMs: 100, initLimit: 10, syncLimit: 5 };
 
@@ -41,7 +46,7 @@ class ObserverMasterDriver {
     });
   }
 
-  step(input: ObserverMasterInput): this {
+  step(input: ObserverMasterInputEvent): this {
     const { tasks, send, steps, close, persist, ended } = this.machine.step(input);
     expect([persist, ended]).toEqual([[], null]);
     for (const task of tasks) this.#lines.push(`disk: ${formatDiskTask(task)}`);
@@ -61,11 +66,11 @@ class ObserverMasterDriver {
   }
 
   ackEpoch(link: number, lastZxid: string): this {
-    return this.receive(link, { kind: 'ackEpoch', currentEpoch: 1, lastZxid: parseEpochCounter(lastZxid) });
+    return this.receive(link, { kind: 'ackEpoch', currentEpoch: 1, lastZxid: parseZxidFromEpochAndCounter(lastZxid) });
   }
 
   ack(link: number, zxid: string): this {
-    return this.receive(link, { kind: 'ack', zxid: parseEpochCounter(zxid) });
+    return this.receive(link, { kind: 'ack', zxid: parseZxidFromEpochAndCounter(zxid) });
   }
 
   apply(entry: string, designatedLeader: bigint | null = null): this {
@@ -137,7 +142,7 @@ describe('an observer master that accepts an observer', () => {
     // Transaction 2:7 commits while the log is being read. The snapshot must include that transaction.
     master
       .apply('2:7')
-      .step({ kind: 'done', task: { kind: 'readLog', link: 7, from: parseEpochCounter('2:1') }, txns: [] });
+      .step({ kind: 'done', task: { kind: 'readLog', link: 7, from: parseZxidFromEpochAndCounter('2:1') }, txns: [] });
     expect(master.takeLines()).toEqual(['> 7 SNAP 2:7', '> 7 NEWLEADER epoch 2']);
   });
 
@@ -235,7 +240,7 @@ test('concurrent snapshot syncs are limited, and a slot is freed when an observe
   const master = new ObserverMasterDriver(createNoopTxns('2:5'));
   const connectObserver = (link: number): string[] => {
     master.info(link).ackEpoch(link, '1:3');
-    master.step({ kind: 'done', task: { kind: 'readLog', link, from: parseEpochCounter('1:3') }, txns: [] });
+    master.step({ kind: 'done', task: { kind: 'readLog', link, from: parseZxidFromEpochAndCounter('1:3') }, txns: [] });
     return master.takeLines().filter((line) => line.startsWith(`> ${link} SNAP`) || line.startsWith('close'));
   };
   expect([4, 5, 6].map(connectObserver)).toEqual([['> 4 SNAP 2:5'], ['> 5 SNAP 2:5'], ['close 6']]);

@@ -6,10 +6,10 @@
 import { CommittedLog } from '../../../../src/server/replication/leader/committed-log.ts';
 import type { LeaderEffects, LearnerEffects, ReplicationDiskTask } from '../../../../src/server/replication/effects.ts';
 import { LeaderStateMachine } from '../../../../src/server/replication/leader/leader.ts';
-import type { LeaderInput, LeaderOptions } from '../../../../src/server/replication/leader/leader-input.ts';
+import type { LeaderStateMachineInput, LeaderOptions } from '../../../../src/server/replication/leader/leader-input.ts';
 import {
   LearnerStateMachine,
-  type LearnerInput,
+  type LearnerStateMachineInput,
   type LearnerOptions,
 } from '../../../../src/server/replication/learner/learner.ts';
 import type { LeaderMessage, LearnerMessage } from '../../../../src/server/replication/messages.ts';
@@ -22,8 +22,8 @@ import {
   formatLearnerMessage,
   formatEpochEndReason,
   formatDiskTask,
-  formatEpochCounter,
-  parseEpochCounter,
+  formatZxidAsEpochAndCounter,
+  parseZxidFromEpochAndCounter,
 } from './transcript-format.ts';
 
 const TICK_MS = 100;
@@ -35,7 +35,7 @@ const LIMITS = { tickMs: TICK_MS, initLimit: 10, syncLimit: 5 };
  * @param zxidText The zxid as epoch:counter, such as `1:3`.
  */
 export function createNoopTxn(zxidText: string): Transaction {
-  const header = { sessionId: 7n, cxid: 1, zxid: parseEpochCounter(zxidText), timeMs: 0n, type: -1 };
+  const header = { sessionId: 7n, cxid: 1, zxid: parseZxidFromEpochAndCounter(zxidText), timeMs: 0n, type: -1 };
   return { header, body: { type: -1, err: -101 }, digest: null };
 }
 
@@ -101,7 +101,7 @@ export class LeaderTestDriver extends Transcript {
       acceptedEpoch,
       currentEpoch,
       configText: () => 'servers',
-      lastZxid: lastZxid === undefined ? (committed.at(-1)?.header.zxid ?? 0n) : parseEpochCounter(lastZxid),
+      lastZxid: lastZxid === undefined ? (committed.at(-1)?.header.zxid ?? 0n) : parseZxidFromEpochAndCounter(lastZxid),
       committedLog: new CommittedLog(500, committed),
       diskSyncAllowed: true,
       forceSnapshot: false,
@@ -132,11 +132,11 @@ export class LeaderTestDriver extends Transcript {
   }
 
   ackEpoch(sid: number, currentEpoch: number, lastZxid: string): this {
-    return this.receive(sid, { kind: 'ackEpoch', currentEpoch, lastZxid: parseEpochCounter(lastZxid) });
+    return this.receive(sid, { kind: 'ackEpoch', currentEpoch, lastZxid: parseZxidFromEpochAndCounter(lastZxid) });
   }
 
   ack(sid: number, zxid: string): this {
-    return this.receive(sid, { kind: 'ack', zxid: parseEpochCounter(zxid) });
+    return this.receive(sid, { kind: 'ack', zxid: parseZxidFromEpochAndCounter(zxid) });
   }
 
   /**
@@ -154,7 +154,7 @@ export class LeaderTestDriver extends Transcript {
 
   durable(zxid: string): this {
     this.note(`disk: has ${zxid}`);
-    this.#step({ kind: 'durable', zxid: parseEpochCounter(zxid) });
+    this.#step({ kind: 'durable', zxid: parseZxidFromEpochAndCounter(zxid) });
     return this;
   }
 
@@ -218,12 +218,12 @@ export class LeaderTestDriver extends Transcript {
     return this;
   }
 
-  #step(input: LeaderInput): void {
+  #step(input: LeaderStateMachineInput): void {
     this.#recordEffects(this.machine.step(input));
   }
 
   #recordEffects({ persist, tasks, send, steps, close, ended }: LeaderEffects): void {
-    for (const one of persist) this.note(`disk: log ${formatEpochCounter(one.header.zxid)}`);
+    for (const one of persist) this.note(`disk: log ${formatZxidAsEpochAndCounter(one.header.zxid)}`);
     for (const task of tasks) {
       this.tasks.push(task);
       this.note(`disk: ${formatDiskTask(task)}`);
@@ -232,7 +232,7 @@ export class LeaderTestDriver extends Transcript {
     for (const step of steps)
       this.note(
         step.kind === 'apply'
-          ? `apply ${formatEpochCounter(step.txn.header.zxid)}`
+          ? `apply ${formatZxidAsEpochAndCounter(step.txn.header.zxid)}`
           : formatReplicationEvent(step.event),
       );
     for (const link of close) this.note(`> ${link} is let go`);
@@ -263,7 +263,7 @@ export class LearnerTestDriver extends Transcript {
       configVersion: 0n,
       acceptedEpoch,
       currentEpoch,
-      lastZxid: parseEpochCounter(lastZxid),
+      lastZxid: parseZxidFromEpochAndCounter(lastZxid),
       touched: () => [{ id: 7n, timeoutMs: 4000 }],
     };
     this.machine = new LearnerStateMachine(options);
@@ -283,7 +283,7 @@ export class LearnerTestDriver extends Transcript {
     for (const zxidText of zxidTexts)
       this.receive(
         { kind: 'proposal', txn: createNoopTxn(zxidText) },
-        { kind: 'commit', zxid: parseEpochCounter(zxidText) },
+        { kind: 'commit', zxid: parseZxidFromEpochAndCounter(zxidText) },
       );
     return this;
   }
@@ -298,7 +298,7 @@ export class LearnerTestDriver extends Transcript {
 
   durable(zxid: string): this {
     this.note(`disk: has ${zxid}`);
-    this.#step({ kind: 'durable', zxid: parseEpochCounter(zxid) });
+    this.#step({ kind: 'durable', zxid: parseZxidFromEpochAndCounter(zxid) });
     return this;
   }
 
@@ -310,12 +310,12 @@ export class LearnerTestDriver extends Transcript {
     return this;
   }
 
-  #step(input: LearnerInput): void {
+  #step(input: LearnerStateMachineInput): void {
     this.#recordEffects(this.machine.step(input));
   }
 
   #recordEffects({ persist, tasks, send, steps, ended }: LearnerEffects): void {
-    for (const one of persist) this.note(`disk: log ${formatEpochCounter(one.header.zxid)}`);
+    for (const one of persist) this.note(`disk: log ${formatZxidAsEpochAndCounter(one.header.zxid)}`);
     for (const task of tasks) {
       this.tasks.push(task);
       this.note(`disk: ${formatDiskTask(task)}`);
@@ -324,7 +324,7 @@ export class LearnerTestDriver extends Transcript {
     for (const step of steps)
       this.note(
         step.kind === 'apply'
-          ? `apply ${formatEpochCounter(step.txn.header.zxid)}`
+          ? `apply ${formatZxidAsEpochAndCounter(step.txn.header.zxid)}`
           : formatReplicationEvent(step.event),
       );
     if (ended !== null) this.note(formatEpochEndReason(ended));
@@ -334,17 +334,17 @@ export class LearnerTestDriver extends Transcript {
 /** Builders for the messages that a leader sends to a learner. */
 export const leaderMessageBuilders = {
   leaderInfo: (epoch: number): LeaderMessage => ({ kind: 'leaderInfo', epoch }),
-  diff: (zxidText: string): LeaderMessage => ({ kind: 'diff', zxid: parseEpochCounter(zxidText) }),
-  trunc: (zxidText: string): LeaderMessage => ({ kind: 'trunc', zxid: parseEpochCounter(zxidText) }),
-  snap: (zxidText: string): LeaderMessage => ({ kind: 'snap', zxid: parseEpochCounter(zxidText) }),
+  diff: (zxidText: string): LeaderMessage => ({ kind: 'diff', zxid: parseZxidFromEpochAndCounter(zxidText) }),
+  trunc: (zxidText: string): LeaderMessage => ({ kind: 'trunc', zxid: parseZxidFromEpochAndCounter(zxidText) }),
+  snap: (zxidText: string): LeaderMessage => ({ kind: 'snap', zxid: parseZxidFromEpochAndCounter(zxidText) }),
   proposal: (zxidText: string): LeaderMessage => ({ kind: 'proposal', txn: createNoopTxn(zxidText) }),
-  commit: (zxidText: string): LeaderMessage => ({ kind: 'commit', zxid: parseEpochCounter(zxidText) }),
+  commit: (zxidText: string): LeaderMessage => ({ kind: 'commit', zxid: parseZxidFromEpochAndCounter(zxidText) }),
   inform: (zxidText: string): LeaderMessage => ({ kind: 'inform', txn: createNoopTxn(zxidText) }),
   newLeader: (epoch: number): LeaderMessage => ({ kind: 'newLeader', epoch, config: null }),
   upToDate: (): LeaderMessage => ({ kind: 'upToDate' }),
   sync: (): LeaderMessage => ({ kind: 'sync' }),
-  ping: (zxidText: string): LeaderMessage => ({ kind: 'ping', zxid: parseEpochCounter(zxidText) }),
+  ping: (zxidText: string): LeaderMessage => ({ kind: 'ping', zxid: parseZxidFromEpochAndCounter(zxidText) }),
 };
 
 /** Formats the first zxid of an epoch, which the ACK of NEWLEADER carries. */
-export const formatEpochStartZxid = (epoch: number): string => formatEpochCounter(makeZxid(epoch, 0));
+export const formatEpochStartZxid = (epoch: number): string => formatZxidAsEpochAndCounter(makeZxid(epoch, 0));

@@ -5,15 +5,15 @@ import type { LeaderMessage, LearnerMessage } from '../../../../src/server/repli
 import { getZxidCounter, getZxidEpoch, makeZxid } from '../../../../src/core/model/zxid.ts';
 
 /** Parses a zxid that is written as epoch:counter, such as `1:3`. */
-export function parseEpochCounter(text: string): bigint {
+export function parseZxidFromEpochAndCounter(text: string): bigint {
   const [epoch = 0, counter = 0] = text.split(':').map(Number);
   return makeZxid(epoch, counter);
 }
 
-export const formatEpochCounter = (zxid: bigint): string => `${getZxidEpoch(zxid)}:${getZxidCounter(zxid)}`;
+export const formatZxidAsEpochAndCounter = (zxid: bigint): string => `${getZxidEpoch(zxid)}:${getZxidCounter(zxid)}`;
 
 export const formatEpochEndReason = (reason: string): string =>
-  `END ${reason.replaceAll(/0x[0-9a-f]+/g, (hex) => formatEpochCounter(BigInt(hex)))}`;
+  `END ${reason.replaceAll(/0x[0-9a-f]+/g, (hex) => formatZxidAsEpochAndCounter(BigInt(hex)))}`;
 
 export function formatDiskTask(task: ReplicationDiskTask): string {
   switch (task.kind) {
@@ -22,11 +22,11 @@ export function formatDiskTask(task: ReplicationDiskTask): string {
     case 'saveCurrentEpoch':
       return `all of it, then currentEpoch ${task.epoch}`;
     case 'readLog':
-      return `read the log from ${formatEpochCounter(task.from)} for ${task.link}`;
+      return `read the log from ${formatZxidAsEpochAndCounter(task.from)} for ${task.link}`;
     case 'truncate':
-      return `cut after ${formatEpochCounter(task.zxid)}`;
+      return `cut after ${formatZxidAsEpochAndCounter(task.zxid)}`;
     case 'install':
-      return `install the tree of ${formatEpochCounter(task.zxid)}`;
+      return `install the tree of ${formatZxidAsEpochAndCounter(task.zxid)}`;
   }
 }
 
@@ -39,14 +39,14 @@ export function formatLeaderMessage(message: LeaderMessage): string {
     case 'proposal':
     case 'inform':
     case 'informAndActivate':
-      return `${message.kind.toUpperCase()} ${formatEpochCounter(message.txn.header.zxid)}`;
+      return `${message.kind.toUpperCase()} ${formatZxidAsEpochAndCounter(message.txn.header.zxid)}`;
     case 'upToDate':
     case 'sync':
       return message.kind.toUpperCase();
     case 'revalidated':
       return `REVALIDATE session ${message.sessionId} ${message.valid ? 'lives' : 'is over'}`;
     default:
-      return `${message.kind.toUpperCase()} ${formatEpochCounter(message.zxid)}`;
+      return `${message.kind.toUpperCase()} ${formatZxidAsEpochAndCounter(message.zxid)}`;
   }
 }
 
@@ -55,15 +55,15 @@ export function formatLearnerMessage(message: LearnerMessage): string {
     case 'info':
       return `${message.observer ? 'OBSERVERINFO' : 'FOLLOWERINFO'} accepted ${message.acceptedEpoch}`;
     case 'ackEpoch':
-      return `ACKEPOCH epoch ${message.currentEpoch} at ${formatEpochCounter(message.lastZxid)}`;
+      return `ACKEPOCH epoch ${message.currentEpoch} at ${formatZxidAsEpochAndCounter(message.lastZxid)}`;
     case 'request':
       return `REQUEST type ${message.request.type} of session ${message.request.sessionId}`;
     case 'revalidate':
       return `REVALIDATE session ${message.sessionId}`;
     case 'ping':
-      return `PING ${formatEpochCounter(message.zxid)} sessions ${message.sessions.map(({ id }) => id).join(' ')}`;
+      return `PING ${formatZxidAsEpochAndCounter(message.zxid)} sessions ${message.sessions.map(({ id }) => id).join(' ')}`;
     case 'ack':
-      return `ACK ${formatEpochCounter(message.zxid)}`;
+      return `ACK ${formatZxidAsEpochAndCounter(message.zxid)}`;
   }
 }
 

@@ -8,12 +8,12 @@ import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { SaslServer, type SaslConnection } from '../../../../src/server/processors/auth/sasl/sasl-server.ts';
 import { DataTree } from '../../../../src/server/tree/data-tree.ts';
-import { FuzzyTreeScan } from '../../../../src/server/tree/tree-scan.ts';
+import { FuzzySnapshotTreeWalk } from '../../../../src/server/tree/tree-scan.ts';
 import { createStreamLogger } from '../../../../src/app/node/stream-logger.ts';
 import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
 import { ErrorCode } from '../../../../src/core/model/error-code.ts';
 import { EventType } from '../../../../src/core/model/watch.ts';
-import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
+import { nodeJsMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { OpCode } from '../../../../src/core/wire/operations.ts';
 import {
   CLIENT_SASL_SERVICE,
@@ -24,7 +24,7 @@ import {
 import { parseDigestDirectives } from '../../../../src/core/wire/sasl/directives.ts';
 import { MALFORMED_QUOTA_VALUES, VALID_QUOTA_VALUES } from '../../../interop/server-advisory-scenarios.ts';
 import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
-import { jute } from '../../../support/raw-client.ts';
+import { juteEncoders } from '../../../support/raw-client.ts';
 import { ServerHarness, waitUntilIdle, type ServerHarnessOptions, type TestClientSocket } from './harness.ts';
 
 const { BadArguments, NoAuth, NoNode } = ErrorCode;
@@ -58,7 +58,7 @@ describe.each([
     await owner.request(OpCode.auth, requestBodyEncoders.auth('digest', 'bob:secret'), -4);
     await owner.request(
       OpCode.create,
-      requestBodyEncoders.create('/secret', '', 0, jute.vector([jute.acl(31, 'auth', '')])),
+      requestBodyEncoders.create('/secret', '', 0, juteEncoders.vector([juteEncoders.acl(31, 'auth', '')])),
     );
     return { owner, other: await harness.join() };
   }
@@ -153,7 +153,7 @@ describe('CVE-2026-115448: a deep tree', () => {
   test('is scanned for a snapshot, and searched for quotas after loading, without a stack overflow', () => {
     const depth = 30_000;
     const tree = createChain('/zookeeper/quota', [...Array<string>(depth).fill('a'), 'zookeeper_limits']);
-    expect([...new FuzzyTreeScan(tree.state, 0n).nodes()]).toHaveLength(depth + 5);
+    expect([...new FuzzySnapshotTreeWalk(tree.state, 0n).nodes()]).toHaveLength(depth + 5);
     tree.state.quotas.rebuild();
     const path = '/a'.repeat(depth);
     expect(tree.findQuotaRoot(path)).toBe(path);
@@ -185,11 +185,17 @@ test('CVE-2026-100235: requests behind an uncommitted setACL are checked against
   const client = await connect();
   await client.request(OpCode.create, requestBodyEncoders.create('/a', ''));
   await client.request(OpCode.create, requestBodyEncoders.create('/a/old', ''));
-  client.sendRequest(OpCode.setAcl, requestBodyEncoders.setAcl('/a', jute.vector([jute.acl(1, 'world', 'anyone')])));
+  client.sendRequest(
+    OpCode.setAcl,
+    requestBodyEncoders.setAcl('/a', juteEncoders.vector([juteEncoders.acl(1, 'world', 'anyone')])),
+  );
   client.sendRequest(OpCode.setData, requestBodyEncoders.setData('/a', 'x'));
   client.sendRequest(OpCode.create, requestBodyEncoders.create('/a/new', ''));
   client.sendRequest(OpCode.delete, requestBodyEncoders.delete('/a/old'));
-  client.sendRequest(OpCode.setAcl, requestBodyEncoders.setAcl('/a', jute.vector([jute.acl(31, 'world', 'anyone')])));
+  client.sendRequest(
+    OpCode.setAcl,
+    requestBodyEncoders.setAcl('/a', juteEncoders.vector([juteEncoders.acl(31, 'world', 'anyone')])),
+  );
   expect(client.takeReplies()).toEqual([]);
   await waitUntilIdle();
   expect(client.takeReplies().map(({ err }) => err)).toEqual([0, NoAuth, NoAuth, NoAuth, NoAuth]);
@@ -198,14 +204,14 @@ test('CVE-2026-100235: requests behind an uncommitted setACL are checked against
 test('CVE-2026-100252: a SASL authorization ID does not change the identity of the session', () => {
   const server = new SaslServer(
     { saslSuperUsers: new Set(['admin']), saslFailedMayStay: false },
-    { random: createSeededRandom(1), digests: nodeMessageDigests, users: new Map([['bob', 'secret']]) },
+    { random: createSeededRandom(1), digests: nodeJsMessageDigests, users: new Map([['bob', 'secret']]) },
   );
   const connection: SaslConnection = { identities: [], saslExchange: null };
   const challenge = server.next(connection, new Uint8Array(0));
   const nonce = 'token' in challenge ? (parseDigestDirectives(bytesToLatin1(challenge.token))?.get('nonce') ?? '') : '';
   const { realm, uri } = CLIENT_SASL_SERVICE;
   const cnonce = 'cnonce';
-  const secret = computeDigestMd5Secret(nodeMessageDigests, {
+  const secret = computeDigestMd5Secret(nodeJsMessageDigests, {
     user: 'bob',
     realm,
     password: 'secret',
@@ -213,7 +219,7 @@ test('CVE-2026-100252: a SASL authorization ID does not change the identity of t
     cnonce,
     authzid: 'admin',
   });
-  const response = computeDigestMd5Proof(nodeMessageDigests, { secret, nonce, cnonce, uri }, 'AUTHENTICATE');
+  const response = computeDigestMd5Proof(nodeJsMessageDigests, { secret, nonce, cnonce, uri }, 'AUTHENTICATE');
   const fields = { username: 'bob', authzid: 'admin', realm, nonce, cnonce, 'digest-uri': uri, response };
   const token = Object.entries(fields).map(([name, value]) => `${name}="${value}"`);
   expect(server.next(connection, encodeUtf8(token.join(','))).kind).toBe('done');

@@ -7,11 +7,11 @@ import { parseZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
 import type { HttpHandler } from '../../../../src/server/admin/http/http-types.ts';
 import type { ClientSocket, SocketHandler } from '../../../../src/server/clients/listener.ts';
 import { StandaloneServer } from '../../../../src/server/standalone-server.ts';
-import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
+import { nodeJsMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
 import {
   encodeConnectPayload,
-  jute,
+  juteEncoders,
   parseReply,
   type RawConnectOptions,
   type RawReply,
@@ -122,12 +122,12 @@ export class TestClientSocket implements ClientSocket {
   }
 
   sendFrame(payload: Uint8Array): void {
-    this.send(Buffer.concat([jute.int(payload.length), payload]));
+    this.send(Buffer.concat([juteEncoders.int(payload.length), payload]));
   }
 
   /** Sends a request without waiting for the reply. */
   sendRequest(type: number, body: Uint8Array = Buffer.alloc(0), xid = ++this.#xid): void {
-    this.sendFrame(Buffer.concat([jute.int(xid), jute.int(type), body]));
+    this.sendFrame(Buffer.concat([juteEncoders.int(xid), juteEncoders.int(type), body]));
   }
 
   /** Sends a request and returns the last reply that arrives. */
@@ -192,7 +192,7 @@ export class ServerHarness {
         clock,
         random: createSeededRandom(1),
         logger: options.logger ?? silentLogger,
-        digests: nodeMessageDigests,
+        digests: nodeJsMessageDigests,
         gzip: nodeGzip,
         snapshots: disk,
         logs: disk,

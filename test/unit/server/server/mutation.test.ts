@@ -10,9 +10,9 @@ import { addFuzzedLengthPrefix, mutateFrame } from '../../../support/mutate.ts';
 import { encodeConnectPayload } from '../../../support/raw-client.ts';
 import { getFrameBytes, loadCapturedFrames } from '../../core/wire/vectors.ts';
 import { ServerHarness, waitUntilIdle } from './harness.ts';
-import { pickRegularOrSoak } from '../../../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../../../support/soak.ts';
 
-const FRAMES = Number(process.env['ZOOSCOPE_FRAMES'] ?? pickRegularOrSoak({ regular: 6_000, soak: 60_000 }));
+const FRAMES = Number(process.env['ZOOSCOPE_FRAMES'] ?? pickValueForRegularOrSoakRun({ regular: 6_000, soak: 60_000 }));
 const FRAMES_PER_CONNECTION = 60;
 const MAX_RETAINED_BYTES = 60 * 1024 * 1024;
 

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
 import { requestBodyEncoders, ENCODED_OPEN_ACL } from '../../../interop/server-scenario.ts';
-import { jute } from '../../../support/raw-client.ts';
+import { juteEncoders } from '../../../support/raw-client.ts';
 import { createMemoryDisk } from '../log/memory-disk.ts';
 import { ServerHarness, waitUntilIdle } from './harness.ts';
 
@@ -41,7 +41,7 @@ describe.each([1, 2, 3])('the server with random input (seed %i)', (seed) => {
           pick(paths),
           pick(['x', null]),
           randomIntBelow(random, 9) - 1,
-          pick([ENCODED_OPEN_ACL, jute.vector(null), bytes(30)]),
+          pick([ENCODED_OPEN_ACL, juteEncoders.vector(null), bytes(30)]),
         ),
       () =>
         requestBodyEncoders.createTtl(
@@ -83,8 +83,8 @@ describe.each([1, 2, 3])('the server with random input (seed %i)', (seed) => {
       const client = await harness.join();
       for (let i = 0; i < 25 && !client.closed; i++, sent++) {
         const payload = Buffer.concat([
-          jute.int(randomIntBelow(random, 100) - 10),
-          jute.int(pick(randomIntBelow(random, 20) === 0 ? OPS : NON_FATAL_OPS)),
+          juteEncoders.int(randomIntBelow(random, 100) - 10),
+          juteEncoders.int(pick(randomIntBelow(random, 20) === 0 ? OPS : NON_FATAL_OPS)),
           pick(bodies)(),
         ]);
         client.sendFrame(maybeCorrupt(payload));

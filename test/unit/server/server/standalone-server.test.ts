@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { JuteReader } from '../../../../src/core/wire/jute/jute-reader.ts';
 import { MultiResponse } from '../../../../src/core/wire/operations/multi.ts';
 import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
-import { jute } from '../../../support/raw-client.ts';
+import { juteEncoders } from '../../../support/raw-client.ts';
 import { createMemoryDisk } from '../log/memory-disk.ts';
 import { ServerHarness, waitUntilIdle } from './harness.ts';
 
@@ -264,7 +264,7 @@ describe('persistence', () => {
 });
 
 describe('read permission checks since 3.8.4', () => {
-  const locked = jute.vector([jute.acl(4, 'world', 'anyone')]);
+  const locked = juteEncoders.vector([juteEncoders.acl(4, 'world', 'anyone')]);
 
   test('make exists fail and set no watch without READ', async () => {
     const harness = await ServerHarness.start();
@@ -337,7 +337,12 @@ describe('behaviour since 3.9', () => {
       ['world', null],
     ] as const) {
       codes.push(
-        (await client.request(1, requestBodyEncoders.create('/x', '', 0, jute.vector([jute.acl(31, scheme, id)])))).err,
+        (
+          await client.request(
+            1,
+            requestBodyEncoders.create('/x', '', 0, juteEncoders.vector([juteEncoders.acl(31, scheme, id)])),
+          )
+        ).err,
       );
     }
     expect(codes).toEqual([-114, -114, -5, -5]);
@@ -391,8 +396,8 @@ describe('reconnecting', () => {
 });
 
 function request(xid: number, type: number, body: Uint8Array): Buffer {
-  const payload = Buffer.concat([jute.int(xid), jute.int(type), body]);
-  return Buffer.concat([jute.int(payload.length), payload]);
+  const payload = Buffer.concat([juteEncoders.int(xid), juteEncoders.int(type), body]);
+  return Buffer.concat([juteEncoders.int(payload.length), payload]);
 }
 
 function join(harness: ServerHarness, timeoutMs = 5000): ReturnType<ServerHarness['join']> {

@@ -13,9 +13,19 @@ import type {
   ReplicationDiskTask,
 } from '../../../../src/server/replication/effects.ts';
 import { LeaderStateMachine } from '../../../../src/server/replication/leader/leader.ts';
-import type { LeaderInput, LeaderReconfigSupport } from '../../../../src/server/replication/leader/leader-input.ts';
-import { LearnerStateMachine, type LearnerInput } from '../../../../src/server/replication/learner/learner.ts';
-import type { LeaderMessage, LearnerMessage, TouchedSession } from '../../../../src/server/replication/messages.ts';
+import type {
+  LeaderStateMachineInput,
+  LeaderReconfigHooks,
+} from '../../../../src/server/replication/leader/leader-input.ts';
+import {
+  LearnerStateMachine,
+  type LearnerStateMachineInput,
+} from '../../../../src/server/replication/learner/learner.ts';
+import type {
+  LeaderMessage,
+  LearnerMessage,
+  RecentlyActiveSession,
+} from '../../../../src/server/replication/messages.ts';
 import { createMajorityVerifier } from '../../../../src/core/model/quorum.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 import { getZxidEpoch, makeZxid } from '../../../../src/core/model/zxid.ts';
@@ -27,7 +37,7 @@ import {
   type PersistedServerState,
   type InitialServerState,
 } from './server-state.ts';
-import { ScenarioLabEventRecorder } from './event-taps.ts';
+import { TranscriptEventRecorder } from './event-taps.ts';
 import {
   describeReplicationEvent,
   formatHexZxid,
@@ -55,7 +65,7 @@ export class ReplicationScenario {
   /** The servers whose disk is stalled. */
   readonly #stalledDisks = new Set<number>();
   readonly #cannotTruncate = new Set<number>();
-  readonly #touched = new Map<number, TouchedSession[]>();
+  readonly #touched = new Map<number, RecentlyActiveSession[]>();
   /** For each zxid, the id of the server whose client requested the transaction. */
   readonly #requesters = new Map<bigint, number>();
   #packets: Packet[] = [];
@@ -63,7 +73,7 @@ export class ReplicationScenario {
   #nextVoters: readonly number[] | null = null;
   #leader: { readonly sid: number; readonly machine: LeaderStateMachine } | null = null;
   #nowMs = 0;
-  readonly taps = new ScenarioLabEventRecorder(() => this.#voters);
+  readonly taps = new TranscriptEventRecorder(() => this.#voters);
 
   get text(): string {
     return `${this.#lines.join('\n')}\n`;
@@ -339,7 +349,7 @@ export class ReplicationScenario {
     else this.#stepLearner(sid, input);
   }
 
-  #stepLeader(input: LeaderInput): void {
+  #stepLeader(input: LeaderStateMachineInput): void {
     const leader = this.#leader;
     if (leader === null) return;
     const { sid } = leader;
@@ -381,7 +391,7 @@ export class ReplicationScenario {
     }
   }
 
-  #stepLearner(sid: number, input: LearnerInput): void {
+  #stepLearner(sid: number, input: LearnerStateMachineInput): void {
     const learner = this.#learners.get(sid);
     if (learner === undefined) return;
     const { persist, tasks, send, steps, ended }: LearnerEffects = this.taps.learner(
@@ -432,7 +442,7 @@ export class ReplicationScenario {
     this.#stepLeader({ kind: 'propose', txn: createScenarioTxn(zxid, config) });
   }
 
-  #reconfiguration(sid: number): LeaderReconfigSupport {
+  #reconfiguration(sid: number): LeaderReconfigHooks {
     return {
       version: () => 0n,
       rules: () =>

@@ -13,7 +13,7 @@ import { JuteReader } from '../../../../src/core/wire/jute/jute-reader.ts';
 import { ReferenceDataTree } from './reference-tree.ts';
 import { RandomTxnGenerator } from './txn-generator.ts';
 import { listComparableZnodes } from './walk.ts';
-import { pickRegularOrSoak } from '../../../support/soak.ts';
+import { pickValueForRegularOrSoakRun } from '../../../support/soak.ts';
 
 const createTree = (): DataTree => new DataTree({ extendedTypes: true, digestEnabled: true, hashSeed: 5 });
 
@@ -41,7 +41,7 @@ const create = (path: string, overrides: CreateOverrides = {}): TxnBody => ({
 });
 
 describe('DataTree with random transactions', () => {
-  test.each(pickRegularOrSoak({ regular: [2], soak: [1, 2, 3, 4, 5, 6] }))(
+  test.each(pickValueForRegularOrSoakRun({ regular: [2], soak: [1, 2, 3, 4, 5, 6] }))(
     'matches the reference tree (seed %i)',
     (seed) => {
       const tree = createTree();

@@ -7,7 +7,7 @@ import { randomIntBelow, type Random } from '../../../../src/core/base/random.ts
 import type { TreeReader } from '../../../../src/server/tree/tree-reader.ts';
 import type { Transaction, TxnBody } from '../../../../src/server/txn/transaction.ts';
 import { OPEN_ACL, Perms, type Acl } from '../../../../src/core/model/acl.ts';
-import { joinPath, parentPath } from '../../../../src/core/model/znode-path.ts';
+import { joinPath, getParentPath } from '../../../../src/core/model/znode-path.ts';
 
 const ACLS: readonly (readonly Acl[])[] = [
   OPEN_ACL,
@@ -99,8 +99,8 @@ export class RandomTxnGenerator {
     touched.add(path);
     if (roll < 75) return { type: 5, path, data: this.#randomData(), version: node.version + 1 };
     if (roll < 80) return { type: 7, path, acl: this.#pick(ACLS), version: node.aversion + 1 };
-    if (path === '/' || node.childCount > 0 || touched.has(parentPath(path) ?? '')) return { type: -1, err: -111 };
-    touched.add(parentPath(path) ?? '');
+    if (path === '/' || node.childCount > 0 || touched.has(getParentPath(path) ?? '')) return { type: -1, err: -111 };
+    touched.add(getParentPath(path) ?? '');
     return { type: this.#withProbability(10) ? 20 : 2, path };
   }
 

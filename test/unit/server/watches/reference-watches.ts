@@ -6,22 +6,22 @@
 
 import type { TreeChange } from '../../../../src/server/tree/tree-change.ts';
 import type { ServerWatchKind } from '../../../../src/server/watches/server-watches.ts';
-import { isInSubtree, parentPath } from '../../../../src/core/model/znode-path.ts';
+import { isInSubtree, getParentPath } from '../../../../src/core/model/znode-path.ts';
 
-export interface ReferenceWatch {
+export interface ReferenceModelWatch {
   readonly connection: number;
   readonly path: string;
   /** The kind of watch. An exists watch is stored as a data watch. */
   readonly kind: Exclude<ServerWatchKind, 'exist'>;
 }
 
-export type ReferenceWatchEvent = `${number} ${number} ${string}`;
+export type ReferenceModelWatchEvent = `${number} ${number} ${string}`;
 
-export class ReferenceWatchList {
-  watches: ReferenceWatch[] = [];
+export class ReferenceModelWatchList {
+  watches: ReferenceModelWatch[] = [];
 
   add(connection: number, path: string, kind: ServerWatchKind): void {
-    const watch: ReferenceWatch = { connection, path, kind: kind === 'exist' ? 'data' : kind };
+    const watch: ReferenceModelWatch = { connection, path, kind: kind === 'exist' ? 'data' : kind };
     if (!this.watches.some((other) => isSameWatch(other, watch))) this.watches.push(watch);
   }
 
@@ -42,14 +42,14 @@ export class ReferenceWatchList {
   }
 
   /** Returns the groups of events in order. The order within a group is unspecified. */
-  trigger(change: TreeChange): ReferenceWatchEvent[][] {
+  trigger(change: TreeChange): ReferenceModelWatchEvent[][] {
     const { path } = change;
-    const parent = parentPath(path) ?? '/';
+    const parent = getParentPath(path) ?? '/';
     const type = { created: 1, deleted: 2, data: 3 }[change.kind];
     const onNode = this.#findConnections((watch) =>
       watch.kind === 'recursive' ? isInSubtree(path, watch.path) : watch.path === path && watch.kind !== 'child',
     );
-    const groups = [[...onNode].map((connection): ReferenceWatchEvent => `${connection} ${type} ${path}`)];
+    const groups = [[...onNode].map((connection): ReferenceModelWatchEvent => `${connection} ${type} ${path}`)];
     this.watches = this.watches.filter((watch) => !(watch.path === path && watch.kind === 'data'));
     if (change.kind === 'data') return groups;
     if (change.kind === 'deleted') {
@@ -59,23 +59,23 @@ export class ReferenceWatchList {
       groups.push(
         [...onChildren]
           .filter((connection) => !onNode.has(connection))
-          .map((connection): ReferenceWatchEvent => `${connection} 2 ${path}`),
+          .map((connection): ReferenceModelWatchEvent => `${connection} 2 ${path}`),
       );
       this.watches = this.watches.filter((watch) => !(watch.path === path && watch.kind === 'child'));
     }
     const onParent = this.#findConnections(
       (watch) => watch.path === parent && (watch.kind === 'child' || watch.kind === 'persistent'),
     );
-    groups.push([...onParent].map((connection): ReferenceWatchEvent => `${connection} 4 ${parent}`));
+    groups.push([...onParent].map((connection): ReferenceModelWatchEvent => `${connection} 4 ${parent}`));
     this.watches = this.watches.filter((watch) => !(watch.path === parent && watch.kind === 'child'));
     return groups;
   }
 
-  #findConnections(matches: (watch: ReferenceWatch) => boolean): Set<number> {
+  #findConnections(matches: (watch: ReferenceModelWatch) => boolean): Set<number> {
     return new Set(this.watches.filter(matches).map((watch) => watch.connection));
   }
 }
 
-function isSameWatch(a: ReferenceWatch, b: ReferenceWatch): boolean {
+function isSameWatch(a: ReferenceModelWatch, b: ReferenceModelWatch): boolean {
   return a.connection === b.connection && a.path === b.path && a.kind === b.kind;
 }

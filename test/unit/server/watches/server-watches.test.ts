@@ -13,7 +13,7 @@ import {
 } from '../../../../src/server/watches/server-watches.ts';
 import { OPEN_ACL, READ_ACL } from '../../../../src/core/model/acl.ts';
 import { getWatchEventName, type WatcherType } from '../../../../src/core/model/watch.ts';
-import { ReferenceWatchList, type ReferenceWatchEvent } from './reference-watches.ts';
+import { ReferenceModelWatchList, type ReferenceModelWatchEvent } from './reference-watches.ts';
 
 const change = (kind: TreeChange['kind'], path: string): TreeChange => ({
   kind,
@@ -225,7 +225,7 @@ describe('the watch registry with random operations', () => {
     const random = createSeededRandom(seed);
     const pick = <T>(items: readonly T[]): T => items[randomIntBelow(random, items.length)] as T;
     const registry = new ServerWatchRegistry();
-    const reference = new ReferenceWatchList();
+    const reference = new ReferenceModelWatchList();
     for (let i = 0; i < 5000; i++) {
       const roll = randomIntBelow(random, 100);
       const connection = randomIntBelow(random, seed + 1);
@@ -253,10 +253,10 @@ describe('the watch registry with random operations', () => {
     }
   });
 
-  function compare(registry: ServerWatchRegistry, reference: ReferenceWatchList, step: TreeChange): void {
+  function compare(registry: ServerWatchRegistry, reference: ReferenceModelWatchList, step: TreeChange): void {
     const events = registry
       .trigger(step)
-      .map(({ connection, type, path }): ReferenceWatchEvent => `${connection} ${type} ${path}`);
+      .map(({ connection, type, path }): ReferenceModelWatchEvent => `${connection} ${type} ${path}`);
     for (const group of reference.trigger(step)) {
       expect(events.splice(0, group.length).sort()).toEqual(group.sort());
     }
@@ -264,8 +264,8 @@ describe('the watch registry with random operations', () => {
   }
 });
 
-class ReferenceWatchListCopy extends ReferenceWatchList {
-  constructor(of: ReferenceWatchList) {
+class ReferenceWatchListCopy extends ReferenceModelWatchList {
+  constructor(of: ReferenceModelWatchList) {
     super();
     this.watches = [...of.watches];
   }

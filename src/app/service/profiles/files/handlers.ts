@@ -8,33 +8,33 @@ import type {
   ConnectionImportPreview,
   ConnectionImportSource,
 } from '../../../contract/connection-files.ts';
-import type { HomeFolderPort } from '../../access-ports.ts';
-import type { HandlersOf } from '../../context.ts';
+import type { HomeFolderFiles } from '../../access-ports.ts';
+import type { CommandHandlersFor } from '../../context.ts';
 import type { ProfilesService } from '../profiles-service.ts';
-import { badConnectionFileError } from './import-helpers.ts';
+import { createBadConnectionFileError } from './import-helpers.ts';
 import { selectDraftsToSave, planConnectionImport, stripDraftSecrets } from './import-plan.ts';
-import { findInstalledConnectionFiles } from './installed.ts';
+import { findConnectionFilesOfOtherTools } from './installed.ts';
 import { formatTeamConnectionFile } from './team-file.ts';
 
 /**
  * Creates the handlers that import and export saved connections. Nothing is stored after a preview, so the import reads
  * the file again.
  */
-export function createConnectionFileHandlers(
+export function createProfileImportExportHandlers(
   profiles: ProfilesService,
-  home: HomeFolderPort | undefined,
-): HandlersOf<keyof typeof connectionFileCommands> {
+  home: HomeFolderFiles | undefined,
+): CommandHandlersFor<keyof typeof connectionFileCommands> {
   async function plan(source: ConnectionImportSource): Promise<ConnectionImportPreview> {
     const bytes =
       'bytes' in source
         ? source.bytes
-        : (await findInstalledConnectionFiles(home)).find(({ file }) => file === source.installed)?.bytes;
-    if (bytes === undefined) throw badConnectionFileError('there is no such file');
+        : (await findConnectionFilesOfOtherTools(home)).find(({ file }) => file === source.installed)?.bytes;
+    if (bytes === undefined) throw createBadConnectionFileError('there is no such file');
     return planConnectionImport(bytes, await profiles.list(), home);
   }
   return {
     'connectionFiles.installed': async () =>
-      (await findInstalledConnectionFiles(home)).map(({ tool, file }) => ({ tool, file })),
+      (await findConnectionFilesOfOtherTools(home)).map(({ tool, file }) => ({ tool, file })),
     'connectionFiles.preview': async ({ source }) => {
       const { tool, entries } = await plan(source);
       return {

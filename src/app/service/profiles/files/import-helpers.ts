@@ -6,7 +6,7 @@
 import type { BaseIssue } from 'valibot';
 import { getDotPath } from 'valibot';
 import type { ProfileDraft } from '../../../contract/connections.ts';
-import { schemeRejectsAddAuth } from '../../../../core/model/acl.ts';
+import { isSchemeRejectedByAddAuth } from '../../../../core/model/acl.ts';
 import { UsageError } from '../../../../core/model/errors.ts';
 
 /** A connection as it was read from a file, before validation. */
@@ -19,7 +19,8 @@ export interface ImportedConnection {
 }
 
 /** Creates the error for a connection file that cannot be used at all. */
-export const badConnectionFileError = (message: string): UsageError => new UsageError('BadConnectionFile', message);
+export const createBadConnectionFileError = (message: string): UsageError =>
+  new UsageError('BadConnectionFile', message);
 
 /** Describes a validation issue. The text names the field and its allowed values, but never the actual value. */
 export function describeSettingIssue(issue: BaseIssue<unknown>): string {
@@ -49,7 +50,7 @@ export function parseImportedAuth(rawScheme: string, data: string, notes: string
   const colon = data.indexOf(':');
   if (scheme === 'digest' && colon > 0)
     return [{ id: null, scheme, user: data.slice(0, colon), secret: data.slice(colon + 1) }];
-  if (schemeRejectsAddAuth(scheme)) {
+  if (isSchemeRejectedByAddAuth(scheme)) {
     notes.push(`credentials of the scheme ${scheme}, which no server takes, were left out`);
     return [];
   }

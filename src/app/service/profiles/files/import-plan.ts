@@ -6,13 +6,13 @@
 import * as v from 'valibot';
 import { decodeTextFile, isPlausibleLatin1 } from '../../../../core/base/text-file.ts';
 import { summarizeConnectionAccess } from '../../../contract/access-summary.ts';
-import { isTunnelled } from '../../../contract/access.ts';
+import { usesSshOrKubectlTunnel } from '../../../contract/access.ts';
 import {
   MAX_CONNECTION_FILE_BYTES,
   MAX_CONNECTIONS_PER_FILE,
   type ConnectionImportEntry,
   type ConnectionImportPreview,
-  type ConnectionFileTool,
+  type ConnectionFileSourceApp,
 } from '../../../contract/connection-files.ts';
 import { PROFILE_DEFAULTS, ProfileDraft, type ConnectionProfile } from '../../../contract/connections.ts';
 import {
@@ -21,14 +21,14 @@ import {
   tryParseConnectString,
 } from '../../../../core/model/connect-string.ts';
 import { isLoopback } from '../../../../core/model/server-address.ts';
-import { openEditableText } from '../../../../core/values/editable-text.ts';
-import type { HomeFolderPort } from '../../access-ports.ts';
-import { badConnectionFileError, describeSettingIssue, type ImportedConnection } from './import-helpers.ts';
+import { decodeValueForTextEditing } from '../../../../core/values/editable-text.ts';
+import type { HomeFolderFiles } from '../../access-ports.ts';
+import { createBadConnectionFileError, describeSettingIssue, type ImportedConnection } from './import-helpers.ts';
 import { readPrettyZooConnections } from './prettyzoo.ts';
-import { toPortableAccess, readTeamConnectionFile } from './team-file.ts';
+import { toShareableAccessSettings, readTeamConnectionFile } from './team-file.ts';
 import { extractEnvFromJson, extractEnvFromText } from './container-env.ts';
 import { readZooInspectorConnections } from './zooinspector.ts';
-import { readZooNavigatorConnections, convertSnapOptionsToEnv } from './zoonavigator.ts';
+import { readZooNavigatorConnections, convertSnapPackageOptionsToEnv } from './zoonavigator.ts';
 
 const MAX_NAME_LENGTH = 200;
 /**
@@ -46,15 +46,15 @@ const REMOTE_DEFAULTS = { environment: 'production', colour: 'red', readOnly: tr
 export function planConnectionImport(
   bytes: Uint8Array,
   saved: readonly ConnectionProfile[],
-  home: HomeFolderPort | undefined,
+  home: HomeFolderFiles | undefined,
 ): ConnectionImportPreview {
   if (bytes.length > MAX_CONNECTION_FILE_BYTES)
-    throw badConnectionFileError(`a file of connections has at most ${MAX_CONNECTION_FILE_BYTES} bytes`);
+    throw createBadConnectionFileError(`a file of connections has at most ${MAX_CONNECTION_FILE_BYTES} bytes`);
   const { text, encodingNotes } = decodeConnectionFile(bytes);
   const { tool, found: connections } = readAnyFormat(text, home);
-  if (connections.length === 0) throw badConnectionFileError(`this file of ${tool} has no connections`);
+  if (connections.length === 0) throw createBadConnectionFileError(`this file of ${tool} has no connections`);
   if (connections.length > MAX_CONNECTIONS_PER_FILE)
-    throw badConnectionFileError(`a file has at most ${MAX_CONNECTIONS_PER_FILE} connections: split it`);
+    throw createBadConnectionFileError(`a file has at most ${MAX_CONNECTIONS_PER_FILE} connections: split it`);
   const known = new Map(
     saved.filter(({ labId }) => labId === null).map((profile) => [toIdentityKey(profile, home), profile]),
   );
@@ -77,7 +77,7 @@ export function planConnectionImport(
 function decodeConnectionFile(bytes: Uint8Array): { text: string; encodingNotes: string[] } {
   const file = decodeTextFile(bytes);
   if (file.encoding !== 'latin-1') return { text: file.text, encodingNotes: [] };
-  const guess = isPlausibleLatin1(file.text) ? null : openEditableText(bytes);
+  const guess = isPlausibleLatin1(file.text) ? null : decodeValueForTextEditing(bytes);
   const encoding = guess?.layers ?? 'Latin-1';
   const note = `the file is not UTF-8 and was read as ${encoding}: check names and passwords`;
   return { text: guess?.text ?? file.text, encodingNotes: [note] };
@@ -87,7 +87,7 @@ function decodeConnectionFile(bytes: Uint8Array): { text: string; encodingNotes:
  * Returns the notes for an imported connection that is already saved. An import never changes a saved connection. So if
  * the file marks the connection as production and the saved one is not marked, a note warns the user.
  */
-function describeAlreadySaved(saved: ConnectionProfile, draft: ProfileDraft, tool: ConnectionFileTool): string[] {
+function describeAlreadySaved(saved: ConnectionProfile, draft: ProfileDraft, tool: ConnectionFileSourceApp): string[] {
   const losesMark = tool === 'Zooscope' && draft.environment === 'production' && saved.environment !== 'production';
   const warning = 'the saved connection is not marked as production: edit it to change that';
   return [`already saved as ${saved.name}`, ...(losesMark ? [warning] : [])];
@@ -109,17 +109,19 @@ export function stripDraftSecrets({ accessSecrets: _secrets, auth, ...rest }: Pr
 
 function readAnyFormat(
   text: string,
-  home: HomeFolderPort | undefined,
-): { readonly tool: ConnectionFileTool; readonly found: ImportedConnection[] } {
+  home: HomeFolderFiles | undefined,
+): { readonly tool: ConnectionFileSourceApp; readonly found: ImportedConnection[] } {
   const json = /^[{[]/.test(text.trimStart()) ? parseJson(text) : undefined;
-  const readers: readonly (readonly [ConnectionFileTool, () => ImportedConnection[] | null])[] = [
+  const readers: readonly (readonly [ConnectionFileSourceApp, () => ImportedConnection[] | null])[] = [
     ['Zooscope', () => readTeamConnectionFile(json, home)],
     ['PrettyZoo', () => readPrettyZooConnections(json)],
     [
       'ZooNavigator',
       () =>
         readZooNavigatorConnections(
-          json === undefined ? extractEnvFromText(text) : extractEnvFromJson(json, convertSnapOptionsToEnv(json)),
+          json === undefined
+            ? extractEnvFromText(text)
+            : extractEnvFromJson(json, convertSnapPackageOptionsToEnv(json)),
         ),
     ],
     ['ZooInspector', () => readZooInspectorConnections(text)],
@@ -128,7 +130,7 @@ function readAnyFormat(
     const connections = read();
     if (connections !== null) return { tool, found: connections };
   }
-  throw badConnectionFileError(
+  throw createBadConnectionFileError(
     'no connections were found: expected prettyZoo.cfg, defaultConnectionSettings.cfg of ZooInspector, the CONNECTION_ variables of ZooNavigator, or connections exported by Zooscope',
   );
 }
@@ -139,8 +141,8 @@ function parseJson(text: string): unknown {
   } catch (error) {
     // Do not pass on the parser's message, because it quotes the file and may include passwords.
     const position = /at position (\d+)/.exec(String(error))?.[1];
-    if (position === undefined) throw badConnectionFileError('the JSON of the file is damaged or cut off');
-    throw badConnectionFileError(
+    if (position === undefined) throw createBadConnectionFileError('the JSON of the file is damaged or cut off');
+    throw createBadConnectionFileError(
       `the JSON of the file is damaged in line ${text.slice(0, text.length - text.trimStart().length + Number(position)).split('\n').length}`,
     );
   }
@@ -160,7 +162,7 @@ function toImportEntry({ name, settings, notes }: ImportedConnection, index: num
   const { access = PROFILE_DEFAULTS.access } = settings;
   if ((access.sasl && access.kerberos) ?? (access.ssh && access.kubernetes))
     return unusable('it has both SASL and Kerberos, or both SSH and Kubernetes');
-  const isLocal = !isTunnelled(access) && read.target.servers.every(({ host }) => isLoopback(host));
+  const isLocal = !usesSshOrKubectlTunnel(access) && read.target.servers.every(({ host }) => isLoopback(host));
   const title = (name.trim() === '' ? read.text : name).slice(0, MAX_NAME_LENGTH);
   const parsed = v.safeParse(ProfileDraft, {
     ...PROFILE_DEFAULTS,
@@ -183,10 +185,10 @@ function toImportEntry({ name, settings, notes }: ImportedConnection, index: num
 }
 
 /** Returns a key that is equal for connections with the same servers, route and users. */
-function toIdentityKey(draft: ProfileDraft, home: HomeFolderPort | undefined): string {
+function toIdentityKey(draft: ProfileDraft, home: HomeFolderFiles | undefined): string {
   const accessParts = summarizeConnectionAccess({
     auth: draft.auth,
-    access: toPortableAccess(draft.access, (path) => home?.expand(path) ?? path),
+    access: toShareableAccessSettings(draft.access, (path) => home?.expand(path) ?? path),
   });
   return JSON.stringify([draft.connectString, accessParts]);
 }

@@ -4,7 +4,7 @@
  */
 
 import * as v from 'valibot';
-import { createDirectAccess } from '../../../contract/access.ts';
+import { createPlainTcpAccessSettings } from '../../../contract/access.ts';
 import {
   parseImportedAuth,
   describeSettingIssue,
@@ -89,7 +89,7 @@ function readServer(entry: unknown): ImportedConnection {
     settings: {
       ...common,
       connectString: formatAddress(tunnel.remoteHost, tunnel.remotePort),
-      access: { ...createDirectAccess(), ssh },
+      access: { ...createPlainTcpAccessSettings(), ssh },
       accessSecrets,
     },
     notes,

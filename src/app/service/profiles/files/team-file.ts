@@ -4,11 +4,11 @@
  */
 
 import * as v from 'valibot';
-import { createDirectAccess, type AccessSettings } from '../../../contract/access.ts';
+import { createPlainTcpAccessSettings, type AccessSettings } from '../../../contract/access.ts';
 import { ConnectionProfile, PROFILE_DEFAULTS } from '../../../contract/connections.ts';
-import type { HomeFolderPort } from '../../access-ports.ts';
+import type { HomeFolderFiles } from '../../access-ports.ts';
 import {
-  badConnectionFileError,
+  createBadConnectionFileError,
   describeSettingIssue,
   getProperty,
   getStringProperty,
@@ -45,12 +45,12 @@ const SharedProfileSchema = v.object({
  */
 export function formatTeamConnectionFile(
   profiles: readonly ConnectionProfile[],
-  home: HomeFolderPort | undefined,
+  home: HomeFolderFiles | undefined,
 ): string {
   const connections = profiles.map((profile) =>
     v.parse(SharedProfileSchema, {
       ...profile,
-      access: toPortableAccess(profile.access, (path) => home?.abbreviate(path) ?? path),
+      access: toShareableAccessSettings(profile.access, (path) => home?.abbreviate(path) ?? path),
     }),
   );
   return `${JSON.stringify({ format: FORMAT, version: VERSION, connections }, null, 2)}\n`;
@@ -62,10 +62,12 @@ export function formatTeamConnectionFile(
  * @returns null if the file has a different format.
  * @throws UsageError BadConnectionFile if the file's version is not supported.
  */
-export function readTeamConnectionFile(json: unknown, home: HomeFolderPort | undefined): ImportedConnection[] | null {
+export function readTeamConnectionFile(json: unknown, home: HomeFolderFiles | undefined): ImportedConnection[] | null {
   if (getProperty(json, 'format') !== FORMAT) return null;
   if (Number(getProperty(json, 'version')) !== VERSION)
-    throw badConnectionFileError(`this release reads files of connections in version ${VERSION} only: update Zooscope`);
+    throw createBadConnectionFileError(
+      `this release reads files of connections in version ${VERSION} only: update Zooscope`,
+    );
   const connections = getProperty(json, 'connections');
   return (Array.isArray(connections) ? connections : []).map((raw: unknown) => {
     const entry = withSafetySettings(raw);
@@ -84,7 +86,7 @@ export function readTeamConnectionFile(json: unknown, home: HomeFolderPort | und
         ...parsed.output,
         auth,
         group: group === '' ? null : group,
-        access: toPortableAccess(parsed.output.access, (path) => home?.expand(path) ?? path),
+        access: toShareableAccessSettings(parsed.output.access, (path) => home?.expand(path) ?? path),
       },
       notes,
     };
@@ -128,7 +130,7 @@ const ACCESS_DEFAULTS = {
 
 /** Fills in default access settings, because a handwritten file may omit them. */
 function withAccessDefaults(raw: unknown): object {
-  const access: Record<string, unknown> = { ...createDirectAccess(), ...(raw as object) };
+  const access: Record<string, unknown> = { ...createPlainTcpAccessSettings(), ...(raw as object) };
   for (const [name, defaults] of Object.entries(ACCESS_DEFAULTS)) {
     const part = access[name];
     if (typeof part === 'object' && part !== null) access[name] = { ...defaults, ...part };
@@ -140,7 +142,7 @@ function withAccessDefaults(raw: unknown): object {
  * Converts access settings for export or import. `mapPath` is applied to every file path. The list of accepted
  * certificates is cleared, because accepting an untrusted certificate is a personal decision.
  */
-export function toPortableAccess(access: AccessSettings, mapPath: (path: string) => string): AccessSettings {
+export function toShareableAccessSettings(access: AccessSettings, mapPath: (path: string) => string): AccessSettings {
   const { tls, kerberos, kubernetes } = access;
   const file = (path: string | null): string | null => (path === null ? null : mapPath(path));
   return {

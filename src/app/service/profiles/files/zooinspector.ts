@@ -6,7 +6,7 @@
 import { parseJavaProperties } from '../../../../server/config/java-properties.ts';
 import {
   parseImportedAuth,
-  badConnectionFileError,
+  createBadConnectionFileError,
   clampImportedTimeouts,
   type ImportedConnection,
 } from './import-helpers.ts';
@@ -44,6 +44,6 @@ function parsePropertiesSafely(text: string): Map<string, string> {
     return parseJavaProperties(text);
   } catch {
     // Do not pass on the parser's message, because it quotes the line, which may contain a password.
-    throw badConnectionFileError('a Unicode escape in the file lacks its four digits');
+    throw createBadConnectionFileError('a Unicode escape in the file lacks its four digits');
   }
 }

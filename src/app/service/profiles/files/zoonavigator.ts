@@ -3,7 +3,7 @@
  * (zoonavigator.conf.sh), or from the options of its Snap package.
  */
 
-import { createDirectAccess } from '../../../contract/access.ts';
+import { createPlainTcpAccessSettings } from '../../../contract/access.ts';
 import type { ProfileDraft } from '../../../contract/connections.ts';
 import {
   parseImportedAuth,
@@ -67,11 +67,11 @@ function readCommonSettings(value: (name: string) => string): {
     trustFile: valueOrNull('ZK_SSL_TRUSTSTORE_PASSWORD'),
     certificateFile: valueOrNull('ZK_SSL_KEYSTORE_PASSWORD'),
   };
-  return { settings: { ...settings, access: { ...createDirectAccess(), tls }, accessSecrets }, notes };
+  return { settings: { ...settings, access: { ...createPlainTcpAccessSettings(), tls }, accessSecrets }, notes };
 }
 
 /** Converts the output of `snap get -d zoonavigator` to the equivalent environment variables. */
-export function convertSnapOptionsToEnv(json: unknown): ContainerEnvVariables {
+export function convertSnapPackageOptionsToEnv(json: unknown): ContainerEnvVariables {
   const at = (path: string): unknown => path.split('.').reduce(getProperty, json);
   const found: ContainerEnvVariables = new Map();
   for (const [variable, path] of Object.entries(SNAP_OPTIONS)) {

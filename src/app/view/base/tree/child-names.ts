@@ -3,7 +3,7 @@
  * UTF-8 bytes of each name. A name is identified by its byte offset, and is decoded to a string only on demand.
  */
 
-import { processInChunks, ITEMS_PER_SLICE, type SlicedTask } from '../time-slicing.ts';
+import { processIndexRangeInChunks, ITEMS_PER_TIME_SLICE, type TimeSlicedTask } from '../time-slicing.ts';
 
 /** Thrown when the bytes are not a valid jute vector of names. */
 export class NamesError extends Error {
@@ -44,7 +44,7 @@ const intAt = (raw: Uint8Array, at: number): number =>
   (raw[at + 3] as number);
 
 /** Returns the end offset of the name that starts at `start`. */
-export const getPackedNameEnd = (raw: Uint8Array, start: number): number =>
+export const getChildNameEndOffset = (raw: Uint8Array, start: number): number =>
   start + Math.max(0, intAt(raw, start - INT_BYTES));
 
 /**
@@ -52,17 +52,17 @@ export const getPackedNameEnd = (raw: Uint8Array, start: number): number =>
  *
  * @throws NamesError if a length exceeds the vector, or if there are trailing bytes.
  */
-export function* readNameOffsets(raw: Uint8Array): SlicedTask<Int32Array> {
+export function* readChildNameOffsets(raw: Uint8Array): TimeSlicedTask<Int32Array> {
   if (raw.length < INT_BYTES) throw new NamesError(`${raw.length} bytes are too short for a vector`);
   // A null vector has the count -1 on the wire, and is treated as empty.
   const count = Math.max(0, intAt(raw, 0));
   if (count >= raw.length / INT_BYTES) throw new NamesError(`${count} names do not fit in ${raw.length} bytes`);
   const starts = new Int32Array(count);
   let end = INT_BYTES;
-  yield* processInChunks(0, count, (from, to) => {
+  yield* processIndexRangeInChunks(0, count, (from, to) => {
     for (let i = from; i < to; i++) {
       starts[i] = end + INT_BYTES;
-      end = getPackedNameEnd(raw, end + INT_BYTES);
+      end = getChildNameEndOffset(raw, end + INT_BYTES);
       if (end > raw.length) throw new NamesError(`name ${i} of ${count} is cut off`);
     }
   });
@@ -71,7 +71,7 @@ export function* readNameOffsets(raw: Uint8Array): SlicedTask<Int32Array> {
 }
 
 /** Encodes names as a jute vector. */
-export function encodeNameVector(names: readonly string[]): Uint8Array {
+export function encodeNamesAsJuteVector(names: readonly string[]): Uint8Array {
   const encoder = new TextEncoder();
   const raw = new Uint8Array(names.reduce((most, { length }) => most + INT_BYTES + 3 * length, INT_BYTES));
   const view = new DataView(raw.buffer);
@@ -92,7 +92,7 @@ export function isAscii(raw: Uint8Array, start: number, end: number): boolean {
 
 /** Decodes the name that starts at `start`. */
 export const decodePackedName = (raw: Uint8Array, start: number): string =>
-  utf8.decode(raw.subarray(start, getPackedNameEnd(raw, start)));
+  utf8.decode(raw.subarray(start, getChildNameEndOffset(raw, start)));
 
 export class PackedChildNames implements ChildNames {
   readonly raw: Uint8Array;
@@ -116,9 +116,9 @@ export class PackedChildNames implements ChildNames {
   at(index: number): string | undefined {
     const start = this.#starts[index];
     if (start === undefined) return undefined;
-    if (this.#latin1Text === null && ++this.#readCount > 4 * ITEMS_PER_SLICE)
+    if (this.#latin1Text === null && ++this.#readCount > 4 * ITEMS_PER_TIME_SLICE)
       this.#latin1Text = latin1.decode(this.raw);
-    const end = getPackedNameEnd(this.raw, start);
+    const end = getChildNameEndOffset(this.raw, start);
     return this.#latin1Text !== null && isAscii(this.raw, start, end)
       ? this.#latin1Text.slice(start, end)
       : decodePackedName(this.raw, start);

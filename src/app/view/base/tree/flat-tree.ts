@@ -5,18 +5,18 @@
  */
 
 import { isInSubtree, joinPath } from '../../../../core/model/znode-path.ts';
-import { runSlicedTaskSync, type SlicedTask } from '../time-slicing.ts';
+import { runSlicedTaskWithoutPausing, type TimeSlicedTask } from '../time-slicing.ts';
 import {
-  remapListingNames,
+  replaceChildNamesKeepingDeletedFlags,
   TreeNodeFlag,
   createChildListing,
-  replaceListingNames,
+  replaceChildNamesInListing,
   UNKNOWN_CHILD_COUNT,
   type ChildListing,
-  type ChildListingStatusNote,
+  type ChildListingStatusRow,
 } from './listing.ts';
 import { NameMatchCache } from './name-filter.ts';
-import { findNameIndex, NATURAL_NAME_ORDER, isSameNameOrder, type NameOrder } from './name-order.ts';
+import { findNameIndex, NATURAL_NAME_ORDER, isSameNameOrder, type NameSortOrder } from './name-order.ts';
 import type { ChildNames } from './child-names.ts';
 import { TreeRowList } from './row-list.ts';
 import { sortNames } from './sort-names.ts';
@@ -38,10 +38,10 @@ export class FlatTree {
   readonly #rows = new TreeRowList();
   readonly #listings = new Map<number, ChildListing>([[0, this.roots]]);
   #lastId = 0;
-  #order: NameOrder;
+  #order: NameSortOrder;
   #matches = new NameMatchCache('');
 
-  constructor(order: NameOrder = NATURAL_NAME_ORDER) {
+  constructor(order: NameSortOrder = NATURAL_NAME_ORDER) {
     this.#order = order;
     this.roots.expanded = true;
   }
@@ -50,7 +50,7 @@ export class FlatTree {
     return this.#rows.length;
   }
 
-  get order(): NameOrder {
+  get order(): NameSortOrder {
     return this.#order;
   }
 
@@ -134,8 +134,8 @@ export class FlatTree {
    * Sets the children of a node. The names can be in any order. A child that remains keeps its loaded and expanded
    * descendants. The children become visible only after `expand`.
    */
-  setChildren(node: TreeNodeRef, names: ChildNames, note: ChildListingStatusNote | null): ChildListing {
-    const sorted = runSlicedTaskSync(sortNames(names, this.#order));
+  setChildren(node: TreeNodeRef, names: ChildNames, note: ChildListingStatusRow | null): ChildListing {
+    const sorted = runSlicedTaskWithoutPausing(sortNames(names, this.#order));
     let listing = this.listingOf(node);
     if (listing === undefined) {
       listing = createChildListing(++this.#lastId, this.pathOf(node), node.listing, node.index);
@@ -144,14 +144,14 @@ export class FlatTree {
     }
     const target = listing;
     this.#change(target, () => {
-      for (const removed of replaceListingNames(target, sorted, this.#order)) this.#removeListing(removed);
+      for (const removed of replaceChildNamesInListing(target, sorted, this.#order)) this.#removeListing(removed);
       target.note = note;
     });
     return target;
   }
 
   /** Sets the status note, such as "empty", of a node's child list. The children are unchanged. */
-  setNote(listing: ChildListing, note: ChildListingStatusNote | null): void {
+  setNote(listing: ChildListing, note: ChildListingStatusRow | null): void {
     this.#change(listing, () => {
       listing.note = note;
     });
@@ -216,7 +216,7 @@ export class FlatTree {
   }
 
   /** Does the slow sorting for `setOrder` in advance, without changing the tree. */
-  *prepareOrder(order: NameOrder): SlicedTask<ReorderedNames> {
+  *prepareOrder(order: NameSortOrder): TimeSlicedTask<ReorderedNames> {
     const reordered = new Map<ChildNames, ChildNames>();
     for (const { names } of this.listings()) {
       reordered.set(names, yield* sortNames(names, order));
@@ -226,20 +226,20 @@ export class FlatTree {
   }
 
   /** Re-sorts every child list. Lists that `prepared` does not contain are sorted synchronously. */
-  setOrder(order: NameOrder, prepared: ReorderedNames = new Map()): void {
+  setOrder(order: NameSortOrder, prepared: ReorderedNames = new Map()): void {
     if (isSameNameOrder(order, this.#order)) return;
     this.#order = order;
     for (const listing of this.listings())
-      remapListingNames(
+      replaceChildNamesKeepingDeletedFlags(
         listing,
-        prepared.get(listing.names) ?? runSlicedTaskSync(sortNames(listing.names, order)),
+        prepared.get(listing.names) ?? runSlicedTaskWithoutPausing(sortNames(listing.names, order)),
         order,
       );
     this.rebuild();
   }
 
   /** Does the slow matching for `setQuery` in advance, without changing the tree. */
-  *prepareQuery(query: string): SlicedTask<NameMatchCache> {
+  *prepareQuery(query: string): TimeSlicedTask<NameMatchCache> {
     const matches = new NameMatchCache(query);
     for (const listing of query === '' ? [] : this.listings()) {
       if (listing.expanded) yield* matches.findMatches(listing.names);
@@ -332,7 +332,7 @@ export class FlatTree {
   /** Appends the rows of a listing that match the filter. Returns whether any row was added. */
   #fillMatching(listing: ChildListing): boolean {
     const before = this.#rows.length;
-    const found = runSlicedTaskSync(this.#matches.findMatches(listing.names));
+    const found = runSlicedTaskWithoutPausing(this.#matches.findMatches(listing.names));
     let next = 0;
     const addBefore = (end: number): void => {
       for (; next < found.length && (found[next] as number) < end; next++)

@@ -1,13 +1,13 @@
 /** The child listing of one znode: the names of its children, and the cached information about each child. */
 
-import { findNameIndex, type NameOrder } from './name-order.ts';
+import { findNameIndex, type NameSortOrder } from './name-order.ts';
 import type { ChildNames } from './child-names.ts';
 
 /**
  * A status row that the tree shows under a znode instead of its children. The exception is `stale`, which is shown
  * above the children.
  */
-export type ChildListingStatusNote =
+export type ChildListingStatusRow =
   | { readonly kind: 'empty' }
   | { readonly kind: 'denied' }
   | { readonly kind: 'gone' }
@@ -32,7 +32,7 @@ export interface ChildListing {
   readonly depth: number;
   /** The names of the children, in display order. */
   names: ChildNames;
-  note: ChildListingStatusNote | null;
+  note: ChildListingStatusRow | null;
   /** The child count of each child, by index. An entry is UNKNOWN_CHILD_COUNT until it has been fetched. */
   counts: Int32Array;
   marks: Uint8Array;
@@ -74,21 +74,29 @@ export function createChildListing(id: number, path: string, parent: ChildListin
  * @param order The sort order of the new names.
  * @returns The listings of the children that no longer exist.
  */
-export function replaceListingNames(listing: ChildListing, names: ChildNames, order: NameOrder): ChildListing[] {
+export function replaceChildNamesInListing(
+  listing: ChildListing,
+  names: ChildNames,
+  order: NameSortOrder,
+): ChildListing[] {
   const { marks, counts } = listing;
   for (let i = 0; i < marks.length; i++) {
     if (((marks[i] as number) & TreeNodeFlag.gone) === 0) continue;
     marks[i] = 0;
     counts[i] = UNKNOWN_CHILD_COUNT;
   }
-  return remapListingNames(listing, names, order);
+  return replaceChildNamesKeepingDeletedFlags(listing, names, order);
 }
 
 /**
  * Works like `replaceChildNamesInListing`, except that children flagged as deleted stay flagged. It looks up only the
  * names that have cached information, so it is fast even for a znode with many children.
  */
-export function remapListingNames(listing: ChildListing, names: ChildNames, order: NameOrder): ChildListing[] {
+export function replaceChildNamesKeepingDeletedFlags(
+  listing: ChildListing,
+  names: ChildNames,
+  order: NameSortOrder,
+): ChildListing[] {
   const old = { ...listing, open: [...listing.open.values()] };
   let shift = 0;
   const findNewIndex = (from: number): number => {

@@ -4,7 +4,7 @@
  */
 
 import { decodeUrlEncodedName } from '../../../../core/model/znode-path.ts';
-import { processInChunks, type SlicedTask } from '../time-slicing.ts';
+import { processIndexRangeInChunks, type TimeSlicedTask } from '../time-slicing.ts';
 import type { ChildNames } from './child-names.ts';
 
 /** Matches text that URL encoding leaves unchanged. */
@@ -33,12 +33,12 @@ export class NameMatchCache {
   }
 
   /** Returns the indices of the matching names in ascending order. */
-  *findMatches(names: ChildNames): SlicedTask<Int32Array> {
+  *findMatches(names: ChildNames): TimeSlicedTask<Int32Array> {
     const cached = this.#cache.get(names);
     if (cached !== undefined) return cached;
     const indices = new Int32Array(names.length);
     let count = 0;
-    yield* processInChunks(0, names.length, (from, to) => {
+    yield* processIndexRangeInChunks(0, names.length, (from, to) => {
       for (let index = from; index < to; index++)
         if (this.#isMatch(names.at(index) as string)) indices[count++] = index;
     });

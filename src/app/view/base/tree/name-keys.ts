@@ -5,15 +5,15 @@
  * If the keys of two names differ, they must give the same order as `compareNames`.
  */
 
-import { MAX_SUFFIX_DIGITS, SEQUENCE_DIGITS, type NameOrder } from './name-order.ts';
-import { isAscii, decodePackedName, getPackedNameEnd } from './child-names.ts';
+import { MAX_SUFFIX_DIGITS, SEQUENCE_DIGITS, type NameSortOrder } from './name-order.ts';
+import { isAscii, decodePackedName, getChildNameEndOffset } from './child-names.ts';
 
 /**
  * A znode name has several sort keys, and a stage says which one is meant. A stage of 0 or more means the text that
  * starts at that byte offset in the name. `sequence` means the sequence number, `number` means the trailing number, and
  * `none` means that no key is left.
  */
-export const NameSortKeyStage = { sequence: -1, number: -2, none: -3 } as const;
+export const NameSortKeyPosition = { sequence: -1, number: -2, none: -3 } as const;
 
 /**
  * The number of bytes of a znode name that one numeric sort key holds. A 64-bit float can store six bytes without
@@ -32,14 +32,14 @@ const RANKS = Uint8Array.from({ length: 256 }, (_, byte) =>
 const FOLDED_RANKS = RANKS.map((rank, byte) => (byte >= 0x41 && byte <= 0x5a ? rank + 0x20 : rank));
 const encoder = new TextEncoder();
 
-export class NameSortKeys {
+export class NameSortKeyCalculator {
   readonly first: number;
   readonly #raw: Uint8Array;
   readonly #digitsMax: number;
   readonly #ranks: Uint8Array;
 
-  constructor(raw: Uint8Array, { by, ignoreCase }: NameOrder) {
-    this.first = by === 'natural' ? NameSortKeyStage.sequence : 0;
+  constructor(raw: Uint8Array, { by, ignoreCase }: NameSortOrder) {
+    this.first = by === 'natural' ? NameSortKeyPosition.sequence : 0;
     this.#raw = raw;
     this.#digitsMax = by === 'natural' ? MAX_SUFFIX_DIGITS : 0;
     this.#ranks = ignoreCase ? FOLDED_RANKS : RANKS;
@@ -50,9 +50,9 @@ export class NameSortKeys {
    * the stage of the key to compare next.
    */
   nextStage(stage: number, key: number): number {
-    if (stage === NameSortKeyStage.sequence) return 0;
-    if (stage === NameSortKeyStage.number) return NameSortKeyStage.none;
-    return key % 256 === 0 ? NameSortKeyStage.number : stage + TEXT_BYTES;
+    if (stage === NameSortKeyPosition.sequence) return 0;
+    if (stage === NameSortKeyPosition.number) return NameSortKeyPosition.none;
+    return key % 256 === 0 ? NameSortKeyPosition.number : stage + TEXT_BYTES;
   }
 
   /**
@@ -62,10 +62,10 @@ export class NameSortKeys {
    */
   readKey(start: number, stage: number): number {
     const raw = this.#raw;
-    const end = getPackedNameEnd(raw, start);
+    const end = getChildNameEndOffset(raw, start);
     const textEnd = this.#textEnd(start, end);
     if (stage < 0)
-      return textEnd === end || (stage === NameSortKeyStage.sequence && end - textEnd !== SEQUENCE_DIGITS)
+      return textEnd === end || (stage === NameSortKeyPosition.sequence && end - textEnd !== SEQUENCE_DIGITS)
         ? -1
         : parseDigits(raw, textEnd, end);
     if (this.#ranks === RANKS || isAscii(raw, start, textEnd)) return this.#text(raw, start + stage, textEnd);
@@ -80,10 +80,10 @@ export class NameSortKeys {
    */
   createSuffixKeyReader(model: number): (start: number) => number {
     const raw = this.#raw;
-    const textBytes = this.#textEnd(model, getPackedNameEnd(raw, model)) - model;
-    const isSequential = getPackedNameEnd(raw, model) - model - textBytes === SEQUENCE_DIGITS;
+    const textBytes = this.#textEnd(model, getChildNameEndOffset(raw, model)) - model;
+    const isSequential = getChildNameEndOffset(raw, model) - model - textBytes === SEQUENCE_DIGITS;
     return (start) => {
-      const end = getPackedNameEnd(raw, start);
+      const end = getChildNameEndOffset(raw, start);
       const textEnd = start + textBytes;
       if (
         textEnd === end ||

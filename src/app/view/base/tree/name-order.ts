@@ -9,16 +9,16 @@
 
 import type { ChildNames } from './child-names.ts';
 
-export interface NameOrder {
+export interface NameSortOrder {
   readonly by: 'natural' | 'codeUnit';
   /** Whether case is ignored, so that `b` precedes `C`. */
   readonly ignoreCase: boolean;
   readonly descending: boolean;
 }
 
-export const NATURAL_NAME_ORDER: NameOrder = { by: 'natural', ignoreCase: false, descending: false };
+export const NATURAL_NAME_ORDER: NameSortOrder = { by: 'natural', ignoreCase: false, descending: false };
 
-export const isSameNameOrder = (a: NameOrder, b: NameOrder): boolean =>
+export const isSameNameOrder = (a: NameSortOrder, b: NameSortOrder): boolean =>
   a.by === b.by && a.ignoreCase === b.ignoreCase && a.descending === b.descending;
 
 /**
@@ -64,7 +64,7 @@ function compareNaturally(a: string, b: string): number {
 }
 
 /** Compares two names. The result is negative if `a` sorts before `b`. */
-export function compareNames(a: string, b: string, { by, ignoreCase, descending }: NameOrder): number {
+export function compareNames(a: string, b: string, { by, ignoreCase, descending }: NameSortOrder): number {
   if (a === b) return 0;
   const compare = by === 'codeUnit' ? compareCodeUnits : compareNaturally;
   const result = (ignoreCase ? compare(a.toLowerCase(), b.toLowerCase()) : compare(a, b)) || compareCodeUnits(a, b);
@@ -72,7 +72,7 @@ export function compareNames(a: string, b: string, { by, ignoreCase, descending 
 }
 
 /** Finds a name by binary search in a list that is sorted by `order`. Returns -1 if the name is absent. */
-export function findNameIndex(sorted: ChildNames, name: string, order: NameOrder): number {
+export function findNameIndex(sorted: ChildNames, name: string, order: NameSortOrder): number {
   let low = 0;
   let high = sorted.length - 1;
   while (low <= high) {

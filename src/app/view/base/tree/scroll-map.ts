@@ -7,7 +7,7 @@
 
 export const MAX_SCROLL_HEIGHT_PX = 16_000_000;
 
-export class ScrollMap {
+export class ScrollPositionMapper {
   /** The total height of all rows, in pixels. */
   readonly content: number;
   /** The actual height of the scrolled element, in pixels. */

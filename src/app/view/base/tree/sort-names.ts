@@ -4,14 +4,14 @@
  * list does not block the UI.
  */
 
-import { processInChunks, ITEMS_PER_SLICE, type SlicedTask } from '../time-slicing.ts';
-import { NameSortKeys, NameSortKeyStage } from './name-keys.ts';
-import { compareNames, isSameNameOrder, type NameOrder } from './name-order.ts';
+import { processIndexRangeInChunks, ITEMS_PER_TIME_SLICE, type TimeSlicedTask } from '../time-slicing.ts';
+import { NameSortKeyCalculator, NameSortKeyPosition } from './name-keys.ts';
+import { compareNames, isSameNameOrder, type NameSortOrder } from './name-order.ts';
 import {
   decodePackedName,
-  readNameOffsets,
+  readChildNameOffsets,
   PackedChildNames,
-  encodeNameVector,
+  encodeNamesAsJuteVector,
   type ChildNames,
 } from './child-names.ts';
 
@@ -23,9 +23,9 @@ const MAX_BUCKETS = 1_024;
 const INSERTION_SORT_THRESHOLD = 16;
 
 class SortedNames extends PackedChildNames {
-  readonly order: NameOrder;
+  readonly order: NameSortOrder;
 
-  constructor(raw: Uint8Array, starts: Int32Array, order: NameOrder) {
+  constructor(raw: Uint8Array, starts: Int32Array, order: NameSortOrder) {
     super(raw, starts);
     this.order = order;
   }
@@ -37,19 +37,19 @@ class SortedNames extends PackedChildNames {
  * @param raw The vector. The result refers to it without copying.
  * @throws NamesError if the vector is malformed.
  */
-export function* sortNameVector(raw: Uint8Array, order: NameOrder): SlicedTask<ChildNames> {
-  const starts = yield* readNameOffsets(raw);
+export function* sortJuteNameVector(raw: Uint8Array, order: NameSortOrder): TimeSlicedTask<ChildNames> {
+  const starts = yield* readChildNameOffsets(raw);
   yield* new NameSorter(raw, starts, { ...order, descending: false }).run();
   return new SortedNames(raw, order.descending ? starts.reverse() : starts, order);
 }
 
 /**
- * Returns the names sorted in the given order. If `sortNameVector` has already sorted them in that order, they are
+ * Returns the names sorted in the given order. If `sortJuteNameVector` has already sorted them in that order, they are
  * returned unchanged.
  */
-export function* sortNames(names: ChildNames, order: NameOrder): SlicedTask<ChildNames> {
-  if (!(names instanceof SortedNames)) return yield* sortNameVector(encodeNameVector([...names]), order);
-  return isSameNameOrder(names.order, order) ? names : yield* sortNameVector(names.raw, order);
+export function* sortNames(names: ChildNames, order: NameSortOrder): TimeSlicedTask<ChildNames> {
+  if (!(names instanceof SortedNames)) return yield* sortJuteNameVector(encodeNamesAsJuteVector([...names]), order);
+  return isSameNameOrder(names.order, order) ? names : yield* sortJuteNameVector(names.raw, order);
 }
 
 /** A range of names that still has to be sorted. Its position relative to the other ranges is already final. */
@@ -73,34 +73,39 @@ interface Buckets {
 
 class NameSorter {
   readonly #raw: Uint8Array;
-  readonly #order: NameOrder;
-  readonly #reader: NameSortKeys;
+  readonly #order: NameSortOrder;
+  readonly #reader: NameSortKeyCalculator;
   readonly #starts: Int32Array;
   readonly #keys: Float64Array;
   readonly #pending: UnsortedRange[] = [];
 
-  constructor(raw: Uint8Array, starts: Int32Array, order: NameOrder) {
+  constructor(raw: Uint8Array, starts: Int32Array, order: NameSortOrder) {
     this.#raw = raw;
     this.#order = order;
-    this.#reader = new NameSortKeys(raw, order);
+    this.#reader = new NameSortKeyCalculator(raw, order);
     this.#starts = starts;
     this.#keys = new Float64Array(starts.length);
   }
 
-  *run(): SlicedTask {
+  *run(): TimeSlicedTask {
     const hasCommonPrefix = yield* this.#readNumbers();
-    this.#add(0, this.#starts.length, hasCommonPrefix ? NameSortKeyStage.number : this.#reader.first, hasCommonPrefix);
+    this.#add(
+      0,
+      this.#starts.length,
+      hasCommonPrefix ? NameSortKeyPosition.number : this.#reader.first,
+      hasCommonPrefix,
+    );
     let done = 0;
     for (let unsorted = this.#pending.pop(); unsorted !== undefined; unsorted = this.#pending.pop()) {
       const { from, to, stage, keyed } = unsorted;
-      if (stage === NameSortKeyStage.none) this.#sortByFullName(unsorted);
+      if (stage === NameSortKeyPosition.none) this.#sortByFullName(unsorted);
       else if (to - from <= INSERTION_SORT_THRESHOLD) this.#insertionSort(unsorted);
       else {
-        if (!keyed) yield* processInChunks(from, to, (first, end) => this.#readKeys(first, end, stage));
+        if (!keyed) yield* processIndexRangeInChunks(from, to, (first, end) => this.#readKeys(first, end, stage));
         yield* this.#distribute(unsorted);
       }
       done += to - from;
-      if (done < ITEMS_PER_SLICE) continue;
+      if (done < ITEMS_PER_TIME_SLICE) continue;
       done = 0;
       yield;
     }
@@ -114,10 +119,10 @@ class NameSorter {
    * Uses the trailing number of each name as its sort key. Returns true if all names have the same prefix, so that this
    * key alone decides the order. That is the usual case for a znode with many children.
    */
-  *#readNumbers(): SlicedTask<boolean> {
+  *#readNumbers(): TimeSlicedTask<boolean> {
     const numberOf = this.#reader.createSuffixKeyReader(this.#starts[0] ?? 0);
     let hasCommonPrefix = true;
-    yield* processInChunks(0, this.#starts.length, (from, to) => {
+    yield* processIndexRangeInChunks(0, this.#starts.length, (from, to) => {
       for (let i = from; hasCommonPrefix && i < to; i++)
         hasCommonPrefix = !Number.isNaN((this.#keys[i] = numberOf(this.#starts[i] as number)));
     });
@@ -128,9 +133,9 @@ class NameSorter {
     for (let i = from; i < to; i++) this.#keys[i] = this.#reader.readKey(this.#starts[i] as number, stage);
   }
 
-  *#distribute({ from, to, stage }: UnsortedRange): SlicedTask {
+  *#distribute({ from, to, stage }: UnsortedRange): TimeSlicedTask {
     const range = { lowest: Infinity, highest: -Infinity };
-    yield* processInChunks(from, to, (first, end) => extendKeyRange(range, this.#keys, first, end));
+    yield* processIndexRangeInChunks(from, to, (first, end) => extendKeyRange(range, this.#keys, first, end));
     const { lowest, highest } = range;
     if (lowest === highest) return this.#add(from, to, this.#reader.nextStage(stage, lowest), false);
     const count = Math.min(MAX_BUCKETS, to - from);
@@ -140,7 +145,7 @@ class NameSorter {
       next: new Int32Array(count),
       ends: new Int32Array(count),
     };
-    yield* processInChunks(from, to, (first, end) => this.#count(buckets, first, end));
+    yield* processIndexRangeInChunks(from, to, (first, end) => this.#count(buckets, first, end));
     this.#layOut(buckets, from, stage);
     while (!this.#moveSome(buckets)) yield;
   }
@@ -161,7 +166,7 @@ class NameSorter {
 
   /** Swaps a limited number of names into their buckets, in place. Returns true when all names are in their buckets. */
   #moveSome({ lowest, scale, next, ends }: Buckets): boolean {
-    let remaining = ITEMS_PER_SLICE;
+    let remaining = ITEMS_PER_TIME_SLICE;
     for (let bucket = 0; bucket < ends.length; bucket++) {
       for (let at = next[bucket] as number; at < (ends[bucket] as number); at = next[bucket] as number) {
         if (remaining-- === 0) return false;

@@ -2,12 +2,12 @@
 /** Shows the name or path of a znode. When the text is truncated, the sequence number at its end stays visible. */
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { nodeName, splitSequenceSuffix } from '../../../../core/model/znode-path.ts';
+import { getZnodeName, splitSequenceSuffix } from '../../../../core/model/znode-path.ts';
 
 const SEQUENCE_DIGITS = 10;
 
 const { name } = defineProps<{ name: string }>();
-const stemEnd = computed(() => name.length - (splitSequenceSuffix(nodeName(name)) === null ? 0 : SEQUENCE_DIGITS));
+const stemEnd = computed(() => name.length - (splitSequenceSuffix(getZnodeName(name)) === null ? 0 : SEQUENCE_DIGITS));
 </script>
 
 <template>

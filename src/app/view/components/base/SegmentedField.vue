@@ -6,14 +6,14 @@
 import { RadioGroupItem, RadioGroupRoot } from 'reka-ui';
 import FormField from './FormField.vue';
 
-export interface SegmentOption<V extends string | number> {
+export interface SegmentedFieldOption<V extends string | number> {
   readonly value: V;
   readonly label: string;
 }
 
 const { disabled = false, hint = undefined } = defineProps<{
   label: string;
-  options: readonly SegmentOption<Value>[];
+  options: readonly SegmentedFieldOption<Value>[];
   hint?: string | undefined;
   disabled?: boolean | undefined;
 }>();

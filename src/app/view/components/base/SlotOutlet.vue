@@ -3,9 +3,9 @@
  * Renders the components that features added to a slot. This component has no root element, so the parent's scoped
  * styles need `:deep` to reach them.
  */
-import type { Slot } from '../../base/slot.ts';
+import type { ComponentSlot } from '../../base/slot.ts';
 
-defineProps<{ of: Slot<Props>; props: NoInfer<Props> }>();
+defineProps<{ of: ComponentSlot<Props>; props: NoInfer<Props> }>();
 </script>
 
 <template>

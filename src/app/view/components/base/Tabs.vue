@@ -3,7 +3,7 @@
 import type { Component } from 'vue';
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui';
 
-export interface TabEntry<V extends string> {
+export interface TabDefinition<V extends string> {
   readonly value: V;
   readonly label: string;
   readonly icon?: Component | undefined;
@@ -11,7 +11,7 @@ export interface TabEntry<V extends string> {
   readonly note?: string | undefined;
 }
 
-const { tabs } = defineProps<{ label: string; tabs: readonly TabEntry<Value>[] }>();
+const { tabs } = defineProps<{ label: string; tabs: readonly TabDefinition<Value>[] }>();
 const model = defineModel<Value>({ required: true });
 </script>
 

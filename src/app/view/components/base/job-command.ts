@@ -1,6 +1,6 @@
 /** Converts a job to the equivalent console command. */
 
-import type { AnyTransferJobSpec, TransferConflictPolicy, TransferSide } from '../../../contract/jobs.ts';
+import type { AnyTransferJobSpec, TransferConflictPolicy, TransferSourceOrTarget } from '../../../contract/jobs.ts';
 import { consoleCommandFormatters } from '../../../../core/model/console-equivalent.ts';
 
 /**
@@ -20,7 +20,7 @@ export function jobToConsoleCommand(spec: AnyTransferJobSpec): string | null {
   if (!spec.acl || spec.ephemerals) return null;
   if (spec.kind === 'export')
     return spec.format === undefined ? consoleCommandFormatters.on('cp -r', [spec.path, `json://${spec.file}`]) : null;
-  const sides: readonly TransferSide[] =
+  const sides: readonly TransferSourceOrTarget[] =
     spec.kind === 'compare'
       ? [spec.a, spec.b]
       : [spec.from, { kind: 'live', connectionId: spec.connectionId, path: spec.path }];

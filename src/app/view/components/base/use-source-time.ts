@@ -7,7 +7,7 @@ import { computed, type ComputedRef } from 'vue';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useCurrentTimeMs } from './use-current-time.ts';
 
-export function useAgeReferenceTimeMs(connectionId: string): ComputedRef<number> {
+export function useReferenceTimeForAgesMs(connectionId: string): ComputedRef<number> {
   const connections = useConnectionsStore();
   const nowMs = useCurrentTimeMs();
   return computed(() => {

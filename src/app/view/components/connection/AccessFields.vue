@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** The form fields for encryption, login and route. Each option shows only the fields that it needs. */
 import { X } from '@lucide/vue';
-import type { AccessSecretName } from '../../../contract/access.ts';
+import type { ConnectionPasswordName } from '../../../contract/access.ts';
 import { useText } from '../../i18n/use-text.ts';
 import IconButton from '../base/IconButton.vue';
 import LocalPathField from '../base/LocalPathField.vue';
 import TextField from '../base/TextField.vue';
-import type { AccessForm, TlsFileField } from './access-form.ts';
+import type { AccessSettingsForm, TlsFileField } from './access-form.ts';
 import KerberosFields from './KerberosFields.vue';
 import KubernetesFields from './KubernetesFields.vue';
 import ConnectionSettingRow from './ConnectionSettingRow.vue';
@@ -14,10 +14,10 @@ import ConnectionSettingRow from './ConnectionSettingRow.vue';
 const { problem, kept } = defineProps<{
   problem: (field: string) => string | undefined;
   /** The names of the passwords that are already saved. */
-  kept: readonly AccessSecretName[];
+  kept: readonly ConnectionPasswordName[];
 }>();
 const emit = defineEmits<{ blur: [field: string]; servers: [servers: readonly string[]] }>();
-const form = defineModel<AccessForm>({ required: true });
+const form = defineModel<AccessSettingsForm>({ required: true });
 const { t } = useText();
 
 const logins = ['none', 'sasl', 'kerberos'] as const;
@@ -30,7 +30,7 @@ const hintKeys = {
 } as const;
 
 const isShown = (name: TlsFileField): boolean => name !== 'keyFile' || form.value.certificateFile.trim() !== '';
-const getPasswordPlaceholder = (name: AccessSecretName): string | undefined =>
+const getPasswordPlaceholder = (name: ConnectionPasswordName): string | undefined =>
   kept.includes(name) ? t('connection.secretKept') : undefined;
 const getHint = (name: TlsFileField): string | undefined => {
   const key = hintKeys[name];

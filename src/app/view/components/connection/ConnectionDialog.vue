@@ -28,7 +28,7 @@ import { formToProfileDraft, ENVIRONMENT_COLOURS, toProfileForm } from './profil
 import EnvironmentPicker from './EnvironmentPicker.vue';
 import ConnectionTestSteps from './ConnectionTestSteps.vue';
 import { useConnectStringHint } from './use-connect-string-hint.ts';
-import { useFieldProblems } from './use-field-problems.ts';
+import { useProfileFieldValidation } from './use-field-problems.ts';
 import { useConnectionTest } from './use-connection-test.ts';
 import { usePastedConnectionSettings } from './use-pasted-settings.ts';
 import { useAutoConnectionTest } from './use-auto-test.ts';
@@ -55,7 +55,7 @@ const endSession = useEndSession();
 const savedSecrets = (draft.id === null ? undefined : profiles.byId(draft.id))?.keptSecrets ?? [];
 const form = reactive(toProfileForm(draft, savedAuth, savedSecrets));
 const initialFormJson = JSON.stringify(form);
-const { problems, touched, attempted, problem: getFieldError } = useFieldProblems(form);
+const { problems, touched, attempted, problem: getFieldError } = useProfileFieldValidation(form);
 const advanced = ref<boolean>(atAddresses);
 const confirming = ref<boolean>(false);
 const saving = ref<'save' | 'open' | null>(null);

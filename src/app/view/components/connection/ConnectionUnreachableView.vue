@@ -16,7 +16,7 @@ import { toProfileDraft, useProfilesStore } from '../../stores/profiles.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Button from '../base/Button.vue';
 import StateIllustration from '../base/StateIllustration.vue';
-import { useHealthText } from '../status/use-health-text.ts';
+import { useHealthTextFormatter } from '../status/use-health-text.ts';
 import { isConnectionSafeToAutoTest } from './auto-test-rules.ts';
 import ConnectionTestSteps from './ConnectionTestSteps.vue';
 import { useConnectionTest } from './use-connection-test.ts';
@@ -31,7 +31,7 @@ const dialogs = useDialogsStore();
 const healthStore = useEnsembleStatusStore();
 const profiles = useProfilesStore();
 const toasts = useToastsStore();
-const { formatLine: formatHealthLine } = useHealthText();
+const { formatLine: formatHealthLine } = useHealthTextFormatter();
 const test = useConnectionTest();
 const busy = ref<boolean>(false);
 

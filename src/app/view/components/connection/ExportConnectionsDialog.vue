@@ -5,7 +5,7 @@
  */
 import { ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import { connectionFilesApi } from '../../stores/connection-files.ts';
+import { connectionImportExportApi } from '../../stores/connection-files.ts';
 import { toProfileDraft, useProfilesStore } from '../../stores/profiles.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Button from '../base/Button.vue';
@@ -14,7 +14,7 @@ import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import { saveBytesToLocalFile } from '../node/local-files.ts';
 import ConnectionChecklist from './ConnectionChecklist.vue';
-import { useLatestRequest } from './use-latest-request.ts';
+import { useRestartableRequest } from './use-latest-request.ts';
 
 const FILE_NAME = 'zooscope-connections.json';
 
@@ -31,8 +31,10 @@ const entries = profiles.map((profile) => ({
 }));
 const checkedIndexes = ref<number[]>([...profiles.keys()]);
 
-const { run, busy, failure } = useLatestRequest(async () => {
-  const text = await connectionFilesApi.export(checkedIndexes.value.flatMap((index) => profiles[index]?.id ?? []));
+const { run, busy, failure } = useRestartableRequest(async () => {
+  const text = await connectionImportExportApi.export(
+    checkedIndexes.value.flatMap((index) => profiles[index]?.id ?? []),
+  );
   const name = await saveBytesToLocalFile(FILE_NAME, new TextEncoder().encode(text));
   if (name === null) return;
   toasts.show(t('sharing.exported', { name }));

@@ -6,7 +6,7 @@
 import { FolderOpen } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import { connectionFilesApi, toConnectionImportSource } from '../../stores/connection-files.ts';
+import { connectionImportExportApi, toConnectionImportSource } from '../../stores/connection-files.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
@@ -16,7 +16,7 @@ import TextField from '../base/TextField.vue';
 import PasswordStorageNote from '../passwords/PasswordStorageNote.vue';
 import { pickLocalFile } from '../node/local-files.ts';
 import ConnectionChecklist from './ConnectionChecklist.vue';
-import { useLatestRequest } from './use-latest-request.ts';
+import { useRestartableRequest } from './use-latest-request.ts';
 
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
@@ -28,12 +28,12 @@ const input = shallowRef<Blob | string>('');
 const checkedIndexes = ref<number[]>([]);
 const withPasswords = ref<boolean>(true);
 
-const installed = useLatestRequest(connectionFilesApi.installed);
-const previewRequest = useLatestRequest(async (signal) =>
-  connectionFilesApi.preview(await toConnectionImportSource(input.value), signal),
+const installed = useRestartableRequest(connectionImportExportApi.installed);
+const previewRequest = useRestartableRequest(async (signal) =>
+  connectionImportExportApi.preview(await toConnectionImportSource(input.value), signal),
 );
-const importRequest = useLatestRequest(async () => {
-  const added = await connectionFilesApi.import(
+const importRequest = useRestartableRequest(async () => {
+  const added = await connectionImportExportApi.import(
     await toConnectionImportSource(input.value),
     [...checkedIndexes.value],
     withPasswords.value,

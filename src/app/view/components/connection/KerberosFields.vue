@@ -6,11 +6,11 @@
 import { computed, nextTick, onBeforeUnmount, ref, useTemplateRef, watch, watchEffect } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { connectionAccessApi } from '../../stores/access-lookups.ts';
+import { kerberosAndKubectlQueries } from '../../stores/access-lookups.ts';
 import LocalPathField from '../base/LocalPathField.vue';
 import TextField from '../base/TextField.vue';
-import { formToKerberosAccess, type KerberosForm } from './access-form.ts';
-import { useLatestRequest } from './use-latest-request.ts';
+import { toKerberosAccessSettings, type KerberosForm } from './access-form.ts';
+import { useRestartableRequest } from './use-latest-request.ts';
 
 const DEFAULT_SERVER_PRINCIPAL = 'zookeeper/_HOST';
 
@@ -41,8 +41,11 @@ const {
   result: identity,
   run,
   runDebounced,
-} = useLatestRequest((signal) =>
-  connectionAccessApi.kerberosIdentity({ ...formToKerberosAccess(form.value), serverPrincipal: null }, signal),
+} = useRestartableRequest((signal) =>
+  kerberosAndKubectlQueries.kerberosIdentity(
+    { ...toKerberosAccessSettings(form.value), serverPrincipal: null },
+    signal,
+  ),
 );
 watch(() => [form.value.keytab, form.value.principal, form.value.configFile], runDebounced);
 run();

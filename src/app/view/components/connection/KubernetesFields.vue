@@ -7,14 +7,14 @@ import { Check, Search } from '@lucide/vue';
 import { computed, shallowRef, useTemplateRef, watch } from 'vue';
 import type { KubeServerGroup } from '../../../contract/access-lookups.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { connectionAccessApi } from '../../stores/access-lookups.ts';
+import { kerberosAndKubectlQueries } from '../../stores/access-lookups.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import LocalPathField from '../base/LocalPathField.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
-import { formToKubernetesAccess, type KubernetesForm } from './access-form.ts';
-import { useLatestRequest } from './use-latest-request.ts';
+import { toKubernetesAccessSettings, type KubernetesForm } from './access-form.ts';
+import { useRestartableRequest } from './use-latest-request.ts';
 
 const DEFAULT_KUBECONFIG = '~/.kube/config';
 
@@ -24,11 +24,11 @@ const emit = defineEmits<{ blur: []; servers: [servers: readonly string[]] }>();
 const form = defineModel<KubernetesForm>({ required: true });
 const { t, count } = useText();
 
-const contexts = useLatestRequest((signal) =>
-  connectionAccessApi.kubeContexts({ ...formToKubernetesAccess(form.value), namespace: null }, signal),
+const contexts = useRestartableRequest((signal) =>
+  kerberosAndKubectlQueries.kubeContexts({ ...toKubernetesAccessSettings(form.value), namespace: null }, signal),
 );
-const servers = useLatestRequest((signal) =>
-  connectionAccessApi.kubeServers(formToKubernetesAccess(form.value), signal),
+const servers = useRestartableRequest((signal) =>
+  kerberosAndKubectlQueries.kubeServers(toKubernetesAccessSettings(form.value), signal),
 );
 const selectedServers = shallowRef<KubeServerGroup | null>(null);
 const knownContexts = computed(() => contexts.result.value ?? []);

@@ -5,7 +5,7 @@ import type { RequiredSecret } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { usePasswordStorageStore } from '../../stores/password-storage.ts';
 import { useProfilesStore } from '../../stores/profiles.ts';
-import { useSecretsStore, type SecretsPrompt } from '../../stores/secrets.ts';
+import { useSecretsStore, type MissingSecretsPrompt } from '../../stores/secrets.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
@@ -14,7 +14,7 @@ import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
 import { useAsyncActionState } from '../base/use-attempt.ts';
 
-const { question } = defineProps<{ question: SecretsPrompt }>();
+const { question } = defineProps<{ question: MissingSecretsPrompt }>();
 const { t } = useText();
 const secrets = useSecretsStore();
 const profiles = useProfilesStore();

@@ -5,7 +5,7 @@
  */
 import { computed, ref } from 'vue';
 import { escapeControlCharacters } from '../../../../core/model/display-escape.ts';
-import type { RoutePrompt } from '../../../contract/route-prompts.ts';
+import type { ConnectionRoutePrompt } from '../../../contract/route-prompts.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useRoutePromptsStore } from '../../stores/route-prompts.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
@@ -14,7 +14,7 @@ import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
 import TextField from '../base/TextField.vue';
 
-const { question } = defineProps<{ question: RoutePrompt }>();
+const { question } = defineProps<{ question: ConnectionRoutePrompt }>();
 const { t } = useText();
 const routePrompts = useRoutePromptsStore();
 const toasts = useToastsStore();

@@ -6,7 +6,12 @@
  * the file, user or host that it belongs to has changed.
  */
 
-import type { AccessSettings, AccessSecretName, KerberosAccess, KubernetesAccess } from '../../../contract/access.ts';
+import type {
+  AccessSettings,
+  ConnectionPasswordName,
+  KerberosLoginSettings,
+  KubectlTunnelSettings,
+} from '../../../contract/access.ts';
 import type { ProfileDraft } from '../../../contract/connections.ts';
 import { DNS_LABEL_PATTERN } from '../../../../core/model/kubernetes-names.ts';
 import { SERVER_PRINCIPAL_PATTERN } from '../../../../core/model/kerberos-principal.ts';
@@ -15,10 +20,10 @@ import type { MessageParams } from '../../i18n/use-text.ts';
 
 export type TlsFileField = 'trustFile' | 'certificateFile' | 'keyFile';
 
-export type KerberosForm = Record<keyof KerberosAccess, string>;
-export type KubernetesForm = Record<keyof KubernetesAccess, string>;
+export type KerberosForm = Record<keyof KerberosLoginSettings, string>;
+export type KubernetesForm = Record<keyof KubectlTunnelSettings, string>;
 
-export interface AccessForm {
+export interface AccessSettingsForm {
   encryption: 'none' | 'tls';
   trustFile: string;
   certificateFile: string;
@@ -34,7 +39,7 @@ export interface AccessForm {
   /** Maps server names to the addresses to connect to instead. Each line has the form `name = address`. */
   addresses: string;
   /** The passwords that the user has typed into the form. */
-  passwords: Record<AccessSecretName, string>;
+  passwords: Record<ConnectionPasswordName, string>;
 }
 
 interface FieldProblem {
@@ -42,7 +47,7 @@ interface FieldProblem {
   readonly params?: MessageParams;
 }
 
-export function toAccessForm({ tls, sasl, ssh, addresses, kerberos, kubernetes }: AccessSettings): AccessForm {
+export function toAccessForm({ tls, sasl, ssh, addresses, kerberos, kubernetes }: AccessSettings): AccessSettingsForm {
   return {
     encryption: tls === null ? 'none' : 'tls',
     trustFile: tls?.trustFile ?? '',
@@ -73,12 +78,12 @@ export function toAccessForm({ tls, sasl, ssh, addresses, kerberos, kubernetes }
 const trimOrNull = (text: string): string | null => (text.trim() === '' ? null : text.trim());
 
 /** Converts the Kerberos form to settings. An empty field becomes null, which selects the system's default. */
-export const formToKerberosAccess = ({
+export const toKerberosAccessSettings = ({
   principal,
   keytab,
   serverPrincipal,
   configFile,
-}: KerberosForm): KerberosAccess => ({
+}: KerberosForm): KerberosLoginSettings => ({
   principal: trimOrNull(principal),
   keytab: trimOrNull(keytab),
   serverPrincipal: trimOrNull(serverPrincipal),
@@ -86,14 +91,18 @@ export const formToKerberosAccess = ({
 });
 
 /** Converts the Kubernetes form to settings. An empty field becomes null, which selects kubectl's default. */
-export const formToKubernetesAccess = ({ context, namespace, kubeconfig }: KubernetesForm): KubernetesAccess => ({
+export const toKubernetesAccessSettings = ({
+  context,
+  namespace,
+  kubeconfig,
+}: KubernetesForm): KubectlTunnelSettings => ({
   context: trimOrNull(context),
   namespace: trimOrNull(namespace),
   kubeconfig: trimOrNull(kubeconfig),
 });
 
 /** Converts the form to access settings. The form must be valid. */
-export function formToAccessSettings(form: AccessForm): AccessSettings {
+export function accessFormToSettings(form: AccessSettingsForm): AccessSettings {
   const { encryption, login, way: route } = form;
   return {
     tls:
@@ -113,8 +122,8 @@ export function formToAccessSettings(form: AccessForm): AccessSettings {
     addresses: parseAddressLines(form.addresses).flatMap((entry) =>
       entry.address === null ? [] : [{ name: entry.name, address: entry.address }],
     ),
-    ...(login === 'kerberos' ? { kerberos: formToKerberosAccess(form.kerberos) } : {}),
-    ...(route === 'kubernetes' ? { kubernetes: formToKubernetesAccess(form.kubernetes) } : {}),
+    ...(login === 'kerberos' ? { kerberos: toKerberosAccessSettings(form.kerberos) } : {}),
+    ...(route === 'kubernetes' ? { kubernetes: toKubernetesAccessSettings(form.kubernetes) } : {}),
   };
 }
 
@@ -122,7 +131,7 @@ export function formToAccessSettings(form: AccessForm): AccessSettings {
  * Returns the file, user or host that each password belongs to. A saved password is valid only while this value is
  * unchanged.
  */
-function getPasswordOwners(access: AccessSettings): Record<AccessSecretName, string | null> {
+function getPasswordOwners(access: AccessSettings): Record<ConnectionPasswordName, string | null> {
   const { tls, sasl, ssh } = access;
   return {
     trustFile: tls?.trustFile ?? null,
@@ -137,15 +146,15 @@ function getPasswordOwners(access: AccessSettings): Record<AccessSecretName, str
  * Returns the changes to the saved passwords. A string is a new password to save. Null means that the saved password
  * must be deleted, because the file, user or host that it belongs to has changed.
  */
-export function getAccessPasswordUpdates(
-  form: AccessForm,
+export function getPasswordUpdatesFromForm(
+  form: AccessSettingsForm,
   before: AccessSettings,
-  savedNames: readonly AccessSecretName[],
+  savedNames: readonly ConnectionPasswordName[],
 ): NonNullable<ProfileDraft['accessSecrets']> {
-  const newOwners = getPasswordOwners(formToAccessSettings(form));
+  const newOwners = getPasswordOwners(accessFormToSettings(form));
   const oldOwners = getPasswordOwners(before);
   const updates: NonNullable<ProfileDraft['accessSecrets']> = {};
-  for (const [name, typed] of Object.entries(form.passwords) as [AccessSecretName, string][]) {
+  for (const [name, typed] of Object.entries(form.passwords) as [ConnectionPasswordName, string][]) {
     if (newOwners[name] !== null && typed !== '') updates[name] = typed;
     else if (savedNames.includes(name) && newOwners[name] !== oldOwners[name]) updates[name] = null;
   }
@@ -166,7 +175,7 @@ function parseAddressLines(
 }
 
 /** Returns the validation errors, keyed by field name. */
-export function validateAccessForm(form: AccessForm): Map<string, FieldProblem> {
+export function validateAccessForm(form: AccessSettingsForm): Map<string, FieldProblem> {
   const problems = new Map<string, FieldProblem>();
   if (form.login === 'sasl' && form.saslUser.trim() === '')
     problems.set('saslUser', { key: 'connection.problem.user' });

@@ -29,7 +29,7 @@ export function isConnectStringComplete(connectString: string): boolean {
  * Serializes the fields of a draft that affect the connection test. If the result is unchanged, the test need not run
  * again.
  */
-export const serializeTestedConnectionSettings = ({
+export const serializeSettingsThatAffectTest = ({
   connectString,
   connectTimeoutMs,
   access,

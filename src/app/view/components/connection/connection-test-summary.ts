@@ -6,24 +6,24 @@ import type { ConnectionTestStep } from '../../../contract/connections.ts';
  * The one-line form of a server's connection test result. It is used if the server is reachable, or if the same error
  * is already shown in full for another server.
  */
-export interface ServerTestSummary {
+export interface ServerConnectionTestSummary {
   readonly outcome: 'ok' | 'failed';
   /** The error code, or null if the server is reachable. */
   readonly code: string | null;
   readonly tookMs: number;
 }
 
-export interface ServerTestSteps {
+export interface ServerConnectionTestSteps {
   /**
    * The server's address. It is null for the group of steps that are not specific to one server, and that group comes
    * last.
    */
   readonly server: string | null;
   readonly entries: readonly ConnectionTestStep[];
-  readonly brief: ServerTestSummary | null;
+  readonly brief: ServerConnectionTestSummary | null;
 }
 
-export function groupTestStepsByServer(steps: readonly ConnectionTestStep[]): ServerTestSteps[] {
+export function groupTestStepsByServer(steps: readonly ConnectionTestStep[]): ServerConnectionTestSteps[] {
   const byServer = new Map<string | null, ConnectionTestStep[]>();
   for (const entry of steps) byServer.set(entry.server, [...(byServer.get(entry.server) ?? []), entry]);
   const hasSeveralServers = [...byServer.keys()].filter((server) => server !== null).length > 1;
@@ -41,7 +41,10 @@ export function groupTestStepsByServer(steps: readonly ConnectionTestStep[]): Se
  *
  * @param reportedCodes The error codes that are already shown in full. This function adds to the set.
  */
-function summarizeServer(entries: readonly ConnectionTestStep[], reportedCodes: Set<string>): ServerTestSummary | null {
+function summarizeServer(
+  entries: readonly ConnectionTestStep[],
+  reportedCodes: Set<string>,
+): ServerConnectionTestSummary | null {
   if (
     entries.some(
       ({ outcome, certificate }) => outcome === 'running' || outcome === 'warning' || certificate !== undefined,

@@ -3,14 +3,14 @@
  * is never loaded into the form. The form only records whether to keep, replace or delete it.
  */
 
-import type { AccessSettings, AccessSecretName } from '../../../contract/access.ts';
+import type { AccessSettings, ConnectionPasswordName } from '../../../contract/access.ts';
 import type { ProfileDraft } from '../../../contract/connections.ts';
 import {
   toAccessForm,
-  formToAccessSettings,
+  accessFormToSettings,
   validateAccessForm,
-  getAccessPasswordUpdates,
-  type AccessForm,
+  getPasswordUpdatesFromForm,
+  type AccessSettingsForm,
 } from './access-form.ts';
 import { MAX_CONNECT_STRING_LENGTH } from '../../../../core/model/connect-string.ts';
 import { validateConnectString } from '../../base/connect-string.ts';
@@ -37,14 +37,14 @@ export interface CredentialsForm {
 
 export interface ProfileForm {
   id: string | null;
-  access: AccessForm;
+  access: AccessSettingsForm;
   /**
    * The access settings in the saved profile, without the form's edits. The saved passwords belong to the files and
    * users in these settings.
    */
   readonly savedAccess: AccessSettings;
   /** The names of the access passwords that are saved. */
-  readonly savedPasswordNames: readonly AccessSecretName[];
+  readonly savedPasswordNames: readonly ConnectionPasswordName[];
   name: string;
   group: string;
   colour: ProfileDraft['colour'];
@@ -90,7 +90,7 @@ export function createCredentialsForm(): CredentialsForm {
 export function toProfileForm(
   draft: ProfileDraft,
   savedAuth: readonly string[],
-  savedPasswordNames: readonly AccessSecretName[] = [],
+  savedPasswordNames: readonly ConnectionPasswordName[] = [],
 ): ProfileForm {
   return {
     id: draft.id,
@@ -122,10 +122,10 @@ export function toProfileForm(
 
 /** Converts the form to the draft that is saved. The form must be valid. */
 export function formToProfileDraft(form: ProfileForm): ProfileDraft {
-  const accessSecrets = getAccessPasswordUpdates(form.access, form.savedAccess, form.savedPasswordNames);
+  const accessSecrets = getPasswordUpdatesFromForm(form.access, form.savedAccess, form.savedPasswordNames);
   return {
     id: form.id,
-    access: formToAccessSettings(form.access),
+    access: accessFormToSettings(form.access),
     ...(Object.keys(accessSecrets).length === 0 ? {} : { accessSecrets }),
     name: form.name.trim() === '' ? suggestConnectionName(form.connectString) : form.name.trim(),
     group: form.group.trim() === '' ? null : form.group.trim(),

@@ -11,7 +11,7 @@ import { formToProfileDraft, validateProfileForm, type ProfileForm } from './pro
 import {
   isConnectionSafeToAutoTest,
   isConnectStringComplete,
-  serializeTestedConnectionSettings,
+  serializeSettingsThatAffectTest,
 } from './auto-test-rules.ts';
 import type { useConnectionTest } from './use-connection-test.ts';
 
@@ -35,7 +35,7 @@ export function useAutoConnectionTest(
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   watch(
-    () => (validDraft.value === null ? '' : serializeTestedConnectionSettings(validDraft.value)),
+    () => (validDraft.value === null ? '' : serializeSettingsThatAffectTest(validDraft.value)),
     () => {
       clearTimeout(timer);
       const draft = validDraft.value;

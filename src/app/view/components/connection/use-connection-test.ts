@@ -3,9 +3,9 @@
 import { onBeforeUnmount, ref, shallowRef } from 'vue';
 import type { ProfileDraft, ConnectionTestStep } from '../../../contract/connections.ts';
 import type { Failure } from '../../../contract/shapes.ts';
-import { toUiFailure, isCancelledCall } from '../../stores/backend.ts';
+import { toUiFailure, isCallCancelledError } from '../../stores/backend.ts';
 import { useProfilesStore } from '../../stores/profiles.ts';
-import { serializeTestedConnectionSettings } from './auto-test-rules.ts';
+import { serializeSettingsThatAffectTest } from './auto-test-rules.ts';
 
 export function useConnectionTest() {
   const profiles = useProfilesStore();
@@ -21,7 +21,7 @@ export function useConnectionTest() {
     activeController?.abort();
     const controller = new AbortController();
     activeController = controller;
-    testedKey = serializeTestedConnectionSettings(draft);
+    testedKey = serializeSettingsThatAffectTest(draft);
     steps.value = [];
     failure.value = null;
     running.value = true;
@@ -33,7 +33,7 @@ export function useConnectionTest() {
       const finalSteps = await profiles.test(draft, onStep, controller.signal);
       if (activeController === controller) steps.value = finalSteps;
     } catch (thrown) {
-      if (activeController === controller && !isCancelledCall(thrown)) failure.value = toUiFailure(thrown);
+      if (activeController === controller && !isCallCancelledError(thrown)) failure.value = toUiFailure(thrown);
     } finally {
       if (activeController === controller) running.value = false;
     }
@@ -48,7 +48,7 @@ export function useConnectionTest() {
    * never appear next to new settings.
    */
   function clearIfOutdated(draft: ProfileDraft | null): void {
-    if (!ran.value || (draft !== null && serializeTestedConnectionSettings(draft) === testedKey)) return;
+    if (!ran.value || (draft !== null && serializeSettingsThatAffectTest(draft) === testedKey)) return;
     stop();
     activeController = null;
     steps.value = [];

@@ -5,7 +5,7 @@ import { usePathValidator } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { validateProfileForm, type ProfileForm } from './profile-form.ts';
 
-export function useFieldProblems(form: ProfileForm) {
+export function useProfileFieldValidation(form: ProfileForm) {
   const { t } = useText();
   const problems = computed(() => validateProfileForm(form));
   /**

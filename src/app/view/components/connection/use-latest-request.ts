@@ -10,7 +10,7 @@ const DEBOUNCE_MS = 500;
  * Returns the state of a request and the functions that send it. `run` sends the request now, and keeps the previous
  * result until the reply arrives. `runDebounced` clears the result, and sends the request after a pause in typing.
  */
-export function useLatestRequest<Result>(request: (signal: AbortSignal) => Promise<Result>) {
+export function useRestartableRequest<Result>(request: (signal: AbortSignal) => Promise<Result>) {
   const result = shallowRef<Result | null>(null);
   const failure = shallowRef<Failure | null>(null);
   const busy = shallowRef<boolean>(false);

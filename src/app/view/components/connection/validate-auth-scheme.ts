@@ -1,6 +1,6 @@
 /** Checks whether credentials can use the scheme that the user typed. */
 
-import { schemeRejectsAddAuth } from '../../../../core/model/acl.ts';
+import { isSchemeRejectedByAddAuth } from '../../../../core/model/acl.ts';
 import type { MessageKey } from '../../i18n/i18n.ts';
 
 /**
@@ -9,6 +9,6 @@ import type { MessageKey } from '../../i18n/i18n.ts';
  */
 export function validateAuthScheme(input: string): MessageKey | null {
   const scheme = input.trim().toLowerCase();
-  if (!schemeRejectsAddAuth(scheme)) return null;
+  if (!isSchemeRejectedByAddAuth(scheme)) return null;
   return scheme === 'sasl' ? 'connection.problem.schemeSasl' : 'connection.problem.schemeOfAcls';
 }

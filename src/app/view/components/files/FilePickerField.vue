@@ -6,9 +6,9 @@
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { toUiFailure, isCancelledCall } from '../../stores/backend.ts';
+import { toUiFailure, isCallCancelledError } from '../../stores/backend.ts';
 import { useAppStore } from '../../stores/app.ts';
-import { useOpenRequestsStore } from '../../stores/open-requests.ts';
+import { useRequestsToOpenStore } from '../../stores/open-requests.ts';
 import { useJobsStore, type ExportFileList } from '../../stores/jobs.ts';
 import Button from '../base/Button.vue';
 import TextField from '../base/TextField.vue';
@@ -25,7 +25,7 @@ const { t } = useText();
 const { bytes, dateTime, number } = useFormat();
 const jobs = useJobsStore();
 const app = useAppStore();
-const openRequests = useOpenRequestsStore();
+const openRequests = useRequestsToOpenStore();
 
 const MAX_RECENT_FILES = 6;
 const exportFiles = shallowRef<ExportFileList | null>(null);
@@ -72,7 +72,7 @@ async function uploadFile(selected: File | null): Promise<void> {
   try {
     file.value = await jobs.upload(selected, (fraction) => (uploadProgress.value = fraction), uploadController.signal);
   } catch (thrown) {
-    if (!isCancelledCall(thrown)) problem.value = toUiFailure(thrown).message;
+    if (!isCallCancelledError(thrown)) problem.value = toUiFailure(thrown).message;
   } finally {
     uploadProgress.value = null;
   }

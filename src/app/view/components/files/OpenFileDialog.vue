@@ -5,7 +5,7 @@
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { toUiFailure, isCancelledCall } from '../../stores/backend.ts';
+import { toUiFailure, isCallCancelledError } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { fileOpenedListeners } from '../../stores/source-events.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
@@ -47,7 +47,7 @@ async function openFile(edited: boolean): Promise<void> {
     workbench.show(opened.connectionId);
     emit('close');
   } catch (thrown) {
-    if (!isCancelledCall(thrown)) failure.value = toUiFailure(thrown);
+    if (!isCallCancelledError(thrown)) failure.value = toUiFailure(thrown);
   } finally {
     running.value = null;
   }

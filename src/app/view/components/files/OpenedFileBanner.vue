@@ -2,14 +2,14 @@
 /** The banner above an opened file. It describes the file and its limitations, and offers to compare or copy it. */
 import { FileText, FolderInput, GitCompare } from '@lucide/vue';
 import { computed } from 'vue';
-import type { FileSourceInfo } from '../../../contract/sources.ts';
+import type { OfflineSourceMetadata } from '../../../contract/sources.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import Banner from '../base/Banner.vue';
 import Button from '../base/Button.vue';
 
-const { connectionId, source } = defineProps<{ connectionId: string; source: FileSourceInfo }>();
+const { connectionId, source } = defineProps<{ connectionId: string; source: OfflineSourceMetadata }>();
 const { t } = useText();
 const { dateTime } = useFormat();
 const dialogs = useDialogsStore();

@@ -2,12 +2,12 @@
 /** The status bar of an opened file, with its path, znode count, size and format. */
 import { Lock } from '@lucide/vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import type { FileSourceInfo } from '../../../contract/sources.ts';
+import type { OfflineSourceMetadata } from '../../../contract/sources.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import RunningJobsIndicator from '../workbench/RunningJobsIndicator.vue';
 
-const { source } = defineProps<{ source: FileSourceInfo }>();
+const { source } = defineProps<{ source: OfflineSourceMetadata }>();
 const { t, count } = useText();
 const { bytes } = useFormat();
 </script>

@@ -18,8 +18,8 @@ import {
   type HistoryEntry,
   type HistoryOperation,
 } from '../../stores/history.ts';
-import { useNodeSnapshotStore } from '../../stores/node-snapshot.ts';
-import type { TransferNode } from '../../stores/jobs.ts';
+import { useZnodeReaderStore } from '../../stores/node-snapshot.ts';
+import type { TransferZnodeDetails } from '../../stores/jobs.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import { useIsOnScreen } from '../base/use-is-on-screen.ts';
@@ -33,14 +33,14 @@ const { bytes, dateTime, number } = useFormat();
 const history = useHistoryStore();
 const connections = useConnectionsStore();
 const dialogs = useDialogsStore();
-const nodeSnapshots = useNodeSnapshotStore();
+const nodeSnapshots = useZnodeReaderStore();
 
 const PAGE_SIZE = 500;
 const page = shallowRef<HistoryEntriesPage | null>(null);
 const failure = shallowRef<Failure | null>(null);
 const selectedIndex = ref<number>(0);
-const previousNode = shallowRef<TransferNode | null>(null);
-const currentNode = shallowRef<TransferNode | null>(null);
+const previousNode = shallowRef<TransferZnodeDetails | null>(null);
+const currentNode = shallowRef<TransferZnodeDetails | null>(null);
 /**
  * The ID of the open connection that the operation belongs to. Watchers depend only on this ID, because the other
  * connection state changes with every request. This component's own requests would otherwise trigger them again.

@@ -2,7 +2,7 @@
 /** Confirms an undo, and asks how to handle znodes that have changed since the operation. */
 import { computed, ref } from 'vue';
 import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { nodeName } from '../../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useHistoryStore, type HistoryOperation } from '../../stores/history.ts';
@@ -29,7 +29,7 @@ const connections = useConnectionsStore();
 const conflicts = ref<'leave' | 'overwrite'>('leave');
 const typedName = ref<string>('');
 const { busy, failure, attempt } = useAsyncActionState();
-const name = computed(() => nodeName(operation.path) || '/');
+const name = computed(() => getZnodeName(operation.path) || '/');
 const connection = computed(() => connections.byId.get(connectionId));
 const nodeCount = computed(() => indexes?.length ?? operation.nodes);
 /** Whether the operation can mix creates, updates and deletes, as a job or an undo can. */

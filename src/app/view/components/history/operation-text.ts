@@ -1,7 +1,7 @@
 /** Formats the name and path of a history operation for its list row and its detail view. */
 
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { nodeName } from '../../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { HistoryOperation } from '../../stores/history.ts';
 
@@ -21,4 +21,4 @@ export function formatOperationName(operation: HistoryOperation): string {
 }
 
 export const formatOperationPath = ({ path, renamedTo }: HistoryOperation): string =>
-  `${escapeForDisplay(path)}${renamedTo === undefined ? '' : ` → ${escapeForDisplay(nodeName(renamedTo))}`}`;
+  `${escapeForDisplay(path)}${renamedTo === undefined ? '' : ` → ${escapeForDisplay(getZnodeName(renamedTo))}`}`;

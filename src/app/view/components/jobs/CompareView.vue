@@ -12,7 +12,7 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { useJobsStore, type TransferItem, type TransferJob } from '../../stores/jobs.ts';
+import { useJobsStore, type TransferZnodeResult, type TransferJob } from '../../stores/jobs.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import EmptyState from '../base/EmptyState.vue';
@@ -21,21 +21,21 @@ import IconButton from '../base/IconButton.vue';
 import VirtualList from '../base/VirtualList.vue';
 import JobCounts from './JobCounts.vue';
 import JobItemDiff from './JobItemDiff.vue';
-import { useJobItemDescription } from './use-item-description.ts';
+import { useZnodeJobResultFormatter } from './use-item-description.ts';
 import { formatTransferSide } from './job-display.ts';
 import { useApplyDifferences } from './use-apply-differences.ts';
-import { useComparisonDifferences } from './use-differences.ts';
+import { useSubtreeDiffList } from './use-differences.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
-const emit = defineEmits<{ open: [item: TransferItem] }>();
+const emit = defineEmits<{ open: [item: TransferZnodeResult] }>();
 const { t } = useText();
 const { number } = useFormat();
 const jobs = useJobsStore();
 const activity = useActivityStore();
 const toasts = useToastsStore();
-const describeItem = useJobItemDescription();
+const describeItem = useZnodeJobResultFormatter();
 
-const differences = useComparisonDifferences(() => job.jobId);
+const differences = useSubtreeDiffList(() => job.jobId);
 const { items, total, failure, filter, checkedPaths, highlightedPath, highlightedItem } = differences;
 const collapsedPaths = shallowRef<ReadonlySet<string>>(new Set());
 const active = ref<number>(0);
@@ -60,12 +60,12 @@ watch(
  * Describes a row's difference. For a branch that does not differ itself, returns the number of descendants that
  * differ.
  */
-function describeRow({ item, below }: DifferenceRow<TransferItem>): string {
+function describeRow({ item, below }: DifferenceRow<TransferZnodeResult>): string {
   if (item === null) return number(below);
   return item.action === 'change' ? describeItem(item) : t(`jobs.sides.${item.action}`);
 }
 
-function toggleExpanded({ path }: DifferenceRow<TransferItem>): void {
+function toggleExpanded({ path }: DifferenceRow<TransferZnodeResult>): void {
   const next = new Set(collapsedPaths.value);
   if (!next.delete(path)) next.add(path);
   collapsedPaths.value = next;
@@ -78,8 +78,8 @@ function setChecked(path: string, isOn: boolean): void {
   checkedPaths.value = next;
 }
 
-const rowAt = (at: number): DifferenceRow<TransferItem> => rows.value[at] as DifferenceRow<TransferItem>;
-const getRowAttributes = (row: DifferenceRow<TransferItem>): Record<string, unknown> => ({
+const rowAt = (at: number): DifferenceRow<TransferZnodeResult> => rows.value[at] as DifferenceRow<TransferZnodeResult>;
+const getRowAttributes = (row: DifferenceRow<TransferZnodeResult>): Record<string, unknown> => ({
   'aria-label': `${row.name}, ${describeRow(row)}`,
   'aria-level': row.depth + 1,
   'aria-selected': row.path === highlightedPath.value,
@@ -91,11 +91,11 @@ function activate(at: number): void {
   if (rowAt(at).item !== null) highlightedPath.value = rowAt(at).path;
 }
 
-function open({ item }: DifferenceRow<TransferItem>): void {
+function open({ item }: DifferenceRow<TransferZnodeResult>): void {
   if (item !== null) emit('open', item);
 }
 
-function toggleChecked({ path }: DifferenceRow<TransferItem>): void {
+function toggleChecked({ path }: DifferenceRow<TransferZnodeResult>): void {
   if (!hasCheckedAncestor(checkedPaths.value, path)) setChecked(path, !checkedPaths.value.has(path));
 }
 

@@ -13,7 +13,7 @@ import {
   useJobsStore,
   type JobControlAction,
   type TransferAction,
-  type TransferItem,
+  type TransferZnodeResult,
   type TransferJob,
 } from '../../stores/jobs.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
@@ -32,7 +32,7 @@ import JobWarnings from './JobWarnings.vue';
 import SlotOutlet from '../base/SlotOutlet.vue';
 import { jobConflictActionsSlot } from './extensions.ts';
 import { saveLocalFileOrShowError } from '../node/local-files.ts';
-import { useJobItemDescription } from './use-item-description.ts';
+import { useZnodeJobResultFormatter } from './use-item-description.ts';
 import { parseJobRateLimit } from './read-rate.ts';
 import { useExportDownload } from './use-export-download.ts';
 import {
@@ -40,7 +40,7 @@ import {
   hasFailedOnConflict,
   isJobIncomplete,
   getJobKind,
-  getJobRootNode,
+  getJobRootZnode,
   formatJobPaths,
 } from './job-display.ts';
 
@@ -53,7 +53,7 @@ const connections = useConnectionsStore();
 const workbench = useWorkbenchStore();
 const activity = useActivityStore();
 const toasts = useToastsStore();
-const describeItem = useJobItemDescription();
+const describeItem = useZnodeJobResultFormatter();
 const download = useExportDownload();
 
 /** The kinds of job that work on one subtree and have no separate source and target. */
@@ -100,8 +100,8 @@ async function setRate(): Promise<void> {
   }
 }
 
-function open(item: TransferItem): void {
-  const root = getJobRootNode(job);
+function open(item: TransferZnodeResult): void {
+  const root = getJobRootZnode(job);
   if (root === null || connections.byId.get(root.connectionId) === undefined) return;
   workbench.show(root.connectionId);
   workbench.openNode(root.connectionId, resolveJobItemPath(root.path, item.path), true);
@@ -222,7 +222,7 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
           variant="ghost"
           :icon="FolderOpen"
           :disabled="selectedPath === null"
-          @click="selectedPath !== null && open({ path: selectedPath } as TransferItem)"
+          @click="selectedPath !== null && open({ path: selectedPath } as TransferZnodeResult)"
         >
           {{ t('common.openNode') }}
         </Button>

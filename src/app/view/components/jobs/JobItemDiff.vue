@@ -4,7 +4,7 @@ import { defineAsyncComponent, shallowRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { toUiFailure } from '../../stores/backend.ts';
-import { useJobsStore, type TransferNode } from '../../stores/jobs.ts';
+import { useJobsStore, type TransferZnodeDetails } from '../../stores/jobs.ts';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import LoadingIndicator from '../base/LoadingIndicator.vue';
@@ -27,7 +27,7 @@ const {
 }>();
 const { t } = useText();
 const jobs = useJobsStore();
-const sides = shallowRef<{ path: string; a: TransferNode | null; b: TransferNode | null } | null>(null);
+const sides = shallowRef<{ path: string; a: TransferZnodeDetails | null; b: TransferZnodeDetails | null } | null>(null);
 const failure = shallowRef<Failure | null>(null);
 
 watch(

@@ -8,7 +8,7 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { toUiFailure } from '../../stores/backend.ts';
 import type { Failure } from '../../../contract/shapes.ts';
-import { useJobsStore, type TransferAction, type TransferItem } from '../../stores/jobs.ts';
+import { useJobsStore, type TransferAction, type TransferZnodeResult } from '../../stores/jobs.ts';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import VirtualList from '../base/VirtualList.vue';
@@ -38,7 +38,7 @@ const {
   chooseFirst?: boolean | undefined;
 }>();
 const selectedPath = defineModel<string | null>('chosen', { required: true });
-const emit = defineEmits<{ open: [item: TransferItem] }>();
+const emit = defineEmits<{ open: [item: TransferZnodeResult] }>();
 const { t } = useText();
 const { number } = useFormat();
 const jobs = useJobsStore();
@@ -46,7 +46,7 @@ const jobs = useJobsStore();
 const ROW_PX = 22;
 const PAGE_SIZE = 200;
 
-const pages = reactive(new Map<number, readonly TransferItem[]>());
+const pages = reactive(new Map<number, readonly TransferZnodeResult[]>());
 const loadingPages = new Set<number>();
 const total = ref<number | null>(null);
 const cutAt = ref<number>();
@@ -54,7 +54,7 @@ const failure = ref<Failure | null>(null);
 const active = ref<number>(0);
 let generation = 0;
 
-const itemAt = (at: number): TransferItem | undefined => pages.get(Math.floor(at / PAGE_SIZE))?.[at % PAGE_SIZE];
+const itemAt = (at: number): TransferZnodeResult | undefined => pages.get(Math.floor(at / PAGE_SIZE))?.[at % PAGE_SIZE];
 
 async function load(page: number): Promise<void> {
   if (pages.has(page) || loadingPages.has(page)) return;

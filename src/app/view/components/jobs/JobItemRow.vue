@@ -5,13 +5,13 @@ import { computed } from 'vue';
 import { escapeControlCharacters, escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { TransferItem } from '../../stores/jobs.ts';
-import { useJobItemDescription } from './use-item-description.ts';
+import type { TransferZnodeResult } from '../../stores/jobs.ts';
+import { useZnodeJobResultFormatter } from './use-item-description.ts';
 
-const { item, words } = defineProps<{ item: TransferItem; words: 'actions' | 'done' | 'exported' | 'sides' }>();
+const { item, words } = defineProps<{ item: TransferZnodeResult; words: 'actions' | 'done' | 'exported' | 'sides' }>();
 const { t } = useText();
 const { bytes } = useFormat();
-const describeItem = useJobItemDescription();
+const describeItem = useZnodeJobResultFormatter();
 
 const ICONS = {
   create: CirclePlus,

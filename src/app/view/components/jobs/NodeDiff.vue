@@ -11,7 +11,7 @@ import { detectValueKind } from '../../editor/value/value-kind.ts';
 import { toMonacoLanguage, resolveViewMode } from '../../editor/value/view-mode.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { TransferNode } from '../../stores/jobs.ts';
+import type { TransferZnodeDetails } from '../../stores/jobs.ts';
 import HiddenSecretsNotice from '../value/HiddenSecretsNotice.vue';
 import { useSecretMasking } from '../value/use-secret-masking.ts';
 
@@ -19,8 +19,8 @@ const MonacoDiff = defineAsyncComponent(() => import('../../editor/MonacoDiff.vu
 
 const { path, a, b, labelA, labelB } = defineProps<{
   path: string;
-  a: TransferNode | null;
-  b: TransferNode | null;
+  a: TransferZnodeDetails | null;
+  b: TransferZnodeDetails | null;
   labelA: string;
   labelB: string;
 }>();
@@ -53,7 +53,7 @@ const secrets = useSecretMasking(
 );
 const maskSecrets = (text = ''): string => (text === '' ? '' : secrets.mask(text));
 
-function formatSideLabel(label: string, node: TransferNode | null, chain: string): string {
+function formatSideLabel(label: string, node: TransferZnodeDetails | null, chain: string): string {
   if (node === null) return `${label}: ${t('jobs.compare.absent')}`;
   const { data, ttlMs, stat } = node;
   const size =
@@ -71,7 +71,7 @@ const labels = computed(() => ({
   b: formatSideLabel(labelB, b, sides.value[1].chain),
 }));
 
-const formatNodeAcl = (node: TransferNode | null): string => {
+const formatNodeAcl = (node: TransferZnodeDetails | null): string => {
   if (node === null) return '';
   return node.acl === null ? t('jobs.compare.unknown') : node.acl.map(formatAcl).join('\n');
 };

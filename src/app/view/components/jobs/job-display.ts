@@ -7,7 +7,7 @@ import {
   countWrittenNodes,
   type TransferJobKind,
   type TransferJob,
-  type TransferSide,
+  type TransferSourceOrTarget,
 } from '../../stores/jobs.ts';
 
 /** Returns true if the job restores znodes from a data directory. */
@@ -32,7 +32,7 @@ export function isJobIncomplete({ state, counts, work }: TransferJob): boolean {
 
 const getBaseName = (file: string): string => file.slice(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1);
 /** Formats the source or target of a job: a znode path, or a file name for an export file. */
-export function formatTransferSide(side: TransferSide): string {
+export function formatTransferSide(side: TransferSourceOrTarget): string {
   if (side.kind === 'live') return side.path;
   if (side.at === undefined) return getBaseName(side.file);
   return `/${side.below}${typeof side.at === 'bigint' ? ` @ ${formatHexId(side.at)}` : ''}`;
@@ -87,7 +87,9 @@ export const hasFailedOnConflict = ({ failure }: TransferJob): boolean =>
   failure?.code === 'Exists' || failure?.code === 'MoveIncomplete';
 
 /** Returns the connection and path of the job's root in a live ensemble, or null if the job compares two files. */
-export function getJobRootNode({ work }: TransferJob): { readonly connectionId: string; readonly path: string } | null {
+export function getJobRootZnode({
+  work,
+}: TransferJob): { readonly connectionId: string; readonly path: string } | null {
   if (work.kind !== 'compare') return { connectionId: work.connectionId, path: work.path };
   const live = [work.a, work.b].find((side) => side.kind === 'live');
   return live === undefined ? null : { connectionId: live.connectionId, path: live.path };

@@ -2,19 +2,19 @@
 
 import { computed, type Ref } from 'vue';
 import {
-  getDifferenceNodesToWrite,
-  getNodesToWriteForDifference,
-  type SelectedDifferenceNode,
+  listZnodesToWriteForCheckedRows,
+  listZnodesToWriteForOneDifference,
+  type ZnodeSelectedForWrite,
 } from '../../base/difference-selection.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
-import { buildDifferenceWriteJob } from '../../stores/difference-job.ts';
+import { buildJobToResolveDifferences } from '../../stores/difference-job.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { useJobsStore, type TransferSide, type TransferJobSpec } from '../../stores/jobs.ts';
-import { useJobItemDescription } from './use-item-description.ts';
-import type { DifferenceList } from './use-differences.ts';
+import { useJobsStore, type TransferSourceOrTarget, type TransferJobSpec } from '../../stores/jobs.ts';
+import { useZnodeJobResultFormatter } from './use-item-description.ts';
+import type { SubtreeDiffListModel } from './use-differences.ts';
 
 type CompareJobSpec = Extract<TransferJobSpec, { kind: 'compare' }>;
 
@@ -22,12 +22,12 @@ type CompareJobSpec = Extract<TransferJobSpec, { kind: 'compare' }>;
 const getMissingAction = (to: 'a' | 'b'): 'create' | 'remove' => (to === 'a' ? 'create' : 'remove');
 
 /** Returns a function that writes one znode without a preview and reports the outcome in a toast. */
-function useDirectWrite(): (writeSpec: ReturnType<typeof buildDifferenceWriteJob>) => Promise<void> {
+function useDirectWrite(): (writeSpec: ReturnType<typeof buildJobToResolveDifferences>) => Promise<void> {
   const { t } = useText();
   const jobs = useJobsStore();
   const activity = useActivityStore();
   const toasts = useToastsStore();
-  const describeItem = useJobItemDescription();
+  const describeItem = useZnodeJobResultFormatter();
 
   return async (writeSpec) => {
     if (writeSpec === null) return;
@@ -52,7 +52,10 @@ function useDirectWrite(): (writeSpec: ReturnType<typeof buildDifferenceWriteJob
   };
 }
 
-export function useApplyDifferences(compareSpec: Readonly<Ref<CompareJobSpec | null>>, differences: DifferenceList) {
+export function useApplyDifferences(
+  compareSpec: Readonly<Ref<CompareJobSpec | null>>,
+  differences: SubtreeDiffListModel,
+) {
   const { items, total, filter, checkedPaths, highlightedItem } = differences;
   const { t, count } = useText();
   const connections = useConnectionsStore();
@@ -61,14 +64,14 @@ export function useApplyDifferences(compareSpec: Readonly<Ref<CompareJobSpec | n
 
   const isFullyListed = computed(() => filter.value !== null || total.value === items.value.length);
   const checkedNodes = computed(() => ({
-    a: getDifferenceNodesToWrite(items.value, checkedPaths.value, getMissingAction('a'), isFullyListed.value),
-    b: getDifferenceNodesToWrite(items.value, checkedPaths.value, getMissingAction('b'), isFullyListed.value),
+    a: listZnodesToWriteForCheckedRows(items.value, checkedPaths.value, getMissingAction('a'), isFullyListed.value),
+    b: listZnodesToWriteForCheckedRows(items.value, checkedPaths.value, getMissingAction('b'), isFullyListed.value),
   }));
 
-  const isWritable = (side: TransferSide | undefined): boolean =>
+  const isWritable = (side: TransferSourceOrTarget | undefined): boolean =>
     side?.kind === 'live' && connections.byId.get(side.connectionId)?.readOnly === false;
 
-  const getUnwritableReason = (side: TransferSide | undefined): string | undefined =>
+  const getUnwritableReason = (side: TransferSourceOrTarget | undefined): string | undefined =>
     isWritable(side) ? undefined : t('jobs.compare.cannotWrite');
 
   const applyChecked = (to: 'a' | 'b'): void => void openPreview(to, checkedNodes.value[to]);
@@ -90,11 +93,11 @@ export function useApplyDifferences(compareSpec: Readonly<Ref<CompareJobSpec | n
   async function applyOne(to: 'a' | 'b'): Promise<void> {
     const item = highlightedItem.value;
     if (item === null) return;
-    const only = getNodesToWriteForDifference(items.value, item, getMissingAction(to));
+    const only = listZnodesToWriteForOneDifference(items.value, item, getMissingAction(to));
     // Show a preview for several znodes or a production target. Otherwise write immediately, because the user can
     // already see the znode's diff.
     if (only.length > 1 || isProduction(to)) openPreview(to, only);
-    else await write(buildDifferenceWriteJob(compareSpec.value, to, only));
+    else await write(buildJobToResolveDifferences(compareSpec.value, to, only));
   }
 
   const isProduction = (to: 'a' | 'b'): boolean => {
@@ -102,8 +105,8 @@ export function useApplyDifferences(compareSpec: Readonly<Ref<CompareJobSpec | n
     return side?.kind === 'live' && connections.byId.get(side.connectionId)?.environment === 'production';
   };
 
-  function openPreview(to: 'a' | 'b', only: SelectedDifferenceNode[]): void {
-    const writeSpec = buildDifferenceWriteJob(compareSpec.value, to, only);
+  function openPreview(to: 'a' | 'b', only: ZnodeSelectedForWrite[]): void {
+    const writeSpec = buildJobToResolveDifferences(compareSpec.value, to, only);
     if (writeSpec !== null)
       dialogs.open({
         kind: 'transfer',

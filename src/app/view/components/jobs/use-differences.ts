@@ -3,17 +3,17 @@
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { toUiFailure } from '../../stores/backend.ts';
-import { useJobsStore, type TransferAction, type TransferItem } from '../../stores/jobs.ts';
+import { useJobsStore, type TransferAction, type TransferZnodeResult } from '../../stores/jobs.ts';
 
 const MAX_TREE_ITEMS = 20_000;
 const PAGE_SIZE = 1_000;
 const DEFAULT_ACTIONS: readonly TransferAction[] = ['create', 'change', 'remove', 'leave', 'fail'];
 
-export type DifferenceList = ReturnType<typeof useComparisonDifferences>;
+export type SubtreeDiffListModel = ReturnType<typeof useSubtreeDiffList>;
 
-export function useComparisonDifferences(currentJobId: () => string) {
+export function useSubtreeDiffList(currentJobId: () => string) {
   const jobs = useJobsStore();
-  const items = shallowRef<readonly TransferItem[]>([]);
+  const items = shallowRef<readonly TransferZnodeResult[]>([]);
   const total = ref<number | null>(null);
   const failure = shallowRef<Failure | null>(null);
   const filter = ref<TransferAction | null>(null);
@@ -34,7 +34,7 @@ export function useComparisonDifferences(currentJobId: () => string) {
     const jobId = currentJobId();
     const requestedAction = filter.value;
     try {
-      const loaded: TransferItem[] = [];
+      const loaded: TransferZnodeResult[] = [];
       for (let from = 0; from < MAX_TREE_ITEMS; from += PAGE_SIZE) {
         const page = await jobs.items(
           jobId,

@@ -3,15 +3,15 @@
  */
 
 import { useText } from '../../i18n/use-text.ts';
-import type { TransferItem } from '../../stores/jobs.ts';
+import type { TransferZnodeResult } from '../../stores/jobs.ts';
 
-type DescribedItem = Pick<TransferItem, 'action' | 'differences' | 'reason' | 'message' | 'warnings'>;
+type DescribedItem = Pick<TransferZnodeResult, 'action' | 'differences' | 'reason' | 'message' | 'warnings'>;
 
 /**
  * Returns a function that formats a job's result for one znode. The text is used in the list of results and in the text
  * report.
  */
-export function useJobItemDescription(): (item: DescribedItem) => string {
+export function useZnodeJobResultFormatter(): (item: DescribedItem) => string {
   const { t, any } = useText();
   return ({ action, differences, reason, message, warnings = [] }) => {
     const reasonTexts =

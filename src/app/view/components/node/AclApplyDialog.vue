@@ -6,7 +6,7 @@
 import { computed, ref } from 'vue';
 import { risksLockout } from '../../../../core/model/acl-change.ts';
 import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { nodeName } from '../../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { sumZnodeCounts, type AssessedAclChange } from '../../stores/acl-preview.ts';
 import Button from '../base/Button.vue';
@@ -14,11 +14,11 @@ import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
 import TextField from '../base/TextField.vue';
 import AclWarnings from './AclWarnings.vue';
-import type { NodeAccess } from './use-node-access.ts';
+import type { ZnodeEditRestrictions } from './use-node-access.ts';
 
 const { path, access, changes } = defineProps<{
   path: string;
-  access: NodeAccess;
+  access: ZnodeEditRestrictions;
   changes: readonly AssessedAclChange[];
 }>();
 const emit = defineEmits<{ confirm: []; close: [] }>();
@@ -27,7 +27,7 @@ const { t, count } = useText();
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const typedName = ref<string>('');
 const lockoutAccepted = ref<boolean>(false);
-const name = computed(() => nodeName(path) || '/');
+const name = computed(() => getZnodeName(path) || '/');
 const total = computed(() => sumZnodeCounts(changes));
 const locksOut = computed(() => changes.some(({ assessment }) => risksLockout(assessment)));
 const canConfirm = computed(

@@ -3,7 +3,7 @@
 import { ChevronDown, Plus, UserPlus } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import type { Acl } from '../../../../core/model/acl.ts';
-import { parentPath } from '../../../../core/model/znode-path.ts';
+import { getParentPath } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { readAclForCopy } from '../../stores/acl.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
@@ -43,7 +43,7 @@ const templates = computed<MenuItem[]>(() => {
     label: t(`node.acl.template.${name}`),
     run: () => void (entries.value = ACL_TEMPLATES[name]),
   }));
-  const parent = path === undefined ? null : parentPath(path);
+  const parent = path === undefined ? null : getParentPath(path);
   if (parent === null) return fixed;
   return [{ id: 'parent', label: t('node.acl.template.parent'), run: () => void copyAclOf(parent) }, ...fixed];
 });

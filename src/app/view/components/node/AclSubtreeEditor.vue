@@ -27,12 +27,12 @@ import AclWarnings from './AclWarnings.vue';
 import AddCredentialsButton from './AddCredentialsButton.vue';
 import NoticeBar from './NoticeBar.vue';
 import { useApplySubtreeAcl } from './use-apply-acl.ts';
-import type { NodeAccess } from './use-node-access.ts';
+import type { ZnodeEditRestrictions } from './use-node-access.ts';
 
 const { connectionId, path, access, change } = defineProps<{
   connectionId: string;
   path: string;
-  access: NodeAccess;
+  access: ZnodeEditRestrictions;
   /** The ACL change to apply, or null while the ACL table has no valid entries. */
   change: AclChange | null;
 }>();

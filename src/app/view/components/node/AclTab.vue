@@ -7,7 +7,7 @@ import { RotateCcw, Save } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import {
   assessAclChange,
-  resolveAuthEntries,
+  expandAuthSchemeAclEntries,
   risksLockout,
   type AclChangeMode,
 } from '../../../../core/model/acl-change.ts';
@@ -37,12 +37,12 @@ import AclWarnings from './AclWarnings.vue';
 import NoticeBar from './NoticeBar.vue';
 import NodeTabToolbar from './NodeTabToolbar.vue';
 import SaveReviewDialog from './SaveReviewDialog.vue';
-import type { NodeAccess } from './use-node-access.ts';
+import type { ZnodeEditRestrictions } from './use-node-access.ts';
 
 const { connectionId, path, access, gone } = defineProps<{
   connectionId: string;
   path: string;
-  access: NodeAccess;
+  access: ZnodeEditRestrictions;
   /** Whether the znode has been deleted. The node view already shows a banner for that. */
   gone: boolean;
 }>();
@@ -91,7 +91,9 @@ let overwriting = false;
 
 /** Formats an ACL with one entry per line, in zkCli's syntax. */
 const encodeAclAsText = (acl: readonly Acl[]): Uint8Array => encodeUtf8Text(acl.map(formatAcl).join('\n'), false);
-const resolved = computed(() => (session.value ? resolveAuthEntries(entries.value, session.value) : entries.value));
+const resolved = computed(() =>
+  session.value ? expandAuthSchemeAclEntries(entries.value, session.value) : entries.value,
+);
 
 /**
  * A warning for an ACL that has an `auth` entry. The server replaces that entry with one entry for each identity that

@@ -5,13 +5,13 @@
  */
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { joinPath } from '../../../../core/model/znode-path.ts';
-import { canRunCommand, listNodeCommands, type NodeCommandId } from '../../base/commands.ts';
+import { canRunCommand, listZnodeCommandIds, type NodeCommandId } from '../../base/commands.ts';
 import { findCommandForKeyPress } from '../../base/key-bindings.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import {
-  MAX_STAT_SORTED_CHILDREN,
+  MAX_CHILDREN_FOR_SORT_BY_STAT,
   CHILDREN_SORT_KEYS,
   useChildrenTable,
   type ChildrenSortKey,
@@ -30,11 +30,11 @@ import AllowWritesButton from '../connection/AllowWritesButton.vue';
 import SelectionActionBar from '../patterns/SelectionActionBar.vue';
 import FilterField from '../patterns/FilterField.vue';
 import SortButton from '../patterns/SortButton.vue';
-import { runSelectionShortcut, useRowSelection } from '../patterns/use-row-selection.ts';
+import { runBulkActionForShortcut, useRowSelection } from '../patterns/use-row-selection.ts';
 import ChildNameCell from './ChildNameCell.vue';
 import ChildValueCell from './ChildValueCell.vue';
 import { useBulkNodeCommands } from './use-bulk-node-commands.ts';
-import { useNodeAccess } from './use-node-access.ts';
+import { useZnodeEditRestrictions } from './use-node-access.ts';
 import { useNodeCommands } from './use-node-commands.ts';
 
 const ROW_PX = 30;
@@ -83,7 +83,7 @@ const selection = useRowSelection({
   groups: { namesAt: (at) => getNamesInRange(at, at), getVisibleNames: () => allNames.value },
 });
 const activeName = computed(() => getNamesInRange(active.value, active.value)[0]);
-const access = useNodeAccess(
+const access = useZnodeEditRestrictions(
   () => connectionId,
   () => path,
 );
@@ -102,7 +102,7 @@ const selectionCommands = computed(() =>
  */
 const visibleRange = shallowRef<readonly [number, number]>([0, -1]);
 watch([names, visibleRange], () => table.loadBriefs(getNamesInRange(...visibleRange.value)));
-const sortable = computed(() => table.count.value <= MAX_STAT_SORTED_CHILDREN);
+const sortable = computed(() => table.count.value <= MAX_CHILDREN_FOR_SORT_BY_STAT);
 
 function sort(by: ChildrenSortKey): void {
   // Size and time sort in descending order first, because users usually look for the largest or newest child.
@@ -127,12 +127,12 @@ function onClick(name: string, at: number, event: MouseEvent): void {
 
 /** Runs a znode command on the selected rows, or on the active row if none is selected. */
 function onCommand(event: KeyboardEvent): boolean {
-  if (selection.names.value.length > 0 && runSelectionShortcut(event, selectionCommands.value)) return true;
+  if (selection.names.value.length > 0 && runBulkActionForShortcut(event, selectionCommands.value)) return true;
   const command = findCommandForKeyPress(event, isMac, ['tree', 'global']);
   const [only, second] = selection.names.value;
   if (second !== undefined) return false;
   const name = only ?? activeName.value;
-  const id = listNodeCommands().find((each) => each === command);
+  const id = listZnodeCommandIds().find((each) => each === command);
   if (name === undefined || id === undefined || !ROW_COMMANDS.includes(id)) return false;
   const node = { connectionId, path: joinPath(path, name) };
   if (canRunCommand(id, { path: node.path, readOnly: access.value.readOnly }) && access.value.capabilities.write)
@@ -189,7 +189,7 @@ watch(
             by === 'name'
               ? t('node.children.byNumber')
               : !sortable
-                ? t('node.children.notSortable', { most: number(MAX_STAT_SORTED_CHILDREN) })
+                ? t('node.children.notSortable', { most: number(MAX_CHILDREN_FOR_SORT_BY_STAT) })
                 : undefined
           "
           @click="sort(by)"

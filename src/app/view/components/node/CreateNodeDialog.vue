@@ -12,7 +12,7 @@ import { useText } from '../../i18n/use-text.ts';
 import { toUiFailure } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useNodeStore } from '../../stores/node.ts';
-import { NODE_CREATE_MODES, useNodeJobsStore, type NodeCreateKind } from '../../stores/node-jobs.ts';
+import { NODE_CREATE_MODES, useZnodeOperationsStore, type ZnodeCreateMode } from '../../stores/node-jobs.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
@@ -28,7 +28,7 @@ import {
   isTtlCreateMode,
   unescapePathInput,
   validateNewNodePath,
-  getParentOfPathInput,
+  getParentOfTypedPath,
   predictSequentialPath,
   MAX_TTL_DAYS,
   TTL_UNIT_MS,
@@ -38,7 +38,7 @@ import {
 } from './new-node-form.ts';
 import NewNodeAclFields from './NewNodeAclFields.vue';
 import { useNewNodeAcl } from './use-new-node-acl.ts';
-import { useNodeAccess } from './use-node-access.ts';
+import { useZnodeEditRestrictions } from './use-node-access.ts';
 
 const MonacoEditor = defineAsyncComponent(() => import('../../editor/MonacoEditor.vue'));
 
@@ -57,7 +57,7 @@ const { t } = useText();
 const getPathProblem = usePathValidator();
 const { number } = useFormat();
 const connections = useConnectionsStore();
-const jobs = useNodeJobsStore();
+const jobs = useZnodeOperationsStore();
 const nodes = useNodeStore();
 const toasts = useToastsStore();
 const tree = useTreeStore();
@@ -66,7 +66,7 @@ const workbench = useWorkbenchStore();
 const DATA_MODES = ['null', 'empty', 'text', 'json'] as const;
 
 const path = ref<string>(escapeForDisplay(`${parent === '/' ? '' : parent}/${name}`));
-const kind = ref<NodeCreateKind>('persistent');
+const kind = ref<ZnodeCreateMode>('persistent');
 const ttl = ref<string>('1');
 const ttlUnit = ref<TtlUnit>('h');
 const dataMode = ref<(typeof DATA_MODES)[number]>('text');
@@ -86,7 +86,7 @@ const touched = ref<boolean>(false);
 const pathField = useTemplateRef<InstanceType<typeof TextField>>('pathField');
 const editor = useTemplateRef<InstanceType<(typeof import('../../editor/MonacoEditor.vue'))['default']>>('editor');
 
-const access = useNodeAccess(
+const access = useZnodeEditRestrictions(
   () => connectionId,
   () => normalizeNewNodePath(path.value, sequential.value),
 );
@@ -103,7 +103,7 @@ const data = computed(() =>
 const pathFault = computed(() => validateNewNodePath(path.value, parent, sequential.value));
 const requestedPath = computed(() => normalizeNewNodePath(path.value, sequential.value));
 const typedParent = computed(() =>
-  pathFault.value === null ? getParentOfPathInput(escapeForDisplay(requestedPath.value)) : null,
+  pathFault.value === null ? getParentOfTypedPath(escapeForDisplay(requestedPath.value)) : null,
 );
 const aclForm = useNewNodeAcl({
   connectionId,
@@ -167,7 +167,7 @@ watch([path, sequential, unconfirmedPath], async () => {
   const requestId = ++latestRequestId;
   expectedPath.value = '';
   missingParent.value = null;
-  const sequenceParent = sequential.value ? getParentOfPathInput(path.value) : null;
+  const sequenceParent = sequential.value ? getParentOfTypedPath(path.value) : null;
   // The name cannot be predicted for ClickHouse Keeper, because its stat does not reveal the next sequence number.
   if (sequenceParent === null || connections.byId.get(connectionId)?.product === 'keeper') return;
   const stat = await jobs.tryReadStat(connectionId, sequenceParent);
@@ -212,7 +212,7 @@ async function create(): Promise<void> {
     const error = toUiFailure(thrown);
     // The server reports NoNode with the new znode's path, although it is the parent that is missing.
     if (error.code === 'NoNode' && !createParents.value)
-      missingParent.value = getParentOfPathInput(escapeForDisplay(sentPath));
+      missingParent.value = getParentOfTypedPath(escapeForDisplay(sentPath));
     else failure.value = error;
     if (!error.retrySafe) {
       unconfirmedPath.value = sentPath;

@@ -7,12 +7,12 @@ import { computed, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } fro
 import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import type { DeletePreview } from '../../../contract/nodes.ts';
 import type { Failure } from '../../../contract/shapes.ts';
-import { joinPath, nodeName } from '../../../../core/model/znode-path.ts';
+import { joinPath, getZnodeName } from '../../../../core/model/znode-path.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { toUiFailure, isCancelledCall } from '../../stores/backend.ts';
-import { useDialogsStore, type LockToBreak, type SearchResultSelection } from '../../stores/dialogs.ts';
-import { MAX_DELETE_PREVIEW_NODES, useNodeJobsStore, type NodeDeletionReport } from '../../stores/node-jobs.ts';
+import { toUiFailure, isCallCancelledError } from '../../stores/backend.ts';
+import { useDialogsStore, type LockBrokenByDeletion, type ZnodesSelectedFromSearch } from '../../stores/dialogs.ts';
+import { MAX_DELETE_PREVIEW_NODES, useZnodeOperationsStore, type ZnodeDeletionReport } from '../../stores/node-jobs.ts';
 import { useNodeStore } from '../../stores/node.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useTreeStore } from '../../stores/tree.ts';
@@ -25,10 +25,10 @@ import Spinner from '../base/Spinner.vue';
 import TextField from '../base/TextField.vue';
 import DeletePlanSummary from './DeletePlanSummary.vue';
 import DeleteReport from './DeleteReport.vue';
-import { nodeBannerSlot } from './extensions.ts';
+import { znodeViewBannerSlot } from './extensions.ts';
 import NoticeBar from './NoticeBar.vue';
 import { useUndoToastAction } from '../history/use-undo-action.ts';
-import { useNodeAccess } from './use-node-access.ts';
+import { useZnodeEditRestrictions } from './use-node-access.ts';
 
 const {
   connectionId,
@@ -44,19 +44,19 @@ const {
    * `path`.
    */
   only?: readonly string[] | undefined;
-  found?: SearchResultSelection | undefined;
-  breaks?: LockToBreak | undefined;
+  found?: ZnodesSelectedFromSearch | undefined;
+  breaks?: LockBrokenByDeletion | undefined;
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const { number } = useFormat();
-const jobs = useNodeJobsStore();
+const jobs = useZnodeOperationsStore();
 const nodes = useNodeStore();
 const toasts = useToastsStore();
 const tree = useTreeStore();
 const dialogs = useDialogsStore();
 const undoAction = useUndoToastAction();
-const access = useNodeAccess(
+const access = useZnodeEditRestrictions(
   () => connectionId,
   () => path,
 );
@@ -69,7 +69,7 @@ const MAX_TREE_NOTIFICATIONS = 100;
 
 const phase = ref<'counting' | 'ready' | 'deleting' | 'done'>('counting');
 const preview = shallowRef<DeletePreview | null>(null);
-const report = shallowRef<NodeDeletionReport | null>(null);
+const report = shallowRef<ZnodeDeletionReport | null>(null);
 const failure = ref<Failure | null>(null);
 const typedName = ref<string>('');
 const stopping = ref<boolean>(false);
@@ -82,7 +82,7 @@ const withDescendants = ref<boolean>(found === undefined);
 const nameField = useTemplateRef<InstanceType<typeof TextField>>('nameField');
 let abort = new AbortController();
 
-const name = computed(() => nodeName(breaks?.lock ?? path) || '/');
+const name = computed(() => getZnodeName(breaks?.lock ?? path) || '/');
 const rootPaths = computed(() => only?.map((relative) => joinPath(path, relative)) ?? [path]);
 const title = computed(() => {
   const titleParams = { name: escapeForDisplay(name.value) };
@@ -141,7 +141,7 @@ async function countNodes(): Promise<void> {
     preview.value = plan;
     phase.value = 'ready';
   } catch (thrown) {
-    if (!isCancelledCall(thrown)) failure.value = toUiFailure(thrown);
+    if (!isCallCancelledError(thrown)) failure.value = toUiFailure(thrown);
   }
 }
 
@@ -218,7 +218,7 @@ onBeforeUnmount(() => {
 <template>
   <Dialog v-model:open="open" persistent :title="title" :width="560">
     <p class="path mono selectable">{{ escapeForDisplay(path) }}</p>
-    <SlotOutlet :of="nodeBannerSlot" :props="{ connectionId, path, mzxid: undefined, inDialog: true }" />
+    <SlotOutlet :of="znodeViewBannerSlot" :props="{ connectionId, path, mzxid: undefined, inDialog: true }" />
     <Checkbox
       v-if="offersDescendants && phase !== 'done'"
       v-model="withDescendants"

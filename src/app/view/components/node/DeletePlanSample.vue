@@ -3,7 +3,7 @@
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import type { DeletePreview } from '../../../contract/nodes.ts';
-import { nodeName, parentPath } from '../../../../core/model/znode-path.ts';
+import { getZnodeName, getParentPath } from '../../../../core/model/znode-path.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Badge from '../base/Badge.vue';
@@ -22,7 +22,7 @@ const rows = computed(() => {
   return preview.sample
     .toSorted((a, b) => (toSortKey(a) < toSortKey(b) ? -1 : 1))
     .map((row) => {
-      const depth = (depths.get(parentPath(row.path)) ?? -1) + 1;
+      const depth = (depths.get(getParentPath(row.path)) ?? -1) + 1;
       depths.set(row.path, depth);
       return {
         ...row,
@@ -30,7 +30,7 @@ const rows = computed(() => {
         name:
           depth === 0 && preview.only !== undefined
             ? row.path.slice(preview.path.length).replace(/^\//, '')
-            : nodeName(row.path),
+            : getZnodeName(row.path),
       };
     });
 });

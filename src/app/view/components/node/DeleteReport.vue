@@ -4,10 +4,10 @@ import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { NodeDeletionReport } from '../../stores/node-jobs.ts';
+import type { ZnodeDeletionReport } from '../../stores/node-jobs.ts';
 import ErrorNote from '../base/ErrorNote.vue';
 
-const { report } = defineProps<{ report: NodeDeletionReport }>();
+const { report } = defineProps<{ report: ZnodeDeletionReport }>();
 const { t, any, cause, count } = useText();
 const { number } = useFormat();
 const skippedCount = computed(() => report.leftCount ?? report.left.length);

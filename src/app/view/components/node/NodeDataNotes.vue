@@ -8,21 +8,21 @@ import { decodeCounterValue } from '../../editor/value/value-kind.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
-import type { NodeData } from '../../stores/node.ts';
+import type { ZnodeValueBytes } from '../../stores/node.ts';
 import Button from '../base/Button.vue';
 import NoticeBar from './NoticeBar.vue';
-import type { NodeAccess } from './use-node-access.ts';
+import type { ZnodeEditRestrictions } from './use-node-access.ts';
 import type { ValueEditorModel } from './use-value-view.ts';
 
 const { view, data, content, access } = defineProps<{
   view: ValueEditorModel;
-  data: NodeData;
+  data: ZnodeValueBytes;
   /**
    * The znode data after encoding layers such as gzip or Base64 have been decoded. It is null if another notice already
    * explains what the editor shows.
    */
-  content: NodeData;
-  access: NodeAccess;
+  content: ZnodeValueBytes;
+  access: ZnodeEditRestrictions;
   tooLarge: boolean;
 }>();
 const NO_BYTES = new Uint8Array(0);

@@ -6,15 +6,15 @@ import { TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { NodeData } from '../../stores/node.ts';
+import type { ZnodeValueBytes } from '../../stores/node.ts';
 import Tooltip from '../base/Tooltip.vue';
-import type { NodeAccess } from './use-node-access.ts';
+import type { ZnodeEditRestrictions } from './use-node-access.ts';
 import type { DisplayedSyntaxError, ValueEditorModel } from './use-value-view.ts';
 
 const { view, data, access, encoding } = defineProps<{
   view: ValueEditorModel;
-  data: NodeData;
-  access: NodeAccess;
+  data: ZnodeValueBytes;
+  access: ZnodeEditRestrictions;
   /** The name of the text encoding, or null for UTF-8. */
   encoding: string | null;
   cursor: string;

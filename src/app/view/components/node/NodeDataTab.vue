@@ -27,7 +27,7 @@ import ValueLayerBar from '../value/ValueLayerBar.vue';
 import ValueLayerNotes from '../value/ValueLayerNotes.vue';
 import HiddenSecretsNotice from '../value/HiddenSecretsNotice.vue';
 import { useValueLayers } from '../value/use-value-layers.ts';
-import { useValuePresentation } from '../value/use-value-presentation.ts';
+import { useValueDisplayState } from '../value/use-value-presentation.ts';
 import { useValueViewSettings } from '../value/use-value-view-settings.ts';
 import NodeDataNotes from './NodeDataNotes.vue';
 import NodeDataStatusBar from './NodeDataStatusBar.vue';
@@ -37,7 +37,7 @@ import NodeTabToolbar from './NodeTabToolbar.vue';
 import NodeReadInfo from './NodeReadInfo.vue';
 import SaveReviewDialog from './SaveReviewDialog.vue';
 import { useDataTabMenu } from './use-data-menu.ts';
-import type { NodeAccess } from './use-node-access.ts';
+import type { ZnodeEditRestrictions } from './use-node-access.ts';
 import { useSaveNodeValue } from './use-save-value.ts';
 import { useValueEditorModel } from './use-value-view.ts';
 import ViewModeSelect from './ViewModeSelect.vue';
@@ -45,7 +45,7 @@ import ViewModeSelect from './ViewModeSelect.vue';
 const MonacoEditor = defineAsyncComponent(() => import('../../editor/MonacoEditor.vue'));
 const ValueTable = defineAsyncComponent(() => import('../value/ValueTable.vue'));
 
-const { doc, access } = defineProps<{ doc: NodeEditorState; access: NodeAccess }>();
+const { doc, access } = defineProps<{ doc: NodeEditorState; access: ZnodeEditRestrictions }>();
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -71,7 +71,7 @@ const layers = useValueLayers(() => latestDoc.value, viewChoice);
 const { opened, content } = layers;
 const view = useValueEditorModel(() => content.value, layers.editContent, viewChoice);
 const { shown, text, formatted, canEditFormatted } = view;
-const { binaryAsJson, secrets, layouts, layout, readOnlyText } = useValuePresentation(
+const { binaryAsJson, secrets, layouts, layout, readOnlyText } = useValueDisplayState(
   () => latestDoc.value,
   view,
   layers,

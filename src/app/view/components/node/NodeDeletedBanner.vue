@@ -9,9 +9,9 @@ import { hasUnsavedData, type NodeEditorState } from '../../stores/node.ts';
 import Button from '../base/Button.vue';
 import NoticeBar from './NoticeBar.vue';
 import RecreateNodeDialog from './RecreateNodeDialog.vue';
-import type { NodeAccess } from './use-node-access.ts';
+import type { ZnodeEditRestrictions } from './use-node-access.ts';
 
-const { doc, access } = defineProps<{ doc: NodeEditorState; access: NodeAccess }>();
+const { doc, access } = defineProps<{ doc: NodeEditorState; access: ZnodeEditRestrictions }>();
 const { t } = useText();
 const recreating = ref<boolean>(false);
 const text = computed(() =>

@@ -6,12 +6,12 @@ import type { NodeReadResult } from '../../../contract/nodes.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import type { NodeAccess } from './use-node-access.ts';
+import type { ZnodeEditRestrictions } from './use-node-access.ts';
 
 const { connectionId, value, access } = defineProps<{
   connectionId: string;
   value: NodeReadResult;
-  access: NodeAccess;
+  access: ZnodeEditRestrictions;
 }>();
 const { t } = useText();
 const { time, dateTime } = useFormat();

@@ -3,7 +3,7 @@
  * Replaces the content of a znode that is still loading or could not be read. It gives the reason and offers next
  * steps.
  */
-import { nodeName, parentPath } from '../../../../core/model/znode-path.ts';
+import { getZnodeName, getParentPath } from '../../../../core/model/znode-path.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
@@ -34,7 +34,9 @@ const getPasswordHint = useWrongPasswordHint();
     <OpenNearestAncestorButton :connection-id="connectionId" :path="path" />
     <Button
       v-if="!readOnly && path !== '/'"
-      @click="dialogs.open({ kind: 'createNode', connectionId, parent: parentPath(path) ?? '/', name: nodeName(path) })"
+      @click="
+        dialogs.open({ kind: 'createNode', connectionId, parent: getParentPath(path) ?? '/', name: getZnodeName(path) })
+      "
     >
       {{ t('node.gone.create') }}
     </Button>

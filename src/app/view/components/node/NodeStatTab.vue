@@ -3,7 +3,7 @@
 import { Check, Copy } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import type { Stat } from '../../../../core/model/stat.ts';
-import { nodeName, splitSequenceSuffix } from '../../../../core/model/znode-path.ts';
+import { getZnodeName, splitSequenceSuffix } from '../../../../core/model/znode-path.ts';
 import { getZxidCounter, getZxidEpoch, formatHexId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -13,7 +13,7 @@ import IconButton from '../base/IconButton.vue';
 import GlossaryTerm from '../base/GlossaryTerm.vue';
 import Tooltip from '../base/Tooltip.vue';
 import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
-import { ephemeralOwnerLinks } from './extensions.ts';
+import { ephemeralOwnerLinkExtensions } from './extensions.ts';
 
 const { connectionId, stat, path, sessionId } = defineProps<{
   connectionId: string;
@@ -95,7 +95,7 @@ const groups = computed(() => [
   { name: 'acl' as const, rows: [buildCountRow('aversion')] },
   { name: 'node' as const, rows: [buildDateRow('ctime'), buildZxidRow('czxid'), ownerRow.value] },
 ]);
-const sequence = computed(() => splitSequenceSuffix(nodeName(path))?.sequence);
+const sequence = computed(() => splitSequenceSuffix(getZnodeName(path))?.sequence);
 
 const ZXID_FIELDS: ReadonlySet<StatField> = new Set(['czxid', 'mzxid', 'pzxid']);
 const explainField = (field: StatField): string =>
@@ -125,7 +125,7 @@ async function copy(field: string, text: string): Promise<void> {
             <Badge v-if="row.mine" tone="accent">{{ t('node.stat.thisSession') }}</Badge>
             <template v-if="row.field === 'ephemeralOwner' && hasClient">
               <button
-                v-for="link in ephemeralOwnerLinks.items"
+                v-for="link in ephemeralOwnerLinkExtensions.items"
                 :key="link.label"
                 type="button"
                 class="link"

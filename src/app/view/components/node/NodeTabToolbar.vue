@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Teleports its slot into the toolbar area of the node view's tab bar. */
 import { inject, ref } from 'vue';
-import { NODE_TAB_TOOLBAR_KEY } from './node-tab-toolbar.ts';
+import { ZNODE_TAB_TOOLBAR_INJECTION_KEY } from './node-tab-toolbar.ts';
 
-const target = inject(NODE_TAB_TOOLBAR_KEY, ref<HTMLElement | null>(null));
+const target = inject(ZNODE_TAB_TOOLBAR_INJECTION_KEY, ref<HTMLElement | null>(null));
 </script>
 
 <template>

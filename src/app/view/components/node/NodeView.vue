@@ -28,11 +28,11 @@ import NodeBanners from './NodeBanners.vue';
 import NodeStatTab from './NodeStatTab.vue';
 import NodeReadPlaceholder from './NodeReadPlaceholder.vue';
 import NodeWatchTab from './NodeWatchTab.vue';
-import { ephemeralOwnerLinks, nodeBannerSlot, nodeViewTabExtensions } from './extensions.ts';
+import { ephemeralOwnerLinkExtensions, znodeViewBannerSlot, znodeViewTabExtensions } from './extensions.ts';
 import { getInitialNodeViewTab, rememberNodeViewTab, type NodeViewTab } from './last-node-tab.ts';
-import { NODE_TAB_TOOLBAR_KEY } from './node-tab-toolbar.ts';
+import { ZNODE_TAB_TOOLBAR_INJECTION_KEY } from './node-tab-toolbar.ts';
 import NodeReadInfo from './NodeReadInfo.vue';
-import { useNodeAccess } from './use-node-access.ts';
+import { useZnodeEditRestrictions } from './use-node-access.ts';
 import { useNodeCommands } from './use-node-commands.ts';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
@@ -44,7 +44,7 @@ const acls = useAclStore();
 const workbench = useWorkbenchStore();
 const connections = useConnectionsStore();
 const nodeCommands = useNodeCommands();
-const access = useNodeAccess(
+const access = useZnodeEditRestrictions(
   () => connectionId,
   () => path,
 );
@@ -67,7 +67,7 @@ const snapshotZxid = computed(() => {
 });
 const addedTabs = computed(() => {
   const connection = connections.byId.get(connectionId);
-  return connection === undefined ? [] : nodeViewTabExtensions.items.filter(({ when }) => when(connection));
+  return connection === undefined ? [] : znodeViewTabExtensions.items.filter(({ when }) => when(connection));
 });
 const tabs = computed(() => [
   ...(childCount.value > 0
@@ -86,7 +86,7 @@ const activeTab = computed<NodeViewTab>(
   () => tabs.value.find(({ value }) => value === selectedTab.value)?.value ?? 'data',
 );
 const tools = useTemplateRef<HTMLElement>('tools');
-provide(NODE_TAB_TOOLBAR_KEY, tools);
+provide(ZNODE_TAB_TOOLBAR_INJECTION_KEY, tools);
 const profileId = computed(() => connections.byId.get(connectionId)?.profileId);
 const menu = computed(() => nodeCommands.menu({ connectionId, path }, access.value.readOnly, false));
 const owner = computed(() => doc.value?.base?.stat.ephemeralOwner ?? 0n);
@@ -182,7 +182,10 @@ useCommandHandler(
 <template>
   <section class="node-view" :aria-label="t('node.label', { path })">
     <h2 class="sr-only">{{ escapeForDisplay(path) }}</h2>
-    <SlotOutlet :of="nodeBannerSlot" :props="{ connectionId, path, mzxid: doc?.base?.stat.mzxid, inDialog: false }" />
+    <SlotOutlet
+      :of="znodeViewBannerSlot"
+      :props="{ connectionId, path, mzxid: doc?.base?.stat.mzxid, inDialog: false }"
+    />
     <template v-if="doc">
       <Tabs :model-value="activeTab" :label="t('node.tabs.label')" :tabs="tabs" @update:model-value="selectTab">
         <template #end>
@@ -192,7 +195,7 @@ useCommandHandler(
             >
             <template v-if="ephemeral && access.capabilities.servers && activeTab === 'data'">
               <button
-                v-for="link in ephemeralOwnerLinks.items"
+                v-for="link in ephemeralOwnerLinkExtensions.items"
                 :key="link.label"
                 type="button"
                 class="link truncate"

@@ -3,19 +3,19 @@
 import { computed } from 'vue';
 import { isInSubtree } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { isEntryLogGap, useFeedStore, type EventFeedEntry } from '../../stores/feed.ts';
+import { isSequencedLogGap, useEventFeedStore, type EventFeedEntry } from '../../stores/feed.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
 import EmptyState from '../base/EmptyState.vue';
 import FeedEntryRow from '../panels/FeedEntryRow.vue';
-import { nodeWatchTabSlot } from './extensions.ts';
+import { znodeWatchTabSlot } from './extensions.ts';
 import NoticeBar from './NoticeBar.vue';
 import WatchControls from './WatchControls.vue';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const { t } = useText();
 const watches = useWatchesStore();
-const feed = useFeedStore();
+const feed = useEventFeedStore();
 const toasts = useToastsStore();
 
 const MAX_EVENTS = 100;
@@ -31,7 +31,7 @@ const hasRecursiveWatch = computed(() =>
 const events = computed(() => {
   const matches: EventFeedEntry[] = [];
   for (const row of feed.log(connectionId).rows.toReversed()) {
-    if (isEntryLogGap(row) || row.path === null) continue;
+    if (isSequencedLogGap(row) || row.path === null) continue;
     if (row.path === path || (hasRecursiveWatch.value && isInSubtree(row.path, path))) matches.push(row);
     if (matches.length === MAX_EVENTS) break;
   }
@@ -49,7 +49,7 @@ feed.track(connectionId).catch((thrown: unknown) => toasts.showError(t('panels.h
       <WatchControls :connection-id="connectionId" :path="path" />
       <component
         :is="component"
-        v-for="{ key, component } in nodeWatchTabSlot.select({ connectionId, path })"
+        v-for="{ key, component } in znodeWatchTabSlot.select({ connectionId, path })"
         :key="`${key} ${path}`"
         class="watchers"
         :connection-id="connectionId"

@@ -5,7 +5,7 @@
  */
 import { computed, shallowRef } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
-import { parentPath } from '../../../../core/model/znode-path.ts';
+import { getParentPath } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
 import { useNodeStore, type NodeEditorState } from '../../stores/node.ts';
@@ -15,9 +15,9 @@ import Dialog from '../base/Dialog.vue';
 import CreateNodeNotes from './CreateNodeNotes.vue';
 import NewNodeAclFields from './NewNodeAclFields.vue';
 import { useNewNodeAcl } from './use-new-node-acl.ts';
-import type { NodeAccess } from './use-node-access.ts';
+import type { ZnodeEditRestrictions } from './use-node-access.ts';
 
-const { doc, access } = defineProps<{ doc: NodeEditorState; access: NodeAccess }>();
+const { doc, access } = defineProps<{ doc: NodeEditorState; access: ZnodeEditRestrictions }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const nodes = useNodeStore();
@@ -30,7 +30,7 @@ const shownAcl = aclTabValue
   : null;
 const aclForm = useNewNodeAcl({
   connectionId,
-  parent: () => parentPath(path),
+  parent: () => getParentPath(path),
   createsParents: () => true,
   deleted: base === null ? undefined : { path, stat: base.stat, shown: shownAcl },
 });

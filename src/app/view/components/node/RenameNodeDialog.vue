@@ -6,34 +6,34 @@
 import { computed, onBeforeUnmount, onMounted, ref, shallowRef, useTemplateRef } from 'vue';
 import type { RenamePreview } from '../../../contract/nodes.ts';
 import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { nodeName } from '../../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../../core/model/znode-path.ts';
 import { usePathValidator } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { toUiFailure, isCancelledCall } from '../../stores/backend.ts';
+import { toUiFailure, isCallCancelledError } from '../../stores/backend.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
-import { useNodeJobsStore } from '../../stores/node-jobs.ts';
+import { useZnodeOperationsStore } from '../../stores/node-jobs.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
 import { useAsyncActionState } from '../base/use-attempt.ts';
 import { resolveRenameTarget } from './new-node-form.ts';
-import { useNodeAccess } from './use-node-access.ts';
+import { useZnodeEditRestrictions } from './use-node-access.ts';
 import { useRenameNode } from './use-rename-node.ts';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const getPathProblem = usePathValidator();
-const jobs = useNodeJobsStore();
+const jobs = useZnodeOperationsStore();
 const dialogs = useDialogsStore();
 const rename = useRenameNode();
-const access = useNodeAccess(
+const access = useZnodeEditRestrictions(
   () => connectionId,
   () => path,
 );
 
-const oldName = nodeName(path);
+const oldName = getZnodeName(path);
 const name = ref<string>(escapeForDisplay(oldName));
 const typedName = ref<string>('');
 const preview = shallowRef<RenamePreview | null>(null);
@@ -66,7 +66,7 @@ async function loadPreview(): Promise<void> {
   try {
     preview.value = await jobs.renamePreview(connectionId, path, abort.signal);
   } catch (thrown) {
-    if (!isCancelledCall(thrown)) failure.value = toUiFailure(thrown);
+    if (!isCallCancelledError(thrown)) failure.value = toUiFailure(thrown);
   }
 }
 

@@ -6,13 +6,13 @@
 import { computed, defineAsyncComponent, ref, watch } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { formatHexDump } from '../../editor/value/hex-text.ts';
-import { encodeLayeredEdit, getLayerNames, buildValueDiffSides } from '../../editor/value/layered-value.ts';
+import { reencodeEditedValue, getLayerNames, buildValueDiffSides } from '../../editor/value/layered-value.ts';
 import { isEditableLineEnding, encodeUtf8Text, decodeUtf8Text } from '../../editor/value/utf8-text.ts';
 import { detectValueKind } from '../../editor/value/value-kind.ts';
 import { toMonacoLanguage, resolveViewMode } from '../../editor/value/view-mode.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { nodeName } from '../../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../../core/model/znode-path.ts';
 import { getCurrentNodeData, isSameNodeData, useNodeStore, type NodeEditorState } from '../../stores/node.ts';
 import { getDraftEncodingError } from '../../stores/node-doc.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
@@ -20,18 +20,18 @@ import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
-import { useValueErrorText } from '../value/use-value-error-text.ts';
+import { useValueErrorFormatter } from '../value/use-value-error-text.ts';
 import NoticeBar from './NoticeBar.vue';
-import type { NodeAccess } from './use-node-access.ts';
+import type { ZnodeEditRestrictions } from './use-node-access.ts';
 
 const MonacoDiff = defineAsyncComponent(() => import('../../editor/MonacoDiff.vue'));
 
-const { doc, access } = defineProps<{ doc: NodeEditorState; access: NodeAccess }>();
+const { doc, access } = defineProps<{ doc: NodeEditorState; access: ZnodeEditRestrictions }>();
 const { t } = useText();
 const { dateTime, bytes } = useFormat();
 const nodes = useNodeStore();
 const toasts = useToastsStore();
-const formatFault = useValueErrorText();
+const formatFault = useValueErrorFormatter();
 
 const MAX_HEX_BYTES = 128 * 1024;
 const PAIRS = ['theirsMine', 'baseMine', 'baseTheirs'] as const;
@@ -98,7 +98,7 @@ const modified = computed({
   get: () => toDisplayText(pair.value === 'baseTheirs' ? theirs.value : mine.value),
   set: (text) => {
     if (!editable.value || decodedLayers.value === null) return;
-    const { data, edit } = encodeLayeredEdit(decodedLayers.value, encodeUtf8Text(text, mineText.value?.bom ?? false));
+    const { data, edit } = reencodeEditedValue(decodedLayers.value, encodeUtf8Text(text, mineText.value?.bom ?? false));
     nodes.edit(doc.connectionId, doc.path, data, edit);
   },
 });
@@ -142,7 +142,7 @@ watch(theirsVersion, (version) => {
     v-model:open="open"
     persistent
     :width="1080"
-    :title="t('node.conflict.title', { name: escapeForDisplay(nodeName(doc.path)) || '/' })"
+    :title="t('node.conflict.title', { name: escapeForDisplay(getZnodeName(doc.path)) || '/' })"
   >
     <p class="text">
       {{

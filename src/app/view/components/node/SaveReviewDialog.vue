@@ -7,12 +7,12 @@
 import { computed, defineAsyncComponent, shallowRef } from 'vue';
 import type { ValueLayerName } from '../../../../core/values/layers.ts';
 import { buildValueDiffSides } from '../../editor/value/layered-value.ts';
-import { measureLines } from '../../editor/value/utf8-text.ts';
+import { measureLineCountAndMaxLength } from '../../editor/value/utf8-text.ts';
 import { computeValueDifference, type InvisibleTextChange } from '../../editor/value/value-difference.ts';
 import { toMonacoLanguage } from '../../editor/value/view-mode.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { isSameNodeData, type NodeData } from '../../stores/node.ts';
+import { isSameNodeData, type ZnodeValueBytes } from '../../stores/node.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 
@@ -51,7 +51,8 @@ const [old, next] = buildValueDiffSides([before, after], layers);
  * True if the old and new values are equal after decoding. Any difference is then only in the encoded bytes, for
  * example in a gzip header.
  */
-const differsOnlyInEncoding = old.chain === next.chain && isSameNodeData(old.data as NodeData, next.data as NodeData);
+const differsOnlyInEncoding =
+  old.chain === next.chain && isSameNodeData(old.data as ZnodeValueBytes, next.data as ZnodeValueBytes);
 const difference = shallowRef(
   differsOnlyInEncoding ? computeValueDifference(before, after) : computeValueDifference(old.data, next.data),
 );
@@ -62,7 +63,10 @@ const difference = shallowRef(
  */
 const height = computed(() => {
   const diff = difference.value;
-  const lines = diff.kind === 'text' ? Math.max(measureLines(diff.before).lines, measureLines(diff.after).lines) : 0;
+  const lines =
+    diff.kind === 'text'
+      ? Math.max(measureLineCountAndMaxLength(diff.before).lines, measureLineCountAndMaxLength(diff.after).lines)
+      : 0;
   return `min(${lines * LINE_HEIGHT_PX + EXTRA_HEIGHT_PX}px, 48vh)`;
 });
 

@@ -2,7 +2,7 @@
 /** Lets the user add and remove watches on a znode without opening it. */
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { nodeName } from '../../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
@@ -17,7 +17,7 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
 <template>
   <Dialog
     v-model:open="open"
-    :title="t('node.watch.title', { name: escapeForDisplay(nodeName(path)) || '/' })"
+    :title="t('node.watch.title', { name: escapeForDisplay(getZnodeName(path)) || '/' })"
     :width="560"
   >
     <p class="path mono selectable">{{ escapeForDisplay(path) }}</p>

@@ -12,7 +12,7 @@ interface NodeProps {
   readonly path: string;
 }
 
-export interface NodeViewTabDefinition {
+export interface ZnodeViewTabDefinition {
   readonly id: string;
   readonly label: MessageKey;
   readonly component: Component<NodeProps>;
@@ -25,22 +25,22 @@ export interface NodeViewTabDefinition {
 }
 
 /** The tabs that features add to the znode view. They appear after the built-in tabs. */
-export const nodeViewTabExtensions = defineExtensionPoint<NodeViewTabDefinition>();
+export const znodeViewTabExtensions = defineExtensionPoint<ZnodeViewTabDefinition>();
 
 /**
  * Holds the banners shown above an open znode and in the delete dialog. `mzxid` identifies the version of the znode
  * data that is on screen.
  */
-export const nodeBannerSlot = defineSlot<NodeProps & { mzxid: bigint | undefined; inDialog: boolean }>();
+export const znodeViewBannerSlot = defineSlot<NodeProps & { mzxid: bigint | undefined; inDialog: boolean }>();
 
 /** Holds the sections that features add to the Watch tab, below its controls. */
-export const nodeWatchTabSlot = defineLazySlot<NodeProps>();
+export const znodeWatchTabSlot = defineLazySlot<NodeProps>();
 
 /** The links that lead from an ephemeral znode to the session that owns it. */
-export const ephemeralOwnerLinks = defineExtensionPoint<{
+export const ephemeralOwnerLinkExtensions = defineExtensionPoint<{
   readonly label: MessageKey;
   readonly open: (connectionId: string, sessionId: bigint) => void;
 }>();
 
 /** Functions that decide whether a znode's entire data is a secret. The znode view masks such data. */
-export const secretNodeDetectors = defineExtensionPoint<(connectionId: string, path: string) => boolean>();
+export const sensitiveZnodeDetectors = defineExtensionPoint<(connectionId: string, path: string) => boolean>();

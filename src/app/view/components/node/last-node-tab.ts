@@ -1,6 +1,6 @@
 /** Remembers the selected tab of the node view, so that the next znode opens on the same tab. */
 
-import { nodeViewTabExtensions } from './extensions.ts';
+import { znodeViewTabExtensions } from './extensions.ts';
 
 /** The ID of a built-in tab, or of a tab that a feature added. */
 export type NodeViewTab = 'children' | 'data' | 'stat' | 'acl' | 'watch' | 'history' | (string & {});
@@ -20,7 +20,7 @@ export function rememberNodeViewTab(connectionId: string, tab: NodeViewTab): voi
  */
 export function getInitialNodeViewTab(connectionId: string, hasChildren: boolean, hasValue: boolean): NodeViewTab {
   const lastTab = lastTabByConnection.get(connectionId) ?? 'data';
-  const isPreferred = nodeViewTabExtensions.items.some((tab) => tab.id === lastTab && tab.isPreferred);
+  const isPreferred = znodeViewTabExtensions.items.some((tab) => tab.id === lastTab && tab.isPreferred);
   if (hasChildren && !hasValue && !isPreferred) return 'children';
   return lastTab === 'children' && !hasChildren ? 'data' : lastTab;
 }

@@ -6,11 +6,11 @@ import { listConfirmedSessionIdentities, getEffectivePermissions } from '../../.
 import { Perms, hasMaskedDigest, type Acl } from '../../../../core/model/acl.ts';
 import {
   expandAuthEntries,
-  findParentAclRisks,
+  findAclRisksForMissingParents,
   inheritAcl,
   letsEveryoneDelete,
-  restoreParentAcls,
-  unmaskAcl,
+  chooseAclsForRecreatedParents,
+  restoreOwnMaskedDigestsInAcl,
   type ParentAcl,
 } from '../../../../core/model/inherited-acl.ts';
 import type { Stat } from '../../../../core/model/stat.ts';
@@ -76,7 +76,7 @@ export function findDeletedNodeAcl(
     .sort((a, b) => b.aversion - a.aversion);
   return newest === undefined
     ? null
-    : unmaskAcl(newest.acl, listConfirmedSessionIdentities(plan.identities), [Perms.READ]);
+    : restoreOwnMaskedDigestsInAcl(newest.acl, listConfirmedSessionIdentities(plan.identities), [Perms.READ]);
 }
 
 export function previewNewNodeAcl(input: NewNodeAclPreviewInput): NewNodeAclPreview {
@@ -89,7 +89,7 @@ export function previewNewNodeAcl(input: NewNodeAclPreviewInput): NewNodeAclPrev
   const inherited = inheritAcl(plan.ancestorAcl, listConfirmedSessionIdentities(plan.identities));
   const parentAcl = inherited.kind === 'known' ? inherited.acl : inherited.fallback;
   if (parentAcl === null) return { ...EMPTY_NEW_NODE_ACL_PREVIEW, acl, problem: 'parentsUnknown' };
-  const parents = restoreParentAcls(plan.missing, parentAcl, plan.previousParents ?? []);
+  const parents = chooseAclsForRecreatedParents(plan.missing, parentAcl, plan.previousParents ?? []);
   const nearestAcl = parents.at(-1)?.acl ?? parentAcl;
   const warnings = [...findParentWarnings(plan, nearestAcl), ...findWarnings(input, acl, nearestAcl)];
   return { acl, parents, needsConsent: inherited.kind !== 'known', problem: null, warnings };
@@ -104,7 +104,11 @@ function resolveChoice({ plan, choice, previous }: NewNodeAclPreviewInput): read
 }
 
 function findParentWarnings(plan: NodeCreatePlan, parentAcl: readonly Acl[]): NewNodeAclWarning[] {
-  const risks = findParentAclRisks(plan.ancestorAcl, parentAcl, listConfirmedSessionIdentities(plan.identities));
+  const risks = findAclRisksForMissingParents(
+    plan.ancestorAcl,
+    parentAcl,
+    listConfirmedSessionIdentities(plan.identities),
+  );
   const warnings: NewNodeAclWarning[] = [];
   if (risks.droppedUsers.length > 0) warnings.push({ kind: 'parentsDropUsers', users: risks.droppedUsers });
   if (risks.lacksAdmin) warnings.push({ kind: 'parentsLackAdmin' });
@@ -147,5 +151,6 @@ function findGainedAccess({ plan, previous }: NewNodeAclPreviewInput, acl: reado
     return acl.filter(({ id, perms }) => id.scheme === 'world' && (perms & (Perms.READ | Perms.ADMIN)) !== 0);
   }
   const identities = listConfirmedSessionIdentities(plan.identities);
-  return compareAcls(unmaskAcl(plan.ancestorAcl, identities, [Perms.READ, Perms.CREATE]), acl).gained;
+  return compareAcls(restoreOwnMaskedDigestsInAcl(plan.ancestorAcl, identities, [Perms.READ, Perms.CREATE]), acl)
+    .gained;
 }

@@ -6,7 +6,7 @@ import {
   describeInvalidCreatePath,
   formatSequenceSuffix,
   joinPath,
-  parentPath,
+  getParentPath,
 } from '../../../../core/model/znode-path.ts';
 
 export const TTL_UNIT_MS = { ms: 1, s: 1_000, min: 60_000, h: 3_600_000, d: 86_400_000 } as const;
@@ -79,9 +79,9 @@ export function predictSequentialPath(
 }
 
 /** Returns the parent of a typed path, or null if the path is invalid. */
-export function getParentOfPathInput(text: string): string | null {
+export function getParentOfTypedPath(text: string): string | null {
   const path = unescapePathInput(text);
-  return describeInvalidCreatePath(path, true) === null ? parentPath(`${path}1`) : null;
+  return describeInvalidCreatePath(path, true) === null ? getParentPath(`${path}1`) : null;
 }
 
 /**
@@ -96,7 +96,7 @@ export function resolveRenameTarget(
   nameInput: string,
 ): { readonly kind: 'fits' | 'same' | 'slash' | 'bad'; readonly path: string } {
   const name = unescapePathInput(nameInput);
-  const renamed = joinPath(parentPath(path) ?? '/', name);
+  const renamed = joinPath(getParentPath(path) ?? '/', name);
   if (name === '' || renamed === path) return { kind: 'same', path };
   if (name.includes('/')) return { kind: 'slash', path: renamed };
   return { kind: describeInvalidCreatePath(renamed, false) === null ? 'fits' : 'bad', path: renamed };

@@ -5,4 +5,5 @@
 
 import type { InjectionKey, Ref } from 'vue';
 
-export const NODE_TAB_TOOLBAR_KEY: InjectionKey<Readonly<Ref<HTMLElement | null>>> = Symbol('tools of the part');
+export const ZNODE_TAB_TOOLBAR_INJECTION_KEY: InjectionKey<Readonly<Ref<HTMLElement | null>>> =
+  Symbol('tools of the part');

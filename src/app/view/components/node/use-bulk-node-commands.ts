@@ -13,12 +13,12 @@ import { defineExtensionPoint } from '../../base/extension-point.ts';
 import { groupUnderCommonParent } from '../../base/common-parent.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { getSourceCapabilities, useConnectionsStore } from '../../stores/connections.ts';
-import { useDialogsStore, type SearchResultSelection } from '../../stores/dialogs.ts';
+import { useDialogsStore, type ZnodesSelectedFromSearch } from '../../stores/dialogs.ts';
 import type { MenuAction } from '../base/menu-item.ts';
 import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
 import { getNodeCommandMenuLabel } from './use-node-commands.ts';
 
-export interface NodeSelection {
+export interface SelectedZnodes {
   readonly connectionId: string;
   readonly paths: readonly string[];
   /** Whether the connection is read-only. */
@@ -29,14 +29,14 @@ export interface NodeSelection {
    * A function that returns the selected search results. The property is undefined if the znodes were not selected in a
    * search.
    */
-  readonly found: (() => SearchResultSelection) | undefined;
+  readonly found: (() => ZnodesSelectedFromSearch) | undefined;
 }
 
 /**
  * The actions for a selection of znodes, in toolbar order. Each function returns a menu action, or undefined if its
  * action does not apply to the selection.
  */
-export const nodeSelectionActions = defineExtensionPoint<(selection: NodeSelection) => MenuAction | undefined>();
+export const nodeSelectionActions = defineExtensionPoint<(selection: SelectedZnodes) => MenuAction | undefined>();
 
 /**
  * Makes a single-znode command available for a selection of znodes too. The command is enabled under the same
@@ -45,7 +45,7 @@ export const nodeSelectionActions = defineExtensionPoint<(selection: NodeSelecti
 export function registerSelectionCommand(
   id: NodeCommandId,
   order: number,
-  run: (selection: NodeSelection) => void,
+  run: (selection: SelectedZnodes) => void,
 ): void {
   nodeSelectionActions.add((selection) => {
     const { connectionId, paths, readOnly, supportsWrites } = selection;
@@ -73,7 +73,7 @@ export function useBulkNodeCommands(): (
   connectionId: string,
   paths: readonly string[],
   readOnly: boolean,
-  found?: () => SearchResultSelection,
+  found?: () => ZnodesSelectedFromSearch,
 ) => MenuAction[] {
   const connections = useConnectionsStore();
   return (connectionId, paths, readOnly, found) => {

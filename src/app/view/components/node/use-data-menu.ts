@@ -1,13 +1,13 @@
 /** The menu of the Data tab: reformatting, replacing the whole value, line endings, and loading and saving files. */
 
 import { computed, type ComputedRef, type Ref } from 'vue';
-import { nodeName } from '../../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../../core/model/znode-path.ts';
 import { minifyJson } from '../../../../core/values/json-text.ts';
 import { flushPendingEdits } from '../../base/pending-edits.ts';
 import { minifyXml } from '../../editor/value/xml-layout.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { NodeData, NodeEditorState } from '../../stores/node.ts';
+import type { ZnodeValueBytes, NodeEditorState } from '../../stores/node.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import type { MenuItem } from '../base/menu-item.ts';
 import type { ValueLayersModel } from '../value/use-value-layers.ts';
@@ -18,7 +18,7 @@ import type { ValueEditorModel } from './use-value-view.ts';
 interface DataMenuOptions {
   readonly doc: Readonly<Ref<NodeEditorState>>;
   /** The bytes that would be saved. */
-  readonly data: Readonly<Ref<NodeData>>;
+  readonly data: Readonly<Ref<ZnodeValueBytes>>;
   readonly view: ValueEditorModel;
   readonly layers: ValueLayersModel;
   readonly readOnly: () => boolean;
@@ -122,7 +122,7 @@ function createFileItems({ doc, data, view, layers, readOnly }: DataMenuOptions)
   const { t } = useText();
   const { bytes } = useFormat();
 
-  async function load(setValue: (bytes: NodeData) => void): Promise<void> {
+  async function load(setValue: (bytes: ZnodeValueBytes) => void): Promise<void> {
     const toasts = useToastsStore();
     try {
       const file = await pickAndReadLocalFile();
@@ -139,9 +139,9 @@ function createFileItems({ doc, data, view, layers, readOnly }: DataMenuOptions)
     }
   }
 
-  function download(source: Readonly<Ref<NodeData>>): void {
+  function download(source: Readonly<Ref<ZnodeValueBytes>>): void {
     flushPendingEdits();
-    saveLocalFileOrShowError(nodeName(doc.value.path) || 'root', source.value ?? new Uint8Array(0));
+    saveLocalFileOrShowError(getZnodeName(doc.value.path) || 'root', source.value ?? new Uint8Array(0));
   }
 
   const storedItems: MenuItem[] = [

@@ -11,7 +11,7 @@ import { inheritAcl } from '../../../../core/model/inherited-acl.ts';
 import type { Stat } from '../../../../core/model/stat.ts';
 import { hasBlockingAclProblem } from '../../stores/acl.ts';
 import { toUiFailure } from '../../stores/backend.ts';
-import { readNodeCreatePlan, type NodeCreatePlan, type NewNodeAcls } from '../../stores/create-plan.ts';
+import { readNodeCreatePlan, type NodeCreatePlan, type ZnodeCreateAclParams } from '../../stores/create-plan.ts';
 import { ACL_TEMPLATES } from './acl-templates.ts';
 import {
   EMPTY_NEW_NODE_ACL_PREVIEW,
@@ -63,7 +63,7 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
   const identities = computed(
     () => plan.value?.identities.reported?.map(({ scheme, id }) => `${scheme}:${id}`) ?? null,
   );
-  const request = computed<NewNodeAcls>(() => {
+  const request = computed<ZnodeCreateAclParams>(() => {
     const previousParents = plan.value?.previousParents;
     const parents = { acceptParentFallback: accepted.value, ...(previousParents && { previousParents }) };
     // For an inherited ACL, send null. The backend then looks up the ACL itself, so the user can submit the form before

@@ -1,13 +1,13 @@
 /** Derives what the session can currently do with a znode from the state of the connection. ACLs are not considered. */
 
 import { computed, type ComputedRef } from 'vue';
-import type { SourceCapabilities } from '../../../contract/sources.ts';
+import type { ZnodeSourceCapabilities } from '../../../contract/sources.ts';
 import { getMaxSetDataBytes } from '../../editor/value/value-size.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { getSourceCapabilities, getConnectionHealth, useConnectionsStore } from '../../stores/connections.ts';
 
-export interface NodeAccess {
+export interface ZnodeEditRestrictions {
   /** Whether the connection or its server is read-only, regardless of whether it is connected. */
   readonly readOnly: boolean;
   readonly readOnlyReason: string;
@@ -15,7 +15,7 @@ export interface NodeAccess {
    * The operations that are supported by the ensemble or file that contains the znode. For example, a znode in a file
    * cannot be watched.
    */
-  readonly capabilities: SourceCapabilities;
+  readonly capabilities: ZnodeSourceCapabilities;
   /** True if the connection is connected and not read-only. */
   readonly canWrite: boolean;
   readonly connected: boolean;
@@ -32,11 +32,14 @@ export interface NodeAccess {
 /** ZooKeeper's default for jute.maxbuffer, in bytes. */
 export const DEFAULT_JUTE_MAX_BUFFER = 1_048_575;
 
-export function useNodeAccess(connectionId: () => string, path: () => string): ComputedRef<NodeAccess> {
+export function useZnodeEditRestrictions(
+  connectionId: () => string,
+  path: () => string,
+): ComputedRef<ZnodeEditRestrictions> {
   const text = useText();
   const connections = useConnectionsStore();
   const app = useAppStore();
-  return computed<NodeAccess>((previous) => {
+  return computed<ZnodeEditRestrictions>((previous) => {
     const state = connections.byId.get(connectionId());
     // If the UI has lost its link to the backend, the connection state is unknown, so treat it as disconnected.
     const isBackendReachable = app.link.kind !== 'lost' && app.link.kind !== 'closed';
@@ -78,6 +81,6 @@ export function useNodeAccess(connectionId: () => string, path: () => string): C
  * changed. The connection state is updated whenever its request counters change. Returning a new object on each update
  * would cause needless rendering.
  */
-function isSameAccess(a: NodeAccess, b: NodeAccess): boolean {
-  return (Object.keys(b) as (keyof NodeAccess)[]).every((key) => a[key] === b[key]);
+function isSameAccess(a: ZnodeEditRestrictions, b: ZnodeEditRestrictions): boolean {
+  return (Object.keys(b) as (keyof ZnodeEditRestrictions)[]).every((key) => a[key] === b[key]);
 }

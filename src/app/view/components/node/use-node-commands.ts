@@ -3,7 +3,7 @@
  * command registry defines each command's icon, order and conditions. This module implements the built-in commands.
  */
 
-import { nodeName } from '../../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../../core/model/znode-path.ts';
 import type { BuiltInNodeCommandId } from '../../base/app-commands.ts';
 import {
   canRunCommand,
@@ -31,7 +31,7 @@ interface NodeRef {
   readonly path: string;
 }
 
-export interface NodeCommands {
+export interface ZnodeCommandController {
   readonly run: (id: NodeCommandId, node: NodeRef) => void;
   /**
    * Builds the menu for a znode.
@@ -82,7 +82,7 @@ function useNodeCommandHandlers(): Readonly<Record<BuiltInNodeCommandId, (node: 
     },
     subtreeHistory: ({ path }) => activity.showHistory(path),
     copyPath: ({ path }) => void copy(path),
-    copyName: ({ path }) => void copy(nodeName(path)),
+    copyName: ({ path }) => void copy(getZnodeName(path)),
     collapseAll: ({ connectionId }) => trees.of(connectionId).collapseAll(),
   };
 }
@@ -93,11 +93,11 @@ export function getNodeCommandMenuLabel(id: NodeCommandId): string {
   return any(`tree.menu.${id}`) ?? t(getCommandDefinition(id)?.menuTitle ?? getCommandLabelKey(id));
 }
 
-export function useNodeCommands(): NodeCommands {
+export function useNodeCommands(): ZnodeCommandController {
   const connections = useConnectionsStore();
   const commands = useCommandsStore();
   const handlers: Partial<Record<NodeCommandId, (node: NodeRef) => void>> = useNodeCommandHandlers();
-  const run: NodeCommands['run'] = (id, node) => (handlers[id] ?? getCommandDefinition(id)?.run)?.(node);
+  const run: ZnodeCommandController['run'] = (id, node) => (handlers[id] ?? getCommandDefinition(id)?.run)?.(node);
 
   function createMenuItem(id: NodeCommandId, node: NodeRef, readOnly: boolean, tree: boolean): MenuItem {
     const { icon, danger, keys, treeKeys } = getCommandDefinition(id) ?? {};

@@ -1,11 +1,11 @@
 /** Renames a znode, updates its open tabs and the tree, and offers an undo. */
 
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { isInSubtree, nodeName, parentPath } from '../../../../core/model/znode-path.ts';
-import { isViewTabPath } from '../../base/tab-set.ts';
+import { isInSubtree, getZnodeName, getParentPath } from '../../../../core/model/znode-path.ts';
+import { isNonZnodeTabPath } from '../../base/tab-set.ts';
 import type { ViewName } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { useNodeJobsStore } from '../../stores/node-jobs.ts';
+import { useZnodeOperationsStore } from '../../stores/node-jobs.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
@@ -16,7 +16,7 @@ import { useWorkbenchStore } from '../../stores/workbench.ts';
  */
 export function useRenameNode(): (connectionId: string, path: string, to: string) => Promise<void> {
   const { t } = useText();
-  const jobs = useNodeJobsStore();
+  const jobs = useZnodeOperationsStore();
   const toasts = useToastsStore();
   const tree = useTreeStore();
   const workbench = useWorkbenchStore();
@@ -27,13 +27,13 @@ export function useRenameNode(): (connectionId: string, path: string, to: string
     const active = workbench.activeTab(connectionId);
     const moved = workbench
       .tabsOf(connectionId)
-      .filter((tab) => !isViewTabPath(tab.path) && isInSubtree(tab.path, path) && !tab.dirty);
+      .filter((tab) => !isNonZnodeTabPath(tab.path) && isInSubtree(tab.path, path) && !tab.dirty);
     for (const tab of moved) {
       workbench.openNode(connectionId, toNewPath(tab.path), !tab.preview);
       workbench.closeTab(connectionId, tab.path);
     }
     if (moved.length === 0 || active === null) return;
-    if (isViewTabPath(active)) workbench.openView(connectionId, active as ViewName);
+    if (isNonZnodeTabPath(active)) workbench.openView(connectionId, active as ViewName);
     else workbench.openNode(connectionId, moved.some((tab) => tab.path === active) ? toNewPath(active) : active);
   }
 
@@ -51,11 +51,11 @@ export function useRenameNode(): (connectionId: string, path: string, to: string
     tree.notifyNodeChanged(connectionId, to);
     void tree
       .of(connectionId)
-      .list(parentPath(to) ?? '/')
+      .list(getParentPath(to) ?? '/')
       .then(() => tree.of(connectionId).selectIfListed(to));
     const action = undoable ? { label: t('history.undo'), run: () => void undo(connectionId, path, to) } : undefined;
     toasts.show(
-      t('rename.done', { from: escapeForDisplay(nodeName(path)), to: escapeForDisplay(nodeName(to)) }),
+      t('rename.done', { from: escapeForDisplay(getZnodeName(path)), to: escapeForDisplay(getZnodeName(to)) }),
       'success',
       action,
       connectionId,

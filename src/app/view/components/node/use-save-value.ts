@@ -7,7 +7,7 @@ import { hasUnsavedData, useNodeStore, type NodeEditorState } from '../../stores
 import { getDraftEncodingError } from '../../stores/node-doc.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useUndoToastAction } from '../history/use-undo-action.ts';
-import type { NodeAccess } from './use-node-access.ts';
+import type { ZnodeEditRestrictions } from './use-node-access.ts';
 import type { DisplayedSyntaxError, ValueEditorModel } from './use-value-view.ts';
 
 interface SaveValueOptions {
@@ -16,7 +16,7 @@ interface SaveValueOptions {
    * next render.
    */
   readonly doc: Readonly<Ref<NodeEditorState>>;
-  readonly access: () => NodeAccess;
+  readonly access: () => ZnodeEditRestrictions;
   readonly view: ValueEditorModel;
   readonly tooLarge: Readonly<Ref<boolean>>;
   /** The syntax error that the editor shows, if any. */

@@ -15,7 +15,7 @@ import {
   type ValueViewMode,
 } from '../../editor/value/view-mode.ts';
 import { findXmlSyntaxProblem, type XmlSyntaxProblem } from '../../editor/value/xml-text.ts';
-import type { NodeData } from '../../stores/node.ts';
+import type { ZnodeValueBytes } from '../../stores/node.ts';
 import type { ValueViewSettings } from '../value/use-value-view-settings.ts';
 import { useTextLayout, type TextLayoutState } from './use-text-layout.ts';
 
@@ -47,11 +47,11 @@ export interface ValueEditorModel extends TextLayoutState {
   /** Updates `problem` immediately, without waiting for a pause in typing. */
   readonly checkNow: () => void;
   /** Handles an edit in the hex editor. */
-  readonly onHexEdit: (data: NonNullable<NodeData>) => void;
+  readonly onHexEdit: (data: NonNullable<ZnodeValueBytes>) => void;
   /**
    * Replaces the whole value in the editor, and detects the format of the new value. This counts as an unsaved edit.
    */
-  readonly replaceValue: (data: NodeData) => void;
+  readonly replaceValue: (data: ZnodeValueBytes) => void;
   /** Changes the view mode. */
   readonly setMode: (mode: ValueViewMode) => void;
   /** Detects the value's format again, which may have changed since the value was opened. */
@@ -89,7 +89,7 @@ function useSyntaxCheck(text: Readonly<Ref<string>>, mode: () => ResolvedViewMod
 }
 
 /** Holds the detected format and the text of a value. `decode` updates both from new bytes. */
-function useDecodedValue(initial: NodeData, mode: Readonly<Ref<ValueViewMode>>) {
+function useDecodedValue(initial: ZnodeValueBytes, mode: Readonly<Ref<ValueViewMode>>) {
   const detected = shallowRef<DetectedValueKind>(detectValueKind(initial));
   const text = ref(detected.value.form?.text ?? '');
   const bom = ref(detected.value.form?.bom ?? false);
@@ -101,7 +101,7 @@ function useDecodedValue(initial: NodeData, mode: Readonly<Ref<ValueViewMode>>) 
   const shown = computed(() => resolveViewMode(mode.value, detected.value, detectedLength.value));
   const lineEnding = computed(() => detectLineEnding(text.value));
 
-  function decode(next: NodeData, detection: DetectedValueKind): void {
+  function decode(next: ZnodeValueBytes, detection: DetectedValueKind): void {
     detected.value = detection;
     detectedLength.value = next?.length ?? 0;
     text.value = detection.form?.text ?? '';
@@ -118,21 +118,18 @@ function useDecodedValue(initial: NodeData, mode: Readonly<Ref<ValueViewMode>>) 
  * @param change Passes the edited bytes to the store.
  */
 export function useValueEditorModel(
-  data: () => NodeData,
-  change: (data: NodeData) => void,
+  data: () => ZnodeValueBytes,
+  change: (data: ZnodeValueBytes) => void,
   { choice, update }: ValueViewSettings,
 ): ValueEditorModel {
   const mode = computed(() => choice.value.mode ?? 'auto');
   const { decode, ...decoded } = useDecodedValue(data(), mode);
   const { detected, shown, text, bom } = decoded;
   const { problem, checkNow, checkSoon } = useSyntaxCheck(text, () => shown.value.mode);
-  /**
-   * The bytes that the editor most recently passed to the store. When the same bytes come back from the store, they
-   * need not be decoded again.
-   */
-  let lastEmittedData: NodeData | undefined;
+  /** The bytes that the editor last passed to the store. They are not decoded again when the store returns them. */
+  let lastEmittedData: ZnodeValueBytes | undefined;
 
-  function adopt(next: NodeData, detection = detectValueKind(next)): void {
+  function adopt(next: ZnodeValueBytes, detection = detectValueKind(next)): void {
     lastEmittedData = next;
     decode(next, detection);
     checkSoon();
@@ -146,12 +143,12 @@ export function useValueEditorModel(
     checkSoon();
   }
 
-  function onHexEdit(next: NonNullable<NodeData>): void {
+  function onHexEdit(next: NonNullable<ZnodeValueBytes>): void {
     lastEmittedData = next;
     change(next);
   }
 
-  function replaceValue(next: NodeData): void {
+  function replaceValue(next: ZnodeValueBytes): void {
     change(next);
     adopt(next);
   }

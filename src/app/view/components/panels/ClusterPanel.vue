@@ -20,7 +20,7 @@ import GlossaryTerm from '../base/GlossaryTerm.vue';
 import Tooltip from '../base/Tooltip.vue';
 import { runWhileOnScreen } from '../base/use-is-on-screen.ts';
 import LoadingIndicator from '../base/LoadingIndicator.vue';
-import { useHealthText } from '../status/use-health-text.ts';
+import { useHealthTextFormatter } from '../status/use-health-text.ts';
 import ConfidenceBadge from '../patterns/ConfidenceBadge.vue';
 import ClusterServerRow from './ClusterServerRow.vue';
 import MembershipNotices from './MembershipNotices.vue';
@@ -34,7 +34,7 @@ const cluster = useClusterStore();
 const connections = useConnectionsStore();
 const app = useAppStore();
 const healthStore = useEnsembleStatusStore();
-const { formatBrief, formatFull } = useHealthText();
+const { formatBrief, formatFull } = useHealthTextFormatter();
 
 const view = computed(() => cluster.of(connectionId));
 const servers = computed(() => view.value.status?.servers ?? []);

@@ -12,7 +12,7 @@ import Badge from '../base/Badge.vue';
 import IconButton from '../base/IconButton.vue';
 import DropdownMenu from '../base/DropdownMenu.vue';
 import GlossaryTerm from '../base/GlossaryTerm.vue';
-import { useHealthText } from '../status/use-health-text.ts';
+import { useHealthTextFormatter } from '../status/use-health-text.ts';
 import { CLUSTER_COLUMNS } from './cluster-columns.ts';
 import { serverControlProviders } from './server-controls.ts';
 
@@ -23,7 +23,7 @@ const { server, all, profileId } = defineProps<{
 }>();
 const { t, count } = useText();
 const { number, duration } = useFormat();
-const { explainFailure } = useHealthText();
+const { explainFailure } = useHealthTextFormatter();
 const healthStore = useEnsembleStatusStore();
 const controlFinders = serverControlProviders.items.map((useProvider) => useProvider());
 

@@ -9,7 +9,7 @@ import { useText } from '../../i18n/use-text.ts';
 import type { EventFeedEntry } from '../../stores/feed.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import CopyAsCommandButton from '../base/CopyAsCommandButton.vue';
-import { getFeedEntryStyle, formatFeedEntryType, describeWatchOwner, type FeedEntryStyle } from './feed-text.ts';
+import { getFeedEntryStyle, formatEventFeedEntryType, describeWatchOwner, type FeedEntryStyle } from './feed-text.ts';
 
 const { entry, showPath = true } = defineProps<{ entry: EventFeedEntry; showPath?: boolean | undefined }>();
 const text = useText();
@@ -46,7 +46,7 @@ const detailText = computed(() => {
       >{{ time(entry.atMs) }}<span class="ms">.{{ ms }}</span></time
     >
     <component :is="icon" class="icon" :size="13" aria-hidden="true" />
-    <span class="what" :title="entry.type">{{ formatFeedEntryType(entry, text) }}</span>
+    <span class="what" :title="entry.type">{{ formatEventFeedEntryType(entry, text) }}</span>
     <button
       v-if="entry.path && showPath"
       type="button"

@@ -7,7 +7,7 @@ import { ChevronDown, ChevronRight, Eraser, Pause, Play, Radio } from '@lucide/v
 import { computed, ref, shallowRef } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { isEntryLogGap, useFeedStore, type FeedRow } from '../../stores/feed.ts';
+import { isSequencedLogGap, useEventFeedStore, type EventFeedRow } from '../../stores/feed.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Badge from '../base/Badge.vue';
@@ -24,7 +24,7 @@ import PanelFrame from './PanelFrame.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
-const feed = useFeedStore();
+const feed = useEventFeedStore();
 const workbench = useWorkbenchStore();
 const connections = useConnectionsStore();
 const toasts = useToastsStore();
@@ -37,11 +37,11 @@ const kind = ref<(typeof KINDS)[number]>('all');
 const pathFilter = ref<string>('');
 const expanded = shallowRef<ReadonlySet<number>>(new Set());
 /** The rows at the time when the feed was paused, or null while it is not paused. */
-const pausedRows = shallowRef<readonly FeedRow[] | null>(null);
+const pausedRows = shallowRef<readonly EventFeedRow[] | null>(null);
 
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
 const liveRows = computed(() => feed.log(connectionId).rows);
-const getLastSeq = (row: FeedRow): number => (isEntryLogGap(row) ? row.toSeq : row.seq);
+const getLastSeq = (row: EventFeedRow): number => (isSequencedLogGap(row) ? row.toSeq : row.seq);
 const unseenCount = computed(() => {
   if (pausedRows.value === null) return 0;
   const seen = pausedRows.value.at(-1);
@@ -54,8 +54,8 @@ const options = computed(() => KINDS.map((value) => ({ value, label: t(`panels.f
  * Returns whether a row passes the filters. A row that stands for dropped or missed events always passes, because those
  * events are unknown and might have matched.
  */
-function matchesFilters(row: FeedRow): boolean {
-  if (isEntryLogGap(row) || row.kind === 'gap') return true;
+function matchesFilters(row: EventFeedRow): boolean {
+  if (isSequencedLogGap(row) || row.kind === 'gap') return true;
   if (kind.value === 'yours' ? row.watchId === null : kind.value !== 'all' && row.kind !== kind.value) return false;
   return pathFilter.value === '' || (row.path?.includes(pathFilter.value) ?? false);
 }
@@ -66,21 +66,21 @@ const rows = computed(() => {
     .toReversed();
 });
 
-const isOpen = (row: FeedRow): boolean => !isEntryLogGap(row) && expanded.value.has(row.seq);
+const isOpen = (row: EventFeedRow): boolean => !isSequencedLogGap(row) && expanded.value.has(row.seq);
 
-function heightOf(row: FeedRow): number {
+function heightOf(row: EventFeedRow): number {
   return isOpen(row) ? ROW_HEIGHT_PX + VALUES_HEIGHT_PX : ROW_HEIGHT_PX;
 }
 
-function toggle(row: FeedRow): void {
-  if (isEntryLogGap(row) || !feedEntryHasValues(row)) return;
+function toggle(row: EventFeedRow): void {
+  if (isSequencedLogGap(row) || !feedEntryHasValues(row)) return;
   const next = new Set(expanded.value);
   if (!next.delete(row.seq)) next.add(row.seq);
   expanded.value = next;
 }
 
-function open(row: FeedRow): void {
-  if (!isEntryLogGap(row) && row.path !== null) workbench.openNode(connectionId, row.path);
+function open(row: EventFeedRow): void {
+  if (!isSequencedLogGap(row) && row.path !== null) workbench.openNode(connectionId, row.path);
 }
 
 function togglePause(): void {
@@ -132,7 +132,7 @@ feed.track(connectionId).catch((thrown: unknown) => toasts.showError(t('panels.h
       @open="open"
       @toggle="toggle"
     >
-      <DroppedEntriesRow v-if="isEntryLogGap(item)" :from-seq="item.fromSeq" :to-seq="item.toSeq" />
+      <DroppedEntriesRow v-if="isSequencedLogGap(item)" :from-seq="item.fromSeq" :to-seq="item.toSeq" />
       <template v-else>
         <FeedEntryRow :entry="item">
           <IconButton

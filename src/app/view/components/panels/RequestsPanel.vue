@@ -5,7 +5,7 @@ import { computed, ref } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { isEntryLogGap } from '../../stores/feed.ts';
+import { isSequencedLogGap } from '../../stores/feed.ts';
 import { computeRequestTotals, useRequestsStore, type RequestLogRow } from '../../stores/requests.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
@@ -39,16 +39,16 @@ const rows = computed(() => {
 const totals = computed(() => computeRequestTotals(rows.value));
 
 function matchesFilters(row: RequestLogRow, query: string): boolean {
-  if (isEntryLogGap(row)) return query === '' && !failedOnly.value;
+  if (isSequencedLogGap(row)) return query === '' && !failedOnly.value;
   if (failedOnly.value && row.result === 'Ok') return false;
   return query === '' || `${row.operation}\n${row.path ?? ''}\n${row.result}`.toLowerCase().includes(query);
 }
 
-const idOf = (row: RequestLogRow): number => (isEntryLogGap(row) ? row.toSeq : row.seq);
-const heightOf = (row: RequestLogRow): number => (isEntryLogGap(row) ? ROW_HEIGHT_PX + 2 : ROW_HEIGHT_PX);
+const idOf = (row: RequestLogRow): number => (isSequencedLogGap(row) ? row.toSeq : row.seq);
+const heightOf = (row: RequestLogRow): number => (isSequencedLogGap(row) ? ROW_HEIGHT_PX + 2 : ROW_HEIGHT_PX);
 
 function open(row: RequestLogRow): void {
-  if (!isEntryLogGap(row) && row.path !== null) workbench.openNode(connectionId, row.path);
+  if (!isSequencedLogGap(row) && row.path !== null) workbench.openNode(connectionId, row.path);
 }
 
 requests
@@ -83,7 +83,7 @@ requests
       :label="t('panels.requestsPanel.label', { name: state?.name ?? '' })"
       @open="open"
     >
-      <DroppedEntriesRow v-if="isEntryLogGap(item)" :from-seq="item.fromSeq" :to-seq="item.toSeq" />
+      <DroppedEntriesRow v-if="isSequencedLogGap(item)" :from-seq="item.fromSeq" :to-seq="item.toSeq" />
       <RequestLine v-else :entry="item" />
     </NewestFirstList>
     <EmptyState v-else-if="allRows.length > 0" compact class="list" :title="t('common.noMatch')" />

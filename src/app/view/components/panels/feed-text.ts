@@ -22,7 +22,7 @@ export function getFeedEntryStyle({ kind, type }: EventFeedEntry): FeedEntryStyl
 }
 
 /** Returns a short label for the entry's type. An unknown type is shown untranslated. */
-export function formatFeedEntryType({ kind, type }: EventFeedEntry, text: Translator): string {
+export function formatEventFeedEntryType({ kind, type }: EventFeedEntry, text: Translator): string {
   if (kind === 'gap') return text.t('panels.feedPanel.gap');
   return text.any(`panels.feedPanel.${kind === 'write' ? 'wrote' : 'types'}.${type}`) ?? type;
 }

@@ -1,11 +1,11 @@
 /** Lets the cluster panel control the servers whose processes this app manages. */
 
-import type { LocalServerInfo } from '../../../core/cluster/poll-result.ts';
+import type { ManagedServerStatus } from '../../../core/cluster/poll-result.ts';
 import { defineExtensionPoint } from '../../base/extension-point.ts';
 import type { MenuItem } from '../base/menu-item.ts';
 
 export interface ServerControls {
-  readonly state: LocalServerInfo['state'];
+  readonly state: ManagedServerStatus['state'];
   /** The reason why the server does not respond, or null while it is running. */
   readonly downReason: string | null;
   readonly menuLabel: string;

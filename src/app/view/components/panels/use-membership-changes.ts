@@ -4,7 +4,7 @@
 
 import { computed, onScopeDispose, watch, type ComputedRef } from 'vue';
 import type { EnsembleMembershipDiff } from '../../../contract/connections.ts';
-import { claimOneTimeNotice } from '../../base/one-time-notices.ts';
+import { markNoticeShownIfFirstTime } from '../../base/one-time-notices.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useClusterStore } from '../../stores/cluster.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
@@ -92,7 +92,8 @@ export function useUnresolvedHostsToast(connectionId: () => string): void {
     (text) => {
       dismiss();
       const profileId = connections.byId.get(connectionId())?.profileId ?? '';
-      if (text === '' || !claimOneTimeNotice(`names.${profileId}`, (changes.value?.unknownNames ?? []).join())) return;
+      if (text === '' || !markNoticeShownIfFirstTime(`names.${profileId}`, (changes.value?.unknownNames ?? []).join()))
+        return;
       const action = { label: t('panels.clusterPanel.news.enter'), run: () => void editAddressMappings() };
       toastId = toasts.showSticky(t('panels.clusterPanel.news.unknownNote', { unknown: text }), action, connectionId());
     },

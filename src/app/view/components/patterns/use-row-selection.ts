@@ -132,7 +132,7 @@ export function useRowSelection(
  *
  * @returns True if the key belongs to one of the actions.
  */
-export function runSelectionShortcut(event: KeyboardEvent, actions: readonly MenuAction[]): boolean {
+export function runBulkActionForShortcut(event: KeyboardEvent, actions: readonly MenuAction[]): boolean {
   const command = findCommandForKeyPress(event, isMac, ['tree', 'global']);
   const action = actions.find(({ id }) => id === command);
   if (action?.disabled !== true) action?.run();

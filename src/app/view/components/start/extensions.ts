@@ -1,13 +1,13 @@
 /** Lets a feature add its own list, such as the local ensembles, to the start page. */
 
 import type { Component, ComputedRef } from 'vue';
-import type { BoundComponent } from '../../base/bound-component.ts';
+import type { ComponentWithProps } from '../../base/bound-component.ts';
 import { defineExtensionPoint } from '../../base/extension-point.ts';
 import type { MessageKey } from '../../i18n/i18n.ts';
 
 export interface StartPageSection {
   /** The component that is shown next to the saved connections. */
-  readonly content: BoundComponent;
+  readonly content: ComponentWithProps;
   /**
    * Whether the section has no items. If all sections are empty and no connection is saved, the page shows only the
    * welcome buttons.
@@ -18,7 +18,7 @@ export interface StartPageSection {
   /** A message that replaces the default "no saved connections" text. */
   readonly noConnectionsText: MessageKey | undefined;
   /** A progress indicator that replaces the empty connection list, for example while a local ensemble is starting. */
-  readonly progress: BoundComponent | undefined;
+  readonly progress: ComponentWithProps | undefined;
 }
 
 export interface StartPageWelcomeAction {

@@ -5,10 +5,10 @@
  */
 import { computed } from 'vue';
 import type { EnsembleHealthSummary } from '../../stores/status-store.ts';
-import { useHealthText } from './use-health-text.ts';
+import { useHealthTextFormatter } from './use-health-text.ts';
 
 const { view } = defineProps<{ view: EnsembleHealthSummary | null }>();
-const { formatBrief, formatFull } = useHealthText();
+const { formatBrief, formatFull } = useHealthTextFormatter();
 const text = computed(() => (view === null ? '' : formatBrief(view)));
 </script>
 

@@ -9,12 +9,12 @@ import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useEnsembleStatusStore } from '../../stores/status-store.ts';
 import { listLocalEnsembles } from '../../stores/local-servers.ts';
-import { useHealthText } from './use-health-text.ts';
+import { useHealthTextFormatter } from './use-health-text.ts';
 
 const ANNOUNCE_DEBOUNCE_MS = 1_500;
 
 const { t, language } = useText();
-const { formatLine } = useHealthText();
+const { formatLine } = useHealthTextFormatter();
 const connections = useConnectionsStore();
 const ensembleStatus = useEnsembleStatusStore();
 

@@ -4,14 +4,14 @@ import { computed } from 'vue';
 import type { EnsembleHealthSummary } from '../../stores/status-store.ts';
 import ConfidenceBadge from '../patterns/ConfidenceBadge.vue';
 import HealthStatusIcon from './HealthStatusIcon.vue';
-import { useHealthText } from './use-health-text.ts';
+import { useHealthTextFormatter } from './use-health-text.ts';
 
 const { view, judged = false } = defineProps<{
   view: EnsembleHealthSummary;
   /** Whether to say "Healthy" explicitly when there is no problem. */
   judged?: boolean | undefined;
 }>();
-const { formatLine, formatAssessment, formatFull } = useHealthText();
+const { formatLine, formatAssessment, formatFull } = useHealthTextFormatter();
 const text = computed(() => (judged ? formatAssessment : formatLine)(view));
 </script>
 

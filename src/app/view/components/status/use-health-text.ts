@@ -66,7 +66,7 @@ const ALL_UP_VERDICTS: ReadonlySet<EnsembleHealthVerdict> = new Set(['all', 'bri
 const RETRY_HINTS: ReadonlySet<string> = new Set(['hint.retry', 'hint.lookThenRetry']);
 
 /** Returns formatters that react to a change of language, like those of `useText`. */
-export function useHealthText(): HealthTextFormatter {
+export function useHealthTextFormatter(): HealthTextFormatter {
   const { t, count } = useText();
   const { number, time } = useFormat();
 

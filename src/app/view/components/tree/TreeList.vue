@@ -8,7 +8,7 @@ import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import type { RowSelection } from '../../base/row-selection.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
-import { rowKeyToPath, type TreeSession } from '../../stores/tree.ts';
+import { getZnodePathFromRowKey, type ZnodeTreeController } from '../../stores/tree.ts';
 import VirtualList from '../base/VirtualList.vue';
 import type { TreeDecorations } from './decorations.ts';
 import { buildTreeRowViewModel, type TreeRowViewModel } from './tree-row-view.ts';
@@ -21,7 +21,7 @@ const ROW_PX = 22;
 const COMFORTABLE_ROW_PX = 26;
 
 const { tree, selected, watched, decorations } = defineProps<{
-  tree: TreeSession;
+  tree: ZnodeTreeController;
   label: string;
   /** The path of the open znode. */
   selected: string | null;
@@ -129,7 +129,7 @@ const clicks = useTreeRowClicks(tree, {
 function onContextMenu(event: MouseEvent): void {
   const row = (event.target as Element).closest('[data-key]')?.getAttribute('data-key') ?? tree.cursor.value;
   if (row !== null) tree.moveCursor(row);
-  emit('menu', row === null ? null : rowKeyToPath(row));
+  emit('menu', row === null ? null : getZnodePathFromRowKey(row));
 }
 
 /** Refreshes outdated child counts when the user returns to the window. */

@@ -9,7 +9,7 @@ import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { getSourceCapabilities, getConnectionHealth } from '../../stores/connections.ts';
 import { useNodeStore } from '../../stores/node.ts';
-import { rowKeyToPath, useTreeStore } from '../../stores/tree.ts';
+import { getZnodePathFromRowKey, useTreeStore } from '../../stores/tree.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import ContextMenu from '../base/ContextMenu.vue';
@@ -111,7 +111,7 @@ watch(
 const menuPath = ref<string | null>(null);
 const getCursorPath = (): string | null => {
   const key = tree.cursor.value;
-  return key === null ? null : rowKeyToPath(key);
+  return key === null ? null : getZnodePathFromRowKey(key);
 };
 
 /**

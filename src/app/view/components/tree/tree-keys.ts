@@ -1,6 +1,6 @@
 /** Keyboard navigation for the tree, following the ARIA tree view pattern. */
 
-import type { TreeSession } from '../../stores/tree.ts';
+import type { ZnodeTreeController } from '../../stores/tree.ts';
 import { STATUS_NOTE_ROW_INDEX, type TreeNodeRef } from '../../base/tree/flat-tree.ts';
 import { findTypeaheadRow, TYPEAHEAD_PAUSE_MS } from '../../base/tree/typeahead.ts';
 
@@ -20,7 +20,7 @@ export interface TreeKeyActions {
  * Implements type-ahead search. The typed prefix is reset after a pause, on a navigation key, or when the cursor is
  * moved by other means. `typeLetter` returns the matching row, or the current row if nothing matches.
  */
-function createTypeahead(tree: TreeSession): {
+function createTypeahead(tree: ZnodeTreeController): {
   readonly typeLetter: (letter: string, current: number) => number;
   readonly reset: () => void;
 } {
@@ -51,7 +51,7 @@ function createTypeahead(tree: TreeSession): {
 /** The maximum number of branches that one press of `*` expands. */
 const MAX_EXPANDED_SIBLINGS = 30;
 
-async function expandSiblings(tree: TreeSession, { listing }: TreeNodeRef): Promise<void> {
+async function expandSiblings(tree: ZnodeTreeController, { listing }: TreeNodeRef): Promise<void> {
   const collapsed = Array.from(listing.counts, (_count, index) => ({ listing, index })).filter(
     (sibling) => !tree.model.isExpanded(sibling) && (listing.counts[sibling.index] ?? 0) > 0,
   );
@@ -88,7 +88,7 @@ function getTargetRow(
 
 /** Creates the key handler for one tree. The handler returns true if it handled the key. */
 export function createTreeKeyHandler(
-  tree: TreeSession,
+  tree: ZnodeTreeController,
   { getPageRowCount, open, runStatusRowAction }: TreeKeyActions,
 ): (event: KeyboardEvent) => boolean {
   const { model } = tree;

@@ -1,9 +1,9 @@
 /** Computes the plain values that the template needs to render one row of the tree. */
 
 import { STATUS_NOTE_ROW_INDEX } from '../../base/tree/flat-tree.ts';
-import { TreeNodeFlag, UNKNOWN_CHILD_COUNT, type ChildListingStatusNote } from '../../base/tree/listing.ts';
+import { TreeNodeFlag, UNKNOWN_CHILD_COUNT, type ChildListingStatusRow } from '../../base/tree/listing.ts';
 import { decodeUrlEncodedName } from '../../../../core/model/znode-path.ts';
-import type { TreeSession } from '../../stores/tree.ts';
+import type { ZnodeTreeController } from '../../stores/tree.ts';
 
 export interface TreeRowViewModel {
   readonly row: number;
@@ -13,7 +13,7 @@ export interface TreeRowViewModel {
   readonly level: number;
   readonly position: number;
   readonly setSize: number;
-  readonly note: ChildListingStatusNote | null;
+  readonly note: ChildListingStatusRow | null;
   readonly name: string;
   /** The decoded name if the name is URL-encoded, otherwise null. */
   readonly decoded: string | null;
@@ -34,7 +34,7 @@ export interface TreeRowViewModel {
   readonly ofRoot: boolean;
 }
 
-export function buildTreeRowViewModel(tree: TreeSession, row: number): TreeRowViewModel {
+export function buildTreeRowViewModel(tree: ZnodeTreeController, row: number): TreeRowViewModel {
   const { model } = tree;
   const position = model.at(row);
   const { listing, index } = position;

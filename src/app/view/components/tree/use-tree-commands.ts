@@ -4,7 +4,12 @@
  */
 
 import type { ConnectionState } from '../../../contract/connections.ts';
-import { canRunCommand, isCommandAvailableOffline, listNodeCommands, type NodeCommandId } from '../../base/commands.ts';
+import {
+  canRunCommand,
+  isCommandAvailableOffline,
+  listZnodeCommandIds,
+  type NodeCommandId,
+} from '../../base/commands.ts';
 import { findCommandForKeyPress } from '../../base/key-bindings.ts';
 import { isMac, useCommandsStore } from '../../stores/commands.ts';
 import { getSourceCapabilities } from '../../stores/connections.ts';
@@ -38,7 +43,7 @@ export function useTreeCommands(source: TreeCommandSource): (event: KeyboardEven
    * The commands that the tree handles. `copyPath` is excluded, because the path bar handles it and copies the path of
    * the open znode.
    */
-  const treeCommands = listNodeCommands().filter((id) => id !== 'copyPath');
+  const treeCommands = listZnodeCommandIds().filter((id) => id !== 'copyPath');
 
   /** Returns the function that runs a command, or null if the command is unavailable. */
   function findAction(id: NodeCommandId): (() => void) | null {

@@ -5,7 +5,7 @@
 
 import { nextTick } from 'vue';
 import { STATUS_NOTE_ROW_INDEX } from '../../base/tree/flat-tree.ts';
-import type { TreeSession } from '../../stores/tree.ts';
+import type { ZnodeTreeController } from '../../stores/tree.ts';
 import { buildTreeRowViewModel, type TreeRowViewModel } from './tree-row-view.ts';
 
 /** The number of child rows to scroll into view when a branch at the bottom edge is expanded. */
@@ -28,7 +28,7 @@ export interface TreeRowClickHandlers {
 }
 
 export function useTreeRowClicks(
-  tree: TreeSession,
+  tree: ZnodeTreeController,
   { open, select, getLastVisibleRow, reveal }: TreeRowClickActions,
 ): TreeRowClickHandlers {
   const { model } = tree;

@@ -2,10 +2,10 @@
 
 import type { Ref } from 'vue';
 import { EMPTY_ROW_SELECTION, toggleRowSelection, type RowSelection } from '../../base/row-selection.ts';
-import type { TreeSession } from '../../stores/tree/tree-session.ts';
+import type { ZnodeTreeController } from '../../stores/tree/tree-session.ts';
 import { buildTreeRowViewModel } from './tree-row-view.ts';
 
-export function useTreeSelection(tree: TreeSession, selection: Ref<RowSelection>) {
+export function useTreeSelection(tree: ZnodeTreeController, selection: Ref<RowSelection>) {
   const cursorRow = (): number => (tree.cursor.value === null ? -1 : tree.rowOf(tree.cursor.value));
   const getPathsInRange = (first: number, last: number): string[] =>
     Array.from({ length: last - first + 1 }, (_, at) => buildTreeRowViewModel(tree, first + at))

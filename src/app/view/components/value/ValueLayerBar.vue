@@ -20,11 +20,11 @@ import type { ValueKind } from '../../editor/value/value-kind.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { toSimilarPathPattern } from '../../stores/value-view-preferences.ts';
+import { toWildcardPathPattern } from '../../stores/value-view-preferences.ts';
 import Button from '../base/Button.vue';
 import DropdownMenu from '../base/DropdownMenu.vue';
 import type { MenuAction, MenuItem } from '../base/menu-item.ts';
-import { useValueErrorText } from './use-value-error-text.ts';
+import { useValueErrorFormatter } from './use-value-error-text.ts';
 import type { ValueLayersModel } from './use-value-layers.ts';
 import type { ValueViewSettings } from './use-value-view-settings.ts';
 
@@ -41,7 +41,7 @@ const { layers, choosing, reader, readOnly } = defineProps<{
 const { t } = useText();
 const { bytes } = useFormat();
 const toasts = useToastsStore();
-const formatFault = useValueErrorText();
+const formatFault = useValueErrorFormatter();
 
 const ENCODINGS = VALUE_LAYER_NAMES.filter(isTextEncodingLayer);
 const BINARY_LAYERS = VALUE_LAYER_NAMES.filter((name) => !isTextEncodingLayer(name));
@@ -146,7 +146,7 @@ const storeMenu = computed<MenuItem[]>(() => [
     }}</span>
     <span v-if="!isManual && names.some(isTextEncodingLayer)">{{ t('value.guessed') }}</span>
     <template v-if="isManual">
-      <span class="truncate">{{ t('value.chosenFor', { kind: escapeForDisplay(toSimilarPathPattern(path)) }) }}</span>
+      <span class="truncate">{{ t('value.chosenFor', { kind: escapeForDisplay(toWildcardPathPattern(path)) }) }}</span>
       <button type="button" class="link" @click="readAs(undefined)">{{ t('value.recognise') }}</button>
     </template>
     <span class="menus">

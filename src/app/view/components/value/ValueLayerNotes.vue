@@ -11,7 +11,7 @@ import { isTextEncodingLayer, getLayerNames } from '../../editor/value/layered-v
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
 import NoticeBar from '../node/NoticeBar.vue';
-import { useValueErrorText } from './use-value-error-text.ts';
+import { useValueErrorFormatter } from './use-value-error-text.ts';
 import type { ValueLayersModel } from './use-value-layers.ts';
 
 /** The size limit for checking that content re-encodes to the same bytes. Larger content is not checked. */
@@ -23,7 +23,7 @@ const { layers, editable } = defineProps<{
   editable: boolean;
 }>();
 const { t } = useText();
-const formatFault = useValueErrorText();
+const formatFault = useValueErrorFormatter();
 
 /**
  * The value's encoding layers. This separate computed value does not change while the user edits the content, so

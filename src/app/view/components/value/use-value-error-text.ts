@@ -6,7 +6,7 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 
 /** Returns a function that formats an encoding or decoding error as a sentence in the user's language. */
-export function useValueErrorText(): (error: ValueError) => string {
+export function useValueErrorFormatter(): (error: ValueError) => string {
   const { t } = useText();
   const { bytes } = useFormat();
   return ({ fault, form, detail }) =>

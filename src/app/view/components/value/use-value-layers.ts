@@ -9,13 +9,13 @@ import { encodeValueLayers, decodeValueLayers, type DecodedValue } from '../../.
 import { ValueError, catchValueError } from '../../../../core/values/value-error.ts';
 import { onFlushPendingEdits, flushPendingEdits } from '../../base/pending-edits.ts';
 import {
-  encodeLayeredEdit,
+  reencodeEditedValue,
   isTextEncodingLayer,
   getLayerNames,
   decodeWithPreferredLayers,
   type LayeredValueEdit,
 } from '../../editor/value/layered-value.ts';
-import { getCurrentNodeData, useNodeStore, type NodeData, type NodeEditorState } from '../../stores/node.ts';
+import { getCurrentNodeData, useNodeStore, type ZnodeValueBytes, type NodeEditorState } from '../../stores/node.ts';
 import type { ValueViewSettings } from './use-value-view-settings.ts';
 
 const NO_BYTES = new Uint8Array(0);
@@ -27,17 +27,17 @@ const ENCODE_DELAY_MS = 600;
 
 export interface ValueLayersModel {
   readonly opened: ComputedRef<DecodedValue>;
-  readonly content: ComputedRef<NodeData>;
+  readonly content: ComputedRef<ZnodeValueBytes>;
   /**
    * Records an edit of the decoded content. If `content` is null, the znode data becomes null and has no encoding
    * layers, such as gzip.
    */
-  readonly editContent: (content: NodeData) => void;
+  readonly editContent: (content: ZnodeValueBytes) => void;
   /**
    * Records an edit that replaces the raw znode data. The encoding layers of the new data, such as gzip, are detected
    * again.
    */
-  readonly replaceStored: (data: NodeData) => void;
+  readonly replaceStored: (data: ZnodeValueBytes) => void;
   /**
    * Decodes the stored bytes again with the given layers, such as gzip or base64. If `names` is undefined, the layers
    * are detected automatically.
@@ -83,7 +83,7 @@ function usePendingContent(commit: (content: Uint8Array) => void) {
  * Otherwise the layers that the user selected, or the detected layers, are used.
  */
 function useDecodedLayers(
-  data: ComputedRef<NodeData>,
+  data: ComputedRef<ZnodeValueBytes>,
   draftEdit: ComputedRef<LayeredValueEdit | undefined>,
   choice: ValueViewSettings['choice'],
 ) {
@@ -92,7 +92,7 @@ function useDecodedLayers(
    * The znode data for which the user has manually selected the encoding layers, such as gzip. While the data stays the
    * same, the selected layers are used even if the decoded text looks wrong.
    */
-  const manualLayersData = shallowRef<NodeData>(null);
+  const manualLayersData = shallowRef<ZnodeValueBytes>(null);
 
   const decoded = computed(() => {
     const stored = data.value ?? NO_BYTES;
@@ -121,26 +121,26 @@ function useDecodedLayers(
  */
 export function useValueLayers(doc: () => NodeEditorState, { choice, update }: ValueViewSettings): ValueLayersModel {
   const nodes = useNodeStore();
-  const edit = (next: NodeData, layeredEdit?: LayeredValueEdit): void =>
+  const edit = (next: ZnodeValueBytes, layeredEdit?: LayeredValueEdit): void =>
     nodes.edit(doc().connectionId, doc().path, next, layeredEdit);
   const data = computed(() => getCurrentNodeData(doc()));
   const draftEdit = computed(() => doc().draft?.within);
   const { opened, manualLayersData } = useDecodedLayers(data, draftEdit, choice);
 
   function encodeContent(content: Uint8Array): void {
-    const encoded = encodeLayeredEdit(opened.value, content);
+    const encoded = reencodeEditedValue(opened.value, content);
     edit(encoded.data, encoded.edit);
   }
   const { pending, schedule } = usePendingContent(encodeContent);
 
-  function replaceStored(next: NodeData): void {
+  function replaceStored(next: ZnodeValueBytes): void {
     flushPendingEdits();
     edit(next);
   }
 
   return {
     opened,
-    content: computed(() => (pending.value ?? (data.value === null ? null : opened.value.bytes)) as NodeData),
+    content: computed(() => (pending.value ?? (data.value === null ? null : opened.value.bytes)) as ZnodeValueBytes),
     replaceStored,
     editContent(content) {
       if (content === null) replaceStored(null);
@@ -170,7 +170,7 @@ export function useValueLayers(doc: () => NodeEditorState, { choice, update }: V
       if (roundTrip.stopped !== null) return roundTrip.stopped;
       manualLayersData.value = null;
       update({ layers: getLayerNames(decodeValueLayers(stored)).join() === layers.join() ? undefined : layers });
-      edit(stored as NodeData, { ...roundTrip, unwritable: null });
+      edit(stored as ZnodeValueBytes, { ...roundTrip, unwritable: null });
       return null;
     },
   };

@@ -10,14 +10,14 @@ import { flushPendingEdits } from '../../base/pending-edits.ts';
 import { hasJsonTable } from '../../editor/value/json-tables.ts';
 import { hasUnsavedData, type NodeEditorState } from '../../stores/node.ts';
 import type { ValueLayout } from '../../stores/value-view-preferences.ts';
-import { secretNodeDetectors } from '../node/extensions.ts';
+import { sensitiveZnodeDetectors } from '../node/extensions.ts';
 import { getTextFormatter } from '../node/use-text-layout.ts';
 import type { ValueEditorModel } from '../node/use-value-view.ts';
 import type { ValueLayersModel } from './use-value-layers.ts';
 import { useSecretMasking, type SecretMasking } from './use-secret-masking.ts';
 import type { ValueViewSettings } from './use-value-view-settings.ts';
 
-export interface ValuePresentation {
+export interface ValueDisplayState {
   readonly binaryAsJson: Readonly<Ref<BinaryValueAsJson | null>>;
   readonly secrets: SecretMasking;
   /** The layouts that are available for this value. */
@@ -31,12 +31,12 @@ export interface ValuePresentation {
  * Decides how to display a znode's data. The decision is based on the last detected format, and not on the text that is
  * currently in the editor. So the editor is never replaced by another display while the user is typing.
  */
-export function useValuePresentation(
+export function useValueDisplayState(
   doc: () => NodeEditorState,
   view: ValueEditorModel,
   layers: ValueLayersModel,
   { choice, update }: ValueViewSettings,
-): ValuePresentation {
+): ValueDisplayState {
   const binaryAsJson = useBinaryAsJson(view, layers, choice);
 
   const detectedText = computed(
@@ -45,7 +45,7 @@ export function useValuePresentation(
       (view.detected.value.kind === 'binary' ? null : (view.detected.value.form?.text ?? '')),
   );
   const isWhollySecret = (): boolean =>
-    isSecretName(doc().path) || secretNodeDetectors.items.some((detect) => detect(doc().connectionId, doc().path));
+    isSecretName(doc().path) || sensitiveZnodeDetectors.items.some((detect) => detect(doc().connectionId, doc().path));
   const secrets = useSecretMasking(
     () => doc().path,
     () => [detectedText.value],

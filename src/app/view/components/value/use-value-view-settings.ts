@@ -8,12 +8,12 @@ import { useConnectionsStore } from '../../stores/connections.ts';
 import {
   saveValueViewPreference,
   loadValueViewPreference,
-  type ValueViewPreference,
+  type ValueDisplayPreference,
 } from '../../stores/value-view-preferences.ts';
 
 export interface ValueViewSettings {
-  readonly choice: Readonly<Ref<ValueViewPreference>>;
-  readonly update: (changes: ValueViewPreference) => void;
+  readonly choice: Readonly<Ref<ValueDisplayPreference>>;
+  readonly update: (changes: ValueDisplayPreference) => void;
 }
 
 /**

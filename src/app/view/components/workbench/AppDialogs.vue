@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Renders the app-wide dialog that the dialogs store requests. */
 import { computed, defineAsyncComponent, ref } from 'vue';
-import { isViewTabPath } from '../../base/tab-set.ts';
+import { isNonZnodeTabPath } from '../../base/tab-set.ts';
 import { getView } from '../../base/views.ts';
 import { parseViewTabId } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -47,7 +47,7 @@ const confirmation = computed(() => {
     return {
       title: t('workbench.closeTabTitle'),
       text: t('workbench.closeTabText', {
-        path: isViewTabPath(path) ? t(getView(parseViewTabId(path).name).title) : path,
+        path: isNonZnodeTabPath(path) ? t(getView(parseViewTabId(path).name).title) : path,
       }),
       confirm: t('workbench.discard'),
       failureTitle: '',

@@ -5,12 +5,12 @@
  */
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import { useWindowCloseStore, type WindowCloseLosses } from '../../stores/window-close.ts';
+import { useWindowCloseStore, type WorkLostOnWindowClose } from '../../stores/window-close.ts';
 import ConfirmDialog from '../base/ConfirmDialog.vue';
 import { getJobKind, formatJobPaths } from '../jobs/job-display.ts';
 import AffectedItemsList from './AffectedItemsList.vue';
 
-const { losses } = defineProps<{ losses: WindowCloseLosses }>();
+const { losses } = defineProps<{ losses: WorkLostOnWindowClose }>();
 const { t, count } = useText();
 const windowClose = useWindowCloseStore();
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows the tab strip and the znode or view of the active tab. Inactive tabs keep their state. */
 import { computed, defineAsyncComponent } from 'vue';
-import { isViewTabPath } from '../../base/tab-set.ts';
+import { isNonZnodeTabPath } from '../../base/tab-set.ts';
 import { parseViewTabId } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
@@ -9,7 +9,7 @@ import { useConnectionsStore } from '../../stores/connections.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import EmptyState from '../base/EmptyState.vue';
-import { nodeWatchTabSlot } from '../node/extensions.ts';
+import { znodeWatchTabSlot } from '../node/extensions.ts';
 import EditorTabs from './EditorTabs.vue';
 import { getView, HOME_VIEW, listConnectionViews } from '../../base/views.ts';
 
@@ -21,7 +21,7 @@ const { t } = useText();
 const connections = useConnectionsStore();
 const workbench = useWorkbenchStore();
 const commands = useCommandsStore();
-const NodeView = defineAsyncComponent(() => nodeWatchTabSlot.loadWith(import('../node/NodeView.vue')));
+const NodeView = defineAsyncComponent(() => znodeWatchTabSlot.loadWith(import('../node/NodeView.vue')));
 const home = computed(() =>
   listConnectionViews(connections.byId.get(connectionId)).some(({ name }) => name === HOME_VIEW) ? HOME_VIEW : null,
 );
@@ -29,7 +29,7 @@ const active = computed(() => workbench.activeTab(connectionId) ?? home.value);
 const activeContent = computed(() => {
   const path = active.value;
   if (path === null) return null;
-  if (!isViewTabPath(path)) return { component: NodeView, props: { connectionId, path } };
+  if (!isNonZnodeTabPath(path)) return { component: NodeView, props: { connectionId, path } };
   const { name, subject } = parseViewTabId(path);
   const { component, each } = getView(name);
   return each === undefined || subject === ''

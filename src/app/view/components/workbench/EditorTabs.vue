@@ -5,8 +5,8 @@
 import { X } from '@lucide/vue';
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { getShortestUniqueSuffix } from '../../base/short-names.ts';
-import { isViewTabPath, type WorkbenchTab } from '../../base/tab-set.ts';
+import { getShortestUniquePathSuffix } from '../../base/short-names.ts';
+import { isNonZnodeTabPath, type WorkbenchTab } from '../../base/tab-set.ts';
 import { parseViewTabId, type ViewTabId } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
@@ -32,19 +32,19 @@ const active = computed(() => workbench.activeTab(connectionId));
 
 /** Returns the full title of a tab: the znode's path or the view's name. */
 function getFullTitle(path: string): string {
-  if (!isViewTabPath(path)) return escapeForDisplay(path);
+  if (!isNonZnodeTabPath(path)) return escapeForDisplay(path);
   const { name, subject } = parseViewTabId(path);
   return subject === ''
     ? t(getView(name).title)
     : escapeForDisplay(getView(name).each?.title(connectionId, subject) ?? subject);
 }
 
-const paths = computed(() => tabs.value.map(({ path }) => path).filter((path) => !isViewTabPath(path)));
+const paths = computed(() => tabs.value.map(({ path }) => path).filter((path) => !isNonZnodeTabPath(path)));
 const getShortTitle = ({ path }: WorkbenchTab): string =>
-  isViewTabPath(path) ? getFullTitle(path) : getShortestUniqueSuffix(path, paths.value);
+  isNonZnodeTabPath(path) ? getFullTitle(path) : getShortestUniquePathSuffix(path, paths.value);
 
 function show(path: string): void {
-  if (isViewTabPath(path)) workbench.openView(connectionId, path as ViewTabId, false);
+  if (isNonZnodeTabPath(path)) workbench.openView(connectionId, path as ViewTabId, false);
   else workbench.openNode(connectionId, path);
 }
 
@@ -72,7 +72,7 @@ const menu = computed<MenuItem[]>(() => {
     {
       id: 'reveal',
       label: t('workbench.tabMenu.reveal'),
-      disabled: isViewTabPath(path),
+      disabled: isNonZnodeTabPath(path),
       run: () => void tree.of(connectionId).reveal(path),
     },
   ];
@@ -139,18 +139,18 @@ useCommandHandler(
       >
         <component
           :is="getView(parseViewTabId(tab.path).name).icon"
-          v-if="isViewTabPath(tab.path)"
+          v-if="isNonZnodeTabPath(tab.path)"
           :size="14"
           aria-hidden="true"
         />
-        <span v-if="isViewTabPath(tab.path)" class="name truncate">{{ getShortTitle(tab) }}</span>
+        <span v-if="isNonZnodeTabPath(tab.path)" class="name truncate">{{ getShortTitle(tab) }}</span>
         <NodeName v-else class="name" :name="getShortTitle(tab)" />
         <span v-if="tab.dirty" class="sr-only">{{ t('workbench.unsaved') }}</span>
         <!-- This button is for the mouse only. Keyboard users have the Close tab command. -->
         <span
           class="close"
           aria-hidden="true"
-          :title="t('workbench.closeTab', { path: isViewTabPath(tab.path) ? getFullTitle(tab.path) : tab.path })"
+          :title="t('workbench.closeTab', { path: isNonZnodeTabPath(tab.path) ? getFullTitle(tab.path) : tab.path })"
           @click.stop="close(tab.path)"
           ><X :size="13"
         /></span>

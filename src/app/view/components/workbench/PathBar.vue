@@ -2,7 +2,7 @@
 /** The navigation bar, with the path of the open znode and buttons for back, forward, parent, favourite and copy. */
 import { ArrowLeft, ArrowRight, ArrowUp, Copy, Star } from '@lucide/vue';
 import { computed } from 'vue';
-import { parentPath } from '../../../../core/model/znode-path.ts';
+import { getParentPath } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { useTreeStore } from '../../stores/tree.ts';
@@ -22,7 +22,7 @@ const commands = useCommandsStore();
 const path = computed(() => workbench.activePath(connectionId));
 const canGoBack = computed(() => workbench.canGo(connectionId, -1));
 const canGoForward = computed(() => workbench.canGo(connectionId, 1));
-const parent = computed(() => (path.value === null ? null : parentPath(path.value)));
+const parent = computed(() => (path.value === null ? null : getParentPath(path.value)));
 const recent = computed(() => workbench.getWorkspace(connectionId)?.recent.slice(0, 12) ?? []);
 
 const isFavourite = computed(

@@ -14,9 +14,9 @@ import { useToastsStore } from '../../stores/toasts.ts';
 import Banner from '../base/Banner.vue';
 import Button from '../base/Button.vue';
 import { useCommandHandler } from '../base/use-command.ts';
-import { useHealthText } from '../status/use-health-text.ts';
+import { useHealthTextFormatter } from '../status/use-health-text.ts';
 import { managedServerProviders } from './extensions.ts';
-import { areServersBehindSession } from './servers-behind-session.ts';
+import { areServerZxidsOlderThanSession } from './servers-behind-session.ts';
 import { useEndSession } from './use-end-session.ts';
 
 /**
@@ -35,7 +35,7 @@ const profiles = useProfilesStore();
 const toasts = useToastsStore();
 const healthStore = useEnsembleStatusStore();
 const cluster = useClusterStore();
-const { formatLine: formatHealthLine } = useHealthText();
+const { formatLine: formatHealthLine } = useHealthTextFormatter();
 const endSession = useEndSession();
 /**
  * The local ensemble that this connection uses, if there is one. The app runs those servers itself, so it can tell the
@@ -45,7 +45,7 @@ const managed = computed(() =>
   managedServerProviders.items.flatMap((findServers) => findServers(connection) ?? []).at(0),
 );
 const areServersBehind = computed(() =>
-  areServersBehindSession(connection, cluster.of(connection.connectionId).status?.servers ?? []),
+  areServerZxidsOlderThanSession(connection, cluster.of(connection.connectionId).status?.servers ?? []),
 );
 const busy = ref<boolean>(false);
 

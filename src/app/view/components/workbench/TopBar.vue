@@ -6,7 +6,7 @@
 import { FileText, History, House, Lock, Plus, Settings, Unplug, X } from '@lucide/vue';
 import { computed } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
-import { getShortestUniqueSuffix } from '../../base/short-names.ts';
+import { getShortestUniquePathSuffix } from '../../base/short-names.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useAppStore } from '../../stores/app.ts';
@@ -51,7 +51,7 @@ const getLocation = ({ source, servers }: ConnectionState): string =>
 /** Returns the connection's server or file if another tab has the same name, and otherwise an empty string. */
 function getDisambiguator(connection: ConnectionState): string {
   const sameNamed = connections.list.filter(({ name }) => name === connection.name);
-  const suffix = getShortestUniqueSuffix(getLocation(connection), sameNamed.map(getLocation));
+  const suffix = getShortestUniquePathSuffix(getLocation(connection), sameNamed.map(getLocation));
   return sameNamed.length > 1 && suffix !== connection.name ? suffix : '';
 }
 

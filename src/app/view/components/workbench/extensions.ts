@@ -2,7 +2,7 @@
 
 import type { Component, ComputedRef } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
-import type { BoundComponent } from '../../base/bound-component.ts';
+import type { ComponentWithProps } from '../../base/bound-component.ts';
 import { defineExtensionPoint } from '../../base/extension-point.ts';
 import { defineSlot } from '../../base/slot.ts';
 import type { ViewName, ViewTabId } from '../../i18n/command-name.ts';
@@ -34,10 +34,13 @@ export const viewListRowProviders =
 
 /** Provides the content of a connection's home view. The first provider that returns a component is used. */
 export const connectionHomePageProviders =
-  defineExtensionPoint<(connection: ConnectionState) => BoundComponent | undefined>();
+  defineExtensionPoint<(connection: ConnectionState) => ComponentWithProps | undefined>();
 
 /** Holds the bars that appear below the path bar when a file or a data directory is open. */
-export const fileSourceBarSlot = defineSlot<{ connectionId: string; source: NonNullable<ConnectionState['source']> }>();
+export const offlineSourceBarSlot = defineSlot<{
+  connectionId: string;
+  source: NonNullable<ConnectionState['source']>;
+}>();
 
 export interface StatusBarWarning {
   readonly icon: Component;
@@ -50,7 +53,7 @@ export interface StatusBarWarning {
 export const statusBarWarningProviders =
   defineExtensionPoint<(connection: ConnectionState) => StatusBarWarning | undefined>();
 
-export interface AppManagedServers {
+export interface AppManagedServerStatus {
   /** The reason why the servers do not respond, or null while they are running. */
   readonly downReason: string | null;
   readonly isStarting: boolean;
@@ -63,7 +66,7 @@ export interface AppManagedServers {
  * offer a button that starts stopped servers.
  */
 export const managedServerProviders =
-  defineExtensionPoint<(connection: ConnectionState) => AppManagedServers | undefined>();
+  defineExtensionPoint<(connection: ConnectionState) => AppManagedServerStatus | undefined>();
 
 /**
  * Provides the search that the path field offers when the user types a name instead of a path. Only the first provider

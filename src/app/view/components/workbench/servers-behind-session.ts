@@ -8,7 +8,7 @@ import type { ConnectionState } from '../../../contract/connections.ts';
  * disconnection. This happens, for example, when the servers restart without their data. Such a server refuses the
  * session by closing the connection without a reply (ZooKeeperServer.processConnectRequest).
  */
-export function areServersBehindSession(
+export function areServerZxidsOlderThanSession(
   { state, sinceMs, lastZxid }: Pick<ConnectionState, 'state' | 'sinceMs' | 'lastZxid'>,
   servers: readonly Pick<ServerStatus, 'zxid' | 'atMs'>[],
 ): boolean {

@@ -8,16 +8,16 @@ import { maskEmbeddedPasswords } from '../../../../core/model/connect-string.ts'
 import { extractConnectString } from '../../base/paste/parse-pasted-settings.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
-import { useOpenRequestsStore, type OpenRequest } from '../../stores/open-requests.ts';
+import { useRequestsToOpenStore, type WindowActivationRequest } from '../../stores/open-requests.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { createEmptyProfileDraft } from '../../stores/profiles.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 
 const DRAG_EVENTS = ['dragover', 'drop'] as const;
 
-export function useOpenRequestHandler(): void {
+export function useOpenFileAndLinkHandler(): void {
   const { t, count } = useText();
-  const openRequests = useOpenRequestsStore();
+  const openRequests = useRequestsToOpenStore();
   const activity = useActivityStore();
   const dialogs = useDialogsStore();
   const toasts = useToastsStore();
@@ -28,7 +28,7 @@ export function useOpenRequestHandler(): void {
     else dialogs.open({ kind: 'connection', draft: { ...createEmptyProfileDraft(), connectString }, savedAuth: [] });
   }
 
-  function show(request: OpenRequest): void {
+  function show(request: WindowActivationRequest): void {
     openRequests.drop(request);
     if (request.kind === 'link') showLink(request.link);
     else if (request.kind === 'file') dialogs.open({ kind: 'openFile', file: request.file });

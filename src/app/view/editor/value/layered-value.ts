@@ -22,7 +22,7 @@ export const isTextEncodingLayer = (name: ValueLayerName): boolean => VALUE_LAYE
 export const getLayerNames = ({ layers }: DecodedValue): ValueLayerName[] => layers.map(({ name }) => name);
 
 /** Encodes new content with the layers of the original value. Returns the bytes to store and a record of the edit. */
-export function encodeLayeredEdit(
+export function reencodeEditedValue(
   { layers }: DecodedValue,
   bytes: Uint8Array,
 ): { data: Uint8Array<ArrayBuffer>; edit: LayeredValueEdit } {

@@ -75,7 +75,7 @@ export function convertLineEndings(text: string, ending: 'lf' | 'crlf'): string 
 }
 
 /** Returns the length of the longest line, in UTF-16 code units, and the number of lines. */
-export function measureLines(text: string): { readonly longest: number; readonly lines: number } {
+export function measureLineCountAndMaxLength(text: string): { readonly longest: number; readonly lines: number } {
   let longest = 0;
   let lines = 1;
   let start = 0;

@@ -5,7 +5,7 @@
 
 import { formatJson } from '../../../../core/values/json-text.ts';
 import { HEX_ROW_BYTES, formatHexDump } from './hex-text.ts';
-import { measureLines, convertLineEndings, type LineEnding, type DecodedText } from './utf8-text.ts';
+import { measureLineCountAndMaxLength, convertLineEndings, type LineEnding, type DecodedText } from './utf8-text.ts';
 import { detectValueKind, type DetectedValueKind, type TextValueKind } from './value-kind.ts';
 import { getAllowedEditorFeatures } from './view-mode.ts';
 import { formatXml } from './xml-layout.ts';
@@ -93,7 +93,11 @@ function prettyPrintBoth(old: DetectedValueKind, next: DetectedValueKind): reado
     old.kind !== next.kind ? null : next.kind === 'json' ? formatJson : next.kind === 'xml' ? formatXml : null;
   const from = old.form?.text ?? '';
   const to = next.form?.text ?? '';
-  if (format === null || Math.max(measureLines(from).longest, measureLines(to).longest) <= MAX_READABLE_LINE_LENGTH)
+  if (
+    format === null ||
+    Math.max(measureLineCountAndMaxLength(from).longest, measureLineCountAndMaxLength(to).longest) <=
+      MAX_READABLE_LINE_LENGTH
+  )
     return null;
   const a = format(from);
   const b = format(to);

@@ -3,7 +3,7 @@
  * which editor features must be disabled to keep a large value responsive.
  */
 
-import { isEditableLineEnding, measureLines } from './utf8-text.ts';
+import { isEditableLineEnding, measureLineCountAndMaxLength } from './utf8-text.ts';
 import type { DetectedValueKind } from './value-kind.ts';
 
 /** The view modes that the user can choose. */
@@ -25,7 +25,7 @@ export interface ViewModeResolution {
 /**
  * The largest value that opens as text by default. A larger value opens as hex, and the user can still switch to text.
  */
-export const MAX_AUTO_TEXT_BYTES = 4 * 1024 * 1024;
+export const MAX_BYTES_TO_OPEN_AS_TEXT = 4 * 1024 * 1024;
 
 /** Resolves the view mode for a value. Data that is not valid UTF-8 is always shown as hex, whatever the user chose. */
 export function resolveViewMode(
@@ -40,7 +40,7 @@ export function resolveViewMode(
     return { mode: requested === 'auto' ? 'text' : requested, note: null, textLocked: false };
   if (form === null) return hex('notUtf8');
   if (requested === 'auto' && kind === 'binary') return hex('controls');
-  if (requested === 'auto' && bytesLength > MAX_AUTO_TEXT_BYTES) return hex('huge');
+  if (requested === 'auto' && bytesLength > MAX_BYTES_TO_OPEN_AS_TEXT) return hex('huge');
   const mode = requested !== 'auto' ? requested : kind === 'binary' ? 'hex' : kind;
   if (isEditableLineEnding(form.lineEnding)) return { mode, note: null, textLocked: false };
   return { mode, note: form.lineEnding === 'cr' ? 'oldMacLineEndings' : 'mixedLineEndings', textLocked: true };
@@ -64,7 +64,7 @@ const MAX_LINES = 100_000;
 /** Decides which editor features to enable, based on the size of a text and the length of its lines. */
 export function getAllowedEditorFeatures(text: string): AllowedEditorFeatures {
   if (text.length <= MAX_LINE_LENGTH) return { language: true, wrap: true };
-  const { longest, lines } = measureLines(text);
+  const { longest, lines } = measureLineCountAndMaxLength(text);
   const longLine = longest > MAX_LINE_LENGTH;
   return { language: !longLine && text.length <= MAX_TEXT_LENGTH && lines <= MAX_LINES, wrap: !longLine };
 }

@@ -274,7 +274,7 @@ export const errorReasonMessages = {
   ancestorAclUnknown: 'This session cannot see the whole ACL of {path}, so new znodes cannot inherit it',
 };
 
-export const errorLayerMessages = {
+export const errorOriginLabels = {
   tunnel: 'SSH',
   kubernetes: 'Kubernetes',
   name: 'Name lookup',

@@ -9,7 +9,7 @@ import { commandMessages } from './commands.ts';
 import { commonMessages } from './common.ts';
 import { connectionMessages } from './connection.ts';
 import { desktopMessages } from './desktop.ts';
-import { errorTitleMessages, errorHintMessages, errorLayerMessages, errorReasonMessages } from './failures.ts';
+import { errorTitleMessages, errorHintMessages, errorOriginLabels, errorReasonMessages } from './failures.ts';
 import { exportFileMessages } from './files.ts';
 import { filterSyntaxMessages } from './filter.ts';
 import { ensembleStatusMessages } from './health.ts';
@@ -22,7 +22,7 @@ import { passwordStorageMessages } from './password-storage.ts';
 import { sshPromptMessages } from './ssh-prompts.ts';
 import { saveReviewMessages } from './review.ts';
 import { renameNodeMessages } from './rename.ts';
-import { nodeSelectionMessages } from './selection.ts';
+import { multipleZnodeActionMessages } from './selection.ts';
 import { settingsMessages } from './settings.ts';
 import { connectionSharingMessages } from './sharing.ts';
 import { startPageMessages } from './start.ts';
@@ -49,7 +49,7 @@ export const englishAppMessages = {
   history: historyMessages,
   jobs: transferMessages,
   passwords: passwordStorageMessages,
-  layer: errorLayerMessages,
+  layer: errorOriginLabels,
   login: addCredentialsMessages,
   node: nodeMessages,
   panels: panelMessages,
@@ -57,7 +57,7 @@ export const englishAppMessages = {
   reason: errorReasonMessages,
   rename: renameNodeMessages,
   review: saveReviewMessages,
-  selection: nodeSelectionMessages,
+  selection: multipleZnodeActionMessages,
   settings: settingsMessages,
   sharing: connectionSharingMessages,
   start: startPageMessages,

@@ -3,7 +3,7 @@
  * comparison found.
  */
 
-export const nodeSelectionMessages = {
+export const multipleZnodeActionMessages = {
   delete: {
     title: 'Delete selected nodes of {name}?',
     withDescendants: 'Also delete descendants that are not selected',

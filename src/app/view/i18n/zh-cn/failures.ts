@@ -6,7 +6,7 @@ import type { TranslationOf } from '../message-types.ts';
 import type {
   errorTitleMessages as enError,
   errorHintMessages as enHint,
-  errorLayerMessages as enLayer,
+  errorOriginLabels as enLayer,
   errorReasonMessages as enReason,
 } from '../en/failures.ts';
 

@@ -14,7 +14,7 @@ import { filterSyntaxMessages } from './filter.ts';
 import { ensembleStatusMessages } from './health.ts';
 import { editorMenuMessages, helpMessages } from './help.ts';
 import { historyMessages } from './history.ts';
-import { addCredentialsMessages } from './login.ts';
+import { addCredentialsDialogMessages } from './login.ts';
 import { nodeMessages } from './node.ts';
 import { panelMessages } from './panels.ts';
 import { passwordStorageMessages } from './password-storage.ts';
@@ -49,7 +49,7 @@ export const chineseAppMessages: TranslationOf<typeof englishAppMessages> = {
   jobs: transferMessages,
   passwords: passwordStorageMessages,
   layer: errorLayerMessages,
-  login: addCredentialsMessages,
+  login: addCredentialsDialogMessages,
   node: nodeMessages,
   panels: panelMessages,
   question: sshPromptMessages,

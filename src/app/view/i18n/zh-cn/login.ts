@@ -3,7 +3,7 @@
 import type { TranslationOf } from '../message-types.ts';
 import type { addCredentialsMessages as en } from '../en/login.ts';
 
-export const addCredentialsMessages: TranslationOf<typeof en> = {
+export const addCredentialsDialogMessages: TranslationOf<typeof en> = {
   offer: '添加凭据…',
   title: '添加凭据',
   text: '将加入“{name}”当前会话已有的凭据。',

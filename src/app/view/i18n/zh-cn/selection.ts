@@ -3,7 +3,7 @@
  * comparison found in them.
  */
 
-import type { nodeSelectionMessages as en } from '../en/selection.ts';
+import type { multipleZnodeActionMessages as en } from '../en/selection.ts';
 import type { TranslationOf } from '../message-types.ts';
 
 export const nodeSelectionMessages: TranslationOf<typeof en> = {

@@ -4,7 +4,10 @@ import { isInSubtree, listPathsFromRoot } from '../../../../core/model/znode-pat
 import { getBackend } from '../backend.ts';
 
 /** Returns false for each path that definitely does not exist. If the request fails, every path is assumed to exist. */
-export async function checkNodesMayExist(connectionId: string, paths: readonly string[]): Promise<readonly boolean[]> {
+export async function checkWhichZnodesMayExist(
+  connectionId: string,
+  paths: readonly string[],
+): Promise<readonly boolean[]> {
   if (paths.length === 0) return [];
   const stats = await getBackend()
     .call('tree.stats', { connectionId, paths: [...paths] })
@@ -21,13 +24,16 @@ export async function checkNodesMayExist(connectionId: string, paths: readonly s
 export async function resolveTypedPath(connectionId: string, chroot: string, path: string): Promise<string> {
   if (chroot.length < 2 || !isInSubtree(path, chroot)) return path;
   const inside = path.slice(chroot.length) || '/';
-  const [existsAsTyped = true, existsWithoutChroot = false] = await checkNodesMayExist(connectionId, [path, inside]);
+  const [existsAsTyped = true, existsWithoutChroot = false] = await checkWhichZnodesMayExist(connectionId, [
+    path,
+    inside,
+  ]);
   return !existsAsTyped && existsWithoutChroot ? inside : path;
 }
 
 /** Returns the closest existing ancestor of a path, or null if even the root does not exist. */
 export async function findNearestExistingAncestor(connectionId: string, path: string): Promise<string | null> {
   const ancestors = listPathsFromRoot(path).slice(0, -1);
-  const exists = await checkNodesMayExist(connectionId, ancestors);
+  const exists = await checkWhichZnodesMayExist(connectionId, ancestors);
   return ancestors.findLast((_ancestor, i) => exists[i]) ?? null;
 }

@@ -12,7 +12,7 @@ import { isInSubtree, listPathsFromRoot } from '../../../../core/model/znode-pat
  */
 const UNLISTED_NOTE_KINDS = ['failed', 'wide', 'denied'];
 
-export class ExpansionRestorer {
+export class TreeExpansionRestorer {
   readonly #model: FlatTree;
   readonly #open: (path: string) => Promise<void>;
   readonly #pending = new Set<string>();

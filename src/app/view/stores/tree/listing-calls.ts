@@ -2,7 +2,7 @@
 
 import { reactive } from 'vue';
 
-export class InFlightListings {
+export class InFlightChildListings {
   /** The paths that are being listed, so that their rows can show a loading state. */
   readonly paths = reactive(new Set<string>());
   readonly #running = new Map<string, { readonly done: Promise<void>; readonly abort: AbortController }>();

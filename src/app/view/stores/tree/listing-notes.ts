@@ -6,20 +6,23 @@
 import type { CommandResult } from '../../../contract/contract.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import type { FlatTree } from '../../base/tree/flat-tree.ts';
-import { TreeNodeFlag, UNKNOWN_CHILD_COUNT, type ChildListingStatusNote } from '../../base/tree/listing.ts';
+import { TreeNodeFlag, UNKNOWN_CHILD_COUNT, type ChildListingStatusRow } from '../../base/tree/listing.ts';
 
-export function getStatusNoteForReply({ kind, count }: CommandResult<'tree.children'>): ChildListingStatusNote | null {
+export function getChildListingStatusFromReply({
+  kind,
+  count,
+}: CommandResult<'tree.children'>): ChildListingStatusRow | null {
   if (kind === 'wide') return { kind, count };
   return count === 0 ? { kind: 'empty' } : null;
 }
 
-function getStatusNoteForFailure({ code }: Failure): ChildListingStatusNote {
+function getStatusNoteForFailure({ code }: Failure): ChildListingStatusRow {
   if (code === 'NoAuth') return { kind: 'denied' };
   return code === 'NoNode' ? { kind: 'gone' } : { kind: 'failed', why: code };
 }
 
 /** Shows the status row for a failed listing, and marks the znode as locked if access was denied. */
-export function applyListingFailure(model: FlatTree, path: string, failure: Failure): void {
+export function showChildListingFailureInTree(model: FlatTree, path: string, failure: Failure): void {
   const note = getStatusNoteForFailure(failure);
   const node = model.locate(path);
   if (node === null) return;

@@ -1,7 +1,7 @@
 /** Chooses the znode to select after a deletion. */
 
 import type { FlatTree } from '../../base/tree/flat-tree.ts';
-import { isInSubtree, parentPath } from '../../../../core/model/znode-path.ts';
+import { isInSubtree, getParentPath } from '../../../../core/model/znode-path.ts';
 
 /**
  * Returns the path to select after a znode is deleted. This is the next sibling in tree order that is not also deleted.
@@ -12,7 +12,7 @@ import { isInSubtree, parentPath } from '../../../../core/model/znode-path.ts';
  */
 export function findNextPathAfterDelete(model: FlatTree, path: string, deletedPaths: readonly string[]): string {
   const top = deletedPaths.find((each) => isInSubtree(path, each)) ?? path;
-  const parent = parentPath(top) ?? '/';
+  const parent = getParentPath(top) ?? '/';
   const node = model.locate(top);
   // A path that the user opened directly is shown as an extra root of the tree. The siblings of such a root are not
   // loaded, so use its parent.

@@ -8,7 +8,7 @@ const MIN_PAUSE_MS = 120;
 /** The pause after a slow listing is this many times the listing's duration. */
 const PAUSE_FACTOR = 4;
 
-export class RelistQueue {
+export class ChildListRefreshQueue {
   readonly #list: (path: string) => Promise<void>;
   readonly #waiting = new Set<string>();
   #running = false;

@@ -15,12 +15,12 @@ export function getTreeRowKey(model: FlatTree, node: TreeNodeRef): string {
  * Returns the znode path for a row key. A status row, such as "empty", is shown in place of a znode's children. For
  * such a row, the result is the path of that znode.
  */
-export const rowKeyToPath = (key: string): string =>
+export const getZnodePathFromRowKey = (key: string): string =>
   key.endsWith(NOTE_SUFFIX) ? key.slice(0, -NOTE_SUFFIX.length) : key;
 
 /** Returns the index of the row with a key, or -1 if that row is not shown. */
 export function findRowByKey(model: FlatTree, key: string): number {
-  const path = rowKeyToPath(key);
+  const path = getZnodePathFromRowKey(key);
   const node = model.locate(path);
   if (node === null) return -1;
   if (path === key) return model.rowOf(node);

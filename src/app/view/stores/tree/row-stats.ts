@@ -27,7 +27,7 @@ const RECHECK_AFTER_CONNECT_MS = 45_000;
 
 type RowStat = CommandResult<'tree.stats'>[number];
 
-export interface RowStatsLoaderOptions {
+export interface VisibleRowStatLoaderOptions {
   readonly connectionId: string;
   readonly model: FlatTree;
   /** Returns whether requests can be sent now. */
@@ -36,8 +36,8 @@ export interface RowStatsLoaderOptions {
   readonly change: (apply: () => void) => void;
 }
 
-export class RowStatsLoader {
-  readonly #options: RowStatsLoaderOptions;
+export class VisibleRowStatLoader {
+  readonly #options: VisibleRowStatLoaderOptions;
   #first = 0;
   #last = -1;
   #timer: ReturnType<typeof setTimeout> | null = null;
@@ -45,7 +45,7 @@ export class RowStatsLoader {
   #running: { readonly paths: ReadonlySet<string>; readonly abort: AbortController } | null = null;
   #stopped = false;
 
-  constructor(options: RowStatsLoaderOptions) {
+  constructor(options: VisibleRowStatLoaderOptions) {
     this.#options = options;
   }
 

@@ -16,7 +16,7 @@ const MAX_ANCHORS = 60;
  * @param topRow The index of the first visible row.
  * @returns 0 if the znode did not move, or if none of the first MAX_ANCHORS znodes is still shown.
  */
-export function measureRowShift(model: FlatTree, topRow: number, change: () => void): number {
+export function applyChangeAndMeasureRowShift(model: FlatTree, topRow: number, change: () => void): number {
   const anchors: { readonly path: string; readonly row: number }[] = [];
   for (let row = topRow; topRow > 0 && row < model.rowCount && anchors.length < MAX_ANCHORS; row++) {
     const { listing, index } = model.at(row);

@@ -6,29 +6,29 @@
 import { shallowRef } from 'vue';
 import type { EventPayload, CommandResult } from '../../../contract/contract.ts';
 import type { Stat } from '../../../../core/model/stat.ts';
-import { isInSubtree, parentPath, listPathsFromRoot } from '../../../../core/model/znode-path.ts';
-import { runSlicedTask, LatestTaskRunner } from '../../base/time-slicing.ts';
+import { isInSubtree, getParentPath, listPathsFromRoot } from '../../../../core/model/znode-path.ts';
+import { runTimeSlicedTask, LatestOnlyTaskRunner } from '../../base/time-slicing.ts';
 import { FlatTree, type TreeNodeRef } from '../../base/tree/flat-tree.ts';
 import { TreeNodeFlag, UNKNOWN_CHILD_COUNT } from '../../base/tree/listing.ts';
 import type { NameMatchCache } from '../../base/tree/name-filter.ts';
-import type { NameOrder } from '../../base/tree/name-order.ts';
+import type { NameSortOrder } from '../../base/tree/name-order.ts';
 import type { ChildNames } from '../../base/tree/child-names.ts';
-import { sortNameVector } from '../../base/tree/sort-names.ts';
+import { sortJuteNameVector } from '../../base/tree/sort-names.ts';
 import { getBackend, toUiFailure } from '../backend.ts';
-import { measureRowShift } from './scroll-anchor.ts';
-import { checkNodesMayExist } from './existence.ts';
-import { InFlightListings } from './listing-calls.ts';
-import { applyListingFailure, getStatusNoteForReply } from './listing-notes.ts';
+import { applyChangeAndMeasureRowShift } from './scroll-anchor.ts';
+import { checkWhichZnodesMayExist } from './existence.ts';
+import { InFlightChildListings } from './listing-calls.ts';
+import { showChildListingFailureInTree, getChildListingStatusFromReply } from './listing-notes.ts';
 import { expandAncestors } from './expand-ancestors.ts';
-import { RelistQueue } from './relist-queue.ts';
-import { ExpansionRestorer } from './expansion-restorer.ts';
-import { getTreeRowKey, rowKeyToPath, findRowByKey } from './row-keys.ts';
-import { RowStatsLoader } from './row-stats.ts';
-import type { TreeSessionOptions } from './tree-options.ts';
+import { ChildListRefreshQueue } from './relist-queue.ts';
+import { TreeExpansionRestorer } from './expansion-restorer.ts';
+import { getTreeRowKey, getZnodePathFromRowKey, findRowByKey } from './row-keys.ts';
+import { VisibleRowStatLoader } from './row-stats.ts';
+import type { ConnectionTreeOptions } from './tree-options.ts';
 
 const MAX_SAVED_EXPANDED = 100;
 
-export class TreeSession {
+export class ZnodeTreeController {
   readonly model: FlatTree;
   /** A counter that increases whenever the rows change. */
   readonly version = shallowRef(0);
@@ -38,14 +38,14 @@ export class TreeSession {
   readonly shift = shallowRef({ rows: 0 });
   /** The key of a row that the view should scroll into view, or null. */
   readonly scrollTarget = shallowRef<string | null>(null);
-  readonly #calls = new InFlightListings();
+  readonly #calls = new InFlightChildListings();
   readonly loading = this.#calls.paths;
-  readonly #options: TreeSessionOptions;
-  readonly #stats: RowStatsLoader;
-  readonly #relistQueue: RelistQueue;
-  readonly #restorer: ExpansionRestorer;
-  readonly #ordering = new LatestTaskRunner();
-  readonly #filtering = new LatestTaskRunner();
+  readonly #options: ConnectionTreeOptions;
+  readonly #stats: VisibleRowStatLoader;
+  readonly #relistQueue: ChildListRefreshQueue;
+  readonly #restorer: TreeExpansionRestorer;
+  readonly #ordering = new LatestOnlyTaskRunner();
+  readonly #filtering = new LatestOnlyTaskRunner();
   /** The paths whose children are still being sorted. Their watch events must wait for the sort to finish. */
   readonly #sorting = new Set<string>();
   /** The paths whose listing has no active watch. They are listed again when they are expanded. */
@@ -56,17 +56,17 @@ export class TreeSession {
   #topRow = 0;
   #started = false;
 
-  constructor(options: TreeSessionOptions) {
+  constructor(options: ConnectionTreeOptions) {
     this.#options = options;
     this.model = new FlatTree(options.order);
-    this.#restorer = new ExpansionRestorer(this.model, (path) => this.#open(path));
-    this.#stats = new RowStatsLoader({
+    this.#restorer = new TreeExpansionRestorer(this.model, (path) => this.#open(path));
+    this.#stats = new VisibleRowStatLoader({
       connectionId: options.connectionId,
       model: this.model,
       isReady: options.isConnected,
       change: (apply) => this.#change(apply),
     });
-    this.#relistQueue = new RelistQueue(async (path) => {
+    this.#relistQueue = new ChildListRefreshQueue(async (path) => {
       // A pending list call may have started before the change. Let it finish, then list again.
       await this.#calls.waitFor(path);
       await this.list(path);
@@ -143,7 +143,8 @@ export class TreeSession {
     this.#restorer.cancelSubtree(path);
     this.#change(() => this.model.collapse(node));
     const cursor = this.cursor.value;
-    if (cursor !== null && cursor !== path && isInSubtree(rowKeyToPath(cursor), path)) this.cursor.value = path;
+    if (cursor !== null && cursor !== path && isInSubtree(getZnodePathFromRowKey(cursor), path))
+      this.cursor.value = path;
     this.#saveState();
   }
 
@@ -179,7 +180,7 @@ export class TreeSession {
       if (!listing.expanded) this.#stale.add(listing.path);
     }
     this.#stats.invalidateAll();
-    const exists = await checkNodesMayExist(this.#options.connectionId, this.#extraRoots);
+    const exists = await checkWhichZnodesMayExist(this.#options.connectionId, this.#extraRoots);
     if (exists.includes(false)) this.#setRoots(this.#extraRoots.filter((_root, i) => exists[i]));
     for (const path of this.model.expandedPaths(MAX_SAVED_EXPANDED)) await this.refresh(path);
     // Reload znodes whose listing was denied, even collapsed ones, to update their lock icons.
@@ -197,7 +198,7 @@ export class TreeSession {
   }
 
   /** Changes the sort order. The rows stay unchanged until all listings have been sorted. */
-  setOrder(order: NameOrder): Promise<void> {
+  setOrder(order: NameSortOrder): Promise<void> {
     this.#options.saveState({ order });
     return this.#ordering.run(this.model.prepareOrder(order), (sorted) =>
       this.#change(() => this.model.setOrder(order, sorted)),
@@ -224,7 +225,10 @@ export class TreeSession {
    */
   async reveal(path: string): Promise<void> {
     await this.showCreated(path);
-    if (this.model.locate(path) === null && (await checkNodesMayExist(this.#options.connectionId, [path]))[0] === true)
+    if (
+      this.model.locate(path) === null &&
+      (await checkWhichZnodesMayExist(this.#options.connectionId, [path]))[0] === true
+    )
       this.#setRoots([...this.#extraRoots, path]);
     this.select(listPathsFromRoot(path).findLast((ancestor) => this.model.locate(ancestor) !== null) ?? '/');
   }
@@ -280,7 +284,7 @@ export class TreeSession {
 
   /** Relists the parent, if it is visible, after this app has created, changed or deleted a znode. */
   notifyNodeChanged(path: string): void {
-    const parent = parentPath(path);
+    const parent = getParentPath(path);
     if (parent === null) return;
     this.handleWatchEvent({ path: parent, what: 'children' });
     const node = this.model.locate(path);
@@ -308,19 +312,19 @@ export class TreeSession {
       this.#applyListing(
         path,
         reply,
-        reply.kind === 'listed' ? await runSlicedTask(sortNameVector(reply.names, this.model.order)) : [],
+        reply.kind === 'listed' ? await runTimeSlicedTask(sortJuteNameVector(reply.names, this.model.order)) : [],
       );
     } catch (error) {
       this.#stale.add(path);
       const failure = toUiFailure(error);
-      if (failure.kind !== 'cancelled') this.#change(() => applyListingFailure(this.model, path, failure));
+      if (failure.kind !== 'cancelled') this.#change(() => showChildListingFailureInTree(this.model, path, failure));
     } finally {
       this.#sorting.delete(path);
     }
   }
 
   #applyListing(path: string, reply: CommandResult<'tree.children'>, names: ChildNames): void {
-    const note = getStatusNoteForReply(reply);
+    const note = getChildListingStatusFromReply(reply);
     this.#change(() => {
       const node = this.model.locate(path);
       if (node === null) return;
@@ -341,7 +345,7 @@ export class TreeSession {
       if (this.model.listingOf(node) !== undefined) this.model.setChildren(node, [], { kind: 'gone' });
     });
     // If the parent was listed without a watch, no event reports the deletion, so simulate one.
-    const parent = parentPath(path);
+    const parent = getParentPath(path);
     if (parent !== null && this.#stale.has(parent)) this.handleWatchEvent({ path: parent, what: 'children' });
   }
 
@@ -372,7 +376,7 @@ export class TreeSession {
 
   /** Applies a change to the model, keeping the visible rows in place when rows above them are added or removed. */
   #change(apply: () => void): void {
-    const rows = measureRowShift(this.model, this.#topRow, apply);
+    const rows = applyChangeAndMeasureRowShift(this.model, this.#topRow, apply);
     this.version.value++;
     if (rows === 0) return;
     this.#topRow += rows;

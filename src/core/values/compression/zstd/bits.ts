@@ -1,6 +1,6 @@
 /** Implements Zstandard's bit streams, which are written forwards, terminated by a 1 bit, and read backwards. */
 
-import type { ByteOutput } from '../../byte-streams.ts';
+import type { GrowableByteWriter } from '../../byte-streams.ts';
 import { assertWellFormed } from '../../value-error.ts';
 
 /** Returns the zero-based index of the highest set bit. */
@@ -43,11 +43,11 @@ export class BackwardBitReader {
 
 /** Writes up to 24 bits at a time. */
 export class BitWriter {
-  readonly #out: ByteOutput;
+  readonly #out: GrowableByteWriter;
   #bits = 0;
   #count = 0;
 
-  constructor(out: ByteOutput) {
+  constructor(out: GrowableByteWriter) {
     this.#out = out;
   }
 

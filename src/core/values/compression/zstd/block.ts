@@ -4,7 +4,7 @@
  */
 
 import { concatBytes } from '../../../base/bytes.ts';
-import { ByteInput, ByteOutput } from '../../byte-streams.ts';
+import { SequentialByteReader, GrowableByteWriter } from '../../byte-streams.ts';
 import { assertWellFormed } from '../../value-error.ts';
 import { findLz77Sequences } from '../match-finder.ts';
 import { BackwardBitReader, BitWriter, highestSetBit } from './bits.ts';
@@ -13,7 +13,7 @@ import {
   buildFseTable,
   readNextFseState,
   readFseTable,
-  computeFseStatePath,
+  computeFseStateSequence,
   writeFseTable,
   type FseState,
   type FseTable,
@@ -88,7 +88,12 @@ const MIN_SEQUENCES_FOR_CUSTOM_TABLES = 200;
 /** Returns the state before the first block of a frame. */
 export const createZstdFrameState = (): ZstdFrameState => ({ huffman: null, tables: new Map(), distances: [1, 4, 8] });
 
-function readTable(input: ByteInput, code: SequenceCode, mode: number, { tables }: ZstdFrameState): FseTable {
+function readTable(
+  input: SequentialByteReader,
+  code: SequenceCode,
+  mode: number,
+  { tables }: ZstdFrameState,
+): FseTable {
   if (mode === MODE.predefined) tables.set(code, code.predefined);
   if (mode === MODE.described) tables.set(code, readFseTable(input, code.logMax, code.bases.length));
   if (mode === MODE.run) {
@@ -110,9 +115,9 @@ function resolveDistance(offset: number, literalLength: number, frame: ZstdFrame
 }
 
 /** Decompresses a block and appends its content to `out`. */
-export function decompressZstdBlock(block: Uint8Array, out: ByteOutput, frame: ZstdFrameState): void {
-  const input = new ByteInput(block);
-  const literals = new ByteInput(readZstdLiterals(input, frame));
+export function decompressZstdBlock(block: Uint8Array, out: GrowableByteWriter, frame: ZstdFrameState): void {
+  const input = new SequentialByteReader(block);
+  const literals = new SequentialByteReader(readZstdLiterals(input, frame));
   const first = input.byte();
   const count =
     first < 128 ? first : first < 255 ? ((first - 128) << 8) + input.byte() : input.readUintLE(2) + LONG_COUNT;
@@ -158,11 +163,11 @@ interface SequenceFieldWriter {
 function createFieldWriter(
   code: SequenceCode,
   values: readonly number[],
-  descriptions: ByteOutput | null,
+  descriptions: GrowableByteWriter | null,
 ): SequenceFieldWriter {
   const symbols = values.map((value) => code.bases.findLastIndex((base) => base <= value));
   const table = descriptions === null ? code.predefined : writeFseTable(descriptions, symbols, code.logMax);
-  const states = computeFseStatePath(table, symbols);
+  const states = computeFseStateSequence(table, symbols);
   return {
     writeState(bits, at) {
       const before = states[at - 1] ?? { base: 0, bits: highestSetBit(table.length) };
@@ -178,7 +183,7 @@ function createFieldWriter(
 /** Compresses a block without referring to earlier blocks. */
 export function compressZstdBlock(block: Uint8Array): Uint8Array {
   const { sequences, rest } = findLz77Sequences(block, block.length);
-  const out = new ByteOutput();
+  const out = new GrowableByteWriter();
   const count = sequences.length;
   writeZstdLiterals(out, concatBytes([...sequences.map(({ literals }) => literals), rest]));
   if (count < 128) out.byte(count);

@@ -1,13 +1,18 @@
 /** Reads and writes Zstandard frames (RFC 8878, 3.1). Dictionaries are not supported. */
 
-import { ByteOutput, toMagicBytes, splitIntoChunks, type ByteInput } from '../../byte-streams.ts';
+import {
+  GrowableByteWriter,
+  magicStringToBytes,
+  splitIntoChunks,
+  type SequentialByteReader,
+} from '../../byte-streams.ts';
 import type { ValueLayerCodec, LayerEncodeFn } from '../../codec.ts';
 import { ValueError, assertWellFormed } from '../../value-error.ts';
 import { xxh64Low } from '../checksums.ts';
 import { isSkippableFrame, decodeFrameSequence } from '../skippable-frames.ts';
 import { createZstdFrameState, compressZstdBlock, decompressZstdBlock } from './block.ts';
 
-const MAGIC = toMagicBytes('\x28\xb5\x2f\xfd');
+const MAGIC = magicStringToBytes('\x28\xb5\x2f\xfd');
 const FLAG = { checksum: 4, reserved: 8, singleSegment: 32 } as const;
 const BLOCK = { raw: 0, run: 1, compressed: 2 } as const;
 const MAX_BLOCK_BYTES = 128 * 1024;
@@ -19,7 +24,9 @@ const createFrameWriter =
   (checksum: boolean): LayerEncodeFn =>
   (inner) => {
     const sizeCode = inner.length < TWO_BYTES_BASE ? 0 : inner.length < TWO_BYTES_BASE + 0x10000 ? 1 : 2;
-    const out = new ByteOutput().put(MAGIC).byte((sizeCode << 6) | FLAG.singleSegment | (checksum ? FLAG.checksum : 0));
+    const out = new GrowableByteWriter()
+      .put(MAGIC)
+      .byte((sizeCode << 6) | FLAG.singleSegment | (checksum ? FLAG.checksum : 0));
     out.writeUintLE(inner.length - (sizeCode === 1 ? TWO_BYTES_BASE : 0), 1 << sizeCode);
     const blocks = inner.length === 0 ? [inner] : [...splitIntoChunks(inner, MAX_BLOCK_BYTES)];
     for (const block of blocks) {
@@ -30,7 +37,7 @@ const createFrameWriter =
     return (checksum ? out.writeUintLE(xxh64Low(inner), 4) : out).written();
   };
 
-function readFrame(input: ByteInput, out: ByteOutput): LayerEncodeFn {
+function readFrame(input: SequentialByteReader, out: GrowableByteWriter): LayerEncodeFn {
   assertWellFormed(input.skipMagic(MAGIC));
   const from = out.length;
   const flags = input.byte();

@@ -1,6 +1,6 @@
 /** Implements Finite State Entropy coding (RFC 8878, 4.1): the state tables and their serialized descriptions. */
 
-import type { ByteInput, ByteOutput } from '../../byte-streams.ts';
+import type { SequentialByteReader, GrowableByteWriter } from '../../byte-streams.ts';
 import { assertWellFormed } from '../../value-error.ts';
 import { BitWriter, readBitsAt, highestSetBit, type BackwardBitReader } from './bits.ts';
 
@@ -64,7 +64,7 @@ function getCountFieldLayout(left: number): { width: number; short: number; half
 }
 
 /** Reads a table description and builds the table. */
-export function readFseTable(input: ByteInput, maxLog: number, symbolCount: number): FseTable {
+export function readFseTable(input: SequentialByteReader, maxLog: number, symbolCount: number): FseTable {
   let at = 8 * input.at;
   const read = (count: number): number => readBitsAt(input.bytes, (at += count) - count, count);
   const log = read(4) + MIN_ACCURACY_LOG;
@@ -88,7 +88,7 @@ export function readFseTable(input: ByteInput, maxLog: number, symbolCount: numb
  * Builds an FSE table for these symbols, and writes its serialized form to `out`. The table has 2^`log` states, which
  * must be more than the number of distinct symbols.
  */
-export function writeFseTable(out: ByteOutput, symbols: readonly number[], log: number): FseTable {
+export function writeFseTable(out: GrowableByteWriter, symbols: readonly number[], log: number): FseTable {
   const counts = new Array<number>(symbols.reduce((a, b) => Math.max(a, b), 1) + 1).fill(0);
   for (const symbol of symbols) (counts[symbol] as number)++;
   // Give at least one state to every symbol from 0 to the highest one, even if it is unused. That costs little, and the
@@ -114,7 +114,7 @@ export function writeFseTable(out: ByteOutput, symbols: readonly number[], log: 
  * Returns the states that a decoder must pass through to emit these symbols. They are computed from the last symbol to
  * the first.
  */
-export function computeFseStatePath(table: FseTable, symbols: readonly number[]): FseState[] {
+export function computeFseStateSequence(table: FseTable, symbols: readonly number[]): FseState[] {
   const leadingTo: FseState[][] = [];
   for (const state of table)
     (leadingTo[state.symbol] ??= new Array<FseState>(table.length)).fill(

@@ -2,7 +2,7 @@
  * Reads and writes the literals section of a Zstandard block (RFC 8878, 3.1.1.3.1), including its Huffman coding (4.2).
  */
 
-import { ByteInput, ByteOutput, splitIntoChunks } from '../../byte-streams.ts';
+import { SequentialByteReader, GrowableByteWriter, splitIntoChunks } from '../../byte-streams.ts';
 import { assertWellFormed } from '../../value-error.ts';
 import { BackwardBitReader, BitWriter, highestSetBit } from './bits.ts';
 import { readInitialFseState, readNextFseState, readFseTable } from './fse.ts';
@@ -22,11 +22,11 @@ const MAX_CODE_BITS = 11;
 const MAX_DIRECT_WEIGHTS = 128;
 const MIN_HUFFMAN_BYTES = 256;
 
-function readWeights(input: ByteInput): number[] {
+function readWeights(input: SequentialByteReader): number[] {
   const header = input.byte();
   if (header >= 128)
     return [...input.take((header - 126) >> 1)].flatMap((byte) => [byte >> 4, byte & 15]).slice(0, header - 127);
-  const coded = new ByteInput(input.take(header));
+  const coded = new SequentialByteReader(input.take(header));
   const table = readFseTable(coded, 6, MAX_CODE_BITS + 2);
   const bits = new BackwardBitReader(coded.take(coded.remaining));
   const weights: number[] = [];
@@ -75,7 +75,7 @@ function decodeStream(stream: Uint8Array, table: HuffmanTable, into: Uint8Array)
  *
  * @param frame Stores the Huffman table, which the next block may reuse.
  */
-export function readZstdLiterals(input: ByteInput, frame: { huffman: HuffmanTable | null }): Uint8Array {
+export function readZstdLiterals(input: SequentialByteReader, frame: { huffman: HuffmanTable | null }): Uint8Array {
   const first = input.byte();
   const type = first & 3;
   const format = (first >> 2) & 3;
@@ -87,7 +87,7 @@ export function readZstdLiterals(input: ByteInput, frame: { huffman: HuffmanTabl
   const sizes = (first >> 4) + 16 * input.readUintLE(sizeBytes);
   const split = 1 << (4 * sizeBytes + 2);
   const literals = new Uint8Array(sizes % split);
-  const coded = new ByteInput(input.take(Math.floor(sizes / split)));
+  const coded = new SequentialByteReader(input.take(Math.floor(sizes / split)));
   if (type === TYPE.coded) frame.huffman = buildHuffmanTable(readWeights(coded));
   assertWellFormed(frame.huffman !== null);
   const lengths = format === 0 ? [] : [coded.readUintLE(2), coded.readUintLE(2), coded.readUintLE(2)];
@@ -136,7 +136,7 @@ function huffmanEncode(literals: Uint8Array): Uint8Array | null {
   const tableIndexes = new Uint16Array(256);
   for (const [tableIndex, entry] of table.entries()) tableIndexes[entry & 0xff] = tableIndex;
   const streams = Array.from(splitIntoChunks(literals, Math.ceil(literals.length / 4)), (piece) => {
-    const stream = new ByteOutput();
+    const stream = new GrowableByteWriter();
     const bits = new BitWriter(stream);
     for (const byte of piece.toReversed()) {
       const tableIndex = tableIndexes[byte] as number;
@@ -146,7 +146,7 @@ function huffmanEncode(literals: Uint8Array): Uint8Array | null {
     bits.close();
     return stream.written();
   });
-  const out = new ByteOutput().byte(127 + last);
+  const out = new GrowableByteWriter().byte(127 + last);
   for (let at = 0; at < last; at += 2) out.byte(((weights[at] ?? 0) << 4) | (weights[at + 1] ?? 0));
   for (const { length } of streams.slice(0, 3)) out.writeUintLE(length, 2);
   for (const stream of streams) out.put(stream);
@@ -157,7 +157,7 @@ function huffmanEncode(literals: Uint8Array): Uint8Array | null {
  * Writes the literals of a zstd block. They are Huffman-coded if that makes them shorter, and uncompressed otherwise.
  * The header always has the longest format.
  */
-export function writeZstdLiterals(out: ByteOutput, literals: Uint8Array): void {
+export function writeZstdLiterals(out: GrowableByteWriter, literals: Uint8Array): void {
   const coded = literals.length < MIN_HUFFMAN_BYTES ? null : huffmanEncode(literals);
   const header = (3 << 2) + (literals.length << 4);
   if (coded === null || coded.length >= literals.length) out.writeUintLE(TYPE.raw + header, 3).put(literals);

@@ -6,9 +6,9 @@
 
 import type { CommitDecision } from '../../contract.ts';
 import {
-  LEADER_MACHINE_ID,
-  MACHINE_IDS,
-  setUndecidedTimeout,
+  SIMULATED_LEADER_ID,
+  SIMULATED_MACHINE_IDS,
+  setDecisionTimeout,
   type SimulatedMachineEnvironment,
   type SimulatedMachine,
   type SimulatedProtocol,
@@ -78,7 +78,7 @@ class PaxosMachine implements SimulatedMachine<Message> {
     if (decision !== null) return this.#send(from, { kind: 'CHOSEN', ballot, value: decision });
     if (ballot < this.#promised) return this.#send(from, { kind: 'REFUSED', ballot: this.#promised });
     this.#promised = ballot;
-    setUndecidedTimeout(this.#env, () => this.retry());
+    setDecisionTimeout(this.#env, () => this.retry());
     if (message.kind !== 'ACCEPT') return this.#send(from, { kind: 'PROMISE', ballot, accepted: this.#accepted });
     this.#accept(message);
     this.#send(from, { kind: 'ACCEPTED', ballot });
@@ -91,8 +91,8 @@ class PaxosMachine implements SimulatedMachine<Message> {
 
   /** Each machine uses its own ballot numbers: 1, 4, 7 for the leader, 2, 5, 8 for the next machine, and so on. */
   #propose(value: CommitDecision, above = 0): void {
-    let ballot = LEADER_MACHINE_ID + 1 - this.#env.id;
-    while (ballot <= Math.max(above, this.#promised)) ballot += MACHINE_IDS.length;
+    let ballot = SIMULATED_LEADER_ID + 1 - this.#env.id;
+    while (ballot <= Math.max(above, this.#promised)) ballot += SIMULATED_MACHINE_IDS.length;
     this.#promised = ballot;
     this.#ownProposal = { ballot, value, awaits: 'PROMISE' };
     this.#broadcast({ kind: 'PREPARE', ballot });

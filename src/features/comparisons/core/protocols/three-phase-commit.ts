@@ -6,8 +6,8 @@
 
 import type { CommitDecision } from '../../contract.ts';
 import {
-  LEADER_MACHINE_ID,
-  setUndecidedTimeout,
+  SIMULATED_LEADER_ID,
+  setDecisionTimeout,
   type SimulatedMachineEnvironment,
   type SimulatedMachine,
   type SimulatedProtocol,
@@ -68,7 +68,7 @@ class ThreePhaseMachine implements SimulatedMachine<Message> {
   }
 
   #enter(state: 'voted' | 'precommitted', onTimeout: () => void): void {
-    setUndecidedTimeout(this.#env, onTimeout);
+    setDecisionTimeout(this.#env, onTimeout);
     if (this.#state === state) return;
     this.#state = state;
     this.#env.note(state === 'voted' ? 'logged' : state);
@@ -80,7 +80,7 @@ class ThreePhaseMachine implements SimulatedMachine<Message> {
   }
 
   #takeOver(): void {
-    this.#alive = this.#alive.filter((id) => id !== LEADER_MACHINE_ID);
+    this.#alive = this.#alive.filter((id) => id !== SIMULATED_LEADER_ID);
     this.#broadcast('STATE?');
   }
 

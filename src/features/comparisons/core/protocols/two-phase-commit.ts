@@ -4,7 +4,7 @@
  */
 
 import type { CommitDecision } from '../../contract.ts';
-import { LEADER_MACHINE_ID, setUndecidedTimeout, type SimulatedProtocol } from '../simulation.ts';
+import { SIMULATED_LEADER_ID, setDecisionTimeout, type SimulatedProtocol } from '../simulation.ts';
 
 type Message = 'PREPARE' | 'YES' | 'COMMIT' | 'ABORT' | 'DECISION?' | 'UNSURE';
 
@@ -22,11 +22,11 @@ export const twoPhaseCommitProtocol: SimulatedProtocol<Message> = (env) => {
   }
 
   const retry = (): void =>
-    env.id === LEADER_MACHINE_ID ? announce('abort') : env.others.forEach((to) => send(to, 'DECISION?'));
+    env.id === SIMULATED_LEADER_ID ? announce('abort') : env.others.forEach((to) => send(to, 'DECISION?'));
 
   function prepare(): void {
     prepared = true;
-    setUndecidedTimeout(env, retry);
+    setDecisionTimeout(env, retry);
     env.note('logged');
   }
 

@@ -10,18 +10,18 @@ import type { ElectionEffects } from '../../../../server/replication/election/el
 import { ELECTION_DEFAULTS } from '../../../../server/replication/election/election-options.ts';
 import { FastLeaderElection } from '../../../../server/replication/election/fast-leader-election.ts';
 import { CommittedLog } from '../../../../server/replication/leader/committed-log.ts';
-import type { LeaderInput } from '../../../../server/replication/leader/leader-input.ts';
+import type { LeaderStateMachineInput } from '../../../../server/replication/leader/leader-input.ts';
 import { LeaderStateMachine } from '../../../../server/replication/leader/leader.ts';
-import { LearnerStateMachine, type LearnerInput } from '../../../../server/replication/learner/learner.ts';
+import { LearnerStateMachine, type LearnerStateMachineInput } from '../../../../server/replication/learner/learner.ts';
 import type { LeaderMessage, LearnerMessage } from '../../../../server/replication/messages.ts';
 import { parseMembershipText } from '../../../../server/replication/quorum/membership.ts';
 import type { Transaction } from '../../../../server/txn/transaction.ts';
 import { getZxidCounter, getZxidEpoch, makeZxid } from '../../../../core/model/zxid.ts';
 import { decodeElectionNotification, PEER_STATE } from '../../../../core/wire/quorum/notification.ts';
 import {
-  LEADER_MACHINE_ID,
-  MACHINE_IDS,
-  MACHINE_TIMEOUT_MS,
+  SIMULATED_LEADER_ID,
+  SIMULATED_MACHINE_IDS,
+  SIMULATED_REPLY_TIMEOUT_MS,
   type SimulatedMachineEnvironment,
   type SimulatedMachine,
   type SimulatedProtocol,
@@ -36,7 +36,7 @@ type Message =
    */
   | { readonly to: 'learner'; readonly packet: LeaderMessage; readonly log: readonly Transaction[] };
 
-const LIMITS = { tickMs: MACHINE_TIMEOUT_MS / 5, initLimit: 10, syncLimit: 5, configVersion: 0n };
+const LIMITS = { tickMs: SIMULATED_REPLY_TIMEOUT_MS / 5, initLimit: 10, syncLimit: 5, configVersion: 0n };
 /** The zxid of a transaction that precedes the simulated write, so that all logs share some history. */
 const EARLIER_ZXID = makeZxid(1, 1);
 const WRITE_ZXID = makeZxid(1, 2);
@@ -59,7 +59,7 @@ class ZabMachine implements SimulatedMachine<Message> {
   readonly #env: SimulatedMachineEnvironment<Message>;
   readonly #sid: bigint;
   readonly #membership = parseMembershipText(
-    MACHINE_IDS.map((id) => `server.${id}=machine-${id}:2888:3888`).join('\n'),
+    SIMULATED_MACHINE_IDS.map((id) => `server.${id}=machine-${id}:2888:3888`).join('\n'),
   );
   readonly #disk = { acceptedEpoch: 0, currentEpoch: 0, log: [] as readonly Transaction[] };
   #election: FastLeaderElection;
@@ -70,7 +70,7 @@ class ZabMachine implements SimulatedMachine<Message> {
    * Messages from learners that finished the election before this simulated server did. On a real server, such messages
    * wait in the socket backlog until the server starts to lead.
    */
-  #earlyInputs: LeaderInput[] = [];
+  #earlyInputs: LeaderStateMachineInput[] = [];
   /** The last vote shown in the diagram for each recipient. The diagram omits repeated votes. */
   readonly #votes = new Map<bigint, string>();
 
@@ -125,7 +125,7 @@ class ZabMachine implements SimulatedMachine<Message> {
     const memberships = { current: this.#membership, lastSeen: this.#membership };
     return new FastLeaderElection({
       ...ELECTION_DEFAULTS,
-      maxIntervalMs: MACHINE_TIMEOUT_MS,
+      maxIntervalMs: SIMULATED_REPLY_TIMEOUT_MS,
       sid: this.#sid,
       memberships,
       reconfigEnabled: false,
@@ -174,13 +174,13 @@ class ZabMachine implements SimulatedMachine<Message> {
       diskSyncAllowed: false,
       forceSnapshot: false,
       syncsMax: { snap: 1, diff: 1 },
-      rule: { isVoter: () => true, hasQuorum: ({ size }) => size > MACHINE_IDS.length / 2 },
+      rule: { isVoter: () => true, hasQuorum: ({ size }) => size > SIMULATED_MACHINE_IDS.length / 2 },
     });
     this.#env.note('leads');
     for (const input of [{ kind: 'start', nowMs } as const, ...this.#earlyInputs]) this.#stepLeader(input);
   }
 
-  #stepLeader(input: LeaderInput): void {
+  #stepLeader(input: LeaderStateMachineInput): void {
     if (!(this.#role instanceof LeaderStateMachine)) return;
     const effects = this.#role.step(input);
     this.#persist(effects.persist);
@@ -189,7 +189,7 @@ class ZabMachine implements SimulatedMachine<Message> {
     this.#applyEffects(effects, (feedback) => this.#stepLeader(feedback));
   }
 
-  #stepLearner(input: LearnerInput): void {
+  #stepLearner(input: LearnerStateMachineInput): void {
     if (!(this.#role instanceof LearnerStateMachine)) return;
     const effects = this.#role.step(input);
     this.#persist(effects.persist);
@@ -204,7 +204,7 @@ class ZabMachine implements SimulatedMachine<Message> {
 
   #applyEffects(
     { persist, tasks, steps, ended }: ReturnType<(LeaderStateMachine | LearnerStateMachine)['step']>,
-    feedback: (input: Extract<LearnerInput, { kind: 'durable' | 'done' }>) => void,
+    feedback: (input: Extract<LearnerStateMachineInput, { kind: 'durable' | 'done' }>) => void,
   ): void {
     for (const step of steps) {
       if (step.kind === 'apply' && step.txn.header.zxid === WRITE_ZXID && !this.waits) this.#env.decide('commit');
@@ -231,7 +231,7 @@ class ZabMachine implements SimulatedMachine<Message> {
     this.#election.setEpoch(BigInt(epoch));
     if (epoch > getZxidEpoch(WRITE_ZXID))
       this.#env.decide(this.#disk.log.some(({ header }) => header.zxid === WRITE_ZXID) ? 'commit' : 'abort');
-    else if (this.#env.id === LEADER_MACHINE_ID) this.#stepLeader({ kind: 'propose', txn: setData(EARLIER_ZXID) });
+    else if (this.#env.id === SIMULATED_LEADER_ID) this.#stepLeader({ kind: 'propose', txn: setData(EARLIER_ZXID) });
   }
 
   #doTask(task: ReplicationDiskTask): void {

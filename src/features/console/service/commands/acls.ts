@@ -8,9 +8,9 @@ import { hashAcl } from '../../../../core/transfer/hashes.ts';
 import { computeDigestId } from '../../../../app/service/acl/digest.ts';
 import { getEffectivePermissions } from '../../../../core/model/acl-rights.ts';
 import { createUsageError } from '../console-error.ts';
-import { toPathSegment, toStatJson } from '../formats.ts';
+import { toZnodeLinkSegment, toStatJson } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
-import { forEachNodeRecord } from '../traversal.ts';
+import { forEachZnodeWithDataOrAcl } from '../traversal.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
 import { toLiveSubtreeRef, previewAndRunJob } from '../writing/subtree-jobs.ts';
 import { printLineDiff } from '../writing/single-node.ts';
@@ -43,10 +43,10 @@ async function getAcl(call: CommandInvocation): Promise<void> {
   const root = call.path();
   const levels = args.integer(-1, 'depth') ?? (args.isEnabled('-R') ? 0 : -1);
   if (levels >= 0) {
-    return forEachNodeRecord(call, root, 'acl', levels, (path, { acl, kind }) => {
+    return forEachZnodeWithDataOrAcl(call, root, 'acl', levels, (path, { acl, kind }) => {
       const entries = acl?.map(formatAcl) ?? null;
       if (kind !== 'ephemeral' || args.isEnabled('-R', 'ephemerals'))
-        call.printResult([toPathSegment(path), `: ${entries?.map(escapeForDisplay).join(',') ?? '?'}`], {
+        call.printResult([toZnodeLinkSegment(path), `: ${entries?.map(escapeForDisplay).join(',') ?? '?'}`], {
           path,
           acl: entries,
         });

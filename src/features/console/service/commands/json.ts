@@ -13,22 +13,22 @@ import {
   type JsonPath,
 } from '../../../../core/filter/json-path.ts';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { nodeName } from '../../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../../core/model/znode-path.ts';
 import { formatJson } from '../../../../core/values/json-text.ts';
 import { decodeValueAsText } from '../../../../core/values/value-text.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
-import { toPathSegment } from '../formats.ts';
+import { toZnodeLinkSegment } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import {
   findJsonField,
-  findDottedJsonKey,
-  getJsonNodeSource,
+  findJsonKeyContainingDots,
+  getJsonNodeSourceText,
   setJsonField,
   appendJsonMember,
   removeJsonItems,
 } from '../json-edits.ts';
-import { openValueForEditing, findGuessedEncoding } from '../stored-values.ts';
-import { forEachNodeRecord } from '../traversal.ts';
+import { openValueForEditing, guessLegacyCharacterEncoding } from '../stored-values.ts';
+import { forEachZnodeWithDataOrAcl } from '../traversal.ts';
 import { setNodeValue } from '../writing/single-node.ts';
 
 interface ParsedJson {
@@ -105,9 +105,9 @@ const createPrintCommand =
   async (call: CommandInvocation): Promise<void> => {
     const root = call.path();
     if (call.args.isEnabled('-R', 'recursive')) {
-      return forEachNodeRecord(call, root, 'data', 0, (path, { data }) => {
+      return forEachZnodeWithDataOrAcl(call, root, 'data', 0, (path, { data }) => {
         const text = path === root ? null : format(decodeJsonValue(data), call);
-        if (text !== null) call.printResult([toPathSegment(path), `: ${text}`], { path, text });
+        if (text !== null) call.printResult([toZnodeLinkSegment(path), `: ${text}`], { path, text });
       });
     }
     const value = decodeJsonValue((await call.client.getData(root, call.readOptions)).data);
@@ -156,7 +156,7 @@ async function applyEdits(call: CommandInvocation, edits: readonly JsonEdit[]): 
     return edit(value).slice(1, -1);
   }, text);
   if (edited === text) return call.note('nothingToDo');
-  const encoding = stripAscii(edited) === stripAscii(text) ? null : findGuessedEncoding(data);
+  const encoding = stripAscii(edited) === stripAscii(text) ? null : guessLegacyCharacterEncoding(data);
   if (encoding !== null) call.warn('encodingGuessed', { path, encoding });
   await setNodeValue(call, path, encode(edited), stat.version, call.args.isEnabled('confirm') ? 'many' : 'one');
 }
@@ -166,7 +166,7 @@ function createSetFieldEdit(call: CommandInvocation, [keys = '', word = '', type
   return ({ text, root }) => {
     const edited = path.length === 0 ? null : setJsonField(text, root, path, toJsonLiteral(word, type));
     if (edited === null) throw createCommandError('noField', { path: call.path(), keys });
-    const dottedKey = findJsonField(root, path) === undefined ? findDottedJsonKey(root, path) : null;
+    const dottedKey = findJsonField(root, path) === undefined ? findJsonKeyContainingDots(root, path) : null;
     if (dottedKey !== null) call.warn('dottedKeyExists', { keys, key: JSON.stringify(dottedKey) });
     return edited;
   };
@@ -192,7 +192,7 @@ function editArray(call: CommandInvocation): Promise<void> {
   const path = readDefinitePath(args.text('keys'));
   const literal = toJsonLiteral(args.text('value'), args.text('type'));
   const normalize = ({ text, root }: ParsedJson): string | null =>
-    root.type === 'string' ? JSON.stringify(root.value) : formatJson(getJsonNodeSource(text, root));
+    root.type === 'string' ? JSON.stringify(root.value) : formatJson(getJsonNodeSourceText(text, root));
   return applyEdits(call, [
     ({ text, root }) => {
       const list = findJsonField(root, path);
@@ -217,8 +217,8 @@ async function groupChildrenByValue(call: CommandInvocation): Promise<Map<string
   const keys = call.args.text('keys');
   const select = compileSelector(keys);
   const groups = new Map<string, string[]>();
-  await forEachNodeRecord(call, root, 'data', 1, (path, { data }) => {
-    if (path === root || !nodeName(path).startsWith(call.args.text('prefix'))) return;
+  await forEachZnodeWithDataOrAcl(call, root, 'data', 1, (path, { data }) => {
+    if (path === root || !getZnodeName(path).startsWith(call.args.text('prefix'))) return;
     const value = decodeJsonValue(data);
     const text = value && select(value);
     if (text !== null)
@@ -239,7 +239,7 @@ async function countValues(call: CommandInvocation): Promise<void> {
   const counted = [...(await groupChildrenByValue(call))]
     .map(([value, { length: count }]) => ({ value, count }))
     .filter(({ count }) => count >= minCount);
-  if (args.isEnabled('print_path') && counted.length > 0) call.printResult([toPathSegment(call.path())], null);
+  if (args.isEnabled('print_path') && counted.length > 0) call.printResult([toZnodeLinkSegment(call.path())], null);
   for (const each of counted.sort((a, b) => order * (a.count - b.count)).slice(0, top))
     call.printResult(`${escapeForDisplay(each.value)} = ${each.count}`, each);
 }
@@ -247,7 +247,7 @@ async function countValues(call: CommandInvocation): Promise<void> {
 async function printDuplicates(call: CommandInvocation): Promise<void> {
   for (const [value, paths] of await groupChildrenByValue(call)) {
     for (const path of paths.length > 1 ? paths.sort().slice(call.args.isEnabled('first') ? 0 : 1) : [])
-      call.printResult([toPathSegment(path)], { path, value });
+      call.printResult([toZnodeLinkSegment(path)], { path, value });
   }
 }
 
@@ -260,7 +260,7 @@ export const jsonConsoleCommands: ConsoleCommandGroup = {
   json_cat: {
     usage: '[-R] path',
     older: 'recursive',
-    run: createPrintCommand((value) => value && formatJson(getJsonNodeSource(value.text, value.root))),
+    run: createPrintCommand((value) => value && formatJson(getJsonNodeSourceText(value.text, value.root))),
   },
   json_get: { usage: '[-R] path keys', older: 'recursive', run: printField },
   json_set: {

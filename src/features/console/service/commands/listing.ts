@@ -1,10 +1,10 @@
 /** The console commands that show the structure and size of a subtree. */
 
 import { getStatIfReadable } from '../../../../core/client/znode-existence.ts';
-import { joinPath, nodeName } from '../../../../core/model/znode-path.ts';
+import { joinPath, getZnodeName } from '../../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
 import { measureSpaceUsage } from '../../../search/service/measure-space.ts';
-import { toPathSegment, toStatJson } from '../formats.ts';
+import { toZnodeLinkSegment, toStatJson } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import { forEachNodeWithChildNames, readInOrderedBatches, runConsoleScan } from '../traversal.ts';
 
@@ -39,7 +39,7 @@ export async function printChildSummaries(
             `${stat.dataLength}`,
             `${stat.numChildren}`,
           ];
-    call.printResult([formatColumns(cells), toPathSegment(path, name)], {
+    call.printResult([formatColumns(cells), toZnodeLinkSegment(path, name)], {
       path,
       stat: stat === undefined ? null : toStatJson(stat),
     });
@@ -63,7 +63,7 @@ function tree(call: CommandInvocation): Promise<void> {
       const branches = lasts
         .map((last, at) => (at < lasts.length - 1 ? ['│   ', '    '] : ['├── ', '└── '])[Number(last)])
         .join('');
-      call.printResult([branches, toPathSegment(path, lasts.length === 0 ? path : nodeName(path))], {
+      call.printResult([branches, toZnodeLinkSegment(path, lasts.length === 0 ? path : getZnodeName(path))], {
         path,
         depth: lasts.length,
       });
@@ -77,7 +77,7 @@ async function childCount(call: CommandInvocation): Promise<void> {
   const openSubtrees: { path: string; count: number }[] = [];
   const printFinishedSubtrees = (depth: number): void => {
     for (const each of openSubtrees.splice(depth).reverse())
-      call.printResult([toPathSegment(each.path), `: ${each.count}`], each);
+      call.printResult([toZnodeLinkSegment(each.path), `: ${each.count}`], each);
   };
   await forEachNodeWithChildNames(call, call.path(), 0, ({ path, lasts: { length: depth } }) => {
     if (depth === 0) return;
@@ -97,7 +97,7 @@ async function du(call: CommandInvocation): Promise<void> {
       call.printResult([{ text: `${'Bytes'.padStart(12)} ${'Nodes'.padStart(9)}  Path`, strong: true }], null);
     for (const each of [total, ...subtrees.toSorted((a, b) => b.bytes - a.bytes).slice(0, top)]) {
       call.printResult(
-        [`${String(each.bytes).padStart(12)} ${String(each.nodes).padStart(9)}  `, toPathSegment(each.path)],
+        [`${String(each.bytes).padStart(12)} ${String(each.nodes).padStart(9)}  `, toZnodeLinkSegment(each.path)],
         {
           ...each,
         },

@@ -8,7 +8,7 @@ import { isSkippedEntry } from '../../../../core/transfer/source.ts';
 import { recordUnreadablePath, scanSubtree } from '../../../../app/service/scan/scan-source.ts';
 import { lookUpSessions } from '../../../sessions/service/find-sessions.ts';
 import { createCommandError } from '../console-error.ts';
-import { toPathSegment } from '../formats.ts';
+import { toZnodeLinkSegment } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import { runConsoleScan } from '../traversal.ts';
 
@@ -31,7 +31,7 @@ async function printOwners(
     const { address = null, server = null } = at.get(session) ?? {};
     call.printResult(
       [
-        ...(path === undefined ? [] : [toPathSegment(path), ': ']),
+        ...(path === undefined ? [] : [toZnodeLinkSegment(path), ': ']),
         `${formatHexId(session)} ${address ?? '?'} ${server ?? '?'}`,
       ],
       { path, session, address, server },

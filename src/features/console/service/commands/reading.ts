@@ -11,10 +11,10 @@ import { saveValueToFile } from '../files.ts';
 import {
   formatHexDump,
   formatSegmentList,
-  toPathSegment,
+  toZnodeLinkSegment,
   toStatJson,
   formatZkCliStat,
-  toValueJson,
+  znodeDataToJsonFields,
 } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import { decodeStoredValue, formatValueForDisplay } from '../stored-values.ts';
@@ -26,7 +26,7 @@ async function ls(call: CommandInvocation): Promise<void> {
   const path = call.path();
   if (args.isEnabled('-R')) {
     // Print in the order of ZKUtil.visitSubTreeDFS: first all children of a znode, then the subtree of each child.
-    const print = (each: string): void => call.printResult([toPathSegment(each)], { path: each });
+    const print = (each: string): void => call.printResult([toZnodeLinkSegment(each)], { path: each });
     return forEachNodeWithChildNames(call, path, 0, (node) => {
       if (node.path === path) print(path);
       for (const name of node.children ?? []) print(joinPath(node.path, name));
@@ -35,7 +35,7 @@ async function ls(call: CommandInvocation): Promise<void> {
   const listed = await call.client.getChildren(path, call.readOptions);
   const children = listed.children.toSorted();
   if (args.isEnabled('-l')) return printChildSummaries(call, path, children);
-  const parts = children.map((name) => toPathSegment(joinPath(path, name), name));
+  const parts = children.map((name) => toZnodeLinkSegment(joinPath(path, name), name));
   call.printResult(null, { path, children, stat: toStatJson(listed.stat) });
   if (args.isEnabled('-1')) for (const part of parts) call.printResult([part], null);
   else
@@ -57,7 +57,7 @@ async function get(call: CommandInvocation): Promise<void> {
   else if (call.scope.flags.json)
     call.printResult(null, {
       path,
-      ...(data !== null && args.isEnabled('-b') ? { base64: toBase64(data) } : toValueJson(data)),
+      ...(data !== null && args.isEnabled('-b') ? { base64: toBase64(data) } : znodeDataToJsonFields(data)),
       stat: toStatJson(stat),
     });
   else printValue(call, data);
@@ -99,7 +99,7 @@ export const znodeReadCommands: ConsoleCommandGroup = {
   pwd: {
     usage: '',
     needs: 'nothing',
-    run: (call) => call.printResult([toPathSegment(call.path())], { path: call.path() }),
+    run: (call) => call.printResult([toZnodeLinkSegment(call.path())], { path: call.path() }),
   },
   sync: {
     usage: 'path',
@@ -121,7 +121,7 @@ export const znodeReadCommands: ConsoleCommandGroup = {
       const ephemerals = (
         await call.client.getEphemerals(call.path(call.args.text('path') || '/'), call.readOptions)
       ).toSorted();
-      call.printResult(formatSegmentList(ephemerals.map((path) => toPathSegment(path))), { ephemerals });
+      call.printResult(formatSegmentList(ephemerals.map((path) => toZnodeLinkSegment(path))), { ephemerals });
     },
   },
 };

@@ -14,14 +14,14 @@ import { searchCommands } from './searching.ts';
 import { fourLetterCommands, serverCommands } from './servers.ts';
 import { sessionConsoleCommands } from './session.ts';
 import { subtreeCommands } from './subtrees.ts';
-import { transactionCommands } from './txn.ts';
-import { undoCommands } from './undo.ts';
+import { multiTransactionConsoleCommands } from './txn.ts';
+import { undoConsoleCommands } from './undo.ts';
 import { watchCommands } from './watching.ts';
 import { znodeWriteCommands } from './writing.ts';
 
 const GROUPS = {
   reading: znodeReadCommands,
-  writing: { ...znodeWriteCommands, ...transactionCommands, ...undoCommands },
+  writing: { ...znodeWriteCommands, ...multiTransactionConsoleCommands, ...undoConsoleCommands },
   subtrees: subtreeCommands,
   searching: { ...searchCommands, ...treeListingCommands },
   json: jsonConsoleCommands,

@@ -4,17 +4,17 @@
  */
 
 import { FILTER_KEYWORD_EXAMPLES, type NodeFilter } from '../../../../core/filter/filter.ts';
-import { FIND_COMMAND_OPTIONS, joinFilterArguments } from '../../../../core/filter/find-options.ts';
+import { CLI_FILTER_OPTION_DEFINITIONS, joinFilterArguments } from '../../../../core/filter/find-options.ts';
 import { parseFilter } from '../../../../core/filter/parse-filter.ts';
 import { createContainsPattern, createRegexPattern, type TextPattern } from '../../../../core/filter/text-pattern.ts';
 import { findMatchingNodes } from '../../../search/service/find-nodes.ts';
-import { findSessionsOfHostsInFilter } from '../../../search/service/host-sessions.ts';
+import { findSessionIdsForFilteredHosts } from '../../../search/service/host-sessions.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
-import { toPathSegment, toStatJson } from '../formats.ts';
+import { toZnodeLinkSegment, toStatJson } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import { forEachNodeWithChildNames, runConsoleScan } from '../traversal.ts';
 
-const OPTIONS = FIND_COMMAND_OPTIONS.map(([flags, , words]) => ({
+const OPTIONS = CLI_FILTER_OPTION_DEFINITIONS.map(([flags, , words]) => ({
   flag: flags.replace(/ .*/, ''),
   usage: `[${flags.replace(/[<>]/g, '')}]`,
   words,
@@ -49,7 +49,7 @@ async function search(
   const filterContext = {
     nowMs: clock.wallMs(),
     zoneMinutes: machine.zoneMinutes(),
-    ...(await findSessionsOfHostsInFilter(filter, call.session.asking, call.signal)),
+    ...(await findSessionIdsForFilteredHosts(filter, call.session.asking, call.signal)),
   };
   const { found, nodes, unopened, ownerUnknown } = await runConsoleScan(call, (context) =>
     findMatchingNodes(context, filter, filterContext, ({ path, stat, excerpt }) => {
@@ -58,7 +58,11 @@ async function search(
           ? []
           : [`: ${excerpt.before}`, { text: excerpt.match, strong: true as const }, excerpt.after];
       if (context.counts.found <= limit)
-        call.printResult([toPathSegment(path), ...excerptParts], { path, stat: stat && toStatJson(stat), excerpt });
+        call.printResult([toZnodeLinkSegment(path), ...excerptParts], {
+          path,
+          stat: stat && toStatJson(stat),
+          excerpt,
+        });
       if (context.counts.found >= limit) context.control.cancel();
     }),
   );
@@ -105,7 +109,7 @@ function childMatches(call: CommandInvocation): Promise<void> {
   const inverse = call.args.isEnabled('inverse');
   return forEachNodeWithChildNames(call, call.path(), 0, ({ path, children }) => {
     if (children !== null && children.length > 0 && children.some((name) => pattern.find(name) !== null) !== inverse)
-      call.printResult([toPathSegment(path)], { path });
+      call.printResult([toZnodeLinkSegment(path)], { path });
   });
 }
 

@@ -13,7 +13,7 @@ import { CONFIG_NODE_PATH } from '../../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
 import { mapWithConcurrency } from '../../../../core/tasks/pool.ts';
 import { isWhitelistRefusal, parseMntr, parseSrvr } from '../../../../app/service/cluster/parse-srvr.ts';
-import { mayWriteHaveApplied } from '../../../../app/service/history/write-recorder.ts';
+import { isFailedWriteOutcomeUnknown } from '../../../../app/service/history/write-recorder.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
 import { toStatJson } from '../formats.ts';
 import type { ConsoleCommandGroup, ConsoleCommand, CommandInvocation } from '../invocation.ts';
@@ -214,7 +214,7 @@ async function reconfig(call: CommandInvocation): Promise<void> {
   // A failed reconfig may still have been applied. In that case, push an undo entry too. Without that entry, a later
   // `undo` would revert an older write instead.
   const rememberAttempt = (error: unknown): never => {
-    if (mayWriteHaveApplied(error)) pushUndoEntry(call, CONFIG_NODE_PATH, {});
+    if (isFailedWriteOutcomeUnknown(error)) pushUndoEntry(call, CONFIG_NODE_PATH, {});
     throw error;
   };
   const { data, stat } = await call.client

@@ -6,16 +6,16 @@
 import { EMPTY_BYTES } from '../../../../core/base/bytes.ts';
 import { encodeUtf8 } from '../../../../core/base/utf8.ts';
 import { znodeExists } from '../../../../core/client/znode-existence.ts';
-import { createGlobPattern, unescapeDisplayedGlob } from '../../../../core/filter/text-pattern.ts';
+import { createGlobPattern, decodeUnicodeEscapesInGlob } from '../../../../core/filter/text-pattern.ts';
 import { OPEN_ACL } from '../../../../core/model/acl.ts';
 import { CreateMode } from '../../../../core/model/create-mode.ts';
 import { ErrorCode } from '../../../../core/model/error-code.ts';
 import { KeeperError } from '../../../../core/model/errors.ts';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { joinPath, nodeName, listPathsFromRoot, findCommonAncestor } from '../../../../core/model/znode-path.ts';
+import { joinPath, getZnodeName, listPathsFromRoot, findCommonAncestor } from '../../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../../core/tasks/pool.ts';
-import { withoutPartialExport } from '../../../../core/transfer/restart-export.ts';
-import type { JobNodeAction, LiveSubtreeRef, SubtreeRef } from '../../../../core/transfer/api.ts';
+import { wrapOutputToIgnorePartialExport } from '../../../../core/transfer/restart-export.ts';
+import type { TransferZnodeAction, LiveSubtreeRef, SubtreeRef } from '../../../../core/transfer/api.ts';
 import { toRelativePath } from '../../../../core/transfer/relative-path.ts';
 import { scanForDeletion } from '../../../../app/service/nodes/delete-scan.ts';
 import { isUndeletableSystemPath } from '../../../../app/service/nodes/system-paths.ts';
@@ -27,15 +27,15 @@ import { MAX_CONCURRENT_READS } from '../traversal.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
 import {
   deleteAndReportNodes,
-  createJobBuilder,
+  createConsoleJobFactory,
   toLiveSubtreeRef,
-  MAX_PLANNED_DELETIONS,
+  MAX_ZNODES_PER_DELETION,
   printPathPreview,
   runConsoleJob,
   previewAndRunJob,
 } from '../writing/subtree-jobs.ts';
 import { toHistoryOperationInfo, pushUndoEntry, printUndoHint } from '../writing/undo-stack.ts';
-import { createSingleNode, createOrSetValue } from './writing.ts';
+import { createSingleNode, setValueOrCreateZnode } from './writing.ts';
 
 /**
  * Returns the roots of the subtrees to delete. A `*` in a path is never a wildcard, because Kafka and Dubbo have znodes
@@ -50,7 +50,7 @@ async function selectSubtreeRoots(call: CommandInvocation): Promise<string[]> {
   }
   if (!call.args.has('--name')) return paths;
   const word = call.args.text('--name');
-  const pattern = createGlobPattern(unescapeDisplayedGlob(word), false, false);
+  const pattern = createGlobPattern(decodeUnicodeEscapesInGlob(word), false, false);
   if (pattern === null) throw createUsageError('badGlob', { word });
   const lists = await mapWithConcurrency(paths, MAX_CONCURRENT_READS, call.signal, async (path) =>
     (await call.client.getChildren(path, call.readOptions)).children
@@ -75,7 +75,7 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
   const walk = await scanForDeletion(
     call,
     roots,
-    MAX_PLANNED_DELETIONS,
+    MAX_ZNODES_PER_DELETION,
     call.signal,
     (done) => call.reportProgress(done),
     {
@@ -87,7 +87,7 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
     truncated,
     unreadable: [unread],
   } = walk;
-  if (truncated) throw createCommandError('tooManyToDelete', { most: MAX_PLANNED_DELETIONS });
+  if (truncated) throw createCommandError('tooManyToDelete', { most: MAX_ZNODES_PER_DELETION });
   // Refuse to delete an unreadable znode, because undo could not restore it.
   if (unread !== undefined) throw new KeeperError(ErrorCode.NoAuth, unread);
   const bytes = planned.reduce((sum, { dataLength }) => sum + dataLength, 0);
@@ -97,7 +97,7 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
   if (ephemerals > 0 && call.scope.flags.yes) call.warn('deleteEphemerals', { ephemerals });
   await confirmWrite(call, {
     riskLevel: 'many',
-    name: nodeName(path) || '/',
+    name: getZnodeName(path) || '/',
     what: call.text(ephemerals > 0 ? 'willDeleteEphemerals' : 'willDeleteMany', {
       nodes: planned.length,
       bytes,
@@ -186,7 +186,7 @@ async function copyValue(
   if (from.kind !== 'file' || to.kind !== 'live' || to.session !== call.session)
     throw createUsageError('oneValueInFile');
   const data = await machine.readFile(from.file, call.session.source.requestBytesMax);
-  if (overwrite) return createOrSetValue(call, to.path, data);
+  if (overwrite) return setValueOrCreateZnode(call, to.path, data);
   return createSingleNode(
     call,
     { path: to.path, data, mode: CreateMode.PERSISTENT, acl: OPEN_ACL, defaultAcl: true },
@@ -222,7 +222,7 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
   if (source.kind !== 'live' || to.path !== '/') throw createUsageError('wholeExport');
   const file = host.machine.locate(to.file);
   if (!overwrite && (await host.exports.exists(file))) throw createCommandError('fileExists', { file });
-  const output = withoutPartialExport(
+  const output = wrapOutputToIgnorePartialExport(
     host.exports.output({
       file,
       overwrite,
@@ -232,7 +232,7 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
   const { counts, check, warn } = await runConsoleJob(
     call,
     source.path,
-    createJobBuilder({ kind: 'export', from: source, to: output, only }),
+    createConsoleJobFactory({ kind: 'export', from: source, to: output, only }),
   );
   warn();
   check();
@@ -240,11 +240,11 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
 }
 
 async function diff(call: CommandInvocation, from: CopyLocation, to: CopyLocation): Promise<void> {
-  const signs: Partial<Record<JobNodeAction, string>> = { remove: '--', create: '++', change: '+-' };
+  const signs: Partial<Record<TransferZnodeAction, string>> = { remove: '--', create: '++', change: '+-' };
   const { counts, check } = await runConsoleJob(
     call,
     from.path,
-    createJobBuilder({ kind: 'compare', a: toSubtreeRef(call, from), b: toSubtreeRef(call, to) }),
+    createConsoleJobFactory({ kind: 'compare', a: toSubtreeRef(call, from), b: toSubtreeRef(call, to) }),
     ({ path, action, differences }) => {
       const what =
         differences.some((each) => each !== 'data') && action === 'change' ? ` (${differences.join(', ')})` : '';

@@ -5,12 +5,12 @@ import { Op } from '../../../../core/client/op.ts';
 import { CreateMode } from '../../../../core/model/create-mode.ts';
 import { ErrorCode } from '../../../../core/model/error-code.ts';
 import { KeeperError } from '../../../../core/model/errors.ts';
-import { parentPath, findCommonAncestor } from '../../../../core/model/znode-path.ts';
+import { getParentPath, findCommonAncestor } from '../../../../core/model/znode-path.ts';
 import { isSequentialCreate } from '../../../../app/service/history/record-multi.ts';
 import { createUsageError } from '../console-error.ts';
-import { toPathSegment } from '../formats.ts';
+import { toZnodeLinkSegment } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
-import { splitByQuotingMode } from '../quoting.ts';
+import { tokenizeCommandsWithQuotingMode } from '../quoting.ts';
 import { confirmAndSendTransaction } from '../writing/recorded-writes.ts';
 import { parseCreateArguments, readValueArgument, readVersionArgument, warnIfDefaultAclIsOpen } from './writing.ts';
 
@@ -46,7 +46,7 @@ async function parseOperation(subcommand: CommandInvocation): Promise<MultiOp> {
 async function txn(call: CommandInvocation): Promise<void> {
   const ops: MultiOp[] = [];
   const texts = call.args.texts('command');
-  for (const { commands, open } of texts.map((text) => splitByQuotingMode(text, call.state.quoting))) {
+  for (const { commands, open } of texts.map((text) => tokenizeCommandsWithQuotingMode(text, call.state.quoting))) {
     if (open !== null) throw createUsageError('unclosed', { quote: open });
     for (const words of commands)
       if (words.length > 0) ops.push(await parseOperation(await call.shell.prepare(words, call.scope)));
@@ -55,7 +55,7 @@ async function txn(call: CommandInvocation): Promise<void> {
   // Collect the affected paths, in order to find their common ancestor. The final name of a sequential znode is not
   // known yet, so use the path of its parent.
   const paths = ops.map((op) =>
-    isSequentialCreate(op) ? (parentPath(`${op.request.path}0`) ?? '/') : op.request.path,
+    isSequentialCreate(op) ? (getParentPath(`${op.request.path}0`) ?? '/') : op.request.path,
   );
   const what = call.text('willTxn', { count: ops.length });
   const created = await confirmAndSendTransaction(call, {
@@ -65,7 +65,7 @@ async function txn(call: CommandInvocation): Promise<void> {
     what,
   });
   for (const { request } of ops) call.state.seen.delete(request.path);
-  for (const path of created) call.printResult(['Created ', toPathSegment(path)], { path });
+  for (const path of created) call.printResult(['Created ', toZnodeLinkSegment(path)], { path });
 }
 
 async function check(call: CommandInvocation): Promise<void> {
@@ -76,7 +76,7 @@ async function check(call: CommandInvocation): Promise<void> {
     throw new KeeperError(stat === null ? ErrorCode.NoNode : ErrorCode.BadVersion, path);
 }
 
-export const transactionCommands: ConsoleCommandGroup = {
+export const multiTransactionConsoleCommands: ConsoleCommandGroup = {
   txn: { usage: 'command...', aliases: ['multi'], needs: 'write', run: txn },
   check: { usage: 'path version', run: check },
 };

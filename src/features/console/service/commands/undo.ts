@@ -12,17 +12,17 @@ import type { JobNodeResult } from '../../../../core/transfer/api.ts';
 import { toAbsolutePath } from '../../../../core/transfer/relative-path.ts';
 import { operationAffectsPath } from '../../../../app/service/history/history-handlers.ts';
 import { UNKNOWN_SEQUENCE_SUFFIX } from '../../../../app/service/history/record-creates.ts';
-import { createUndoJob, findUndoRoot } from '../../../../app/service/history/undo-job.ts';
-import { isRestoredOutcome } from '../../../../app/service/history/undo-rules.ts';
+import { createUndoJob, findCommonRootOfOperation } from '../../../../app/service/history/undo-job.ts';
+import { didUndoRestoreZnode } from '../../../../app/service/history/undo-rules.ts';
 import { createCommandError, type ConsoleError } from '../console-error.ts';
-import { toPathSegment } from '../formats.ts';
+import { toZnodeLinkSegment } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
-import type { ConsoleWriteRecord } from '../shell-state.ts';
+import type { ConsoleUndoRecord } from '../shell-state.ts';
 import { isConsoleTextKey } from '../texts/texts.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
 import { deleteAndReportNodes, toLiveSubtreeRef } from '../writing/subtree-jobs.ts';
 import { toHistoryOperationInfo, UNDO_ID_LENGTH } from '../writing/undo-stack.ts';
-import { UndoJsonCollector, type UnrestoredNode } from '../writing/undo-results.ts';
+import { UndoJsonResultBuilder, type UnrestoredNode } from '../writing/undo-results.ts';
 
 /**
  * The maximum number of operations that `undo --list` prints. It applies only if no path is given and the output is not
@@ -42,12 +42,12 @@ async function listOperations(call: CommandInvocation): Promise<void> {
   for (const { operationId, atMs, kind, path, nodes, state } of shown) {
     const id = operationId.slice(0, UNDO_ID_LENGTH);
     const summary = `${id}  ${call.host.machine.timeText(atMs)}  ${kind.padEnd(8)} ${String(nodes).padStart(6)}  ${state.padEnd(6)}  `;
-    call.printResult([summary, toPathSegment(path)], { id, atMs, kind, path, nodes, state });
+    call.printResult([summary, toZnodeLinkSegment(path)], { id, atMs, kind, path, nodes, state });
   }
   if (shown.length < all.length) call.note('moreOperations', { count: all.length - shown.length });
 }
 
-async function selectWriteToUndo(call: CommandInvocation): Promise<ConsoleWriteRecord> {
+async function selectWriteToUndo(call: CommandInvocation): Promise<ConsoleUndoRecord> {
   const { profileId } = call.session;
   if (!call.args.has('id|path')) {
     const last = call.state.writes.at(-1);
@@ -83,7 +83,7 @@ async function restoreOperation(
 ): Promise<void> {
   const { journal, clock, tools } = call.host;
   const { operationId } = operation;
-  const path = findUndoRoot(operation);
+  const path = findCommonRootOfOperation(operation);
   const undoOperation = await journal.begin(toHistoryOperationInfo(call.session, 'undo', path));
   const conflicts = call.args.isEnabled('--overwrite') ? 'overwrite' : 'leave';
   const { source } = toLiveSubtreeRef(call, path);
@@ -92,12 +92,12 @@ async function restoreOperation(
     for (const item of items) {
       const itemPath = item.path.startsWith('/') ? item.path : toAbsolutePath(path, item.path);
       call.state.seen.delete(itemPath);
-      if (isRestoredOutcome(item)) continue;
+      if (didUndoRestoreZnode(item)) continue;
       notRestored.push({ path: itemPath, reason: item.reason });
       call.note('notRestored', { path: itemPath, reason: explainReason(call, item) });
     }
   };
-  const results = new UndoJsonCollector();
+  const results = new UndoJsonResultBuilder();
   const job = createUndoJob(
     { journal, operationId, path, indexes: null, conflicts, own: undoOperation, source },
     {
@@ -161,4 +161,6 @@ async function undo(call: CommandInvocation): Promise<void> {
   (await deleteAndReportNodes(call, summary, created)).check();
 }
 
-export const undoCommands: ConsoleCommandGroup = { undo: { usage: '[--list] [--overwrite] [id|path]', run: undo } };
+export const undoConsoleCommands: ConsoleCommandGroup = {
+  undo: { usage: '[--list] [--overwrite] [id|path]', run: undo },
+};

@@ -9,7 +9,7 @@ import { joinPath } from '../../../../core/model/znode-path.ts';
 import { createCancelSource, cancellableSleep, throwIfCancelled } from '../../../../core/tasks/cancel.ts';
 import { LruMap } from '../../../../app/service/util/lru-map.ts';
 import { createUsageError } from '../console-error.ts';
-import { formatSegmentList, toPathSegment } from '../formats.ts';
+import { formatSegmentList, toZnodeLinkSegment } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ActiveConsoleWatch } from '../shell-state.ts';
 import { getRelativeDepth } from '../traversal.ts';
@@ -58,7 +58,7 @@ function printChange(call: CommandInvocation, path: string, { type, zxid }: Watc
   const atMs = call.host.clock.wallMs();
   const event = getWatchEventName(type);
   call.printResult(
-    [`${call.host.machine.timeText(atMs)}  ${event.padEnd(15)}  `, toPathSegment(path)],
+    [`${call.host.machine.timeText(atMs)}  ${event.padEnd(15)}  `, toZnodeLinkSegment(path)],
     { atMs, event, path, zxid },
     'event',
   );
@@ -132,7 +132,7 @@ async function watch(call: CommandInvocation): Promise<void> {
     // seconds.
     return repeatWithDelay(call, args.integer(0, 'debug') ?? 1, 1_000 * (args.integer(0, 'depth') ?? 1), () => {
       for (const path of existing.counts.keys().sort())
-        call.printResult([toPathSegment(path), `: ${existing.counts.get(path)}`], {
+        call.printResult([toZnodeLinkSegment(path), `: ${existing.counts.get(path)}`], {
           path,
           count: existing.counts.get(path),
         });
@@ -153,10 +153,10 @@ async function childWatch(call: CommandInvocation): Promise<void> {
     if (activeWatches.get(key)?.watcher !== watcher) return;
     const children = (await call.client.getChildren(path, { watch: watcher })).children.toSorted();
     const names = verbose
-      ? [' ', ...formatSegmentList(children.map((name) => toPathSegment(joinPath(path, name), name)))]
+      ? [' ', ...formatSegmentList(children.map((name) => toZnodeLinkSegment(joinPath(path, name), name)))]
       : [];
     call.printResult(
-      [toPathSegment(path), `: ${children.length}`, ...names],
+      [toZnodeLinkSegment(path), `: ${children.length}`, ...names],
       { path, count: children.length, ...(verbose ? { children } : {}) },
       'event',
     );

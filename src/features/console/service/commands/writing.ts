@@ -9,26 +9,26 @@ import { OPEN_ACL, equalAcls, formatAcl, type Acl, type Id } from '../../../../c
 import { UnsupportedError } from '../../../../core/model/capabilities.ts';
 import { CreateMode, isSequentialMode } from '../../../../core/model/create-mode.ts';
 import { ZooError, isKeeperError } from '../../../../core/model/errors.ts';
-import { findParentAclRisks, inheritAcl, letsEveryoneDelete } from '../../../../core/model/inherited-acl.ts';
+import { findAclRisksForMissingParents, inheritAcl, letsEveryoneDelete } from '../../../../core/model/inherited-acl.ts';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { parentPath } from '../../../../core/model/znode-path.ts';
+import { getParentPath } from '../../../../core/model/znode-path.ts';
 import { hashNodeData } from '../../../../core/transfer/hashes.ts';
-import { haveLineEndingsChanged, removeAddedLineEnding } from '../../../../core/values/editable-text.ts';
+import { haveLineEndingsChanged, removeEditorAddedLineEnding } from '../../../../core/values/editable-text.ts';
 import {
   recordCreatesInJournal,
   type CreatedZnode,
-  type CreateRecorder,
+  type CreatedZnodeRecorder,
 } from '../../../../app/service/history/record-creates.ts';
 import { readNearestAncestor, type NearestAncestor } from '../../../../app/service/nodes/ancestors.ts';
 import { createWithParents, type NodeAndParentAcls } from '../../../../app/service/nodes/create-with-parents.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
-import { toPathSegment, toStatJson } from '../formats.ts';
+import { toZnodeLinkSegment, toStatJson } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { NodeCreatedByConsole, ConsoleShellState } from '../shell-state.ts';
 import { openValueForEditing } from '../stored-values.ts';
 import { confirmWrite, throwIfSessionReadOnly } from '../writing/confirm-write.ts';
 import { deleteSingleNode, setNodeValue } from '../writing/single-node.ts';
-import { planDeletionOfNewNode, pushUndoEntry } from '../writing/undo-stack.ts';
+import { toNewZnodeDeletionEntry, pushUndoEntry } from '../writing/undo-stack.ts';
 import { parseAclArgument } from './acls.ts';
 
 /**
@@ -63,7 +63,7 @@ export async function readValueArgument(call: CommandInvocation): Promise<Uint8A
 export const readVersionArgument = (call: CommandInvocation): number | undefined =>
   call.args.integer(-1, '-v', 'version');
 
-export interface CreateCommandOptions {
+export interface ParsedCreateArguments {
   readonly path: string;
   readonly data: Uint8Array | null;
   readonly mode: CreateMode;
@@ -73,7 +73,7 @@ export interface CreateCommandOptions {
   readonly ttlMs?: bigint;
 }
 
-export async function parseCreateArguments(call: CommandInvocation): Promise<CreateCommandOptions> {
+export async function parseCreateArguments(call: CommandInvocation): Promise<ParsedCreateArguments> {
   const { args } = call;
   // The third argument is an ACL in zkCli. In zk_shell it is a boolean that makes the znode ephemeral.
   const [, ephemeralText] = /^(?:ephemeral=)?(true|false)$/i.exec(args.text('acl')) ?? [];
@@ -108,7 +108,7 @@ const identitiesOf = (call: CommandInvocation): Id[] => [...call.session.source.
  * Returns the parent of a path. A sequential znode's path may end with a slash, so append a digit first, as the server
  * will.
  */
-const parentOf = (path: string): string => parentPath(`${path}0`) ?? '/';
+const parentOf = (path: string): string => getParentPath(`${path}0`) ?? '/';
 
 /**
  * Warns if the default open ACL grants more access than the ACL of the nearest ancestor. ZooKeeper does not inherit
@@ -116,7 +116,7 @@ const parentOf = (path: string): string => parentPath(`${path}0`) ?? '/';
  */
 function warnIfMoreOpen(
   call: CommandInvocation,
-  { path, defaultAcl }: CreateCommandOptions,
+  { path, defaultAcl }: ParsedCreateArguments,
   ancestor: NearestAncestor,
 ): void {
   if (defaultAcl !== true || (ancestor.acl !== null && !widensAccess(ancestor.acl, OPEN_ACL))) return;
@@ -127,7 +127,7 @@ function warnIfMoreOpen(
  * Warns if a znode gets the open default ACL below a protected parent. Commands that use `createSingleNode` get this
  * warning already.
  */
-export async function warnIfDefaultAclIsOpen(call: CommandInvocation, node: CreateCommandOptions): Promise<void> {
+export async function warnIfDefaultAclIsOpen(call: CommandInvocation, node: ParsedCreateArguments): Promise<void> {
   if (node.defaultAcl === true) warnIfMoreOpen(call, node, await readAncestor(call, node.path));
 }
 
@@ -148,7 +148,7 @@ async function readAncestor(call: CommandInvocation, path: string): Promise<Near
  */
 async function chooseAcls(
   call: CommandInvocation,
-  { path, acl }: CreateCommandOptions,
+  { path, acl }: ParsedCreateArguments,
   ancestor: NearestAncestor,
 ): Promise<NodeAndParentAcls> {
   if (ancestor.missing.length === 0) return { acl, parentAcl: acl };
@@ -158,7 +158,7 @@ async function chooseAcls(
   const parent = escapeForDisplay(ancestor.path);
   if (parentAcl === null) throw createCommandError('parentAclUnknown', { path, parent });
   const aclText = escapeForDisplay(parentAcl.map(formatAcl).join(','));
-  const { droppedUsers, lacksAdmin, lacksDelete } = findParentAclRisks(ancestor.acl, parentAcl, identities);
+  const { droppedUsers, lacksAdmin, lacksDelete } = findAclRisksForMissingParents(ancestor.acl, parentAcl, identities);
   if (droppedUsers.length > 0)
     call.warn('parentsDropUsers', { parent, users: escapeForDisplay(droppedUsers.join(', ')) });
   if (lacksAdmin) call.warn('parentsLackAdmin');
@@ -180,7 +180,7 @@ async function chooseAcls(
  * The maximum number of `create` commands per script that History records. Recording takes several disk syncs, which
  * would slow down a script that creates thousands of znodes.
  */
-export const MAX_RECORDED_SCRIPT_CREATES = 100;
+export const MAX_UNDOABLE_CREATES_PER_SCRIPT = 100;
 const scriptCreateCounts = new WeakMap<ConsoleShellState, number>();
 
 /**
@@ -191,19 +191,19 @@ function shouldRecordInHistory(call: CommandInvocation): boolean {
   if (call.output.canAsk) return true;
   const earlier = scriptCreateCounts.get(call.state) ?? 0;
   scriptCreateCounts.set(call.state, earlier + 1);
-  if (earlier === MAX_RECORDED_SCRIPT_CREATES) call.warn('createsNotRecorded', { count: earlier });
-  return earlier < MAX_RECORDED_SCRIPT_CREATES;
+  if (earlier === MAX_UNDOABLE_CREATES_PER_SCRIPT) call.warn('createsNotRecorded', { count: earlier });
+  return earlier < MAX_UNDOABLE_CREATES_PER_SCRIPT;
 }
 
 /** Runs `create` with a recorder, so that `undo` can delete the recorded znodes even if `create` fails halfway. */
 async function runUndoably<T>(
   call: CommandInvocation,
   path: string,
-  create: (recorder: Pick<CreateRecorder, 'add' | 'addUnnamed'>) => Promise<T>,
+  create: (recorder: Pick<CreatedZnodeRecorder, 'add' | 'addUnnamed'>) => Promise<T>,
 ): Promise<T> {
   const { name: ensemble, profileId } = call.session;
   const created: NodeCreatedByConsole[] = [];
-  const history: { recorder?: CreateRecorder; lastPath?: string } = {};
+  const history: { recorder?: CreatedZnodeRecorder; lastPath?: string } = {};
   const recorder = {
     add(znode: CreatedZnode): void {
       history.recorder?.add(znode);
@@ -211,7 +211,7 @@ async function runUndoably<T>(
       call.state.seen.delete(znode.path);
       if (znode.stat === null) return;
       created.push({
-        ...planDeletionOfNewNode(znode.path, znode.stat.czxid),
+        ...toNewZnodeDeletionEntry(znode.path, znode.stat.czxid),
         print: hashNodeData(call.host.tools, znode.data),
       });
     },
@@ -244,7 +244,7 @@ async function runUndoably<T>(
  */
 export async function createSingleNode(
   call: CommandInvocation,
-  node: CreateCommandOptions,
+  node: ParsedCreateArguments,
   parents: boolean,
 ): Promise<void> {
   const { path, data, mode, ttlMs } = node;
@@ -263,7 +263,10 @@ export async function createSingleNode(
       createWithParents({ ...context, recorder }, znode, ancestor, acls),
     );
     if (created.recovered) call.note('createRecovered', { path: created.path });
-    call.printResult(['Created ', toPathSegment(created.path)], { path: created.path, stat: toStatJson(created.stat) });
+    call.printResult(['Created ', toZnodeLinkSegment(created.path)], {
+      path: created.path,
+      stat: toStatJson(created.stat),
+    });
   } catch (error) {
     if (isSequentialMode(mode) && error instanceof ZooError && !error.retrySafe) {
       call.warn('sequentialUnknown', { path: parentOf(path) });
@@ -276,7 +279,11 @@ export async function createSingleNode(
 }
 
 /** Sets the value of a znode, or creates the znode and its parents if it does not exist. */
-export async function createOrSetValue(call: CommandInvocation, path: string, data: Uint8Array | null): Promise<void> {
+export async function setValueOrCreateZnode(
+  call: CommandInvocation,
+  path: string,
+  data: Uint8Array | null,
+): Promise<void> {
   if (await znodeExists(call.client, path, call.readOptions))
     return setNodeValue(call, path, data, readVersionArgument(call));
   return createSingleNode(call, { path, data, mode: CreateMode.PERSISTENT, acl: OPEN_ACL, defaultAcl: true }, true);
@@ -296,7 +303,7 @@ async function set(call: CommandInvocation): Promise<void> {
   const version = readVersionArgument(call);
   let data = await readValueArgument(call);
   if (call.args.isEnabled('--encode')) data = await encodeLikeStored(call, path, data ?? EMPTY_BYTES);
-  return call.args.isEnabled('-p') ? createOrSetValue(call, path, data) : setNodeValue(call, path, data, version);
+  return call.args.isEnabled('-p') ? setValueOrCreateZnode(call, path, data) : setNodeValue(call, path, data, version);
 }
 
 function fill(call: CommandInvocation): Promise<void> {
@@ -311,14 +318,14 @@ async function edit(call: CommandInvocation): Promise<void> {
   const path = call.targetPath();
   const { data, stat } = await call.client.getData(path, call.readOptions);
   if (call.host.edit === undefined) {
-    call.print('note', [toPathSegment(path)]);
+    call.print('note', [toZnodeLinkSegment(path)]);
     throw createUsageError('noEditor');
   }
   const { text, layers, encode } = openValueForEditing(data, path);
   call.state.seen.set(path, stat);
   if (layers !== '') call.note('editingLayers', { layers });
   await call.host.edit(text, async (saved) => {
-    const edited = removeAddedLineEnding(text, saved);
+    const edited = removeEditorAddedLineEnding(text, saved);
     if (edited === text) return call.note('nothingToDo');
     if (haveLineEndingsChanged(text, edited)) call.note('lineEndingsChanged', { path });
     await setNodeValue(call, path, encode(edited), undefined);

@@ -8,7 +8,7 @@ import type { CommandParams, CommandResult } from '../../../../app/contract/cont
 import { UsageError } from '../../../../core/model/errors.ts';
 import { createCancelSource, type CancelSource } from '../../../../core/tasks/cancel.ts';
 import type { ConnectionsService } from '../../../../app/service/connections/connections-service.ts';
-import type { Caller, HandlersOf, EmitEvent } from '../../../../app/service/context.ts';
+import type { CallingRenderer, CommandHandlersFor, ServiceEventEmitFn } from '../../../../app/service/context.ts';
 import type { UndoJournal } from '../../../../app/service/history/journal.ts';
 import { toAuthInfo, type AuthCredentials } from '../../../../app/service/profiles/credentials.ts';
 import { ConsoleShell } from '../shell.ts';
@@ -20,7 +20,7 @@ interface ConsoleServiceDeps extends ConsolePanelDeps {
   readonly connections: ConnectionsService;
   readonly journal: UndoJournal;
   readonly consoleMachine: ConsoleEnvironment;
-  readonly emit: EmitEvent;
+  readonly emit: ServiceEventEmitFn;
 }
 
 interface ConsolePanelState {
@@ -46,7 +46,7 @@ export class ConsoleService {
     });
   }
 
-  readonly handlers: HandlersOf<'console.run' | 'console.answer' | 'console.complete' | 'console.history'> = {
+  readonly handlers: CommandHandlersFor<'console.run' | 'console.answer' | 'console.complete' | 'console.history'> = {
     'console.run': (params, { signal, caller }) => this.#run(this.#getOrCreatePanel(params, caller), params, signal),
     'console.answer': ({ consoleId, answer }) => {
       this.#panels.get(consoleId)?.output.answer(answer);
@@ -107,7 +107,10 @@ export class ConsoleService {
     for (const { scheme, auth } of added.map(toAuthInfo)) await session.client.addAuth(scheme, auth, { signal });
   }
 
-  #getOrCreatePanel({ consoleId, connectionId }: CommandParams<'console.history'>, caller: Caller): ConsolePanelState {
+  #getOrCreatePanel(
+    { consoleId, connectionId }: CommandParams<'console.history'>,
+    caller: CallingRenderer,
+  ): ConsolePanelState {
     const { ports, connections, journal, emit } = this.#deps;
     const connection = connections.get(connectionId);
     const existing = this.#panels.get(consoleId);

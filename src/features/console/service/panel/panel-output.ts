@@ -3,10 +3,10 @@
 import type { Clock } from '../../../../core/base/clock.ts';
 import { onCancel, type CancelSignal } from '../../../../core/base/signal.ts';
 import { decodeUtf8 } from '../../../../core/base/utf8.ts';
-import { MAX_CONSOLE_LINES, estimateConsoleLineCost, type ConsoleLine } from '../../contract.ts';
+import { MAX_CONSOLE_LINES, estimateConsoleLineRenderCost, type ConsoleLine } from '../../contract.ts';
 import { escapeControlCharacters } from '../../../../core/model/display-escape.ts';
 import { createThrottle, type Throttle } from '../../../../core/tasks/throttle.ts';
-import type { EmitEvent } from '../../../../app/service/context.ts';
+import type { ServiceEventEmitFn } from '../../../../app/service/context.ts';
 import type { ConsoleOutput } from '../ports.ts';
 import { formatConsoleText, type ConsoleLanguage } from '../texts/texts.ts';
 
@@ -27,7 +27,7 @@ export class ConsolePanelOutput implements ConsoleOutput {
   #progress: string | null = null;
   #question: { readonly text: string; readonly settle: (answer: string | null) => void } | null = null;
 
-  constructor(consoleId: string, clock: Clock, emit: EmitEvent) {
+  constructor(consoleId: string, clock: Clock, emit: ServiceEventEmitFn) {
     this.#throttle = createThrottle(clock, EMIT_INTERVAL_MS, () => {
       emit('console.output', {
         consoleId,
@@ -52,9 +52,9 @@ export class ConsolePanelOutput implements ConsoleOutput {
       return text === '' ? [] : [{ ...part, text: escapeControlCharacters(text) }];
     });
     this.#lines.push({ kind, parts: shown });
-    this.#totalLineCost += estimateConsoleLineCost({ kind, parts: shown });
+    this.#totalLineCost += estimateConsoleLineRenderCost({ kind, parts: shown });
     for (; this.#totalLineCost > MAX_CONSOLE_LINES && this.#lines.length > 1; this.#dropped++)
-      this.#totalLineCost -= estimateConsoleLineCost(this.#lines.shift() as ConsoleLine);
+      this.#totalLineCost -= estimateConsoleLineRenderCost(this.#lines.shift() as ConsoleLine);
     if (remaining < 0 || parts.length > MAX_SEGMENTS_PER_LINE)
       this.line({ kind: 'note', parts: [{ text: formatConsoleText(this.language, 'lineCut') }] });
     this.#throttle.request();

@@ -5,17 +5,17 @@
 
 import { parseConnectString } from '../../../../core/client/connect-string.ts';
 import { formatAddress } from '../../../../core/model/server-address.ts';
-import type { OpenConnection } from '../../../../app/service/connections/open-connection.ts';
-import type { ServerCommandSender, PlatformPorts } from '../../../../app/service/ports.ts';
-import { createServerQueryContext } from '../../../../app/service/server-queries/server-queries.ts';
+import type { ActiveEnsembleConnection } from '../../../../app/service/connections/open-connection.ts';
+import type { MonitoringCommandSender, PlatformAdapters } from '../../../../app/service/ports.ts';
+import { createServerQueryDeps } from '../../../../app/service/server-queries/server-queries.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../../../../app/service/jobs/job-sessions.ts';
 import { createCommandError } from '../console-error.ts';
-import { areHostsInEnsemble, createBorrowedSessionProvider } from '../session-source.ts';
+import { areHostsInEnsemble, createProviderForExistingSession } from '../session-source.ts';
 import type { ConsoleSession } from '../ports.ts';
 
 export interface ConsolePanelDeps extends JobSessionDeps {
-  readonly ports: PlatformPorts;
-  readonly askAdmin: ServerCommandSender;
+  readonly ports: PlatformAdapters;
+  readonly askAdmin: MonitoringCommandSender;
 }
 
 /**
@@ -26,7 +26,7 @@ export interface ConsolePanelDeps extends JobSessionDeps {
  */
 export async function openConsolePanelSession(
   deps: ConsolePanelDeps,
-  connection: OpenConnection,
+  connection: ActiveEnsembleConnection,
   hosts: string | null,
 ): Promise<ConsoleSession> {
   const { ports, openClient, askServer, askAdmin } = deps;
@@ -48,7 +48,7 @@ export async function openConsolePanelSession(
   return {
     client,
     profileId: connection.profile.id,
-    source: createBorrowedSessionProvider(client, source),
+    source: createProviderForExistingSession(client, source),
     close: () => source.close(client),
     // These getters read the current profile, because a connection can be made read-only while it is open.
     get name() {
@@ -61,7 +61,7 @@ export async function openConsolePanelSession(
       return connection.readOnly;
     },
     get asking() {
-      return createServerQueryContext(connection, askServer, ports.clock, askAdmin);
+      return createServerQueryDeps(connection, askServer, ports.clock, askAdmin);
     },
   };
 }

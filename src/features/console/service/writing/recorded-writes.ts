@@ -7,15 +7,15 @@
 import type { MultiOp } from '../../../../core/client/api.ts';
 import { ErrorCode } from '../../../../core/model/error-code.ts';
 import { isKeeperError, KeeperError } from '../../../../core/model/errors.ts';
-import type { BeforeImage } from '../../../../core/transfer/api.ts';
+import type { ZnodeBeforeImage } from '../../../../core/transfer/api.ts';
 import {
   findUndoObstacle,
   readBeforeImageOrPlaceholder,
-  isPlaceholderImage,
+  isPlaceholderBeforeImage,
 } from '../../../../app/service/history/read-before-image.ts';
-import type { HistoryOperationInfo } from '../../../../app/service/history/journal.ts';
-import { mayWriteHaveApplied, runJournaledWrite } from '../../../../app/service/history/write-recorder.ts';
-import { prepareTransaction, sendRecordedMulti } from '../../../../app/service/history/record-multi.ts';
+import type { NewHistoryOperationFields } from '../../../../app/service/history/journal.ts';
+import { isFailedWriteOutcomeUnknown, runJournaledWrite } from '../../../../app/service/history/write-recorder.ts';
+import { prepareUndoableMulti, sendUndoableMulti } from '../../../../app/service/history/record-multi.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import { confirmWrite, type WriteRiskLevel } from './confirm-write.ts';
 import { toHistoryOperationInfo, pushUndoEntry } from './undo-stack.ts';
@@ -36,8 +36,8 @@ const MAX_CONFLICTS = 5;
 export async function readBeforeImageOrThrow(
   call: CommandInvocation,
   path: string,
-  action: BeforeImage['action'],
-): Promise<BeforeImage> {
+  action: ZnodeBeforeImage['action'],
+): Promise<ZnodeBeforeImage> {
   const image = await readBeforeImageOrPlaceholder(call.client, path, action, call.signal);
   if (image === null) throw new KeeperError(ErrorCode.NoNode, path);
   return image;
@@ -51,7 +51,7 @@ export async function readBeforeImageOrThrow(
  */
 export function warnIfNotUndoable(
   call: CommandInvocation,
-  images: readonly BeforeImage[],
+  images: readonly ZnodeBeforeImage[],
   weight: WriteRiskLevel,
 ): WriteRiskLevel {
   let result = weight;
@@ -67,7 +67,7 @@ export function warnIfNotUndoable(
 }
 
 interface SingleWrite {
-  readonly image: BeforeImage;
+  readonly image: ZnodeBeforeImage;
   /** The digest of the data or ACL that is written. */
   readonly after: string | null;
   /** The version that the user specified or saw, or -1 for any version. */
@@ -88,13 +88,13 @@ export async function sendSingleWrite<T>(
   for (let conflicts = 0; ; conflicts++) {
     const image = conflicts === 0 ? initialImage : await readBeforeImageOrThrow(call, path, action);
     if (conflicts > 0) warnIfNotUndoable(call, findUndoObstacle(initialImage) === null ? [image] : [], 'one');
-    const pinned = version === ANY_VERSION && !isPlaceholderImage(image) && conflicts < MAX_CONFLICTS;
+    const pinned = version === ANY_VERSION && !isPlaceholderBeforeImage(image) && conflicts < MAX_CONFLICTS;
     if (conflicts === MAX_CONFLICTS) call.note('changesTooFast', { path });
     const imageVersion = action === 'setAcl' ? image.stat.aversion : image.stat.version;
     const send = (): Promise<T> => write(pinned ? imageVersion : version);
     try {
       return await rememberWrite(call, path, (onRecorded) => {
-        if (isPlaceholderImage(image)) return send();
+        if (isPlaceholderBeforeImage(image)) return send();
         return runJournaledWrite(
           call.host.journal,
           toHistoryOperationInfo(call.session, action, path),
@@ -111,7 +111,7 @@ export async function sendSingleWrite<T>(
   }
 }
 
-interface TransactionRequest extends Pick<HistoryOperationInfo, 'kind' | 'path'> {
+interface TransactionRequest extends Pick<NewHistoryOperationFields, 'kind' | 'path'> {
   readonly ops: readonly MultiOp[];
   /** Describes the transaction in the confirmation prompt. */
   readonly what: string;
@@ -128,14 +128,14 @@ export async function confirmAndSendTransaction(
 ): Promise<string[]> {
   const { kind, path, ops, what } = request;
   const deps = { journal: call.host.journal, tools: call.host.tools, client: call.client, signal: call.signal };
-  let prepared = await prepareTransaction(deps, ops);
+  let prepared = await prepareUndoableMulti(deps, ops);
   await confirmWrite(call, { riskLevel: warnIfNotUndoable(call, prepared.images, 'one'), what });
   for (let conflicts = 0; ; conflicts++) {
     if (conflicts === MAX_CONFLICTS) call.note('changesTooFast', { path });
     const transaction = conflicts < MAX_CONFLICTS ? prepared : { ...prepared, ops };
     try {
       const { results } = await rememberWrite(call, path, (onRecorded) =>
-        sendRecordedMulti(deps, toHistoryOperationInfo(call.session, kind, path), transaction, onRecorded),
+        sendUndoableMulti(deps, toHistoryOperationInfo(call.session, kind, path), transaction, onRecorded),
       );
       return results.flatMap((result) => (result.type === 1 ? [result.path] : []));
     } catch (error) {
@@ -143,7 +143,7 @@ export async function confirmAndSendTransaction(
         op !== ops[index] && error instanceof KeeperError && op.request.path === error.path;
       if (!isKeeperError(error, 'BadVersion') || !transaction.ops.some(isPinned)) throw error;
     }
-    prepared = await prepareTransaction(deps, ops);
+    prepared = await prepareUndoableMulti(deps, ops);
   }
 }
 
@@ -159,7 +159,7 @@ async function rememberWrite<T>(
     pushUndoEntry(call, path, { operationId });
     return result;
   } catch (error) {
-    if (mayWriteHaveApplied(error)) pushUndoEntry(call, path, { operationId });
+    if (isFailedWriteOutcomeUnknown(error)) pushUndoEntry(call, path, { operationId });
     throw error;
   }
 }

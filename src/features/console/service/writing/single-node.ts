@@ -6,13 +6,13 @@
 import { ErrorCode } from '../../../../core/model/error-code.ts';
 import { isKeeperError, KeeperError } from '../../../../core/model/errors.ts';
 import { findChangedLines } from '../../../../core/model/line-diff.ts';
-import type { BeforeImage } from '../../../../core/transfer/api.ts';
+import type { ZnodeBeforeImage } from '../../../../core/transfer/api.ts';
 import { hashNodeData } from '../../../../core/transfer/hashes.ts';
-import { isPlaceholderImage } from '../../../../app/service/history/read-before-image.ts';
+import { isPlaceholderBeforeImage } from '../../../../app/service/history/read-before-image.ts';
 import { createCommandError } from '../console-error.ts';
 import { toStatJson } from '../formats.ts';
 import type { CommandInvocation } from '../invocation.ts';
-import { toValueDiffLines, describeLostLayers } from '../stored-values.ts';
+import { splitValueIntoLinesForDiff, describeLostEncodingLayers } from '../stored-values.ts';
 import type { ConsoleTextKey } from '../texts/texts.ts';
 import { confirmWrite, type WriteRiskLevel } from './confirm-write.ts';
 import { readBeforeImageOrThrow, sendSingleWrite, warnIfNotUndoable } from './recorded-writes.ts';
@@ -40,7 +40,7 @@ export function printLineDiff(call: CommandInvocation, before: readonly string[]
 
 interface OverwriteRequest {
   readonly path: string;
-  readonly image: BeforeImage;
+  readonly image: ZnodeBeforeImage;
   readonly data: Uint8Array | null;
   /**
    * The expected znode version that the user specified. If undefined, the version that the console last printed is
@@ -61,7 +61,7 @@ async function confirmOverwrite(
   call: CommandInvocation,
   { path, image, data, version, weight, what }: OverwriteRequest,
 ): Promise<number> {
-  const currentStat = isPlaceholderImage(image) ? undefined : image.stat;
+  const currentStat = isPlaceholderBeforeImage(image) ? undefined : image.stat;
   if (currentStat !== undefined && version !== undefined && version !== -1 && version !== currentStat.version)
     throw new KeeperError(ErrorCode.BadVersion, path);
   const seen = version === undefined ? call.state.seen.get(path) : undefined;
@@ -74,7 +74,7 @@ async function confirmOverwrite(
   const wasConfirmed = await confirmWrite(call, {
     riskLevel: warnIfNotUndoable(call, [image], changed ? 'risky' : weight),
     what: call.text(what, { path, version: String(currentStat?.version ?? '?') }),
-    preview: () => printLineDiff(call, toValueDiffLines(image.data), toValueDiffLines(data)),
+    preview: () => printLineDiff(call, splitValueIntoLinesForDiff(image.data), splitValueIntoLinesForDiff(data)),
   });
   return version ?? (wasConfirmed || seen !== undefined ? currentStat?.version : undefined) ?? -1;
 }
@@ -92,7 +92,7 @@ export async function setNodeValue(
   weight: WriteRiskLevel = 'one',
 ): Promise<void> {
   const image = await readBeforeImageOrThrow(call, path, 'setData');
-  const lost = call.output.canAsk ? describeLostLayers(image.data, data) : null;
+  const lost = call.output.canAsk ? describeLostEncodingLayers(image.data, data) : null;
   if (lost !== null) call.note('losesLayers', { layers: lost });
   const expectedVersion = await confirmOverwrite(call, {
     path,
@@ -107,7 +107,7 @@ export async function setNodeValue(
   if (call.state.seen.get(path) !== undefined) call.state.seen.set(path, stat);
   call.printResult(null, { path, stat: toStatJson(stat) });
   call.printStat(stat);
-  if (call.output.canAsk && !isPlaceholderImage(image)) call.note('written', { version: String(stat.version) });
+  if (call.output.canAsk && !isPlaceholderBeforeImage(image)) call.note('written', { version: String(stat.version) });
 }
 
 /** Deletes a znode that has no children. */

@@ -6,24 +6,24 @@
 import { onCancel } from '../../../../core/base/signal.ts';
 import { getJobWarningMessageParams } from '../../../../core/model/warning-message.ts';
 import { formatWarningPaths, type JobWarning } from '../../../../core/model/job-warnings.ts';
-import { nodeName, findCommonAncestor } from '../../../../core/model/znode-path.ts';
+import { getZnodeName, findCommonAncestor } from '../../../../core/model/znode-path.ts';
 import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
 import type {
-  BeforeImageSink,
+  UndoBeforeImageStore,
   JobHandle,
   JobCounts,
-  JobDeps,
+  TransferJobDeps,
   JobNodeResult,
   LiveSubtreeRef,
   JobSpec,
 } from '../../../../core/transfer/api.ts';
-import { createJob } from '../../../../core/transfer/job.ts';
+import { createTransferJob } from '../../../../core/transfer/job.ts';
 import { toAbsolutePath } from '../../../../core/transfer/relative-path.ts';
-import type { HistoryOperationInfo } from '../../../../app/service/history/journal.ts';
+import type { NewHistoryOperationFields } from '../../../../app/service/history/journal.ts';
 import type { NodeToDelete } from '../../../../app/service/nodes/delete-scan.ts';
 import { deletePlannedNodes } from '../../../../app/service/nodes/delete-run.ts';
 import { ConsoleError, createCommandError } from '../console-error.ts';
-import { toPathSegment } from '../formats.ts';
+import { toZnodeLinkSegment } from '../formats.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
 import { confirmWrite, throwIfSessionReadOnly, type WriteRiskLevel } from './confirm-write.ts';
@@ -32,7 +32,7 @@ import { toHistoryOperationInfo, pushUndoEntry, printUndoHint } from './undo-sta
 /** The number of paths that are printed in a preview or in a list of failures. */
 const MAX_LISTED_PATHS = 10;
 /** The maximum number of znodes that one command can delete. The list of these znodes is held in memory. */
-export const MAX_PLANNED_DELETIONS = 500_000;
+export const MAX_ZNODES_PER_DELETION = 500_000;
 const SIGNS = { create: ['added', '+ '], change: ['note', '~ '], remove: ['removed', '- '] } as const;
 /** The reasons for skipping a znode that do not count as failures. */
 const EXPECTED_SKIP_REASONS = new Set(['ephemeral', 'system', 'vanished', 'exists']);
@@ -44,11 +44,11 @@ export function printPathPreview(
   total = items.length,
 ): void {
   for (const { path, action } of items.slice(0, MAX_LISTED_PATHS))
-    call.print(SIGNS[action][0], [SIGNS[action][1], toPathSegment(path)]);
+    call.print(SIGNS[action][0], [SIGNS[action][1], toZnodeLinkSegment(path)]);
   if (total > MAX_LISTED_PATHS) call.note('andMore', { count: total - MAX_LISTED_PATHS });
 }
 
-export type JobListeners = Pick<JobDeps, 'clock' | 'tools' | 'onItems' | 'onProgress'>;
+export type ConsoleJobDeps = Pick<TransferJobDeps, 'clock' | 'tools' | 'onItems' | 'onProgress'>;
 
 interface ConsoleJobResult {
   readonly counts: JobCounts;
@@ -67,7 +67,7 @@ interface ConsoleJobResult {
 export async function runConsoleJob(
   call: CommandInvocation,
   root: string,
-  buildJob: (listeners: JobListeners) => JobHandle,
+  buildJob: (listeners: ConsoleJobDeps) => JobHandle,
   onItem?: (item: JobNodeResult, path: string) => void,
 ): Promise<ConsoleJobResult> {
   let skippedCount = 0;
@@ -114,10 +114,10 @@ function printWarnings(call: CommandInvocation, warnings: readonly JobWarning[])
 }
 
 /** Returns a factory that creates a job from `spec`. Pass the factory to `runConsoleJob`. */
-export const createJobBuilder =
-  (spec: JobSpec, dryRun = false, before: BeforeImageSink | null = null) =>
-  (listeners: JobListeners): JobHandle =>
-    createJob(
+export const createConsoleJobFactory =
+  (spec: JobSpec, dryRun = false, before: UndoBeforeImageStore | null = null) =>
+  (listeners: ConsoleJobDeps): JobHandle =>
+    createTransferJob(
       spec,
       { dryRun, ephemerals: spec.kind === 'setAcl', acl: true, nodesPerSecondMax: null },
       { ...listeners, log: null, before },
@@ -165,7 +165,7 @@ async function previewJob(
   const preview = await runConsoleJob(
     call,
     root,
-    createJobBuilder(spec, true),
+    createConsoleJobFactory(spec, true),
     ({ action, reason, path: relative }, path) => {
       if (action === 'create' && reason === 'aclMasked') masked[0] ??= toAbsolutePath(findSourceRoot(spec), relative);
       if (
@@ -205,7 +205,7 @@ export async function previewAndRunJob(
     session,
     what,
     preview: () => printPathPreview(call, sample, total),
-    ...(riskLevel === 'many' ? { name: nodeName(root) || '/' } : {}),
+    ...(riskLevel === 'many' ? { name: getZnodeName(root) || '/' } : {}),
   });
 
   const operationInfo = toHistoryOperationInfo(
@@ -219,10 +219,10 @@ export async function previewAndRunJob(
   const { counts, check, warnings } = await runConsoleJob(
     call,
     root,
-    createJobBuilder(spec, false, operation),
+    createConsoleJobFactory(spec, false, operation),
     ({ action }, path) => {
       call.state.seen.delete(path);
-      if (call.args.isEnabled('verbose')) call.printResult([`${action} `, toPathSegment(path)], { action, path });
+      if (call.args.isEnabled('verbose')) call.printResult([`${action} `, toZnodeLinkSegment(path)], { action, path });
     },
   ).finally(() => operation.end());
   const isNew = ({ kind, count }: JobWarning): boolean =>
@@ -249,7 +249,7 @@ interface DeletionResult {
  */
 export async function deleteAndReportNodes(
   call: CommandInvocation,
-  operationInfo: HistoryOperationInfo,
+  operationInfo: NewHistoryOperationFields,
   planned: readonly NodeToDelete[],
 ): Promise<DeletionResult> {
   const { client, host, state, signal } = call;

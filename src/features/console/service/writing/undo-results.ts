@@ -5,8 +5,8 @@
  */
 
 import { findCommonAncestor } from '../../../../core/model/znode-path.ts';
-import type { JobNodeAction, JobCounts } from '../../../../core/transfer/api.ts';
-import type { UndoObserver } from '../../../../app/service/history/undo-job.ts';
+import type { TransferZnodeAction, JobCounts } from '../../../../core/transfer/api.ts';
+import type { UndoDetailsListener } from '../../../../app/service/history/undo-job.ts';
 import type { UndoPlan } from '../../../../app/service/history/undo-plan.ts';
 import type { UndoOutcome } from '../../../../app/service/history/undo-rules.ts';
 import type { JsonResultFields } from '../ports.ts';
@@ -16,10 +16,10 @@ export interface UnrestoredNode {
   readonly reason: string | null;
 }
 
-export class UndoJsonCollector implements UndoObserver {
+export class UndoJsonResultBuilder implements UndoDetailsListener {
   #createdPaths: readonly string[] = [];
   #onlyCreated = false;
-  readonly #createdActions: JobNodeAction[] = [];
+  readonly #createdActions: TransferZnodeAction[] = [];
 
   onPlan({ createdPaths, entries, damaged }: UndoPlan): void {
     this.#createdPaths = createdPaths;

@@ -1,18 +1,18 @@
 /** Tracks the console's writes, so that `undo` can find the most recent one. */
 
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import type { HistoryOperationInfo } from '../../../../app/service/history/journal.ts';
+import type { NewHistoryOperationFields } from '../../../../app/service/history/journal.ts';
 import type { NodeToDelete } from '../../../../app/service/nodes/delete-scan.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
-import type { ConsoleWriteRecord } from '../shell-state.ts';
+import type { ConsoleUndoRecord } from '../shell-state.ts';
 
 const MAX_UNDO_STACK_SIZE = 100;
 /** The number of leading characters of an operation id that the console shows and accepts. */
 export const UNDO_ID_LENGTH = 8;
 
 /** Builds the entry with which `undo` can delete a newly created znode. */
-export const planDeletionOfNewNode = (path: string, czxid: bigint | null = null): NodeToDelete => ({
+export const toNewZnodeDeletionEntry = (path: string, czxid: bigint | null = null): NodeToDelete => ({
   path,
   version: 0,
   czxid,
@@ -22,9 +22,9 @@ export const planDeletionOfNewNode = (path: string, czxid: bigint | null = null)
 
 export const toHistoryOperationInfo = (
   { name, profileId }: ConsoleSession,
-  kind: HistoryOperationInfo['kind'],
+  kind: NewHistoryOperationFields['kind'],
   path: string,
-): HistoryOperationInfo => ({ ensemble: name, profileId, kind, path });
+): NewHistoryOperationFields => ({ ensemble: name, profileId, kind, path });
 
 /**
  * Pushes a write onto the console's undo stack. A write that cannot be undone is pushed too. Otherwise `undo` would
@@ -33,7 +33,7 @@ export const toHistoryOperationInfo = (
 export function pushUndoEntry(
   call: CommandInvocation,
   path: string,
-  { operationId = null, created = [], profileId = call.session.profileId }: Partial<ConsoleWriteRecord>,
+  { operationId = null, created = [], profileId = call.session.profileId }: Partial<ConsoleUndoRecord>,
 ): void {
   const { writes } = call.state;
   if (

@@ -6,7 +6,7 @@
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
-import type { DetectedRecipe, Finding, RecipeParticipantInfo } from '../store.ts';
+import type { DetectedRecipe, Finding, RecipeParticipantDetails } from '../store.ts';
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
 import DetailSection from '../../../../app/view/components/patterns/DetailSection.vue';
@@ -24,7 +24,7 @@ const { t } = useText();
 const workbench = useWorkbenchStore();
 
 interface WaitEdge {
-  readonly holder: RecipeParticipantInfo;
+  readonly holder: RecipeParticipantDetails;
   readonly path: string;
   readonly next: string;
 }

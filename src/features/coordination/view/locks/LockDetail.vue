@@ -7,18 +7,18 @@ import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
-import { useLiveLock, type DetectedRecipe } from '../store.ts';
+import { useWatchedLock, type DetectedRecipe } from '../store.ts';
 import { useDialogsStore } from '../../../../app/view/stores/dialogs.ts';
 import { useLensesStore } from '../../../lenses/view/store.ts';
 import { useSessionsStore } from '../../../sessions/view/store.ts';
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
 import AllowWritesButton from '../../../../app/view/components/connection/AllowWritesButton.vue';
-import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
+import { useZnodeEditRestrictions } from '../../../../app/view/components/node/use-node-access.ts';
 import ConfidenceBadge from '../../../../app/view/components/patterns/ConfidenceBadge.vue';
 import DetailSection from '../../../../app/view/components/patterns/DetailSection.vue';
 import DetailPane from '../../../../app/view/components/patterns/DetailPane.vue';
-import { getLockTableGroup, isLockBreakable, getLockDisplayName, getParticipantName } from './lock-rows.ts';
+import { getLockTableGroup, canOfferToBreakLock, getLockDisplayName, getParticipantName } from './lock-rows.ts';
 import LockQueueList from './LockQueueList.vue';
 
 const { connectionId, listed, places, nowMs } = defineProps<{
@@ -35,11 +35,11 @@ const dialogs = useDialogsStore();
 const lenses = useLensesStore();
 const sessions = useSessionsStore();
 const workbench = useWorkbenchStore();
-const access = useNodeAccess(
+const access = useZnodeEditRestrictions(
   () => connectionId,
   () => listed.path,
 );
-const liveLock = useLiveLock(connectionId, () => listed);
+const liveLock = useWatchedLock(connectionId, () => listed);
 
 const lock = computed(() => liveLock.value ?? listed);
 const holder = computed(() => lock.value.holders[0] ?? null);
@@ -66,7 +66,7 @@ const metadata = computed(() => [
     : [{ label: t('coordination.locks.detail.until'), text: dateTime(lock.value.untilMs) }]),
   ...(lock.value.madeBy === null ? [] : [{ label: t('coordination.locks.detail.madeBy'), text: lock.value.madeBy }]),
 ]);
-const canBreak = computed(() => access.value.capabilities.write && isLockBreakable(lock.value));
+const canBreak = computed(() => access.value.capabilities.write && canOfferToBreakLock(lock.value));
 const consequence = computed(() => {
   const [next] = lock.value.waiting;
   const holderName = holder.value === null ? '' : getParticipantName(holder.value);

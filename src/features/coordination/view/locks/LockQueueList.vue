@@ -5,7 +5,7 @@ import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
-import type { DetectedRecipe, RecipeParticipantInfo } from '../store.ts';
+import type { DetectedRecipe, RecipeParticipantDetails } from '../store.ts';
 import { getLockTableGroup, getParticipantName } from './lock-rows.ts';
 
 const { lock, nowMs } = defineProps<{ lock: DetectedRecipe; nowMs: number; hasServers: boolean }>();
@@ -13,15 +13,15 @@ const emit = defineEmits<{ open: [path: string]; client: [session: bigint] }>();
 const { t, count } = useText();
 const { span } = useFormat();
 
-const formatElapsed = ({ sinceMs }: RecipeParticipantInfo): string =>
+const formatElapsed = ({ sinceMs }: RecipeParticipantDetails): string =>
   sinceMs === null ? t('common.unknown') : span(nowMs - sinceMs);
-const formatTimeToExpiry = ({ expiresAtMs }: RecipeParticipantInfo): string | null =>
+const formatTimeToExpiry = ({ expiresAtMs }: RecipeParticipantDetails): string | null =>
   expiresAtMs === null ? null : span(expiresAtMs - nowMs);
 /** Returns the line that is shown below a participant's name. */
-const formatAddressAndSession = ({ address, session }: RecipeParticipantInfo): string =>
+const formatAddressAndSession = ({ address, session }: RecipeParticipantDetails): string =>
   [address, session === null ? null : formatHexId(session)].filter((part) => part !== null).join(' · ');
 
-function describeParticipant(participant: RecipeParticipantInfo, at: number, holds: boolean): string {
+function describeParticipant(participant: RecipeParticipantDetails, at: number, holds: boolean): string {
   const params = { who: escapeForDisplay(getParticipantName(participant)), time: formatElapsed(participant) };
   if (!holds) return t(at === 0 ? 'coordination.locks.detail.next' : 'coordination.locks.detail.waits', params);
   return t(

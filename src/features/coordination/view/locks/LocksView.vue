@@ -5,15 +5,15 @@
  */
 import { computed, ref } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { parentPath } from '../../../../core/model/znode-path.ts';
+import { getParentPath } from '../../../../core/model/znode-path.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { useCoordinationStore, getEmptyRecipeListReason, type DetectedRecipe, type Finding } from '../store.ts';
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import EmptyState from '../../../../app/view/components/base/EmptyState.vue';
 import { runWhileOnScreen } from '../../../../app/view/components/base/use-is-on-screen.ts';
-import { useAgeReferenceTimeMs } from '../../../../app/view/components/base/use-source-time.ts';
-import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
+import { useReferenceTimeForAgesMs } from '../../../../app/view/components/base/use-source-time.ts';
+import { useZnodeEditRestrictions } from '../../../../app/view/components/node/use-node-access.ts';
 import SlotOutlet from '../../../../app/view/components/base/SlotOutlet.vue';
 import { locksAndServicesToolbarSlot } from '../extensions.ts';
 import SessionListGapNote from '../../../sessions/view/SessionListGapNote.vue';
@@ -44,11 +44,11 @@ const { t, count } = useText();
 const { span, number } = useFormat();
 const store = useCoordinationStore();
 const workbench = useWorkbenchStore();
-const access = useNodeAccess(
+const access = useZnodeEditRestrictions(
   () => connectionId,
   () => '/',
 );
-const nowMs = useAgeReferenceTimeMs(connectionId);
+const nowMs = useReferenceTimeForAgesMs(connectionId);
 
 const filterText = ref<string>('');
 const selected = ref<string | null>(null);
@@ -169,7 +169,7 @@ const visibleColumns = computed(() =>
 const groupName = (recipe: DetectedRecipe): string =>
   t(`coordination.locks.group.${getLockTableGroup(recipe) ?? 'others'}`);
 const parentOf = (path: string): string => {
-  const parent = parentPath(path) ?? '';
+  const parent = getParentPath(path) ?? '';
   return escapeForDisplay(parent === '/' ? '/' : `${parent}/`);
 };
 

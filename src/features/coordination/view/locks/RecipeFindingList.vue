@@ -4,7 +4,7 @@
  * znode.
  */
 import { ref } from 'vue';
-import { allowsDestructiveAdvice } from '../../../../core/model/confidence.ts';
+import { isCertainEnoughForDestructiveAdvice } from '../../../../core/model/confidence.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import type { Finding } from '../store.ts';
 import { useDialogsStore } from '../../../../app/view/stores/dialogs.ts';
@@ -29,7 +29,7 @@ const dialogs = useDialogsStore();
 const visibleCount = ref(INITIAL_ROW_COUNT);
 
 const canDeleteSubject = (finding: Finding): boolean =>
-  finding.repair === 'delete' && allowsDestructiveAdvice(finding.confidence) && canWrite;
+  finding.repair === 'delete' && isCertainEnoughForDestructiveAdvice(finding.confidence) && canWrite;
 function repair(finding: Finding): void {
   if (canDeleteSubject(finding) && finding.subject.kind === 'node')
     dialogs.open({ kind: 'deleteNode', connectionId, path: finding.subject.path });

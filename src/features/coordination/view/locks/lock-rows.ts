@@ -1,8 +1,8 @@
 /** Pure helpers that name, group, filter and sort the recipes for the Locks and Services views. */
 
-import { allowsDestructiveAdvice } from '../../../../core/model/confidence.ts';
-import { isInSubtree, nodeName } from '../../../../core/model/znode-path.ts';
-import type { DetectedRecipe, RecipeReport, Finding, RecipeParticipantInfo } from '../store.ts';
+import { isCertainEnoughForDestructiveAdvice } from '../../../../core/model/confidence.ts';
+import { isInSubtree, getZnodeName } from '../../../../core/model/znode-path.ts';
+import type { DetectedRecipe, RecipeReport, Finding, RecipeParticipantDetails } from '../store.ts';
 
 export type LockTableGroup = 'locks' | 'elections' | 'others';
 
@@ -26,18 +26,18 @@ export const getLockTableGroup = ({ kind }: DetectedRecipe): LockTableGroup | nu
  * Returns whether the UI may offer to break the lock by deleting the holder's znode. This is never offered for znodes
  * that belong to a known product such as Kafka.
  */
-export const isLockBreakable = (one: DetectedRecipe): boolean =>
+export const canOfferToBreakLock = (one: DetectedRecipe): boolean =>
   (getLockTableGroup(one) === 'locks' || getLockTableGroup(one) === 'elections') &&
   one.holders.length > 0 &&
   one.product === null &&
-  allowsDestructiveAdvice(one.confidence);
+  isCertainEnoughForDestructiveAdvice(one.confidence);
 
 /** Returns the best available name for a participant: its client name, address, session ID or znode name. */
-export const getParticipantName = ({ who, address, session, node }: RecipeParticipantInfo): string =>
-  who ?? address ?? (session === null ? nodeName(node) : `0x${BigInt.asUintN(64, session).toString(16)}`);
+export const getParticipantName = ({ who, address, session, node }: RecipeParticipantDetails): string =>
+  who ?? address ?? (session === null ? getZnodeName(node) : `0x${BigInt.asUintN(64, session).toString(16)}`);
 
 /** Returns a participant's address without the port. */
-export const getParticipantHost = ({ address }: RecipeParticipantInfo): string =>
+export const getParticipantHost = ({ address }: RecipeParticipantDetails): string =>
   address?.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1') ?? '';
 
 /**
@@ -48,7 +48,7 @@ export function getLockDisplayName(path: string, scannedPaths: readonly string[]
   const lockRoot = scannedPaths
     .filter((each) => each !== path && each !== '/' && isInSubtree(path, each))
     .toSorted((a, b) => b.length - a.length)[0];
-  return lockRoot === undefined ? nodeName(path) : path.slice(lockRoot.length + 1);
+  return lockRoot === undefined ? getZnodeName(path) : path.slice(lockRoot.length + 1);
 }
 
 /** Returns the wait time of the first waiter, who has waited longest, or -1 if it is unknown. */
@@ -62,7 +62,7 @@ export const isFindingAboutRecipe = ({ subject, facts, paths }: Finding, { path 
 export function filterRecipes(found: readonly DetectedRecipe[], filterText: string): readonly DetectedRecipe[] {
   const needle = filterText.trim().toLowerCase();
   if (needle === '') return found;
-  const getSearchableTexts = (one: RecipeParticipantInfo): string[] => [
+  const getSearchableTexts = (one: RecipeParticipantDetails): string[] => [
     one.who ?? '',
     one.address ?? '',
     one.instance?.address ?? '',

@@ -5,10 +5,10 @@
  */
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { nodeName, parentPath } from '../../../../core/model/znode-path.ts';
+import { getZnodeName, getParentPath } from '../../../../core/model/znode-path.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
-import type { DetectedRecipe, RecipeParticipantInfo } from '../store.ts';
+import type { DetectedRecipe, RecipeParticipantDetails } from '../store.ts';
 import DataTable from '../../../../app/view/components/patterns/DataTable.vue';
 import DetailSection from '../../../../app/view/components/patterns/DetailSection.vue';
 import type { TableColumn } from '../../../../app/view/components/patterns/table-rows.ts';
@@ -22,13 +22,13 @@ const tables = computed(() => found.filter(({ kind }) => kind === 'nameTable'));
 const names = computed(() => tables.value.flatMap(({ holders }) => holders));
 const total = computed(() => tables.value.reduce((sum, { holdersTotal }) => sum + holdersTotal, 0));
 const sequences = computed(() => found.filter(({ kind }) => kind === 'sequence'));
-const nameColumns = computed((): TableColumn<RecipeParticipantInfo>[] => [
+const nameColumns = computed((): TableColumn<RecipeParticipantDetails>[] => [
   {
     key: 'name',
     label: t('coordination.services.names.name'),
     width: 'minmax(140px, 1fr)',
     mono: true,
-    text: ({ node }) => escapeForDisplay(nodeName(node)),
+    text: ({ node }) => escapeForDisplay(getZnodeName(node)),
   },
   {
     key: 'addresses',
@@ -51,7 +51,7 @@ const sequenceColumns = computed((): TableColumn<DetectedRecipe>[] => [
     label: t('coordination.services.sequences.newest'),
     width: 'minmax(110px, 1fr)',
     mono: true,
-    text: ({ holders: [newest] }) => (newest ? escapeForDisplay(nodeName(newest.node)) : ''),
+    text: ({ holders: [newest] }) => (newest ? escapeForDisplay(getZnodeName(newest.node)) : ''),
   },
   {
     key: 'given',
@@ -75,7 +75,7 @@ const sequenceColumns = computed((): TableColumn<DetectedRecipe>[] => [
     text: ({ nextNumber }) => (nextNumber === undefined ? t('common.unknown') : number(nextNumber)),
   },
 ]);
-const folderOf = ({ node }: RecipeParticipantInfo): string => escapeForDisplay(parentPath(node) ?? '/');
+const folderOf = ({ node }: RecipeParticipantDetails): string => escapeForDisplay(getParentPath(node) ?? '/');
 
 function open(path: string | null): void {
   if (path !== null) emit('open', path);

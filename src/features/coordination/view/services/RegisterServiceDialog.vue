@@ -6,12 +6,12 @@
 import { computed, ref, shallowRef } from 'vue';
 import type { Failure } from '../../../../app/contract/shapes.ts';
 import { unescapeDisplayText, escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { parentPath } from '../../../../core/model/znode-path.ts';
+import { getParentPath } from '../../../../core/model/znode-path.ts';
 import { usePathValidator } from '../../../../app/view/i18n/use-path-problem.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { toUiFailure } from '../../../../app/view/stores/backend.ts';
 import type { DetectedRecipe } from '../store.ts';
-import { useNodeJobsStore } from '../../../../app/view/stores/node-jobs.ts';
+import { useZnodeOperationsStore } from '../../../../app/view/stores/node-jobs.ts';
 import { useToastsStore } from '../../../../app/view/stores/toasts.ts';
 import { useTreeStore } from '../../../../app/view/stores/tree.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
@@ -21,7 +21,7 @@ import TextField from '../../../../app/view/components/base/TextField.vue';
 import CreateNodeNotes from '../../../../app/view/components/node/CreateNodeNotes.vue';
 import NewNodeAclFields from '../../../../app/view/components/node/NewNodeAclFields.vue';
 import { useNewNodeAcl } from '../../../../app/view/components/node/use-new-node-acl.ts';
-import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
+import { useZnodeEditRestrictions } from '../../../../app/view/components/node/use-node-access.ts';
 import DetailSection from '../../../../app/view/components/patterns/DetailSection.vue';
 import { buildServiceInstanceNode } from './service-instance-node.ts';
 
@@ -34,10 +34,10 @@ const { connectionId, services, first } = defineProps<{
 const emit = defineEmits<{ close: []; registered: [path: string] }>();
 const { t } = useText();
 const getPathProblem = usePathValidator();
-const jobs = useNodeJobsStore();
+const jobs = useZnodeOperationsStore();
 const toasts = useToastsStore();
 const tree = useTreeStore();
-const access = useNodeAccess(
+const access = useZnodeEditRestrictions(
   () => connectionId,
   () => '/',
 );
@@ -102,7 +102,7 @@ const preview = computed(() =>
 );
 const aclForm = useNewNodeAcl({
   connectionId,
-  parent: () => (node.value === null ? null : parentPath(node.value.path)),
+  parent: () => (node.value === null ? null : getParentPath(node.value.path)),
   createsParents: () => true,
 });
 

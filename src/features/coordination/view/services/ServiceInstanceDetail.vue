@@ -7,12 +7,12 @@ import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
-import type { DetectedRecipe, RecipeParticipantInfo } from '../store.ts';
+import type { DetectedRecipe, RecipeParticipantDetails } from '../store.ts';
 import { useDialogsStore } from '../../../../app/view/stores/dialogs.ts';
 import { useSessionsStore } from '../../../sessions/view/store.ts';
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
-import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
+import { useZnodeEditRestrictions } from '../../../../app/view/components/node/use-node-access.ts';
 import DetailSection from '../../../../app/view/components/patterns/DetailSection.vue';
 import DetailPane from '../../../../app/view/components/patterns/DetailPane.vue';
 import { isSecretName } from '../../../../core/values/secrets.ts';
@@ -26,7 +26,7 @@ import {
 const { connectionId, service, instance } = defineProps<{
   connectionId: string;
   service: DetectedRecipe;
-  instance: RecipeParticipantInfo;
+  instance: RecipeParticipantDetails;
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
@@ -34,7 +34,7 @@ const { dateTime } = useFormat();
 const dialogs = useDialogsStore();
 const sessions = useSessionsStore();
 const workbench = useWorkbenchStore();
-const access = useNodeAccess(
+const access = useZnodeEditRestrictions(
   () => connectionId,
   () => instance.node,
 );

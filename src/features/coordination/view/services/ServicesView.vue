@@ -9,12 +9,12 @@ import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../../app/view/components/base/EmptyState.vue';
 import { runWhileOnScreen } from '../../../../app/view/components/base/use-is-on-screen.ts';
-import { useAgeReferenceTimeMs } from '../../../../app/view/components/base/use-source-time.ts';
+import { useReferenceTimeForAgesMs } from '../../../../app/view/components/base/use-source-time.ts';
 import RecipeScanStatus from '../locks/RecipeScanStatus.vue';
 import RecipeFindingList from '../locks/RecipeFindingList.vue';
 import { selectRecipeFindings, filterRecipes } from '../locks/lock-rows.ts';
 import RecipeScanDialog from '../locks/RecipeScanDialog.vue';
-import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
+import { useZnodeEditRestrictions } from '../../../../app/view/components/node/use-node-access.ts';
 import SlotOutlet from '../../../../app/view/components/base/SlotOutlet.vue';
 import { locksAndServicesToolbarSlot } from '../extensions.ts';
 import MissingServerSettingNote from '../../../sessions/view/MissingServerSettingNote.vue';
@@ -41,11 +41,11 @@ const { t, count } = useText();
 const { span, number, percent } = useFormat();
 const store = useCoordinationStore();
 const workbench = useWorkbenchStore();
-const access = useNodeAccess(
+const access = useZnodeEditRestrictions(
   () => connectionId,
   () => '/',
 );
-const nowMs = useAgeReferenceTimeMs(connectionId);
+const nowMs = useReferenceTimeForAgesMs(connectionId);
 
 const filterText = ref<string>('');
 const selected = ref<string | null>(null);

@@ -3,7 +3,7 @@
  * Dubbo (ZookeeperRegistry) reads.
  */
 
-import { joinPath, nodeName } from '../../../../core/model/znode-path.ts';
+import { joinPath, getZnodeName } from '../../../../core/model/znode-path.ts';
 
 export interface ServiceRegistrationForm {
   readonly folder: string;
@@ -38,14 +38,14 @@ export function buildServiceInstanceNode(
   if (scheme !== undefined) {
     const servicePath = folder.replace(/(?<=.)\/providers$/, '');
     const pairs = (query ?? '').split('&').filter((pair) => pair !== '' && !pair.startsWith('dynamic='));
-    const url = `${scheme}://${host}:${port}${urlPath === undefined || urlPath === '/' ? `/${nodeName(servicePath)}` : urlPath}?${[...pairs, `dynamic=${!lasting}`].join('&')}`;
+    const url = `${scheme}://${host}:${port}${urlPath === undefined || urlPath === '/' ? `/${getZnodeName(servicePath)}` : urlPath}?${[...pairs, `dynamic=${!lasting}`].join('&')}`;
     return { madeBy: 'Dubbo', path: joinPath(servicePath, `providers/${encodeURIComponent(url)}`), value: '' };
   }
   if (urlPath !== undefined || query !== undefined) return null;
   // The znode is named after the address, so that the server rejects a duplicate registration.
   const id = `${host}:${port}`;
   const fields = {
-    name: nodeName(folder),
+    name: getZnodeName(folder),
     id,
     address: host,
     port,

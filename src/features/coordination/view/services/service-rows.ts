@@ -1,12 +1,12 @@
 /** Pure helpers that build the rows of the Services view, one for each instance. */
 
-import { nodeName } from '../../../../core/model/znode-path.ts';
-import type { DetectedRecipe, RecipeParticipantInfo } from '../store.ts';
+import { getZnodeName } from '../../../../core/model/znode-path.ts';
+import type { DetectedRecipe, RecipeParticipantDetails } from '../store.ts';
 
 export interface ServiceInstanceRow {
   readonly service: DetectedRecipe;
   /** A provider or a consumer of the service. It is null in the placeholder row of a service without providers. */
-  readonly instance: RecipeParticipantInfo | null;
+  readonly instance: RecipeParticipantDetails | null;
 }
 
 export const buildServiceInstanceRows = (services: readonly DetectedRecipe[]): readonly ServiceInstanceRow[] =>
@@ -24,7 +24,7 @@ export const isServiceConsumerRow = ({ service, instance }: ServiceInstanceRow):
  * Returns the name of the service's znode. For Dubbo's `providers` and Kafka's `ids`, returns the name of the parent.
  */
 export const getServiceName = ({ path }: DetectedRecipe): string =>
-  nodeName(path.replace(/(?<=.)\/(?:providers|ids)$/, ''));
+  getZnodeName(path.replace(/(?<=.)\/(?:providers|ids)$/, ''));
 
 /** Returns the display name of each service. Services that have the same name are shown by their full path. */
 export function getUniqueServiceNames(services: readonly DetectedRecipe[]): ReadonlyMap<DetectedRecipe, string> {
@@ -35,17 +35,17 @@ export function getUniqueServiceNames(services: readonly DetectedRecipe[]): Read
   );
 }
 
-const getMetadataValue = ({ instance }: RecipeParticipantInfo, key: string): string | undefined =>
+const getMetadataValue = ({ instance }: RecipeParticipantDetails, key: string): string | undefined =>
   instance?.says.find(({ name }) => name === key)?.value;
 const DUBBO_DEFAULT_WEIGHT = 100;
 const DUBBO_DEFAULT_WARMUP_MS = 600_000;
 
 /** Returns the load-balancing rule that a Dubbo provider suggests to its consumers. */
-export const getDubboLoadBalanceRule = (one: RecipeParticipantInfo): string =>
+export const getDubboLoadBalanceRule = (one: RecipeParticipantDetails): string =>
   getMetadataValue(one, 'loadbalance') ?? 'random';
 
 /** Returns a provider's current weight, which grows linearly during its warm-up (AbstractLoadBalance.getWeight). */
-function getDubboWeight(provider: RecipeParticipantInfo, nowMs: number): number {
+function getDubboWeight(provider: RecipeParticipantDetails, nowMs: number): number {
   const weight = Math.max(0, Number(getMetadataValue(provider, 'weight') ?? DUBBO_DEFAULT_WEIGHT));
   const warmupMs = Number(getMetadataValue(provider, 'warmup') ?? DUBBO_DEFAULT_WARMUP_MS);
   const uptimeMs = nowMs - Number(getMetadataValue(provider, 'timestamp') ?? -Infinity);
@@ -61,7 +61,7 @@ function getDubboWeight(provider: RecipeParticipantInfo, nowMs: number): number 
  */
 export function estimateInstanceCallShare(
   service: DetectedRecipe,
-  one: RecipeParticipantInfo,
+  one: RecipeParticipantDetails,
   nowMs: number,
 ): number | null {
   const { madeBy, holders, holdersTotal, dubbo } = service;
@@ -77,7 +77,7 @@ export function estimateInstanceCallShare(
   const isDubbo = madeBy === 'Dubbo';
   if (isDubbo && (dubbo?.hasPlainRouting !== true || !['random', 'roundrobin'].includes(getDubboLoadBalanceRule(one))))
     return null;
-  const weightOf = (each: RecipeParticipantInfo): number =>
+  const weightOf = (each: RecipeParticipantDetails): number =>
     each.instance?.enabled === false ? 0 : isDubbo ? getDubboWeight(each, nowMs) : 1;
   const peers = holders.filter(
     (each) =>
@@ -90,11 +90,15 @@ export function estimateInstanceCallShare(
 
 export type ServiceInstanceState = 'alive' | 'gone' | 'lasting' | 'unknown' | 'off';
 
-export function getServiceInstanceState({ lasting, connected, instance }: RecipeParticipantInfo): ServiceInstanceState {
+export function getServiceInstanceState({
+  lasting,
+  connected,
+  instance,
+}: RecipeParticipantDetails): ServiceInstanceState {
   if (instance?.enabled === false) return 'off';
   if (lasting === true) return 'lasting';
   return connected === null ? 'unknown' : connected ? 'alive' : 'gone';
 }
 
-export const getServiceInstanceVersion = ({ instance }: RecipeParticipantInfo): string =>
+export const getServiceInstanceVersion = ({ instance }: RecipeParticipantDetails): string =>
   instance?.says.find(({ name }) => /^(?:default\.|metadata\.)?version$/i.test(name))?.value ?? '';

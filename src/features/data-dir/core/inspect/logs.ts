@@ -13,7 +13,7 @@ import { readDataFileRange, type IndexedTxnLog } from '../log/indexed-log.ts';
 import { LOG_ENTRY_LENGTH_OFFSET } from '../log/log-range.ts';
 import type { DataDirFile } from '../ports.ts';
 import { parseZxidFromFileName } from '../data-file-names.ts';
-import { DEFAULT_MAX_RECORD_BYTES, type LargestFileRecord } from './max-buffer.ts';
+import { DEFAULT_MAX_RECORD_BYTES, type LargestRecordInFile } from './max-buffer.ts';
 import { createDataDirProblem, type DataDirCheckContext, type DataDirCheckProblem } from './problem.ts';
 
 type Damage = TxnLogIndex['damages'][number];
@@ -22,7 +22,7 @@ interface LogReport {
   readonly files: DataDirInspection['files'];
   readonly problems: DataDirCheckProblem[];
   /** The largest entry of each log that a server would read. */
-  readonly records: LargestFileRecord[];
+  readonly records: LargestRecordInFile[];
 }
 
 const END_OF_RECORD_MARK = 0x42;

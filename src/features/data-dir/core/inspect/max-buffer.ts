@@ -7,7 +7,7 @@
 import { createDataDirProblem, type DataDirCheckProblem } from './problem.ts';
 
 /** The largest record in one file. A record is an entry of a transaction log, or a znode value in a snapshot. */
-export interface LargestFileRecord {
+export interface LargestRecordInFile {
   readonly file: string;
   readonly bytes: number;
   readonly detail: string;
@@ -30,7 +30,7 @@ export const DEFAULT_MAX_RECORD_BYTES = 2 * DEFAULT_MAX_BUFFER;
  * @param hasDigests Whether the files were written by 3.6 or later.
  */
 export function checkRecordSizes(
-  records: readonly LargestFileRecord[],
+  records: readonly LargestRecordInFile[],
   maxBuffer: number | null,
   hasDigests: boolean,
 ): DataDirCheckProblem[] {

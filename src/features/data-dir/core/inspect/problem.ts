@@ -1,7 +1,7 @@
 /** Defines the types and helpers that all data directory checks share. */
 
 import type { DataDirFileProblem } from '../../contract.ts';
-import { DATA_DIR_PROBLEMS, type DataDirProblemReason } from '../../contract/file-problems.ts';
+import { DATA_DIR_PROBLEM_MESSAGES, type DataDirProblemReason } from '../../contract/file-problems.ts';
 import type { DataDir } from '../data-dir.ts';
 import type { ReplayedTree } from '../replayed-tree.ts';
 import type { DataDirReadOptions } from '../ports.ts';
@@ -28,6 +28,6 @@ export function createDataDirProblem(
   reason: DataDirProblemReason,
   fields: Partial<Omit<DataDirCheckProblem, 'code' | 'reason'>> = {},
 ): DataDirCheckProblem {
-  const { code } = DATA_DIR_PROBLEMS[reason];
+  const { code } = DATA_DIR_PROBLEM_MESSAGES[reason];
   return { code, fatal: false, file: '', detail: '', reason, confidence: 'confirmed', castsDoubt: false, ...fields };
 }

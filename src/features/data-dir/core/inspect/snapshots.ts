@@ -6,19 +6,19 @@
 import type { DataDirInspection } from '../../contract.ts';
 import { hasSnapshotEndMarker, MIN_SNAPSHOT_BYTES } from '../../../../server/log/snapshot-format.ts';
 import { ZkDatabase } from '../../../../server/tree/zk-database.ts';
-import type { SnapshotTarget } from '../../../../server/txn/snapshot-content.ts';
+import type { SnapshotLoadTarget } from '../../../../server/txn/snapshot-content.ts';
 import { getZxidCounter } from '../../../../core/model/zxid.ts';
 import { formatSnapshotName, type SnapshotFile } from '../catalog.ts';
 import { readDataFileRange } from '../log/indexed-log.ts';
 import { parseCompressionSuffix, parseZxidFromFileName } from '../data-file-names.ts';
-import type { LargestFileRecord } from './max-buffer.ts';
+import type { LargestRecordInFile } from './max-buffer.ts';
 import { createDataDirProblem, type DataDirCheckContext, type DataDirCheckProblem } from './problem.ts';
 
 interface SnapshotReport {
   readonly files: DataDirInspection['files'];
   readonly problems: DataDirCheckProblem[];
   /** The largest znode value in the snapshot that a server would load at startup. */
-  readonly records: LargestFileRecord[];
+  readonly records: LargestRecordInFile[];
 }
 
 /**
@@ -26,7 +26,7 @@ interface SnapshotReport {
  * the displayed tree uses, it must have failed to load. Such a snapshot is loaded into a real tree, because that is the
  * only way to detect an invalid tree structure.
  */
-function createTarget({ past }: DataDirCheckContext, snapshot: SnapshotFile): Partial<SnapshotTarget> {
+function createTarget({ past }: DataDirCheckContext, snapshot: SnapshotFile): Partial<SnapshotLoadTarget> {
   if (past?.snapshot != null && (past.snapshot === snapshot || snapshot.zxid < past.snapshot.zxid)) return {};
   const database = new ZkDatabase({ extendedTypes: true, digestEnabled: false });
   return {
@@ -59,7 +59,7 @@ async function classifyDamage({ past, baseZxid }: DataDirCheckContext, { file, z
  * @throws UsageError FileFailed if a snapshot cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */
-export async function checkSnapshots(context: DataDirCheckContext): Promise<SnapshotReport> {
+export async function checkSnapshotFilesForDamage(context: DataDirCheckContext): Promise<SnapshotReport> {
   const { dir, past, readOptions } = context;
   const report: SnapshotReport = { files: [], problems: [], records: [] };
   for (const snapshot of dir.snapshots) {
@@ -67,7 +67,7 @@ export async function checkSnapshots(context: DataDirCheckContext): Promise<Snap
     const target = createTarget(context, snapshot);
     let count = 0;
     let valueBytes = 0;
-    const addNode: SnapshotTarget['addNode'] = (node) => {
+    const addNode: SnapshotLoadTarget['addNode'] = (node) => {
       count++;
       valueBytes = Math.max(valueBytes, node.data?.length ?? 0, node.path.length);
       target.addNode?.(node);

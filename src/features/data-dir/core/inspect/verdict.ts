@@ -4,7 +4,7 @@
  */
 
 import type { DataDirInspection } from '../../contract.ts';
-import { allowsDestructiveAdvice, type Confidence } from '../../../../core/model/confidence.ts';
+import { isCertainEnoughForDestructiveAdvice, type Confidence } from '../../../../core/model/confidence.ts';
 import type { DataDirProblemReason } from '../../contract/file-problems.ts';
 import type { DataDirCheckContext, DataDirCheckProblem } from './problem.ts';
 
@@ -31,7 +31,7 @@ const NEEDS_NEW_FILES: readonly DataDirProblemReason[] = [
  * Whether some of the server's files may not have been opened: the user opened a single file, or only one of dataDir
  * and dataLogDir.
  */
-export function mayLackDataDirFiles({ dir }: DataDirCheckContext): boolean {
+export function mayBeMissingDataDirFiles({ dir }: DataDirCheckContext): boolean {
   const { scope, files } = dir.files;
   if (scope !== 'folder') return scope === 'file';
   const isDataDir = dir.snapshots.length > 0 || files.some(({ name }) => name.endsWith('Epoch'));
@@ -42,7 +42,7 @@ const replaysSuspectLog = (problems: readonly DataDirCheckProblem[]): boolean =>
   problems.some(({ reason, castsDoubt }) => reason === 'otherHistory' && castsDoubt);
 
 function rateVerdict(context: DataDirCheckContext, problems: readonly DataDirCheckProblem[]): Confidence {
-  if (mayLackDataDirFiles(context)) return 'unknown';
+  if (mayBeMissingDataDirFiles(context)) return 'unknown';
   const fatal = problems.filter((problem) => problem.fatal);
   if (fatal.length === 0) return problems.some(({ castsDoubt }) => castsDoubt) ? 'inferred' : 'confirmed';
   // If a transaction log may come from another server or ensemble, it may be the cause of the other problems. The
@@ -69,9 +69,11 @@ export function predictServerStartup(
     dir.files.misplaced.length > 0 ||
     dir.skipped.some(({ reason }) => ['conflict', 'compressedLog', 'unreadable'].includes(reason));
   const mayDiscardData =
-    allowsDestructiveAdvice(confidence) &&
+    isCertainEnoughForDestructiveAdvice(confidence) &&
     !hasUnreadData &&
-    fatal.some((problem) => allowsDestructiveAdvice(problem.confidence) && NEEDS_NEW_FILES.includes(problem.reason));
+    fatal.some(
+      (problem) => isCertainEnoughForDestructiveAdvice(problem.confidence) && NEEDS_NEW_FILES.includes(problem.reason),
+    );
   const isCopyLossless =
     (confidence !== 'unknown' || fatal.some(({ reason }) => reason === 'noSnapshotFullLog')) &&
     whole?.lost === 0 &&

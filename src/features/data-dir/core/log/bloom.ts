@@ -18,7 +18,7 @@ const SLASH = 0x2f;
  * - `acted`: this session has a transaction.
  * - `introduced`: this session was opened or closed, or created an ephemeral znode.
  */
-export const BloomKeyRole = { value: 1, node: 2, below: 3, acted: 4, introduced: 5 } as const;
+export const BloomFilterKeyKind = { value: 1, node: 2, below: 3, acted: 4, introduced: 5 } as const;
 
 /**
  * Combines a hash and a key kind into a Bloom filter key. The key has 30 bits, so that JavaScript engines can store it
@@ -36,7 +36,7 @@ export function toPathBloomKey(path: string, role: number, ancestorKeys?: Set<nu
   let hash = FNV_OFFSET;
   for (let at = 0; at < path.length; at++) {
     const unit = path.charCodeAt(at);
-    if (unit === SLASH && at > 0) ancestorKeys?.add(mixKey(hash, BloomKeyRole.below));
+    if (unit === SLASH && at > 0) ancestorKeys?.add(mixKey(hash, BloomFilterKeyKind.below));
     hash = Math.imul(hash ^ unit, FNV_PRIME);
   }
   return mixKey(hash, role);

@@ -138,7 +138,7 @@ function chooseSuspects(contradictions: readonly ConflictSide[][], snapshotZxids
  * @throws UsageError FileFailed if a log cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */
-export async function findSuspectLogs(
+export async function findLogsWithConflictingHistory(
   logs: readonly TxnLogWithRange[],
   snapshotZxids: readonly bigint[],
   signal: CancelSignal,

@@ -4,7 +4,7 @@ import { TXN_CHANGE_KINDS, type TxnChangeKind } from '../../contract.ts';
 import type { LogCorruption, TxnLogEntry } from '../../../../server/log/log-format.ts';
 import type { TxnHeader } from '../../../../server/txn/transaction.ts';
 import { OpCode } from '../../../../core/wire/operations.ts';
-import { createBloomFilter, BloomKeyRole, toPathBloomKey, toSessionBloomKey } from './bloom.ts';
+import { createBloomFilter, BloomFilterKeyKind, toPathBloomKey, toSessionBloomKey } from './bloom.ts';
 import { DeletionBurstCollector } from './deletion-bursts.ts';
 import type { TxnLogBlock, TxnLogIndex } from './index-format.ts';
 import { isEphemeralCreateTxn, listTxnOperations, type TxnOperation } from './txn-operations.ts';
@@ -71,9 +71,11 @@ export class LogIndexBuilder {
   #addPart({ kind, path, body }: TxnOperation, { zxid, sessionId: session }: TxnHeader, atMs: number): void {
     const ephemeral = isEphemeralCreateTxn(body);
     if (ephemeral || kind === 'createSession' || kind === 'closeSession')
-      this.#keys.add(toSessionBloomKey(session, BloomKeyRole.introduced));
+      this.#keys.add(toSessionBloomKey(session, BloomFilterKeyKind.introduced));
     if (path === null) return;
-    this.#keys.add(toPathBloomKey(path, kind === 'setData' ? BloomKeyRole.value : BloomKeyRole.node, this.#keys));
+    this.#keys.add(
+      toPathBloomKey(path, kind === 'setData' ? BloomFilterKeyKind.value : BloomFilterKeyKind.node, this.#keys),
+    );
     if (ephemeral && this.#ephemerals.size < MAX_TRACKED_EPHEMERALS) this.#ephemerals.add(path);
     if (kind === 'closeSession') this.#ephemerals.delete(path);
     if (body.type === OpCode.delete && !this.#ephemerals.delete(path)) {
@@ -83,7 +85,7 @@ export class LogIndexBuilder {
 
   #endBlock(): void {
     if (this.#block === null) return;
-    for (const session of this.#sessions) this.#keys.add(toSessionBloomKey(session, BloomKeyRole.acted));
+    for (const session of this.#sessions) this.#keys.add(toSessionBloomKey(session, BloomFilterKeyKind.acted));
     this.#blocks.push({ ...this.#block, bloom: createBloomFilter(this.#keys) });
     this.#keys.clear();
     this.#sessions.clear();

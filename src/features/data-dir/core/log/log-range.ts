@@ -69,7 +69,10 @@ async function readLastHeader(file: DataDirFile): Promise<TxnHeader | null> {
  * Returns the range of the readable transactions, or null if there are none. Throws the same errors as
  * `IndexedTxnLog.index`.
  */
-export async function getLogRangeFromIndex(log: IndexedTxnLog, signal: CancelSignal): Promise<LogFileZxidRange | null> {
+export async function readLogZxidRangeFromIndex(
+  log: IndexedTxnLog,
+  signal: CancelSignal,
+): Promise<LogFileZxidRange | null> {
   const { blocks } = await log.index(signal);
   const first = blocks[0];
   const last = blocks.at(-1);
@@ -81,12 +84,12 @@ export async function getLogRangeFromIndex(log: IndexedTxnLog, signal: CancelSig
  * Returns the range of a log's transactions, usually by reading only the end of the file. Damage in the middle of the
  * log is then not detected. If the last transaction cannot be found this way, the log's index is used.
  */
-export async function probeLogRange(
+export async function readLogZxidRangeFromTail(
   log: IndexedTxnLog,
   first: TxnHeader,
   signal: CancelSignal,
 ): Promise<LogFileZxidRange | null> {
   const last = await readLastHeader(log.file);
-  if (last === null) return getLogRangeFromIndex(log, signal);
+  if (last === null) return readLogZxidRangeFromIndex(log, signal);
   return { firstZxid: first.zxid, firstMs: Number(first.timeMs), lastZxid: last.zxid, lastMs: Number(last.timeMs) };
 }

@@ -9,7 +9,7 @@ import type { SkippedFile } from '../../contract.ts';
 import { isConsecutiveZxid } from '../../../../server/log/log-format.ts';
 import { getZxidCounter } from '../../../../core/model/zxid.ts';
 import type { IndexedTxnLog } from './indexed-log.ts';
-import { getLogRangeFromIndex, type LogFileZxidRange } from './log-range.ts';
+import { readLogZxidRangeFromIndex, type LogFileZxidRange } from './log-range.ts';
 
 export interface TxnLogWithRange extends LogFileZxidRange {
   readonly log: IndexedTxnLog;
@@ -105,7 +105,7 @@ export async function resolveLogOverlaps(
   const suspects = new Set(findOverlaps(probed).flat());
   const logs: TxnLogWithRange[] = [];
   for (const each of probed)
-    logs.push(suspects.has(each) ? { ...each, ...(await getLogRangeFromIndex(each.log, signal)) } : each);
+    logs.push(suspects.has(each) ? { ...each, ...(await readLogZxidRangeFromIndex(each.log, signal)) } : each);
 
   const skipped = new Map<IndexedTxnLog, SkippedFile>();
   const isUnresolved = (pair: Pair): boolean => !pair.some(({ log }) => skipped.has(log));

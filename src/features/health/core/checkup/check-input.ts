@@ -19,7 +19,7 @@ export interface HealthCheckServerDetails {
 }
 
 /** The ACLs of the root and its children. */
-export interface TopLevelAcls {
+export interface RootAndChildAcls {
   /** The ACL of each path, or null if this connection may not read it. */
   readonly byPath: ReadonlyMap<string, readonly Acl[] | null>;
   /** Whether the root has more children than were read. */
@@ -32,15 +32,15 @@ export interface HealthCheckInput extends AlertRuleInput {
   /** The ensemble's members. Empty for a standalone server, or if the configuration is unknown. */
   readonly members: readonly EnsembleMember[];
   /** The ACLs of the root and its children, or null if no ACL could be read. */
-  readonly acls: TopLevelAcls | null;
+  readonly acls: RootAndChildAcls | null;
   /** The quotas, or null if they could not be read. `more` is true if the list is incomplete. */
   readonly quotas: { readonly quotas: readonly Quota[]; readonly more: boolean } | null;
 }
 
-export type HealthCheckUnknownReason = NonNullable<HealthCheckResult['reason']>;
+export type InconclusiveHealthCheckReason = NonNullable<HealthCheckResult['reason']>;
 
 /**
  * The outcome of one health check. An array holds the findings, and is empty if the check passed. A string is the
  * reason why the result is unknown. Null means that the check's input is missing.
  */
-export type HealthCheckOutcome = HealthFinding[] | HealthCheckUnknownReason | null;
+export type HealthCheckOutcome = HealthFinding[] | InconclusiveHealthCheckReason | null;

@@ -4,15 +4,15 @@
  */
 
 import type { HealthCheckResult, HealthFinding } from '../../contract.ts';
-import { CONFIDENCE_LEVELS, weakestConfidence, type Confidence } from '../../../../core/model/confidence.ts';
-import { getSampleValue } from '../metrics.ts';
-import { findRuleViolations, tagKeeperFinding, type AlertRuleViolation } from '../rules/violations.ts';
+import { CONFIDENCE_LEVELS, getLowestConfidence, type Confidence } from '../../../../core/model/confidence.ts';
+import { getMetricValueFromSample } from '../metrics.ts';
+import { findRuleViolations, markFindingIfClickHouseKeeper, type AlertRuleViolation } from '../rules/violations.ts';
 import { BUILT_IN_ALERT_RULES, type AlertRuleName, type AlertRulesConfig } from '../rules/rules.ts';
 import { getMntrMetric } from '../sampler.ts';
 import { HEALTH_CHECK_NAMES, type HealthCheckName } from '../messages/health-checks.ts';
-import type { HealthCheckOutcome, HealthCheckInput, HealthCheckUnknownReason } from './check-input.ts';
+import type { HealthCheckOutcome, HealthCheckInput, InconclusiveHealthCheckReason } from './check-input.ts';
 import { toComparableVersion } from './security-advisories.ts';
-import { ENSEMBLE_SETUP_CHECKS } from './setup-checks.ts';
+import { ENSEMBLE_CONFIG_HEALTH_CHECKS } from './setup-checks.ts';
 
 interface CheckRequirements {
   /** The four-letter commands that provide the input of the check. */
@@ -71,8 +71,8 @@ const ENSEMBLE_ONLY_CHECKS: readonly HealthCheckName[] = [
   'settings',
   'listed',
 ];
-const isSetupCheck = (check: HealthCheckName): check is keyof typeof ENSEMBLE_SETUP_CHECKS =>
-  check in ENSEMBLE_SETUP_CHECKS;
+const isSetupCheck = (check: HealthCheckName): check is keyof typeof ENSEMBLE_CONFIG_HEALTH_CHECKS =>
+  check in ENSEMBLE_CONFIG_HEALTH_CHECKS;
 
 /**
  * Returns the result of every applicable check, most severe first. An alert rule may require a violation to last for
@@ -83,7 +83,7 @@ export function evaluateHealthChecks(rules: AlertRulesConfig, input: HealthCheck
   return HEALTH_CHECK_NAMES.filter((check) => appliesTo(check, rules, input))
     .map((check) => {
       const result = isSetupCheck(check)
-        ? ENSEMBLE_SETUP_CHECKS[check](input)
+        ? ENSEMBLE_CONFIG_HEALTH_CHECKS[check](input)
         : checkRule(check, violations, rules, input);
       return toCheckResult(check, result, input);
     })
@@ -135,7 +135,7 @@ function checkRule(
   return findings.map((each) => ({
     ...each,
     tone: 'risky',
-    confidence: weakestConfidence([each.confidence, 'inferred']),
+    confidence: getLowestConfidence([each.confidence, 'inferred']),
   }));
 }
 
@@ -150,7 +150,7 @@ function checkRuleInput(
   const { metric } = BUILT_IN_ALERT_RULES[check];
   const measured = details
     .map((detail) => detail.status)
-    .filter(({ server }) => metric === undefined || !Number.isNaN(getSampleValue(sample, server, metric)));
+    .filter(({ server }) => metric === undefined || !Number.isNaN(getMetricValueFromSample(sample, server, metric)));
   const hasRole = (...roles: readonly string[]): boolean => measured.some(({ role }) => roles.includes(role ?? ''));
   const isComplete = measured.length > 0 && measured.length === details.length;
   switch (check) {
@@ -193,7 +193,7 @@ function toCheckResult(check: HealthCheckName, result: HealthCheckOutcome, input
       point: check,
       state,
       confidence,
-      findings: result.map((finding) => tagKeeperFinding(finding, input.status)),
+      findings: result.map((finding) => markFindingIfClickHouseKeeper(finding, input.status)),
     };
   }
   if (REQUIREMENTS[check].everyServer && lacksServers(input, input.status.servers.length))
@@ -216,8 +216,8 @@ function isAnsweredByAll(command: string, { details, sample, status }: HealthChe
       mntr: !Number.isNaN(getMntrMetric(serverStatus, 'watch_count')),
       conf: settings !== null,
       cons: clients !== null || serverStatus.product === 'keeper',
-      envi: !Number.isNaN(getSampleValue(sample, serverStatus.server, 'memory')),
-      dirs: !Number.isNaN(getSampleValue(sample, serverStatus.server, 'disk')),
+      envi: !Number.isNaN(getMetricValueFromSample(sample, serverStatus.server, 'memory')),
+      dirs: !Number.isNaN(getMetricValueFromSample(sample, serverStatus.server, 'disk')),
       lgif: serverStatus.lag !== null,
     };
     return replies[command] === true;
@@ -234,7 +234,7 @@ function findRequiredRelease(check: HealthCheckName, { details }: HealthCheckInp
 function explainMissingInput(
   check: HealthCheckName,
   input: HealthCheckInput,
-): { readonly reason: HealthCheckUnknownReason; readonly needs?: string } {
+): { readonly reason: InconclusiveHealthCheckReason; readonly needs?: string } {
   const { session, details, status } = input;
   const { command = 'srvr', keeper } = REQUIREMENTS[check];
   const release = findRequiredRelease(check, input);

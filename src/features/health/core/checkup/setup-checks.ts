@@ -5,13 +5,13 @@
 
 import type { HealthFinding } from '../../contract.ts';
 import { Perms } from '../../../../core/model/acl.ts';
-import { getSampleValue } from '../metrics.ts';
+import { getMetricValueFromSample } from '../metrics.ts';
 import { findDataDivergence, createHealthFinding } from '../rules/violations.ts';
 import type { AlertRuleName } from '../rules/rules.ts';
 import { getMntrMetric } from '../sampler.ts';
 import { MS_PER_DAY, MS_PER_HOUR, MS_PER_MINUTE } from '../units.ts';
 import type { HealthCheckName } from '../messages/health-checks.ts';
-import { KEEPER_MONITORING_COMMANDS } from '../messages/format-findings.ts';
+import { CLICKHOUSE_KEEPER_4LW_COMMANDS } from '../messages/format-findings.ts';
 import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '../../../../app/core/cluster/whitelist.ts';
 import type { HealthCheckOutcome, HealthCheckInput, HealthCheckServerDetails } from './check-input.ts';
 import { findSecurityAdvisories } from './security-advisories.ts';
@@ -195,7 +195,7 @@ function checkAllowedCommands({ status, details }: HealthCheckInput): HealthChec
     ...status.servers.filter(({ refused }) => refused.includes('srvr')),
     ...refusing.map((detail) => detail.status),
   ].map(({ server }) => server);
-  const setting = status.isKeeper === true ? KEEPER_MONITORING_COMMANDS : FOUR_LETTER_WHITELIST_CONFIG_LINE;
+  const setting = status.isKeeper === true ? CLICKHOUSE_KEEPER_4LW_COMMANDS : FOUR_LETTER_WHITELIST_CONFIG_LINE;
   if (servers.length > 0) return [createHealthFinding('words', 'note', servers, { setting })];
   return details.length === 0 || details.some((detail) => listMissingCommands(detail).length > 0) ? null : [];
 }
@@ -245,7 +245,7 @@ function checkSnapshotAge({ status, snapshotAtMs }: HealthCheckServerDetails, se
     : [];
 }
 
-export const ENSEMBLE_SETUP_CHECKS: Readonly<
+export const ENSEMBLE_CONFIG_HEALTH_CHECKS: Readonly<
   Record<Exclude<HealthCheckName, AlertRuleName | 'path'>, (facts: HealthCheckInput) => HealthCheckOutcome>
 > = {
   voters: checkVoters,
@@ -270,8 +270,8 @@ export const ENSEMBLE_SETUP_CHECKS: Readonly<
   words: checkAllowedCommands,
   purge: (facts) =>
     checkEachServer(facts, (_detail, server) => {
-      const value = getSampleValue(facts.sample, server, 'disk');
-      const data = getSampleValue(facts.sample, server, 'data');
+      const value = getMetricValueFromSample(facts.sample, server, 'disk');
+      const data = getMetricValueFromSample(facts.sample, server, 'data');
       if (Number.isNaN(value + data)) return null;
       return value > PURGED_DISK_LIMIT.bytes + PURGED_DISK_LIMIT.factor * data
         ? [createHealthFinding('noPurge', 'risky', [server], { value, unit: 'bytes' })]

@@ -3,13 +3,13 @@
 import { HEALTH_METRIC_NAMES, HEALTH_METRICS } from '../metrics.ts';
 import { ALERT_RULE_NAMES, BUILT_IN_ALERT_RULES, type AlertRulesConfig } from '../rules/rules.ts';
 import { HEALTH_METRIC_LABELS } from '../messages/metrics.ts';
-import { buildPrometheusQueries, type PrometheusExportTarget } from './prometheus-rules.ts';
+import { buildPrometheusQueries, type PrometheusRuleExportOptions } from './prometheus-rules.ts';
 
 const GRAFANA_UNITS = { count: 'short', ms: 'ms', bytes: 'decbytes', percent: 'percent' };
 const PANEL_SIZE = { w: 12, h: 7 };
 
 /** Returns the JSON for Grafana's "Import dashboard" page. */
-export function buildGrafanaDashboard(rules: AlertRulesConfig, target: PrometheusExportTarget): string {
+export function buildGrafanaDashboard(rules: AlertRulesConfig, target: PrometheusRuleExportOptions): string {
   const queries = buildPrometheusQueries(target);
   const datasource = { type: 'prometheus', uid: '$datasource' };
   const panels = HEALTH_METRIC_NAMES.filter((metric) => metric in queries).map((metric, index) => {

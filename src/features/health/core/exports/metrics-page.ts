@@ -4,8 +4,8 @@
  */
 
 import type { HealthAlert } from '../../contract.ts';
-import { getSampleValue, type HealthMetricName } from '../metrics.ts';
-import { evaluatePathRule, type AlertRuleInput } from '../rules/violations.ts';
+import { getMetricValueFromSample, type HealthMetricName } from '../metrics.ts';
+import { getFindingForPathAlertRule, type AlertRuleInput } from '../rules/violations.ts';
 import type { AlertRulesConfig } from '../rules/rules.ts';
 import { MS_PER_SECOND } from '../units.ts';
 
@@ -30,7 +30,7 @@ export function formatHealthMetricsPage(
   alerts: readonly HealthAlert[],
 ): string {
   const perServer = (metric: HealthMetricName, divisor = 1): GaugeSample[] =>
-    sample.servers.map((server) => [{ server }, getSampleValue(sample, server, metric) / divisor]);
+    sample.servers.map((server) => [{ server }, getMetricValueFromSample(sample, server, metric) / divisor]);
   const current = new Map([...paths].filter(([, { stale }]) => stale !== true));
   const checked = rules.paths.filter(({ text }) => current.has(text));
   const serves = status.servers.some(({ reach }) => reach === 'up');
@@ -71,7 +71,10 @@ export function formatHealthMetricsPage(
     formatGauge(
       'path_rule_broken',
       'Whether the rule is broken, or cannot be checked.',
-      checked.map((rule) => [{ rule: rule.text }, Number(evaluatePathRule(rule, paths.get(rule.text)) !== null)]),
+      checked.map((rule) => [
+        { rule: rule.text },
+        Number(getFindingForPathAlertRule(rule, paths.get(rule.text)) !== null),
+      ]),
     ),
     formatGauge(
       'path_rule_nodes',

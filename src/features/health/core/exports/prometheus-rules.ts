@@ -12,7 +12,7 @@ import {
 import { MS_PER_MINUTE, MS_PER_SECOND, type MetricUnit } from '../units.ts';
 import { renderFindingTemplate, type HealthFindingCode, type HealthFindingText } from '../messages/format-findings.ts';
 
-export interface PrometheusExportTarget {
+export interface PrometheusRuleExportOptions {
   /** The servers' ZooKeeper release, such as `3.8`. */
   readonly release: string;
   /**
@@ -24,22 +24,22 @@ export interface PrometheusExportTarget {
 }
 
 const quote = (text: string): string => JSON.stringify(text);
-const buildZooscopeSelector = ({ job }: PrometheusExportTarget, name: string, extraLabels = ''): string =>
+const buildZooscopeSelector = ({ job }: PrometheusRuleExportOptions, name: string, extraLabels = ''): string =>
   `zooscope_${name}{job=${quote(`${job}-zooscope`)}${extraLabels}}`;
-const hasPrometheusProvider = ({ release }: PrometheusExportTarget): boolean =>
+const hasPrometheusProvider = ({ release }: PrometheusRuleExportOptions): boolean =>
   toComparableVersion(release) >= toComparableVersion('3.6');
 /**
  * Builds the PromQL selector for a server metric. Servers before 3.6 have no Prometheus endpoint, and external
  * exporters use the `mntr` names, which start with `zk_`.
  */
-const buildServerSelector = (target: PrometheusExportTarget, name: string, extraLabels = ''): string =>
+const buildServerSelector = (target: PrometheusRuleExportOptions, name: string, extraLabels = ''): string =>
   `${hasPrometheusProvider(target) ? '' : 'zk_'}${name}{job=${quote(target.job)}${extraLabels}}`;
 
 /**
  * Returns a PromQL query for each metric that the ZooKeeper release provides. A query returns values in the unit that
  * `HEALTH_METRICS` defines.
  */
-export function buildPrometheusQueries(target: PrometheusExportTarget): Partial<Record<HealthMetricName, string>> {
+export function buildPrometheusQueries(target: PrometheusRuleExportOptions): Partial<Record<HealthMetricName, string>> {
   const selector = (name: string, extraLabels = ''): string => buildServerSelector(target, name, extraLabels);
   const rate = (name: string): string => `rate(${selector(name)}[2m])`;
   const commonQueries = {
@@ -109,7 +109,7 @@ function buildAlertText(code: HealthFindingCode, unit: MetricUnit = 'count'): He
 function buildAlertExpressions(
   rule: AlertRuleName,
   limit: number,
-  target: PrometheusExportTarget,
+  target: PrometheusRuleExportOptions,
 ): (readonly [HealthFindingCode, string])[] {
   const up = hasPrometheusProvider(target) ? buildServerSelector(target, 'up') : buildZooscopeSelector(target, 'up');
   const leaders = buildServerSelector(target, 'synced_followers');
@@ -174,7 +174,7 @@ function formatAlertLines(
  * Formats the alert rules as a file for Prometheus's `rule_files`. If the ZooKeeper release lacks a rule's metric, a
  * comment replaces the rule.
  */
-export function formatPrometheusRules(rules: AlertRulesConfig, target: PrometheusExportTarget): string {
+export function formatPrometheusRules(rules: AlertRulesConfig, target: PrometheusRuleExportOptions): string {
   const builtIn = ALERT_RULE_NAMES.filter((rule) => rules.settings[rule].on).flatMap((rule) => {
     const { limit, forMs } = rules.settings[rule];
     const alerts = buildAlertExpressions(rule, limit, target);

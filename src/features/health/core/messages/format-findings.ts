@@ -14,7 +14,7 @@ import { HEALTH_CHECK_TITLES, HEALTH_CHECK_UNKNOWN_REASON_TEXTS, type HealthChec
 export type HealthFindingCode = keyof typeof HEALTH_FINDING_TEXTS;
 
 /** The four-letter commands that health monitoring sends to ClickHouse Keeper. All of them are read-only. */
-export const KEEPER_MONITORING_COMMANDS = 'srvr,mntr,lgif,conf,cons,dirs';
+export const CLICKHOUSE_KEEPER_4LW_COMMANDS = 'srvr,mntr,lgif,conf,cons,dirs';
 
 const KEEPER_TEXTS: Partial<Record<HealthFindingCode, Partial<HealthFindingText>>> = KEEPER_FINDING_TEXT_OVERRIDES;
 const MAX_LISTED_NAMES = 3;
@@ -108,7 +108,9 @@ const findKeyContaining = <Key extends string>(table: Record<Key, readonly strin
  * Returns the view in which the user can investigate a finding. The result `node` means that the finding's first path
  * is opened in the znode editor.
  */
-export const getViewForFinding = ({ code }: HealthFinding): keyof typeof FINDING_CODES_BY_VIEW | 'health' =>
+export const chooseViewToInvestigateFinding = ({
+  code,
+}: HealthFinding): keyof typeof FINDING_CODES_BY_VIEW | 'health' =>
   findKeyContaining(FINDING_CODES_BY_VIEW, code) ?? 'health';
 
 const ADMIN_GUIDE = 'doc/r3.9.3/zookeeperAdmin.html';

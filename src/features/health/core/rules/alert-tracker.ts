@@ -10,8 +10,8 @@ import type { HealthAlert, AlertTransition } from '../../contract.ts';
 import { MS_PER_MINUTE, MS_PER_SECOND } from '../units.ts';
 import {
   findRuleViolations,
-  isViolationMaskedByOutage,
-  lacksMetricForViolation,
+  isRuleViolationHiddenByOutage,
+  isAlertRuleMetricMissingFromSample,
   type AlertRuleViolation,
   type AlertRuleInput,
 } from './violations.ts';
@@ -42,7 +42,7 @@ interface TrackedAlert {
   notifiedAlert: HealthAlert | null;
 }
 
-export interface AlertChanges {
+export interface AlertTransitionsAndNotifications {
   /** The alerts that fired or resolved. */
   readonly changes: AlertTransition[];
   /** The transitions for which notifications must be sent now. */
@@ -87,10 +87,10 @@ export class AlertTracker {
   }
 
   /** Evaluates the rules against a new sample and updates the alerts. */
-  evaluate(rules: AlertRulesConfig, input: AlertRuleInput): AlertChanges {
+  evaluate(rules: AlertRulesConfig, input: AlertRuleInput): AlertTransitionsAndNotifications {
     const { atMs, joined, leader } = input.sample;
     this.#leader = leader;
-    const result: AlertChanges = { changes: [], news: [] };
+    const result: AlertTransitionsAndNotifications = { changes: [], news: [] };
     const violations = findRuleViolations(rules, input);
     for (const [key, untilMs] of this.#silences) if (untilMs <= atMs) this.#silences.delete(key);
     for (const [key, tracked] of this.#tracked) {
@@ -120,13 +120,13 @@ export class AlertTracker {
   }
 
   /** Resolves all alerts. Call it instead of `evaluate` for an ensemble that was stopped on purpose. */
-  resolveAll(atMs: number): AlertChanges {
-    const result: AlertChanges = { changes: [], news: [] };
+  resolveAll(atMs: number): AlertTransitionsAndNotifications {
+    const result: AlertTransitionsAndNotifications = { changes: [], news: [] };
     for (const tracked of this.#tracked.values()) this.#resolve(tracked, atMs, result);
     return result;
   }
 
-  #resolve(tracked: TrackedAlert, atMs: number, result: AlertChanges): void {
+  #resolve(tracked: TrackedAlert, atMs: number, result: AlertTransitionsAndNotifications): void {
     this.#tracked.delete(tracked.breach.key);
     const end: AlertTransition = { state: 'resolved', atMs, alarm: tracked.notifiedAlert ?? this.#toAlert(tracked) };
     if (tracked.firing) result.changes.push(end);
@@ -171,8 +171,12 @@ function shouldKeepAlert(
       ? rules.paths.some(({ text }) => text === key)
       : rules.settings[rule].on && (facts['limit'] ?? rules.settings[rule].limit) === rules.settings[rule].limit;
   if (!isRuleUnchanged) return false;
-  if (firing && isViolationMaskedByOutage(violation, input)) return true;
-  const unmeasuredMs = !lacksMetricForViolation(violation, input) ? 0 : firing ? UNMEASURED_MS : UNMEASURED_PENDING_MS;
+  if (firing && isRuleViolationHiddenByOutage(violation, input)) return true;
+  const unmeasuredMs = !isAlertRuleMetricMissingFromSample(violation, input)
+    ? 0
+    : firing
+      ? UNMEASURED_MS
+      : UNMEASURED_PENDING_MS;
   return (
     Math.abs(input.sample.atMs - seenMs) <
     Math.max(getRuleDefinition(violation).lullMs ?? 0, firing ? RESOLVE_DELAY_MS : 0, unmeasuredMs)

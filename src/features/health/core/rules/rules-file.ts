@@ -3,7 +3,7 @@
  * default.
  */
 
-import { decodeTextFile, findGarbledLines } from '../../../../core/base/text-file.ts';
+import { decodeTextFile, findLinesGarbledByLatin1 } from '../../../../core/base/text-file.ts';
 import { parseFilter } from '../../../../core/filter/parse-filter.ts';
 import { EXPECTED_FILTER_TOKEN_DESCRIPTIONS } from '../../../../core/filter/syntax-error.ts';
 import { describeInvalidPath } from '../../../../core/model/znode-path.ts';
@@ -20,7 +20,7 @@ import {
   type AlertRuleSetting,
 } from './rules.ts';
 
-export const MAX_PATH_RULES = 50;
+export const MAX_PATH_ALERT_RULES = 50;
 export const MAX_ALERT_RECEIVERS = 10;
 /** The maximum size of a rules file. The code that reads the file must enforce it. */
 export const MAX_RULES_FILE_BYTES = 200_000;
@@ -87,7 +87,7 @@ export function parseAlertRules(text: string): {
 /** Parses the bytes of a rules file after detecting their text encoding. */
 export function parseAlertRulesFile(bytes: Uint8Array): ReturnType<typeof parseAlertRules> {
   const file = decodeTextFile(bytes);
-  const garbled = new Set(findGarbledLines(file));
+  const garbled = new Set(findLinesGarbledByLatin1(file));
   // Report lines with encoding errors instead of parsing them. A wrongly decoded path would match no znode, so its rule
   // would silently never raise an alert.
   const lines = file.text.split(/\r\n|\r|\n/).map((line, index) => (garbled.has(index + 1) ? '' : line));
@@ -117,7 +117,7 @@ function parseLine(line: string, rules: AlertRulesConfig): Partial<AlertRulesCon
       return isCommandName(rest) ? { commands: addReceiver(rules.commands, rest) } : throwSyntaxError('command');
     case 'in':
     case 'below':
-      if (rules.paths.length >= MAX_PATH_RULES) throwSyntaxError('fewer');
+      if (rules.paths.length >= MAX_PATH_ALERT_RULES) throwSyntaxError('fewer');
       return {
         paths: [
           ...rules.paths.filter(({ text }) => text !== line),

@@ -1,7 +1,7 @@
 /** Finds the rules that cannot fire, so that "no alert" is not mistaken for "no problem". */
 
 import type { ServerStatus } from '../../../../app/contract/cluster.ts';
-import { getSampleValue, type HealthMetricName } from '../metrics.ts';
+import { getMetricValueFromSample, type HealthMetricName } from '../metrics.ts';
 import { getMntrMetric } from '../sampler.ts';
 import type { AlertRuleInput } from './violations.ts';
 import { ALERT_RULE_NAMES, type AlertRuleName, type AlertRulesConfig } from './rules.ts';
@@ -12,13 +12,13 @@ import { ALERT_RULE_NAMES, type AlertRuleName, type AlertRulesConfig } from './r
  * @param hasResources Whether memory and disk usage have been read yet. They are polled less often than the other
  *   metrics.
  */
-export function listUnmeasuredRules(
+export function listAlertRulesLackingMetrics(
   rules: AlertRulesConfig,
   { status, sample }: AlertRuleInput,
   hasResources: boolean,
 ): AlertRuleName[] {
   const lacks = (metric: HealthMetricName, { server }: ServerStatus): boolean =>
-    Number.isNaN(getSampleValue(sample, server, metric));
+    Number.isNaN(getMetricValueFromSample(sample, server, metric));
   const tests: Partial<Record<AlertRuleName, (server: ServerStatus) => boolean>> = {
     errors: (server) => lacks('errors', server),
     fsync: (server) => Number.isNaN(getMntrMetric(server, 'cnt_fsynctime')),

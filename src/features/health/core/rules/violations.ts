@@ -4,7 +4,7 @@ import type { ClusterStatus, ServerStatus } from '../../../../app/contract/clust
 import type { HealthFinding } from '../../contract.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
 import { isEnsembleLeaderless } from '../../../../app/core/cluster/ensemble-status.ts';
-import { HEALTH_METRICS, getSampleValue, type HealthSample } from '../metrics.ts';
+import { HEALTH_METRICS, getMetricValueFromSample, type HealthSample } from '../metrics.ts';
 import type { HealthSamplerInput } from '../sampler.ts';
 import type { HealthFindingCode } from '../messages/format-findings.ts';
 import { compareNodeCounts } from '../../../../app/core/cluster/divergence.ts';
@@ -112,7 +112,7 @@ export function createHealthFinding(
  * Marks a finding as being about ClickHouse Keeper if the ensemble runs Keeper. The finding's texts then avoid settings
  * that only ZooKeeper has.
  */
-export function tagKeeperFinding(finding: HealthFinding, { isKeeper }: ClusterStatus): HealthFinding {
+export function markFindingIfClickHouseKeeper(finding: HealthFinding, { isKeeper }: ClusterStatus): HealthFinding {
   return isKeeper === true ? { ...finding, facts: { ...finding.facts, product: 'keeper' } } : finding;
 }
 
@@ -128,11 +128,11 @@ export function findRuleViolations(rules: AlertRulesConfig, input: AlertRuleInpu
       key: getKey(finding),
       rule,
       forMs: setting.forMs,
-      finding: tagKeeperFinding(finding, input.status),
+      finding: markFindingIfClickHouseKeeper(finding, input.status),
     }));
   });
   const pathViolations = rules.paths.flatMap((rule): AlertRuleViolation[] => {
-    const finding = evaluatePathRule(rule, input.paths.get(rule.text));
+    const finding = getFindingForPathAlertRule(rule, input.paths.get(rule.text));
     return finding === null ? [] : [{ key: rule.text, rule: 'path', forMs: rule.forMs, finding }];
   });
   return [...builtIn, ...pathViolations];
@@ -145,7 +145,7 @@ const isEnsembleUnreachable = ({ health }: AlertRuleInput): boolean =>
  * Returns whether a rule violation that was found earlier cannot be checked now because of an outage. The violation may
  * still exist, so its alert must stay active.
  */
-export function isViolationMaskedByOutage({ rule, finding }: AlertRuleViolation, input: AlertRuleInput): boolean {
+export function isRuleViolationHiddenByOutage({ rule, finding }: AlertRuleViolation, input: AlertRuleInput): boolean {
   if (finding.code === 'diverged') return mayStillDiverge(finding, input);
   return (
     rule !== 'unreachable' &&
@@ -166,13 +166,13 @@ function mayStillDiverge({ servers }: HealthFinding, { status, previous, states 
  * Returns whether the current sample lacks the rule's metric for all servers that the violation concerns. For example,
  * a server that had nothing to write reports no fsync time.
  */
-export function lacksMetricForViolation(
+export function isAlertRuleMetricMissingFromSample(
   { rule, finding: { code, servers } }: AlertRuleViolation,
   { sample, probes }: AlertRuleInput,
 ): boolean {
   const metric = rule === 'path' || code === 'diverged' ? undefined : BUILT_IN_ALERT_RULES[rule].metric;
   if (metric === undefined || servers.length === 0 || (metric === 'probe' && probes.size === 0)) return false;
-  return servers.every((server) => Number.isNaN(getSampleValue(sample, server, metric)));
+  return servers.every((server) => Number.isNaN(getMetricValueFromSample(sample, server, metric)));
 }
 
 function evaluateRule(rule: AlertRuleName, { limit }: AlertRuleSetting, input: AlertRuleInput): HealthFinding[] {
@@ -296,15 +296,18 @@ function checkThreshold(
   const { unit, thin } = HEALTH_METRICS[metric];
   if (thin === 'sum') {
     let value = 0;
-    for (const each of recent) for (const server of each.servers) value += getSampleValue(each, server, metric) || 0;
+    for (const each of recent)
+      for (const server of each.servers) value += getMetricValueFromSample(each, server, metric) || 0;
     return value > limit ? [createHealthFinding(code, tone, [], { value, limit, unit })] : [];
   }
   // A server's error counters are reset only when it restarts. Use only their increase during the recent samples.
   // Otherwise an old error would keep the alert firing and hide any new error.
   const getRecentErrorCounts = (server: string): number[] =>
-    metric === 'errors' ? recent.map((each) => getSampleValue(each, server, metric)).filter((count) => count >= 0) : [];
+    metric === 'errors'
+      ? recent.map((each) => getMetricValueFromSample(each, server, metric)).filter((count) => count >= 0)
+      : [];
   const getValue = (server: string): number =>
-    getSampleValue(sample, server, metric) - (getRecentErrorCounts(server).sort((a, b) => a - b)[0] ?? 0);
+    getMetricValueFromSample(sample, server, metric) - (getRecentErrorCounts(server).sort((a, b) => a - b)[0] ?? 0);
   const overLimit = sample.servers
     .filter((server) => getValue(server) > limit)
     .sort((a, b) => getValue(b) - getValue(a));
@@ -318,7 +321,7 @@ function checkThreshold(
  *
  * @returns Null if the rule is satisfied or has not been evaluated.
  */
-export function evaluatePathRule(
+export function getFindingForPathAlertRule(
   { text, path, demand, count }: PathAlertRule,
   result: PathRuleResult | undefined,
 ): HealthFinding | null {

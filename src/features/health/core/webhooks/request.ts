@@ -12,7 +12,7 @@ export interface WebhookRequest {
   readonly body: string;
 }
 
-export interface WebhookSigner {
+export interface WebhookSigningDeps {
   /** The time at which the request is sent. The chat services reject a signature that is more than an hour old. */
   readonly nowMs: number;
   /** Returns the HMAC-SHA256 in Base64. */
@@ -29,7 +29,7 @@ function truncateText(text: string): string {
 }
 
 /** Signs a DingTalk request. The signature goes in the URL's query string, and the timestamp is in milliseconds. */
-function signDingTalkUrl(url: string, secret: string, { nowMs, hmacSha256 }: WebhookSigner): string {
+function signDingTalkUrl(url: string, secret: string, { nowMs, hmacSha256 }: WebhookSigningDeps): string {
   const timestamp = Math.floor(nowMs);
   const signature = encodeURIComponent(hmacSha256(secret, `${timestamp}\n${secret}`));
   const [base = ''] = url.split('#');
@@ -40,7 +40,10 @@ function signDingTalkUrl(url: string, secret: string, { nowMs, hmacSha256 }: Web
  * Returns the signature fields for the body of a Feishu request. The timestamp is in seconds, and the HMAC is computed
  * over an empty message.
  */
-function signFeishuBody(secret: string, { nowMs, hmacSha256 }: WebhookSigner): { timestamp: string; sign: string } {
+function signFeishuBody(
+  secret: string,
+  { nowMs, hmacSha256 }: WebhookSigningDeps,
+): { timestamp: string; sign: string } {
   const timestamp = String(Math.floor(nowMs / 1_000));
   return { timestamp, sign: hmacSha256(`${timestamp}\n${secret}`, '') };
 }
@@ -69,7 +72,7 @@ function buildTeamsBody(text: string): unknown {
 export function buildWebhookRequest(
   { url, format, secret }: Webhook,
   alert: { readonly text: string },
-  signer: WebhookSigner,
+  signer: WebhookSigningDeps,
 ): WebhookRequest {
   const text = truncateText(alert.text);
   switch (format) {

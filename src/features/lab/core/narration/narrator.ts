@@ -3,7 +3,7 @@
  * recorded events show.
  */
 
-import type { OperationSummary, LabEvent, LabEventOfKind } from '../../../../core/model/server-events.ts';
+import type { TxnOrRequestSummary, LabEvent, LabEventOfKind } from '../../../../core/model/server-events.ts';
 import { getZxidCounter, getZxidEpoch } from '../../../../core/model/zxid.ts';
 import { isEnsembleLevelEvent } from '../timeline/event-retention.ts';
 import type { TimelineMark } from '../timeline/marks.ts';
@@ -182,7 +182,7 @@ export class TimelineNarrator {
     );
   }
 
-  #formatChangeList(key: string, changes: readonly OperationSummary[], count: number): string {
+  #formatChangeList(key: string, changes: readonly TxnOrRequestSummary[], count: number): string {
     if (count === 0) return '';
     const list = changes
       .slice(0, MAX_LISTED_CHANGES)
@@ -197,7 +197,7 @@ export class TimelineNarrator {
     return this.#sessions[id] ?? this.#translate('session', { id });
   }
 
-  #formatChange({ op = '', path = '', session }: OperationSummary): string {
+  #formatChange({ op = '', path = '', session }: TxnOrRequestSummary): string {
     // A write that the leader rejects still gets a zxid, so it appears as an `error` transaction.
     if (op === 'error') return this.#translate('refusal', { client: this.#formatClient(session) });
     if (op === 'multi' && path !== '') return this.#translate('multi', { path });
@@ -208,7 +208,7 @@ export class TimelineNarrator {
   }
 
   #buildParams(event: LabEvent): Params {
-    const change = event as OperationSummary;
+    const change = event as TxnOrRequestSummary;
     return {
       client: this.#formatClient(change.session),
       ...event,

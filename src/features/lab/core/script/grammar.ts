@@ -44,16 +44,16 @@ export const LAB_SCRIPT_GRAMMAR = {
 export type LabStepKind = keyof typeof LAB_SCRIPT_GRAMMAR;
 
 /** The kinds of step that configure the ensemble. They must come before all other steps in a script. */
-export const HEADER_STEP_KINDS: readonly LabStepKind[] = ['servers', 'observers', 'engine', 'tick'];
+export const ENSEMBLE_SETUP_STEP_KINDS: readonly LabStepKind[] = ['servers', 'observers', 'engine', 'tick'];
 
 export const SERVER_ROLE_KEYWORDS: readonly string[] = ['leader', 'follower', 'observer'];
 
 /** The prefix of `server of NAME`, which refers to the server that a client or program is connected to. */
-export const SERVER_OF_PREFIX = 'server of ';
+export const CONNECTED_SERVER_REFERENCE_PREFIX = 'server of ';
 
 /** Returns NAME from `server of NAME`, or undefined for any other server reference. */
-export const parseServerOfReference = (who: string): string | undefined =>
-  who.startsWith(SERVER_OF_PREFIX) ? who.slice(SERVER_OF_PREFIX.length) : undefined;
+export const parseConnectedServerReference = (who: string): string | undefined =>
+  who.startsWith(CONNECTED_SERVER_REFERENCE_PREFIX) ? who.slice(CONNECTED_SERVER_REFERENCE_PREFIX.length) : undefined;
 
 /** A parsed script line. Fields that the line does not provide are empty. */
 export interface LabScriptStep {

@@ -4,7 +4,7 @@ import type { CommandToken } from '../../../../core/model/command-tokenizer.ts';
 import {
   LAB_SCRIPT_GRAMMAR,
   SERVER_ROLE_KEYWORDS,
-  SERVER_OF_PREFIX,
+  CONNECTED_SERVER_REFERENCE_PREFIX,
   type LabStepKind,
   type LabScriptStep,
 } from './grammar.ts';
@@ -71,10 +71,10 @@ function parseServerOf(
   if (
     clientName === undefined ||
     !isValidScriptName(clientName.text) ||
-    `${first?.text} ${second?.text} `.toLowerCase() !== SERVER_OF_PREFIX
+    `${first?.text} ${second?.text} `.toLowerCase() !== CONNECTED_SERVER_REFERENCE_PREFIX
   )
     return null;
-  return { [part === 'WHO' ? 'who' : 'others']: [SERVER_OF_PREFIX + clientName.text] };
+  return { [part === 'WHO' ? 'who' : 'others']: [CONNECTED_SERVER_REFERENCE_PREFIX + clientName.text] };
 }
 
 function match(

@@ -1,13 +1,18 @@
 /** Tracks the names that a script has declared so far, so that a misused name is reported before the script runs. */
 
-import { findSimilarWords } from './suggestions.ts';
-import { parseServerOfReference, SERVER_ROLE_KEYWORDS, type LabStepKind, type LabScriptStep } from './grammar.ts';
+import { findSpellingSuggestions } from './suggestions.ts';
+import {
+  parseConnectedServerReference,
+  SERVER_ROLE_KEYWORDS,
+  type LabStepKind,
+  type LabScriptStep,
+} from './grammar.ts';
 import { isValidScriptName, type LabScriptToken } from './match.ts';
 
 /** The kinds of script step whose WHO argument must name a server. A client or a program is not allowed there. */
 const SERVER_ONLY_STEPS: readonly LabStepKind[] = ['name', 'remove', 'client', 'spawn', 'expectRole'];
 
-export class LabScriptNameScope {
+export class LabScriptNameValidator {
   readonly #servers: Set<string>;
   /** Maps the name of each client or program to the verb that created it (`client` or `spawn`). */
   readonly #actors: Map<string, string>;
@@ -28,7 +33,7 @@ export class LabScriptNameScope {
     const actors = [
       client,
       ...(form === 'expectSilence' ? others : []),
-      ...[...who, ...others].map((each) => parseServerOfReference(each) ?? ''),
+      ...[...who, ...others].map((each) => parseConnectedServerReference(each) ?? ''),
     ].filter(isValidScriptName);
     const unknown = [...who, ...others, ...actors].find(
       (each) => isValidScriptName(each) && !this.#servers.has(each) && !this.#actors.has(each),
@@ -62,7 +67,7 @@ export class LabScriptNameScope {
     for (const [at, { text }] of words.entries()) {
       const before = words[at - 1]?.text.toLowerCase() ?? '';
       if (before === 'as') this.#servers.add(text);
-      const [verb] = at === 1 ? findSimilarWords(before, ['client', 'spawn']) : [];
+      const [verb] = at === 1 ? findSpellingSuggestions(before, ['client', 'spawn']) : [];
       if (verb !== undefined) this.#actors.set(text, verb);
     }
   }
@@ -75,7 +80,7 @@ export class LabScriptNameScope {
     const actor = this.#rejectedAliases.get(name);
     if (actor !== undefined)
       return `nobody is called ${name}; only a server is named by as: write “name server of ${actor} as ${name}”`;
-    const [near] = findSimilarWords(name, [...this.#servers, ...this.#actors.keys(), ...SERVER_ROLE_KEYWORDS]);
+    const [near] = findSpellingSuggestions(name, [...this.#servers, ...this.#actors.keys(), ...SERVER_ROLE_KEYWORDS]);
     return near === undefined
       ? `nobody is called ${name}; names are given by client, spawn and as`
       : `nobody is called ${name}; did you mean “${near}”?`;

@@ -3,14 +3,14 @@
  * the script runs.
  */
 
-import { decodeTextFile, findGarbledLines } from '../../../../core/base/text-file.ts';
+import { decodeTextFile, findLinesGarbledByLatin1 } from '../../../../core/base/text-file.ts';
 import { tokenizeCommands, type CommandToken } from '../../../../core/model/command-tokenizer.ts';
 import { UsageError } from '../../../../core/model/errors.ts';
-import { isWindowsPathToken, tokenToLocalFileName } from '../../../../core/model/windows-file-tokens.ts';
-import { formatScriptUsageHint, guessIntendedStep } from './suggestions.ts';
-import { HEADER_STEP_KINDS, type LabScriptStep } from './grammar.ts';
+import { isWindowsPathToken, getLocalFileNameFromToken } from '../../../../core/model/windows-file-tokens.ts';
+import { formatScriptUsageHint, guessStepFromMistypedLine } from './suggestions.ts';
+import { ENSEMBLE_SETUP_STEP_KINDS, type LabScriptStep } from './grammar.ts';
 import { matchLabScriptStep, type ScriptSourceLine } from './match.ts';
-import { LabScriptNameScope } from './name-scope.ts';
+import { LabScriptNameValidator } from './name-scope.ts';
 
 export const MAX_LAB_SCRIPT_CHARS = 1_000_000;
 /** The maximum size of a script file. No supported encoding needs more than 4 bytes per character. */
@@ -54,7 +54,7 @@ export function createBadScriptError(errors: readonly ScriptLineError[]): UsageE
  */
 function withWindowsPaths(step: LabScriptStep, words: readonly CommandToken[]): StepParseResult {
   const args = words.slice(words.length - step.command.length);
-  const command = args.map((word) => (isWindowsPathToken(word) ? tokenToLocalFileName(word, 'win32') : word.text));
+  const command = args.map((word) => (isWindowsPathToken(word) ? getLocalFileNameFromToken(word, 'win32') : word.text));
   const isMerged = args.some(({ start, end }) => {
     const offset = words[0]?.start ?? 0;
     return MERGED_ARGUMENTS.test(step.text.slice(start - offset, end - offset));
@@ -73,7 +73,7 @@ function parseStep(words: readonly CommandToken[], sourceLine: ScriptSourceLine,
     return { step: null, why: 'curly quotes do not quote: type straight ones, as in "a b"' };
   const step = matchLabScriptStep(words, sourceLine);
   if (step !== null) return platform === 'win32' ? withWindowsPaths(step, words) : { step, why: null };
-  const intended = guessIntendedStep(words, sourceLine);
+  const intended = guessStepFromMistypedLine(words, sourceLine);
   return {
     step: intended,
     why:
@@ -94,7 +94,7 @@ export const createScriptTooLongError = (): UsageError =>
 export function decodeLabScriptFile(bytes: Uint8Array): string {
   const file = decodeTextFile(bytes);
   if (file.text.length > MAX_LAB_SCRIPT_CHARS) throw createScriptTooLongError();
-  const [garbled] = findGarbledLines(file);
+  const [garbled] = findLinesGarbledByLatin1(file);
   if (garbled !== undefined) {
     throw new UsageError('BadLabScript', `line ${garbled} is not UTF-8: save the script as UTF-8`);
   }
@@ -114,7 +114,7 @@ export function parseLabScriptLeniently(
   platform = 'linux',
 ): { readonly steps: LabScriptStep[]; readonly mistakes: ScriptLineError[] } {
   if (script.length > MAX_LAB_SCRIPT_CHARS) throw createScriptTooLongError();
-  const names = new LabScriptNameScope([...knownNames]);
+  const names = new LabScriptNameValidator([...knownNames]);
   const steps: LabScriptStep[] = [];
   const errors: ScriptLineError[] = [];
   for (const [index, text] of script.split(/\r\n|\r|\n/).entries()) {
@@ -134,8 +134,8 @@ export function parseLabScriptLeniently(
       const { step, why: syntaxError } = parseStep(words, sourceLine, platform);
       const isMisplacedHeader =
         step !== null &&
-        HEADER_STEP_KINDS.includes(step.form) &&
-        !HEADER_STEP_KINDS.includes((steps.at(-1) ?? step).form);
+        ENSEMBLE_SETUP_STEP_KINDS.includes(step.form) &&
+        !ENSEMBLE_SETUP_STEP_KINDS.includes((steps.at(-1) ?? step).form);
       const why =
         syntaxError ??
         (step === null ? null : names.validate(step)) ??

@@ -3,7 +3,7 @@
  */
 
 import type { CommandToken } from '../../../../core/model/command-tokenizer.ts';
-import { parseServerOfReference, type LabScriptStep } from './grammar.ts';
+import { parseConnectedServerReference, type LabScriptStep } from './grammar.ts';
 import { matchLabScriptStep, LAB_STEP_PATTERNS, LAB_SCRIPT_VERBS, type ScriptSourceLine } from './match.ts';
 
 const MAX_SUGGESTED_FORMS = 3;
@@ -55,7 +55,7 @@ function isWithinEditDistance(maxEdits: number, a: string, b: string): boolean {
 }
 
 /** Returns the candidates whose spelling is similar to `word`, closest first. */
-export function findSimilarWords(word: string, candidates: readonly string[]): string[] {
+export function findSpellingSuggestions(word: string, candidates: readonly string[]): string[] {
   const near = (maxEdits: number): string[] =>
     candidates.filter((each) => isWithinEditDistance(maxEdits, word.toLowerCase(), each.toLowerCase()));
   return [...new Set(near(0).concat(word.length > 1 ? near(1) : [], word.length > 5 ? near(2) : []))];
@@ -66,7 +66,7 @@ function usesAsKeyword({ choice, flags, who, others }: LabScriptStep, word: stri
   return (
     choice === word ||
     flags.includes(word) ||
-    (word === 'server' && [...who, ...others].some((each) => parseServerOfReference(each) !== undefined))
+    (word === 'server' && [...who, ...others].some((each) => parseConnectedServerReference(each) !== undefined))
   );
 }
 
@@ -74,7 +74,7 @@ function usesAsKeyword({ choice, flags, who, others }: LabScriptStep, word: stri
  * Guesses what the user meant by an invalid Lab script line. It corrects one misspelled word, or adds a missing keyword
  * to an `expect` line, and parses the line again. The returned step contains the corrected text.
  */
-export function guessIntendedStep(
+export function guessStepFromMistypedLine(
   words: readonly CommandToken[],
   { line, text }: ScriptSourceLine,
 ): LabScriptStep | null {
@@ -82,7 +82,7 @@ export function guessIntendedStep(
   const verb = words[0]?.text.toLowerCase() ?? '';
   const first = [...words.slice(0, MAX_WORDS_CHECKED).entries()];
   const changes = first.slice(LAB_SCRIPT_VERBS.has(verb) ? 1 : 0).flatMap(([at, word]) =>
-    findSimilarWords(word.text, KEYWORDS).map((replacement) => ({
+    findSpellingSuggestions(word.text, KEYWORDS).map((replacement) => ({
       at,
       gone: 1,
       put: replacement,
@@ -90,7 +90,8 @@ export function guessIntendedStep(
     })),
   );
   const lacksWord =
-    verb === 'expect' && !first.slice(2).some(([, word]) => findSimilarWords(word.text, ['says', 'said']).length > 0);
+    verb === 'expect' &&
+    !first.slice(2).some(([, word]) => findSpellingSuggestions(word.text, ['says', 'said']).length > 0);
   const additions = first.slice(1, lacksWord ? 3 : 1).flatMap(([at, { start }]) =>
     EXPECT_WORDS.map((replacement) => ({
       at,
@@ -133,7 +134,7 @@ export function formatScriptUsageHint(words: readonly CommandToken[]): string {
       .map((part) => extractKeywords([part]))
       .filter(({ length }) => length > 0);
     const found = needed.filter((choices) =>
-      inputWords.slice(1).some((word) => findSimilarWords(word, choices).length > 0),
+      inputWords.slice(1).some((word) => findSpellingSuggestions(word, choices).length > 0),
     ).length;
     // If two step syntaxes match the same number of keywords, prefer the one with fewer missing keywords.
     return found === 0 ? 0 : found + found / needed.length;

@@ -1,6 +1,6 @@
 /** Selects the few events on the Lab timeline that summarize the user's last action and its result. */
 
-import type { OperationSummary, LabEvent } from '../../../../core/model/server-events.ts';
+import type { TxnOrRequestSummary, LabEvent } from '../../../../core/model/server-events.ts';
 import type { WalkthroughStep } from '../walkthroughs/walkthrough.ts';
 import type { TimelineMark } from './marks.ts';
 
@@ -24,7 +24,7 @@ type Topic = (typeof TOPICS)[number];
 const EXPECT_SAYS_LINE = /^expect (\S+) (?:says|once said) (?:"([^"]*)"|(\S+))/;
 
 /** Returns whether an operation is the no-op multi that the app sends to test a newly started server. */
-const isStartCheck = ({ op, path }: OperationSummary): boolean => op === 'multi' && path === '/';
+const isStartCheck = ({ op, path }: TxnOrRequestSummary): boolean => op === 'multi' && path === '/';
 
 function classifyEvent(event: LabEvent): Topic | undefined {
   if (event.kind === 'vote') return event.why === 'own' ? undefined : 'why';

@@ -91,7 +91,7 @@ export function buildTimelineMarks(
  * Returns whether the event is a read, a watch or a new connection of a client that the Lab did not create. The app's
  * own UI is such a client, and causes many of these events.
  */
-export function isExternalClientRead(event: LabEvent, labSessions: Readonly<Record<string, string>>): boolean {
+export function isReadEventOfNonLabClient(event: LabEvent, labSessions: Readonly<Record<string, string>>): boolean {
   if (event.kind === 'sent' || event.kind === 'received')
     return event.packet === 'REVALIDATE' && labSessions[event.session ?? ''] === undefined;
   const reads =

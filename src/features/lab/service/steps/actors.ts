@@ -6,7 +6,12 @@ import { formatHexId } from '../../../../core/model/zxid.ts';
 import { withTimeout } from '../../../../core/tasks/cancel.ts';
 import { formatLocalConnectString } from '../../../local-ensemble/service/first-write.ts';
 import { LabScriptClient } from '../lab-client.ts';
-import { createLabStepError, DEFAULT_STEP_TIMEOUT_MS, type LabActor, type LabSession } from '../lab-session.ts';
+import {
+  createLabStepError,
+  DEFAULT_STEP_TIMEOUT_MS,
+  type LabClientOrProgram,
+  type LabSession,
+} from '../lab-session.ts';
 import { LabOutputTranscript } from '../transcript.ts';
 import { getLabActor, isServerId, type LabStepHandler, type LabStepContext } from './step-context.ts';
 
@@ -28,7 +33,7 @@ async function addActor(name: string, servers: readonly LabServerState[], { labS
     .filter(({ form }) => form === 'expectSaid' || form === 'expectSilence')
     .map(({ value }) => value ?? '');
   const transcript = new LabOutputTranscript(expectedTexts, () => lab.deps.ports.clock.monotonicMs());
-  const actor: LabActor = { transcript, ports };
+  const actor: LabClientOrProgram = { transcript, ports };
   lab.actors.set(name, actor);
   const print = (text: string): void => {
     transcript.add(text);
@@ -55,7 +60,7 @@ async function spawn(
   command: readonly string[],
   servers: readonly LabServerState[],
   context: LabStepContext,
-): Promise<LabActor> {
+): Promise<LabClientOrProgram> {
   const { startProgram } = context.labSession.deps;
   const { actor, say: print, connectString } = await addActor(name, servers, context);
   if (startProgram !== undefined) actor.program = await startProgram(command, connectString, print);

@@ -6,7 +6,7 @@ import { canReachQuorum } from '../../core/cluster-state.ts';
 import { ConnectionLostError } from '../../../../core/model/errors.ts';
 import { cancellableSleep, withTimeout } from '../../../../core/tasks/cancel.ts';
 import { ignoreNoNodeError, decodeZnodeDataForScript } from '../lab-client.ts';
-import { createLabStepError, DEFAULT_STEP_TIMEOUT_MS, type LabActor } from '../lab-session.ts';
+import { createLabStepError, DEFAULT_STEP_TIMEOUT_MS, type LabClientOrProgram } from '../lab-session.ts';
 import type { LabOutputLine } from '../transcript.ts';
 import { getLabActor, isServerId, type LabStepHandler, type LabStepContext } from './step-context.ts';
 
@@ -14,7 +14,7 @@ const REREAD_INTERVAL_MS = 250;
 
 const truncate = (text: string): string => text.slice(0, 200);
 const quote = (text: string): string => `“${truncate(text)}”`;
-const describeLastLine = ({ transcript: { last } }: LabActor): string =>
+const describeLastLine = ({ transcript: { last } }: LabClientOrProgram): string =>
   last === undefined ? 'it has said nothing' : `its last line is ${quote(last)}`;
 
 /**
@@ -58,7 +58,7 @@ function waitForLine<T>(
   text: string,
   { labSession: lab, signal }: LabStepContext,
   ms: number | null,
-  check: (actor: LabActor) => T | undefined | false,
+  check: (actor: LabClientOrProgram) => T | undefined | false,
 ): Promise<T> {
   const actor = getLabActor(lab, name);
   const checkOutput = (): T | false => {

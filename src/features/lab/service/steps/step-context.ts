@@ -2,7 +2,7 @@
 
 import type { CancelSignal } from '../../../../core/base/signal.ts';
 import type { LabScriptStep } from '../../core/script/grammar.ts';
-import { createLabStepError, type LabActor, type LabSession } from '../lab-session.ts';
+import { createLabStepError, type LabClientOrProgram, type LabSession } from '../lab-session.ts';
 
 export interface LabStepContext {
   readonly labSession: LabSession;
@@ -30,7 +30,7 @@ export const isServerId = (who: string): boolean => /^\d+$/.test(who);
  *
  * @throws UsageError (LabStepFailed) if there is none.
  */
-export function getLabActor(lab: LabSession, name: string): LabActor {
+export function getLabActor(lab: LabSession, name: string): LabClientOrProgram {
   const actor = lab.actors.get(name);
   if (actor === undefined) throw createLabStepError(`${name} is no client and no program`);
   return actor;

@@ -1,10 +1,15 @@
 /** Defines the lens for ClickHouse's replicated tables: replicas, replication lag, mutations and ON CLUSTER queries. */
 
 import type { LensCell, ReplicaSyncState, LensTable } from '../../contract.ts';
-import { nodeName } from '../../../../core/model/znode-path.ts';
-import { countPresentNames, type Lens } from '../kit/lens.ts';
-import { renderBilingual } from '../kit/phrases.ts';
-import { createLensAnswer, formatNamesOrNone, buildLensTable, createHighlightedCell } from '../kit/report.ts';
+import { getZnodeName } from '../../../../core/model/znode-path.ts';
+import { countExpectedNamesFound, type Lens } from '../kit/lens.ts';
+import { renderBilingualTemplate } from '../kit/phrases.ts';
+import {
+  createLensQuestionAndAnswer,
+  formatNamesOrNone,
+  buildLensTable,
+  createHighlightedCell,
+} from '../kit/report.ts';
 import type { LensTree } from '../kit/tree.ts';
 import { readClickHouseDdlTasks, type ClickHouseDdlTask } from './ddl-queue.ts';
 import { describeReplicationLogEntry, getClickHouseField, maskSqlStrings } from './entries.ts';
@@ -17,7 +22,7 @@ import {
 import { CLICKHOUSE_NODE_DESCRIPTIONS } from './nodes.ts';
 import { countReplicationBacklog, isReplicaBehind, type ClickHouseReplica } from './replica.ts';
 import { isClickHouseTable, readClickHouseTables, listTableCandidatePaths, type ClickHouseTable } from './tables.ts';
-import { CLICKHOUSE_QUESTIONS, CLICKHOUSE_TABLE_TEXTS, CLICKHOUSE_LABELS } from './texts.ts';
+import { CLICKHOUSE_DIAGNOSTIC_QUESTIONS, CLICKHOUSE_UI_TABLE_HEADINGS, CLICKHOUSE_LABELS } from './texts.ts';
 
 const MAX_PROBES = 12;
 
@@ -36,17 +41,17 @@ export const clickHouseLens: Lens = {
     if (
       !expected &&
       !isClickHouseTable(names) &&
-      !/clickhouse/i.test(nodeName(tree.root)) &&
-      countPresentNames(names, ['tables', 'task_queue']) === 0
+      !/clickhouse/i.test(getZnodeName(tree.root)) &&
+      countExpectedNamesFound(names, ['tables', 'task_queue']) === 0
     )
       return null;
-    if (await hasTable(tree)) return { certain: true, brief: renderBilingual(CLICKHOUSE_LABELS.hasTables) };
+    if (await hasTable(tree)) return { certain: true, brief: renderBilingualTemplate(CLICKHOUSE_LABELS.hasTables) };
     if (!names.includes('task_queue') || (await tree.stat('task_queue/ddl')) === null) return null;
     const [first] = (await tree.listChildren('task_queue/ddl')) ?? [];
     const task = first === undefined ? undefined : await tree.read(`task_queue/ddl/${first}`);
     return task && getClickHouseField(task.text, 'query') === ''
       ? null
-      : { certain: task != null, brief: renderBilingual(CLICKHOUSE_LABELS.hasQueue) };
+      : { certain: task != null, brief: renderBilingualTemplate(CLICKHOUSE_LABELS.hasQueue) };
   },
 
   async read(tree) {
@@ -64,35 +69,35 @@ export const clickHouseLens: Lens = {
       headline:
         known.length === 0
           ? null
-          : renderBilingual(inactive.length > 0 ? CLICKHOUSE_LABELS.away : CLICKHOUSE_LABELS.allActive, {
+          : renderBilingualTemplate(inactive.length > 0 ? CLICKHOUSE_LABELS.away : CLICKHOUSE_LABELS.allActive, {
               n: inactive.length || known.length,
               total: known.length,
             }),
       findings: findClickHouseProblems(tree, tables, tasks),
       answers: [
-        createLensAnswer(
-          CLICKHOUSE_QUESTIONS.readOnly,
+        createLensQuestionAndAnswer(
+          CLICKHOUSE_DIAGNOSTIC_QUESTIONS.readOnly,
           formatNamesOrNone(inactive.map(qualifyReplicaName), hasReadEverything),
         ),
-        createLensAnswer(
-          CLICKHOUSE_QUESTIONS.behind,
+        createLensQuestionAndAnswer(
+          CLICKHOUSE_DIAGNOSTIC_QUESTIONS.behind,
           last
-            ? renderBilingual(CLICKHOUSE_LABELS.behindBy, {
+            ? renderBilingualTemplate(CLICKHOUSE_LABELS.behindBy, {
                 name: qualifyReplicaName(last).name,
                 n: countReplicationBacklog(last),
               })
             : formatNamesOrNone([], hasReadEverything),
           last?.path,
         ),
-        createLensAnswer(
-          CLICKHOUSE_QUESTIONS.largest,
+        createLensQuestionAndAnswer(
+          CLICKHOUSE_DIAGNOSTIC_QUESTIONS.largest,
           largest
-            ? renderBilingual(CLICKHOUSE_LABELS.nodes, { name: largest.name, n: countTableNodes(largest) })
+            ? renderBilingualTemplate(CLICKHOUSE_LABELS.nodes, { name: largest.name, n: countTableNodes(largest) })
             : formatNamesOrNone([], hasReadEverything),
           largest?.path,
         ),
-        createLensAnswer(
-          CLICKHOUSE_QUESTIONS.ddl,
+        createLensQuestionAndAnswer(
+          CLICKHOUSE_DIAGNOSTIC_QUESTIONS.ddl,
           formatNamesOrNone(
             tasks.flatMap(({ waitsFor }) => waitsFor.map((name) => ({ name }))),
             hasReadEverything && tasks.length > 0,
@@ -139,13 +144,13 @@ function getReplicaSyncState(replica: ClickHouseReplica): ReplicaSyncState {
 }
 
 function formatReplicaState(replica: ClickHouseReplica): LensCell {
-  if (replica.isCloning) return renderBilingual(CLICKHOUSE_LABELS.cloning);
+  if (replica.isCloning) return renderBilingualTemplate(CLICKHOUSE_LABELS.cloning);
   if (replica.isLost) return createHighlightedCell('wrong', CLICKHOUSE_LABELS.lost);
   if (replica.active == null)
     return replica.active === null ? createHighlightedCell('wrong', CLICKHOUSE_LABELS.inactive) : null;
   return isReplicaBehind(replica)
     ? createHighlightedCell('risky', CLICKHOUSE_LABELS.behind)
-    : renderBilingual(CLICKHOUSE_LABELS.active);
+    : renderBilingualTemplate(CLICKHOUSE_LABELS.active);
 }
 
 function buildTables(
@@ -154,7 +159,7 @@ function buildTables(
   tasks: readonly ClickHouseDdlTask[],
 ): LensTable[] {
   return [
-    buildLensTable(CLICKHOUSE_TABLE_TEXTS.tables, tables, (table) => ({
+    buildLensTable(CLICKHOUSE_UI_TABLE_HEADINGS.tables, tables, (table) => ({
       path: table.path,
       cells: {
         table: table.name,
@@ -164,7 +169,7 @@ function buildTables(
         nodes: countTableNodes(table),
       },
     })),
-    buildLensTable(CLICKHOUSE_TABLE_TEXTS.replicas, tableReplicas, (tableReplica) => {
+    buildLensTable(CLICKHOUSE_UI_TABLE_HEADINGS.replicas, tableReplicas, (tableReplica) => {
       const { path, name, of, active, host, toCopy, queued, oldest, parts } = tableReplica;
       return {
         path,
@@ -184,7 +189,7 @@ function buildTables(
       };
     }),
     buildLensTable(
-      CLICKHOUSE_TABLE_TEXTS.mutations,
+      CLICKHOUSE_UI_TABLE_HEADINGS.mutations,
       tables.flatMap((of) => of.mutations.map((mutation) => ({ ...mutation, of }))),
       ({ path, of, text, ageMs, waitsFor }) => ({
         path,
@@ -197,7 +202,7 @@ function buildTables(
       }),
     ),
     buildLensTable(
-      CLICKHOUSE_TABLE_TEXTS.ddl,
+      CLICKHOUSE_UI_TABLE_HEADINGS.ddl,
       tasks.toReversed(),
       ({ path, query, hosts, waitsFor, failedOn, ageMs }) => ({
         path,

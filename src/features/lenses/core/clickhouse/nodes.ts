@@ -1,11 +1,11 @@
 /** Describes the purpose of each of ClickHouse's znodes. */
 
-import type { DisplayFields } from '../kit/fields.ts';
+import type { DisplayFieldPairs } from '../kit/fields.ts';
 import type { LensNodeDescription } from '../kit/lens.ts';
-import type { LensNode } from '../kit/tree.ts';
+import type { LensZnodeWithData } from '../kit/tree.ts';
 import { describeReplicationLogEntry, decodeClickHouseHostName, parseDdlHosts, getClickHouseField } from './entries.ts';
 
-const getEntryFields = ({ text }: LensNode): DisplayFields => [
+const getEntryFields = ({ text }: LensZnodeWithData): DisplayFieldPairs => [
   ['action', describeReplicationLogEntry(text)],
   ['source replica', getClickHouseField(text, 'source replica')],
 ];

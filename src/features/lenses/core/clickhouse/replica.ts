@@ -1,10 +1,10 @@
 /** Reads one replica of a table, and measures how far behind it is. */
 
-import { nodeName } from '../../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../../core/model/znode-path.ts';
 import { asInteger } from '../kit/fields.ts';
 import { DAY_MS, MINUTE_MS } from '../kit/phrases.ts';
 import type { ZnodeLookupResult } from '../kit/reader.ts';
-import type { LensNodeInfo, LensTree, LensNode } from '../kit/tree.ts';
+import type { LensZnodeMetadata, LensTree, LensZnodeWithData } from '../kit/tree.ts';
 import { describeReplicationLogEntry } from './entries.ts';
 
 /** A replication log or queue with more entries than this is counted but not listed. */
@@ -17,7 +17,7 @@ export interface ClickHouseReplicaZnodes {
   readonly name: string;
   readonly path: string;
   readonly host: string | undefined;
-  readonly active: ZnodeLookupResult<LensNodeInfo>;
+  readonly active: ZnodeLookupResult<LensZnodeMetadata>;
   /** Whether CREATE TABLE has just added the replica, and the replica has not started yet. */
   readonly isNew: boolean;
   /**
@@ -31,7 +31,7 @@ export interface ClickHouseReplicaZnodes {
   readonly pointer: number | undefined;
   readonly queued: number | undefined;
   /** The first entry in the replica's queue. */
-  readonly oldest: ZnodeLookupResult<LensNode>;
+  readonly oldest: ZnodeLookupResult<LensZnodeWithData>;
   /** How long the oldest insert that the replica has not fetched yet has been waiting. The real time may be longer. */
   readonly insertDelayMs: number;
   readonly parts: number | undefined;
@@ -85,7 +85,7 @@ export async function readClickHouseReplica(
   const isNew = host === '' && (node?.ageMs ?? Infinity) < MINUTE_MS;
   const isCloning = isMarkedLost && (active != null || isNew);
   return {
-    name: nodeName(tree.root),
+    name: getZnodeName(tree.root),
     path: tree.root,
     host,
     active,
@@ -102,7 +102,7 @@ export async function readClickHouseReplica(
   };
 }
 
-async function measureInsertDelay(tree: LensTree, oldest: ZnodeLookupResult<LensNode>): Promise<number> {
+async function measureInsertDelay(tree: LensTree, oldest: ZnodeLookupResult<LensZnodeWithData>): Promise<number> {
   if (oldest && /^(get|attach) /.test(describeReplicationLogEntry(oldest.text))) return oldest.ageMs ?? 0;
   // If the first queue entry is a merge, inserts may still be waiting behind it. So read `min_unprocessed_insert_time`,
   // which is 0 unless an insert is waiting.

@@ -4,8 +4,8 @@
  */
 
 import { joinPath, splitSequenceSuffix } from '../../../../core/model/znode-path.ts';
-import { countPresentNames } from '../kit/lens.ts';
-import type { LensTree, LensNode } from '../kit/tree.ts';
+import { countExpectedNamesFound } from '../kit/lens.ts';
+import type { LensTree, LensZnodeWithData } from '../kit/tree.ts';
 import { getClickHouseField } from './entries.ts';
 import {
   MAX_LISTED_REPLICATION_ENTRIES,
@@ -35,14 +35,15 @@ export interface ClickHouseTable {
   /** Whether the table has replicas and all of them are known to be inactive. */
   readonly isOffline: boolean;
   /** The oldest mutations that at least one replica has not finished. */
-  readonly mutations: readonly (LensNode & { readonly waitsFor: readonly string[] })[];
+  readonly mutations: readonly (LensZnodeWithData & { readonly waitsFor: readonly string[] })[];
 }
 
 /**
  * Returns whether a znode with these child names is a replicated table. At least four of the names in `TABLE_CHILDREN`
  * must be present. Three are not enough, because the znode of a Replicated database also has three of them.
  */
-export const isClickHouseTable = (names: readonly string[]): boolean => countPresentNames(names, TABLE_CHILDREN) >= 4;
+export const isClickHouseTable = (names: readonly string[]): boolean =>
+  countExpectedNamesFound(names, TABLE_CHILDREN) >= 4;
 
 /** Returns the paths of the children that may contain tables. */
 export function listTableCandidatePaths(path: string, names: readonly string[]): string[] {

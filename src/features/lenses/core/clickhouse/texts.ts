@@ -21,7 +21,7 @@ export const CLICKHOUSE_LABELS = {
   behind: ['behind', '落后'],
 } as const;
 
-export const CLICKHOUSE_QUESTIONS = {
+export const CLICKHOUSE_DIAGNOSTIC_QUESTIONS = {
   readOnly: ['Which replicas are down or read-only?', '哪些副本宕机或只读？'],
   behind: ['Which replica is furthest behind?', '哪个副本落后最多？'],
   largest: ['Which table has the most znodes?', '哪张表的 znode 最多？'],
@@ -32,7 +32,7 @@ const table = ['Table', '表', 'mono'] as const;
 const waitsFor = ['Waits for', '等待', 'mono'] as const;
 const ageMs = ['Age', '已存在', 'span'] as const;
 
-export const CLICKHOUSE_TABLE_TEXTS = {
+export const CLICKHOUSE_UI_TABLE_HEADINGS = {
   tables: {
     key: 'tables',
     title: ['Tables', '表'],

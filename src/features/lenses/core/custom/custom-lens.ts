@@ -1,6 +1,6 @@
 /** Creates a lens from a custom lens file. */
 
-import type { LensAnswer, LensColumn, LensFinding, LensTable } from '../../contract.ts';
+import type { LensQuestionAndAnswer, LensColumn, LensFinding, LensTable } from '../../contract.ts';
 import { selectJsonFields, getJsonFieldText, parseJsonTree, parseJsonPath } from '../../../../core/filter/json-path.ts';
 import { evaluateFilter } from '../../../../core/filter/matcher.ts';
 import { joinPath } from '../../../../core/model/znode-path.ts';
@@ -8,18 +8,23 @@ import { MAX_BULK_DECODED_VALUE_BYTES } from '../../../../core/values/decode-val
 import { SECRET_MASK } from '../../../../core/values/secrets.ts';
 import { decodeValueAsText } from '../../../../core/values/value-text.ts';
 import { maskAndTruncateValue } from '../kit/fields.ts';
-import { countPresentNames, type Lens, type LensNodeDescription } from '../kit/lens.ts';
+import { countExpectedNamesFound, type Lens, type LensNodeDescription } from '../kit/lens.ts';
 import { expandPathPattern, matchPathPattern, splitPathSegments, type PathPatternCaptures } from '../kit/patterns.ts';
 import {
   formatInLanguage,
-  renderBilingual,
-  formatDecimalBytes,
+  renderBilingualTemplate,
+  formatByteSizeInSiUnits,
   formatNameList,
   formatLocalizedDuration,
 } from '../kit/phrases.ts';
 import type { ZnodeLookupResult } from '../kit/reader.ts';
-import { createLensAnswer, createLensFindingFactory, formatNamesOrNone, buildLensTable } from '../kit/report.ts';
-import type { LensNodeInfo, LensTree } from '../kit/tree.ts';
+import {
+  createLensQuestionAndAnswer,
+  createLensFindingFactory,
+  formatNamesOrNone,
+  buildLensTable,
+} from '../kit/report.ts';
+import type { LensZnodeMetadata, LensTree } from '../kit/tree.ts';
 import type { CustomLensDefinition, CustomLensSelector } from './lens-file.ts';
 
 const MAX_CONFIRMATION_NODES = 5;
@@ -30,7 +35,7 @@ const COLUMN_KINDS = new Map<string, LensColumn['kind']>([
   ['changed', 'span'],
 ]);
 
-type NodeWithText = LensNodeInfo & { readonly text: string };
+type NodeWithText = LensZnodeMetadata & { readonly text: string };
 type SelectedNode = NodeWithText & { readonly captures: PathPatternCaptures };
 
 /**
@@ -54,7 +59,7 @@ export function createCustomLens(id: string, file: CustomLensDefinition): Lens {
     ),
 
     async recognise(tree, names) {
-      if (countPresentNames(names, children) < children.length) return null;
+      if (countExpectedNamesFound(names, children) < children.length) return null;
       const certain =
         confirm === undefined ||
         (await new CustomLensEvaluator(file, tree).select(confirm, MAX_CONFIRMATION_NODES)).length > 0;
@@ -67,14 +72,14 @@ export function createCustomLens(id: string, file: CustomLensDefinition): Lens {
         )
       )
         return null;
-      return { certain, brief: renderBilingual(['by your lens {id}', '由自定义透镜 {id} 识别'], { id }) };
+      return { certain, brief: renderBilingualTemplate(['by your lens {id}', '由自定义透镜 {id} 识别'], { id }) };
     },
 
     async read(tree) {
       const evaluator = new CustomLensEvaluator(file, tree);
       const findings: LensFinding[] = [];
       const tables: LensTable[] = [];
-      const answers: LensAnswer[] = [];
+      const answers: LensQuestionAndAnswer[] = [];
       for (const [index, rule] of file.findings.entries())
         findings.push(...(await evaluator.evaluateFinding(`finding${index + 1}`, rule)));
       for (const table of file.tables) tables.push(await evaluator.buildTable(table));
@@ -83,7 +88,7 @@ export function createCustomLens(id: string, file: CustomLensDefinition): Lens {
       const headline =
         findings.length === 0
           ? null
-          : renderBilingual(['{n} finding | {n} findings', '发现 {n} 个问题'], { n: findings.length });
+          : renderBilingualTemplate(['{n} finding | {n} findings', '发现 {n} 个问题'], { n: findings.length });
       return {
         headline,
         findings,
@@ -185,15 +190,19 @@ class CustomLensEvaluator {
     );
   }
 
-  async answerQuestion({ ask, show, ...selection }: CustomLensDefinition['questions'][number]): Promise<LensAnswer> {
+  async answerQuestion({
+    ask,
+    show,
+    ...selection
+  }: CustomLensDefinition['questions'][number]): Promise<LensQuestionAndAnswer> {
     const nodes = await this.select(selection);
     const texts = nodes
       .flatMap((node) => this.#formatCell(show, node, node.captures) ?? [])
       .map((cell) => {
         if (typeof cell === 'string' || show === 'children') return formatInLanguage(cell, 'en');
-        return show === 'size' ? formatDecimalBytes(cell) : formatLocalizedDuration(cell);
+        return show === 'size' ? formatByteSizeInSiUnits(cell) : formatLocalizedDuration(cell);
       });
-    return createLensAnswer(
+    return createLensQuestionAndAnswer(
       ask,
       texts.length > 0 ? formatNameList(texts) : formatNamesOrNone([], this.#tree.reader.hasReadEverything),
       nodes[0]?.path,
@@ -221,7 +230,7 @@ class CustomLensEvaluator {
     ).get(show);
     if (builtInValue !== undefined) return builtInValue;
     if (show !== 'value' && !show.startsWith('$'))
-      return formatInLanguage(renderBilingual([show, show], captures), 'en');
+      return formatInLanguage(renderBilingualTemplate([show, show], captures), 'en');
     const relativePath = path.slice(this.#tree.root.length);
     if (
       this.#file.nodes.some(

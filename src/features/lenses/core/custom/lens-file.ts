@@ -12,7 +12,7 @@ import { createGlobPattern } from '../../../../core/filter/text-pattern.ts';
 import { getPatternCaptureName, isLiteralPatternSegment, splitPathSegments } from '../kit/patterns.ts';
 import type { BilingualTemplate } from '../kit/phrases.ts';
 
-export const LENS_FILE_DISPLAY_KEYWORDS = ['name', 'value', 'children', 'size', 'age', 'changed'] as const;
+export const CUSTOM_LENS_ZNODE_ATTRIBUTES = ['name', 'value', 'children', 'size', 'age', 'changed'] as const;
 
 const objectSchema = <Entries extends v.ObjectEntries>(entries: Entries) =>
   v.strictObject(entries, ({ expected, received }) => {
@@ -65,8 +65,8 @@ const ShowSchema = v.pipe(
     (text) =>
       text.startsWith('$')
         ? parseJsonPath(text) !== null
-        : text.includes('{') || LENS_FILE_DISPLAY_KEYWORDS.some((keyword) => keyword === text),
-    `must be one of ${LENS_FILE_DISPLAY_KEYWORDS.join(', ')}, a JSON path such as $.host, or a {name} of the path`,
+        : text.includes('{') || CUSTOM_LENS_ZNODE_ATTRIBUTES.some((keyword) => keyword === text),
+    `must be one of ${CUSTOM_LENS_ZNODE_ATTRIBUTES.join(', ')}, a JSON path such as $.host, or a {name} of the path`,
   ),
 );
 const WhereSchema = v.pipe(

@@ -4,7 +4,7 @@
  * instance exports.
  */
 
-import { nodeName, parentPath } from '../../../../core/model/znode-path.ts';
+import { getZnodeName, getParentPath } from '../../../../core/model/znode-path.ts';
 import {
   asArrayOrEmpty,
   asObjectOrEmpty,
@@ -15,7 +15,7 @@ import {
   type UntypedJsonObject,
 } from '../kit/fields.ts';
 import type { LensTree } from '../kit/tree.ts';
-import { getDubboUrlParam, type DubboServiceOffer, type DubboUrl } from './url.ts';
+import { getDubboUrlParam, type DubboServiceVariant, type DubboUrl } from './url.ts';
 
 /**
  * The maximum number of instances that are read for each application. For any further instances, the exported services
@@ -32,7 +32,7 @@ export interface DubboInstance {
   readonly isInspectable: boolean;
 }
 
-export interface DubboInstanceDetails {
+export interface DubboInstanceProtocolsAndExports {
   /** The instance's protocols, or undefined if it does not list them. */
   readonly protocols: readonly string[] | undefined;
   /**
@@ -98,7 +98,7 @@ export class DubboApplicationReader {
     return this.#tree.root === '/' && instances.length === 0 ? undefined : instances;
   }
 
-  async inspect({ application, path, isInspectable }: DubboInstance): Promise<DubboInstanceDetails> {
+  async inspect({ application, path, isInspectable }: DubboInstance): Promise<DubboInstanceProtocolsAndExports> {
     const metadata = asObjectOrEmpty(
       asObjectOrEmpty((isInspectable ? await this.#readJson(path) : null)?.['payload'])['metadata'],
     );
@@ -123,10 +123,10 @@ export class DubboApplicationReader {
     name: string,
     application: string,
     consumers: readonly DubboUrl[],
-  ): Promise<DubboServiceOffer[] | undefined> {
+  ): Promise<DubboServiceVariant[] | undefined> {
     // First check whether a service definition exists for the version and group of each consumer. That is usually the
     // case, and takes only one request per consumer. Scan for all definitions only if one is missing.
-    const offersByPath = new Map<string, DubboServiceOffer>();
+    const offersByPath = new Map<string, DubboServiceVariant>();
     for (const consumer of consumers) {
       const version = getDubboUrlParam(consumer, 'version');
       const group = getDubboUrlParam(consumer, 'group');
@@ -141,8 +141,8 @@ export class DubboApplicationReader {
    * Searches for all service definitions of an application. Each is at
    * `metadata/INTERFACE[/VERSION][/GROUP]/provider/APPLICATION`.
    */
-  async #scanDefinitions(name: string, application: string): Promise<DubboServiceOffer[] | undefined> {
-    const offers: DubboServiceOffer[] = [];
+  async #scanDefinitions(name: string, application: string): Promise<DubboServiceVariant[] | undefined> {
+    const offers: DubboServiceVariant[] = [];
     const folders = [{ path: `metadata/${name}`, depth: 0 }];
     for (const { path, depth } of folders) {
       const children = await this.#tree.listChildren(path);
@@ -166,10 +166,10 @@ export class DubboApplicationReader {
   }
 
   get #isDefaultRoot(): boolean {
-    return nodeName(this.#tree.root) === 'dubbo';
+    return getZnodeName(this.#tree.root) === 'dubbo';
   }
 
   get #servicesPath(): string {
-    return this.#tree.subtree(parentPath(this.#tree.root) ?? '/').path('services');
+    return this.#tree.subtree(getParentPath(this.#tree.root) ?? '/').path('services');
   }
 }

@@ -1,24 +1,24 @@
 /** Determines whether each consumer of a Dubbo interface has a matching provider. */
 
 import type { Confidence } from '../../../../core/model/confidence.ts';
-import { consumerAcceptsOffer, usesInstanceDiscovery, type DubboServiceOffer, type DubboUrl } from './url.ts';
+import { canConsumerUseServiceVariant, usesInstanceDiscovery, type DubboServiceVariant, type DubboUrl } from './url.ts';
 
-export interface DubboServiceOffersBySource {
+export interface AvailableDubboServices {
   /**
    * The services that are registered per interface: one for each enabled URL below the `providers` znode. Every
    * consumer can discover these services.
    */
-  readonly byInterface: readonly DubboServiceOffer[];
+  readonly byInterface: readonly DubboServiceVariant[];
   /** The services that application instances are known to export. */
-  readonly byInstance: readonly DubboServiceOffer[];
+  readonly byInstance: readonly DubboServiceVariant[];
   /**
    * The services that instances may export but do not list in ZooKeeper. They are inferred from what the application
    * exported in the past.
    */
-  readonly possible: readonly DubboServiceOffer[];
+  readonly possible: readonly DubboServiceVariant[];
 }
 
-export interface UnservedDubboConsumer<Consumer extends DubboUrl = DubboUrl> {
+export interface DubboConsumerWithoutProvider<Consumer extends DubboUrl = DubboUrl> {
   readonly consumer: Consumer;
   /** `interfaceOnly` means that an instance offers the service, but the consumer does not use instance discovery. */
   readonly reason: 'noProvider' | 'mismatch' | 'interfaceOnly';
@@ -26,7 +26,7 @@ export interface UnservedDubboConsumer<Consumer extends DubboUrl = DubboUrl> {
 }
 
 export interface DubboConsumerMatchResult<Consumer extends DubboUrl> {
-  readonly unserved: readonly UnservedDubboConsumer<Consumer>[];
+  readonly unserved: readonly DubboConsumerWithoutProvider<Consumer>[];
   /**
    * The consumers that cannot be checked, because they depend on instances that do not list their services in
    * ZooKeeper.
@@ -34,12 +34,12 @@ export interface DubboConsumerMatchResult<Consumer extends DubboUrl> {
   readonly unverified: readonly Consumer[];
 }
 
-const acceptsAny = (consumer: DubboUrl, offers: readonly DubboServiceOffer[]): boolean =>
-  offers.some((offer) => consumerAcceptsOffer(consumer, offer));
+const acceptsAny = (consumer: DubboUrl, offers: readonly DubboServiceVariant[]): boolean =>
+  offers.some((offer) => canConsumerUseServiceVariant(consumer, offer));
 
 export const hasMatchingDubboProvider = (
   consumer: DubboUrl,
-  { byInterface, byInstance }: Omit<DubboServiceOffersBySource, 'possible'>,
+  { byInterface, byInstance }: Omit<AvailableDubboServices, 'possible'>,
 ): boolean =>
   acceptsAny(consumer, byInterface) || (usesInstanceDiscovery(consumer) && acceptsAny(consumer, byInstance));
 
@@ -50,12 +50,12 @@ export const hasMatchingDubboProvider = (
  */
 export function matchDubboConsumers<Consumer extends DubboUrl>(
   consumers: readonly Consumer[],
-  offers: DubboServiceOffersBySource,
+  offers: AvailableDubboServices,
   mayMissInstances: boolean,
 ): DubboConsumerMatchResult<Consumer> {
   const { byInterface, byInstance, possible } = offers;
   const hasOffers = byInterface.length + byInstance.length + possible.length > 0;
-  const unserved: UnservedDubboConsumer<Consumer>[] = [];
+  const unserved: DubboConsumerWithoutProvider<Consumer>[] = [];
   const unverified: Consumer[] = [];
   for (const consumer of consumers.filter((each) => !hasMatchingDubboProvider(each, offers))) {
     if (!acceptsAny(consumer, [...byInstance, ...possible])) {

@@ -1,14 +1,19 @@
 /** The lens for Dubbo's registry: the providers and consumers of each interface, and consumers without a provider. */
 
 import type { LensCell, LensFinding, LensTable, LocalizedText } from '../../contract.ts';
-import { weakestConfidence } from '../../../../core/model/confidence.ts';
-import { decodeUrlEncodedName, nodeName } from '../../../../core/model/znode-path.ts';
+import { getLowestConfidence } from '../../../../core/model/confidence.ts';
+import { decodeUrlEncodedName, getZnodeName } from '../../../../core/model/znode-path.ts';
 import { flattenToDisplayFields } from '../kit/fields.ts';
 import type { Lens } from '../kit/lens.ts';
-import { formatLocalizedCounts, renderBilingual, formatNameList, formatLocalizedDuration } from '../kit/phrases.ts';
+import {
+  formatLocalizedCounts,
+  renderBilingualTemplate,
+  formatNameList,
+  formatLocalizedDuration,
+} from '../kit/phrases.ts';
 import type { ZnodeLookupResult } from '../kit/reader.ts';
 import {
-  createLensAnswer,
+  createLensQuestionAndAnswer,
   createLensFindingFactory,
   groupByKeys,
   formatNamesOrNone,
@@ -16,18 +21,18 @@ import {
   buildLensTable,
   createHighlightedCell,
 } from '../kit/report.ts';
-import type { LensNodeInfo, LensTree } from '../kit/tree.ts';
+import type { LensZnodeMetadata, LensTree } from '../kit/tree.ts';
 import { DubboApplicationReader } from './applications.ts';
 import { DUBBO_NODE_DESCRIPTIONS } from './nodes.ts';
 import { DubboRegistryReader, type DubboRegistryEntry, type DubboProvider, type DubboService } from './registry.ts';
 import { DUBBO_FINDING_TEXTS, DUBBO_QUESTIONS, DUBBO_TABLE_TEXTS, DUBBO_LABELS } from './texts.ts';
-import { getDubboUrlParam, parseDubboRegistryUrl, toDubboServiceOffer, type DubboServiceOffer } from './url.ts';
+import { getDubboUrlParam, parseDubboRegistryUrl, toDubboServiceVariant, type DubboServiceVariant } from './url.ts';
 
 const MAX_PROBES = 8;
 const createFindings = createLensFindingFactory(DUBBO_FINDING_TEXTS);
 
 type LocatedService = DubboService & { readonly path: string };
-type ProviderZnode = DubboProvider & { readonly node: ZnodeLookupResult<LensNodeInfo> };
+type ProviderZnode = DubboProvider & { readonly node: ZnodeLookupResult<LensZnodeMetadata> };
 
 interface Registry {
   readonly services: readonly LocatedService[];
@@ -38,7 +43,7 @@ interface Registry {
 const isInterface = (name: string): boolean => /^[a-z][\w.]*\.[A-Z][\w$%]*$/.test(name);
 const getApplicationName = (entry: DubboRegistryEntry): string =>
   getDubboUrlParam(entry, 'application') || entry.address;
-const formatVariant = ({ group = '', version = '' }: DubboServiceOffer): string =>
+const formatVariant = ({ group = '', version = '' }: DubboServiceVariant): string =>
   [group, version].filter((part) => part !== '').join('/');
 
 export const dubboLens: Lens = {
@@ -75,15 +80,18 @@ export const dubboLens: Lens = {
       findings: [...checkConsumers(services), ...checkProviders(registry)],
       tables: buildTables(registry),
       answers: [
-        createLensAnswer(DUBBO_QUESTIONS.registered, formatNamesOrNone(toNames(applications), hasReadEverything)),
-        createLensAnswer(
+        createLensQuestionAndAnswer(
+          DUBBO_QUESTIONS.registered,
+          formatNamesOrNone(toNames(applications), hasReadEverything),
+        ),
+        createLensQuestionAndAnswer(
           DUBBO_QUESTIONS.unserved,
           formatNamesOrNone(
             toNames(unserved),
             hasReadEverything && services.every(({ unverified }) => unverified.length === 0),
           ),
         ),
-        createLensAnswer(
+        createLensQuestionAndAnswer(
           DUBBO_QUESTIONS.rules,
           formatNamesOrNone([...services.flatMap(({ rules }) => rules), ...ruleFiles], hasReadEverything),
         ),
@@ -94,7 +102,7 @@ export const dubboLens: Lens = {
 
 async function readRegistry(tree: LensTree): Promise<Registry> {
   const reader = new DubboRegistryReader(tree);
-  const ruleFiles = (await reader.listRuleFiles()).map((path) => ({ name: nodeName(path), path }));
+  const ruleFiles = (await reader.listRuleFiles()).map((path) => ({ name: getZnodeName(path), path }));
   const listed = new Set(await tree.listChildren(''));
   const services = (await reader.readServices()).map((service) => ({
     ...service,
@@ -142,7 +150,7 @@ async function hasInstances(tree: LensTree, mapped: readonly string[]): Promise<
 
 function summarize(services: readonly DubboService[]): LocalizedText {
   const failing = services.filter(({ unserved }) => unserved.length > 0).length;
-  if (failing > 0) return renderBilingual(DUBBO_LABELS.wanting, { n: failing });
+  if (failing > 0) return renderBilingualTemplate(DUBBO_LABELS.wanting, { n: failing });
   const isOffered = ({ offers }: DubboService): boolean => offers.byInterface.length + offers.byInstance.length > 0;
   const offered = services.filter(isOffered).length;
   const possible = services.filter((service) => !isOffered(service) && service.offers.possible.length > 0).length;
@@ -152,15 +160,17 @@ function summarize(services: readonly DubboService[]): LocalizedText {
   );
 }
 
-function describeOffers(offers: readonly DubboServiceOffer[]): LocalizedText {
+function describeOffers(offers: readonly DubboServiceVariant[]): LocalizedText {
   const distinct = new Map(offers.map((offer) => [JSON.stringify(offer), offer]));
   return formatNameList(
     [...distinct.values()].map(({ version, group = '', protocol }) => {
-      const variant = renderBilingual(group === '' ? DUBBO_LABELS.version : DUBBO_LABELS.versionInGroup, {
+      const variant = renderBilingualTemplate(group === '' ? DUBBO_LABELS.version : DUBBO_LABELS.versionInGroup, {
         version: version === '' ? LOCALIZED_NONE : (version ?? '?'),
         group,
       });
-      return protocol === undefined ? variant : renderBilingual(DUBBO_LABELS.overProtocol, { variant, protocol });
+      return protocol === undefined
+        ? variant
+        : renderBilingualTemplate(DUBBO_LABELS.overProtocol, { variant, protocol });
     }),
   );
 }
@@ -169,7 +179,7 @@ function checkConsumers(services: readonly LocatedService[]): LensFinding[] {
   const failures = (['noProvider', 'mismatch', 'interfaceOnly'] as const).flatMap((code) => {
     const subjects = services.flatMap(({ name, path, offers, unserved }) => {
       const affected = unserved.filter(({ reason }) => reason === code);
-      const confidence = weakestConfidence(affected.map((each) => each.confidence));
+      const confidence = getLowestConfidence(affected.map((each) => each.confidence));
       const consumers = affected.map(({ consumer }) => consumer);
       return consumers.length === 0 ? [] : [{ name, path, offers, consumers, confidence }];
     });
@@ -180,7 +190,7 @@ function checkConsumers(services: readonly LocatedService[]): LensFinding[] {
         consumers: formatNameList(consumers.map(getApplicationName)),
         wanted: describeOffers(
           consumers.map((each) => ({
-            ...toDubboServiceOffer(each),
+            ...toDubboServiceVariant(each),
             protocol: getDubboUrlParam(each, 'protocol') || undefined,
           })),
         ),
@@ -227,7 +237,7 @@ function describeState({ state, node }: ProviderZnode): LensCell {
   if (state !== 'enabled') return createHighlightedCell('risky', DUBBO_LABELS[state]);
   return node?.session === null
     ? createHighlightedCell('risky', DUBBO_LABELS.static)
-    : renderBilingual(DUBBO_LABELS.registered);
+    : renderBilingualTemplate(DUBBO_LABELS.registered);
 }
 
 /**
@@ -245,13 +255,13 @@ function buildTables({ services, providers, ruleFiles }: Registry): LensTable[] 
   const instances = new Map(services.flatMap((service) => service.instances.map((each) => [each.path, each])));
   const rules = [
     ...services.flatMap((service) => service.rules).map((rule) => ({ ...rule, effect: describeEffect(rule) })),
-    ...ruleFiles.map((file) => ({ ...file, address: null, effect: renderBilingual(DUBBO_LABELS.inNode) })),
+    ...ruleFiles.map((file) => ({ ...file, address: null, effect: renderBilingualTemplate(DUBBO_LABELS.inNode) })),
   ];
   const buildCells = (entry: DubboRegistryEntry) => ({
     interface: entry.name,
     application: getDubboUrlParam(entry, 'application'),
     address: entry.address,
-    version: formatVariant(toDubboServiceOffer(entry)),
+    version: formatVariant(toDubboServiceVariant(entry)),
   });
   return [
     buildLensTable(DUBBO_TABLE_TEXTS.interfaces, services, ({ name, path, isComplete, offers, ...service }) => ({
@@ -261,7 +271,7 @@ function buildTables({ services, providers, ruleFiles }: Registry): LensTable[] 
         interface: name,
         application: [...new Set([...service.providers.map(getApplicationName), ...service.applications])].join(', '),
         version: [
-          ...new Set([...service.providers.map(toDubboServiceOffer), ...offers.byInstance].map(formatVariant)),
+          ...new Set([...service.providers.map(toDubboServiceVariant), ...offers.byInstance].map(formatVariant)),
         ].join(', '),
         providers: isComplete ? service.providerCount : null,
         instances: isComplete ? service.instances.length : null,

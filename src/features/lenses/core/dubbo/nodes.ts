@@ -1,11 +1,11 @@
 /** Describes the purpose of each of Dubbo's znodes. */
 
-import { flattenToDisplayFields, tryParseJsonObject, type DisplayFields } from '../kit/fields.ts';
+import { flattenToDisplayFields, tryParseJsonObject, type DisplayFieldPairs } from '../kit/fields.ts';
 import type { LensNodeDescription } from '../kit/lens.ts';
-import type { LensNode } from '../kit/tree.ts';
+import type { LensZnodeWithData } from '../kit/tree.ts';
 import { parseDubboRegistryUrl } from './url.ts';
 
-function getUrlFields({ name }: LensNode): DisplayFields {
+function getUrlFields({ name }: LensZnodeWithData): DisplayFieldPairs {
   const url = parseDubboRegistryUrl(name);
   return url === null ? [] : flattenToDisplayFields({ protocol: url.protocol, address: url.address, ...url.params });
 }

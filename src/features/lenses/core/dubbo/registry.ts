@@ -13,14 +13,14 @@ import {
   hasMatchingDubboProvider,
   matchDubboConsumers,
   type DubboConsumerMatchResult,
-  type DubboServiceOffersBySource,
+  type AvailableDubboServices,
 } from './consumers.ts';
 import {
-  overrideDisablesProvider,
+  isProviderDisabledByRule,
   getDubboUrlParam,
   parseDubboRegistryUrl,
-  toDubboServiceOffer,
-  type DubboServiceOffer,
+  toDubboServiceVariant,
+  type DubboServiceVariant,
   type DubboUrl,
 } from './url.ts';
 
@@ -76,7 +76,7 @@ export interface DubboService extends DubboConsumerMatchResult<DubboRegistryEntr
    * have no provider URL. It is null if there are only instances whose exported interfaces are unknown.
    */
   readonly providerCount: number | null;
-  readonly offers: DubboServiceOffersBySource;
+  readonly offers: AvailableDubboServices;
   /** Whether all providers and instances could be listed. If not, consumers are not reported for lacking a provider. */
   readonly isComplete: boolean;
   /**
@@ -87,17 +87,17 @@ export interface DubboService extends DubboConsumerMatchResult<DubboRegistryEntr
 }
 
 /** The children of an interface's `providers` and `consumers` znodes. A list is undefined if it could not be read. */
-export interface DubboInterfaceListing {
+export interface DubboProviderAndConsumerLists {
   readonly providers: readonly string[] | undefined;
   readonly consumers: readonly string[] | undefined;
 }
 
-const deduplicateOffers = (offers: readonly DubboServiceOffer[]): DubboServiceOffer[] => [
+const deduplicateOffers = (offers: readonly DubboServiceVariant[]): DubboServiceVariant[] => [
   ...new Map(offers.map((offer) => [JSON.stringify(offer), offer])).values(),
 ];
 
 function determineState(provider: DubboUrl, rules: readonly DubboUrl[], hasInstance: boolean): DubboProvider['state'] {
-  if (rules.some((rule) => overrideDisablesProvider(rule, provider)))
+  if (rules.some((rule) => isProviderDisabledByRule(rule, provider)))
     return hasInstance ? 'partlyDisabled' : 'disabled';
   return provider.params['disabled'] === 'true' || provider.params['enabled'] === 'false' ? 'disabled' : 'enabled';
 }
@@ -143,7 +143,7 @@ export class DubboRegistryReader {
     return (await this.#ruleFiles).map(({ path }) => path);
   }
 
-  async readService(name: string, listing: DubboInterfaceListing): Promise<DubboService> {
+  async readService(name: string, listing: DubboProviderAndConsumerLists): Promise<DubboService> {
     const consumers = this.#parseEntries(name, 'consumers', listing.consumers);
     const rules = [
       ...this.#parseEntries(name, 'configurators', await this.#tree.listChildren(`${name}/configurators`)),
@@ -196,9 +196,9 @@ export class DubboRegistryReader {
     consumers: readonly DubboRegistryEntry[],
   ): Promise<Pick<DubboService, 'instances' | 'offers' | 'providerCount'>> {
     const byInterface = deduplicateOffers(
-      providers.filter(({ state }) => state === 'enabled').map(toDubboServiceOffer),
+      providers.filter(({ state }) => state === 'enabled').map(toDubboServiceVariant),
     );
-    const byInstance = providers.filter(({ state }) => state === 'partlyDisabled').map(toDubboServiceOffer);
+    const byInstance = providers.filter(({ state }) => state === 'partlyDisabled').map(toDubboServiceVariant);
     // An instance may also be registered with provider URLs (Dubbo's dual registration). Those URLs already show what
     // it exports, so only the other instances are inspected.
     const withUrl = new Set(providers.map(({ address }) => address));
@@ -224,7 +224,7 @@ export class DubboRegistryReader {
     }
     const known = { byInterface, byInstance: deduplicateOffers(byInstance) };
     const pending = consumers.filter((consumer) => !hasMatchingDubboProvider(consumer, known));
-    const possible: DubboServiceOffer[] = [];
+    const possible: DubboServiceVariant[] = [];
     for (const [application, protocols] of unpublished) {
       const defined =
         pending.length === 0 ? undefined : await this.#applications.readDefinitions(name, application, pending);
@@ -245,7 +245,7 @@ export class DubboRegistryReader {
     const enabled = providers.filter(({ state }) => state === 'enabled');
     const duplicates: DuplicateDubboProviders[] = [];
     for (const same of groupByKeys(enabled, (each) =>
-      JSON.stringify([each.address, toDubboServiceOffer(each)]),
+      JSON.stringify([each.address, toDubboServiceVariant(each)]),
     ).values()) {
       if (same.length === 1) continue;
       same.sort((a, b) => Number(getDubboUrlParam(a, 'timestamp')) - Number(getDubboUrlParam(b, 'timestamp')));

@@ -14,7 +14,7 @@ export interface DubboUrl {
  * The version, group and protocol under which a Dubbo service is available. A field is undefined if the znodes do not
  * contain that information.
  */
-export interface DubboServiceOffer {
+export interface DubboServiceVariant {
   readonly version: string | undefined;
   readonly group: string | undefined;
   readonly protocol: string | undefined;
@@ -39,7 +39,7 @@ export function parseDubboRegistryUrl(name: string): DubboUrl | null {
 export const getDubboUrlParam = ({ params }: DubboUrl, name: string): string =>
   params[name] ?? params[`default.${name}`] ?? '';
 
-export const toDubboServiceOffer = (provider: DubboUrl): DubboServiceOffer => ({
+export const toDubboServiceVariant = (provider: DubboUrl): DubboServiceVariant => ({
   version: getDubboUrlParam(provider, 'version'),
   group: getDubboUrlParam(provider, 'group'),
   protocol: provider.protocol,
@@ -49,7 +49,7 @@ export const toDubboServiceOffer = (provider: DubboUrl): DubboServiceOffer => ({
  * Returns whether a Dubbo consumer accepts the version, group and protocol that a provider offers. The rules are those
  * of Dubbo's UrlUtils.isMatch, ProtocolServiceKey.Matcher and RegistryDirectory.checkProtocolValid.
  */
-export function consumerAcceptsOffer(consumer: DubboUrl, offer: DubboServiceOffer): boolean {
+export function canConsumerUseServiceVariant(consumer: DubboUrl, offer: DubboServiceVariant): boolean {
   const matches = (wanted: string, offered: string | undefined): boolean =>
     offered === undefined || wanted === '*' || [wanted, ...splitCommaList(wanted)].includes(offered);
   return (
@@ -71,7 +71,7 @@ export const usesInstanceDiscovery = (consumer: DubboUrl): boolean =>
  * Whether an `override://` rule from a service's `configurators` znode disables the given provider (Dubbo's
  * AbstractConfigurator).
  */
-export const overrideDisablesProvider = (rule: DubboUrl, provider: DubboUrl): boolean =>
+export const isProviderDisabledByRule = (rule: DubboUrl, provider: DubboUrl): boolean =>
   rule.protocol === 'override' &&
   rule.params['disabled'] === 'true' &&
   rule.params['enabled'] !== 'false' &&

@@ -4,12 +4,22 @@ import type { LensFinding, LocalizedText } from '../../contract.ts';
 import { sortBySequenceNumber } from '../../../../core/model/znode-path.ts';
 import { tryDecodePlainText } from '../../../../core/values/charsets/unicode.ts';
 import { parseProtobufFields } from '../../../../core/values/readers/protobuf.ts';
-import type { DisplayFields } from '../kit/fields.ts';
+import type { DisplayFieldPairs } from '../kit/fields.ts';
 import type { LensReadResult } from '../kit/lens.ts';
-import { renderBilingual, formatNameList, formatLocalizedDuration, type LensTemplateParams } from '../kit/phrases.ts';
+import {
+  renderBilingualTemplate,
+  formatNameList,
+  formatLocalizedDuration,
+  type LensTemplateParams,
+} from '../kit/phrases.ts';
 import type { ZnodeLookupResult } from '../kit/reader.ts';
-import { createLensAnswer, createLensFindingFactory, buildLensTable, createHighlightedCell } from '../kit/report.ts';
-import type { LensTree, LensNode } from '../kit/tree.ts';
+import {
+  createLensQuestionAndAnswer,
+  createLensFindingFactory,
+  buildLensTable,
+  createHighlightedCell,
+} from '../kit/report.ts';
+import type { LensTree, LensZnodeWithData } from '../kit/tree.ts';
 import { HADOOP_FINDING_TEXTS } from './finding-texts.ts';
 import { HADOOP_ELECTION_TABLE_TEXTS, HADOOP_QUESTIONS, HADOOP_LABELS } from './texts.ts';
 
@@ -29,10 +39,10 @@ export interface HadoopElectionRole {
   readonly fields: readonly string[];
 }
 
-interface ElectorZnode extends LensNode {
+interface ElectorZnode extends LensZnodeWithData {
   readonly id: string;
   readonly address: string;
-  readonly fields: DisplayFields;
+  readonly fields: DisplayFieldPairs;
 }
 
 export interface HadoopElection {
@@ -53,7 +63,10 @@ export interface HadoopElection {
  * Decodes the protobuf fields of an ActiveStandbyElectorLock or ActiveBreadCrumb znode. Unknown fields from later
  * releases are labelled by number.
  */
-export function decodeHadoopElectorFields({ data }: LensNode, { fields }: HadoopElectionRole): DisplayFields {
+export function decodeHadoopElectorFields(
+  { data }: LensZnodeWithData,
+  { fields }: HadoopElectionRole,
+): DisplayFieldPairs {
   return (parseProtobufFields(data) ?? []).map(({ number, value }) => [
     fields[number - 1] ?? `#${number}`,
     typeof value === 'bigint' ? String(value) : (tryDecodePlainText(value) ?? `${value.length} B`),
@@ -62,7 +75,7 @@ export function decodeHadoopElectorFields({ data }: LensNode, { fields }: Hadoop
 
 function parseElectorZnode(
   tree: LensTree,
-  node: ZnodeLookupResult<LensNode>,
+  node: ZnodeLookupResult<LensZnodeWithData>,
   role: HadoopElectionRole,
 ): ZnodeLookupResult<ElectorZnode> {
   if (node == null) return node;
@@ -75,7 +88,7 @@ function parseElectorZnode(
   return undefined;
 }
 
-async function readLock(election: LensTree): Promise<ZnodeLookupResult<LensNode>> {
+async function readLock(election: LensTree): Promise<ZnodeLookupResult<LensZnodeWithData>> {
   const lock = await election.read(LOCK_NAME);
   if (lock !== null) return lock;
   // The lock znode is missing, which can be temporary during a failover. Wait for it only if the election znode has no
@@ -130,7 +143,7 @@ async function readLatchLeader(tree: LensTree): Promise<ZnodeLookupResult<Electo
  * @returns True if any of them contains Hadoop's data. False if all of them are empty or unreadable. Null if one
  *   contains data from another product, or if there are no elections.
  */
-export async function confirmHadoopElections(
+export async function checkElectionsBelongToHadoop(
   tree: LensTree,
   names: readonly string[],
   role: HadoopElectionRole,
@@ -152,7 +165,7 @@ function formatElectorZnode({ id, address }: ElectorZnode): string {
 export function getHadoopElectionTemplateParams({ lock, crumb: breadcrumb }: HadoopElection): LensTemplateParams {
   return {
     winner: lock ? formatElectorZnode(lock) : '',
-    last: breadcrumb ? formatElectorZnode(breadcrumb) : renderBilingual(HADOOP_LABELS.unknown),
+    last: breadcrumb ? formatElectorZnode(breadcrumb) : renderBilingualTemplate(HADOOP_LABELS.unknown),
   };
 }
 
@@ -169,7 +182,7 @@ export function findPersistentElectionLocks(elections: readonly HadoopElection[]
  */
 function describeActive({ lock, isFencing, isPersistent }: HadoopElection): LocalizedText | undefined {
   if (lock == null || isPersistent) return undefined;
-  return renderBilingual(isFencing ? HADOOP_LABELS.takingOver : HADOOP_LABELS.since, {
+  return renderBilingualTemplate(isFencing ? HADOOP_LABELS.takingOver : HADOOP_LABELS.since, {
     who: formatElectorZnode(lock),
     age: formatLocalizedDuration(lock.ageMs),
   });
@@ -178,12 +191,16 @@ function describeActive({ lock, isFencing, isPersistent }: HadoopElection): Loca
 function describeElections(elections: readonly HadoopElection[], { role }: HadoopElectionRole): LocalizedText | null {
   const vacant = elections.filter(({ lock, isPersistent }) => lock === null || isPersistent);
   if (vacant.length > 0)
-    return renderBilingual(HADOOP_LABELS.vacant, { names: formatNameList(vacant.map(({ name }) => name)) });
+    return renderBilingualTemplate(HADOOP_LABELS.vacant, { names: formatNameList(vacant.map(({ name }) => name)) });
   const changing = elections.filter(({ isFencing }) => isFencing);
   if (changing.length > 0)
-    return renderBilingual(HADOOP_LABELS.failingOver, { names: formatNameList(changing.map(({ name }) => name)) });
+    return renderBilingualTemplate(HADOOP_LABELS.failingOver, {
+      names: formatNameList(changing.map(({ name }) => name)),
+    });
   const held = elections.flatMap(({ lock }) => lock ?? []);
-  return held[0] === undefined ? null : renderBilingual(HADOOP_LABELS.active, { role, n: held.length, id: held[0].id });
+  return held[0] === undefined
+    ? null
+    : renderBilingualTemplate(HADOOP_LABELS.active, { role, n: held.length, id: held[0].id });
 }
 
 /**
@@ -197,8 +214,8 @@ export function summarizeHadoopElections(
   return {
     headline: describeElections(elections, role),
     answers: elections.slice(0, MAX_ANSWERS).map((election) => ({
-      ...createLensAnswer(HADOOP_QUESTIONS.active, describeActive(election), election.lock?.path),
-      question: renderBilingual(HADOOP_QUESTIONS.active, { name: election.name }),
+      ...createLensQuestionAndAnswer(HADOOP_QUESTIONS.active, describeActive(election), election.lock?.path),
+      question: renderBilingualTemplate(HADOOP_QUESTIONS.active, { name: election.name }),
     })),
     tables: [
       buildLensTable(

@@ -3,7 +3,7 @@
  * (ZKFailoverController, HAZKInfo.proto).
  */
 
-import { nodeName } from '../../../../core/model/znode-path.ts';
+import { getZnodeName } from '../../../../core/model/znode-path.ts';
 import type { Lens } from '../kit/lens.ts';
 import { formatLocalizedCounts } from '../kit/phrases.ts';
 import {
@@ -12,7 +12,7 @@ import {
   decodeHadoopElectorFields,
   createHadoopFindings,
   findPersistentElectionLocks,
-  confirmHadoopElections,
+  checkElectionsBelongToHadoop,
   readHadoopElections,
   summarizeHadoopElections,
   type HadoopElectionRole,
@@ -37,9 +37,9 @@ export const hdfsLens: Lens = {
   ],
 
   async recognise(tree, names, expected) {
-    const isNamed = nodeName(tree.root).startsWith('hadoop-ha');
-    if (!isNamed && !expected && !/hadoop|hdfs/i.test(nodeName(tree.root))) return null;
-    const certain = await confirmHadoopElections(tree, names, NAME_NODE);
+    const isNamed = getZnodeName(tree.root).startsWith('hadoop-ha');
+    if (!isNamed && !expected && !/hadoop|hdfs/i.test(getZnodeName(tree.root))) return null;
+    const certain = await checkElectionsBelongToHadoop(tree, names, NAME_NODE);
     return certain === null || (!certain && !isNamed)
       ? null
       : { certain, brief: formatLocalizedCounts([HADOOP_LABELS.nameservices, names.length]) };

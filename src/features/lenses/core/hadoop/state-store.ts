@@ -4,7 +4,7 @@ import type { Confidence } from '../../../../core/model/confidence.ts';
 import { MINUTE_MS } from '../kit/phrases.ts';
 import { compareNamesNaturally } from '../kit/reader.ts';
 import { isWithinGracePeriod } from '../kit/restarts.ts';
-import type { LensNodeInfo, LensTree } from '../kit/tree.ts';
+import type { LensZnodeMetadata, LensTree } from '../kit/tree.ts';
 import type { HadoopElection } from './elector.ts';
 
 const MASTER_KEYS = 'RMDTSecretManagerRoot/RMDTMasterKeysRoot';
@@ -78,7 +78,7 @@ export interface YarnStoredApplications {
   /** The number of applications directly below RMAppRoot, which a ResourceManager lists in one reply. */
   readonly flatCount: number | undefined;
   /** The most recently created applications, sorted by size with the largest first. */
-  readonly newest: readonly LensNodeInfo[];
+  readonly newest: readonly LensZnodeMetadata[];
 }
 
 /**

@@ -4,15 +4,20 @@
  * znodes and the state store.
  */
 
-import { countPresentNames, type Lens } from '../kit/lens.ts';
-import { formatLocalizedCounts, joinLocalizedTexts, renderBilingual, formatDecimalBytes } from '../kit/phrases.ts';
-import { createLensAnswer, buildLensTable } from '../kit/report.ts';
+import { countExpectedNamesFound, type Lens } from '../kit/lens.ts';
+import {
+  formatLocalizedCounts,
+  joinLocalizedTexts,
+  renderBilingualTemplate,
+  formatByteSizeInSiUnits,
+} from '../kit/phrases.ts';
+import { createLensQuestionAndAnswer, buildLensTable } from '../kit/report.ts';
 import {
   getHadoopElectionTemplateParams,
   decodeHadoopElectorFields,
   createHadoopFindings,
   findPersistentElectionLocks,
-  confirmHadoopElections,
+  checkElectionsBelongToHadoop,
   readHadoopElections,
   summarizeHadoopElections,
   type HadoopElectionRole,
@@ -62,16 +67,17 @@ export const yarnLens: Lens = {
   async recognise(tree, names) {
     const hasStore =
       names.includes('rmstore') &&
-      countPresentNames((await tree.listChildren(STORE_PATH)) ?? [], ['RMAppRoot', 'RMVersionNode']) === 2;
+      countExpectedNamesFound((await tree.listChildren(STORE_PATH)) ?? [], ['RMAppRoot', 'RMVersionNode']) === 2;
     const clusters = names.includes(ELECTION_PATH) ? ((await tree.listChildren(ELECTION_PATH)) ?? []) : [];
-    const certain = hasStore || (await confirmHadoopElections(tree.subtree(ELECTION_PATH), clusters, RESOURCE_MANAGER));
+    const certain =
+      hasStore || (await checkElectionsBelongToHadoop(tree.subtree(ELECTION_PATH), clusters, RESOURCE_MANAGER));
     return certain === null
       ? null
       : {
           certain,
           brief: joinLocalizedTexts([
             ...(clusters.length > 0 ? [formatLocalizedCounts([HADOOP_LABELS.clusters, clusters.length])] : []),
-            ...(hasStore ? [renderBilingual(HADOOP_LABELS.store)] : []),
+            ...(hasStore ? [renderBilingualTemplate(HADOOP_LABELS.store)] : []),
           ]),
         };
   },
@@ -100,7 +106,7 @@ export const yarnLens: Lens = {
     const subject = { name: '', path: store.root, confidence: recovery?.confidence };
     const isCrowded = flatCount !== undefined && flatCount >= MANY_APPLICATIONS;
     return {
-      headline: recovery === null ? summary.headline : renderBilingual(HADOOP_LABELS[recovery.code]),
+      headline: recovery === null ? summary.headline : renderBilingualTemplate(HADOOP_LABELS[recovery.code]),
       findings: [
         ...findings,
         ...(recovery === null ? [] : createHadoopFindings(recovery.code, [subject])),
@@ -108,7 +114,7 @@ export const yarnLens: Lens = {
         ...createHadoopFindings(
           'largeApplication',
           newest.filter(({ stat }) => stat.dataLength > LARGE_APPLICATION_BYTES),
-          ({ stat }) => ({ size: formatDecimalBytes(stat.dataLength) }),
+          ({ stat }) => ({ size: formatByteSizeInSiUnits(stat.dataLength) }),
         ),
         ...createHadoopFindings(
           'manyApplications',
@@ -122,9 +128,9 @@ export const yarnLens: Lens = {
         // The ResourceManager that holds the election lock becomes active only after it has loaded the state store. If
         // that is not finished, show the recovery status instead of naming an active ResourceManager.
         ...summary.answers.map((each) =>
-          recovery === null ? each : { ...each, answer: renderBilingual(HADOOP_LABELS[recovery.code]) },
+          recovery === null ? each : { ...each, answer: renderBilingualTemplate(HADOOP_LABELS[recovery.code]) },
         ),
-        createLensAnswer(
+        createLensQuestionAndAnswer(
           HADOOP_QUESTIONS.stored,
           count === undefined ? undefined : formatLocalizedCounts([HADOOP_LABELS.applications, count]),
           tree.path(APPS_PATH),

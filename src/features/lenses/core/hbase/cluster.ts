@@ -1,14 +1,14 @@
 /** Reads the state of an HBase cluster from its znodes (ZNodePaths, ZKReplicationQueueStorage). */
 
 import type { ZnodeLookupResult } from '../kit/reader.ts';
-import type { LensNodeInfo, LensTree } from '../kit/tree.ts';
+import type { LensZnodeMetadata, LensTree } from '../kit/tree.ts';
 import {
   decodeHBaseMaster,
   decodeHBaseMetaLocation,
   decodeHBasePeer,
   decodeHBasePeerState,
   decodeHBaseRegionServer,
-  decodeHBaseSwitch,
+  decodeHBaseOnOffSwitch,
   type HBaseValueDecoder,
 } from './values.ts';
 
@@ -17,7 +17,7 @@ export const HBASE_META_NODE_NAME = 'meta-region-server';
  * The znodes that store HBase's on/off switches. HBase 2.6 moves the switches into the master's own store and deletes
  * these znodes. So if a znode is missing, the state of its switch is unknown, and must not be assumed to be "on".
  */
-export const HBASE_SWITCH_PATHS = [
+export const HBASE_ON_OFF_SWITCH_PATHS = [
   'balancer',
   'normalizer',
   'switch/split',
@@ -25,7 +25,7 @@ export const HBASE_SWITCH_PATHS = [
   'snapshot-cleanup',
 ] as const;
 
-type Decoded<Decode> = Decode extends HBaseValueDecoder<infer Value> ? LensNodeInfo & Value : never;
+type Decoded<Decode> = Decode extends HBaseValueDecoder<infer Value> ? LensZnodeMetadata & Value : never;
 export type HBaseMaster = Decoded<typeof decodeHBaseMaster>;
 export type HBaseMetaLocation = Decoded<typeof decodeHBaseMetaLocation>;
 
@@ -53,7 +53,7 @@ export interface HBaseClusterState {
   readonly draining: readonly string[] | undefined;
   readonly meta: ZnodeLookupResult<HBaseMetaLocation>;
   readonly metaReplicas: readonly HBaseMetaLocation[];
-  readonly switches: ReadonlyMap<string, ZnodeLookupResult<Decoded<typeof decodeHBaseSwitch>>>;
+  readonly switches: ReadonlyMap<string, ZnodeLookupResult<Decoded<typeof decodeHBaseOnOffSwitch>>>;
   readonly peers: readonly HBaseReplicationPeer[];
   readonly queues: readonly HBaseReplicationQueue[];
 }
@@ -65,7 +65,7 @@ async function readValue<Value>(
   tree: LensTree,
   path: string,
   decode: HBaseValueDecoder<Value>,
-): Promise<ZnodeLookupResult<LensNodeInfo & Value>> {
+): Promise<ZnodeLookupResult<LensZnodeMetadata & Value>> {
   const znode = await tree.read(path);
   if (znode == null) return znode;
   // HBase creates some znodes empty and writes their values in a second request.
@@ -81,7 +81,7 @@ async function readChildren<Value>(tree: LensTree | undefined, parent: string, d
   return tree.mapConcurrently(names, async (name) => {
     const path = tree.path(`${parent}/${name}`);
     const value = await readValue(tree, path, decode);
-    const known: Partial<LensNodeInfo & Value> = value ?? {};
+    const known: Partial<LensZnodeMetadata & Value> = value ?? {};
     return value === null ? null : { ...known, name, path };
   });
 }
@@ -114,8 +114,8 @@ export async function readHBaseCluster(tree: LensTree): Promise<HBaseClusterStat
   const meta = await readValue(tree, HBASE_META_NODE_NAME, decodeHBaseMetaLocation);
   const replicaNames = (await tree.listChildren(''))?.filter((name) => name.startsWith(`${HBASE_META_NODE_NAME}-`));
   const switches = await tree.mapConcurrently(
-    HBASE_SWITCH_PATHS,
-    async (name) => [name, await readValue(tree, name, decodeHBaseSwitch)] as const,
+    HBASE_ON_OFF_SWITCH_PATHS,
+    async (name) => [name, await readValue(tree, name, decodeHBaseOnOffSwitch)] as const,
   );
   const { live } = tree;
   return {

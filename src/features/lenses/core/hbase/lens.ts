@@ -3,12 +3,12 @@
  * hbase:meta, HBase's on/off switches, and replication.
  */
 
-import type { LensAnswer, LocalizedText } from '../../contract.ts';
-import type { DisplayFields } from '../kit/fields.ts';
-import { countPresentNames, type Lens } from '../kit/lens.ts';
-import { formatLocalizedCounts, renderBilingual } from '../kit/phrases.ts';
-import { createLensAnswer, LOCALIZED_NONE } from '../kit/report.ts';
-import type { LensNode } from '../kit/tree.ts';
+import type { LensQuestionAndAnswer, LocalizedText } from '../../contract.ts';
+import type { DisplayFieldPairs } from '../kit/fields.ts';
+import { countExpectedNamesFound, type Lens } from '../kit/lens.ts';
+import { formatLocalizedCounts, renderBilingualTemplate } from '../kit/phrases.ts';
+import { createLensQuestionAndAnswer, LOCALIZED_NONE } from '../kit/report.ts';
+import type { LensZnodeWithData } from '../kit/tree.ts';
 import {
   isRegionServerUnregistered,
   HBASE_META_NODE_NAME,
@@ -25,7 +25,7 @@ import {
   decodeHBasePeer,
   decodeHBasePeerState,
   decodeHBaseRegionServer,
-  decodeHBaseSwitch,
+  decodeHBaseOnOffSwitch,
   decodeHBaseWalPosition,
   type HBaseValueDecoder,
 } from './values.ts';
@@ -35,29 +35,30 @@ type Scalar = string | number | bigint | boolean | undefined;
 /** Returns a function that decodes a znode's value into fields for display. */
 function createFieldFormatter(
   decode: HBaseValueDecoder<Readonly<Record<string, Scalar>>>,
-): (znode: LensNode) => DisplayFields {
+): (znode: LensZnodeWithData) => DisplayFieldPairs {
   return ({ data }) =>
-    Object.entries(decode(data) ?? {}).flatMap(([name, value]): DisplayFields =>
+    Object.entries(decode(data) ?? {}).flatMap(([name, value]): DisplayFieldPairs =>
       value === undefined ? [] : [[name, String(value)]],
     );
 }
 
 function describeCluster(cluster: HBaseClusterState): LocalizedText | null {
   const { isRunning, master, regionServers, meta } = cluster;
-  if (isRunning === false) return renderBilingual(master === null ? HBASE_LABELS.shutDown : HBASE_LABELS.notRunning);
+  if (isRunning === false)
+    return renderBilingualTemplate(master === null ? HBASE_LABELS.shutDown : HBASE_LABELS.notRunning);
   if (isRunning === undefined || master === undefined || regionServers === undefined) return null;
-  if (master === null) return renderBilingual(HBASE_LABELS.noMaster);
+  if (master === null) return renderBilingualTemplate(HBASE_LABELS.noMaster);
   if (meta && (meta.state !== 'OPEN' || isRegionServerUnregistered(cluster, meta.server)))
-    return renderBilingual(HBASE_LABELS.metaUnavailable);
-  return renderBilingual(HBASE_LABELS.running, { n: regionServers.length });
+    return renderBilingualTemplate(HBASE_LABELS.metaUnavailable);
+  return renderBilingualTemplate(HBASE_LABELS.running, { n: regionServers.length });
 }
 
-function answerQuestions(cluster: HBaseClusterState): LensAnswer[] {
+function answerQuestions(cluster: HBaseClusterState): LensQuestionAndAnswer[] {
   const { master, meta, switches } = cluster;
   const balancer = switches.get('balancer');
   const location =
     meta &&
-    renderBilingual(
+    renderBilingualTemplate(
       isRegionServerUnregistered(cluster, meta.server) ? HBASE_LABELS.lastLocation : HBASE_LABELS.location,
       {
         server: meta.server,
@@ -65,13 +66,17 @@ function answerQuestions(cluster: HBaseClusterState): LensAnswer[] {
       },
     );
   return [
-    createLensAnswer(HBASE_QUESTIONS.master, master === null ? LOCALIZED_NONE : master?.server, master?.path),
-    createLensAnswer(HBASE_QUESTIONS.meta, location ?? undefined, meta?.path),
-    createLensAnswer(
+    createLensQuestionAndAnswer(
+      HBASE_QUESTIONS.master,
+      master === null ? LOCALIZED_NONE : master?.server,
+      master?.path,
+    ),
+    createLensQuestionAndAnswer(HBASE_QUESTIONS.meta, location ?? undefined, meta?.path),
+    createLensQuestionAndAnswer(
       HBASE_QUESTIONS.balancer,
       balancer === null
-        ? renderBilingual(HBASE_LABELS.notStored)
-        : balancer && renderBilingual(balancer.enabled ? HBASE_LABELS.enabled : HBASE_LABELS.disabled),
+        ? renderBilingualTemplate(HBASE_LABELS.notStored)
+        : balancer && renderBilingualTemplate(balancer.enabled ? HBASE_LABELS.enabled : HBASE_LABELS.disabled),
       balancer?.path,
     ),
   ];
@@ -93,8 +98,8 @@ export const hbaseLens: Lens = {
     ['rs/{server}', HBASE_NODE_TEXTS.regionServer, createFieldFormatter(decodeHBaseRegionServer)],
     [`${HBASE_META_NODE_NAME}*`, HBASE_NODE_TEXTS.meta, createFieldFormatter(decodeHBaseMetaLocation)],
     ['draining/**', HBASE_NODE_TEXTS.draining],
-    ['{balancer,normalizer,snapshot-cleanup}', HBASE_NODE_TEXTS.switch, createFieldFormatter(decodeHBaseSwitch)],
-    ['switch/**', HBASE_NODE_TEXTS.switch, createFieldFormatter(decodeHBaseSwitch)],
+    ['{balancer,normalizer,snapshot-cleanup}', HBASE_NODE_TEXTS.switch, createFieldFormatter(decodeHBaseOnOffSwitch)],
+    ['switch/**', HBASE_NODE_TEXTS.switch, createFieldFormatter(decodeHBaseOnOffSwitch)],
     ['replication/peers/{peer}', HBASE_NODE_TEXTS.peer, createFieldFormatter(decodeHBasePeer)],
     ['replication/peers/{peer}/peer-state', HBASE_NODE_TEXTS.peerState, createFieldFormatter(decodeHBasePeerState)],
     ['replication/rs/{server}/*/*', HBASE_NODE_TEXTS.wal, createFieldFormatter(decodeHBaseWalPosition)],
@@ -107,7 +112,7 @@ export const hbaseLens: Lens = {
   ],
 
   async recognise(tree, names) {
-    if (countPresentNames(names, ['hbaseid', 'rs']) < 2) return null;
+    if (countExpectedNamesFound(names, ['hbaseid', 'rs']) < 2) return null;
     const id = await tree.read('hbaseid');
     const certain = id != null && decodeHBaseClusterId(id.data) !== null;
     if (!certain && id != null && id.data.length > 0) return null;

@@ -100,7 +100,7 @@ export const decodeHBaseMetaLocation = createDecoder((message) => {
   return server === null || state === undefined ? null : { server, state };
 });
 
-export const decodeHBaseSwitch = createDecoder((message) => {
+export const decodeHBaseOnOffSwitch = createDecoder((message) => {
   const value = getInteger(message, 1);
   return value === undefined ? null : { enabled: value !== 0n };
 });

@@ -4,17 +4,17 @@
  */
 
 import type { LensCell, LensFinding, LensTable, LocalizedText } from '../../contract.ts';
-import { parentPath } from '../../../../core/model/znode-path.ts';
+import { getParentPath } from '../../../../core/model/znode-path.ts';
 import { flattenToDisplayFields, tryParseJsonObject, maskAndTruncateValue } from '../kit/fields.ts';
-import { countPresentNames, type Lens } from '../kit/lens.ts';
+import { countExpectedNamesFound, type Lens } from '../kit/lens.ts';
 import {
   formatLocalizedCounts,
-  renderBilingual,
+  renderBilingualTemplate,
   formatLocalizedDuration,
   type LensTemplateParams,
 } from '../kit/phrases.ts';
 import {
-  createLensAnswer,
+  createLensQuestionAndAnswer,
   createLensFindingFactory,
   formatNamesOrNone,
   LOCALIZED_NONE,
@@ -33,7 +33,7 @@ import {
   type HelixPartition,
 } from './partitions.ts';
 import type { HelixRecord } from './records.ts';
-import { HELIX_FINDING_TEXTS, HELIX_QUESTIONS, HELIX_TABLE_TEXTS, HELIX_LABELS } from './texts.ts';
+import { HELIX_FINDING_TEXTS, HELIX_LENS_QUESTION_TEXTS, HELIX_TABLE_TEXTS, HELIX_LABELS } from './texts.ts';
 
 const REQUIRED_CHILDREN = ['CONFIGS', 'CONTROLLER', 'EXTERNALVIEW', 'IDEALSTATES', 'LIVEINSTANCES'];
 const createBaseFindings = createLensFindingFactory(HELIX_FINDING_TEXTS);
@@ -53,7 +53,7 @@ export const helixLens: Lens = {
   nodes: HELIX_NODE_DESCRIPTIONS,
 
   async recognise(tree, names) {
-    if (countPresentNames(names, REQUIRED_CHILDREN) < REQUIRED_CHILDREN.length) return null;
+    if (countExpectedNamesFound(names, REQUIRED_CHILDREN) < REQUIRED_CHILDREN.length) return null;
     const [name] = (await tree.listChildren('CONFIGS/CLUSTER')) ?? [];
     const config = name === undefined ? null : await tree.read(`CONFIGS/CLUSTER/${name}`);
     const certain = tryParseJsonObject(config?.text ?? '')?.['simpleFields'] !== undefined;
@@ -77,10 +77,14 @@ export const helixLens: Lens = {
       findings: findProblems(tree, cluster, partitions),
       tables: buildTables(instances, resources, partitions),
       answers: [
-        createLensAnswer(HELIX_QUESTIONS.leader, leader === null ? LOCALIZED_NONE : leader?.id, leader?.path),
-        createLensAnswer(HELIX_QUESTIONS.offline, formatNamesOrNone(offline, hasReadEverything)),
-        createLensAnswer(
-          HELIX_QUESTIONS.unavailable,
+        createLensQuestionAndAnswer(
+          HELIX_LENS_QUESTION_TEXTS.leader,
+          leader === null ? LOCALIZED_NONE : leader?.id,
+          leader?.path,
+        ),
+        createLensQuestionAndAnswer(HELIX_LENS_QUESTION_TEXTS.offline, formatNamesOrNone(offline, hasReadEverything)),
+        createLensQuestionAndAnswer(
+          HELIX_LENS_QUESTION_TEXTS.unavailable,
           formatNamesOrNone(unavailable, hasReadEverything && isSettled && leader != null && !cluster.pause),
         ),
       ],
@@ -89,9 +93,9 @@ export const helixLens: Lens = {
 };
 
 function summarize({ leader, instances }: HelixClusterState, unavailable: number): LocalizedText {
-  if (unavailable > 0) return renderBilingual(HELIX_LABELS.unavailable, { n: unavailable });
-  if (leader === null) return renderBilingual(HELIX_LABELS.noController);
-  return renderBilingual(HELIX_LABELS.liveInstances, {
+  if (unavailable > 0) return renderBilingualTemplate(HELIX_LABELS.unavailable, { n: unavailable });
+  if (leader === null) return renderBilingualTemplate(HELIX_LABELS.noController);
+  return renderBilingualTemplate(HELIX_LABELS.liveInstances, {
     live: instances.filter(({ live }) => live != null).length,
     n: instances.length,
   });
@@ -104,7 +108,7 @@ function findProblems(
 ): LensFinding[] {
   const { leader, pause, maintenance, instances, resources } = cluster;
   // Helix's command-line tools expect a connect string whose chroot is the parent of the cluster's znode.
-  const common = { cluster: cluster.name, zk: `HOST:2181${parentPath(tree.root) ?? ''}`.replace(/\/$/, '') };
+  const common = { cluster: cluster.name, zk: `HOST:2181${getParentPath(tree.root) ?? ''}`.replace(/\/$/, '') };
   const createFindings = <S extends LensFindingSubject>(
     code: keyof typeof HELIX_FINDING_TEXTS,
     subjects: readonly S[],
@@ -163,7 +167,9 @@ function findProblems(
 function describeInstance({ live, isDisabled }: HelixInstance): LensCell {
   if (isDisabled) return createHighlightedCell('risky', HELIX_LABELS.disabled);
   if (live === undefined) return null;
-  return live === null ? createHighlightedCell('risky', HELIX_LABELS.offline) : renderBilingual(HELIX_LABELS.live);
+  return live === null
+    ? createHighlightedCell('risky', HELIX_LABELS.offline)
+    : renderBilingualTemplate(HELIX_LABELS.live);
 }
 
 function buildTables(

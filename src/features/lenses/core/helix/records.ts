@@ -2,9 +2,9 @@
 
 import { asObjectOrEmpty, asStringOrEmpty, asStringArray, type UntypedJsonObject } from '../kit/fields.ts';
 import type { ZnodeLookupResult } from '../kit/reader.ts';
-import type { LensNodeInfo, LensTree } from '../kit/tree.ts';
+import type { LensZnodeMetadata, LensTree } from '../kit/tree.ts';
 
-export interface HelixRecord extends LensNodeInfo {
+export interface HelixRecord extends LensZnodeMetadata {
   readonly id: string;
   readonly simple: ReadonlyMap<string, string>;
   readonly lists: ReadonlyMap<string, readonly string[]>;

@@ -13,7 +13,7 @@ export const HELIX_LABELS = {
   disabled: ['disabled', '已禁用'],
 } as const;
 
-export const HELIX_QUESTIONS = {
+export const HELIX_LENS_QUESTION_TEXTS = {
   leader: ['Which controller is the leader?', '哪个控制器是主控制器？'],
   offline: ['Which instances are offline?', '哪些实例离线？'],
   unavailable: ['Which partitions lack their top state?', '哪些分区缺少最高状态？'],

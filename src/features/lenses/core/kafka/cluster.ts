@@ -9,13 +9,13 @@ import {
   type UntypedJsonObject,
 } from '../kit/fields.ts';
 import { expandPathPattern } from '../kit/patterns.ts';
-import { compareNamesNaturally, type SessionOwnerInfo, type ZnodeLookupResult } from '../kit/reader.ts';
+import { compareNamesNaturally, type SessionClientConnection, type ZnodeLookupResult } from '../kit/reader.ts';
 import { groupByKeys } from '../kit/report.ts';
-import type { LensJsonNode, LensNodeInfo, LensTree } from '../kit/tree.ts';
+import type { LensZnodeWithJson, LensZnodeMetadata, LensTree } from '../kit/tree.ts';
 import {
   toKafkaPartition,
   type KafkaPartition,
-  type KafkaPartitionContext,
+  type KafkaClusterStateForPartitions,
   type KafkaPartitionZnodes,
 } from './partitions.ts';
 
@@ -23,8 +23,8 @@ export interface KafkaBroker {
   readonly name: string;
   readonly path: string;
   readonly session: bigint | null | undefined;
-  readonly node: ZnodeLookupResult<LensJsonNode>;
-  readonly owner: SessionOwnerInfo | undefined;
+  readonly node: ZnodeLookupResult<LensZnodeWithJson>;
+  readonly owner: SessionClientConnection | undefined;
   readonly addresses: readonly string[];
   readonly holds: readonly KafkaPartition[];
 }
@@ -38,8 +38,8 @@ export interface KafkaConfigOverride {
 }
 
 export interface KafkaClusterState {
-  readonly id: ZnodeLookupResult<LensJsonNode>;
-  readonly controller: ZnodeLookupResult<LensJsonNode>;
+  readonly id: ZnodeLookupResult<LensZnodeWithJson>;
+  readonly controller: ZnodeLookupResult<LensZnodeWithJson>;
   /** Whether /controller names a KRaft controller. Brokers in KRaft mode do not register in ZooKeeper (KIP-866). */
   readonly isMigrated: boolean;
   /**
@@ -51,9 +51,9 @@ export interface KafkaClusterState {
   readonly knowsAssignments: boolean;
   readonly brokers: readonly KafkaBroker[];
   readonly isGone: (broker: string) => boolean;
-  readonly topics: readonly LensJsonNode[];
+  readonly topics: readonly LensZnodeWithJson[];
   readonly partitions: readonly KafkaPartition[];
-  readonly deletions: readonly LensNodeInfo[];
+  readonly deletions: readonly LensZnodeMetadata[];
   readonly overrides: readonly KafkaConfigOverride[];
 }
 
@@ -127,7 +127,7 @@ async function readController(tree: LensTree) {
   return { controller, isMigrated, mayBeMigrated };
 }
 
-async function readReassignmentPlan(tree: LensTree): Promise<KafkaPartitionContext['plan']> {
+async function readReassignmentPlan(tree: LensTree): Promise<KafkaClusterStateForPartitions['plan']> {
   const entries = asArrayOrEmpty((await tree.readJson('admin/reassign_partitions'))?.json['partitions']).map(
     asObjectOrEmpty,
   );
@@ -148,7 +148,7 @@ const listReplicas = ({ topic, index }: Omit<KafkaPartitionZnodes, 'state'>): st
  */
 function readStates(
   tree: LensTree,
-  topics: readonly LensJsonNode[],
+  topics: readonly LensZnodeWithJson[],
   isGone: KafkaClusterState['isGone'],
 ): Promise<KafkaPartitionZnodes[]> {
   const partitions = topics.flatMap((topic) =>
@@ -174,7 +174,7 @@ function readStates(
 async function findDeletedTopics(
   tree: LensTree,
   states: readonly KafkaPartitionZnodes[],
-  deletions: readonly LensNodeInfo[],
+  deletions: readonly LensZnodeMetadata[],
 ): Promise<Set<string>> {
   const leaderless = states.filter(
     ({ state }) => state === null || asStringOrEmpty(state?.json['leader']).startsWith('-'),
@@ -212,7 +212,7 @@ async function readOverrides(tree: LensTree): Promise<KafkaConfigOverride[]> {
 function createMinIsrLookup(
   overrides: readonly KafkaConfigOverride[],
   isComplete: boolean,
-): KafkaPartitionContext['findMinIsr'] {
+): KafkaClusterStateForPartitions['findMinIsr'] {
   const configs = new Map(overrides.map(({ entity, config }) => [entity, config]));
   return (topic, leader) => {
     if (!isComplete && !configs.has(`topics/${topic}`)) return undefined;

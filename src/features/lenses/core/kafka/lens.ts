@@ -1,12 +1,12 @@
 /** Defines the lens for Kafka in ZooKeeper mode: brokers, the controller, partitions and replicas. */
 
-import type { LensCell, ReplicaSyncState, LensAnswer, LensTable, LocalizedText } from '../../contract.ts';
+import type { LensCell, ReplicaSyncState, LensQuestionAndAnswer, LensTable, LocalizedText } from '../../contract.ts';
 import { SECRET_MASK } from '../../../../core/values/secrets.ts';
 import { asInteger, asStringOrEmpty, flattenToDisplayFields, maskAndTruncateValue } from '../kit/fields.ts';
-import { countPresentNames, type Lens } from '../kit/lens.ts';
-import { formatLocalizedCounts, renderBilingual, formatLocalizedDuration } from '../kit/phrases.ts';
+import { countExpectedNamesFound, type Lens } from '../kit/lens.ts';
+import { formatLocalizedCounts, renderBilingualTemplate, formatLocalizedDuration } from '../kit/phrases.ts';
 import {
-  createLensAnswer,
+  createLensQuestionAndAnswer,
   groupByKeys,
   formatNamesOrNone,
   LOCALIZED_NONE,
@@ -18,7 +18,7 @@ import { readKafkaCluster, type KafkaBroker, type KafkaClusterState } from './cl
 import { findKafkaProblems } from './findings.ts';
 import { KAFKA_NODE_DESCRIPTIONS } from './nodes.ts';
 import type { KafkaPartition } from './partitions.ts';
-import { KAFKA_QUESTIONS, KAFKA_TABLE_TEXTS, KAFKA_LABELS } from './texts.ts';
+import { KAFKA_LENS_QUESTION_TEXTS, KAFKA_TABLE_TEXTS, KAFKA_LABELS } from './texts.ts';
 
 /** Matches the Kafka settings that hold secrets although their names contain no word such as "password". */
 const CREDENTIAL_SETTINGS = /^SCRAM-|sasl\.jaas\.config$/i;
@@ -33,7 +33,7 @@ export const kafkaLens: Lens = {
   async recognise(tree, names) {
     if (
       !names.includes('brokers') ||
-      countPresentNames(names, [
+      countExpectedNamesFound(names, [
         'controller',
         'controller_epoch',
         'cluster',
@@ -43,7 +43,7 @@ export const kafkaLens: Lens = {
       ]) < 2
     )
       return null;
-    if (countPresentNames((await tree.listChildren('brokers')) ?? ['ids', 'topics'], ['ids', 'topics']) < 2)
+    if (countExpectedNamesFound((await tree.listChildren('brokers')) ?? ['ids', 'topics'], ['ids', 'topics']) < 2)
       return null;
     const [id, epoch, brokers, topics] = await Promise.all([
       tree.readJson('cluster/id', 'id'),
@@ -68,12 +68,12 @@ export const kafkaLens: Lens = {
 };
 
 function buildHeadline({ partitions, mayBeOutdated }: KafkaClusterState, tree: LensTree): LocalizedText | null {
-  if (mayBeOutdated) return renderBilingual(KAFKA_LABELS.outdated);
+  if (mayBeOutdated) return renderBilingualTemplate(KAFKA_LABELS.outdated);
   const offline = partitions.filter(({ is }) => is.offline).length;
   const withLeader = partitions.filter(({ leader }) => leader != null).length;
-  if (offline > 0) return renderBilingual(KAFKA_LABELS.offline, { n: offline, total: partitions.length });
+  if (offline > 0) return renderBilingualTemplate(KAFKA_LABELS.offline, { n: offline, total: partitions.length });
   if (withLeader === 0) return null;
-  return renderBilingual(
+  return renderBilingualTemplate(
     tree.reader.hasReadEverything && withLeader === partitions.length ? KAFKA_LABELS.allLed : KAFKA_LABELS.someLed,
     { n: withLeader },
   );
@@ -86,41 +86,45 @@ function buildAnswers({
   brokers,
   partitions,
   knowsAssignments,
-}: KafkaClusterState): LensAnswer[] {
+}: KafkaClusterState): LensQuestionAndAnswer[] {
   const template = isMigrated ? KAFKA_LABELS.kraftController : KAFKA_LABELS.controls;
   const controllerText =
     controller &&
-    renderBilingual(template, {
+    renderBilingualTemplate(template, {
       id: asStringOrEmpty(controller.json['brokerid']),
       age: formatLocalizedDuration(controller.ageMs),
     });
   const clusterIdText =
     id &&
-    renderBilingual(KAFKA_LABELS.clusterId, {
+    renderBilingualTemplate(KAFKA_LABELS.clusterId, {
       id: asStringOrEmpty(id.json['id']),
       age: formatLocalizedDuration(id.ageMs),
     });
   return [
-    createLensAnswer(
-      KAFKA_QUESTIONS.controller,
+    createLensQuestionAndAnswer(
+      KAFKA_LENS_QUESTION_TEXTS.controller,
       controllerText === null ? LOCALIZED_NONE : controllerText,
       controller?.path,
     ),
-    createLensAnswer(
-      KAFKA_QUESTIONS.missing,
+    createLensQuestionAndAnswer(
+      KAFKA_LENS_QUESTION_TEXTS.missing,
       formatNamesOrNone(
         brokers.filter(({ node }) => node === null).map(({ name }) => ({ name: `broker ${name}` })),
         knowsAssignments,
       ),
     ),
-    createLensAnswer(
-      KAFKA_QUESTIONS.moving,
+    createLensQuestionAndAnswer(
+      KAFKA_LENS_QUESTION_TEXTS.moving,
       formatNamesOrNone(
         partitions.filter(({ is }) => is.moving),
         knowsAssignments,
       ),
     ),
-    createLensAnswer(KAFKA_QUESTIONS.clusterId, clusterIdText === null ? LOCALIZED_NONE : clusterIdText, id?.path),
+    createLensQuestionAndAnswer(
+      KAFKA_LENS_QUESTION_TEXTS.clusterId,
+      clusterIdText === null ? LOCALIZED_NONE : clusterIdText,
+      id?.path,
+    ),
   ];
 }
 
@@ -129,7 +133,7 @@ function formatBrokerState({ name, node, owner }: KafkaBroker, { controller }: K
   if (owner?.connected === false) return createHighlightedCell('wrong', KAFKA_LABELS.silent);
   return asStringOrEmpty(controller?.json['brokerid']) === name
     ? createHighlightedCell('leads', KAFKA_LABELS.controller)
-    : renderBilingual(KAFKA_LABELS.registered);
+    : renderBilingualTemplate(KAFKA_LABELS.registered);
 }
 
 function getReplicaSyncState(

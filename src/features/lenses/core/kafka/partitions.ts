@@ -3,7 +3,7 @@
 import { asObjectOrEmpty, asStringOrEmpty, asStringArray } from '../kit/fields.ts';
 import type { ZnodeLookupResult } from '../kit/reader.ts';
 import { ELECTION_GRACE_MS, isWithinGracePeriod } from '../kit/restarts.ts';
-import type { LensJsonNode } from '../kit/tree.ts';
+import type { LensZnodeWithJson } from '../kit/tree.ts';
 
 export interface KafkaPartition {
   /** The topic and the partition's index, such as `orders-4`. */
@@ -38,12 +38,12 @@ export interface KafkaPartition {
 }
 
 export interface KafkaPartitionZnodes {
-  readonly topic: LensJsonNode;
+  readonly topic: LensZnodeWithJson;
   readonly index: string;
-  readonly state: ZnodeLookupResult<LensJsonNode>;
+  readonly state: ZnodeLookupResult<LensZnodeWithJson>;
 }
 
-export interface KafkaPartitionContext {
+export interface KafkaClusterStateForPartitions {
   readonly isGone: (broker: string) => boolean;
   readonly deletedTopics: ReadonlySet<string>;
   /** The target replicas in /admin/reassign_partitions, by partition name. */
@@ -53,7 +53,7 @@ export interface KafkaPartitionContext {
 
 function readLeader(
   { topic, state }: KafkaPartitionZnodes,
-  { isGone }: KafkaPartitionContext,
+  { isGone }: KafkaClusterStateForPartitions,
 ): ZnodeLookupResult<string> {
   // Right after a topic or partition is added, the controller has not created its state znode yet. The leader is then
   // unknown, and not missing.
@@ -62,7 +62,10 @@ function readLeader(
   return state && (leader.startsWith('-') || isGone(leader) ? null : leader);
 }
 
-export function toKafkaPartition(znodes: KafkaPartitionZnodes, context: KafkaPartitionContext): KafkaPartition {
+export function toKafkaPartition(
+  znodes: KafkaPartitionZnodes,
+  context: KafkaClusterStateForPartitions,
+): KafkaPartition {
   const { topic, index, state } = znodes;
   const listBrokers = (field: string): string[] => asStringArray(asObjectOrEmpty(topic.json[field])[index]);
   const name = `${topic.name}-${index}`;

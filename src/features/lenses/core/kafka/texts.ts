@@ -36,7 +36,7 @@ export const KAFKA_LABELS = {
   marked: ['marked for deletion', '已标记删除'],
 } as const;
 
-export const KAFKA_QUESTIONS = {
+export const KAFKA_LENS_QUESTION_TEXTS = {
   controller: ['Who is the controller?', '谁是控制器？'],
   missing: ['Which brokers are missing?', '缺少哪些 broker？'],
   moving: ['What is being reassigned?', '哪些分区正在重分配？'],

@@ -4,7 +4,7 @@
 
 import { SECRET_MASK, isSecretName, maskSecretsInText } from '../../../../core/values/secrets.ts';
 
-export type DisplayFields = [name: string, value: string][];
+export type DisplayFieldPairs = [name: string, value: string][];
 export type UntypedJsonObject = Readonly<Record<string, unknown>>;
 
 const MAX_FIELDS = 200;
@@ -61,10 +61,10 @@ export const truncateForDisplay = (text: string): string =>
 export function flattenToDisplayFields(
   json: UntypedJsonObject | undefined,
   parentKeys: readonly string[] = [],
-): DisplayFields {
+): DisplayFieldPairs {
   return Object.entries(json ?? {})
     .slice(0, MAX_FIELDS)
-    .flatMap(([key, value]): DisplayFields => {
+    .flatMap(([key, value]): DisplayFieldPairs => {
       const path = [...parentKeys, key];
       const isNested = isObject(value) || asArrayOrEmpty(value).some((item) => typeof item === 'object');
       if (isNested)

@@ -3,12 +3,12 @@
  * docs/writing-a-lens.md.
  */
 
-import type { LensAnswer, LensFinding, LensTable, LocalizedText } from '../../contract.ts';
-import type { DisplayFields } from './fields.ts';
+import type { LensQuestionAndAnswer, LensFinding, LensTable, LocalizedText } from '../../contract.ts';
+import type { DisplayFieldPairs } from './fields.ts';
 import type { BilingualTemplate } from './phrases.ts';
-import type { LensTree, LensNode } from './tree.ts';
+import type { LensTree, LensZnodeWithData } from './tree.ts';
 
-export interface LensRecognition {
+export interface ProductDetectionResult {
   /** True if the value of a znode confirms which product this is. False if only the znode names match. */
   readonly certain: boolean;
   readonly brief: LocalizedText;
@@ -19,7 +19,7 @@ export interface LensReadResult {
   /** A one-line summary of the product's state, or null if too little is known. */
   readonly headline: LocalizedText | null;
   readonly findings: readonly LensFinding[];
-  readonly answers: readonly LensAnswer[];
+  readonly answers: readonly LensQuestionAndAnswer[];
   readonly tables: readonly LensTable[];
 }
 
@@ -31,7 +31,7 @@ export interface LensReadResult {
 export type LensNodeDescription = readonly [
   pattern: string,
   words: BilingualTemplate,
-  value?: 'secret' | ((node: LensNode) => DisplayFields),
+  value?: 'secret' | ((node: LensZnodeWithData) => DisplayFieldPairs),
 ];
 
 export interface Lens {
@@ -61,9 +61,9 @@ export interface Lens {
    *   method must not send any request.
    * @returns Null if the product was not detected.
    */
-  recognise(tree: LensTree, names: readonly string[], expected: boolean): Promise<LensRecognition | null>;
+  recognise(tree: LensTree, names: readonly string[], expected: boolean): Promise<ProductDetectionResult | null>;
   read(tree: LensTree): Promise<LensReadResult>;
 }
 
-export const countPresentNames = (names: readonly string[], expectedNames: readonly string[]): number =>
+export const countExpectedNamesFound = (names: readonly string[], expectedNames: readonly string[]): number =>
   expectedNames.filter((name) => names.includes(name)).length;

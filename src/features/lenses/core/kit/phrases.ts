@@ -29,7 +29,10 @@ function fillTemplate(template: string, params: LensTemplateParams, language: 'e
 }
 
 /** Fills in a template in both languages. */
-export const renderBilingual = ([en, zh]: BilingualTemplate, params: LensTemplateParams = {}): LocalizedText => ({
+export const renderBilingualTemplate = (
+  [en, zh]: BilingualTemplate,
+  params: LensTemplateParams = {},
+): LocalizedText => ({
   en: fillTemplate(en, params, 'en'),
   zh: fillTemplate(zh, params, 'zh'),
 });
@@ -49,7 +52,7 @@ export function formatNameList(names: readonly LocalizedText[]): LocalizedText {
   const first = joinLocalizedTexts(all.slice(0, MAX_LISTED_NAMES), [', ', '、']);
   return all.length <= MAX_LISTED_NAMES
     ? first
-    : renderBilingual(['{first} and {more} more', '{first} 及另外 {more} 个'], {
+    : renderBilingualTemplate(['{first} and {more} more', '{first} 及另外 {more} 个'], {
         first,
         more: all.length - MAX_LISTED_NAMES,
       });
@@ -60,7 +63,7 @@ export const formatLocalizedCounts = (
   ...counts: readonly (readonly [BilingualTemplate, number | undefined])[]
 ): LocalizedText =>
   joinLocalizedTexts(
-    counts.flatMap(([unitTemplate, n]) => (n === undefined ? [] : [renderBilingual(unitTemplate, { n })])),
+    counts.flatMap(([unitTemplate, n]) => (n === undefined ? [] : [renderBilingualTemplate(unitTemplate, { n })])),
   );
 
 export const MINUTE_MS = 60_000;
@@ -69,15 +72,15 @@ export const DAY_MS = 24 * HOUR_MS;
 
 /** Formats a duration for use inside a sentence. */
 export function formatLocalizedDuration(ms: number | null | undefined): LocalizedText {
-  if (ms == null) return renderBilingual(['an unknown time', '未知时长']);
-  if (ms >= 2 * DAY_MS) return renderBilingual(['{n} days', '{n} 天'], { n: Math.floor(ms / DAY_MS) });
-  if (ms >= 2 * HOUR_MS) return renderBilingual(['{n} h', '{n} 小时'], { n: Math.floor(ms / HOUR_MS) });
-  if (ms >= 2 * MINUTE_MS) return renderBilingual(['{n} min', '{n} 分钟'], { n: Math.floor(ms / MINUTE_MS) });
-  return renderBilingual(['{n} s', '{n} 秒'], { n: Math.max(1, Math.round(ms / 1_000)) });
+  if (ms == null) return renderBilingualTemplate(['an unknown time', '未知时长']);
+  if (ms >= 2 * DAY_MS) return renderBilingualTemplate(['{n} days', '{n} 天'], { n: Math.floor(ms / DAY_MS) });
+  if (ms >= 2 * HOUR_MS) return renderBilingualTemplate(['{n} h', '{n} 小时'], { n: Math.floor(ms / HOUR_MS) });
+  if (ms >= 2 * MINUTE_MS) return renderBilingualTemplate(['{n} min', '{n} 分钟'], { n: Math.floor(ms / MINUTE_MS) });
+  return renderBilingualTemplate(['{n} s', '{n} 秒'], { n: Math.max(1, Math.round(ms / 1_000)) });
 }
 
 /** Formats a size with decimal units, such as kB and MB. */
-export function formatDecimalBytes(bytes: number): string {
+export function formatByteSizeInSiUnits(bytes: number): string {
   const power = Math.min(4, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
   return `${Number((bytes / 1_000 ** power).toPrecision(3))} ${['B', 'kB', 'MB', 'GB', 'TB'][power]}`;
 }

@@ -20,18 +20,18 @@ import { decodeValueLayers } from '../../../../core/values/decode-value.ts';
 export type ZnodeLookupResult<T> = T | null | undefined;
 
 /** Describes the client connection that a session uses. A field is null if no server reports its value. */
-export interface SessionOwnerInfo {
+export interface SessionClientConnection {
   readonly address: string | null;
   readonly connected: boolean | null;
   readonly expiresAtMs: number | null;
 }
 
 /** The read-only interface through which lenses read znodes, from either a live ensemble or a file. */
-export interface LensSource {
+export interface LensZnodeSource {
   stat(path: string): Promise<Stat | null>;
   listChildren(path: string): Promise<readonly string[]>;
   read(path: string): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null }>;
-  owners(sessions: readonly bigint[]): Promise<ReadonlyMap<bigint, SessionOwnerInfo>>;
+  owners(sessions: readonly bigint[]): Promise<ReadonlyMap<bigint, SessionClientConnection>>;
   /**
    * Whether ephemeral znodes can be read from this ensemble or file. If false, a missing ephemeral znode does not prove
    * that the client that creates it is down.
@@ -89,7 +89,7 @@ export const compareNamesNaturally = (
 )(new Intl.Collator('en', { numeric: true }));
 
 export class LensReader {
-  readonly source: LensSource;
+  readonly source: LensZnodeSource;
   readonly #budget: LensReadBudget;
   readonly #onRequest: (() => void) | undefined;
   readonly #stats = new Map<string, Promise<ZnodeLookupResult<Stat>>>();
@@ -104,7 +104,7 @@ export class LensReader {
   /** Whether a lens needed to read ephemeral znodes, but the opened file does not include them. */
   missedEphemerals = false;
 
-  constructor(source: LensSource, budget: LensReadBudget, onRequest?: () => void) {
+  constructor(source: LensZnodeSource, budget: LensReadBudget, onRequest?: () => void) {
     this.#onRequest = onRequest;
     this.source = source;
     this.#budget = budget;

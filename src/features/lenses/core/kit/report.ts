@@ -1,11 +1,22 @@
 /** Builds the findings, tables and answers of a lens report. */
 
-import type { LensCell, LensAnswer, LensColumn, LensFinding, LensTable, LocalizedText } from '../../contract.ts';
-import { allowsDestructiveAdvice, weakestConfidence, type Confidence } from '../../../../core/model/confidence.ts';
-import type { DisplayFields } from './fields.ts';
+import type {
+  LensCell,
+  LensQuestionAndAnswer,
+  LensColumn,
+  LensFinding,
+  LensTable,
+  LocalizedText,
+} from '../../contract.ts';
+import {
+  isCertainEnoughForDestructiveAdvice,
+  getLowestConfidence,
+  type Confidence,
+} from '../../../../core/model/confidence.ts';
+import type { DisplayFieldPairs } from './fields.ts';
 import {
   renderCommandTemplate,
-  renderBilingual,
+  renderBilingualTemplate,
   formatNameList,
   type LensTemplateParams,
   type BilingualTemplate,
@@ -54,8 +65,8 @@ export interface LensFindingSubject {
  * steps, those steps are removed from the finding.
  */
 export function capFindingConfidence(finding: LensFinding, limit: Confidence): LensFinding {
-  const confidence = weakestConfidence([finding.confidence, limit]);
-  const steps = finding.steps.filter((step) => !step.destructive || allowsDestructiveAdvice(confidence));
+  const confidence = getLowestConfidence([finding.confidence, limit]);
+  const steps = finding.steps.filter((step) => !step.destructive || isCertainEnoughForDestructiveAdvice(confidence));
   return { ...finding, confidence, steps };
 }
 
@@ -86,18 +97,18 @@ export function createLensFindingFactory<Code extends string>(texts: Readonly<Re
       code,
       tone,
       confidence,
-      title: renderBilingual(title, params),
-      text: renderBilingual(text, params),
+      title: renderBilingualTemplate(title, params),
+      text: renderBilingualTemplate(text, params),
       session: first.session ?? null,
       paths: [...new Set(subjects.map(({ path }) => path))].slice(0, MAX_PATHS_PER_FINDING),
       steps: steps.map(([en, zh, command, risk]) => ({
-        text: renderBilingual([en, zh], params),
+        text: renderBilingualTemplate([en, zh], params),
         command: command === undefined ? null : renderCommandTemplate(command, params),
         destructive: risk === 'destructive',
       })),
     };
     return [
-      capFindingConfidence(finding, weakestConfidence(subjects.map((subject) => subject.confidence ?? 'confirmed'))),
+      capFindingConfidence(finding, getLowestConfidence(subjects.map((subject) => subject.confidence ?? 'confirmed'))),
     ];
   };
 }
@@ -115,7 +126,7 @@ export interface LensTableRowInput<Column extends string, Subset extends string>
   readonly session?: bigint | null | undefined;
   readonly cells: Readonly<Record<Column, LensCell | undefined>>;
   readonly is?: Readonly<Record<Subset, boolean>>;
-  readonly fields?: DisplayFields;
+  readonly fields?: DisplayFieldPairs;
 }
 
 /** Builds a table with one row per item. The rows are sorted by the severity of their problems, most severe first. */
@@ -137,7 +148,7 @@ export function buildLensTable<Item, Column extends string, Subset extends strin
     worst === undefined ? subsets.length : subsets.findIndex(([key]) => key === worst);
   return {
     key: texts.key,
-    title: renderBilingual(texts.title),
+    title: renderBilingualTemplate(texts.title),
     rows: rows.sort((a, b) => rank(a) - rank(b)),
     columns: keys.map((key) => {
       const [en, zh, kind] = texts.columns[key];
@@ -146,7 +157,7 @@ export function buildLensTable<Item, Column extends string, Subset extends strin
     subsets: subsets
       .map(([key, template]) => ({
         key,
-        label: renderBilingual(template),
+        label: renderBilingualTemplate(template),
         count: rows.filter((row) => row.subsets.includes(key)).length,
       }))
       .filter(({ count }) => count > 0),
@@ -160,23 +171,23 @@ export const createHighlightedCell = (
   params?: LensTemplateParams,
 ): LensCell => ({
   tone,
-  text: typeof template === 'string' ? template : renderBilingual(template, params),
+  text: typeof template === 'string' ? template : renderBilingualTemplate(template, params),
 });
 
-export const LOCALIZED_NONE = renderBilingual(['none', '无']);
+export const LOCALIZED_NONE = renderBilingualTemplate(['none', '无']);
 
 /**
  * Creates a question with its answer for a lens report.
  *
  * @param answer The answer, or undefined if it is unknown.
  */
-export const createLensAnswer = (
+export const createLensQuestionAndAnswer = (
   question: BilingualTemplate,
   answer: LocalizedText | undefined,
   path: string | null = null,
-): LensAnswer => ({
-  question: renderBilingual(question),
-  answer: answer ?? renderBilingual(['not known', '未知']),
+): LensQuestionAndAnswer => ({
+  question: renderBilingualTemplate(question),
+  answer: answer ?? renderBilingualTemplate(['not known', '未知']),
   path,
 });
 

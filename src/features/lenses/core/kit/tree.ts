@@ -4,14 +4,14 @@
  */
 
 import type { Stat } from '../../../../core/model/stat.ts';
-import { joinPath, nodeName } from '../../../../core/model/znode-path.ts';
+import { joinPath, getZnodeName } from '../../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../../core/tasks/pool.ts';
 import { tryParseJsonObject, type UntypedJsonObject } from './fields.ts';
 import type { LensReader, ZnodeLookupResult } from './reader.ts';
 
 const MAX_CONCURRENCY = 32;
 
-export interface LensNodeInfo {
+export interface LensZnodeMetadata {
   readonly path: string;
   readonly name: string;
   readonly stat: Stat;
@@ -25,12 +25,12 @@ export interface LensNodeInfo {
   readonly unchangedMs: number | null;
 }
 
-export interface LensNode extends LensNodeInfo {
+export interface LensZnodeWithData extends LensZnodeMetadata {
   readonly data: Uint8Array;
   readonly text: string;
 }
 
-export interface LensJsonNode extends LensNodeInfo {
+export interface LensZnodeWithJson extends LensZnodeMetadata {
   readonly json: UntypedJsonObject;
 }
 
@@ -77,12 +77,12 @@ export class LensTree {
     return stat === null ? 0 : stat?.numChildren;
   }
 
-  async stat(path: string): Promise<ZnodeLookupResult<LensNodeInfo>> {
+  async stat(path: string): Promise<ZnodeLookupResult<LensZnodeMetadata>> {
     const stat = await this.reader.stat(this.path(path));
     return stat && this.#createNodeInfo(path, stat);
   }
 
-  async read(path: string): Promise<ZnodeLookupResult<LensNode>> {
+  async read(path: string): Promise<ZnodeLookupResult<LensZnodeWithData>> {
     const node = await this.reader.read(this.path(path));
     return node && { ...this.#createNodeInfo(path, node.stat), data: node.data, text: node.text };
   }
@@ -105,7 +105,7 @@ export class LensTree {
    * Reads a znode as a JSON object, treating an empty value as `{}`. If the value is not an object or lacks
    * `requiredField`, it is recorded as malformed and the result is undefined.
    */
-  async readJson(path: string, requiredField?: string): Promise<ZnodeLookupResult<LensJsonNode>> {
+  async readJson(path: string, requiredField?: string): Promise<ZnodeLookupResult<LensZnodeWithJson>> {
     const node = await this.read(path);
     if (node == null) return node;
     const json = node.text.trim() === '' ? {} : tryParseJsonObject(node.text);
@@ -125,13 +125,13 @@ export class LensTree {
     );
   }
 
-  #createNodeInfo(relative: string, stat: Stat): LensNodeInfo {
+  #createNodeInfo(relative: string, stat: Stat): LensZnodeMetadata {
     const path = this.path(relative);
     const getAgeMs = (time: bigint): number | null =>
       time <= 0n ? null : Math.max(0, this.reader.source.atMs - Number(time));
     return {
       path,
-      name: nodeName(path),
+      name: getZnodeName(path),
       stat,
       session: stat.ephemeralOwner === 0n ? null : stat.ephemeralOwner,
       ageMs: getAgeMs(stat.ctime),

@@ -1,6 +1,6 @@
 /** Reads the znodes of a Patroni cluster (`patroni/dcs/__init__.py`). */
 
-import { joinPath, nodeName, parentPath } from '../../../../core/model/znode-path.ts';
+import { joinPath, getZnodeName, getParentPath } from '../../../../core/model/znode-path.ts';
 import {
   asArrayOrEmpty,
   asInteger,
@@ -11,7 +11,7 @@ import {
   type UntypedJsonObject,
 } from '../kit/fields.ts';
 import type { ZnodeLookupResult } from '../kit/reader.ts';
-import type { LensJsonNode, LensTree, LensNode } from '../kit/tree.ts';
+import type { LensZnodeWithJson, LensTree, LensZnodeWithData } from '../kit/tree.ts';
 import { toPatroniMember, type PatroniLeaderStatus, type PatroniMember } from './member.ts';
 
 /** Patroni's defaults of maximum_lag_on_failover and ttl. */
@@ -35,10 +35,10 @@ export interface PatroniClusterState {
   readonly scope: string;
   /** The Citus group, or null in a plain cluster. */
   readonly group: string | null;
-  readonly leader: ZnodeLookupResult<LensNode>;
-  readonly initialize: ZnodeLookupResult<LensNode>;
-  readonly config: ZnodeLookupResult<LensJsonNode>;
-  readonly failover: ZnodeLookupResult<LensJsonNode>;
+  readonly leader: ZnodeLookupResult<LensZnodeWithData>;
+  readonly initialize: ZnodeLookupResult<LensZnodeWithData>;
+  readonly config: ZnodeLookupResult<LensZnodeWithJson>;
+  readonly failover: ZnodeLookupResult<LensZnodeWithJson>;
   readonly status: PatroniLeaderStatus;
   /** The synchronous replication state, or null unless synchronous mode is in effect. */
   readonly sync: PatroniSyncState | null;
@@ -109,12 +109,12 @@ export async function readPatroniCluster(tree: LensTree): Promise<PatroniCluster
  * its coordinator is group 0.
  */
 async function readIdentity(tree: LensTree): Promise<Pick<PatroniClusterState, 'scope' | 'group'>> {
-  const name = nodeName(tree.root);
-  const parent = parentPath(tree.root) ?? '/';
+  const name = getZnodeName(tree.root);
+  const parent = getParentPath(tree.root) ?? '/';
   const isGroup =
     /^(0|[1-9]\d*)$/.test(name) &&
-    (parentPath(parent) === '/service' || (await tree.stat(joinPath(parent, '0'))) != null);
-  return { scope: (isGroup ? nodeName(parent) : name) || 'SCOPE', group: isGroup ? name : null };
+    (getParentPath(parent) === '/service' || (await tree.stat(joinPath(parent, '0'))) != null);
+  return { scope: (isGroup ? getZnodeName(parent) : name) || 'SCOPE', group: isGroup ? name : null };
 }
 
 async function readStatus(tree: LensTree): Promise<PatroniLeaderStatus> {
@@ -128,7 +128,7 @@ async function readStatus(tree: LensTree): Promise<PatroniLeaderStatus> {
   };
 }
 
-function toSyncState(settings: UntypedJsonObject, node: ZnodeLookupResult<LensJsonNode>): PatroniSyncState | null {
+function toSyncState(settings: UntypedJsonObject, node: ZnodeLookupResult<LensZnodeWithJson>): PatroniSyncState | null {
   const isQuorum = asStringOrEmpty(settings['synchronous_mode']).toLowerCase() === 'quorum';
   const leader = asStringOrEmpty(node?.json['leader']).toLowerCase();
   if (node == null || leader === '' || !(isQuorum || isOn(settings['synchronous_mode']))) return null;

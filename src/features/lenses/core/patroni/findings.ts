@@ -7,8 +7,8 @@ import type { LensFinding } from '../../contract.ts';
 import { asStringOrEmpty } from '../kit/fields.ts';
 import {
   joinLocalizedTexts,
-  renderBilingual,
-  formatDecimalBytes,
+  renderBilingualTemplate,
+  formatByteSizeInSiUnits,
   formatLocalizedDuration,
   type LensTemplateParams,
 } from '../kit/phrases.ts';
@@ -27,7 +27,7 @@ const createCitusFindings = createLensFindingFactory(createPatroniFindingTexts('
 export function findPatroniProblems(cluster: PatroniClusterState, tree: LensTree): LensFinding[] {
   const { leader, failover, isPaused } = cluster;
   const at = asStringOrEmpty(failover?.json['scheduled_at']);
-  const to = asStringOrEmpty(failover?.json['member']) || renderBilingual(PATRONI_LABELS.anyReplica);
+  const to = asStringOrEmpty(failover?.json['member']) || renderBilingualTemplate(PATRONI_LABELS.anyReplica);
   const reportIf = (
     applies: boolean,
     code: PatroniFindingCode,
@@ -70,7 +70,9 @@ function listObstacles(cluster: PatroniClusterState): LensTemplateParams {
   const reasons = replicas.flatMap((member) => findPromotionObstacle(cluster, member)?.reason ?? []);
   return {
     reasons:
-      replicas.length === 0 ? renderBilingual(PATRONI_LABELS.noReplica) : joinLocalizedTexts(reasons, ['; ', '；']),
+      replicas.length === 0
+        ? renderBilingualTemplate(PATRONI_LABELS.noReplica)
+        : joinLocalizedTexts(reasons, ['; ', '；']),
   };
 }
 
@@ -108,7 +110,7 @@ function explainMissingLeader(cluster: PatroniClusterState, tree: LensTree): Len
     code === 'waitsForBootstrap' && cluster.members.some(({ json }) => json['role'] !== 'uninitialized');
   const findings = report(cluster, code, [{ name: '', path, confidence: mayHaveData ? 'inferred' : undefined }], {
     ...listObstacles(cluster),
-    last: asStringOrEmpty(cluster.history?.at(-1)?.[4]) || renderBilingual(PATRONI_LABELS.lastLeader),
+    last: asStringOrEmpty(cluster.history?.at(-1)?.[4]) || renderBilingualTemplate(PATRONI_LABELS.lastLeader),
     best: best?.name ?? '',
   });
   return keepDestructiveStepsIf(code !== 'nobodyFit' || best !== undefined, findings);
@@ -142,7 +144,7 @@ function findMemberProblems(cluster: PatroniClusterState): LensFinding[] {
     const [first] = subjects;
     if (first === undefined) return [];
     const { state, lag = 0, timeline = 0 } = first;
-    const facts = { state, lag: formatDecimalBytes(lag), timeline: String(timeline), current: String(current) };
+    const facts = { state, lag: formatByteSizeInSiUnits(lag), timeline: String(timeline), current: String(current) };
     return keepDestructiveStepsIf(canReinitialize(cluster, first), report(cluster, code, subjects, facts));
   };
   const replicas = listPatroniReplicas(cluster).filter(({ phase, isPrimary }) => phase === 'running' && !isPrimary);

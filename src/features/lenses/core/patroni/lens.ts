@@ -1,11 +1,11 @@
 /** Defines the lens for Patroni's PostgreSQL clusters: the leader, replication lag, and why no replica is promoted. */
 
-import type { LensAnswer, LensTable } from '../../contract.ts';
+import type { LensQuestionAndAnswer, LensTable } from '../../contract.ts';
 import { asInteger, asStringOrEmpty, flattenToDisplayFields } from '../kit/fields.ts';
-import { countPresentNames, type Lens } from '../kit/lens.ts';
-import { formatLocalizedCounts, renderBilingual, formatLocalizedDuration } from '../kit/phrases.ts';
+import { countExpectedNamesFound, type Lens } from '../kit/lens.ts';
+import { formatLocalizedCounts, renderBilingualTemplate, formatLocalizedDuration } from '../kit/phrases.ts';
 import {
-  createLensAnswer,
+  createLensQuestionAndAnswer,
   formatNamesOrNone,
   LOCALIZED_NONE,
   buildLensTable,
@@ -41,7 +41,7 @@ export const patroniLens: Lens = {
   async recognise(tree, names) {
     if (
       !names.includes('members') ||
-      countPresentNames(names, ['initialize', 'config', 'leader', 'status', 'optime']) === 0
+      countExpectedNamesFound(names, ['initialize', 'config', 'leader', 'status', 'optime']) === 0
     )
       return null;
     const members = await tree.live?.listChildren('members');
@@ -64,7 +64,7 @@ export const patroniLens: Lens = {
       headline:
         leader === undefined
           ? null
-          : renderBilingual(leader === null ? PATRONI_LABELS.noLeader : PATRONI_LABELS.leads, {
+          : renderBilingualTemplate(leader === null ? PATRONI_LABELS.noLeader : PATRONI_LABELS.leads, {
               name: leader?.text ?? '',
             }),
       findings: findPatroniProblems(cluster, tree),
@@ -74,19 +74,19 @@ export const patroniLens: Lens = {
   },
 };
 
-function buildAnswers(cluster: PatroniClusterState, tree: LensTree): LensAnswer[] {
+function buildAnswers(cluster: PatroniClusterState, tree: LensTree): LensQuestionAndAnswer[] {
   const { leader, history, config, isPaused } = cluster;
   const last = history?.at(-1);
   const leads =
     leader &&
-    renderBilingual(PATRONI_LABELS.leader, {
+    renderBilingualTemplate(PATRONI_LABELS.leader, {
       name: leader.text,
       address: getMemberAddress(findPatroniLeader(cluster)) || '?',
       age: formatLocalizedDuration(leader.ageMs),
     });
   return [
-    createLensAnswer(PATRONI_QUESTIONS.leader, leads === null ? LOCALIZED_NONE : leads, leader?.path),
-    createLensAnswer(
+    createLensQuestionAndAnswer(PATRONI_QUESTIONS.leader, leads === null ? LOCALIZED_NONE : leads, leader?.path),
+    createLensQuestionAndAnswer(
       PATRONI_QUESTIONS.successors,
       tree.reader.hasReadEverything
         ? formatNamesOrNone(
@@ -95,14 +95,14 @@ function buildAnswers(cluster: PatroniClusterState, tree: LensTree): LensAnswer[
           )
         : undefined,
     ),
-    createLensAnswer(
+    createLensQuestionAndAnswer(
       PATRONI_QUESTIONS.automatic,
-      config === undefined ? undefined : renderBilingual(isPaused ? PATRONI_LABELS.off : PATRONI_LABELS.on),
+      config === undefined ? undefined : renderBilingualTemplate(isPaused ? PATRONI_LABELS.off : PATRONI_LABELS.on),
       config?.path,
     ),
     last === undefined
-      ? createLensAnswer(PATRONI_QUESTIONS.promoted, history && LOCALIZED_NONE)
-      : createLensAnswer(PATRONI_QUESTIONS.promoted, formatTime(last[3]) || undefined, tree.path('history')),
+      ? createLensQuestionAndAnswer(PATRONI_QUESTIONS.promoted, history && LOCALIZED_NONE)
+      : createLensQuestionAndAnswer(PATRONI_QUESTIONS.promoted, formatTime(last[3]) || undefined, tree.path('history')),
   ];
 }
 
@@ -120,7 +120,7 @@ function buildTables(cluster: PatroniClusterState, tree: LensTree): LensTable[] 
             'leads',
             json['role'] === 'standby_leader' ? PATRONI_LABELS.standbyLeader : PATRONI_LABELS.roleLeader,
           )
-        : renderBilingual(isPatroniSyncStandby(cluster, member) ? standby : PATRONI_LABELS.replica);
+        : renderBilingualTemplate(isPatroniSyncStandby(cluster, member) ? standby : PATRONI_LABELS.replica);
       return {
         path,
         session,

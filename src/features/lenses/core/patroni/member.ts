@@ -1,7 +1,7 @@
 /** Interprets the znode that each Patroni member writes about itself (`Ha.touch_member`). */
 
 import { asInteger, asObjectOrEmpty, asStringOrEmpty, type UntypedJsonObject } from '../kit/fields.ts';
-import type { LensJsonNode } from '../kit/tree.ts';
+import type { LensZnodeWithJson } from '../kit/tree.ts';
 
 /** Matches the Patroni versions that report `replication_state`, which are 3.0.4 and later. */
 const REPORTS_REPLICATION_STATE = /^(3\.0\.[4-9]|3\.[1-9]|[4-9]\.|\d\d)/;
@@ -21,7 +21,7 @@ export interface PatroniLeaderStatus {
   readonly unchangedMs: number | null;
 }
 
-export interface PatroniMember extends LensJsonNode {
+export interface PatroniMember extends LensZnodeWithJson {
   readonly state: string;
   /** A summary of `state`. `changing` covers the temporary states of a restarting member or a new replica. */
   readonly phase: 'running' | 'changing' | 'down';
@@ -57,7 +57,7 @@ interface MemberContext {
 export const hasLastedAtLeast = (elapsedMs: number | null | undefined, minMs: number): boolean =>
   elapsedMs == null || elapsedMs >= minMs;
 
-export function toPatroniMember(node: LensJsonNode, context: MemberContext): PatroniMember {
+export function toPatroniMember(node: LensZnodeWithJson, context: MemberContext): PatroniMember {
   const { status, ttlMs, maxLagBytes } = context;
   const { json, unchangedMs } = node;
   const state = asStringOrEmpty(json['state']);

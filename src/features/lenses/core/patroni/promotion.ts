@@ -1,10 +1,10 @@
 /** Determines which replicas Patroni could promote (`Ha.is_healthiest_node`). */
 
 import type { LocalizedText } from '../../contract.ts';
-import { renderBilingual, formatDecimalBytes, type BilingualTemplate } from '../kit/phrases.ts';
+import { renderBilingualTemplate, formatByteSizeInSiUnits, type BilingualTemplate } from '../kit/phrases.ts';
 import { isPatroniSyncStandby, listPatroniReplicas, type PatroniClusterState } from './cluster.ts';
 import { hasLastedAtLeast, type PatroniMember } from './member.ts';
-import { PROMOTION_OBSTACLE_TEXTS } from './texts.ts';
+import { REPLICA_PROMOTION_BLOCKER_TEXTS } from './texts.ts';
 
 export interface PatroniPromotionObstacle {
   readonly reason: LocalizedText;
@@ -23,21 +23,21 @@ export function findPromotionObstacle(
   // its list of standbys may change again soon.
   const isSyncChanging = leader != null && !hasLastedAtLeast(sync?.unchangedMs, ttlMs);
   const checks: readonly (readonly [applies: boolean, words: BilingualTemplate, isTransient: boolean])[] = [
-    [member.isNoFailover, PROMOTION_OBSTACLE_TEXTS.tag, false],
-    [phase !== 'running', PROMOTION_OBSTACLE_TEXTS.state, phase === 'changing'],
+    [member.isNoFailover, REPLICA_PROMOTION_BLOCKER_TEXTS.tag, false],
+    [phase !== 'running', REPLICA_PROMOTION_BLOCKER_TEXTS.state, phase === 'changing'],
     [
       !satisfiesSyncMode(cluster, member),
-      sync?.quorum == null ? PROMOTION_OBSTACLE_TEXTS.notSync : PROMOTION_OBSTACLE_TEXTS.quorum,
+      sync?.quorum == null ? REPLICA_PROMOTION_BLOCKER_TEXTS.notSync : REPLICA_PROMOTION_BLOCKER_TEXTS.quorum,
       isSyncChanging,
     ],
     [
       member.isLagging === true,
-      PROMOTION_OBSTACLE_TEXTS.lag,
+      REPLICA_PROMOTION_BLOCKER_TEXTS.lag,
       leader != null && isPatroniReplicaCatchingUp(cluster, member),
     ],
     [
       timeline < minTimeline,
-      PROMOTION_OBSTACLE_TEXTS.timeline,
+      REPLICA_PROMOTION_BLOCKER_TEXTS.timeline,
       leader != null && !hasLastedAtLeast(leader.ageMs, ttlMs),
     ],
   ];
@@ -45,11 +45,11 @@ export function findPromotionObstacle(
   if (check === undefined) return null;
   const [, template, isTransient] = check;
   return {
-    reason: renderBilingual(template, {
+    reason: renderBilingualTemplate(template, {
       name,
       state,
-      lag: formatDecimalBytes(lag),
-      maxLag: formatDecimalBytes(maxLagBytes),
+      lag: formatByteSizeInSiUnits(lag),
+      maxLag: formatByteSizeInSiUnits(maxLagBytes),
     }),
     isTransient,
   };

@@ -19,7 +19,7 @@ export const PATRONI_LABELS = {
   replica: ['Replica', '备库'],
 } as const;
 
-export const PROMOTION_OBSTACLE_TEXTS = {
+export const REPLICA_PROMOTION_BLOCKER_TEXTS = {
   state: ['{name} reports the state “{state}”', '{name} 的状态为“{state}”'],
   tag: [
     '{name} is excluded by its nofailover or failover_priority tag',

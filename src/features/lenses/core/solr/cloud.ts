@@ -2,7 +2,7 @@
 
 import { asInteger, asObjectOrEmpty, asStringOrEmpty, splitCommaList } from '../kit/fields.ts';
 import type { ZnodeLookupResult } from '../kit/reader.ts';
-import type { LensJsonNode, LensNodeInfo, LensTree } from '../kit/tree.ts';
+import type { LensZnodeWithJson, LensZnodeMetadata, LensTree } from '../kit/tree.ts';
 import {
   readSolrCollection,
   toSolrCollection,
@@ -17,14 +17,14 @@ import {
  */
 const MAX_LISTED_MESSAGES = 1_000;
 
-export interface SolrOverseerQueue extends LensNodeInfo {
+export interface SolrOverseerQueue extends LensZnodeMetadata {
   /** The age of the oldest message. Undefined if the queue is empty or was not listed. */
   readonly oldestMs: number | null | undefined;
 }
 
 export interface SolrCloudState {
-  readonly live: ReadonlyMap<string, ZnodeLookupResult<LensNodeInfo>> | undefined;
-  readonly overseer: ZnodeLookupResult<LensJsonNode>;
+  readonly live: ReadonlyMap<string, ZnodeLookupResult<LensZnodeMetadata>> | undefined;
+  readonly overseer: ZnodeLookupResult<LensZnodeWithJson>;
   /** The Solr nodes that take part in the overseer election. */
   readonly candidates: readonly string[];
   /** The queues of state updates (`queue`) and of Collections API requests. */

@@ -2,7 +2,7 @@
 
 import { asInteger, asObjectOrEmpty, asStringOrEmpty, type UntypedJsonObject } from '../kit/fields.ts';
 import type { ZnodeLookupResult } from '../kit/reader.ts';
-import type { LensJsonNode, LensTree } from '../kit/tree.ts';
+import type { LensZnodeWithJson, LensTree } from '../kit/tree.ts';
 
 const STATES_BY_LETTER = new Map([
   ['A', 'active'],
@@ -58,7 +58,7 @@ export interface SolrCollectionZnodes {
   readonly name: string;
   readonly path: string;
   readonly config: string;
-  readonly znode: ZnodeLookupResult<LensJsonNode>;
+  readonly znode: ZnodeLookupResult<LensZnodeWithJson>;
   /**
    * The per-replica states, keyed by replica ID. Null if the collection has none, and undefined if they are unreadable.
    */
@@ -76,7 +76,7 @@ export const isSolrReplicaDown = ({ isGone, state }: SolrReplica): boolean =>
 export async function readSolrCollection(
   tree: LensTree,
   name: string,
-  shared: ZnodeLookupResult<LensJsonNode>,
+  shared: ZnodeLookupResult<LensZnodeWithJson>,
 ): Promise<SolrCollectionZnodes> {
   const znode = (await tree.readJson('state.json', name)) ?? shared;
   const json = asObjectOrEmpty(znode?.json[name]);

@@ -2,11 +2,11 @@
 
 import type { ReplicaSyncState, LensTable } from '../../contract.ts';
 import { asObjectOrEmpty, flattenToDisplayFields } from '../kit/fields.ts';
-import { countPresentNames, type Lens } from '../kit/lens.ts';
-import { formatLocalizedCounts, renderBilingual } from '../kit/phrases.ts';
+import { countExpectedNamesFound, type Lens } from '../kit/lens.ts';
+import { formatLocalizedCounts, renderBilingualTemplate } from '../kit/phrases.ts';
 import { compareNamesNaturally } from '../kit/reader.ts';
 import {
-  createLensAnswer,
+  createLensQuestionAndAnswer,
   groupByKeys,
   formatNamesOrNone,
   LOCALIZED_NONE,
@@ -16,7 +16,7 @@ import {
 import { parseSolrElectionNodeName, readSolrCloudState, type SolrCloudState } from './cloud.ts';
 import { isSolrReplicaDown, type SolrReplica, type SolrShard } from './collections.ts';
 import { findSolrProblems } from './findings.ts';
-import { SOLR_NODE_DESCRIPTIONS, SOLR_QUESTIONS, SOLR_TABLE_TEXTS, SOLR_LABELS } from './texts.ts';
+import { SOLR_ZNODE_DESCRIPTIONS, SOLR_SUMMARY_QUESTION_TEXTS, SOLR_TABLE_TEXTS, SOLR_LABELS } from './texts.ts';
 
 const getOverseerName = ({ overseer }: SolrCloudState): string => parseSolrElectionNodeName(overseer?.json['id']);
 
@@ -25,12 +25,13 @@ export const solrLens: Lens = {
   name: 'Solr',
   defaultPaths: ['*solr*', '*solr*/*'],
   markerNames: ['live_nodes', 'overseer_elect', 'state.json'],
-  nodes: SOLR_NODE_DESCRIPTIONS,
+  nodes: SOLR_ZNODE_DESCRIPTIONS,
 
   async recognise(tree, names) {
     if (
-      countPresentNames(names, ['live_nodes', 'collections']) < 2 ||
-      countPresentNames(names, ['overseer', 'overseer_elect', 'configs', 'aliases.json', 'clusterstate.json']) === 0
+      countExpectedNamesFound(names, ['live_nodes', 'collections']) < 2 ||
+      countExpectedNamesFound(names, ['overseer', 'overseer_elect', 'configs', 'aliases.json', 'clusterstate.json']) ===
+        0
     )
       return null;
     const [nodes, collections] = await Promise.all([
@@ -43,7 +44,7 @@ export const solrLens: Lens = {
       nodes?.some((name) => /:\d+_/.test(name)) === true || 'shards' in asObjectOrEmpty(state?.json[first ?? '']);
     if (
       !certain &&
-      (state != null || (nodes?.length ?? 0) > 0 || countPresentNames(names, ['overseer', 'overseer_elect']) < 2)
+      (state != null || (nodes?.length ?? 0) > 0 || countExpectedNamesFound(names, ['overseer', 'overseer_elect']) < 2)
     )
       return null;
     return {
@@ -64,26 +65,29 @@ export const solrLens: Lens = {
       headline:
         n === 0 || cloud.live === undefined
           ? null
-          : renderBilingual(leaderless.length > 0 ? SOLR_LABELS.leaderless : SOLR_LABELS.led, {
+          : renderBilingualTemplate(leaderless.length > 0 ? SOLR_LABELS.leaderless : SOLR_LABELS.led, {
               n,
               total: shards.length,
             }),
       findings: findSolrProblems(cloud, shards, tree),
       tables: buildTables(cloud, shards),
       answers: [
-        createLensAnswer(
-          SOLR_QUESTIONS.overseer,
+        createLensQuestionAndAnswer(
+          SOLR_SUMMARY_QUESTION_TEXTS.overseer,
           overseer === null ? LOCALIZED_NONE : overseer && getOverseerName(cloud),
           overseer?.path,
         ),
-        createLensAnswer(
-          SOLR_QUESTIONS.waiting,
-          queues.length === 0 ? undefined : renderBilingual(SOLR_LABELS.messages, { n: waiting }),
+        createLensQuestionAndAnswer(
+          SOLR_SUMMARY_QUESTION_TEXTS.waiting,
+          queues.length === 0 ? undefined : renderBilingualTemplate(SOLR_LABELS.messages, { n: waiting }),
           queues[0]?.path,
         ),
-        createLensAnswer(SOLR_QUESTIONS.updates, formatNamesOrNone(leaderless, hasReadEverything)),
-        createLensAnswer(
-          SOLR_QUESTIONS.queries,
+        createLensQuestionAndAnswer(
+          SOLR_SUMMARY_QUESTION_TEXTS.updates,
+          formatNamesOrNone(leaderless, hasReadEverything),
+        ),
+        createLensQuestionAndAnswer(
+          SOLR_SUMMARY_QUESTION_TEXTS.queries,
           formatNamesOrNone(
             shards.filter(({ replicas }) => replicas.every(isSolrReplicaDown)),
             hasReadEverything,
@@ -113,7 +117,7 @@ function buildNodesTable(cloud: SolrCloudState, allReplicas: readonly SolrReplic
       const role =
         name === getOverseerName(cloud)
           ? createHighlightedCell('leads', SOLR_LABELS.overseer)
-          : renderBilingual(SOLR_LABELS.live);
+          : renderBilingualTemplate(SOLR_LABELS.live);
       const state = live && (live.has(name) ? role : createHighlightedCell('wrong', SOLR_LABELS.gone));
       return {
         path: node?.path ?? null,

@@ -18,7 +18,7 @@ export const SOLR_LABELS = {
   none: ['none', '无'],
 } as const;
 
-export const SOLR_QUESTIONS = {
+export const SOLR_SUMMARY_QUESTION_TEXTS = {
   overseer: ['Who is the overseer?', '谁是 overseer？'],
   waiting: ['What waits for the overseer?', 'Overseer 有多少积压？'],
   updates: ['Which shards take no updates?', '哪些分片无法写入？'],
@@ -69,7 +69,7 @@ export const SOLR_TABLE_TEXTS = {
   },
 } as const;
 
-export const SOLR_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
+export const SOLR_ZNODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ['', ['The root of a SolrCloud cluster, as ZK_HOST names it.', 'SolrCloud 集群的根节点，即 ZK_HOST 所指的位置。']],
   [
     'live_nodes/**',

@@ -8,8 +8,13 @@ import { parseQuotaLimitsPath, parseQuota, QUOTA_ROOT, getQuotaStatsPath } from 
 import { WILDCARD_HOSTS, parseMemberConfigLine, type EnsembleMember } from '../../../../core/model/server-address.ts';
 import { CONFIG_NODE_PATH, joinPath } from '../../../../core/model/znode-path.ts';
 import type { Lens } from '../kit/lens.ts';
-import { formatLocalizedCounts, renderBilingual, formatDecimalBytes } from '../kit/phrases.ts';
-import { createLensAnswer, createLensFindingFactory, formatNamesOrNone, buildLensTable } from '../kit/report.ts';
+import { formatLocalizedCounts, renderBilingualTemplate, formatByteSizeInSiUnits } from '../kit/phrases.ts';
+import {
+  createLensQuestionAndAnswer,
+  createLensFindingFactory,
+  formatNamesOrNone,
+  buildLensTable,
+} from '../kit/report.ts';
 import type { LensTree } from '../kit/tree.ts';
 import {
   ZOOKEEPER_LENS_FINDING_TEXTS,
@@ -42,10 +47,10 @@ interface QuotaLimit {
 const formatUsage = ({ measure, used = 0, most: maxValue }: QuotaLimit) => ({
   use:
     measure === 'count'
-      ? renderBilingual(ZOOKEEPER_LENS_LABELS.ofNodes, { used, most: maxValue })
-      : renderBilingual(ZOOKEEPER_LENS_LABELS.ofBytes, {
-          used: formatDecimalBytes(used),
-          most: formatDecimalBytes(maxValue),
+      ? renderBilingualTemplate(ZOOKEEPER_LENS_LABELS.ofNodes, { used, most: maxValue })
+      : renderBilingualTemplate(ZOOKEEPER_LENS_LABELS.ofBytes, {
+          used: formatByteSizeInSiUnits(used),
+          most: formatByteSizeInSiUnits(maxValue),
         }),
 });
 
@@ -59,7 +64,7 @@ export const zooKeeperLens: Lens = {
   recognise: (tree, names) =>
     Promise.resolve(
       tree.root === '/zookeeper' && names.includes('quota')
-        ? { certain: true, brief: renderBilingual(ZOOKEEPER_LENS_LABELS.brief), ordinary: true }
+        ? { certain: true, brief: renderBilingualTemplate(ZOOKEEPER_LENS_LABELS.brief), ordinary: true }
         : null,
     ),
 
@@ -84,12 +89,12 @@ export const zooKeeperLens: Lens = {
         ...findMembershipProblems(members, toleratedFailures === undefined ? 0 : voters),
       ],
       answers: [
-        createLensAnswer(
+        createLensQuestionAndAnswer(
           ZOOKEEPER_LENS_QUESTIONS.spare,
-          config?.text === '' ? renderBilingual(ZOOKEEPER_LENS_LABELS.alone) : toleratedFailures?.toString(),
+          config?.text === '' ? renderBilingualTemplate(ZOOKEEPER_LENS_LABELS.alone) : toleratedFailures?.toString(),
           config?.path,
         ),
-        createLensAnswer(
+        createLensQuestionAndAnswer(
           ZOOKEEPER_LENS_QUESTIONS.fullest,
           describeFullest(limits, tree.reader.hasReadEverything),
           limits[0]?.path,
@@ -100,7 +105,7 @@ export const zooKeeperLens: Lens = {
           path: CONFIG_NODE_PATH,
           cells: {
             server: String(id),
-            role: renderBilingual(votes ? ZOOKEEPER_LENS_LABELS.participant : ZOOKEEPER_LENS_LABELS.observer),
+            role: renderBilingualTemplate(votes ? ZOOKEEPER_LENS_LABELS.participant : ZOOKEEPER_LENS_LABELS.observer),
             host: hosts.join(', '),
             clientPort: client?.port.toString(),
           },
@@ -112,8 +117,8 @@ export const zooKeeperLens: Lens = {
             path,
             cells: {
               of: name,
-              measure: renderBilingual(ZOOKEEPER_LENS_LABELS[measure]),
-              kind: renderBilingual(isHard ? ZOOKEEPER_LENS_LABELS.hard : ZOOKEEPER_LENS_LABELS.soft),
+              measure: renderBilingualTemplate(ZOOKEEPER_LENS_LABELS[measure]),
+              kind: renderBilingualTemplate(isHard ? ZOOKEEPER_LENS_LABELS.hard : ZOOKEEPER_LENS_LABELS.soft),
               used,
               limit: maxValue,
               percent: used === undefined ? null : Math.round(100 * share),
@@ -150,7 +155,7 @@ function describeFullest(limits: readonly QuotaLimit[], isComplete: boolean): Lo
   const [fullest] = limits;
   if (fullest === undefined) return formatNamesOrNone([], isComplete);
   if (!isComplete || limits.some(({ used }) => used === undefined)) return undefined;
-  return renderBilingual(ZOOKEEPER_LENS_LABELS.fullest, { name: fullest.name, ...formatUsage(fullest) });
+  return renderBilingualTemplate(ZOOKEEPER_LENS_LABELS.fullest, { name: fullest.name, ...formatUsage(fullest) });
 }
 
 async function readLimits(tree: LensTree): Promise<QuotaLimit[]> {

@@ -28,8 +28,10 @@ export const randomInRange = (random: Random, [min, end]: NumberRange): number =
  *
  * @throws CancelledError if the signal is aborted.
  */
-export const sleepRandomTime = ({ clock, random, signal }: DemoClientContext, range: NumberRange): Promise<void> =>
-  cancellableSleep(clock, randomInRange(random, range), signal);
+export const sleepForRandomDuration = (
+  { clock, random, signal }: DemoClientContext,
+  range: NumberRange,
+): Promise<void> => cancellableSleep(clock, randomInRange(random, range), signal);
 
 /**
  * Waits until a znode is deleted or the timeout elapses. The znode is read again only when its watch fires.
@@ -65,7 +67,7 @@ export async function waitForNodeDeletion(
  *
  * @throws ZooError if a request fails.
  */
-export async function retryWithParentCreated<T>(
+export async function runAndCreateParentOnNoNode<T>(
   context: DemoClientContext,
   folder: string,
   work: () => Promise<T>,

@@ -8,11 +8,11 @@ import { isKeeperError } from '../../../../core/model/errors.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../../core/base/utf8.ts';
 import type { ZooKeeper } from '../../../../core/client/api.ts';
 import { CreateMode } from '../../../../core/model/create-mode.ts';
-import { sortBySequenceNumber, joinPath, nodeName } from '../../../../core/model/znode-path.ts';
+import { sortBySequenceNumber, joinPath, getZnodeName } from '../../../../core/model/znode-path.ts';
 import type { DemoParticipant } from './fixtures.ts';
 import {
-  retryWithParentCreated,
-  sleepRandomTime,
+  runAndCreateParentOnNoNode,
+  sleepForRandomDuration,
   waitForNodeDeletion,
   randomInRange,
   type DemoClientContext,
@@ -34,14 +34,14 @@ const MAX_PLACEHOLDERS = 10;
 export async function runDemoParticipantCycle(context: DemoClientContext, participant: DemoParticipant): Promise<void> {
   const { client, random, signal } = context;
   const path = await createParticipantZnode(context, participant);
-  if (!participant.waitsForTurn || (await first(context, participant.folder, path))) {
+  if (!participant.waitsForTurn || (await waitUntilFirstInQueue(context, participant.folder, path))) {
     await waitForNodeDeletion(context, path, randomInRange(random, participant.holdMs));
     await client.delete(path, -1, { signal }).catch((error: unknown) => {
       // The user may have deleted the znode to see what happens.
       if (!isKeeperError(error, 'NoNode')) throw error;
     });
   }
-  await sleepRandomTime(context, participant.absenceMs);
+  await sleepForRandomDuration(context, participant.absenceMs);
 }
 
 async function findOwnZnode(
@@ -72,8 +72,9 @@ async function createParticipantZnode(
   const existing = await findOwnZnode(context, folder, prefix);
   if (existing !== undefined) return existing;
   const mode = CreateMode.EPHEMERAL_SEQUENTIAL;
-  return (await retryWithParentCreated(context, folder, () => client.create(start, encodeUtf8(text), { mode, signal })))
-    .path;
+  return (
+    await runAndCreateParentOnNoNode(context, folder, () => client.create(start, encodeUtf8(text), { mode, signal }))
+  ).path;
 }
 
 /**
@@ -81,11 +82,11 @@ async function createParticipantZnode(
  *
  * @returns False if the znode was deleted during the wait.
  */
-async function first(context: DemoClientContext, folder: string, path: string): Promise<boolean> {
+async function waitUntilFirstInQueue(context: DemoClientContext, folder: string, path: string): Promise<boolean> {
   for (;;) {
     const queue = sortBySequenceNumber((await context.client.getChildren(folder, { signal: context.signal })).children);
-    const predecessor = queue[queue.indexOf(nodeName(path)) - 1];
-    if (predecessor === undefined) return queue.includes(nodeName(path));
+    const predecessor = queue[queue.indexOf(getZnodeName(path)) - 1];
+    if (predecessor === undefined) return queue.includes(getZnodeName(path));
     await waitForNodeDeletion(context, joinPath(folder, predecessor), RECHECK_INTERVAL_MS);
   }
 }
@@ -97,7 +98,7 @@ async function first(context: DemoClientContext, folder: string, path: string): 
  *
  * @throws ZooError if a request fails.
  */
-export async function removeSamplePlaceholders(
+export async function deleteDemoPlaceholderZnodes(
   client: ZooKeeper,
   participants: readonly DemoParticipant[],
 ): Promise<void> {

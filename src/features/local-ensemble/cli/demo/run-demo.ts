@@ -4,19 +4,19 @@ import { silentLogger } from '../../../../core/base/logger.ts';
 import { onCancel } from '../../../../core/base/signal.ts';
 import { connectZooKeeper } from '../../../../core/client/connect-zookeeper.ts';
 import { znodeExists } from '../../../../core/client/znode-existence.ts';
-import { createDirectAccess } from '../../../../app/contract/access.ts';
+import { createPlainTcpAccessSettings } from '../../../../app/contract/access.ts';
 import { CancelledError, UsageError } from '../../../../core/model/errors.ts';
-import { nodeClock } from '../../../../platform/runtime/node-clock.ts';
-import { nodeRandom } from '../../../../platform/runtime/node-random.ts';
+import { nodeJsClock } from '../../../../platform/runtime/node-clock.ts';
+import { cryptoRandomGenerator } from '../../../../platform/runtime/node-random.ts';
 import { installNodeUtf8Codec } from '../../../../platform/runtime/node-text.ts';
-import { createNodeRouteFactory } from '../../../../platform/routes/node-route.ts';
+import { createNodeJsRouteFactory } from '../../../../platform/routes/node-route.ts';
 import { createCancelSource } from '../../../../core/tasks/cancel.ts';
-import { startWaitReporter } from '../../../../app/cli/access/wait-reporter.ts';
+import { startPrintingWaitStatus } from '../../../../app/cli/access/wait-reporter.ts';
 import { DEMO_QUEUE, DEMO_RATE_LIMIT_SETTING, DEMO_PARTICIPANTS } from './fixtures.ts';
 import type { DemoCommand } from './command.ts';
 import { dequeueDemoJob, enqueueDemoJob, updateDemoSetting } from './tasks.ts';
 import { runDemoClient, type DemoClientDeps } from './client-loop.ts';
-import { runDemoParticipantCycle, removeSamplePlaceholders } from './participant.ts';
+import { runDemoParticipantCycle, deleteDemoPlaceholderZnodes } from './participant.ts';
 
 export interface RunDemoOptions {
   readonly command: DemoCommand;
@@ -46,9 +46,9 @@ export async function runDemoCommand({
   const end = createCancelSource(signal);
   const stop = (): void => end.cancel();
   if (exitWithParent) process.stdin.on('end', stop).on('close', stop).on('error', stop).resume();
-  const { transport } = createNodeRouteFactory({ random: nodeRandom })({
+  const { transport } = createNodeJsRouteFactory({ random: cryptoRandomGenerator })({
     name: connect,
-    access: createDirectAccess(),
+    access: createPlainTcpAccessSettings(),
     secrets: {},
   });
   const deps: DemoClientDeps = {
@@ -57,12 +57,12 @@ export async function runDemoCommand({
         connectString: connect,
         sessionTimeoutMs: SESSION_TIMEOUT_MS,
         transport,
-        clock: nodeClock,
-        random: nodeRandom,
+        clock: nodeJsClock,
+        random: cryptoRandomGenerator,
         logger: silentLogger,
       }),
-    clock: nodeClock,
-    random: nodeRandom,
+    clock: nodeJsClock,
+    random: cryptoRandomGenerator,
     signal: end.signal,
   };
   try {
@@ -100,7 +100,7 @@ async function prepareDemoTree(
   client.stateChanges.on(({ state, reason }) => {
     if (state === 'connecting' && reason !== null) stderr(`${reason}; trying again\n`);
   });
-  const stopReporting = startWaitReporter(
+  const stopReporting = startPrintingWaitStatus(
     client,
     () => null,
     clock,
@@ -113,7 +113,7 @@ async function prepareDemoTree(
         'BadConnectString',
         `there is no node ${client.chroot} for ${connect} to begin at: create it first`,
       );
-    await removeSamplePlaceholders(client, DEMO_PARTICIPANTS);
+    await deleteDemoPlaceholderZnodes(client, DEMO_PARTICIPANTS);
   } finally {
     stopReporting();
     await client.close();

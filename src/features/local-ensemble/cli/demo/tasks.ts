@@ -6,9 +6,14 @@ import { isKeeperError } from '../../../../core/model/errors.ts';
 import { randomIntBelow } from '../../../../core/base/random.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../../core/base/utf8.ts';
 import { CreateMode } from '../../../../core/model/create-mode.ts';
-import { sortBySequenceNumber, joinPath, parentPath } from '../../../../core/model/znode-path.ts';
+import { sortBySequenceNumber, joinPath, getParentPath } from '../../../../core/model/znode-path.ts';
 import { DEMO_QUEUE, DEMO_RATE_LIMIT_SETTING } from './fixtures.ts';
-import { retryWithParentCreated, sleepRandomTime, randomInRange, type DemoClientContext } from './context.ts';
+import {
+  runAndCreateParentOnNoNode,
+  sleepForRandomDuration,
+  randomInRange,
+  type DemoClientContext,
+} from './context.ts';
 
 /**
  * The maximum number of queue entries that the demo consumer reads to find a demo job. It has to search, because other
@@ -24,7 +29,7 @@ const MAX_JOBS_INSPECTED = 5;
 export async function updateDemoSetting(context: DemoClientContext): Promise<void> {
   const { client, random, signal } = context;
   const { path, valuePattern, lowest, highest, intervalMs } = DEMO_RATE_LIMIT_SETTING;
-  await sleepRandomTime(context, intervalMs);
+  await sleepForRandomDuration(context, intervalMs);
   const next = encodeUtf8(`${randomInRange(random, [lowest, highest])} requests per second`);
   try {
     const { data, stat } = await client.getData(path, { signal });
@@ -32,7 +37,9 @@ export async function updateDemoSetting(context: DemoClientContext): Promise<voi
       await client.setData(path, next, stat.version, { signal });
   } catch (error) {
     if (!isKeeperError(error, 'NoNode')) throw error;
-    await retryWithParentCreated(context, parentPath(path) as string, () => client.create(path, next, { signal }));
+    await runAndCreateParentOnNoNode(context, getParentPath(path) as string, () =>
+      client.create(path, next, { signal }),
+    );
   }
 }
 
@@ -44,11 +51,11 @@ export async function updateDemoSetting(context: DemoClientContext): Promise<voi
 export async function enqueueDemoJob(context: DemoClientContext): Promise<void> {
   const { client, random, signal } = context;
   const { folder, prefix, jobs, maxJobs, intervalMs } = DEMO_QUEUE;
-  await sleepRandomTime(context, intervalMs);
+  await sleepForRandomDuration(context, intervalMs);
   const { stat } = await client.exists(folder, { signal });
   if ((stat?.numChildren ?? 0) >= maxJobs) return;
   const job = encodeUtf8(jobs[randomIntBelow(random, jobs.length)] as string);
-  await retryWithParentCreated(context, folder, () =>
+  await runAndCreateParentOnNoNode(context, folder, () =>
     client.create(joinPath(folder, prefix), job, { mode: CreateMode.PERSISTENT_SEQUENTIAL, signal }),
   );
 }
@@ -61,7 +68,7 @@ export async function enqueueDemoJob(context: DemoClientContext): Promise<void> 
 export async function dequeueDemoJob(context: DemoClientContext): Promise<void> {
   const { client, signal } = context;
   const { folder, jobs, minJobs, intervalMs } = DEMO_QUEUE;
-  await sleepRandomTime(context, intervalMs);
+  await sleepForRandomDuration(context, intervalMs);
   const { stat } = await client.exists(folder, { signal });
   const count = stat?.numChildren ?? 0;
   // Do not shrink the queue below `minJobs`. Also leave a very long queue unchanged, because a client other than the

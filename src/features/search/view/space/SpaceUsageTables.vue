@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows tables of the largest subtrees, values and child lists below a path. */
 import { computed, ref } from 'vue';
-import type { NodeReplySize, SpaceUsageReport, SubtreeSize } from '../../contract.ts';
+import type { ZnodeDataOrChildListSize, SpaceUsageReport, SubtreeSize } from '../../contract.ts';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { isInSubtree } from '../../../../core/model/znode-path.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
@@ -54,7 +54,7 @@ const subtreeColumns = computed<TableColumn<SubtreeSize>[]>(() => [
   createNumericColumn('ephemerals'),
   { key: 'ways', label: t('search.space.ways'), width: '160px', numeric: true },
 ]);
-const replySizeColumns = computed<TableColumn<NodeReplySize>[]>(() => [
+const replySizeColumns = computed<TableColumn<ZnodeDataOrChildListSize>[]>(() => [
   pathColumn.value,
   ...(table.value === 'lists'
     ? [createNumericColumn('children'), { ...createNumericColumn('bytes'), label: t('search.space.listBytes') }]

@@ -5,7 +5,7 @@
  */
 import { computed, ref, watch } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { isInSubtree, nodeName, listPathsFromRoot } from '../../../../core/model/znode-path.ts';
+import { isInSubtree, getZnodeName, listPathsFromRoot } from '../../../../core/model/znode-path.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { useSearchStore } from '../store.ts';
@@ -15,7 +15,7 @@ import Button from '../../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../../app/view/components/base/EmptyState.vue';
 import ErrorNote from '../../../../app/view/components/base/ErrorNote.vue';
 import SegmentedSwitch from '../../../../app/view/components/base/SegmentedSwitch.vue';
-import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
+import { useZnodeEditRestrictions } from '../../../../app/view/components/node/use-node-access.ts';
 import QuotaTable from '../../../quotas/view/QuotaTable.vue';
 import SkippedNodeNotes from '../SkippedNodeNotes.vue';
 import { formatScanProgress } from '../scan-progress-text.ts';
@@ -44,7 +44,7 @@ const { t, count } = useText();
 const { bytes, span } = useFormat();
 const store = useSearchStore();
 const tree = useTreeStore();
-const access = useNodeAccess(
+const access = useZnodeEditRestrictions(
   () => connectionId,
   () => '/',
 );
@@ -134,9 +134,9 @@ watch(
       <span v-if="space.path !== '/'">
         <template v-for="path in listPathsFromRoot(space.path).slice(0, -1)" :key="path">
           <button type="button" class="link" @click="space.path = path">
-            {{ path === '/' ? t('search.space.wholeTree') : escapeForDisplay(nodeName(path)) }}</button>{{ ' / ' }}
+            {{ path === '/' ? t('search.space.wholeTree') : escapeForDisplay(getZnodeName(path)) }}</button>{{ ' / ' }}
         </template>
-        {{ escapeForDisplay(nodeName(space.path)) }}
+        {{ escapeForDisplay(getZnodeName(space.path)) }}
       </span>
       <span v-if="report?.estimated">{{ count('search.space.estimated', report.counts.nodes) }}</span>
       <span v-if="walk.state.phase === 'done' ? report?.estimated === false : walk.state.phase !== 'idle'">{{

@@ -1,7 +1,7 @@
 /** Derives the rows for one subtree from a size analysis report. */
 
-import type { NodeReplySize, SpaceUsageReport, SubtreeSize } from '../../contract.ts';
-import { parentPath } from '../../../../core/model/znode-path.ts';
+import type { ZnodeDataOrChildListSize, SpaceUsageReport, SubtreeSize } from '../../contract.ts';
+import { getParentPath } from '../../../../core/model/znode-path.ts';
 
 export type SubtreeSizeMetric = 'bytes' | 'nodes';
 export type SizeLimitSeverity = 'wrong' | 'risky';
@@ -11,7 +11,7 @@ export const getChildSubtreesBySize = (
   { subtrees }: SpaceUsageReport,
   path: string,
   metric: SubtreeSizeMetric,
-): SubtreeSize[] => subtrees.filter((each) => parentPath(each.path) === path).sort((a, b) => b[metric] - a[metric]);
+): SubtreeSize[] => subtrees.filter((each) => getParentPath(each.path) === path).sort((a, b) => b[metric] - a[metric]);
 
 /**
  * Returns the subtrees that account for most of the size of `root`, largest first.
@@ -46,7 +46,7 @@ export function findLargestSubtrees(
 export const getSizeLimitSeverity = (share: number): SizeLimitSeverity | null =>
   share >= 1 ? 'wrong' : share > 0.5 ? 'risky' : null;
 
-export interface NodeNearSizeLimit extends NodeReplySize {
+export interface NodeNearSizeLimit extends ZnodeDataOrChildListSize {
   readonly what: 'values' | 'lists';
   readonly tone: SizeLimitSeverity;
 }

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import type { Connection, ConnectionEvents, Transport } from '../../../../../src/core/client/transport.ts';
 import { createTransportDiagnostics } from '../../../../../src/app/cli/access/transport-diagnostics.ts';
-import { combineEnsembleFailures } from '../../../../../src/app/cli/access/connection-failures.ts';
+import { joinFailureTextsOfTwoEnsembles } from '../../../../../src/app/cli/access/connection-failures.ts';
 
 /**
  * Creates the diagnostics on a fake transport. `begin` opens a connection and returns its event handlers, so that a
@@ -59,11 +59,11 @@ test('the failure text is cleared when a server responds, and returns when that 
 });
 
 test('with two ensembles, the failure text says which one failed', () => {
-  expect(combineEnsembleFailures(null, BASTION, false)).toBe(BASTION);
-  expect(combineEnsembleFailures(null, BASTION, true)).toBe(`second ensemble: ${BASTION}`);
-  expect(combineEnsembleFailures('a:1: refused', BASTION, true)).toBe(
+  expect(joinFailureTextsOfTwoEnsembles(null, BASTION, false)).toBe(BASTION);
+  expect(joinFailureTextsOfTwoEnsembles(null, BASTION, true)).toBe(`second ensemble: ${BASTION}`);
+  expect(joinFailureTextsOfTwoEnsembles('a:1: refused', BASTION, true)).toBe(
     `first ensemble: a:1: refused; second ensemble: ${BASTION}`,
   );
-  expect(combineEnsembleFailures(BASTION, BASTION, true)).toBe(`both ensembles: ${BASTION}`);
-  expect(combineEnsembleFailures(null, null, true)).toBeNull();
+  expect(joinFailureTextsOfTwoEnsembles(BASTION, BASTION, true)).toBe(`both ensembles: ${BASTION}`);
+  expect(joinFailureTextsOfTwoEnsembles(null, null, true)).toBeNull();
 });

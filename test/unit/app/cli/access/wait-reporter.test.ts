@@ -5,8 +5,8 @@ import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { Emitter } from '../../../../../src/core/base/emitter.ts';
 import { silentLogger } from '../../../../../src/core/base/logger.ts';
-import type { ClientState, RequestRecord } from '../../../../../src/core/client/api.ts';
-import { startWaitReporter } from '../../../../../src/app/cli/access/wait-reporter.ts';
+import type { ClientState, CompletedRequestRecord } from '../../../../../src/core/client/api.ts';
+import { startPrintingWaitStatus } from '../../../../../src/app/cli/access/wait-reporter.ts';
 import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
 import { runDemoCommand } from '../../../../../src/features/local-ensemble/cli/demo/run-demo.ts';
 import { runSessionsCommand } from '../../../../../src/features/sessions/cli/run-query.ts';
@@ -87,9 +87,9 @@ test('the wait reporter prints a failure reason once after a second, and reports
   const client = {
     state: 'connecting' as ClientState,
     load: { inFlight: 0, queued: 0, watches: 0 },
-    requests: new Emitter<RequestRecord>(),
+    requests: new Emitter<CompletedRequestRecord>(),
   };
-  const stop = startWaitReporter(
+  const stop = startPrintingWaitStatus(
     client,
     () => 'refused',
     clock,
@@ -101,7 +101,7 @@ test('the wait reporter prints a failure reason once after a second, and reports
   client.state = 'connected';
   client.load.inFlight = 1;
   await clock.advance(9_000);
-  client.requests.emit({} as RequestRecord);
+  client.requests.emit({} as CompletedRequestRecord);
   await clock.advance(9_000);
   expect(said).toEqual([]);
   await clock.advance(1_000);
@@ -154,10 +154,10 @@ test('the wait reporter prints each connection loss and its outcome', async () =
   const client = {
     state: 'connected' as ClientState,
     load: { inFlight: 0, queued: 0, watches: 0 },
-    requests: new Emitter<RequestRecord>(),
+    requests: new Emitter<CompletedRequestRecord>(),
   };
   onTestFinished(
-    startWaitReporter(
+    startPrintingWaitStatus(
       client,
       () => 'refused',
       clock,

@@ -5,7 +5,7 @@ import { createSeededRandom } from '../../../../../src/core/base/random.ts';
 import { silentLogger } from '../../../../../src/core/base/logger.ts';
 import type { HistoryOperation } from '../../../../../src/app/contract/history.ts';
 import { UsageError } from '../../../../../src/core/model/errors.ts';
-import { nodeTransferPlatformUtils } from '../../../../../src/platform/transfer/tools.ts';
+import { nodeJsTransferPlatformUtils } from '../../../../../src/platform/transfer/tools.ts';
 import {
   formatJournalEntry,
   parseJournalEntry,
@@ -13,9 +13,9 @@ import {
 } from '../../../../../src/app/service/history/journal-entry.ts';
 import { UndoJournal } from '../../../../../src/app/service/history/journal.ts';
 import { createFakeClock } from '../fake-clock.ts';
-import { createMemoryLogFolder, type MemoryLogFolder } from '../memory-logs.ts';
+import { createInMemoryLogFolder, type InMemoryLogFolder } from '../memory-logs.ts';
 
-const { base64 } = nodeTransferPlatformUtils;
+const { base64 } = nodeJsTransferPlatformUtils;
 const operationInfo = { ensemble: 'orders', profileId: 'p1', kind: 'delete', path: '/a' } as const;
 
 function createImage(path: string, data: Uint8Array | null = new Uint8Array([0, 255, 10])): JournalEntry {
@@ -50,7 +50,7 @@ interface JournalEvents {
 }
 
 function openJournal(
-  folder: MemoryLogFolder,
+  folder: InMemoryLogFolder,
   bytesMax?: number,
 ): { readonly journal: UndoJournal; readonly told: JournalEvents } {
   const events: JournalEvents = { changed: [], forgotten: [] };
@@ -90,7 +90,7 @@ test('an entry round-trips with every byte and all 64 bits of its ids, and an in
 });
 
 test('operations are listed newest first with their entries, and an empty operation is not stored', async () => {
-  const folder = createMemoryLogFolder();
+  const folder = createInMemoryLogFolder();
   const { journal, told: events } = openJournal(folder);
   const first = await journal.begin(operationInfo);
   await first.save([createImage('/a'), createImage('/a/b')]);
@@ -116,7 +116,7 @@ test('operations are listed newest first with their entries, and an empty operat
 
 test('acknowledged entries survive a crash at any later write, and the operation is marked as unfinished', async () => {
   for (let failingWrite = 0; failingWrite < 12; failingWrite++) {
-    const folder = createMemoryLogFolder();
+    const folder = createInMemoryLogFolder();
     const { journal } = openJournal(folder);
     const recordedPaths: string[] = [];
     folder.failFrom = failingWrite;
@@ -141,7 +141,7 @@ test('acknowledged entries survive a crash at any later write, and the operation
 });
 
 test('the oldest operations are evicted when the journal is full, but never a running one', async () => {
-  const folder = createMemoryLogFolder();
+  const folder = createInMemoryLogFolder();
   const { journal, told: events } = openJournal(folder, 2_000);
   const big = new Uint8Array(400);
   const running = await journal.begin({ ...operationInfo, path: '/running' });
@@ -164,7 +164,7 @@ test('the oldest operations are evicted when the journal is full, but never a ru
 });
 
 test('undo state survives a restart, and clearing the journal is permanent', async () => {
-  const folder = createMemoryLogFolder();
+  const folder = createInMemoryLogFolder();
   const { journal } = openJournal(folder);
   const operation = await journal.begin(operationInfo);
   await operation.save([createImage('/a'), createImage('/a/b')]);
@@ -184,7 +184,7 @@ test('undo state survives a restart, and clearing the journal is permanent', asy
 });
 
 test('the index file is compacted and stays bounded', async () => {
-  const folder = createMemoryLogFolder();
+  const folder = createInMemoryLogFolder();
   const { journal } = openJournal(folder);
   for (let i = 0; i < 1_200; i++) {
     const operation = await journal.begin(operationInfo);
@@ -196,7 +196,7 @@ test('the index file is compacted and stays bounded', async () => {
 });
 
 test('the newest operation is kept even if it alone exceeds the size limit', async () => {
-  const folder = createMemoryLogFolder();
+  const folder = createInMemoryLogFolder();
   const { journal } = openJournal(folder, 2_000);
   const ids: string[] = [];
   for (const bytes of [300, 5_000, 6_000]) {
@@ -210,7 +210,7 @@ test('the newest operation is kept even if it alone exceeds the size limit', asy
 });
 
 test('a damaged operation does not prevent recording new ones', async () => {
-  const folder = createMemoryLogFolder();
+  const folder = createInMemoryLogFolder();
   const operation = await openJournal(folder).journal.begin(operationInfo);
   await operation.save([createImage('/a'), createImage('/a/b'), createImage('/a/c')]);
   // Simulate a power failure. The middle of the last write never reached the disk, and the operation was not marked as
@@ -233,7 +233,7 @@ test('a damaged operation does not prevent recording new ones', async () => {
 test.each([1, 2, 3])(
   'compacting the index neither loses nor restores an operation, with %i earlier operations',
   async (others) => {
-    const folder = createMemoryLogFolder();
+    const folder = createInMemoryLogFolder();
     const { journal } = openJournal(folder);
     const recordOperation = async (): Promise<string> => {
       const operation = await journal.begin(operationInfo);
@@ -256,7 +256,7 @@ test.each([1, 2, 3])(
 );
 
 test('a write succeeds when the index cannot be compacted', async () => {
-  const folder = createMemoryLogFolder();
+  const folder = createInMemoryLogFolder();
   await folder.log('index.log').append(Array.from({ length: 1_001 }, () => '{"forget":[]}'));
   const replace = vi.fn(() => Promise.reject(new UsageError('FileFailed', 'the file is in use')));
   const { journal } = openJournal({ ...folder, log: (name) => Object.assign(folder.log(name), { replace }) });

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../../src/core/base/logger.ts';
 import { createSeededRandom } from '../../../../../src/core/base/random.ts';
-import { nodeTransferPlatformUtils as tools } from '../../../../../src/platform/transfer/tools.ts';
+import { nodeJsTransferPlatformUtils as tools } from '../../../../../src/platform/transfer/tools.ts';
 import {
   HISTORY_INDEX_FILE,
   MAX_HISTORY_OPERATIONS,
@@ -16,13 +16,13 @@ import {
 } from '../../../../../src/app/service/history/journal.ts';
 import { recordCreatesInJournal } from '../../../../../src/app/service/history/record-creates.ts';
 import { createFakeClock } from '../fake-clock.ts';
-import { createMemoryLogFolder } from '../memory-logs.ts';
+import { createInMemoryLogFolder } from '../memory-logs.ts';
 
 const SAMPLE = join(import.meta.dirname, '../../../../vectors/stored/a7ec4b5/history');
 
 const openJournal = (files: Map<string, string[]>): UndoJournal =>
   new UndoJournal({
-    folder: createMemoryLogFolder(files),
+    folder: createInMemoryLogFolder(files),
     base64: tools.base64,
     clock: createFakeClock(),
     random: createSeededRandom(1),

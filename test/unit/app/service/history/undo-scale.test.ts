@@ -2,20 +2,20 @@
 
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../../src/core/base/logger.ts';
-import { nodeClock } from '../../../../../src/platform/runtime/node-clock.ts';
-import { nodeTransferPlatformUtils as tools } from '../../../../../src/platform/transfer/tools.ts';
+import { nodeJsClock } from '../../../../../src/platform/runtime/node-clock.ts';
+import { nodeJsTransferPlatformUtils as tools } from '../../../../../src/platform/transfer/tools.ts';
 import { UndoJournal } from '../../../../../src/app/service/history/journal.ts';
 import { createUndoJob } from '../../../../../src/app/service/history/undo-job.ts';
-import { loadUndoImages, planUndo } from '../../../../../src/app/service/history/undo-plan.ts';
+import { loadBeforeImagesForUndo, planUndo } from '../../../../../src/app/service/history/undo-plan.ts';
 import type { LogFolder } from '../../../../../src/app/service/ports.ts';
 import {
   FakeTransferEnsemble,
-  createLiveSubtreeRef,
-  runJob,
+  createLiveEnsembleSubtreeRef,
+  runTransferJob,
   createSeededRandom,
 } from '../../../core/transfer/engine-helpers.ts';
 import { createFakeClock } from '../fake-clock.ts';
-import { createMemoryLogFolder } from '../memory-logs.ts';
+import { createInMemoryLogFolder } from '../memory-logs.ts';
 
 const deepPaths = (depth: number): string[] => Array.from({ length: depth }, (_, level) => '/a'.repeat(level + 1));
 const widePaths = (width: number): string[] => [
@@ -30,7 +30,7 @@ const widePaths = (width: number): string[] => [
 async function deleteRecorded(paths: readonly string[]) {
   const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
   for (const path of paths) ensemble.put(path, 'value');
-  const logs = createMemoryLogFolder();
+  const logs = createInMemoryLogFolder();
   const work = { linesRead: 0 };
   const folder: LogFolder = {
     ...logs,
@@ -54,7 +54,11 @@ async function deleteRecorded(paths: readonly string[]) {
     onForgotten: () => undefined,
   });
   const operation = await journal.begin({ ensemble: 'e', profileId: 'p', kind: 'delete', path: '/a' });
-  await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a') }, {}, { before: operation });
+  await runTransferJob(
+    { kind: 'delete', at: createLiveEnsembleSubtreeRef(ensemble.source(), '/a') },
+    {},
+    { before: operation },
+  );
   await operation.end();
   const undo = async (operationId: string) => {
     work.linesRead = 0;
@@ -62,7 +66,7 @@ async function deleteRecorded(paths: readonly string[]) {
     const own = await journal.begin({ ensemble: 'e', profileId: 'p', kind: 'undo', path: '/a' });
     const { progress } = await createUndoJob(
       { journal, operationId, path: '/a', indexes: null, conflicts: 'leave', own, source: ensemble.source() },
-      { clock: nodeClock, tools, onItems: () => undefined, onProgress: () => undefined },
+      { clock: nodeJsClock, tools, onItems: () => undefined, onProgress: () => undefined },
     ).run();
     return { ...progress, ...work, diskWrites: logs.appends, operationId: own.operationId };
   };
@@ -93,6 +97,6 @@ test('an operation that exceeds the memory limit is loaded in batches, parents f
   const { journal, operationId } = await deleteRecorded(paths);
   const { entries } = await planUndo(journal, operationId, null);
   const loaded: (string | undefined)[] = [];
-  for await (const { image } of loadUndoImages(journal, operationId, entries, 2_000)) loaded.push(image?.path);
+  for await (const { image } of loadBeforeImagesForUndo(journal, operationId, entries, 2_000)) loaded.push(image?.path);
   expect(loaded).toEqual(paths);
 });

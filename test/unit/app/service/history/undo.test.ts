@@ -8,19 +8,19 @@ import { silentLogger } from '../../../../../src/core/base/logger.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../../../src/core/base/utf8.ts';
 import type { Acl } from '../../../../../src/core/model/acl.ts';
 import { CreateMode } from '../../../../../src/core/model/create-mode.ts';
-import { nodeClock } from '../../../../../src/platform/runtime/node-clock.ts';
-import { nodeTransferPlatformUtils as tools } from '../../../../../src/platform/transfer/tools.ts';
+import { nodeJsClock } from '../../../../../src/platform/runtime/node-clock.ts';
+import { nodeJsTransferPlatformUtils as tools } from '../../../../../src/platform/transfer/tools.ts';
 import { UndoJournal } from '../../../../../src/app/service/history/journal.ts';
 import { createUndoJob } from '../../../../../src/app/service/history/undo-job.ts';
-import type { BeforeImage, JobNodeResult, JobSpec } from '../../../../../src/core/transfer/api.ts';
+import type { ZnodeBeforeImage, JobNodeResult, JobSpec } from '../../../../../src/core/transfer/api.ts';
 import { hashAcl, hashNodeData } from '../../../../../src/core/transfer/hashes.ts';
 import { createFakeClock } from '../fake-clock.ts';
-import { createMemoryLogFolder } from '../memory-logs.ts';
+import { createInMemoryLogFolder } from '../memory-logs.ts';
 import {
   FakeTransferEnsemble,
   listJobOutcomesForPath,
-  createLiveSubtreeRef,
-  runJob,
+  createLiveEnsembleSubtreeRef,
+  runTransferJob,
   createSeededRandom,
 } from '../../../core/transfer/engine-helpers.ts';
 
@@ -32,7 +32,7 @@ const FULL_ACL: readonly Acl[] = [
 
 function setUp() {
   const keeper = new FakeTransferEnsemble(createSeededRandom(3));
-  const folder = createMemoryLogFolder();
+  const folder = createInMemoryLogFolder();
   const journal = new UndoJournal({
     folder,
     base64: tools.base64,
@@ -51,12 +51,12 @@ function setUp() {
    */
   const run = async (work: JobSpec, kind: 'delete' | 'transfer' = 'transfer'): Promise<string> => {
     const operation = await begin(kind);
-    await runJob(work, {}, { before: operation });
+    await runTransferJob(work, {}, { before: operation });
     await operation.end();
     return operation.operationId;
   };
   /** Stores the previous znode states in the undo journal, but never performs the writes. */
-  const recordWithoutWriting = async (images: readonly BeforeImage[]): Promise<string> => {
+  const recordWithoutWriting = async (images: readonly ZnodeBeforeImage[]): Promise<string> => {
     const operation = await begin('transfer');
     await operation.save(images);
     await operation.end();
@@ -67,7 +67,7 @@ function setUp() {
     const own = await begin('undo');
     const undoOptions = { journal, operationId, path: '/a', indexes: null, conflicts, own, source: keeper.source() };
     const end = await createUndoJob(undoOptions, {
-      clock: nodeClock,
+      clock: nodeJsClock,
       tools,
       onItems: (batch) => items.push(...batch),
       onProgress: () => undefined,
@@ -79,7 +79,11 @@ function setUp() {
 }
 const readText = (keeper: FakeTransferEnsemble, path: string): string =>
   decodeUtf8(keeper.node(path).data ?? new Uint8Array(0));
-const createImage = (keeper: FakeTransferEnsemble, path: string, overrides: Partial<BeforeImage>): BeforeImage => {
+const createImage = (
+  keeper: FakeTransferEnsemble,
+  path: string,
+  overrides: Partial<ZnodeBeforeImage>,
+): ZnodeBeforeImage => {
   const { data, acl } = keeper.node(path);
   return {
     path,
@@ -101,7 +105,7 @@ test('undo restores a deleted subtree, and skips a recreated znode or journals i
   keeper.put('/a/b/c', new Uint8Array([0, 255]), READ_ADMIN_ACL);
   keeper.put('/a/ttl', 'x', FULL_ACL, CreateMode.PERSISTENT);
   const before = keeper.dump('/a');
-  const operationId = await run({ kind: 'delete', at: createLiveSubtreeRef(keeper.source(), '/a') }, 'delete');
+  const operationId = await run({ kind: 'delete', at: createLiveEnsembleSubtreeRef(keeper.source(), '/a') }, 'delete');
   expect(keeper.nodes.has('/a')).toBe(false);
   keeper.put('/a', 'theirs');
   const first = await undo(operationId);
@@ -121,7 +125,7 @@ test('a parent that was recreated with empty data instead of null counts as rest
   const { keeper, run, undo } = setUp();
   keeper.put('/a', null);
   keeper.put('/a/b', 'v');
-  const operationId = await run({ kind: 'delete', at: createLiveSubtreeRef(keeper.source(), '/a') }, 'delete');
+  const operationId = await run({ kind: 'delete', at: createLiveEnsembleSubtreeRef(keeper.source(), '/a') }, 'delete');
   keeper.put('/a', '');
   const { items, state } = await undo(operationId);
   expect([listJobOutcomesForPath(items, ''), listJobOutcomesForPath(items, 'b'), state]).toEqual([
@@ -138,8 +142,8 @@ test('undo restores overwritten data, unless another client has written since', 
   const before = keeper.dump('/a');
   const work = {
     kind: 'write',
-    from: createLiveSubtreeRef(keeper.source(), '/b'),
-    to: createLiveSubtreeRef(keeper.source(), '/a'),
+    from: createLiveEnsembleSubtreeRef(keeper.source(), '/b'),
+    to: createLiveEnsembleSubtreeRef(keeper.source(), '/a'),
     policy: 'overwrite',
     removeExtra: false,
     only: null,
@@ -184,8 +188,8 @@ test("undo restores the other client's value if it wrote between two before-imag
   };
   const work = {
     kind: 'write',
-    from: createLiveSubtreeRef(keeper.source(), '/b'),
-    to: createLiveSubtreeRef(keeper.source(), '/a'),
+    from: createLiveEnsembleSubtreeRef(keeper.source(), '/b'),
+    to: createLiveEnsembleSubtreeRef(keeper.source(), '/a'),
     policy: 'overwrite',
     removeExtra: false,
     only: null,
@@ -205,11 +209,11 @@ test.each([
   const [from, to] = job.kind === 'move' ? ['/a', '/new'] : ['/z', '/a'];
   const before = keeper.dump('/a/b');
   const operation = await journal.begin({ ensemble: 'e', profileId: 'p', kind: 'transfer', path: '/a' });
-  await runJob(
+  await runTransferJob(
     {
       ...job,
-      from: createLiveSubtreeRef(keeper.source(), from),
-      to: createLiveSubtreeRef(keeper.source(), to),
+      from: createLiveEnsembleSubtreeRef(keeper.source(), from),
+      to: createLiveEnsembleSubtreeRef(keeper.source(), to),
       policy: 'overwrite',
     },
     { acl: false },
@@ -224,7 +228,7 @@ test.each([
 test('undo reports a damaged entry and restores the others', async () => {
   const { keeper, folder, run, undo } = setUp();
   for (const path of ['/a', '/a/1', '/a/2', '/a/3']) keeper.put(path, path);
-  const operationId = await run({ kind: 'delete', at: createLiveSubtreeRef(keeper.source(), '/a') }, 'delete');
+  const operationId = await run({ kind: 'delete', at: createLiveEnsembleSubtreeRef(keeper.source(), '/a') }, 'delete');
   const lines = folder.files.get(`${operationId}.log`) as string[];
   lines[2] = `${(lines[2] as string).slice(0, 20)}\0\0`;
   const { items, state } = await undo(operationId);
@@ -237,8 +241,8 @@ test('undoing a restore deletes the created znodes, unless another client change
   const { keeper, run, undo } = setUp();
   const past = new FakeTransferEnsemble(createSeededRandom(5));
   for (const path of ['/a', '/a/anew', '/a/changed', '/a/ours', '/a/ours/deep', '/a/parent']) past.put(path, 'then');
-  const from = createLiveSubtreeRef({ ...past.source(), asOfMs: 1 }, '/a');
-  const to = createLiveSubtreeRef(keeper.source(), '/a');
+  const from = createLiveEnsembleSubtreeRef({ ...past.source(), asOfMs: 1 }, '/a');
+  const to = createLiveEnsembleSubtreeRef(keeper.source(), '/a');
   const operationId = await run({ kind: 'write', from, to, policy: 'skip', removeExtra: false, only: null });
   const other = await keeper.source().open();
   await other.setData('/a/changed', encodeUtf8('theirs'), -1);
@@ -263,6 +267,6 @@ test('History does not count znodes that an ACL prevented a job from deleting', 
   for (const path of ['/a', '/a/free']) keeper.put(path, 'x');
   keeper.put('/a/closed', 'x', READ_ADMIN_ACL);
   keeper.put('/a/closed/stays', 'x');
-  const operationId = await run({ kind: 'delete', at: createLiveSubtreeRef(keeper.source(), '/a') }, 'delete');
+  const operationId = await run({ kind: 'delete', at: createLiveEnsembleSubtreeRef(keeper.source(), '/a') }, 'delete');
   expect((await journal.get(operationId)).operation).toMatchObject({ nodes: 1, bytes: 1 });
 });

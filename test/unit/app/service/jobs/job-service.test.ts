@@ -5,28 +5,28 @@
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../../src/core/base/logger.ts';
 import { createSeededRandom } from '../../../../../src/core/base/random.ts';
-import { createDirectAccess } from '../../../../../src/app/contract/access.ts';
+import { createPlainTcpAccessSettings } from '../../../../../src/app/contract/access.ts';
 import type { TransferJobSpec } from '../../../../../src/app/contract/jobs.ts';
 import { UsageError } from '../../../../../src/core/model/errors.ts';
-import { nodeClock } from '../../../../../src/platform/runtime/node-clock.ts';
+import { nodeJsClock } from '../../../../../src/platform/runtime/node-clock.ts';
 import { UndoJournal } from '../../../../../src/app/service/history/journal.ts';
 import type { JobFactory, JobResult } from '../../../../../src/core/transfer/api.ts';
 import { JobService, type JobServiceDeps } from '../../../../../src/app/service/jobs/job-service.ts';
-import { createMemoryLogFolder, createMemoryTransferPorts } from '../memory-logs.ts';
+import { createInMemoryLogFolder, createInMemoryTransferStorage } from '../memory-logs.ts';
 
 const work: TransferJobSpec = { kind: 'delete', connectionId: 'c', path: '/a', ephemerals: false, acl: true };
 
 /** Creates a service whose jobs run until they are cancelled. */
 function setUp() {
-  const transfer = createMemoryTransferPorts();
-  const logs = createMemoryLogFolder();
+  const transfer = createInMemoryTransferStorage();
+  const logs = createInMemoryLogFolder();
   const started: (() => void)[] = [];
   const profile = { id: 'p', name: 'orders', juteMaxBuffer: 1_048_575, hosts: 'a:1' };
   const connection = {
     profile,
     readOnly: false,
     credentials: [],
-    routeSettings: { access: createDirectAccess() },
+    routeSettings: { access: createPlainTcpAccessSettings() },
     feed: { add: () => undefined },
     connectionId: 'c',
   };
@@ -74,7 +74,7 @@ function setUp() {
     };
   };
   const ports = {
-    clock: nodeClock,
+    clock: nodeJsClock,
     random: createSeededRandom(1),
     logger: silentLogger,
     hash: () => Promise.resolve(new Uint8Array(20)),
@@ -83,7 +83,7 @@ function setUp() {
   const journal = new UndoJournal({
     folder: logs,
     base64: transfer.tools.base64,
-    clock: nodeClock,
+    clock: nodeJsClock,
     random: createSeededRandom(2),
     logger: silentLogger,
     onChanged: () => undefined,

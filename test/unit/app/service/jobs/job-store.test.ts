@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../../src/core/base/logger.ts';
 import { JobStore } from '../../../../../src/app/service/jobs/job-store.ts';
-import { createMemoryLogFolder } from '../memory-logs.ts';
+import { createInMemoryLogFolder } from '../memory-logs.ts';
 
 test('closeEngineLog closes the same log that the engine writes to', async () => {
-  const folder = createMemoryLogFolder();
+  const folder = createInMemoryLogFolder();
   let openLogs = 0;
   const store = new JobStore(
     {

@@ -1,16 +1,16 @@
 /** Tests the extension point that lets a feature open its own file format as a read-only connection. */
 
 import { expect, test, vi } from 'vitest';
-import type { FileSourceInfo } from '../../../../../src/app/contract/sources.ts';
+import type { OfflineSourceMetadata } from '../../../../../src/app/contract/sources.ts';
 import { MAX_OPEN_FILES, OpenFileRegistry } from '../../../../../src/app/service/sources/opened-files.ts';
 import type { HistoricalTree } from '../../../../../src/app/service/sources/source-provider.ts';
-import type { NodeSource } from '../../../../../src/app/service/sources/node-source.ts';
+import type { ZnodeTreeSource } from '../../../../../src/app/service/sources/node-source.ts';
 import { createCancelSource } from '../../../../../src/core/tasks/cancel.ts';
 import { createServiceHarness } from '../service-harness.ts';
 
 const { signal } = createCancelSource();
 const TREE = {} as HistoricalTree;
-const INFO: Omit<FileSourceInfo, 'file'> = {
+const INFO: Omit<OfflineSourceMetadata, 'file'> = {
   kind: 'file',
   format: 'dataDir',
   can: { write: false, watch: false, acls: true, servers: false },
@@ -39,7 +39,7 @@ function createFiles() {
           info: { ...INFO, file },
           openedMs: 0,
           pointInTime: { atMs: 5, isPartial: false, countNodes: () => Promise.resolve(1) },
-          createSource: () => ({}) as NodeSource,
+          createSource: () => ({}) as ZnodeTreeSource,
           close,
         }),
       ),

@@ -3,7 +3,7 @@ import { randomIntBelow, createSeededRandom } from '../../../../../src/core/base
 import { parseFilter } from '../../../../../src/core/filter/parse-filter.ts';
 import type { Stat } from '../../../../../src/core/model/stat.ts';
 import { fuzzyMatchPaths } from '../../../../../src/app/view/base/fuzzy-paths.ts';
-import { isNodeChangePreview, previewValueEdit } from '../../../../../src/features/bulk-edit/view/preview-rows.ts';
+import { isPreviewOfChangedZnode, previewValueEdit } from '../../../../../src/features/bulk-edit/view/preview-rows.ts';
 import { toBulkEditSelection, formatSearchHitsAsCsv } from '../../../../../src/features/search/view/hit-rows.ts';
 import { layOutTreemap } from '../../../../../src/features/search/view/space/treemap-layout.ts';
 import { formatSnippetForDisplay } from '../../../../../src/app/view/components/patterns/highlighted-snippet.ts';
@@ -22,7 +22,7 @@ function applyEdit(value: string | Uint8Array, edit: ValueEditFn | null): string
     edit,
     1_000,
   );
-  return isNodeChangePreview(preview) ? Buffer.from(preview.data).toString() : preview.stays;
+  return isPreviewOfChangedZnode(preview) ? Buffer.from(preview.data).toString() : preview.stays;
 }
 
 describe('a bulk edit', () => {

@@ -6,8 +6,8 @@
 import { describe, expect, test } from 'vitest';
 import { effectScope } from 'vue';
 import { ConnectionLostError } from '../../../../../src/core/model/errors.ts';
-import { ApiError, type Api } from '../../../../../src/app/view/api/api-client.ts';
-import { isNodeChangePreview, previewValueEdit } from '../../../../../src/features/bulk-edit/view/preview-rows.ts';
+import { ApiError, type BackendApiClient } from '../../../../../src/app/view/api/api-client.ts';
+import { isPreviewOfChangedZnode, previewValueEdit } from '../../../../../src/features/bulk-edit/view/preview-rows.ts';
 import { createTextReplaceEdit } from '../../../../../src/app/view/editor/value/value-edits.ts';
 import { provideBackend } from '../../../../../src/app/view/stores/backend.ts';
 import { createConfigViewStateRegistry } from '../../../../../src/features/configuration/view/configuration-state.ts';
@@ -38,7 +38,7 @@ async function setUp() {
     }
     return outcome.value;
   };
-  provideBackend({ call } as unknown as Api);
+  provideBackend({ call } as unknown as BackendApiClient);
   h.ensemble.before = () => {
     if (faults.offline) throw new ConnectionLostError('not connected', false);
   };
@@ -70,7 +70,7 @@ describe('bulk replace of db by db-2', () => {
     const { state, writeValues } = effectScope().run(() => useBulkEdit(connectionId, PATHS, 'value'))!;
     await flushAsyncWork();
     const changes = () => state.nodes.map((node) => previewValueEdit(node, createTextReplaceEdit('db', 'db-2'), 1_000));
-    return { state, apply: () => writeValues(changes().filter(isNodeChangePreview)) };
+    return { state, apply: () => writeValues(changes().filter(isPreviewOfChangedZnode)) };
   }
 
   test('a lost reply is reported as success when the values show that it was applied', async () => {

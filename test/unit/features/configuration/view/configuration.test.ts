@@ -12,14 +12,14 @@ import { translatePathBetweenChroots } from '../../../../../src/features/configu
 import {
   reconcileConfigEdits,
   addConfigEdit,
-  resolveConflictWithOwnEdit,
+  resolveConflictByKeepingUserEdit,
   type PendingConfigEdits,
-  type ConfigEntrySnapshot,
+  type ConfigZnodeDataAndStat,
 } from '../../../../../src/features/configuration/view/config-edits.ts';
 import { createNodeReadResult } from '../../../app/view/fake-api.ts';
 
 const bytes = (text: string): Uint8Array<ArrayBuffer> => new TextEncoder().encode(text);
-const currentValue = (text: string, version: number): ConfigEntrySnapshot => createNodeReadResult(text, version);
+const currentValue = (text: string, version: number): ConfigZnodeDataAndStat => createNodeReadResult(text, version);
 const setting = (path: string, text: string): ConfigEntry => ({
   path,
   stat: createNodeReadResult(text, 1).stat,
@@ -82,7 +82,7 @@ test('a no-op edit is dropped, and a conflicting edit waits for a decision and t
   expect(reconcileConfigEdits(edits, [['/c/a', currentValue('old', 3)]]).get('/c/a')?.theirs).toBeUndefined();
   const conflicting: PendingConfigEdits = reconcileConfigEdits(edits, [['/c/a', currentValue('theirs', 4)]]);
   expect(conflicting.get('/c/a')?.theirs?.stat.version).toBe(4);
-  expect(resolveConflictWithOwnEdit(conflicting, '/c/a').get('/c/a')).toMatchObject({
+  expect(resolveConflictByKeepingUserEdit(conflicting, '/c/a').get('/c/a')).toMatchObject({
     before: { stat: { version: 4 } },
     data: bytes('new'),
     theirs: undefined,

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../../../../src/core/base/random.ts';
 import { encodeUtf8 } from '../../../../../src/core/base/utf8.ts';
-import { createGlobPattern, unescapeDisplayedGlob } from '../../../../../src/core/filter/text-pattern.ts';
+import { createGlobPattern, decodeUnicodeEscapesInGlob } from '../../../../../src/core/filter/text-pattern.ts';
 import { quoteFileName } from '../../../../../src/app/cli/shell-quoting.ts';
 import { WORLD_ANYONE_ID, OPEN_ACL, type Acl } from '../../../../../src/core/model/acl.ts';
 import { consoleCommandFormatters } from '../../../../../src/core/model/console-equivalent.ts';
@@ -12,16 +12,16 @@ import { tokenizeCommands } from '../../../../../src/core/model/command-tokenize
 import { CreateMode } from '../../../../../src/core/model/create-mode.ts';
 import { escapeForDisplay } from '../../../../../src/core/model/display-escape.ts';
 import { describeInvalidPath } from '../../../../../src/core/model/znode-path.ts';
-import { nodeClock } from '../../../../../src/platform/runtime/node-clock.ts';
-import { nodeTransferPlatformUtils } from '../../../../../src/platform/transfer/tools.ts';
+import { nodeJsClock } from '../../../../../src/platform/runtime/node-clock.ts';
+import { nodeJsTransferPlatformUtils } from '../../../../../src/platform/transfer/tools.ts';
 import { parseAclArgument } from '../../../../../src/features/console/service/commands/acls.ts';
 import {
   parseCreateArguments,
   readValueArgument,
 } from '../../../../../src/features/console/service/commands/writing.ts';
 import type { CommandInvocation } from '../../../../../src/features/console/service/invocation.ts';
-import type { ConsoleHost, ConsoleOutput } from '../../../../../src/features/console/service/ports.ts';
-import { splitByQuotingMode } from '../../../../../src/features/console/service/quoting.ts';
+import type { ConsolePlatformDeps, ConsoleOutput } from '../../../../../src/features/console/service/ports.ts';
+import { tokenizeCommandsWithQuotingMode } from '../../../../../src/features/console/service/quoting.ts';
 import { ConsoleShell } from '../../../../../src/features/console/service/shell.ts';
 import { jobToConsoleCommand } from '../../../../../src/app/view/components/base/job-command.ts';
 
@@ -68,12 +68,12 @@ function createShell(children: readonly string[] = []): ConsoleShell {
     getChildren: () => Promise.resolve({ children }),
   };
   const open = () => Promise.resolve({ client, source: { requestBytesMax: 1_000_000 } });
-  const host = { clock: nodeClock, tools: nodeTransferPlatformUtils, open } as unknown as ConsoleHost;
+  const host = { clock: nodeJsClock, tools: nodeJsTransferPlatformUtils, open } as unknown as ConsolePlatformDeps;
   return new ConsoleShell(host, { line: () => undefined } as unknown as ConsoleOutput);
 }
 
 function parse(shell: ConsoleShell, line: string): Promise<CommandInvocation> {
-  const { commands, open } = splitByQuotingMode(line, shell.state.quoting);
+  const { commands, open } = tokenizeCommandsWithQuotingMode(line, shell.state.quoting);
   expect([commands.length, open], line).toEqual([1, null]);
   return shell.prepare(commands[0]!, { signal, output: shell.state.output, flags: shell.state.flags, depth: 0 });
 }
@@ -141,7 +141,7 @@ test('with zkCli quoting, completion never offers a spelling of another name', a
 test('a glob made of a displayed name matches only that name', () => {
   const names = [String.raw`a\u0020b`, 'a b', 'au0020b', 'a\u202eb', 'au202eb'];
   for (const name of names) {
-    const pattern = createGlobPattern(unescapeDisplayedGlob(`${escapeForDisplay(name)}*`), false, false);
+    const pattern = createGlobPattern(decodeUnicodeEscapesInGlob(`${escapeForDisplay(name)}*`), false, false);
     expect(names.filter((candidate) => pattern?.find(candidate) !== null)).toEqual([name]);
   }
 });

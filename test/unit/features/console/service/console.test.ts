@@ -10,7 +10,7 @@ import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts'
 import { readScriptCommands } from '../../../../../src/features/console/cli/input.ts';
 import { quoteCommandArgument, tokenizeCommands } from '../../../../../src/core/model/command-tokenizer.ts';
 import { createMultiProcessLogFolder } from '../../../../../src/features/console/node/shared-log.ts';
-import { CommandArguments, parseUsage } from '../../../../../src/features/console/service/arguments.ts';
+import { CommandArguments, parseCommandUsage } from '../../../../../src/features/console/service/arguments.ts';
 import {
   ALL_CONSOLE_COMMANDS,
   getConsoleCommand,
@@ -62,7 +62,7 @@ test('any quoted text parses as one argument on one line, and never as a flag or
       commands: [words = [], ...otherCommands],
       open,
     } = tokenizeCommands(`/a ${quoteCommandArgument(text)}`);
-    const word = new CommandArguments(parseUsage(getConsoleCommand('set').command), words).word('data');
+    const word = new CommandArguments(parseCommandUsage(getConsoleCommand('set').command), words).word('data');
     expect([
       word?.text,
       word?.plain === true && text.startsWith('@'),
@@ -76,7 +76,7 @@ test('any quoted text parses as one argument on one line, and never as a flag or
 test('a value that looks like a named argument or a negative number is parsed as a value', () => {
   for (const data of ['version=3', '-5']) {
     const args = new CommandArguments(
-      parseUsage(getConsoleCommand('set').command),
+      parseCommandUsage(getConsoleCommand('set').command),
       tokenizeCommands(`/a ${data} -sb version=4`).commands[0]!,
     );
     expect([args.text('data'), args.integer(0, 'version'), args.isEnabled('-b')]).toEqual([data, 4, true]);

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { findAllRecipesInMemory } from '../../../../../src/features/coordination/service/recipe-finder.ts';
-import type { SessionLocator } from '../../../../../src/features/coordination/service/report.ts';
+import type { SessionLocationLookupFn } from '../../../../../src/features/coordination/service/report.ts';
 import { loadProductRecording } from '../../../../support/products/tree-fixture.ts';
 import {
   TEST_RECIPE_SEARCH_CONTEXT,
@@ -31,7 +31,7 @@ test.each(['leftover', 'deadlock', 'mixed', 'claims', 'piled', 'stuck', 'killed'
   async (scenario) => {
     const { scene, says } = loadProductRecording<string[]>(`curator-${scenario}`);
     const killed = Object.values(scene).find(({ data }) => Buffer.from(data).toString() === 'victim')?.session;
-    const findSessionLocations: SessionLocator = (sessions) => {
+    const findSessionLocations: SessionLocationLookupFn = (sessions) => {
       const locate = (session: bigint) => ({
         session,
         address: null,

@@ -7,7 +7,7 @@ import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import {
   toLockJson,
-  formatLocksNotes,
+  formatLockFindingsAndWarnings,
   formatLocksTable,
 } from '../../../../../src/features/coordination/cli/format-locks.ts';
 import { BUILT_IN_LENSES } from '../../../../../src/features/lenses/core/built-in.ts';
@@ -17,14 +17,14 @@ import {
   findAllRecipesInMemory,
   readRecipeAtPath,
 } from '../../../../../src/features/coordination/service/recipe-finder.ts';
-import type { SessionLocator } from '../../../../../src/features/coordination/service/report.ts';
-import { isLockBreakable } from '../../../../../src/features/coordination/view/locks/lock-rows.ts';
+import type { SessionLocationLookupFn } from '../../../../../src/features/coordination/service/report.ts';
+import { canOfferToBreakLock } from '../../../../../src/features/coordination/view/locks/lock-rows.ts';
 import {
   FIXTURE_NOW_MS,
   loadProductRecording,
   PRODUCT_RECORDINGS_FOLDER,
 } from '../../../../support/products/tree-fixture.ts';
-import { toProtectedName, createKazooPrefix } from '../../../core/recipes/recipe-fixtures.ts';
+import { toProtectedName, createKazooNodeNamePrefix } from '../../../core/recipes/recipe-fixtures.ts';
 import {
   TEST_RECIPE_SEARCH_CONTEXT,
   formatFindingLines,
@@ -49,21 +49,21 @@ describe('recognition', () => {
   ])('the sequential ephemeral znodes of %s are a group', async (parent, ...names) => {
     const { found, findings } = await findRecipesInTree(new MemoryTree(ephemerals(parent, ...names)));
     expect(found).toMatchObject([{ path: parent, kind: 'group', holdersTotal: 2, waitingTotal: 0 }]);
-    expect([findings, found.filter(isLockBreakable)]).toEqual([[], []]);
+    expect([findings, found.filter(canOfferToBreakLock)]).toEqual([[], []]);
   });
 
   test.each([
     [toProtectedName(1, 'lock-0000000001'), 'lock'],
     [toProtectedName(1, 'latch-0000000001'), 'election'],
     [toProtectedName(1, '__WRIT__0000000001'), 'readWriteLock'],
-    [`${createKazooPrefix(1)}__lock__0000000001`, 'lock'],
+    [`${createKazooNodeNamePrefix(1)}__lock__0000000001`, 'lock'],
     ['x-72057594037927937-0000000001', 'lock'],
     ['guid-lock-0000000001', 'lock'],
     ['n_0000000001', 'election'],
   ])('an ephemeral %s is a confirmed %s', async (name, kind) => {
     const report = await findRecipesInTree(new MemoryTree(ephemerals('/app/nightly', name)));
     expect(formatRecipeLines(report)).toEqual([`/app/nightly ${kind} confirmed`]);
-    expect(report.found.filter(isLockBreakable)).toHaveLength(1);
+    expect(report.found.filter(canOfferToBreakLock)).toHaveLength(1);
   });
 
   test('a lock that only its path suggests is labelled in the table and in JSON', async () => {
@@ -71,7 +71,9 @@ describe('recognition', () => {
       new MemoryTree({ '/locks/a/job-0000000001': {}, '/locks/a/job-0000000002': 2n }),
     );
     expect(formatLocksTable(report)).toMatch(/^\/locks\/a +lock \[inferred\] /m);
-    expect(formatLocksNotes(report)).toMatch(/^\/locks\/a\/job-0000000001 is persistent.* \[inferred\]\n$/);
+    expect(formatLockFindingsAndWarnings(report)).toMatch(
+      /^\/locks\/a\/job-0000000001 is persistent.* \[inferred\]\n$/,
+    );
     expect(toLockJson(report.found[0]!, report.findings)).toMatchObject({
       confidence: 'inferred',
       product: null,
@@ -132,7 +134,7 @@ describe('findings', () => {
     [true, []],
   ])('a disconnected holder is reported only if its znode still exists (deleted: %s)', async (isDeleted, expected) => {
     const tree = new MemoryTree({ '/locks/a/lock-0000000001': 1n });
-    const findSessionLocations: SessionLocator = () => {
+    const findSessionLocations: SessionLocationLookupFn = () => {
       if (isDeleted) tree.remove('/locks/a/lock-0000000001');
       const location = { session: 1n, address: null, server: null, connected: false, expiresAtMs: null };
       return Promise.resolve({ at: new Map([[1n, location]]), setting: null });
@@ -180,7 +182,7 @@ describe('a product’s lens', () => {
       '/controller election confirmed kafka',
     ]);
     expect(report.found[1]?.holders[0]?.who).toBe('KRaft controller 3000');
-    expect([report.findings, report.found.filter(isLockBreakable)]).toEqual([[], []]);
+    expect([report.findings, report.found.filter(canOfferToBreakLock)]).toEqual([[], []]);
   });
 
   test('overrides recognition only for the znodes that it describes', async () => {
@@ -214,7 +216,7 @@ describe('a product’s lens', () => {
       TEST_RECIPE_SEARCH_CONTEXT,
     );
     const services = found.filter(({ kind }) => kind === 'service').map(({ path }) => path);
-    expect(found.filter(isLockBreakable).map(({ path }) => path)).toEqual([]);
+    expect(found.filter(canOfferToBreakLock).map(({ path }) => path)).toEqual([]);
     expect(findings.filter(({ facts }) => !services.includes(String(facts['path'])))).toEqual([]);
   });
 });
@@ -232,7 +234,7 @@ describe('coverage', () => {
       listEphemerals: () => Promise.reject(new Error('unneeded')),
     });
     expect(formatRecipeLines(report)).toEqual(['/app/nightly lock confirmed']);
-    expect([report.coverage, formatLocksNotes(report)]).toEqual(['tree', '']);
+    expect([report.coverage, formatLockFindingsAndWarnings(report)]).toEqual(['tree', '']);
   });
 
   test('a large tree is not scanned, and dump finds the lock', async () => {
@@ -245,7 +247,7 @@ describe('coverage', () => {
   test('without dump, the result says that it may be incomplete, and the exit code stays 0', async () => {
     const report = await findRecipesInTree(createTree(5_000), { listEphemerals: () => Promise.resolve(null) });
     expect(report).toMatchObject({ coverage: 'partial', more: false, unreadableTotal: 0 });
-    expect(formatLocksNotes(report)).toContain('the list may be incomplete');
+    expect(formatLockFindingsAndWarnings(report)).toContain('the list may be incomplete');
   });
 
   test('an unreadable znode outside the well-known paths lowers only the coverage', async () => {

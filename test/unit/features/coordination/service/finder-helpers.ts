@@ -2,7 +2,7 @@
 
 import type { RecipeReport } from '../../../../../src/features/coordination/contract.ts';
 import {
-  findRecipesWithinBudget,
+  findRecipesWithinRequestLimit,
   type RecipeSearchContext,
   type RecipeSearchHints,
 } from '../../../../../src/features/coordination/service/recipe-finder.ts';
@@ -19,7 +19,8 @@ export const findRecipesInTree = (
   tree: MemoryTree,
   hints: RecipeSearchHints = {},
   context: Partial<RecipeSearchContext> = {},
-): Promise<RecipeReport> => findRecipesWithinBudget(tree, null, { ...TEST_RECIPE_SEARCH_CONTEXT, ...context }, hints);
+): Promise<RecipeReport> =>
+  findRecipesWithinRequestLimit(tree, null, { ...TEST_RECIPE_SEARCH_CONTEXT, ...context }, hints);
 
 /**
  * Builds an in-memory tree from a fixture. The fixture's znodes were either recorded from a real product or written for

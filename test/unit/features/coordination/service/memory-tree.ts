@@ -3,7 +3,7 @@
 import { encodeUtf8 } from '../../../../../src/core/base/utf8.ts';
 import { ErrorCode } from '../../../../../src/core/model/error-code.ts';
 import { KeeperError } from '../../../../../src/core/model/errors.ts';
-import { nodeName, parentPath } from '../../../../../src/core/model/znode-path.ts';
+import { getZnodeName, getParentPath } from '../../../../../src/core/model/znode-path.ts';
 import type { NodeReadOperations } from '../../../../../src/app/service/scan/budgeted-reader.ts';
 import { RawChildNameList } from '../../../../../src/core/transfer/walk/name-list.ts';
 import { createStat } from '../../../core/recipes/recipe-fixtures.ts';
@@ -31,7 +31,7 @@ export class MemoryTree implements NodeReadOperations {
   }
 
   add(path: string, node: MemoryTreeNode): void {
-    const parent = parentPath(path);
+    const parent = getParentPath(path);
     if (parent !== null && !this.#nodes.has(parent)) this.add(parent, {});
     if (!this.#nodes.has(path) && parent !== null)
       this.#children.set(parent, [...(this.#children.get(parent) ?? []), path.slice(path.lastIndexOf('/') + 1)]);
@@ -40,9 +40,9 @@ export class MemoryTree implements NodeReadOperations {
 
   /** Removes a znode that has no children. */
   remove(path: string): void {
-    const parent = parentPath(path) ?? '/';
+    const parent = getParentPath(path) ?? '/';
     this.#nodes.delete(path);
-    this.#children.set(parent, this.#children.get(parent)?.filter((name) => name !== nodeName(path)) ?? []);
+    this.#children.set(parent, this.#children.get(parent)?.filter((name) => name !== getZnodeName(path)) ?? []);
   }
 
   #stat(path: string, node: MemoryTreeNode): ReturnType<typeof createStat> {

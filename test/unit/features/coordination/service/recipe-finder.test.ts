@@ -6,18 +6,18 @@
 import { expect, test } from 'vitest';
 import type { RecipeReport } from '../../../../../src/features/coordination/contract.ts';
 import {
-  MAX_RECIPE_FIND_REQUESTS,
-  findRecipesWithinBudget,
+  MAX_RECIPE_SEARCH_REQUESTS,
+  findRecipesWithinRequestLimit,
 } from '../../../../../src/features/coordination/service/recipe-finder.ts';
-import type { SessionLocation } from '../../../../../src/features/sessions/service/find-sessions.ts';
-import { toProtectedName, createKazooPrefix } from '../../../core/recipes/recipe-fixtures.ts';
+import type { SessionConnectionStatus } from '../../../../../src/features/sessions/service/find-sessions.ts';
+import { toProtectedName, createKazooNodeNamePrefix } from '../../../core/recipes/recipe-fixtures.ts';
 import { MemoryTree, type MemoryTreeNode } from './memory-tree.ts';
 
 const NOW_MS = 10_000_000;
 const { signal } = new AbortController();
 
 interface FindOptions {
-  readonly sessions?: readonly (Partial<SessionLocation> & { readonly session: bigint })[];
+  readonly sessions?: readonly (Partial<SessionConnectionStatus> & { readonly session: bigint })[];
 }
 
 async function find(
@@ -31,7 +31,7 @@ async function find(
       { address: null, server: null, connected: null, expiresAtMs: null, ...session },
     ]),
   );
-  return findRecipesWithinBudget(tree, null, {
+  return findRecipesWithinRequestLimit(tree, null, {
     findSessionLocations: () => Promise.resolve({ at: locations, setting: null }),
     nowMs: NOW_MS,
     signal,
@@ -45,7 +45,7 @@ const summarizeFindings = ({ findings }: RecipeReport): unknown =>
 
 test.each(['mutex', 'semaphores', 'latch'])('/shop/%s is searched as a well-known path', async (name) => {
   const { found } = await find({
-    [`/shop/${name}/invoices/${createKazooPrefix(2)}__lock__0000000001`]: { session: 1n, value: 'a' },
+    [`/shop/${name}/invoices/${createKazooNodeNamePrefix(2)}__lock__0000000001`]: { session: 1n, value: 'a' },
   });
   expect(found.map(({ path }) => path)).toEqual([`/shop/${name}/invoices`]);
 });
@@ -57,8 +57,8 @@ test('finds locks at any depth, elections, groups and services', async () => {
     [`/locks/slots/leases/${toProtectedName(9, 'lease-0000000001')}`]: { session: 1n, value: 'worker-1' },
     '/locks/slots/locks': {},
     [`/semaphores/s`]: { value: '1' },
-    [`/semaphores/s/${createKazooPrefix(1)}`]: { session: 4n, value: 'a' },
-    [`/semaphores/s-__lock__/${createKazooPrefix(2)}__lock__0000000001`]: { session: 5n, value: 'b' },
+    [`/semaphores/s/${createKazooNodeNamePrefix(1)}`]: { session: 4n, value: 'a' },
+    [`/semaphores/s-__lock__/${createKazooNodeNamePrefix(2)}__lock__0000000001`]: { session: 5n, value: 'b' },
     '/controller': { session: 7n, value: '{"version":1,"brokerid":2}' },
     '/brokers/ids/1': { session: 7n, value: '{"host":"k1"}' },
     '/services/pay/9f': { session: 6n, value: '{"name":"pay","id":"9f","address":"10.0.0.1","port":1}' },
@@ -94,7 +94,7 @@ test('stops at the request limit, reports that there is more, and lists unreadab
     '/election': { locked: true },
   });
   expect(report).toMatchObject({ more: true, unreadable: ['/election'], unreadableTotal: 1 });
-  expect(report.requests).toBeLessThanOrEqual(MAX_RECIPE_FIND_REQUESTS);
+  expect(report.requests).toBeLessThanOrEqual(MAX_RECIPE_SEARCH_REQUESTS);
   expect(report.found.length).toBeGreaterThan(50);
   // The number of requests is limited. A large subtree must not use them all, so the lock in a small subtree must still
   // be found.
@@ -127,14 +127,14 @@ test('reports a persistent znode that blocks a lock, two libraries on one lock, 
     '/locks/c/x-lock-0000000001': 4n,
     '/locks/c/x-lock-0000000002': 3n,
     '/locks/d/x-lock-0000000001': 5n,
-    [`/locks/d/${createKazooPrefix(1)}__lock__0000000002`]: 6n,
+    [`/locks/d/${createKazooNodeNamePrefix(1)}__lock__0000000002`]: 6n,
   });
   expect(report.findings.map(({ code, subject, paths }) => [code, subject, paths])).toStrictEqual([
     ['lastingNode', { kind: 'node', path: '/locks/a/x-lock-0000000001' }, []],
     [
       'twoHolders',
       { kind: 'node', path: '/locks/d' },
-      ['/locks/d/x-lock-0000000001', `/locks/d/${createKazooPrefix(1)}__lock__0000000002`],
+      ['/locks/d/x-lock-0000000001', `/locks/d/${createKazooNodeNamePrefix(1)}__lock__0000000002`],
     ],
     ['deadlock', { kind: 'node', path: '/locks/c' }, ['/locks/c', '/locks/b']],
   ]);

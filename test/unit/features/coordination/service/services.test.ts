@@ -11,7 +11,7 @@ import { dubboLens } from '../../../../../src/features/lenses/core/dubbo/lens.ts
 import { LENS_READ_BUDGETS, LensReader } from '../../../../../src/features/lenses/core/kit/reader.ts';
 import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
 import {
-  MAX_RECIPE_FIND_REQUESTS,
+  MAX_RECIPE_SEARCH_REQUESTS,
   findAllRecipesInMemory,
 } from '../../../../../src/features/coordination/service/recipe-finder.ts';
 import {
@@ -20,8 +20,8 @@ import {
   getServiceInstanceVersion,
 } from '../../../../../src/features/coordination/view/services/service-rows.ts';
 import {
-  ephemeralZnode,
-  persistentZnode,
+  createEphemeralZnodeFixture,
+  createPersistentZnodeFixture,
   loadProductRecording,
   PRODUCT_RECORDINGS_FOLDER,
   createFixtureLensSource,
@@ -112,7 +112,7 @@ describe('Dubbo', () => {
   test('a routing rule and an application instance have no expected share', async () => {
     const { scene, atMs } = loadProductRecording('dubbo-all-healthy');
     const rule = {
-      '/dubbo/config/dubbo/com.shop.OrderService:1.0.0:.condition-router': persistentZnode('force: true'),
+      '/dubbo/config/dubbo/com.shop.OrderService:1.0.0:.condition-router': createPersistentZnodeFixture('force: true'),
     };
     for (const service of [
       await findService({ ...scene, ...rule }, ORDERS),
@@ -135,17 +135,17 @@ describe('Dubbo', () => {
 
   test('in a registry that exceeds the request budget, a missing provider is still reported', async () => {
     const scene: Record<string, TreeFixture[string]> = {
-      [buildDubboUrlPath('Lost', 'consumers', 'c', 'version=1')]: ephemeralZnode(),
+      [buildDubboUrlPath('Lost', 'consumers', 'c', 'version=1')]: createEphemeralZnodeFixture(),
     };
     for (let index = 0; index < 300; index++) {
-      scene[buildDubboUrlPath(`S${index}`, 'providers', 'p:1', 'version=1')] = ephemeralZnode();
-      scene[buildDubboUrlPath(`S${index}`, 'consumers', 'c', 'version=1')] = ephemeralZnode();
+      scene[buildDubboUrlPath(`S${index}`, 'providers', 'p:1', 'version=1')] = createEphemeralZnodeFixture();
+      scene[buildDubboUrlPath(`S${index}`, 'consumers', 'c', 'version=1')] = createEphemeralZnodeFixture();
     }
     const report = await search(scene);
     expect(formatFindingLines(report).filter((line) => !line.includes('unknown'))).toEqual([
       'noProvider wrong confirmed open',
     ]);
-    expect(report.requests).toBeLessThanOrEqual(MAX_RECIPE_FIND_REQUESTS);
+    expect(report.requests).toBeLessThanOrEqual(MAX_RECIPE_SEARCH_REQUESTS);
   });
 
   test('an export without ephemeral znodes does not make a service look unavailable', async () => {
@@ -192,6 +192,6 @@ describe('Spring Cloud', () => {
 
 test('a Kafka broker is not a service instance, even where the Kafka lens does not recognise the cluster', async () => {
   const broker = { host: 'k1', port: 9092, jmx_port: -1, endpoints: ['PLAINTEXT://k1:9092'], version: 5 };
-  const { found } = await search({ '/members/ids/1': ephemeralZnode(broker) });
+  const { found } = await search({ '/members/ids/1': createEphemeralZnodeFixture(broker) });
   expect(found).toMatchObject([{ kind: 'group', holders: [{ instance: null }] }]);
 });

@@ -1,10 +1,10 @@
 /** Tests how the Locks and Services views name, sort and filter the entries of a report. */
 
 import { expect, test } from 'vitest';
-import type { DetectedRecipe, RecipeParticipantInfo } from '../../../../../src/features/coordination/contract.ts';
+import type { DetectedRecipe, RecipeParticipantDetails } from '../../../../../src/features/coordination/contract.ts';
 import {
   sortRecipesByUrgency,
-  isLockBreakable,
+  canOfferToBreakLock,
   getLockDisplayName,
   filterRecipes,
 } from '../../../../../src/features/coordination/view/locks/lock-rows.ts';
@@ -15,7 +15,7 @@ import {
   estimateInstanceCallShare,
 } from '../../../../../src/features/coordination/view/services/service-rows.ts';
 
-const createParticipant = (who: string, sinceMs: number): RecipeParticipantInfo => ({
+const createParticipant = (who: string, sinceMs: number): RecipeParticipantDetails => ({
   node: '/x',
   session: 1n,
   lasting: false,
@@ -51,8 +51,8 @@ test('only a confirmed, held lock that no product owns can be broken', () => {
     { kind: 'group' },
     { holders: [] },
   ];
-  expect(isLockBreakable(held)).toBe(true);
-  expect(others.filter((change) => isLockBreakable({ ...held, ...change }))).toEqual([]);
+  expect(canOfferToBreakLock(held)).toBe(true);
+  expect(others.filter((change) => canOfferToBreakLock({ ...held, ...change }))).toEqual([]);
 });
 
 test('a lock is named by its path relative to the locks root', () => {
@@ -100,7 +100,7 @@ test('names of secrets are recognized, and similar names are not', () => {
 });
 
 test('traffic shares are equal for Curator, weighted per version for Dubbo, and unknown if not all instances were read', () => {
-  const createProvider = (metadata: Record<string, string>, enabled = true): RecipeParticipantInfo => ({
+  const createProvider = (metadata: Record<string, string>, enabled = true): RecipeParticipantDetails => ({
     ...createParticipant('a', 0),
     instance: {
       id: '',

@@ -15,7 +15,7 @@ import type { Transaction, TxnBody } from '../../../../../src/server/txn/transac
 import { readTreeFromDataDir } from '../../../../../src/features/data-dir/cli/open-data-dir.ts';
 import { runDataDirCommand } from '../../../../../src/features/data-dir/cli/run-data-dir.ts';
 import { OPEN_ACL } from '../../../../../src/core/model/acl.ts';
-import { parentPath } from '../../../../../src/core/model/znode-path.ts';
+import { getParentPath } from '../../../../../src/core/model/znode-path.ts';
 import { inspectDataDir } from '../../../../../src/features/data-dir/core/inspect.ts';
 import { encodeTxnLog } from '../../../../support/data-dir-files.ts';
 import {
@@ -76,7 +76,7 @@ class History {
     if (step === 'session') return { type: -10, timeoutMs: 30_000 };
     const path = step.slice(1);
     if (step.startsWith('-')) return { type: 2, path };
-    const parentCVersion = (this.#database.tree.node(parentPath(path) ?? '/')?.cversion ?? 0) + 1;
+    const parentCVersion = (this.#database.tree.node(getParentPath(path) ?? '/')?.cversion ?? 0) + 1;
     return { type: 1, path, data: null, acl: OPEN_ACL, ephemeral: false, parentCVersion };
   }
 }

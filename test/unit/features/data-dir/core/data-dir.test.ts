@@ -15,12 +15,16 @@ import { ZkDatabase } from '../../../../../src/server/tree/zk-database.ts';
 import { encodeTransaction } from '../../../../../src/server/txn/transaction-codec.ts';
 import type { Transaction, TxnBody } from '../../../../../src/server/txn/transaction.ts';
 import { WORLD_ANYONE_ID, OPEN_ACL } from '../../../../../src/core/model/acl.ts';
-import { parentPath } from '../../../../../src/core/model/znode-path.ts';
+import { getParentPath } from '../../../../../src/core/model/znode-path.ts';
 import { searchTxnLogs, type MatchedTransaction } from '../../../../../src/features/data-dir/core/log-search.ts';
 import { DataDir, MAX_ZXID } from '../../../../../src/features/data-dir/core/data-dir.ts';
 import { inspectDataDir } from '../../../../../src/features/data-dir/core/inspect.ts';
 import { searchNodeChanges, readNodeAtZxid } from '../../../../../src/features/data-dir/core/node-history.ts';
-import { BloomKeyRole, bloomMayContain, toPathBloomKey } from '../../../../../src/features/data-dir/core/log/bloom.ts';
+import {
+  BloomFilterKeyKind,
+  bloomMayContain,
+  toPathBloomKey,
+} from '../../../../../src/features/data-dir/core/log/bloom.ts';
 import { decodeLogIndex } from '../../../../../src/features/data-dir/core/log/index-format.ts';
 import {
   rebuildLatestTree,
@@ -64,7 +68,7 @@ function randomTxnBody(tree: DataTree): TxnBody {
   const data = encodeUtf8(String(state));
   const stat = tree.stat(path);
   if (below(60) === 0) return { type: -11, paths: null };
-  if (tree.stat(parentPath(path) ?? '/')?.ephemeralOwner !== 0n) return { type: -1, err: -101 };
+  if (tree.stat(getParentPath(path) ?? '/')?.ephemeralOwner !== 0n) return { type: -1, err: -101 };
   if (stat === undefined) return { type: 1, path, data, acl: OPEN_ACL, ephemeral: below(4) === 0, parentCVersion: -1 };
   if (stat.numChildren === 0 && below(3) === 0) return { type: 2, path };
   return below(4) === 0
@@ -216,7 +220,7 @@ it('a log index in the first stored format is decoded, and its Bloom filter find
   expect(index?.deletions).toMatchObject([{ path: '/shop/catalogue' }]);
   expect(
     ['/shop/catalogue', '/other'].map((path) =>
-      bloomMayContain(index?.blocks[0]?.bloom ?? EMPTY_BYTES, toPathBloomKey(path, BloomKeyRole.below)),
+      bloomMayContain(index?.blocks[0]?.bloom ?? EMPTY_BYTES, toPathBloomKey(path, BloomFilterKeyKind.below)),
     ),
   ).toEqual([true, false]);
 });

@@ -10,7 +10,7 @@ import { pack } from 'tar-stream';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { silentLogger } from '../../../../../src/core/base/logger.ts';
 import { compressSnappyStream } from '../../../../../src/server/log/snappy-stream.ts';
-import { createAppDataDirFileSystem } from '../../../../../src/features/data-dir/node/app-data-dir-file-system.ts';
+import { createDataDirFileSystemWithIndexCache } from '../../../../../src/features/data-dir/node/app-data-dir-file-system.ts';
 import { runDataDirCommand } from '../../../../../src/features/data-dir/cli/run-data-dir.ts';
 import { looksLikeDataDirPath } from '../../../../../src/app/cli/server-files/data-dir-arguments.ts';
 import { searchTxnLogs } from '../../../../../src/features/data-dir/core/log-search.ts';
@@ -19,12 +19,12 @@ import { rebuildLatestTree } from '../../../../../src/features/data-dir/core/poi
 import { PastSessionResolver } from '../../../../../src/features/data-dir/service/past-sessions.ts';
 import type { SessionHistory } from '../../../../../src/features/sessions/service/session-history.ts';
 import {
-  encodeOtherEnsembleTxnLog,
+  encodeTxnLogOfAnotherEnsemble,
   encodeTxnLog,
   FIXTURE_TXN_LOG_NAMES,
   DataDirFixture,
   FIXTURE_SNAPSHOT_NAMES,
-  toEpochOneZxid,
+  makeZxidInFirstEpoch,
 } from '../../../../support/data-dir-files.ts';
 import { openTestDataDir, NEVER_CANCELLED_OPTIONS } from '../../../../support/inspect-data-dir.ts';
 
@@ -48,7 +48,7 @@ async function expectOwnHistory(dir: DataDir): Promise<void> {
   for (const [query, expected] of [
     [{}, headers],
     [{ back: true }, headers.toReversed()],
-    [{ firstZxid: toEpochOneZxid(0x18) }, headers.slice(0x17)],
+    [{ firstZxid: makeZxidInFirstEpoch(0x18) }, headers.slice(0x17)],
   ] as const) {
     const found = [];
     for await (const { header } of searchTxnLogs(dir, query, NEVER_CANCELLED_OPTIONS)) found.push(header);
@@ -72,7 +72,7 @@ test.each([
   ['begins where an own log does', 'log.100000011.other', 0x11, 500],
   ['has a name that hides its zxids', 'log.2', 0x12, 500],
 ])('a foreign log that %s is skipped', async (_title, name, counter, count) => {
-  files.write(name, encodeOtherEnsembleTxnLog(toEpochOneZxid(counter), count));
+  files.write(name, encodeTxnLogOfAnotherEnsemble(makeZxidInFirstEpoch(counter), count));
   const dir = await open();
   expect(dir.skipped).toMatchObject([{ name, reason: 'conflict', confidence: 'inferred' }]);
   await expectOwnHistory(dir);
@@ -86,7 +86,7 @@ test('renamed logs are read, and every skipped file is listed with the reason', 
   files.write('old.gz', gzipSync(files.read(FIXTURE_TXN_LOG_NAMES[0])));
   files.write('nightly.bin', files.encodeSnapshot());
   files.write('notes.txt', '');
-  files.write('../backup/log.1', encodeOtherEnsembleTxnLog(1n, 1));
+  files.write('../backup/log.1', encodeTxnLogOfAnotherEnsemble(1n, 1));
   const dir = await open();
   expect(listSkipped(dir)).toEqual([
     `${join('backup', 'log.1')} otherFolder`,
@@ -111,7 +111,10 @@ test.each(['plain', 'gzip', 'snappy'])('a %s snapshot opens under any name', asy
   const file = join(home, 'nightly.bin');
   if (form === 'snappy') await pipeline(compressSnappyStream([snapshot]), createWriteStream(file));
   else writeFileSync(file, form === 'gzip' ? gzipSync(snapshot) : snapshot);
-  expect([looksLikeDataDirPath(file), await createAppDataDirFileSystem(home).recognises(file)]).toEqual([true, true]);
+  expect([looksLikeDataDirPath(file), await createDataDirFileSystemWithIndexCache(home).recognises(file)]).toEqual([
+    true,
+    true,
+  ]);
   const past = await rebuildLatestTree(await open(file), NEVER_CANCELLED_OPTIONS);
   expect([past.zxid, past.precision, past.tree.children('/app')?.length]).toEqual([files.lastZxid, 'exact', 47]);
 });
@@ -146,7 +149,7 @@ test('an archive and the files in it are identified by content', async () => {
 });
 
 test('zooscope log names a skipped file on standard error and in its JSON', async () => {
-  files.write('log.100000005', encodeOtherEnsembleTxnLog(toEpochOneZxid(5), 500));
+  files.write('log.100000005', encodeTxnLogOfAnotherEnsemble(makeZxidInFirstEpoch(5), 500));
   let out = '';
   let err = '';
   const task = { verb: 'log', query: {}, deletions: false, values: false, reverse: false, limit: Infinity } as const;

@@ -9,12 +9,12 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import {
   formatDataDirInspection,
-  formatInspectionRemedies,
+  formatRecommendedDataDirRepairs,
 } from '../../../../../src/features/data-dir/cli/format-inspection.ts';
 import { inspectDataDir } from '../../../../../src/features/data-dir/core/inspect.ts';
 import { DATA_DIR_DAMAGE_CASES } from '../../../../support/data-dir-cases.ts';
 import {
-  encodeOtherEnsembleTxnLog,
+  encodeTxnLogOfAnotherEnsemble,
   encodeTxnLog,
   FIXTURE_TXN_LOG_NAMES,
   DataDirFixture,
@@ -65,7 +65,7 @@ test('an incomplete set of files gives an unknown verdict, and no advice to disc
   const single = await inspect(files.pathOf(FIXTURE_TXN_LOG_NAMES[1]));
   expect(summarizeDataDirInspection(single)).toBe('fails unknown snapshotsElsewhere');
   expect(formatDataDirInspection(single, [])).toMatch(/^It is unknown whether a server starts.*\nnote: /);
-  expect(formatInspectionRemedies(single)).toBe('');
+  expect(formatRecommendedDataDirRepairs(single)).toBe('');
 
   files.remove(FIXTURE_TXN_LOG_NAMES[0]);
   for (const log of FIXTURE_TXN_LOG_NAMES.slice(1)) files.rename(log, `../../log-dir/version-2/${log}`);
@@ -81,7 +81,7 @@ test('a wrong digest does not stop a server, but is reported', async () => {
 
 test('a foreign log of a later epoch is detected by its timestamps', async () => {
   files.remove('currentEpoch', 'acceptedEpoch');
-  files.write('log.900000001', encodeOtherEnsembleTxnLog(0x9_0000_0001n, 3, 1_000));
+  files.write('log.900000001', encodeTxnLogOfAnotherEnsemble(0x9_0000_0001n, 3, 1_000));
   expect(summarizeDataDirInspection(await inspect())).toBe('starts inferred datesGoBack');
 });
 

@@ -1,7 +1,7 @@
 /** Tests the default alert rules on simulated servers: which alerts fire, when, and with which text. */
 
 import { expect, test } from 'vitest';
-import { getSampleValue } from '../../../../../src/features/health/core/metrics.ts';
+import { getMetricValueFromSample } from '../../../../../src/features/health/core/metrics.ts';
 import { parseAlertRules } from '../../../../../src/features/health/core/rules/rules-file.ts';
 import { pickHealthMetrics } from '../../../../../src/app/core/cluster/mntr-metrics.ts';
 import { MS_PER_HOUR, MS_PER_MINUTE } from '../../../../../src/features/health/core/units.ts';
@@ -181,7 +181,7 @@ test('after the machine sleeps, the history has a gap, no rate spans it, and ale
     news,
     evidence: { sample },
   } = await read(8 * MS_PER_HOUR);
-  expect([news, sample.joined, getSampleValue(sample, 'zk-2:2181', 'requests')]).toEqual([[], false, NaN]);
+  expect([news, sample.joined, getMetricValueFromSample(sample, 'zk-2:2181', 'requests')]).toEqual([[], false, NaN]);
 });
 
 test('a silenced alert that recurs fires when the silence ends, and disabling its rule resolves it', async () => {

@@ -3,12 +3,12 @@
 import { describe, expect, test } from 'vitest';
 import { WORLD_ANYONE_ID, Perms, READ_ACL } from '../../../../../src/core/model/acl.ts';
 import { findSecurityAdvisories } from '../../../../../src/features/health/core/checkup/security-advisories.ts';
-import { getSampleValue } from '../../../../../src/features/health/core/metrics.ts';
+import { getMetricValueFromSample } from '../../../../../src/features/health/core/metrics.ts';
 import { HEALTH_FINDING_TEXTS } from '../../../../../src/features/health/core/messages/findings.ts';
 import { StoredHealthTimeline } from '../../../../../src/features/health/service/stored-timeline.ts';
 import { simulateHealthCheck } from '../../../../support/health/simulated-checkup.ts';
 import { createSimulatedHealthMonitor, SimulatedHealthEnsemble } from '../../../../support/health/simulated-servers.ts';
-import { createMemoryLogFolder } from '../../../app/service/memory-logs.ts';
+import { createInMemoryLogFolder } from '../../../app/service/memory-logs.ts';
 
 function createServers(change: (servers: SimulatedHealthEnsemble) => void = () => undefined): SimulatedHealthEnsemble {
   const servers = new SimulatedHealthEnsemble();
@@ -158,7 +158,7 @@ test('the heap is read under the names of ZooKeeper 3.10', async () => {
   const envi = 'jvm.memory.free=600MB\njvm.memory.max=1000MB\njvm.memory.total=900MB\n';
   const { read } = createSimulatedHealthMonitor(createServers((each) => (each.at(1).answers = { envi })));
   await read(5_000);
-  expect(getSampleValue((await read(5_000)).evidence.sample, 'zk-1:2181', 'memory')).toBe(30);
+  expect(getMetricValueFromSample((await read(5_000)).evidence.sample, 'zk-1:2181', 'memory')).toBe(30);
 });
 
 test('advisories cover the listed releases, and say nothing about others', () => {
@@ -180,7 +180,7 @@ test('no advice says to restart one server, resynchronise it or purge its files'
 });
 
 test('an alert stored by an older release is loaded as inferred', async () => {
-  const folder = createMemoryLogFolder();
+  const folder = createInMemoryLogFolder();
   const finding = { code: 'down', tone: 'wrong', facts: {}, paths: [], servers: ['a:1'] };
   await folder.log('k.events.0.v1.jsonl').append([JSON.stringify({ kind: 'firing', atMs: 5, finding })]);
   const stored = new StoredHealthTimeline(folder, 'k');

@@ -6,11 +6,11 @@ import { MS_PER_DAY, MS_PER_MINUTE } from '../../../../../src/features/health/co
 import { formatHealthFinding } from '../../../../../src/features/health/core/messages/format-findings.ts';
 import { SimulatedHealthEnsemble } from '../../../../support/health/simulated-servers.ts';
 import { createServiceHarness } from '../../../app/service/service-harness.ts';
-import { createMemoryLogFolder } from '../../../app/service/memory-logs.ts';
+import { createInMemoryLogFolder } from '../../../app/service/memory-logs.ts';
 
 async function openMonitoredConnection(draft: Partial<ProfileDraft> = {}) {
   const servers = new SimulatedHealthEnsemble();
-  const folder = createMemoryLogFolder();
+  const folder = createInMemoryLogFolder();
   const webhook = { fails: false, texts: [] as string[] };
   const post = async (_to: string, json: string) => {
     if (!webhook.fails) webhook.texts.push((JSON.parse(json) as { text: string }).text);

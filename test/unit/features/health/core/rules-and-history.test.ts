@@ -18,11 +18,11 @@ import {
   type AlertRulesConfig,
 } from '../../../../../src/features/health/core/rules/rules.ts';
 import { MS_PER_DAY, MS_PER_HOUR, MS_PER_MINUTE } from '../../../../../src/features/health/core/units.ts';
-import { createNodeLogFolder } from '../../../../../src/platform/transfer/log-folder.ts';
+import { createLogFolderOnDisk } from '../../../../../src/platform/transfer/log-folder.ts';
 import { StoredHealthTimeline } from '../../../../../src/features/health/service/stored-timeline.ts';
 import { buildHealthChartRows } from '../../../../../src/features/health/view/chart-geometry.ts';
 import { toAlertRulesForm, parseAlertRulesForm } from '../../../../../src/features/health/view/rules-form.ts';
-import { createMemoryLogFolder } from '../../../app/service/memory-logs.ts';
+import { createInMemoryLogFolder } from '../../../app/service/memory-logs.ts';
 
 const ROOT = join(import.meta.dirname, '../../../../..');
 
@@ -126,7 +126,7 @@ describe('the health history', () => {
   }, 120_000);
 
   test('is reloaded despite corrupt lines, deleting expired files and keeping unknown ones', async () => {
-    const folder = createMemoryLogFolder(new Map([['k.raw.1.v2.jsonl', ['newer']]]));
+    const folder = createInMemoryLogFolder(new Map([['k.raw.1.v2.jsonl', ['newer']]]));
     const first = new StoredHealthTimeline(folder, 'k');
     for (let step = 0; step < 2_500; step++)
       await first.add(
@@ -146,7 +146,7 @@ describe('the health history', () => {
 
   test('and the rules stored by an earlier version load completely', async () => {
     const folder = join(ROOT, 'test/vectors/stored/bbddf0b/health');
-    const stored = new StoredHealthTimeline(createNodeLogFolder(folder), 'c1');
+    const stored = new StoredHealthTimeline(createLogFolderOnDisk(folder), 'c1');
     await stored.load();
     expect(stored.timeline.getTimeSeries(0, Infinity, 10)).toMatchObject({
       lines: { latency: [[9, 2.5]], nodes: [[100, 120]], errors: [[0, 1]] },
@@ -158,7 +158,7 @@ describe('the health history', () => {
 
   test('keeps the confidence of a stored alert', async () => {
     const stored = new StoredHealthTimeline(
-      createNodeLogFolder(join(ROOT, 'test/vectors/stored/1c41545/health')),
+      createLogFolderOnDisk(join(ROOT, 'test/vectors/stored/1c41545/health')),
       'c1',
     );
     await stored.load();

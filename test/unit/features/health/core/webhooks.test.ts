@@ -12,8 +12,8 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { formatAlertRules, parseAlertRules } from '../../../../../src/features/health/core/rules/rules-file.ts';
 import { findWebhookDeliveryFailure } from '../../../../../src/features/health/core/webhooks/response.ts';
 import { parseWebhook } from '../../../../../src/features/health/core/webhooks/webhook.ts';
-import { createNodeAlertSender } from '../../../../../src/features/health/node/alert-sender.ts';
-import { nodeClock } from '../../../../../src/platform/runtime/node-clock.ts';
+import { createNodeJsAlertSender } from '../../../../../src/features/health/node/alert-sender.ts';
+import { nodeJsClock } from '../../../../../src/platform/runtime/node-clock.ts';
 import { createAlertReceivers, sendTestAlerts } from '../../../../../src/features/health/service/alert-outbox.ts';
 
 const NOW_MS = 1_800_000_000_500;
@@ -37,7 +37,7 @@ async function deliver(options: string, respond: string | ((response: ServerResp
   onTestFinished(() => void server.close().closeAllConnections());
   const { port } = server.address() as AddressInfo;
   const { rules } = parseAlertRules(`webhook http://127.0.0.1:${port}/send?key=${TOKEN} ${options}`);
-  const receivers = createAlertReceivers(rules, createNodeAlertSender(''), { ...nodeClock, wallMs: () => NOW_MS });
+  const receivers = createAlertReceivers(rules, createNodeJsAlertSender(''), { ...nodeJsClock, wallMs: () => NOW_MS });
   expect(receivers).toHaveLength(1);
   const [failure = null] = await sendTestAlerts(receivers, ensemble, NOW_MS);
   return { ...received, failure: failure?.replace(/^webhook 127.0.0.1:\d+: /, '') ?? null };
@@ -139,7 +139,7 @@ describe('a failure', () => {
 
   test('identifies one of several webhooks by its position', () => {
     const { rules } = parseAlertRules('webhook https://chat.example/a\nwebhook https://chat.example/b');
-    expect(createAlertReceivers(rules, createNodeAlertSender(''), nodeClock).map(({ name }) => name)).toEqual([
+    expect(createAlertReceivers(rules, createNodeJsAlertSender(''), nodeJsClock).map(({ name }) => name)).toEqual([
       'webhook 1 at chat.example',
       'webhook 2 at chat.example',
     ]);

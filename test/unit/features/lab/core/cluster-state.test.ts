@@ -5,11 +5,11 @@
 
 import { expect, test } from 'vitest';
 import {
-  awaitsFirstWriteOfEpoch,
+  isZxidLowerOnlyDueToNewEpoch,
   countTransactionsBehind,
   isServerIsolated,
   buildLabRepairScript,
-  findQuorumObstacle,
+  findReasonQuorumCannotForm,
   canReachQuorum,
   type LabClusterState,
 } from '../../../../../src/features/lab/core/cluster-state.ts';
@@ -45,7 +45,10 @@ test('a server that serves an epoch without writes is not considered behind', ()
     lines: [],
     servers: servers.map((server) => (server.id === 3 ? { ...server, zxid: 0x2_0000_0000n } : server)),
   };
-  expect([fresh, withCutLinks()].map((state) => awaitsFirstWriteOfEpoch(state, servers[1]!))).toEqual([true, false]);
+  expect([fresh, withCutLinks()].map((state) => isZxidLowerOnlyDueToNewEpoch(state, servers[1]!))).toEqual([
+    true,
+    false,
+  ]);
 });
 
 test('the obstacle to a quorum is identified, and the repair script removes it', () => {
@@ -53,7 +56,7 @@ test('the obstacle to a quorum is identified, and the repair script removes it',
     ...withCutLinks(['1', '2']),
     servers: servers.map((server) => (ids.includes(server.id) ? { ...server, state: 'killed' } : server)),
   });
-  expect([withKilledServers(), withKilledServers(3), withKilledServers(2, 3)].map(findQuorumObstacle)).toEqual([
+  expect([withKilledServers(), withKilledServers(3), withKilledServers(2, 3)].map(findReasonQuorumCannotForm)).toEqual([
     null,
     'unreached',
     'tooFew',

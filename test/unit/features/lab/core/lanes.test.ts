@@ -5,7 +5,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom, toShuffled } from '../../../../../src/core/base/random.ts';
+import { randomIntBelow, createSeededRandom, createShuffledCopy } from '../../../../../src/core/base/random.ts';
 import {
   MAX_LAB_RECORDING_BYTES,
   parseLabRecording,
@@ -209,7 +209,7 @@ test('a line with a corrupt field is either narrated correctly or counted as ski
       LINES.slice(1)
         .map((line) => {
           const event = JSON.parse(line) as object;
-          const [field = ''] = toShuffled(random, [
+          const [field = ''] = createShuffledCopy(random, [
             ...Object.keys(event).filter((key) => key !== 'version'),
             'zxid',
             'acks',
@@ -226,7 +226,9 @@ test('a line with a corrupt field is either narrated correctly or counted as ski
 test('the layout draws any subset of events once, in time order, without overlapping labels', () => {
   for (const seed of SEEDS) {
     const random = createSeededRandom(seed);
-    const events = toShuffled(random, fullRecording.events).slice(randomIntBelow(random, fullRecording.events.length));
+    const events = createShuffledCopy(random, fullRecording.events).slice(
+      randomIntBelow(random, fullRecording.events.length),
+    );
     const narrator = new TimelineNarrator(
       seed % 2 === 0 ? timelineMessagesEn : timelineMessagesZhCn,
       events,

@@ -1,7 +1,7 @@
 /** Tests how manual Lab actions are recorded as a script. */
 
 import { expect, test } from 'vitest';
-import { buildLabWriteScript } from '../../../../../src/features/lab/core/control-scripts.ts';
+import { buildLabWriteButtonScript } from '../../../../../src/features/lab/core/control-scripts.ts';
 import { LabScriptRecorder } from '../../../../../src/features/lab/core/recorder.ts';
 import { parseLabScript } from '../../../../../src/features/lab/core/script/parse.ts';
 import type { LabClusterState } from '../../../../../src/features/lab/core/cluster-state.ts';
@@ -88,7 +88,7 @@ test('the write script creates its parent znode until it is known to exist', () 
   ];
   expect(
     outputs.map((texts) =>
-      buildLabWriteScript({ ...SERVER_3_LEADS, clients: [] }, 1, createOutputEvents(...texts)).includes(
+      buildLabWriteButtonScript({ ...SERVER_3_LEADS, clients: [] }, 1, createOutputEvents(...texts)).includes(
         'create /lab &',
       ),
     ),

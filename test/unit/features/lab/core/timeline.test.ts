@@ -1,17 +1,17 @@
 /** Tests the part of a run's timeline that is printed after a failure. */
 
 import { expect, test } from 'vitest';
-import { selectFailureTimeline, buildLabTimeline } from '../../../../../src/features/lab/cli/timeline.ts';
-import type { LabObservedEvent } from '../../../../../src/core/model/server-events.ts';
+import { trimTimelineForFailureReport, buildLabTimeline } from '../../../../../src/features/lab/cli/timeline.ts';
+import type { EventRecordedByLab } from '../../../../../src/core/model/server-events.ts';
 
-const action = (verb: string): LabObservedEvent => ({ kind: 'action', verb, parties: ['1'] });
-const clientOutput = (client: string, text: string): LabObservedEvent => ({ kind: 'said', client, text });
-const repeatEvents = (length: number, each: (n: number) => LabObservedEvent[]): LabObservedEvent[] =>
+const action = (verb: string): EventRecordedByLab => ({ kind: 'action', verb, parties: ['1'] });
+const clientOutput = (client: string, text: string): EventRecordedByLab => ({ kind: 'said', client, text });
+const repeatEvents = (length: number, each: (n: number) => EventRecordedByLab[]): EventRecordedByLab[] =>
   Array.from({ length }, (_, at) => each(at + 1)).flat();
-const alternatingOutput = (length: number): LabObservedEvent[] =>
+const alternatingOutput = (length: number): EventRecordedByLab[] =>
   repeatEvents(length, (n) => [clientOutput('a', n % 2 === 0 ? 'tock' : 'tick')]);
-const formatFailureTimeline = (events: readonly LabObservedEvent[]): string[] =>
-  selectFailureTimeline(
+const formatFailureTimeline = (events: readonly EventRecordedByLab[]): string[] =>
+  trimTimelineForFailureReport(
     buildLabTimeline(
       events.map((event, at) => ({ ...event, at, seq: at, server: 0 })),
       {},

@@ -4,11 +4,15 @@
  */
 
 import { BUILT_IN_LENSES } from '../../../../../src/features/lenses/core/built-in.ts';
-import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../../../../../src/features/lenses/core/kit/reader.ts';
+import {
+  LENS_READ_BUDGETS,
+  LensReader,
+  type LensZnodeSource,
+} from '../../../../../src/features/lenses/core/kit/reader.ts';
 import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
 import { listLensProblemCodes } from '../../../../support/products/problems.ts';
 import { createFixtureLensSource, type TreeFixture } from '../../../../support/products/tree-fixture.ts';
-import { PRODUCT_ROOTS, type LensId } from '../../../../support/products/trees.ts';
+import { ROOT_PATH_BY_PRODUCT, type LensId } from '../../../../support/products/trees.ts';
 
 /**
  * Runs the lens several times. In each run, the tree changes from `before` to `after` at a different request of the
@@ -24,15 +28,15 @@ export async function listLensProblemsDuringTreeChange(
   const problems = new Set<string>();
   for (let changeAt = 0, requests = 1; changeAt < requests; changeAt++) {
     requests = 0;
-    const next = (): LensSource => sources[requests++ < changeAt ? 0 : 1];
-    const source: LensSource = {
+    const next = (): LensZnodeSource => sources[requests++ < changeAt ? 0 : 1];
+    const source: LensZnodeSource = {
       ...sources[0],
       stat: (path) => next().stat(path),
       listChildren: (path) => next().listChildren(path),
       read: (path) => next().read(path),
     };
     for (const code of listLensProblemCodes(
-      await readLensReport(new LensReader(source, LENS_READ_BUDGETS.first), lens, PRODUCT_ROOTS[id]),
+      await readLensReport(new LensReader(source, LENS_READ_BUDGETS.first), lens, ROOT_PATH_BY_PRODUCT[id]),
     ))
       problems.add(code);
   }

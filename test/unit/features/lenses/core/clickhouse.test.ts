@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from 'vitest';
 import {
-  ephemeralZnode,
-  createSequentialZnodes,
-  persistentZnode,
+  createEphemeralZnodeFixture,
+  createSequentialZnodeFixtures,
+  createPersistentZnodeFixture,
   FIXTURE_NOW_MS,
   loadProductRecording,
   omitSubtrees,
@@ -22,8 +22,8 @@ const BROKEN = loadProductRecording('clickhouse-broken').scene;
 const read = (...trees: TreeFixture[]) =>
   readLensReportSummary('clickhouse', Object.assign({}, ...trees) as TreeFixture);
 const entry = (action: string, ageMs: number) =>
-  persistentZnode(`format version: 4\nblock_id: \n${action}\n`, { ageMs });
-const longActive = { [`${CH2}/is_active`]: persistentZnode('', { session: 1n, ageMs: HOUR_MS }) };
+  createPersistentZnodeFixture(`format version: 4\nblock_id: \n${action}\n`, { ageMs });
+const longActive = { [`${CH2}/is_active`]: createPersistentZnodeFixture('', { session: 1n, ageMs: HOUR_MS }) };
 
 it.each(['healthy', 'queued', 'broken'])('agrees with system.replicas in the state "%s"', async (scenario) => {
   const { scene, says } = loadProductRecording(`clickhouse-${scenario}`);
@@ -44,7 +44,7 @@ describe('an inactive replica', () => {
   const stopped = omitSubtrees(HEALTHY, `${CH2}/is_active`);
   const missed = (ageMs: number) => ({
     [`${EVENTS}/log/log-0000000002`]: entry('get\nall_2_2_0', ageMs),
-    [`${EVENTS}/replicas/ch1/log_pointer`]: persistentZnode('3'),
+    [`${EVENTS}/replicas/ch1/log_pointer`]: createPersistentZnodeFixture('3'),
   });
 
   it('is a note until it has missed a write for 5 minutes', async () => {
@@ -56,7 +56,7 @@ describe('an inactive replica', () => {
 
   it('is dropped on an active replica, by the name that the table has there', async () => {
     const renamed = {
-      [`${EVENTS}/replicas/ch1/host`]: persistentZnode('host: ch1\ndatabase: shop\ntable: all events\n'),
+      [`${EVENTS}/replicas/ch1/host`]: createPersistentZnodeFixture('host: ch1\ndatabase: shop\ntable: all events\n'),
     };
     expect((await read(stopped, missed(HOUR_MS), renamed)).findings[0]?.steps).toMatchObject([
       { command: 'SYSTEM RESTART REPLICA default.events', destructive: false },
@@ -76,9 +76,15 @@ describe('an inactive replica', () => {
 });
 
 it('does not mistake a new replica, which ClickHouse marks as lost, for a stale one', async () => {
-  const marked = { [`${CH2}/is_lost`]: persistentZnode('1'), [`${CH2}/log_pointer`]: persistentZnode('') };
+  const marked = {
+    [`${CH2}/is_lost`]: createPersistentZnodeFixture('1'),
+    [`${CH2}/log_pointer`]: createPersistentZnodeFixture(''),
+  };
   expect((await read(HEALTHY, marked)).codes).toEqual(['cloning']);
-  const created = { [CH2]: persistentZnode('', { ageMs: 500 }), [`${CH2}/host`]: persistentZnode('') };
+  const created = {
+    [CH2]: createPersistentZnodeFixture('', { ageMs: 500 }),
+    [`${CH2}/host`]: createPersistentZnodeFixture(''),
+  };
   expect((await read(omitSubtrees(HEALTHY, `${CH2}/is_active`), marked, created)).codes).toEqual(['cloning']);
 });
 
@@ -86,14 +92,16 @@ describe('a queue', () => {
   const merging = { ...longActive, [`${CH2}/queue/queue-0000000007`]: entry('merge\na\nb\ninto\nc', HOUR_MS) };
 
   it('is only a note while it is long but recent', async () => {
-    expect((await read(HEALTHY, longActive, createSequentialZnodes(`${CH2}/queue/queue-`, 150))).codes).toEqual([
+    expect((await read(HEALTHY, longActive, createSequentialZnodeFixtures(`${CH2}/queue/queue-`, 150))).codes).toEqual([
       'catchingUp',
     ]);
   });
 
   it('may hold a merge for hours, but not an insert behind that merge', async () => {
     expect((await read(HEALTHY, merging)).codes).toEqual([]);
-    const waiting = { [`${CH2}/min_unprocessed_insert_time`]: persistentZnode('1799990000', { ageMs: HOUR_MS }) };
+    const waiting = {
+      [`${CH2}/min_unprocessed_insert_time`]: createPersistentZnodeFixture('1799990000', { ageMs: HOUR_MS }),
+    };
     expect((await read(HEALTHY, merging, waiting)).codes).toEqual(['behind']);
   });
 
@@ -119,13 +127,13 @@ describe('missing metadata (ClickHouse/ClickHouse#7972)', () => {
 
   it('has no steps while the replica may be in the middle of a drop', async () => {
     const { findings } = await read(omitSubtrees(HEALTHY, `${CH2}/is_active`, `${CH2}/host`), {
-      [`${CH2}/is_lost`]: persistentZnode('1'),
+      [`${CH2}/is_lost`]: createPersistentZnodeFixture('1'),
     });
     expect(findings).toMatchObject([{ code: 'metadataMissing', confidence: 'inferred', steps: [] }]);
   });
 
   it('is not reported for a table that is being dropped', async () => {
-    const dropping = { [`${EVENTS}/dropped/lock`]: ephemeralZnode() };
+    const dropping = { [`${EVENTS}/dropped/lock`]: createEphemeralZnodeFixture() };
     expect((await read(omitSubtrees(HEALTHY, `${EVENTS}/replicas`), dropping)).codes).toEqual([]);
   });
 
@@ -137,12 +145,12 @@ describe('missing metadata (ClickHouse/ClickHouse#7972)', () => {
 });
 
 it('measures a log that is too long to list without its cversion (ClickHouse/ClickHouse#56505)', async () => {
-  const { says, rows, whole } = await read(BROKEN, createSequentialZnodes(`${EVENTS}/log/log-`, 21_000), {
+  const { says, rows, whole } = await read(BROKEN, createSequentialZnodeFixtures(`${EVENTS}/log/log-`, 21_000), {
     // In ClickHouse Keeper, cversion also counts writes to the children, so it says nothing about the length of the
     // log.
-    [`${EVENTS}/log`]: persistentZnode('', { cversion: 90_000 }),
-    [`${EVENTS}/replicas/ch1/log_pointer`]: persistentZnode('21000'),
-    [`${CH2}/log_pointer`]: persistentZnode('6'),
+    [`${EVENTS}/log`]: createPersistentZnodeFixture('', { cversion: 90_000 }),
+    [`${EVENTS}/replicas/ch1/log_pointer`]: createPersistentZnodeFixture('21000'),
+    [`${CH2}/log_pointer`]: createPersistentZnodeFixture('6'),
   });
   expect(says['longLog']).toMatch(/has 21,000 entries.*furthest behind, ch2/);
   const replicas = rows('replicas').filter(({ table }) => table === 'default.events');
@@ -155,8 +163,8 @@ it('measures a log that is too long to list without its cversion (ClickHouse/Cli
 it('shows what accounts for the znodes (ClickHouse/ClickHouse#54968)', async () => {
   const { says, answers } = await read(
     HEALTHY,
-    createSequentialZnodes(`${EVENTS}/replicas/ch1/parts/all_`, 10_000),
-    createSequentialZnodes(`${EVENTS}/block_numbers/`, 1_100),
+    createSequentialZnodeFixtures(`${EVENTS}/replicas/ch1/parts/all_`, 10_000),
+    createSequentialZnodeFixtures(`${EVENTS}/block_numbers/`, 1_100),
   );
   expect(says['manyPartitions']).toMatch(/has had 1,101 partitions.*by month/);
   expect(says['manyParts']).toContain('default.events (ch1) has 10,002 parts');
@@ -174,7 +182,7 @@ it('reports a mutation that is unfinished after a day, without advising to kill 
 
 it('reports a failed ON CLUSTER query only if it succeeded on another host', async () => {
   const [first = '', second = ''] = Object.keys(HEALTHY).filter((path) => path.includes('/finished/'));
-  const failed = { [first]: persistentZnode('57\nTable exists') };
+  const failed = { [first]: createPersistentZnodeFixture('57\nTable exists') };
   expect((await read(HEALTHY, failed)).says['ddlFailed']).toMatch(/failed on 127\.0\.0\.1:\d+ \(57\)/);
   expect((await read(omitSubtrees(HEALTHY, second), failed)).codes).not.toContain('ddlFailed');
 });

@@ -4,7 +4,7 @@ import { LENS_READ_BUDGETS, LensReader } from '../../../../../src/features/lense
 import { createLensFindingFactory, type LensFindingTexts } from '../../../../../src/features/lenses/core/kit/report.ts';
 import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
 import type { Confidence } from '../../../../../src/core/model/confidence.ts';
-import { persistentZnode, createFixtureLensSource } from '../../../../support/products/tree-fixture.ts';
+import { createPersistentZnodeFixture, createFixtureLensSource } from '../../../../support/products/tree-fixture.ts';
 
 const TEXTS: LensFindingTexts = {
   tone: 'wrong',
@@ -49,7 +49,7 @@ describe('a lens finding', () => {
         Promise.resolve({ headline: null, findings: finding('verified', [subject()]), answers: [], tables: [] }),
     };
     const report = await readLensReport(
-      new LensReader(createFixtureLensSource({ '/p/r1': persistentZnode() }), LENS_READ_BUDGETS.first),
+      new LensReader(createFixtureLensSource({ '/p/r1': createPersistentZnodeFixture() }), LENS_READ_BUDGETS.first),
       lens,
       '/p',
     );

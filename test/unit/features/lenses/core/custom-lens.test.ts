@@ -17,7 +17,7 @@ import { loadLenses } from '../../../../../src/features/lenses/service/lens-regi
 import { SECRET_MASK } from '../../../../../src/core/values/secrets.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
 import {
-  persistentZnode,
+  createPersistentZnodeFixture,
   createFixtureLensSource,
   type TreeFixture,
   type FixtureLensSourceOptions,
@@ -65,7 +65,7 @@ test('a mismatching value prevents detection, and a file without ephemerals repo
   expect(
     await readWithLens(
       EXAMPLE,
-      { ...CANAL_TREE, '/otter/canal/destinations/orders/running': persistentZnode('yes') },
+      { ...CANAL_TREE, '/otter/canal/destinations/orders/running': createPersistentZnodeFixture('yes') },
       '/otter/canal',
     ),
   ).toBeNull();
@@ -78,9 +78,9 @@ test('a mismatching value prevents detection, and a file without ephemerals repo
 
 test('values are decompressed and decoded, large numbers keep their digits, and secrets are masked', async () => {
   const tree = {
-    '/a/1': persistentZnode(gzipSync('{"id":9007199254740993,"password":"x"}')),
-    '/a/2': persistentZnode(encodeProtobufMessage('lake', 'nn1', 8020)),
-    '/a/vault': persistentZnode({ id: 1 }),
+    '/a/1': createPersistentZnodeFixture(gzipSync('{"id":9007199254740993,"password":"x"}')),
+    '/a/2': createPersistentZnodeFixture(encodeProtobufMessage('lake', 'nn1', 8020)),
+    '/a/vault': createPersistentZnodeFixture({ id: 1 }),
   };
   const text = lensWith({
     nodes: [{ path: 'a/vault', is: 'x', secret: true }],

@@ -5,8 +5,8 @@ import { dubboLens } from '../../../../../src/features/lenses/core/dubbo/lens.ts
 import { LENS_READ_BUDGETS, LensReader } from '../../../../../src/features/lenses/core/kit/reader.ts';
 import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
 import {
-  ephemeralZnode,
-  persistentZnode,
+  createEphemeralZnodeFixture,
+  createPersistentZnodeFixture,
   loadProductRecording,
   createFixtureLensSource,
   omitSubtrees,
@@ -53,7 +53,7 @@ test.each([
 ])('a URL in %s for %s with %s gives %j', async (folder, address, query, codes) => {
   const tree = {
     ...HEALTHY_PRODUCT_TREES.dubbo,
-    [buildDubboUrlPath('OrderService', folder, address, query)]: ephemeralZnode(),
+    [buildDubboUrlPath('OrderService', folder, address, query)]: createEphemeralZnodeFixture(),
   };
   expect((await readLensReportSummary('dubbo', tree)).codes).toEqual(codes);
 });
@@ -67,7 +67,7 @@ describe('application-level registration', () => {
 
   test('a Dubbo 2 consumer does not see instances', async () => {
     const consumer = buildDubboUrlPath('CartService', 'consumers', '10.0.3.9', 'release=2.7.23');
-    expect(await listFindings({ ...HEALTHY_PRODUCT_TREES.dubbo, [consumer]: ephemeralZnode() })).toEqual([
+    expect(await listFindings({ ...HEALTHY_PRODUCT_TREES.dubbo, [consumer]: createEphemeralZnodeFixture() })).toEqual([
       'interfaceOnly confirmed',
     ]);
   });
@@ -75,7 +75,7 @@ describe('application-level registration', () => {
   test('provided-by replaces the mapping', async () => {
     const consumer = buildDubboUrlPath('CartService', 'consumers', '10.0.3.9', 'provided-by=carts');
     const tree = omitSubtrees(HEALTHY_PRODUCT_TREES.dubbo, '/dubbo/mapping', '/dubbo/com.shop.CartService');
-    expect(await listFindings({ ...tree, [consumer]: ephemeralZnode() })).toEqual([]);
+    expect(await listFindings({ ...tree, [consumer]: createEphemeralZnodeFixture() })).toEqual([]);
   });
 
   test('a missing provider is only inferred if the mappings may be in another metadata center', async () => {
@@ -104,7 +104,7 @@ describe('application-level registration', () => {
   test('a registry group ignores an application of the same name in /services', async () => {
     const tree = {
       ...loadProductRecording('dubbo-group-instance-stopped').scene,
-      '/services/orders/other:20880': persistentZnode(),
+      '/services/orders/other:20880': createPersistentZnodeFixture(),
     };
     expect((await readGroup(tree))?.findings).toMatchObject([{ code: 'noProvider' }]);
   });

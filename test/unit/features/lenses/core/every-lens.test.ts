@@ -12,7 +12,7 @@ import {
 } from '../../../../../src/features/lenses/cli/format-lens.ts';
 import { toJsonOutputLine } from '../../../../../src/app/cli/json.ts';
 import { BUILT_IN_LENSES } from '../../../../../src/features/lenses/core/built-in.ts';
-import { explainNode } from '../../../../../src/features/lenses/core/explain.ts';
+import { explainZnodeWithLenses } from '../../../../../src/features/lenses/core/explain.ts';
 import {
   findEnclosingProducts,
   findProductsBelow,
@@ -23,8 +23,8 @@ import { LENS_READ_BUDGETS, LensReader } from '../../../../../src/features/lense
 import { listPathsFromRoot } from '../../../../../src/core/model/znode-path.ts';
 import { SECRET_MASK, maskSecretsInPath } from '../../../../../src/core/values/secrets.ts';
 import {
-  createSequentialZnodes,
-  persistentZnode,
+  createSequentialZnodeFixtures,
+  createPersistentZnodeFixture,
   createFixtureLensSource,
   prefixPaths,
   omitSubtrees,
@@ -33,7 +33,7 @@ import {
 import {
   BROKEN_PRODUCT_TREES,
   PRODUCT_LOOKALIKE_TREE,
-  PRODUCT_ROOTS,
+  ROOT_PATH_BY_PRODUCT,
   createKafkaTopicTree,
   HEALTHY_PRODUCT_TREES,
   type LensId,
@@ -136,7 +136,9 @@ describe.each(IDS)('the %s lens', (id) => {
           .replace(/(?<=":)("[^"]*"|-?\d+|\[[^[\]]*\])/g, (value) => pick([value, pick(invalidValues.slice(1))]));
         tree[path] = {
           ...old,
-          ...persistentZnode(pick([pick(invalidValues), fields, old.data.subarray(0, old.data.length / 2)])),
+          ...createPersistentZnodeFixture(
+            pick([pick(invalidValues), fields, old.data.subarray(0, old.data.length / 2)]),
+          ),
         };
       }
       const report = await readFixtureReport(id, tree);
@@ -149,9 +151,9 @@ describe.each(IDS)('the %s lens', (id) => {
     const reader = createReader(BROKEN_PRODUCT_TREES[id]);
     const products = await findProductsAtDefaultPaths(reader, BUILT_IN_LENSES);
     for (const path of listAllPaths(BROKEN_PRODUCT_TREES[id]).filter(
-      (each) => each !== '/' && each.startsWith(PRODUCT_ROOTS[id]),
+      (each) => each !== '/' && each.startsWith(ROOT_PATH_BY_PRODUCT[id]),
     )) {
-      expect((await explainNode(reader, BUILT_IN_LENSES, products, path))?.text, path).toEqual({
+      expect((await explainZnodeWithLenses(reader, BUILT_IN_LENSES, products, path))?.text, path).toEqual({
         en: expect.stringMatching(/^[^{]+\.$/),
         zh: expect.stringMatching(/^[^{]+。$/),
       });
@@ -165,9 +167,12 @@ test('detection finds all products in one ensemble with few requests, and needs 
     Object.fromEntries(
       (await findProductsAtDefaultPaths(reader, BUILT_IN_LENSES)).map(({ lens, root }) => [lens, root]),
     ),
-  ).toEqual(PRODUCT_ROOTS);
+  ).toEqual(ROOT_PATH_BY_PRODUCT);
   expect(reader.requests).toBeLessThan(80);
-  const plain = createReader({ ...createSequentialZnodes('/app-', 500), '/zookeeper/quota': persistentZnode() });
+  const plain = createReader({
+    ...createSequentialZnodeFixtures('/app-', 500),
+    '/zookeeper/quota': createPersistentZnodeFixture(),
+  });
   expect([await findProductsAtDefaultPaths(plain, BUILT_IN_LENSES), plain.requests]).toMatchObject([
     [{ lens: 'zookeeper', ordinary: true }],
     4,
@@ -205,7 +210,7 @@ test.each(['kafka', 'clickhouse', 'dubbo', 'solr', 'hdfs', 'hbase', 'patroni', '
   async (id) => {
     expect(
       await findProductsAtDefaultPaths(
-        createReader(moveSubtree(HEALTHY_PRODUCT_TREES[id], PRODUCT_ROOTS[id], '')),
+        createReader(moveSubtree(HEALTHY_PRODUCT_TREES[id], ROOT_PATH_BY_PRODUCT[id], '')),
         BUILT_IN_LENSES,
       ),
     ).toMatchObject([{ lens: id, root: '/', certain: true }]);
@@ -214,7 +219,7 @@ test.each(['kafka', 'clickhouse', 'dubbo', 'solr', 'hdfs', 'hbase', 'patroni', '
 
 test('a search finds products at unusual paths, even next to a queue that exceeds its budget', async () => {
   const tree = {
-    ...createSequentialZnodes('/a/queue-', 3_000),
+    ...createSequentialZnodeFixtures('/a/queue-', 3_000),
     ...prefixPaths('/prod/eu', moveSubtree(HEALTHY_PRODUCT_TREES.kafka, '/kafka', '/bus')),
     ...moveSubtree(
       omitSubtrees(HEALTHY_PRODUCT_TREES.clickhouse, '/clickhouse/task_queue'),

@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest';
 import { MINUTE_MS } from '../../../../../src/features/lenses/core/kit/phrases.ts';
 import {
-  ephemeralZnode,
-  createSequentialZnodes,
-  persistentZnode,
+  createEphemeralZnodeFixture,
+  createSequentialZnodeFixtures,
+  createPersistentZnodeFixture,
   loadProductRecording,
   omitSubtrees,
   type TreeFixture,
@@ -179,7 +179,7 @@ describe('YARN', () => {
       (
         await readLensReportSummary('yarn', {
           ...healthy,
-          [LOCK]: ephemeralZnode(encodeProtobufMessage('batch', 'rm1', 'more')),
+          [LOCK]: createEphemeralZnodeFixture(encodeProtobufMessage('batch', 'rm1', 'more')),
         })
       ).codes,
     ).toEqual([]);
@@ -188,7 +188,7 @@ describe('YARN', () => {
   test('a large application is a note, without advice to remove it', async () => {
     const report = await readLensReportSummary('yarn', {
       ...healthy,
-      [`${YARN_APP_ROOT}/application_9_0001`]: persistentZnode('x'.repeat(950_000)),
+      [`${YARN_APP_ROOT}/application_9_0001`]: createPersistentZnodeFixture('x'.repeat(950_000)),
     });
     expect(report.findings).toMatchObject([{ code: 'largeApplication', tone: 'note', steps: [{ command: null }] }]);
   });
@@ -198,13 +198,13 @@ describe('YARN', () => {
       (
         await readLensReportSummary('yarn', {
           ...healthy,
-          ...createSequentialZnodes(`${YARN_APP_ROOT}/application_1_`, 10_100),
+          ...createSequentialZnodeFixtures(`${YARN_APP_ROOT}/application_1_`, 10_100),
         })
       ).codes,
     ).toEqual([]);
     const { says } = await readLensReportSummary('yarn', {
       ...healthy,
-      ...createSequentialZnodes(`${YARN_APP_ROOT}/application_1_`, 24_000),
+      ...createSequentialZnodeFixtures(`${YARN_APP_ROOT}/application_1_`, 24_000),
     });
     expect(says['manyApplications']).toContain('holds 24,004 applications');
   });

@@ -5,7 +5,11 @@
 
 import { describe, expect, test } from 'vitest';
 import { BUILT_IN_LENSES } from '../../../../../src/features/lenses/core/built-in.ts';
-import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../../../../../src/features/lenses/core/kit/reader.ts';
+import {
+  LENS_READ_BUDGETS,
+  LensReader,
+  type LensZnodeSource,
+} from '../../../../../src/features/lenses/core/kit/reader.ts';
 import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
 import { listLensProblemCodes } from '../../../../support/products/problems.ts';
 import {
@@ -27,8 +31,8 @@ describe.each([
     );
     const healthy = createFixtureLensSource(scene);
     let waitedMs = 0;
-    const current = (): LensSource => (waitedMs < missingMs ? vacant : healthy);
-    const source: LensSource = {
+    const current = (): LensZnodeSource => (waitedMs < missingMs ? vacant : healthy);
+    const source: LensZnodeSource = {
       ...healthy,
       stat: (path) => current().stat(path),
       listChildren: (path) => current().listChildren(path),

@@ -1,13 +1,13 @@
 /** Tests the HBase lens on trees recorded from HBase, and on variations of them. */
 
 import { expect, test } from 'vitest';
-import { explainNode } from '../../../../../src/features/lenses/core/explain.ts';
+import { explainZnodeWithLenses } from '../../../../../src/features/lenses/core/explain.ts';
 import { findProductsAtDefaultPaths } from '../../../../../src/features/lenses/core/detect-products.ts';
 import { hbaseLens } from '../../../../../src/features/lenses/core/hbase/lens.ts';
 import { LENS_READ_BUDGETS, LensReader } from '../../../../../src/features/lenses/core/kit/reader.ts';
 import { listLensProblemCodes } from '../../../../support/products/problems.ts';
 import {
-  persistentZnode,
+  createPersistentZnodeFixture,
   FIXTURE_NOW_MS,
   loadProductRecording,
   createFixtureLensSource,
@@ -110,11 +110,11 @@ test('the queue of a stopped server is unclaimed, until another server takes it 
 });
 
 test.each<[string, TreeFixture, string[]]>([
-  ['an empty value, which HBase is about to write,', { [META]: persistentZnode() }, []],
-  ['a value without the magic', { [META]: persistentZnode('host,16020,1') }, ['malformed']],
+  ['an empty value, which HBase is about to write,', { [META]: createPersistentZnodeFixture() }, []],
+  ['a value without the magic', { [META]: createPersistentZnodeFixture('host,16020,1') }, ['malformed']],
   [
     'a truncated value',
-    { '/hbase/master': persistentZnode(healthy['/hbase/master']!.data.subarray(0, 35)) },
+    { '/hbase/master': createPersistentZnodeFixture(healthy['/hbase/master']!.data.subarray(0, 35)) },
     ['malformed'],
   ],
 ])('%s is not reported as an HBase failure', async (_name, edit, problems) => {
@@ -123,7 +123,12 @@ test.each<[string, TreeFixture, string[]]>([
 
 test('an open znode shows its decoded value', async () => {
   const reader = new LensReader(createFixtureLensSource(healthy), LENS_READ_BUDGETS.first);
-  const meaning = await explainNode(reader, [hbaseLens], await findProductsAtDefaultPaths(reader, [hbaseLens]), META);
+  const meaning = await explainZnodeWithLenses(
+    reader,
+    [hbaseLens],
+    await findProductsAtDefaultPaths(reader, [hbaseLens]),
+    META,
+  );
   expect(meaning?.fields).toEqual([
     ['server', located.meta],
     ['state', 'OPEN'],

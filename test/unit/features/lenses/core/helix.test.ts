@@ -3,15 +3,19 @@
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import {
-  persistentZnode,
+  createPersistentZnodeFixture,
   loadProductRecording,
   omitSubtrees,
   type TreeFixture,
 } from '../../../../support/products/tree-fixture.ts';
-import { BROKEN_PRODUCT_TREES, PRODUCT_ROOTS, HEALTHY_PRODUCT_TREES } from '../../../../support/products/trees.ts';
+import {
+  BROKEN_PRODUCT_TREES,
+  ROOT_PATH_BY_PRODUCT,
+  HEALTHY_PRODUCT_TREES,
+} from '../../../../support/products/trees.ts';
 import { readLensReportSummary } from './support.ts';
 
-const ROOT = PRODUCT_ROOTS.helix;
+const ROOT = ROOT_PATH_BY_PRODUCT.helix;
 const HOUR_MS = 3_600_000;
 type States = Record<string, Record<string, string>>;
 
@@ -28,9 +32,13 @@ function withTable(ideal: States, view: States, ageMs = HOUR_MS, fields = {}): T
   const states = { STATE_PRIORITY_LIST: ['ONLINE', 'CONSUMING', 'OFFLINE', 'DROPPED'] };
   return {
     ...HEALTHY_PRODUCT_TREES.helix,
-    [`${ROOT}/STATEMODELDEFS/Segment`]: persistentZnode(toRecord({}, { INITIAL_STATE: 'OFFLINE' }, states)),
-    [`${ROOT}/IDEALSTATES/clicks`]: persistentZnode(gzipSync(JSON.stringify(toRecord(ideal, simple))), { ageMs }),
-    [`${ROOT}/EXTERNALVIEW/clicks`]: persistentZnode(toRecord(view), { ageMs }),
+    [`${ROOT}/STATEMODELDEFS/Segment`]: createPersistentZnodeFixture(
+      toRecord({}, { INITIAL_STATE: 'OFFLINE' }, states),
+    ),
+    [`${ROOT}/IDEALSTATES/clicks`]: createPersistentZnodeFixture(gzipSync(JSON.stringify(toRecord(ideal, simple))), {
+      ageMs,
+    }),
+    [`${ROOT}/EXTERNALVIEW/clicks`]: createPersistentZnodeFixture(toRecord(view), { ageMs }),
   };
 }
 
@@ -85,7 +93,9 @@ test.each([
 );
 
 test('the buckets of an external view are merged', async () => {
-  const bucket = { [`${ROOT}/EXTERNALVIEW/clicks/clicks_p0-p9`]: persistentZnode(toRecord(segment('ONLINE'))) };
+  const bucket = {
+    [`${ROOT}/EXTERNALVIEW/clicks/clicks_p0-p9`]: createPersistentZnodeFixture(toRecord(segment('ONLINE'))),
+  };
   expect((await readLensReportSummary('helix', { ...withTable(segment('ONLINE'), {}), ...bucket })).codes).toEqual([]);
 });
 

@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { MINUTE_MS } from '../../../../../src/features/lenses/core/kit/phrases.ts';
 import { listLensProblemCodes } from '../../../../support/products/problems.ts';
 import {
-  ephemeralZnode,
-  persistentZnode,
+  createEphemeralZnodeFixture,
+  createPersistentZnodeFixture,
   FIXTURE_NOW_MS,
   loadProductRecording,
   omitSubtrees,
@@ -23,7 +23,10 @@ import { readFixtureReport, readLensReportSummary } from './support.ts';
 const LATER = { atMs: FIXTURE_NOW_MS + 11 * MINUTE_MS };
 const load = (scenario: string): TreeFixture => loadProductRecording(`kafka-${scenario}`).scene;
 const config = (entity: string, minIsr: number): TreeFixture => ({
-  [`/kafka/config/${entity}`]: persistentZnode({ version: 1, config: { 'min.insync.replicas': String(minIsr) } }),
+  [`/kafka/config/${entity}`]: createPersistentZnodeFixture({
+    version: 1,
+    config: { 'min.insync.replicas': String(minIsr) },
+  }),
 });
 const findProblems = async (...args: [TreeFixture, Parameters<typeof readFixtureReport>[2]?]) =>
   listLensProblemCodes(await readFixtureReport('kafka', ...args));
@@ -109,7 +112,7 @@ describe('min.insync.replicas', () => {
   const shrunk = {
     ...HEALTHY_PRODUCT_TREES.kafka,
     ...createKafkaTopicTree('t', [[[1, 2, 3], 1, [1, 2]]]),
-    '/kafka/config/topics/t': persistentZnode({}),
+    '/kafka/config/topics/t': createPersistentZnodeFixture({}),
   };
 
   test('a value above the replica count is capped', async () => {
@@ -152,7 +155,7 @@ describe('topics', () => {
     const deleting = {
       ...created,
       ...createKafkaTopicTree('t', [[[1], -1, [1]]]),
-      '/kafka/admin/delete_topics/t': persistentZnode(),
+      '/kafka/admin/delete_topics/t': createPersistentZnodeFixture(),
     };
     expect(await listLensProblemsDuringTreeChange('kafka', created, deleting)).toEqual([]);
     expect(await listLensProblemsDuringTreeChange('kafka', created, HEALTHY_PRODUCT_TREES.kafka)).toEqual([]);
@@ -167,7 +170,7 @@ describe('topics', () => {
   test('a reassignment in /admin/reassign_partitions waits for its target replicas', async () => {
     const plan = (replicas: number[]): TreeFixture => ({
       ...load('restarting'),
-      '/kafka/admin/reassign_partitions': persistentZnode({
+      '/kafka/admin/reassign_partitions': createPersistentZnodeFixture({
         partitions: [{ topic: 'orders', partition: 0, replicas }],
       }),
     });
@@ -195,12 +198,12 @@ describe('topics', () => {
     ['two missing replicas', createKafkaTopicTree('t', [[[1, 2, 3], 1, [1]]]), ['underReplicated']],
     [
       'an old localhost address',
-      { '/kafka/brokers/ids/1': ephemeralZnode({ host: 'localhost', port: 1 }) },
+      { '/kafka/brokers/ids/1': createEphemeralZnodeFixture({ host: 'localhost', port: 1 }) },
       ['loopback'],
     ],
     [
       'an invalid state',
-      { '/kafka/brokers/topics/orders/partitions/0/state': persistentZnode('{leader:1}') },
+      { '/kafka/brokers/topics/orders/partitions/0/state': createPersistentZnodeFixture('{leader:1}') },
       ['malformed'],
     ],
   ])('%s gives the expected findings', async (_title, change, codes) => {
@@ -230,7 +233,7 @@ describe('destructive steps', () => {
   test('a persistent broker registration may be deleted', async () => {
     const scene = {
       ...HEALTHY_PRODUCT_TREES.kafka,
-      '/kafka/brokers/ids/2': persistentZnode(createKafkaBrokerRegistration(2)),
+      '/kafka/brokers/ids/2': createPersistentZnodeFixture(createKafkaBrokerRegistration(2)),
     };
     expect(await listDestructiveFindings(scene)).toEqual(['persistent']);
   });

@@ -6,7 +6,7 @@ import { findProductsAtDefaultPaths } from '../../../../../src/features/lenses/c
 import { LENS_READ_BUDGETS, LensReader } from '../../../../../src/features/lenses/core/kit/reader.ts';
 import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
 import {
-  persistentZnode,
+  createPersistentZnodeFixture,
   loadProductRecording,
   createFixtureLensSource,
   omitSubtrees,
@@ -20,17 +20,19 @@ const MB = 1_000_000;
 
 const readRecording = (name: string) => readLensReportSummary('patroni', loadProductRecording(`patroni-${name}`).scene);
 const znode = (name: string, value: unknown, unchangedMs = HOUR_MS): TreeFixture => ({
-  [`${ROOT}/${name}`]: persistentZnode(value, { ageMs: HOUR_MS, unchangedMs }),
+  [`${ROOT}/${name}`]: createPersistentZnodeFixture(value, { ageMs: HOUR_MS, unchangedMs }),
 });
 const lock = (name: string, ageMs = HOUR_MS): TreeFixture => ({
-  [`${ROOT}/leader`]: persistentZnode(name, { session: 1n, ageMs }),
+  [`${ROOT}/leader`]: createPersistentZnodeFixture(name, { session: 1n, ageMs }),
 });
 const REPLICA = { state: 'running', role: 'replica', version: '4.1.5', xlog_location: 100 * MB, timeline: 2 };
 const STREAMING = { replication_state: 'streaming' };
 
 function member(name: string, fields: object = {}, unchangedMs = HOUR_MS): TreeFixture {
   const value = { conn_url: `postgres://${name}:5432/postgres`, ...REPLICA, ...fields };
-  return { [`${ROOT}/members/${name}`]: persistentZnode(value, { session: 1n, ageMs: HOUR_MS, unchangedMs }) };
+  return {
+    [`${ROOT}/members/${name}`]: createPersistentZnodeFixture(value, { session: 1n, ageMs: HOUR_MS, unchangedMs }),
+  };
 }
 
 const LEADERLESS: TreeFixture = {

@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest';
 import { MINUTE_MS } from '../../../../../src/features/lenses/core/kit/phrases.ts';
 import { listLensProblemCodes } from '../../../../support/products/problems.ts';
 import {
-  ephemeralZnode,
-  createSequentialZnodes,
-  persistentZnode,
+  createEphemeralZnodeFixture,
+  createSequentialZnodeFixtures,
+  createPersistentZnodeFixture,
   FIXTURE_NOW_MS,
   loadProductRecording,
   omitSubtrees,
@@ -57,20 +57,26 @@ describe('state formats', () => {
   test('a replica without a per-replica state is down, and the highest version counts', async () => {
     const leader = Object.keys(load('healthy')).find((path) => path.endsWith(':A:L'))!;
     const newer = leader.replace(/:\d+:A:L$/, ':100:D');
-    for (const scene of [omitSubtrees(load('healthy'), leader), { ...load('healthy'), [newer]: persistentZnode() }])
+    for (const scene of [
+      omitSubtrees(load('healthy'), leader),
+      { ...load('healthy'), [newer]: createPersistentZnodeFixture() },
+    ])
       expect(await findProblems(scene, LATER)).toEqual(['noLeader', 'notActive']);
   });
 
   test('children of state.json are ignored if the collection has no per-replica states', async () => {
     expect(
-      await findProblems({ ...HEALTHY_PRODUCT_TREES.solr, [`${PRODUCTS}/core_node1:1:D`]: persistentZnode() }, LATER),
+      await findProblems(
+        { ...HEALTHY_PRODUCT_TREES.solr, [`${PRODUCTS}/core_node1:1:D`]: createPersistentZnodeFixture() },
+        LATER,
+      ),
     ).toEqual([]);
   });
 
   test('the shared clusterstate.json of old releases is read', async () => {
     const shared = {
       '/solr/clusterstate.json': HEALTHY_PRODUCT_TREES.solr[PRODUCTS]!,
-      '/solr/collections/products': persistentZnode(),
+      '/solr/collections/products': createPersistentZnodeFixture(),
     };
     const scene = { ...omitSubtrees(HEALTHY_PRODUCT_TREES.solr, PRODUCTS), ...shared };
     expect((await readLensReportSummary('solr', scene)).headline).toBe('2 shards have a leader');
@@ -80,10 +86,10 @@ describe('state formats', () => {
 describe('restarts', () => {
   const stopping = omitSubtrees(HEALTHY_PRODUCT_TREES.solr, '/solr/live_nodes/solr-2:8983_solr');
   const candidate = (id: number): TreeFixture => ({
-    [`/solr/overseer_elect/election/7-solr-${id}:8983_solr-n_000000000${id}`]: ephemeralZnode(),
+    [`/solr/overseer_elect/election/7-solr-${id}:8983_solr-n_000000000${id}`]: createEphemeralZnodeFixture(),
   });
   const update = (ageMs: number): TreeFixture => ({
-    '/solr/overseer/queue/qn-0000000001': persistentZnode('', { ageMs }),
+    '/solr/overseer/queue/qn-0000000001': createPersistentZnodeFixture('', { ageMs }),
   });
 
   test('a node that shut down cleanly is an inferred note at first, and an error after the grace period', async () => {
@@ -110,7 +116,7 @@ describe('restarts', () => {
     const withTerms = (terms: Record<string, number>): TreeFixture => ({
       ...stopping,
       ...candidate(2),
-      '/solr/collections/products/terms/shard2': persistentZnode(terms),
+      '/solr/collections/products/terms/shard2': createPersistentZnodeFixture(terms),
     });
     expect(await findProblems(withTerms({ core_node3: 2, core_node4: 2 }))).toEqual([]);
     expect(await findProblems(withTerms({ core_node3: 2, core_node4: 1 }))).toEqual(['noLeader']);
@@ -149,8 +155,8 @@ describe('restarts', () => {
   test('a long queue is a warning if its oldest message is old, or if it is too long to list', async () => {
     const queue = (count: number): TreeFixture => ({
       ...HEALTHY_PRODUCT_TREES.solr,
-      ...createSequentialZnodes('/solr/overseer/queue/qn-', count),
-      '/solr/overseer/queue/qn-0000000000': persistentZnode('', { ageMs: 500 }),
+      ...createSequentialZnodeFixtures('/solr/overseer/queue/qn-', count),
+      '/solr/overseer/queue/qn-0000000000': createPersistentZnodeFixture('', { ageMs: 500 }),
     });
     expect(await findProblems(queue(150))).toEqual([]);
     expect(await findProblems(queue(150), LATER)).toEqual(['longQueue']);
@@ -180,7 +186,7 @@ describe('destructive steps', () => {
     expect(
       await listDestructiveCommands({
         ...BROKEN_PRODUCT_TREES.solr,
-        '/solr/collections/reviews/terms/shard1': persistentZnode({ core_node1: 2, core_node2: 1 }),
+        '/solr/collections/reviews/terms/shard1': createPersistentZnodeFixture({ core_node1: 2, core_node2: 1 }),
       }),
     ).toEqual([]);
   });
@@ -195,7 +201,7 @@ describe('configuration', () => {
   });
 
   test('the commands include the chroot and the decoded context path', async () => {
-    const scene = { ...load('misconfigured'), '/solr/live_nodes/0:80_my%2Fsolr': ephemeralZnode() };
+    const scene = { ...load('misconfigured'), '/solr/live_nodes/0:80_my%2Fsolr': createEphemeralZnodeFixture() };
     const { says } = await readLensReportSummary('solr', scene);
     expect(says['noConfig']).toContain('upconfig -n shop -d FOLDER -z HOST:2181/solr');
     expect(says['brokenAlias']).toContain(
@@ -211,7 +217,7 @@ describe('configuration', () => {
     const { codes, says } = await readLensReportSummary('solr', {
       ...HEALTHY_PRODUCT_TREES.solr,
       ...twins,
-      '/solr/configs/old': persistentZnode(),
+      '/solr/configs/old': createPersistentZnodeFixture(),
     });
     expect(codes).toEqual(['sameNode', 'unusedConfig']);
     expect(says['sameNode']).toContain('MOVEREPLICA&collection=twins&replica=core_node2&targetNode=NODE');

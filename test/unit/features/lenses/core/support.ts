@@ -12,7 +12,7 @@ import {
   type TreeFixture,
   type FixtureLensSourceOptions,
 } from '../../../../support/products/tree-fixture.ts';
-import { PRODUCT_ROOTS, type LensId } from '../../../../support/products/trees.ts';
+import { ROOT_PATH_BY_PRODUCT, type LensId } from '../../../../support/products/trees.ts';
 
 export const readFixtureReport = (
   id: LensId,
@@ -23,7 +23,7 @@ export const readFixtureReport = (
   readLensReport(
     new LensReader(createFixtureLensSource(tree, options), budget),
     BUILT_IN_LENSES.find((lens) => lens.id === id)!,
-    PRODUCT_ROOTS[id],
+    ROOT_PATH_BY_PRODUCT[id],
   );
 
 /**

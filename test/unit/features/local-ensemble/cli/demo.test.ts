@@ -18,7 +18,7 @@ import type { DemoClientContext } from '../../../../../src/features/local-ensemb
 import { runDemoClient } from '../../../../../src/features/local-ensemble/cli/demo/client-loop.ts';
 import {
   runDemoParticipantCycle,
-  removeSamplePlaceholders,
+  deleteDemoPlaceholderZnodes,
 } from '../../../../../src/features/local-ensemble/cli/demo/participant.ts';
 import { ConnectionLostError } from '../../../../../src/core/model/errors.ts';
 import { sortBySequenceNumber } from '../../../../../src/core/model/znode-path.ts';
@@ -154,7 +154,7 @@ test("only the sample tree's placeholders are removed, including those of earlie
   ensemble.put(`${LOCK}/lock-0000000007`, 'worker-2 (waits for the one before)');
   ensemble.put(`${LOCK}/lock-0000000008`, 'worker-20');
   const others = ensemble.nodes.size - 3 - 2 - 3 - 1;
-  await removeSamplePlaceholders(client, DEMO_PARTICIPANTS);
+  await deleteDemoPlaceholderZnodes(client, DEMO_PARTICIPANTS);
   expect([
     listQueue(LOCK),
     ensemble.children('/election'),

@@ -8,12 +8,12 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { adoptRunningServer } from '../../../../../src/features/local-ensemble/node/adopted-server.ts';
+import { takeControlOfRunningServer } from '../../../../../src/features/local-ensemble/node/adopted-server.ts';
 import {
   findRunningServer,
   removeServerProcessRecord,
   writeServerProcessRecord,
-  type RunningServerInfo,
+  type RunningServerProcess,
 } from '../../../../../src/features/local-ensemble/node/process-record.ts';
 import type { ServerProcessExit } from '../../../../../src/platform/processes/server-process.ts';
 import { queryProcessInfo } from '../../../../../src/platform/processes/process-info.ts';
@@ -60,8 +60,8 @@ async function spawnIdleProcess(argument = configFile): Promise<ChildProcess & {
 const recordFile = (): string => join(folder, 'server-1', 'running.json');
 const writeRecord = (record: object): void => writeFileSync(recordFile(), JSON.stringify(record));
 const hasExited = (child: ChildProcess): boolean => child.exitCode !== null || child.signalCode !== null;
-const adopt = (found: RunningServerInfo, exits: ServerProcessExit[] = []) =>
-  adoptRunningServer({ configFile, logFile: join(folder, 'server.log') }, found, (exit) => exits.push(exit));
+const adopt = (found: RunningServerProcess, exits: ServerProcessExit[] = []) =>
+  takeControlOfRunningServer({ configFile, logFile: join(folder, 'server.log') }, found, (exit) => exits.push(exit));
 
 describe('a running server', () => {
   test('is found through its record until the record is removed', async () => {

@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { adoptRunningServer } from '../../../../../src/features/local-ensemble/node/adopted-server.ts';
+import { takeControlOfRunningServer } from '../../../../../src/features/local-ensemble/node/adopted-server.ts';
 import {
   findRunningServer,
   writeServerProcessRecord,
@@ -60,7 +60,7 @@ async function adopt() {
   const onExit = vi.fn();
   return {
     onExit,
-    server: adoptRunningServer({ configFile, logFile: join(folder, 'server.log') }, found, onExit, 'win32'),
+    server: takeControlOfRunningServer({ configFile, logFile: join(folder, 'server.log') }, found, onExit, 'win32'),
   };
 }
 

@@ -3,7 +3,10 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import type { ApacheInstallationInfo, LocalEnsembleInfo } from '../../../../../src/features/local-ensemble/contract.ts';
+import type {
+  ApacheInstallationSearchReport,
+  LocalEnsembleStatus,
+} from '../../../../../src/features/local-ensemble/contract.ts';
 import { createLocalEnsembleOptions } from '../../../../support/local-ensemble-options.ts';
 import { flushAsyncWork } from '../../../app/service/fake-clock.ts';
 import {
@@ -16,9 +19,9 @@ import {
 const ONE_SERVER = createLocalEnsembleOptions();
 const THREE_SERVERS = createLocalEnsembleOptions({ servers: 3 });
 const runningServers = (h: ServiceHarness): FakeLocalServer[] => [...h.localServers.running.values()];
-const rolesOf = (ensemble: LocalEnsembleInfo | undefined): (string | null)[] =>
+const rolesOf = (ensemble: LocalEnsembleStatus | undefined): (string | null)[] =>
   (ensemble?.servers ?? []).map(({ role }) => role);
-const getFirstEnsemble = async (h: ServiceHarness): Promise<LocalEnsembleInfo | undefined> =>
+const getFirstEnsemble = async (h: ServiceHarness): Promise<LocalEnsembleStatus | undefined> =>
   (await h.call('localEnsemble.list', {}))[0];
 
 describe('when the app exits', () => {
@@ -142,7 +145,7 @@ describe('the sample clients', () => {
 });
 
 describe('the server engine', () => {
-  const installedApache: ApacheInstallationInfo = {
+  const installedApache: ApacheInstallationSearchReport = {
     java: { file: '/bin/java', version: '17' },
     zookeeper: { folder: '/zk', version: '3.9.2' },
     javaLooked: [],

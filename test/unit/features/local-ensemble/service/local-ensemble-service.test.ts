@@ -7,7 +7,7 @@ import { UsageError } from '../../../../../src/core/model/errors.ts';
 import { parseSampleTree } from '../../../../../src/features/local-ensemble/service/sample-tree.ts';
 import { createLocalEnsembleOptions } from '../../../../support/local-ensemble-options.ts';
 import { flushAsyncWork } from '../../../app/service/fake-clock.ts';
-import type { LocalEnsembleInfo } from '../../../../../src/features/local-ensemble/contract.ts';
+import type { LocalEnsembleStatus } from '../../../../../src/features/local-ensemble/contract.ts';
 import {
   createServiceHarness,
   createProfileDraft,
@@ -99,11 +99,11 @@ const THREE_SERVERS = createLocalEnsembleOptions({ servers: 3 });
 const runningServers = (h: ServiceHarness): FakeLocalServer[] => [...h.localServers.running.values()];
 const serverById = (h: ServiceHarness, id: number): FakeLocalServer =>
   runningServers(h).find((server) => server.id === id)!;
-const statesOf = (ensemble: LocalEnsembleInfo | undefined): string[] =>
+const statesOf = (ensemble: LocalEnsembleStatus | undefined): string[] =>
   (ensemble?.servers ?? []).map(({ state }) => state);
-const rolesOf = (ensemble: LocalEnsembleInfo | undefined): (string | null)[] =>
+const rolesOf = (ensemble: LocalEnsembleStatus | undefined): (string | null)[] =>
   (ensemble?.servers ?? []).map(({ role }) => role);
-const getFirstEnsemble = async (h: ServiceHarness): Promise<LocalEnsembleInfo | undefined> =>
+const getFirstEnsemble = async (h: ServiceHarness): Promise<LocalEnsembleStatus | undefined> =>
   (await h.call('localEnsemble.list', {}))[0];
 
 describe('local servers', () => {

@@ -8,8 +8,8 @@ import { encodeUtf8 } from '../../../../../src/core/base/utf8.ts';
 import type { NodeReadResult } from '../../../../../src/app/contract/nodes.ts';
 import { ErrorCode } from '../../../../../src/core/model/error-code.ts';
 import { KeeperError } from '../../../../../src/core/model/errors.ts';
-import { detectEnsembleUsage } from '../../../../../src/features/overview/service/detect-usage.ts';
-import type { NodeSource } from '../../../../../src/app/service/sources/node-source.ts';
+import { detectEnsembleUseCases } from '../../../../../src/features/overview/service/detect-usage.ts';
+import type { ZnodeTreeSource } from '../../../../../src/app/service/sources/node-source.ts';
 
 const signal = { aborted: false, addEventListener: () => undefined, removeEventListener: () => undefined } as never;
 
@@ -17,7 +17,7 @@ const signal = { aborted: false, addEventListener: () => undefined, removeEventL
 function createSource(
   nodes: Readonly<Record<string, string>>,
   ephemerals: readonly string[] = [],
-): { source: NodeSource; asked: string[] } {
+): { source: ZnodeTreeSource; asked: string[] } {
   const requestedPaths: string[] = [];
   const paths = Object.keys(nodes);
   const stat = { ephemeralOwner: 0n } as NodeReadResult['stat'];
@@ -59,7 +59,7 @@ function createSource(
       });
     },
   };
-  return { source: source as unknown as NodeSource, asked: requestedPaths };
+  return { source: source as unknown as ZnodeTreeSource, asked: requestedPaths };
 }
 
 test('the lowest sequence number holds a lock, whatever the name prefix is', async () => {
@@ -74,7 +74,7 @@ test('the lowest sequence number holds a lock, whatever the name prefix is', asy
     },
     ['/locks/nightly/z-lock-0000000002'],
   );
-  const { inhabitants: usages, children } = await detectEnsembleUsage(source, signal);
+  const { inhabitants: usages, children } = await detectEnsembleUseCases(source, signal);
   expect(children).toBe(2);
   expect(usages).toStrictEqual([
     {
@@ -95,13 +95,13 @@ test('the lowest sequence number holds a lock, whatever the name prefix is', asy
 
 test('the number of held locks is unknown if a child has a further level', async () => {
   const { source } = createSource({ '/locks/invoices/4711/lock-0000000001': 'worker-1' });
-  expect((await detectEnsembleUsage(source, signal)).inhabitants).toMatchObject([{ locks: [], held: null }]);
+  expect((await detectEnsembleUseCases(source, signal)).inhabitants).toMatchObject([{ locks: [], held: null }]);
 });
 
 test('a persistent holder is not reported if a product owns it', async () => {
   const { source } = createSource({ '/election/n_0000000001': 'a' });
-  expect((await detectEnsembleUsage(source, signal)).inhabitants).toHaveLength(1);
-  expect((await detectEnsembleUsage(source, signal, () => Promise.resolve(true))).inhabitants).toEqual([]);
+  expect((await detectEnsembleUseCases(source, signal)).inhabitants).toHaveLength(1);
+  expect((await detectEnsembleUseCases(source, signal, () => Promise.resolve(true))).inhabitants).toEqual([]);
 });
 
 test('services and products are detected by their znodes, and unreadable znodes are skipped', async () => {
@@ -119,7 +119,7 @@ test('services and products are detected by their znodes, and unreadable znodes 
     '/services/d': '',
     '/queue': '',
   });
-  expect((await detectEnsembleUsage(source, signal)).inhabitants).toStrictEqual([
+  expect((await detectEnsembleUseCases(source, signal)).inhabitants).toStrictEqual([
     { kind: 'product', path: '/storm', product: 'Storm' },
     {
       kind: 'services',
@@ -142,7 +142,7 @@ test("usage below an application's own znode is found, within a limit of twelve 
     '/shop/config/db': '',
     '/kafka/config/topics': '',
   });
-  expect((await detectEnsembleUsage(source, signal)).inhabitants.map(({ path }) => path)).toStrictEqual([
+  expect((await detectEnsembleUseCases(source, signal)).inhabitants.map(({ path }) => path)).toStrictEqual([
     '/shop/locks',
     '/shop/config',
   ]);
@@ -154,7 +154,7 @@ test('a large ensemble takes no more requests than a small one, and unrelated zn
     Array.from({ length: 3_000 }, (_, index) => [`/locks/l${index}/x-0000000001`, 'w']),
   );
   const { source, asked: requestedPaths } = createSource({ ...manyLocks, '/secret/below': 'x', '/config/a': '' });
-  const { inhabitants: usages } = await detectEnsembleUsage(source, signal);
+  const { inhabitants: usages } = await detectEnsembleUseCases(source, signal);
   expect(requestedPaths).toStrictEqual(['/', '/secret', '/locks', '/config']);
   expect(usages).toStrictEqual([
     { kind: 'locks', path: '/locks', locks: [], held: null },

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { ServerStatus } from '../../../../../src/app/contract/cluster.ts';
 import type { DetectedRecipe } from '../../../../../src/features/coordination/contract.ts';
 import type { DetectedUsage } from '../../../../../src/features/overview/contract.ts';
-import { useHealthText } from '../../../../../src/app/view/components/status/use-health-text.ts';
+import { useHealthTextFormatter } from '../../../../../src/app/view/components/status/use-health-text.ts';
 import { findPersistentLockHolders } from '../../../../../src/features/overview/view/persistent-holders.ts';
 import { computeViewBadgeCounts } from '../../../../../src/features/overview/view/view-counts.ts';
 import { mergeUsageChanges, countServerSessions } from '../../../../../src/features/overview/view/store.ts';
@@ -18,7 +18,7 @@ const locks = (held: number | null, ephemeral = true): DetectedUsage => ({
 const overviewOf = (...usages: DetectedUsage[]) => ({ inhabitants: usages, atMs: 10, failure: null, news: [] });
 
 test('an ensemble is described as healthy only if no server is missing', () => {
-  const { formatAssessment } = useHealthText();
+  const { formatAssessment } = useHealthTextFormatter();
   const health = {
     verdict: 'all',
     tone: 'good',
@@ -52,7 +52,7 @@ test('an ensemble is described as healthy only if no server is missing', () => {
 test('a server that accepts no connection is explained by the cause, without advice to retry', () => {
   const failure = { code: 'ConnectionLoss', message: 'zk:2181: no connection within 3000 ms', hint: 'hint.retry' };
   const server = { server: 'zk:2181', refused: [], failure } as unknown as ServerStatus;
-  expect(useHealthText().explainFailure('unreachable', server)).toBe('no connection within 3000 ms');
+  expect(useHealthTextFormatter().explainFailure('unreachable', server)).toBe('no connection within 3000 ms');
 });
 
 test('the connection that queries a server is not counted as a session', () => {

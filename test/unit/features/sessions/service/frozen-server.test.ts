@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { ConnectionLostError } from '../../../../../src/core/model/errors.ts';
-import type { ServerCommandSender } from '../../../../../src/app/service/ports.ts';
+import type { MonitoringCommandSender } from '../../../../../src/app/service/ports.ts';
 import { queryEnsembleClients } from '../../../../../src/features/sessions/service/query-clients.ts';
 
 test('a frozen server causes only one timeout per poll, and its clients count as unknown', async () => {
   let nowMs = 0;
-  const ask: ServerCommandSender = () => {
+  const ask: MonitoringCommandSender = () => {
     nowMs += 3_000;
     return Promise.reject(new ConnectionLostError('no answer', false));
   };

@@ -4,12 +4,12 @@ import { describe, expect, test } from 'vitest';
 import { createEmptyScanCounts } from '../../../../../src/app/contract/scan.ts';
 import { parseFilter } from '../../../../../src/core/filter/parse-filter.ts';
 import { ConnectionLostError } from '../../../../../src/core/model/errors.ts';
-import type { ServerCommandSender } from '../../../../../src/app/service/ports.ts';
+import type { MonitoringCommandSender } from '../../../../../src/app/service/ports.ts';
 import { findMatchingNodes } from '../../../../../src/features/search/service/find-nodes.ts';
 import type { ScanContext } from '../../../../../src/app/service/scan/scan-source.ts';
-import { findSessionsOfHostsInFilter } from '../../../../../src/features/search/service/host-sessions.ts';
+import { findSessionIdsForFilteredHosts } from '../../../../../src/features/search/service/host-sessions.ts';
 import { queryEnsembleClients } from '../../../../../src/features/sessions/service/query-clients.ts';
-import type { ServerQueryContext } from '../../../../../src/app/service/server-queries/server-queries.ts';
+import type { ServerQueryDeps } from '../../../../../src/app/service/server-queries/server-queries.ts';
 import { lookUpSessions } from '../../../../../src/features/sessions/service/find-sessions.ts';
 import { parseSessionDump } from '../../../../../src/features/sessions/service/parse-dump.ts';
 import { createServiceHarness } from '../../../app/service/service-harness.ts';
@@ -33,8 +33,8 @@ const DUMP =
  * Creates a query context with one fake server. `replies` maps each four-letter command to its reply, or to an array of
  * replies for successive requests. The server refuses any command that is not in `replies`.
  */
-function createQueryContext(replies: Replies, config = ''): ServerQueryContext {
-  const ask: ServerCommandSender = (_server, command) => {
+function createQueryContext(replies: Replies, config = ''): ServerQueryDeps {
+  const ask: MonitoringCommandSender = (_server, command) => {
     const reply = replies[command] ?? `${command} is not executed because it is not in the whitelist.\n`;
     return Promise.resolve(typeof reply === 'string' ? reply : (reply.shift() ?? ''));
   };
@@ -171,7 +171,7 @@ describe('a search by the address of the owner', () => {
       onStep: () => undefined,
     } as unknown as ScanContext;
     const queryContext = createQueryContext({ srvr: srvr(3), cons: CONS, conf });
-    const owners = await findSessionsOfHostsInFilter(filter, queryContext, new AbortController().signal);
+    const owners = await findSessionIdsForFilteredHosts(filter, queryContext, new AbortController().signal);
     const paths: string[] = [];
     await findMatchingNodes(scanContext, filter, { nowMs: 0, zoneMinutes: 0, ...owners }, ({ path }) =>
       paths.push(path),

@@ -2,8 +2,8 @@ import { queryObjects } from 'node:v8';
 import { describe, expect, test } from 'vitest';
 import {
   parseAdminClientPort,
-  parseAdminConnections,
-  parseAdminEphemerals,
+  parseAdminConnectionsReply,
+  parseAdminDumpEphemerals,
   parseAdminServerReply,
   parseAdminWatchesByPath,
   parseAdminWatchesBySession,
@@ -41,7 +41,7 @@ describe.each(RECORDED_SERVER_RELEASES)('parsing the replies of %s', (engine) =>
       ),
     ).toBe(true);
     expect(
-      parseAdminConnections(readAdminReply(engine, 'alone', 'connections.http')).sort((a, b) =>
+      parseAdminConnectionsReply(readAdminReply(engine, 'alone', 'connections.http')).sort((a, b) =>
         a.address.localeCompare(b.address),
       ),
     ).toEqual(clients);
@@ -63,7 +63,7 @@ describe.each(RECORDED_SERVER_RELEASES)('parsing the replies of %s', (engine) =>
     expect(valuesBySessionId(follower?.timeoutMs ?? new Map())).toEqual([10_000, 20_000]);
     expect(valuesBySessionId(follower?.ephemerals ?? new Map())).toEqual(PATHS);
     expect(parseSessionDump(readRecordedReply(engine, 'member-3', 'dump'), nowMs)?.expiresAtMs.size).toBe(2);
-    expect(valuesBySessionId(parseAdminEphemerals(readAdminReply(engine, 'alone', 'dump.http')))).toEqual(PATHS);
+    expect(valuesBySessionId(parseAdminDumpEphemerals(readAdminReply(engine, 'alone', 'dump.http')))).toEqual(PATHS);
   });
 
   test('watches are listed by session and by path, and counted', () => {

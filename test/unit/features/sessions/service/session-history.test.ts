@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../../src/core/base/logger.ts';
 import { createSeededRandom } from '../../../../../src/core/base/random.ts';
-import { SESSION_HISTORY_DAYS, SessionHistory } from '../../../../../src/features/sessions/service/session-history.ts';
+import {
+  SESSION_HISTORY_RETENTION_DAYS,
+  SessionHistory,
+} from '../../../../../src/features/sessions/service/session-history.ts';
 import { createFakeClock } from '../../../app/service/fake-clock.ts';
-import { createMemoryLogFolder } from '../../../app/service/memory-logs.ts';
+import { createInMemoryLogFolder } from '../../../app/service/memory-logs.ts';
 
 const SERVERS = ['zk1:2181', 'zk2:2181'];
 const broker = { session: 0x1000n, address: '10.0.3.7:4711', server: 'zk2:2181', who: 'Kafka broker 2' };
@@ -11,7 +14,7 @@ const DAY_MS = 86_400_000;
 
 test('the last address and time of an ended session can be looked up, also by another process', async () => {
   const clock = createFakeClock();
-  const folder = createMemoryLogFolder();
+  const folder = createInMemoryLogFolder();
   const history = (seed: number): SessionHistory =>
     new SessionHistory({ folder, clock, random: createSeededRandom(seed), logger: silentLogger });
   const first = history(1);
@@ -36,7 +39,7 @@ test('the last address and time of an ended session can be looked up, also by an
 
 test('a live session is logged every five minutes, old files are removed, and damaged lines and a full disk are tolerated', async () => {
   const clock = createFakeClock(30_000 * DAY_MS);
-  const folder = createMemoryLogFolder(
+  const folder = createInMemoryLogFolder(
     new Map([
       ['29990.old', ['{}']],
       ['29999.cut', ['{"session":"0x1', '{"session":5}']],
@@ -50,7 +53,7 @@ test('a live session is logged every five minutes, old files are removed, and da
   expect([...folder.files.keys()].filter((name) => name.startsWith('2999'))).toEqual(['29999.cut']);
   expect(folder.files.get([...folder.files.keys()].at(-1) ?? '')).toHaveLength(2);
   folder.failFrom = 0;
-  await clock.advance(SESSION_HISTORY_DAYS * DAY_MS);
+  await clock.advance(SESSION_HISTORY_RETENTION_DAYS * DAY_MS);
   await history.recordConnected([broker], SERVERS);
   expect(await history.find(0x1000n, SERVERS)).toMatchObject({ address: '10.0.3.7:4711' });
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import {
   matchesSessionFilter,
   getSessionHost,
-  countSessionHosts,
+  countDistinctSessionHosts,
   computeLoadShareByHost,
 } from '../../../../../src/features/sessions/view/session-text.ts';
 import { createFakeClientSessions } from '../../../../support/fake-sessions.ts';
@@ -21,7 +21,7 @@ test("a client's host comes from its connection, or else from its znode or its l
       last: { address: '10.0.3.7:1', server: 'zk1:2181', who: null, atMs: 0 },
     }),
   ).toBe('10.0.3.7');
-  expect(countSessionHosts([disconnected, broker, { ...broker, address: '10.0.4.11:9' }])).toBe(2);
+  expect(countDistinctSessionHosts([disconnected, broker, { ...broker, address: '10.0.4.11:9' }])).toBe(2);
 });
 
 test.each(['KAFKA', '10.0.4', '0x1000a1f3c5e0003', '/brokers/ids', ' zk1 '])('finds a client by %s', (typed) =>

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { listenForInterruption } from '../../../../../src/features/transfer/cli/interruption.ts';
+import { listenForTerminationSignals } from '../../../../../src/features/transfer/cli/interruption.ts';
 import { createJobIdleTimer } from '../../../../../src/features/transfer/cli/idle-timer.ts';
 import type { JobProgress } from '../../../../../src/core/transfer/api.ts';
 
@@ -21,7 +21,7 @@ test('after a signal, the command waits for work in flight only while it makes p
   };
   const idleTimer = createJobIdleTimer(() => performance.now());
   let interruptCount = 0;
-  const interruption = listenForInterruption(signals, idleTimer, () => void interruptCount++);
+  const interruption = listenForTerminationSignals(signals, idleTimer, () => void interruptCount++);
   let inVain = false;
   void interruption.drainTimedOut.then(() => {
     inVain = true;

@@ -3,14 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
-import { runTransfer, type RunTransferOptions } from '../../../../../src/features/transfer/cli/run-transfer.ts';
+import { runTransfer, type TransferCliRunOptions } from '../../../../../src/features/transfer/cli/run-transfer.ts';
 import { installNodeUtf8Codec } from '../../../../../src/platform/runtime/node-text.ts';
 import { pickFreePort } from '../../../../support/ports.ts';
 import { UsageError, KeeperError, type ZooError } from '../../../../../src/core/model/errors.ts';
-import { createJob } from '../../../../../src/core/transfer/job.ts';
+import { createTransferJob } from '../../../../../src/core/transfer/job.ts';
 import type {
   JobCounts,
-  JobDeps,
+  TransferJobDeps,
   JobResult,
   JobNodeResult,
   JobOptions,
@@ -72,13 +72,13 @@ interface RecordedRun {
   cancelled: number;
   exits: number[];
 }
-type FakeJobRun = (deps: JobDeps, signal: (exitCode: number) => void) => JobResult | Promise<JobResult>;
+type FakeJobRun = (deps: TransferJobDeps, signal: (exitCode: number) => void) => JobResult | Promise<JobResult>;
 
 /** Runs a command line with a fake job whose behaviour the test defines. */
 async function run(
   argv: readonly string[],
   runJob: FakeJobRun,
-  overrides: Partial<RunTransferOptions> = {},
+  overrides: Partial<TransferCliRunOptions> = {},
 ): Promise<RecordedRun & { code: number }> {
   const recorded: RecordedRun = { out: '', err: '', work: null, options: null, cancelled: 0, exits: [] };
   const command = parseCliArguments(argv, '1', {});
@@ -245,7 +245,7 @@ describe('an interrupted run', () => {
     await log?.append(['begun']);
     return failed(new UsageError('Unreachable', 'gone'));
   };
-  const readLogLines = async (deps: JobDeps): Promise<string[]> => {
+  const readLogLines = async (deps: TransferJobDeps): Promise<string[]> => {
     const lines: string[] = [];
     for await (const line of deps.log?.read() ?? []) lines.push(line);
     return lines;
@@ -454,8 +454,8 @@ test('progress overwrites one line on a terminal, is sparse elsewhere, and is of
 
 describe('an unreachable ensemble', () => {
   /** Uses the real job with a shorter connection timeout. */
-  const shortTimeout: Partial<RunTransferOptions> = {
-    createJob: (work, options, deps) => createJob(work, options, { ...deps, patienceMs: 3_500 }),
+  const shortTimeout: Partial<TransferCliRunOptions> = {
+    createJob: (work, options, deps) => createTransferJob(work, options, { ...deps, patienceMs: 3_500 }),
   };
   const unusedJob: FakeJobRun = () => createJobResult();
 

@@ -7,8 +7,8 @@ import {
   createTransferForm,
   getDefaultTransferTargetPath,
   suggestTransferTargetPaths,
-  setCompressionExtension,
-  setExportFormatExtension,
+  matchFileExtensionToCompression,
+  matchFileExtensionToFormat,
   buildTransferJobSpec,
 } from '../../../../../src/features/transfer/view/transfer-form.ts';
 
@@ -71,7 +71,7 @@ test.each([
   ['/x/app.jsonl.gz', 'zstd', '/x/app.jsonl.zst'],
   ['/x/my own name', 'gzip', '/x/my own name'],
 ] as const)('the file %s with the compression %s is renamed to %s', (file, compression, expected) => {
-  expect(setCompressionExtension(file, compression)).toBe(expected);
+  expect(matchFileExtensionToCompression(file, compression)).toBe(expected);
 });
 
 test.each([
@@ -112,7 +112,7 @@ test('zk_shell and zkui paths are absolute, and a ZooNavigator export goes below
 });
 
 test('a zkui export gets an uncompressed .txt file name', () => {
-  expect(setExportFormatExtension('/x/app.jsonl.gz', 'zkui')).toBe('/x/app.txt');
-  expect(setExportFormatExtension('/x/app.txt', 'zooscope')).toBe('/x/app.jsonl.gz');
-  expect(setExportFormatExtension('/x/mine', 'zkui')).toBe('/x/mine');
+  expect(matchFileExtensionToFormat('/x/app.jsonl.gz', 'zkui')).toBe('/x/app.txt');
+  expect(matchFileExtensionToFormat('/x/app.txt', 'zooscope')).toBe('/x/app.jsonl.gz');
+  expect(matchFileExtensionToFormat('/x/mine', 'zkui')).toBe('/x/mine');
 });

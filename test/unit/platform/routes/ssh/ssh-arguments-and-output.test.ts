@@ -5,7 +5,7 @@ import {
   validateSshDestination,
   buildSshControlMasterArgs,
   buildSshStandaloneStreamArgs,
-  buildSshSharedStreamArgs,
+  buildSshMultiplexedStreamArgs,
 } from '../../../../../src/platform/routes/ssh/ssh-command.ts';
 import { parseSshPrompt } from '../../../../../src/platform/routes/ssh/ssh-prompts.ts';
 import { createSshForwardError, SshOutputParser } from '../../../../../src/platform/routes/ssh/ssh-output-parser.ts';
@@ -44,7 +44,7 @@ describe('an SSH destination', () => {
       buildSshStandaloneStreamArgs(ssh, target, server),
     ])
       expect(args.slice(-4)).toEqual(['-p', '2222', '--', 'bastion']);
-    expect(buildSshSharedStreamArgs('/t/c1', server)).toContain('[::1]:2181');
+    expect(buildSshMultiplexedStreamArgs('/t/c1', server)).toContain('[::1]:2181');
   });
 });
 
