@@ -36,8 +36,8 @@ function checkNode() {
 
 checkNode();
 if (existsSync(at('src'))) {
-  const { buildWhereStale } = await import('../scripts/build-where-stale.mjs');
-  await buildWhereStale();
+  const { buildAppIfStale } = await import('../scripts/build-where-stale.mjs');
+  await buildAppIfStale();
 } else if (!existsSync(at('out/main/cli.js'))) {
   fail(
     `the package in ${fileURLToPath(at('.'))} came without the built app, as it does from a git address when npm may run no scripts. ` +
