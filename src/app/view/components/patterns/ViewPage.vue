@@ -1,8 +1,9 @@
 <script setup lang="ts">
 /**
- * The common layout of a view in a tab. The header contains a title that states the main result, a line that says where
- * the data comes from, and tools on the right. That line is the `about` slot, whose items are separated by dots. Below
- * the header are the content and, beside the content, a detail pane.
+ * The common layout of a view in a tab. The header has the view's name, actions on the right (the `tools` slot, with at
+ * most one primary button) and a status line below. The status line starts with `title` or the `status` slot, followed
+ * by the `about` slot, whose items are separated by dots. Below the header are the content and, beside it, a detail
+ * pane.
  */
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -12,13 +13,15 @@ import Spinner from '../base/Spinner.vue';
 import { useCommandHandler } from '../base/use-command.ts';
 
 const {
+  title = undefined,
   failure = null,
   failed = undefined,
   refresh = undefined,
 } = defineProps<{
-  /** The name of the view for screen readers. */
+  /** The name of the view, shown as its heading. */
   label: string;
-  title: string;
+  /** The main result, such as "2 locks held". It is the bold start of the status line. */
+  title?: string | undefined;
   /** Whether the first result is still loading. The title then describes the running operation. */
   waiting?: boolean | undefined;
   /** The error of the last load. It is shown above the previously loaded content. */
@@ -41,11 +44,16 @@ useCommandHandler(
   <div class="view">
     <section class="page" tabindex="0" :aria-label="label">
       <header>
-        <h2 class="selectable">
-          {{ waiting && failure ? label : title }} <Spinner v-if="waiting && !failure" /><slot name="badge" />
-        </h2>
+        <h2>{{ label }}<slot name="badge" /></h2>
         <div v-if="$slots['tools']" class="tools"><slot name="tools" /></div>
-        <p v-if="$slots['about']" class="about"><slot name="about" /></p>
+        <div class="status-line">
+          <slot name="status">
+            <strong v-if="title && !(waiting && failure)" class="view-summary selectable"
+              ><Spinner v-if="waiting" />{{ title }}</strong
+            >
+          </slot>
+          <p v-if="$slots['about']" class="about"><slot name="about" /></p>
+        </div>
       </header>
       <ErrorNote v-if="failure" class="failure" :failure="failure" :title="failed">
         <template v-if="refresh" #default
@@ -68,7 +76,7 @@ useCommandHandler(
 .page {
   flex: 1;
   min-width: 0;
-  padding: 18px var(--s-6) var(--s-6);
+  padding: 14px var(--s-6) var(--s-6);
   overflow: auto;
   container: page / inline-size;
 }
@@ -91,14 +99,14 @@ header {
   flex-wrap: wrap;
   align-items: center;
   gap: 2px var(--s-4);
-  margin-bottom: 18px;
+  margin-bottom: var(--s-4);
 }
 
 h2 {
   display: flex;
   align-items: center;
   gap: var(--s-2);
-  min-height: 26px;
+  min-height: var(--control);
   font-size: var(--text-lg);
   font-weight: var(--weight-strong);
   line-height: 26px;
@@ -123,9 +131,28 @@ h2 {
   max-width: 268px;
 }
 
-.about {
+.status-line {
   display: flex;
   flex: 1 0 100%;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 0 var(--s-3);
+  min-width: 0;
+  max-width: 100%;
+  min-height: var(--row);
+}
+
+.view-summary {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+  font-weight: var(--weight-strong);
+  overflow-wrap: anywhere;
+}
+
+.about {
+  display: flex;
+  min-width: 0;
   flex-wrap: wrap;
   column-gap: 18px;
   color: var(--text-muted);
