@@ -1,6 +1,6 @@
 /** Registers the app's own views. */
 
-import { Activity, Gauge, Network, ScrollText } from '@lucide/vue';
+import { Activity, Eye, Gauge, Network, ScrollText } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { hasLiveServers, isDataDirConnection, registerView } from './base/views.ts';
 
@@ -12,6 +12,16 @@ registerView('overview', {
   place: 'tab',
   isAvailable: (state) => hasLiveServers(state) || isDataDirConnection(state),
   component: defineAsyncComponent(() => import('./components/workbench/ConnectionHomeView.vue')),
+});
+
+registerView('watches', {
+  title: 'view.watches.name',
+  commandTitle: 'view.watches.show',
+  order: 30,
+  icon: Eye,
+  place: 'tab',
+  isAvailable: hasLiveServers,
+  component: defineAsyncComponent(() => import('./components/watches/WatchesView.vue')),
 });
 
 registerView('feed', {

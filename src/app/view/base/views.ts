@@ -13,6 +13,7 @@ import { defineExtensionPoint } from './extension-point.ts';
 /** A feature adds the name of each of its views here by declaration merging. Saved layouts store these names. */
 export interface Views {
   overview: true;
+  watches: true;
   feed: true;
   cluster: true;
   requests: true;

@@ -4,7 +4,8 @@ import { panelMessages } from './panels.ts';
 
 export const viewLabelMessages = {
   overview: { name: 'Overview', show: 'Show the overview' },
-  feed: { name: panelMessages.feed, show: 'Show the live feed' },
+  watches: { name: 'Watches', show: 'Show Watches' },
+  feed: { name: 'Watch events', show: 'Show watch events in panel' },
   cluster: { name: panelMessages.cluster, show: 'Show the cluster' },
   requests: { name: panelMessages.requests, show: 'Show the request log' },
 };

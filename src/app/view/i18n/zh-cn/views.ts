@@ -6,7 +6,8 @@ import { panelMessages } from './panels.ts';
 
 export const viewLabelMessages: TranslationOf<typeof en> = {
   overview: { name: '概览', show: '显示概览' },
-  feed: { name: panelMessages.feed, show: '显示实时动态' },
+  watches: { name: '监听', show: '显示监听' },
+  feed: { name: '监听事件', show: '在面板中显示监听事件' },
   cluster: { name: panelMessages.cluster, show: '显示集群' },
   requests: { name: panelMessages.requests, show: '显示请求日志' },
 };
