@@ -37,9 +37,9 @@ registerView('feed', {
 registerView('cluster', {
   title: 'view.cluster.name',
   commandTitle: 'view.cluster.show',
-  order: 140,
+  order: 20,
   icon: Network,
-  place: 'panel',
+  place: 'tab',
   isAvailable: hasLiveServers,
   component: defineAsyncComponent(() => import('./components/panels/ClusterPanel.vue')),
 });
