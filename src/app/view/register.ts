@@ -3,6 +3,7 @@
 import { Activity, Eye, Gauge, Network, ScrollText } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { hasLiveServers, isDataDirConnection, registerView } from './base/views.ts';
+import './components/activity/register.ts';
 
 registerView('overview', {
   title: 'view.overview.name',

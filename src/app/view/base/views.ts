@@ -17,6 +17,8 @@ export interface Views {
   feed: true;
   cluster: true;
   requests: true;
+  activity: true;
+  compare: true;
 }
 
 export type ViewName = keyof Views;

@@ -1,42 +1,50 @@
-/** The state of the "Jobs and history" page: whether it is shown, and what is selected on it. */
+/** Opens the Activity view, a job or a comparison as a tab of the shown connection. */
 
 import { defineStore } from 'pinia';
-import { ref } from 'vue';
-import { escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { computed, shallowRef } from 'vue';
+import type { ViewTabId } from '../i18n/command-name.ts';
+import { useActivityPageStore } from './activity-page.ts';
+import { useJobsStore } from './jobs.ts';
+import { useWorkbenchStore } from './workbench.ts';
 
-export const ACTIVITY_TABS = ['jobs', 'history'] as const;
-export type ActivityTab = (typeof ACTIVITY_TABS)[number];
+/** What an Activity view should show next. The view of the given connection applies it once. */
+export interface ActivityViewRequest {
+  /** Null stands for the page that is shown without a connection. */
+  readonly connectionId: string | null;
+  /** Limits the list to this subtree. It is empty for no limit. */
+  readonly path: string;
+  readonly operationId: string | null;
+  readonly allConnections: boolean;
+}
 
 export const useActivityStore = defineStore('activity', () => {
-  const shown = ref<boolean>(false);
-  const tab = ref<ActivityTab>('jobs');
-  const jobId = ref<string | null>(null);
-  const operationId = ref<string | null>(null);
-  /** The text of the history's path filter. It limits the history to a subtree, and is empty for no filter. */
-  const path = ref<string>('');
+  const page = useActivityPageStore();
+  const workbench = useWorkbenchStore();
+  const jobs = useJobsStore();
+  const request = shallowRef<ActivityViewRequest | null>(null);
 
-  function showJob(id: string | null): void {
-    shown.value = true;
-    tab.value = 'jobs';
-    if (id !== null) jobId.value = id;
+  function open(tab: ViewTabId, jobId: string | null): void {
+    if (workbench.shownId === null) page.show(jobId);
+    else workbench.openView(workbench.shownId, tab);
   }
 
-  function showHistory(of = '', id: string | null = null): void {
-    shown.value = true;
-    tab.value = 'history';
-    path.value = escapeForDisplay(of);
-    if (id !== null) operationId.value = id;
+  const show = (): void => open('activity', null);
+
+  /** Opens a job or a comparison. With null, it opens the list, including other connections if they have running jobs. */
+  function showJob(jobId: string | null): void {
+    if (jobId !== null) {
+      const isComparison = jobs.byId.get(jobId)?.work.kind === 'compare';
+      return open(isComparison ? `compare:${jobId}` : `activity:${jobId}`, jobId);
+    }
+    request.value = { connectionId: workbench.shownId, path: '', operationId: null, allConnections: jobs.running > 0 };
+    show();
   }
 
-  /** Opens the page on the Jobs tab, or on the History tab if there are no jobs. */
-  function show(hasJobs: boolean): void {
-    if (hasJobs) showJob(null);
-    else showHistory();
+  /** Opens the list for a subtree, and optionally selects an operation. */
+  function showHistory(path = '', operationId: string | null = null, allConnections = false): void {
+    request.value = { connectionId: workbench.shownId, path, operationId, allConnections };
+    show();
   }
 
-  function hide(): void {
-    shown.value = false;
-  }
-
-  return { shown, tab, jobId, operationId, path, show, showJob, showHistory, hide };
+  return { shown: computed(() => page.shown), request, show, showJob, showHistory, hide: page.hide };
 });

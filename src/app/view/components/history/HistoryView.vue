@@ -4,13 +4,12 @@
  * covers either all znodes or a single one.
  */
 import { History as HistoryIcon, Trash2 } from '@lucide/vue';
-import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
+import { computed, onBeforeUnmount, reactive, ref, shallowRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { unescapeDisplayText } from '../../../../core/model/display-escape.ts';
 import { usePathValidator } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { useActivityStore } from '../../stores/activity.ts';
 import { toUiFailure } from '../../stores/backend.ts';
 import { useHistoryStore, type HistoryOperation, type HistoryPage } from '../../stores/history.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
@@ -35,7 +34,7 @@ const { t, count } = useText();
 const { bytes } = useFormat();
 const getPathProblem = usePathValidator();
 const history = useHistoryStore();
-const activity = useActivityStore();
+const activity = reactive({ path: '', operationId: null as string | null });
 const toasts = useToastsStore();
 
 const MAX_OPERATIONS_SHOWN = 500;

@@ -34,8 +34,6 @@ export function useJobOutcomeReporter(): (job: TransferJob) => Promise<void> {
     // A rate-limited job opens the jobs page immediately, because the user expects it to be slow.
     const job = nodesPerSecondMax === null ? await Promise.race([jobs.waitForEnd(jobId), timeout]) : null;
     const showJob = (): void => activity.showJob(jobId);
-    // Preselect this job for the next time that the jobs page opens.
-    activity.jobId = jobId;
     // An export skips ephemeral znodes as the user requested, so they do not count as a problem.
     const expectedSkips = job?.work.kind === 'export' ? (job.leftOut['ephemeral'] ?? 0) : 0;
     if (job?.state !== 'done' || job.work.kind === 'compare' || job.counts.leave + job.counts.fail > expectedSkips)

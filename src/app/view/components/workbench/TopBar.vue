@@ -164,7 +164,7 @@ function onKey(event: KeyboardEvent): void {
       "
       :aria-current="activity.shown ? 'page' : undefined"
       :title="t('jobs.openPage')"
-      @click="activity.show(jobs.list.length > 0)"
+      @click="activity.show()"
     >
       <History :size="15" aria-hidden="true" />
       <span v-if="jobs.running > 0" class="running numeric" aria-hidden="true">{{ jobs.running }}</span>

@@ -7,5 +7,7 @@ export const viewLabelMessages = {
   watches: { name: 'Watches', show: 'Show Watches' },
   feed: { name: 'Watch events', show: 'Show watch events in panel' },
   cluster: { name: panelMessages.cluster, show: 'Show the cluster' },
+  activity: { name: 'Activity', show: 'Show Activity' },
+  compare: { name: 'Compare', show: 'Compare subtrees' },
   requests: { name: panelMessages.requests, show: 'Show the request log' },
 };
