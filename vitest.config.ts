@@ -60,6 +60,9 @@ const compilerFlags = process.versions.node.startsWith('20.') ? ['--interrupt-bu
 const sharedProcess = { isolate: false, execArgv: [...garbageCollectorFlags, ...compilerFlags] };
 const systemSetup = ['test/support/build-app.ts', 'test/support/apache-home.ts', 'test/support/java-classes.ts'];
 
+/** Some unit tests wait for timers or child processes, so one extra worker keeps the cores busy. */
+const defaultWorkerCount = Math.min(availableParallelism() + 1, 8);
+
 type SuiteOptions = NonNullable<TestProjectInlineConfiguration['test']>;
 
 function defineSuite(name: string, include: string[], options: SuiteOptions): TestProjectInlineConfiguration {
@@ -69,8 +72,8 @@ function defineSuite(name: string, include: string[], options: SuiteOptions): Te
 export default defineConfig({
   plugins: [vue()],
   test: {
-    // Some unit tests wait for timers or child processes, so one extra worker keeps the cores busy.
-    maxWorkers: Math.min(availableParallelism() + 1, 8),
+    // The suites inherit this setting, and it would then override the command line.
+    ...(process.argv.some((argument) => argument.startsWith('--maxWorkers')) ? {} : { maxWorkers: defaultWorkerCount }),
     env: {
       // No test may write to the contributor's keychain.
       ZOOSCOPE_KEYCHAIN: 'no',

@@ -68,7 +68,7 @@ async function runServerTests() {
 }
 
 async function runUiTests() {
-  await runSuites('e2e and extended', ['e2e', 'extended'], { flags: ['--maxWorkers=2'] });
+  await runSuites('e2e and extended', ['e2e', 'extended'], { flags: ['--maxWorkers=3'] });
   await runSuites('desktop', ['desktop'], { flags: ['--maxWorkers=1'] });
 }
 
@@ -95,7 +95,7 @@ async function runSoakTests(filters) {
     process.exit(2);
   }
   process.env['ZOOSCOPE_SOAK'] = '1';
-  if (await build()) await runSuites('soak', [], { files, flags: ['--maxWorkers=2'] });
+  if (await build()) await runSuites('soak', [], { files, flags: ['--maxWorkers=3'] });
 }
 
 /** @param {string[]} filters Substrings of file paths. If the list is empty, the tests of every product run. */

@@ -71,7 +71,9 @@ export class DesktopSession {
   static async start(): Promise<DesktopSession> {
     const session = new DesktopSession();
     session.giveToUser(session.home);
-    const display = await session.#startAndReadLine('Xvfb', ['-displayfd', '1', '-screen', '0', '1600x1000x24']);
+    // By default, Xvfb resets when its last client disconnects, and drops a window manager that is just connecting.
+    const xvfbArguments = ['-displayfd', '1', '-noreset', '-screen', '0', '1600x1000x24'];
+    const display = await session.#startAndReadLine('Xvfb', xvfbArguments);
     session.env['DISPLAY'] = `:${display}`;
     writeFileSync(join(session.home, 'bus.conf'), BUS_CONFIG);
     const bus = await session.#startAndReadLine('dbus-daemon', [
