@@ -33,12 +33,23 @@ export interface ViewDefinition {
   readonly icon: Component;
   /** Whether the view appears in the bottom panel or as a tab next to the znodes. */
   readonly place: 'panel' | 'tab';
+  /**
+   * The sidebar group that lists a tab view: the fixed views (the default), the Detected group, or neither.
+   */
+  readonly sidebar?: 'main' | 'detected' | 'none';
   readonly component: Component;
   /**
    * Set this if the view opens a separate tab for each item that it shows. `component` receives the item in its
    * `subject` prop, and `title` returns the title of the item's tab.
    */
-  readonly each?: { readonly component: Component; readonly title: (connectionId: string, subject: string) => string };
+  readonly each?: {
+    readonly component: Component;
+    readonly title: (connectionId: string, subject: string) => string;
+    /** Returns the IDs of the connections whose badges the tab shows, such as the two sides of a comparison. */
+    readonly connections?: (connectionId: string, subject: string) => readonly string[];
+    /** Whether the item exists only while the app runs, so that its tab is not saved. */
+    readonly isTransient?: boolean;
+  };
   /**
    * The shortcuts that open the view, such as `Mod+Shift+F`. They must not conflict with the shortcut of any command.
    */

@@ -114,6 +114,13 @@ function createTabActions(getWorkspace: (connectionId: string) => ConnectionWork
     /** Opens a view in a permanent tab, or in a preview tab if `pin` is false. */
     openView: (connectionId: string, view: ViewTabId, pin = true) =>
       change(connectionId, (set) => openTab(set, view, pin)),
+    /** Opens a znode or view in the other editor group, and splits the editor area if necessary. */
+    openBeside: (connectionId: string, path: string) => change(connectionId, (set) => openTab(set, path, true)),
+    /** Collapses the bottom panel. */
+    hidePanel(connectionId: string): void {
+      const workspace = getWorkspace(connectionId);
+      if (workspace !== undefined) workspace.panelOpen = false;
+    },
     /** Shows a view in the bottom panel. */
     showPanel(connectionId: string, view: ViewName): void {
       const workspace = getWorkspace(connectionId);

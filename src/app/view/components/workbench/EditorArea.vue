@@ -59,6 +59,7 @@ const activeContent = computed(() => {
 
 <style scoped>
 .node-area {
+  container: group / inline-size;
   display: flex;
   flex-direction: column;
   height: 100%;

@@ -11,8 +11,14 @@ import type { MessageKey } from '../../i18n/i18n.ts';
 /** The badge next to a view's name: a number, its description, and whether it indicates a problem. */
 export interface ViewBadge {
   readonly figure?: number;
+  /** Text that is shown instead of `figure`, such as "4/5". */
+  readonly text?: string;
+  readonly icon?: Component;
   readonly note?: string;
+  /** Whether the badge reports a failure, in red. */
   readonly troubled?: boolean;
+  /** Whether the badge reports a warning, in amber. */
+  readonly warning?: boolean;
 }
 
 export type BadgesByViewName = Partial<Record<ViewName, ViewBadge>>;
@@ -26,10 +32,12 @@ type ViewListComposable<Value> = (connection: () => ConnectionState) => Computed
 /** Provides the count badges next to the names in the list of views. */
 export const viewListBadgeProviders = defineExtensionPoint<ViewListComposable<BadgesByViewName>>();
 
-/** Provides extra rows at the end of the list of views. Each row opens a tab, and uses the icon of that tab's view. */
+/** Provides rows of the sidebar's Detected group. Each row opens a tab. Its icon defaults to that of the tab's view. */
 export const viewListRowProviders =
   defineExtensionPoint<
-    ViewListComposable<readonly (ViewBadge & { readonly tab: ViewTabId; readonly name: string })[]>
+    ViewListComposable<
+      readonly (ViewBadge & { readonly tab: ViewTabId; readonly name: string; readonly rowIcon?: Component })[]
+    >
   >();
 
 /** Provides the content of a connection's home view. The first provider that returns a component is used. */

@@ -1,0 +1,19 @@
+/** Tells a component about the editor group that contains it. */
+
+import { computed, inject, type InjectionKey, type Ref } from 'vue';
+
+export interface EditorGroupContext {
+  /** Whether commands and shortcuts go to this group. */
+  readonly isFocused: Readonly<Ref<boolean>>;
+  /** Whether the two groups have tabs of different connections. A view that writes must then name its connection. */
+  readonly showsConnection: Readonly<Ref<boolean>>;
+}
+
+export const EDITOR_GROUP_KEY: InjectionKey<EditorGroupContext> = Symbol('editor group');
+
+const OUTSIDE_ANY_GROUP: EditorGroupContext = {
+  isFocused: computed(() => true),
+  showsConnection: computed(() => false),
+};
+
+export const useEditorGroup = (): EditorGroupContext => inject(EDITOR_GROUP_KEY, OUTSIDE_ANY_GROUP);
