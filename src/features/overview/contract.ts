@@ -34,6 +34,8 @@ export const DetectedUsage = v.variant('kind', [
     ...pathField,
     services: v.array(v.object({ name: v.string(), instances: CountSchema })),
     more: CountSchema,
+    /** Present if Dubbo has registered every sampled instance. */
+    isDubbo: v.optional(v.literal(true)),
   }),
   v.object({ kind: v.literal('queue'), ...pathField, waiting: CountSchema }),
   v.object({ kind: v.literal('config'), ...pathField, entries: CountSchema }),

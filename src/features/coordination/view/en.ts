@@ -249,6 +249,10 @@ export const coordinationMessages = {
   locks: lockMessages,
   services: serviceRegistryMessages,
   finding: coordinationFindingMessages,
+  manageInstances: 'Manage instances',
+  otherPaths: 'The Locks and Services views can scan any path for locks, elections, queues and service registries.',
+  openLocks: 'Open Locks',
+  openServices: 'Open Services',
   view: {
     locks: { name: 'Locks', show: 'Show who holds locks' },
     services: { name: 'Services', show: 'Show the services' },

@@ -4,6 +4,7 @@ import { Lock, Server } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { registerView } from '../../../app/view/base/views.ts';
 import { pointInTimeChangedListeners } from '../../../app/view/stores/source-events.ts';
+import { lensReportToolbarSlot, missingApplicationSlot } from '../../lenses/view/extensions.ts';
 import { locksAndServicesToolbarSlot } from './extensions.ts';
 import { useCoordinationStore } from './store.ts';
 import './messages.ts';
@@ -20,20 +21,29 @@ pointInTimeChangedListeners.add((connectionId) => {
   if (coordination.of(connectionId).report !== null) coordination.clearSearch(connectionId);
 });
 
+lensReportToolbarSlot.add(
+  defineAsyncComponent(() => import('./OpenServicesButton.vue')),
+  { when: ({ lens }) => lens === 'dubbo' },
+);
+missingApplicationSlot.add(defineAsyncComponent(() => import('./RecipeViewLinks.vue')));
+
+// The Detected group gets the rows of these two views from `detectedApplicationProviders`.
 registerView('locks', {
   title: 'coordination.view.locks.name',
   commandTitle: 'coordination.view.locks.show',
-  order: 60,
+  order: 100,
   icon: Lock,
   place: 'tab',
+  hasContent: () => false,
   component: defineAsyncComponent(() => locksAndServicesToolbarSlot.loadWith(import('./locks/LocksView.vue'))),
 });
 
 registerView('services', {
   title: 'coordination.view.services.name',
   commandTitle: 'coordination.view.services.show',
-  order: 70,
+  order: 105,
   icon: Server,
   place: 'tab',
+  hasContent: () => false,
   component: defineAsyncComponent(() => locksAndServicesToolbarSlot.loadWith(import('./services/ServicesView.vue'))),
 });

@@ -232,6 +232,10 @@ export const coordinationMessages: TranslationOf<typeof en> = {
   locks: lockMessages,
   services: serviceRegistryMessages,
   finding: coordinationFindingMessages,
+  manageInstances: '管理实例',
+  otherPaths: '“锁”和“服务”视图可以在任意路径下扫描锁、选举、队列和服务注册表。',
+  openLocks: '打开锁',
+  openServices: '打开服务',
   view: {
     locks: { name: '锁', show: '显示锁的持有者' },
     services: { name: '服务', show: '显示服务' },

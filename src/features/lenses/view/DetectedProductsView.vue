@@ -1,28 +1,28 @@
 <script setup lang="ts">
-/**
- * Lists all detected products, such as Kafka, and the user's custom lenses. It also offers a search for products at
- * non-default paths.
- */
+/** Lists all detected applications and the user's custom lenses, and offers to scan other paths. */
 import { computed, onMounted, ref } from 'vue';
-import type { DetectedProduct } from '../contract.ts';
 import { unescapeDisplayText, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { usePathValidator } from '../../../app/view/i18n/use-path-problem.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { parseProductTabId, toProductTabId, useLensesStore } from './store.ts';
+import { useLensesStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
-import CheckAllProductsButton from './CheckAllProductsButton.vue';
-import { formatProductName, localizeLensText } from './lens-text.ts';
-import { useDetectedProductStatus } from './use-product-status.ts';
+import ConfidenceBadge from '../../../app/view/components/patterns/ConfidenceBadge.vue';
+import RefreshControl from '../../../app/view/components/patterns/RefreshControl.vue';
+import SlotOutlet from '../../../app/view/components/base/SlotOutlet.vue';
+import { openDetectedApplication, useDetectedApplications } from './detected-applications.ts';
+import { missingApplicationSlot, type DetectedApplication } from './extensions.ts';
+import { localizeLensText } from './lens-text.ts';
+import ScanApplicationsButton from './ScanApplicationsButton.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
 const lenses = useLensesStore();
-const describeStatus = useDetectedProductStatus();
+const applications = useDetectedApplications(() => connectionId, true);
 const getPathProblem = usePathValidator();
 
 const state = computed(() => lenses.of(connectionId));
@@ -31,28 +31,33 @@ const pathInput = ref<string>('/');
 const searchRoot = computed(() => unescapeDisplayText(pathInput.value.trim()).replace(/(.)\/$/, '$1'));
 const problem = computed(() => getPathProblem(searchRoot.value) ?? undefined);
 
-const columns = computed<TableColumn<DetectedProduct>[]>(() => [
-  { key: 'name', label: t('lenses.product'), width: 'minmax(0, 2fr)', text: formatProductName },
+const columns = computed<TableColumn<DetectedApplication>[]>(() => [
+  { key: 'name', label: t('lenses.product'), width: 'minmax(0, 2fr)', text: ({ name }) => name },
   {
     key: 'root',
     label: t('common.path'),
     width: 'minmax(0, 3fr)',
     mono: true,
-    text: ({ root }) => escapeForDisplay(root),
+    text: ({ paths }) => paths.map(escapeForDisplay).join(', '),
   },
   {
     key: 'seen',
     label: t('lenses.seen'),
     width: 'minmax(0, 4fr)',
-    text: (product) => describeStatus(connectionId, product).summary,
+    text: ({ summary }) => summary,
   },
   {
     key: 'verdict',
     label: t('lenses.findings'),
     width: 'minmax(190px, 3fr)',
-    text: (product) => describeStatus(connectionId, product).verdict,
+    text: ({ status }) => status,
   },
 ]);
+
+function open(id: string | null): void {
+  const application = applications.value.find((each) => each.id === id);
+  if (application !== undefined) openDetectedApplication(connectionId, application);
+}
 
 onMounted(() => void lenses.find(connectionId));
 </script>
@@ -60,34 +65,36 @@ onMounted(() => void lenses.find(connectionId));
 <template>
   <ViewPage
     :label="t('lenses.view.products.name')"
-    :title="state.search ? count('lenses.recognised', state.products.length) : t('lenses.view.products.name')"
+    :title="state.search ? count('lenses.recognised', applications.length) : t('lenses.reading')"
     :waiting="!state.search && state.busy"
     :failure="state.failure"
     :failed="t('lenses.livesFailed')"
     :refresh="() => lenses.find(connectionId)"
   >
-    <template #tools><CheckAllProductsButton :connection-id="connectionId" /></template>
+    <template #tools>
+      <RefreshControl
+        :at-ms="state.search?.atMs"
+        :requests="state.search?.requests"
+        @refresh="lenses.find(connectionId)"
+      />
+      <ScanApplicationsButton :connection-id="connectionId" />
+    </template>
     <template #about>
       <span v-if="state.search">{{
-        count(state.search.below === null ? 'lenses.lookedUsual' : 'lenses.lookedBelow', state.search.requests, {
-          path: state.search.below ?? '',
-        })
+        state.search.below === null ? t('lenses.lookedUsual') : t('lenses.lookedBelow', { path: state.search.below })
       }}</span>
-      <span
-        ><button type="button" class="link" @click="lenses.find(connectionId)">
-          {{ t('common.readAgain') }}
-        </button></span
-      >
     </template>
     <DataTable
-      v-if="state.products.length > 0"
+      v-if="applications.length > 0"
       :label="t('lenses.view.products.name')"
       :columns="columns"
-      :rows="state.products"
-      :key-of="toProductTabId"
+      :rows="applications"
+      :key-of="({ id }) => id"
       :selected="null"
-      @update:selected="$event && lenses.show(connectionId, parseProductTabId($event))"
-    />
+      @update:selected="open"
+    >
+      <template #name="{ row }">{{ row.name }}<ConfidenceBadge :confidence="row.confidence" /></template>
+    </DataTable>
     <ul v-if="state.search?.more">
       <FindingRow tone="note" :title="t('lenses.notEverywhere')" :text="t('lenses.notEverywhereText')" />
     </ul>
@@ -98,6 +105,7 @@ onMounted(() => void lenses.find(connectionId));
       <TextField v-model="pathInput" mono hide-label :label="t('lenses.below')" :problem="problem" />
       <Button type="submit" :busy="state.busy" :disabled="problem !== undefined">{{ t('lenses.search') }}</Button>
     </form>
+    <SlotOutlet :of="missingApplicationSlot" :props="{ connectionId }" />
 
     <template v-if="customLenses">
       <h3 class="part-title">{{ t('lenses.own') }}</h3>

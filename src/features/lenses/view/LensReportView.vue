@@ -18,14 +18,19 @@ import FilterField from '../../../app/view/components/patterns/FilterField.vue';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import DetailPane from '../../../app/view/components/patterns/DetailPane.vue';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
+import ConfidenceBadge from '../../../app/view/components/patterns/ConfidenceBadge.vue';
+import RefreshControl from '../../../app/view/components/patterns/RefreshControl.vue';
+import SlotOutlet from '../../../app/view/components/base/SlotOutlet.vue';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { lensReportToolbarSlot } from './extensions.ts';
 import LensFindingDetail from './LensFindingDetail.vue';
-import { formatLensCell, formatProductName, localizeLensText } from './lens-text.ts';
+import { formatLensCell, localizeLensText } from './lens-text.ts';
 import LensSourceLinks from './LensSourceLinks.vue';
 import LensReportTable from './LensReportTable.vue';
 
 const { connectionId, subject } = defineProps<{ connectionId: string; subject: string }>();
 const { t, count } = useText();
-const { dateTime, time } = useFormat();
+const { dateTime } = useFormat();
 const connections = useConnectionsStore();
 const lenses = useLensesStore();
 const workbench = useWorkbenchStore();
@@ -87,31 +92,33 @@ watch(
 <template>
   <ViewPage
     :label="name"
-    :title="report ? localizeLensText(report.headline) : name"
+    :title="report ? localizeLensText(report.headline) : reportState.running ? t('lenses.reading') : undefined"
     :waiting="!report && reportState.running !== null"
     :failure="reportState.failure"
     :failed="t('lenses.failed', { name })"
     :refresh="read"
     @keydown.esc="selection = null"
   >
-    <template v-if="report" #tools><FilterField v-model="filter" :label="t('lenses.filter')" /></template>
+    <template v-if="report && !report.product.certain" #badge><ConfidenceBadge confidence="inferred" /></template>
+    <template #tools>
+      <FilterField v-if="report" v-model="filter" :label="t('lenses.filter')" />
+      <SlotOutlet :of="lensReportToolbarSlot" :props="{ connectionId, lens: productRef.lens }" />
+      <Button v-if="reportState.running" @click="reportState.running.abort()">{{ t('search.walk.stop') }}</Button>
+      <RefreshControl
+        v-else-if="isConnected"
+        :at-ms="file ? null : report?.atMs"
+        :requests="report?.requests"
+        @refresh="read()"
+      />
+    </template>
     <template #about>
       <template v-if="report">
-        <span>{{ t('lenses.place', { name: formatProductName(report.product), path: productRef.root }) }}</span>
-        <span>{{ localizeLensText(report.product.brief) }}</span>
-        <span>{{
-          file || !isConnected
-            ? t('lenses.asOf', { time: dateTime(report.atMs) })
-            : count('common.readWith', report.requests, { time: time(report.atMs) })
-        }}</span>
+        <span class="mono">{{ escapeForDisplay(productRef.root) }}</span>
+        <span v-if="report.product.brief">{{ localizeLensText(report.product.brief) }}</span>
+        <span v-if="file || !isConnected">{{ t('lenses.asOf', { time: dateTime(report.atMs) }) }}</span>
+        <span v-if="reportState.running">{{ count('common.requestCount', reportState.requests) }}</span>
       </template>
-      <span v-if="reportState.running">{{ count('lenses.reading', reportState.requests) }}</span>
-      <span v-if="isConnected">
-        <button type="button" class="link" @click="reportState.running ? reportState.running.abort() : read()">
-          {{ t(reportState.running ? 'search.walk.stop' : 'common.readAgain') }}
-        </button>
-      </span>
-      <span v-else-if="!report">{{ t('lenses.unread') }}</span>
+      <span v-else-if="!isConnected">{{ t('lenses.unread') }}</span>
     </template>
 
     <EmptyState

@@ -9,7 +9,7 @@ import { viewListRowProviders } from '../../../app/view/components/workbench/ext
 import { pointInTimeChangedListeners } from '../../../app/view/stores/source-events.ts';
 import LensNodeExplanation from './LensNodeExplanation.vue';
 import { parseProductTabId, useLensesStore } from './store.ts';
-import { useProductSidebarRows } from './use-product-rows.ts';
+import { useDetectedSidebarRows } from './detected-applications.ts';
 import { useLensProblemDecorations } from './use-lens-problem-decorations.ts';
 import './messages.ts';
 
@@ -45,4 +45,4 @@ registerView('products', {
   component: defineAsyncComponent(() => import('./DetectedProductsView.vue')),
 });
 
-viewListRowProviders.add(useProductSidebarRows);
+viewListRowProviders.add(useDetectedSidebarRows);

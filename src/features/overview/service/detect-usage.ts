@@ -12,6 +12,7 @@ import type { Stat } from '../../../core/model/stat.ts';
 import { joinPath, getZnodeName } from '../../../core/model/znode-path.ts';
 import { recognizeRecipe } from '../../../core/recipes/recognize.ts';
 import { extractParticipantIdentity } from '../../../core/recipes/participant-identity.ts';
+import { parseServiceInstance } from '../../../core/recipes/service-instance.ts';
 import { RawChildNameList } from '../../../core/transfer/walk/name-list.ts';
 import type { ZnodeTreeSource } from '../../../app/service/sources/node-source.ts';
 import { findPathsInNamespaces } from '../../../app/core/discovery/namespaces.ts';
@@ -204,7 +205,22 @@ async function detectServices(reader: BoundedReader, path: string): Promise<Dete
   const listed = await reader.list(path);
   if (listed === null || listed.count === 0) return null;
   const services = [];
-  for (const name of (listed.names ?? []).slice(0, MAX_SERVICES_SHOWN))
-    services.push({ name, instances: (await reader.list(joinPath(path, name)))?.count ?? 0 });
-  return { kind: 'services', path, services, more: listed.count - services.length };
+  const samples: string[] = [];
+  for (const name of (listed.names ?? []).slice(0, MAX_SERVICES_SHOWN)) {
+    const instances = await reader.list(joinPath(path, name));
+    services.push({ name, instances: instances?.count ?? 0 });
+    if (instances?.names?.[0] !== undefined) samples.push(joinPath(joinPath(path, name), instances.names[0]));
+  }
+  const isDubbo = await areDubboInstances(reader, samples);
+  return { kind: 'services', path, services, more: listed.count - services.length, ...(isDubbo && { isDubbo }) };
+}
+
+/** Dubbo 3 registers each application in `/services`, with its `host:port` as the name of the instance's znode. */
+async function areDubboInstances(reader: BoundedReader, paths: readonly string[]): Promise<boolean> {
+  if (paths.length === 0 || !paths.every((path) => /:\d+$/.test(path))) return false;
+  for (const path of paths) {
+    const value = (await reader.read(path))?.data ?? null;
+    if (parseServiceInstance({ name: getZnodeName(path), value })?.framework !== 'Dubbo') return false;
+  }
+  return true;
 }

@@ -8,7 +8,11 @@ import {
 } from '../../../app/view/components/workbench/extensions.ts';
 import { bulkZnodeChangeListeners } from '../../../app/view/stores/source-events.ts';
 import { configRootPathProviders } from '../../configuration/view/extensions.ts';
+import { useCoordinationStore } from '../../coordination/view/store.ts';
+import { detectedApplicationProviders } from '../../lenses/view/extensions.ts';
+import { useLensesStore } from '../../lenses/view/store.ts';
 import { useOverviewStore } from './store.ts';
+import { listUsageApplications } from './usage-applications.ts';
 import { useViewCountBadges } from './use-view-badges.ts';
 import './messages.ts';
 
@@ -24,3 +28,16 @@ connectionHomePageProviders.add(({ connectionId, source }) =>
   source ? undefined : bindComponentProps(OverviewView, { connectionId }),
 );
 viewListBadgeProviders.add(useViewCountBadges);
+
+detectedApplicationProviders.add({
+  list: (connectionId) =>
+    listUsageApplications(
+      useOverviewStore().of(connectionId),
+      useCoordinationStore().of(connectionId).report,
+      useLensesStore()
+        .of(connectionId)
+        .products.filter(({ ordinary }) => !ordinary),
+    ),
+  scan: (connectionId) =>
+    Promise.all([useOverviewStore().refresh(connectionId), useCoordinationStore().refresh(connectionId)]),
+});

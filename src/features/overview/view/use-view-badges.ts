@@ -1,57 +1,36 @@
-/** Provides the counts of sessions, locks and services that are shown next to the view names. */
+/** Provides the session count in the sidebar, and loads the data from which the Detected group is built. */
 
 import { computed, watch, type ComputedRef } from 'vue';
 import type { ConnectionState } from '../../../app/contract/connections.ts';
 import { HOME_VIEW } from '../../../app/view/base/views.ts';
 import type { BadgesByViewName } from '../../../app/view/components/workbench/extensions.ts';
-import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useClusterStore } from '../../../app/view/stores/cluster.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
-import { useCoordinationStore } from '../../coordination/view/store.ts';
-import { useSessionsStore } from '../../sessions/view/store.ts';
 import { countConnectedSessions, useOverviewStore } from './store.ts';
-import { computeViewBadgeCounts } from './view-counts.ts';
 
 export function useViewCountBadges(connection: () => ConnectionState): ComputedRef<BadgesByViewName> {
-  const { t, count } = useText();
-  const { number } = useFormat();
+  const { count } = useText();
   const cluster = useClusterStore();
-  const coordination = useCoordinationStore();
   const overview = useOverviewStore();
-  const sessions = useSessionsStore();
   const workbench = useWorkbenchStore();
 
-  // The counts come from the Overview's data, so load that data even if the Overview tab is not active.
+  // The Overview loads the usages itself while it is shown. A file has no Overview, and its tree changes with the zxid.
   watch(
-    () => connection().state,
+    [() => connection().connectionId, () => connection().state, () => connection().source?.zxid],
     () => {
       const { connectionId, source } = connection();
-      const active = workbench.activeTab(connectionId) ?? HOME_VIEW;
-      if (active !== HOME_VIEW && source === undefined && overview.of(connectionId).atMs === 0)
+      const isOverviewShown = (workbench.activeTab(connectionId) ?? HOME_VIEW) === HOME_VIEW;
+      if (source !== undefined || (!isOverviewShown && overview.of(connectionId).atMs === 0))
         void overview.refresh(connectionId);
     },
     { immediate: true },
   );
 
   return computed(() => {
-    const { connectionId } = connection();
-    const { held, waiting, services } = computeViewBadgeCounts(
-      overview.of(connectionId),
-      coordination.of(connectionId).report,
-    );
     // Take the session count from the servers' status, because the Sessions view refreshes its list only while it is
     // open.
-    const connected = countConnectedSessions(cluster.of(connectionId).status?.servers ?? []);
-    const clients = sessions.of(connectionId).report === null ? 0 : (connected ?? 0);
-    const locks = [
-      count('overview.count.held', held),
-      ...(waiting > 0 ? [count('overview.count.waiting', waiting)] : []),
-    ].join(t('common.list'));
-    return {
-      ...(clients > 0 && { sessions: { figure: clients, note: count('overview.facts.sessions', clients) } }),
-      ...(held > 0 && { locks: { figure: held, note: locks } }),
-      ...(services > 0 && { services: { figure: services, note: number(services) } }),
-    };
+    const sessions = countConnectedSessions(cluster.of(connection().connectionId).status?.servers ?? []) ?? 0;
+    return sessions > 0 ? { sessions: { figure: sessions, note: count('detected.sessions', sessions) } } : {};
   });
 }

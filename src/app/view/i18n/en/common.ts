@@ -36,6 +36,8 @@ export const commonMessages = {
   },
   readAgain: 'Read again',
   readAt: 'read at {time}',
+  requestCount: 'Read with {n} request | Read with {n} requests',
+  updatedAt: 'Updated {time}',
   readWith: 'read at {time} with {n} request | read at {time} with {n} requests',
   openNode: 'Open the node',
   noMatch: 'Nothing matches the filter',

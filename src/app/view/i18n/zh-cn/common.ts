@@ -38,6 +38,8 @@ export const commonMessages: TranslationOf<typeof en> = {
   },
   readAgain: '重新读取',
   readAt: '读取于 {time}',
+  requestCount: '共 {n} 个请求',
+  updatedAt: '更新于 {time}',
   readWith: '读取于 {time}，共 {n} 个请求',
   openNode: '打开节点',
   noMatch: '没有符合筛选条件的内容',

@@ -1,0 +1,29 @@
+<script setup lang="ts">
+/** Opens the Locks and Services views, which have no row in the sidebar until something is detected. */
+import Button from '../../../app/view/components/base/Button.vue';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+
+defineProps<{ connectionId: string }>();
+const { t } = useText();
+const workbench = useWorkbenchStore();
+</script>
+
+<template>
+  <p class="text">{{ t('coordination.otherPaths') }}</p>
+  <div class="actions">
+    <Button @click="workbench.openView(connectionId, 'locks')">{{ t('coordination.openLocks') }}</Button>
+    <Button @click="workbench.openView(connectionId, 'services')">{{ t('coordination.openServices') }}</Button>
+  </div>
+</template>
+
+<style scoped>
+.text {
+  margin: var(--s-4) 0 var(--s-2);
+}
+
+.actions {
+  display: flex;
+  gap: var(--s-2);
+}
+</style>

@@ -1,0 +1,150 @@
+<script setup lang="ts">
+/** The Overview's list of detected applications. Each row opens the application's view, or else its znode. */
+import { computed } from 'vue';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import ConfidenceBadge from '../../../app/view/components/patterns/ConfidenceBadge.vue';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { openDetectedApplication, useDetectedApplications } from '../../lenses/view/detected-applications.ts';
+import ScanApplicationsButton from '../../lenses/view/ScanApplicationsButton.vue';
+import { useOverviewStore } from './store.ts';
+
+const { connectionId } = defineProps<{ connectionId: string }>();
+const { t } = useText();
+const { number } = useFormat();
+const connections = useConnectionsStore();
+const overview = useOverviewStore();
+const workbench = useWorkbenchStore();
+const applications = useDetectedApplications(() => connectionId);
+
+const state = computed(() => overview.of(connectionId));
+const isConnected = computed(() => connections.byId.get(connectionId)?.state === 'connected');
+const emptyText = computed(() => {
+  if (state.value.inhabitants === null) return t(isConnected.value ? 'common.loading' : 'lenses.unread');
+  return t(state.value.unreadable?.length ? 'detected.noneReadable' : 'detected.none');
+});
+const formatPaths = (paths: readonly string[]): string => paths.map(escapeForDisplay).join(', ');
+</script>
+
+<template>
+  <section class="detected" :aria-label="t('lenses.view.products.name')">
+    <div class="heading">
+      <h3>{{ t('lenses.view.products.name') }}</h3>
+      <span v-if="applications.length > 0" class="muted">{{ number(applications.length) }}</span>
+      <button type="button" class="link all" @click="workbench.openView(connectionId, 'products')">
+        {{ t('detected.showAll') }}
+      </button>
+      <ScanApplicationsButton v-if="isConnected" :connection-id="connectionId" link />
+    </div>
+    <ErrorNote
+      v-if="state.failure && !state.inhabitants"
+      compact
+      :failure="state.failure"
+      :title="t('lenses.livesFailed')"
+    />
+    <ul v-if="applications.length > 0" class="card">
+      <li v-for="application in applications" :key="application.id">
+        <button type="button" class="row" @click="openDetectedApplication(connectionId, application)">
+          <component :is="application.icon" class="icon" :size="16" :stroke-width="1.75" aria-hidden="true" />
+          <span class="text">
+            <span class="name truncate"
+              >{{ application.name }}<ConfidenceBadge :confidence="application.confidence"
+            /></span>
+            <span class="muted truncate">{{
+              [application.summary, application.status].filter(Boolean).join(' · ')
+            }}</span>
+          </span>
+          <span class="mono truncate muted paths" :title="formatPaths(application.paths)">{{
+            formatPaths(application.paths)
+          }}</span>
+        </button>
+      </li>
+    </ul>
+    <p v-else-if="!state.failure || state.inhabitants" class="card muted empty">{{ emptyText }}</p>
+  </section>
+</template>
+
+<style scoped>
+.detected {
+  min-width: 0;
+}
+
+.heading {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  gap: 0 var(--s-2);
+  min-height: var(--control-small);
+}
+
+h3 {
+  font-size: inherit;
+  font-weight: var(--weight-strong);
+}
+
+.heading .link {
+  font-size: var(--text-sm);
+}
+
+.all {
+  margin-inline: auto var(--s-2);
+}
+
+.card {
+  overflow: hidden;
+  border: 1px solid var(--line);
+  border-radius: var(--radius-l);
+}
+
+li + li {
+  border-top: 1px solid var(--line);
+}
+
+.row {
+  display: flex;
+  align-items: center;
+  gap: 10px;
+  width: 100%;
+  padding: 6px var(--s-3);
+  text-align: start;
+}
+
+.row:hover {
+  background: var(--bg-hover);
+}
+
+.row:focus-visible {
+  outline-offset: -2px;
+}
+
+.icon {
+  flex: none;
+  color: var(--text-muted);
+}
+
+.text {
+  display: grid;
+  flex: 1;
+  min-width: 0;
+}
+
+.name {
+  font-weight: var(--weight-medium);
+}
+
+.muted {
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+}
+
+.paths {
+  max-width: 32%;
+}
+
+.empty {
+  padding: var(--s-3);
+}
+</style>
