@@ -159,4 +159,5 @@ export function decodeUtf8Strict(bytes: Uint8Array): string | null {
  * Splits text into lines, and copies each line into a new string. Without the copy, V8 would keep the whole text in
  * memory for as long as any line is in use.
  */
-export const splitLinesAndCopy = (text: string): string[] => JSON.parse(JSON.stringify(text.split('\n'))) as string[];
+export const splitIntoIndependentLines = (text: string): string[] =>
+  JSON.parse(JSON.stringify(text.split('\n'))) as string[];

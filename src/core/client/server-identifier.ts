@@ -9,7 +9,7 @@ import {
   compareVersions,
   deriveCapabilities,
   FEATURE_SUPPORT_RULES,
-  KEEPER_FLAGS_PATH,
+  CLICKHOUSE_KEEPER_FLAGS_PATH,
   parseSrvrProbeInfo,
   type Feature,
   type ServerCapabilities,
@@ -192,7 +192,9 @@ export class ServerCapabilityDetector {
       return parseSrvrProbeInfo(reply ?? '') ?? { version: null };
     }
     try {
-      const data = await this.#deps.readZnode(probe === 'keeperFlags' ? KEEPER_FLAGS_PATH : CONFIG_NODE_PATH);
+      const data = await this.#deps.readZnode(
+        probe === 'keeperFlags' ? CLICKHOUSE_KEEPER_FLAGS_PATH : CONFIG_NODE_PATH,
+      );
       if (probe === 'keeperFlags') return { keeperFlags: data ?? new Uint8Array() };
       return { configZnode: (data?.length ?? 0) === 0 ? 'empty' : 'present' };
     } catch (error) {

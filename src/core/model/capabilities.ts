@@ -55,7 +55,7 @@ export const SERVER_TRAITS: Readonly<Record<ServerProduct, ServerTraits>> = {
   },
 };
 
-export const KEEPER_FLAGS_PATH = '/keeper/feature_flags';
+export const CLICKHOUSE_KEEPER_FLAGS_PATH = '/keeper/feature_flags';
 
 export interface FeatureSupportRule {
   /** The name of the feature in error messages. It completes the sentence "The server does not support …". */

@@ -20,7 +20,7 @@ import type { ClientConnectionRegistry } from './connection-registry.ts';
 import type { ClientEventTap } from './client-event-tap.ts';
 import type { ClientAdmissionChecks } from './admission-guards.ts';
 import type { DecodedClientMessage, FourLetterCommandRequest } from '../processors/client-input-decoder.ts';
-import { buildConnectResponse, decideConnectReply, type ConnectConditions } from '../processors/connect-decision.ts';
+import { buildConnectResponse, decideConnectReply, type HandshakeServerState } from '../processors/connect-decision.ts';
 import type { AccessControl } from '../processors/auth/access-control.ts';
 import type { SaslServer } from '../processors/auth/sasl/sasl-server.ts';
 import { encodeReplyFrame } from '../processors/reply/reply-frames.ts';
@@ -48,7 +48,7 @@ export interface ClientRequestHandlerDeps {
   readonly timeouts: { readonly min: number; readonly max: number };
   readonly lastZxid: () => bigint;
   /** Null unless this server is running in read-only mode. */
-  readonly readOnly: ConnectConditions['readOnly'];
+  readonly readOnly: HandshakeServerState['readOnly'];
   /** Passes a request to the first request processor. */
   readonly submit: (request: ServerRequest) => void;
   /** Returns the response to a four-letter command. */
@@ -212,7 +212,7 @@ export class ClientRequestHandler {
       return;
     }
     stats.count('connection_request_count');
-    const context: ConnectConditions = {
+    const context: HandshakeServerState = {
       lastZxid: this.#deps.lastZxid(),
       minTimeoutMs: timeouts.min,
       maxTimeoutMs: timeouts.max,

@@ -67,8 +67,8 @@ export const FOUR_LETTER_COMMANDS: ReadonlySet<string> = new Set([
  */
 const SERVER_ONLY_OPS: ReadonlySet<number> = new Set([OpCode.createSession, OpCode.deleteContainer, OpCode.check]);
 /**
- * The operations that clients must not send to a read-only server. Unlike SERVER_ONLY_OPS, this set omits
- * deleteContainer and check, because a read-only server rejects them like any other write.
+ * The operations that a read-only server treats as unknown. The other two in SERVER_ONLY_OPS are decoded normally, and
+ * then fail like any other write.
  */
 const SERVER_ONLY_OPS_READ_ONLY: ReadonlySet<number> = new Set([OpCode.createSession]);
 

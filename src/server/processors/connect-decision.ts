@@ -4,7 +4,7 @@ import type { ConnectRequest, ConnectResponse } from '../../core/wire/records/co
 import { SESSION_PASSWORD_BYTES } from '../../core/wire/records/connect.ts';
 import { isValidSessionPassword, generateSessionPassword } from './session-password.ts';
 
-export interface ConnectConditions {
+export interface HandshakeServerState {
   readonly lastZxid: bigint;
   readonly minTimeoutMs: number;
   readonly maxTimeoutMs: number;
@@ -25,7 +25,7 @@ export type ConnectDecision =
   /** Resume an existing session. Its previous connection is closed first, even if the password is wrong. */
   | { readonly kind: 'attach'; readonly sessionId: bigint; readonly timeoutMs: number; readonly passwordFits: boolean };
 
-export function decideConnectReply(request: ConnectRequest, context: ConnectConditions): ConnectDecision {
+export function decideConnectReply(request: ConnectRequest, context: HandshakeServerState): ConnectDecision {
   const { readOnly } = context;
   if (readOnly !== null && request.readOnly !== true)
     return { kind: 'close', reason: 'the client may not read only, and this server is read-only' };

@@ -3,7 +3,7 @@
  * (KeeperTCPHandler::dumpStats). A connection may have no session. Fields that a line lacks are null.
  */
 
-import { splitLinesAndCopy } from '../../../core/base/utf8.ts';
+import { splitIntoIndependentLines } from '../../../core/base/utf8.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import { parseHexId } from '../../../core/model/zxid.ts';
 
@@ -34,7 +34,7 @@ const IGNORED_LINE = /^\s*(?:null\[\d*\]\(.*\)\s*)?$/;
  * `hasUnreadableConsLine`.
  */
 export function parseCons(text: string): ParsedConsConnection[] | null {
-  const clients = splitLinesAndCopy(text).flatMap((line) => {
+  const clients = splitIntoIndependentLines(text).flatMap((line) => {
     const match = CONNECTION_LINE.exec(line);
     if (match === null) return [];
     const [, host = '', port = '', inner = ''] = match;

@@ -29,8 +29,8 @@ const MAX_CONCURRENT_SERVERS = 16;
 /** Queries one server. Every method may throw CancelledError. */
 export class ServerDetailsReader {
   /**
-   * The servers for which it has been verified that the AdminServer on their host belongs to them. The key for a server
-   * is the `Set` that caches the commands it refused. When that cache is discarded, the server is verified again.
+   * The servers whose AdminServer has been verified. A host may run several servers, so its AdminServer could be another
+   * server's. Each server is identified by its cache of refused commands, so discarding that cache repeats the check.
    */
   static readonly #confirmed = new WeakSet<Set<string>>();
   readonly address: ServerAddress;

@@ -4,7 +4,7 @@
  * a follower adds the timeouts (LearnerSessionTracker). Keeper adds neither (KeeperStorage::dumpSessionsAndEphemerals).
  */
 
-import { splitLinesAndCopy } from '../../../core/base/utf8.ts';
+import { splitIntoIndependentLines } from '../../../core/base/utf8.ts';
 import { parseHexId } from '../../../core/model/zxid.ts';
 
 export interface SessionDump {
@@ -40,7 +40,7 @@ const MAX_DEADLINE_AGE_MS = 60_000;
  */
 export function parseSessionDump(text: string, nowMs: number): SessionDump | null {
   if (!/^(?:SessionTracker dump|Sessions dump \(\d+\)):/.test(text) || !text.endsWith('\n')) return null;
-  const lines = splitLinesAndCopy(text);
+  const lines = splitIntoIndependentLines(text);
   const headingAt = lines.findIndex((line) => EPHEMERALS_HEADING.test(line));
   const ownerCount = EPHEMERALS_HEADING.exec(lines[headingAt] ?? '')?.[1];
   if (ownerCount === undefined) return null;

@@ -3,14 +3,14 @@
  * data watches, because servers report no others.
  */
 
-import { splitLinesAndCopy } from '../../../core/base/utf8.ts';
+import { splitIntoIndependentLines } from '../../../core/base/utf8.ts';
 import { parseHexId } from '../../../core/model/zxid.ts';
 
 /** Parses the reply to `wchc` into the paths that each session watches. */
 export function parseWatchesBySession(text: string): Map<bigint, string[]> {
   const found = new Map<bigint, string[]>();
   let paths: string[] | null = null;
-  for (const line of splitLinesAndCopy(text)) {
+  for (const line of splitIntoIndependentLines(text)) {
     if (line.startsWith('\t')) paths?.push(line.slice(1));
     else {
       const session = line.startsWith('0x') ? parseHexId(line) : null;
@@ -25,7 +25,7 @@ export function parseWatchesBySession(text: string): Map<bigint, string[]> {
 export function parseWatchesByPath(text: string): Map<string, bigint[]> {
   const found = new Map<string, bigint[]>();
   let sessions: bigint[] | null = null;
-  for (const line of splitLinesAndCopy(text)) {
+  for (const line of splitIntoIndependentLines(text)) {
     const session = line.startsWith('\t') ? parseHexId(line) : null;
     if (session !== null) sessions?.push(session);
     else if (line.startsWith('/')) found.set(line, (sessions = []));

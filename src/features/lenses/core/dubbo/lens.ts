@@ -25,7 +25,7 @@ import type { LensZnodeMetadata, LensTree } from '../kit/tree.ts';
 import { DubboApplicationReader } from './applications.ts';
 import { DUBBO_NODE_DESCRIPTIONS } from './nodes.ts';
 import { DubboRegistryReader, type DubboRegistryEntry, type DubboProvider, type DubboService } from './registry.ts';
-import { DUBBO_FINDING_TEXTS, DUBBO_QUESTIONS, DUBBO_TABLE_TEXTS, DUBBO_LABELS } from './texts.ts';
+import { DUBBO_FINDING_TEXTS, DUBBO_DIAGNOSTIC_QUESTIONS, DUBBO_TABLE_TEXTS, DUBBO_LABELS } from './texts.ts';
 import { getDubboUrlParam, parseDubboRegistryUrl, toDubboServiceVariant, type DubboServiceVariant } from './url.ts';
 
 const MAX_PROBES = 8;
@@ -81,18 +81,18 @@ export const dubboLens: Lens = {
       tables: buildTables(registry),
       answers: [
         createLensQuestionAndAnswer(
-          DUBBO_QUESTIONS.registered,
+          DUBBO_DIAGNOSTIC_QUESTIONS.registered,
           formatNamesOrNone(toNames(applications), hasReadEverything),
         ),
         createLensQuestionAndAnswer(
-          DUBBO_QUESTIONS.unserved,
+          DUBBO_DIAGNOSTIC_QUESTIONS.unserved,
           formatNamesOrNone(
             toNames(unserved),
             hasReadEverything && services.every(({ unverified }) => unverified.length === 0),
           ),
         ),
         createLensQuestionAndAnswer(
-          DUBBO_QUESTIONS.rules,
+          DUBBO_DIAGNOSTIC_QUESTIONS.rules,
           formatNamesOrNone([...services.flatMap(({ rules }) => rules), ...ruleFiles], hasReadEverything),
         ),
       ],

@@ -21,7 +21,7 @@ export const DUBBO_LABELS = {
   inNode: ['YAML: see the node', 'YAML：见节点'],
 } as const;
 
-export const DUBBO_QUESTIONS = {
+export const DUBBO_DIAGNOSTIC_QUESTIONS = {
   registered: ['Which applications provide?', '哪些应用在提供服务？'],
   unserved: ['Who gets “No provider”?', '谁会遇到“No provider”？'],
   rules: ['What has overrides or routes?', '哪些服务有覆盖或路由规则？'],

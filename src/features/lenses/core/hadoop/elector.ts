@@ -21,7 +21,7 @@ import {
 } from '../kit/report.ts';
 import type { LensTree, LensZnodeWithData } from '../kit/tree.ts';
 import { HADOOP_FINDING_TEXTS } from './finding-texts.ts';
-import { HADOOP_ELECTION_TABLE_TEXTS, HADOOP_QUESTIONS, HADOOP_LABELS } from './texts.ts';
+import { HADOOP_ELECTION_TABLE_TEXTS, HADOOP_DIAGNOSTIC_QUESTIONS, HADOOP_LABELS } from './texts.ts';
 
 const LOCK_NAME = 'ActiveStandbyElectorLock';
 const BREADCRUMB_NAME = 'ActiveBreadCrumb';
@@ -214,8 +214,8 @@ export function summarizeHadoopElections(
   return {
     headline: describeElections(elections, role),
     answers: elections.slice(0, MAX_ANSWERS).map((election) => ({
-      ...createLensQuestionAndAnswer(HADOOP_QUESTIONS.active, describeActive(election), election.lock?.path),
-      question: renderBilingualTemplate(HADOOP_QUESTIONS.active, { name: election.name }),
+      ...createLensQuestionAndAnswer(HADOOP_DIAGNOSTIC_QUESTIONS.active, describeActive(election), election.lock?.path),
+      question: renderBilingualTemplate(HADOOP_DIAGNOSTIC_QUESTIONS.active, { name: election.name }),
     })),
     tables: [
       buildLensTable(

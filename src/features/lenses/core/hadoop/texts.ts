@@ -17,7 +17,7 @@ export const HADOOP_LABELS = {
   unknown: ['unknown', '未知'],
 } as const;
 
-export const HADOOP_QUESTIONS = {
+export const HADOOP_DIAGNOSTIC_QUESTIONS = {
   active: ['Who is active in {name}?', '{name} 中谁是 Active？'],
   stored: ['What must a failover load?', '故障切换时要加载多少？'],
 } as const;

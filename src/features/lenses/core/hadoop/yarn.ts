@@ -23,7 +23,12 @@ import {
   type HadoopElectionRole,
 } from './elector.ts';
 import { readYarnApplications, readYarnRecoveryState } from './state-store.ts';
-import { YARN_APPLICATION_TABLE_TEXTS, HADOOP_NODE_TEXTS, HADOOP_QUESTIONS, HADOOP_LABELS } from './texts.ts';
+import {
+  YARN_APPLICATION_TABLE_TEXTS,
+  HADOOP_NODE_TEXTS,
+  HADOOP_DIAGNOSTIC_QUESTIONS,
+  HADOOP_LABELS,
+} from './texts.ts';
 
 const RESOURCE_MANAGER: HadoopElectionRole = { role: 'ResourceManager', fields: ['clusterId', 'rmId'] };
 const ELECTION_PATH = 'yarn-leader-election';
@@ -131,7 +136,7 @@ export const yarnLens: Lens = {
           recovery === null ? each : { ...each, answer: renderBilingualTemplate(HADOOP_LABELS[recovery.code]) },
         ),
         createLensQuestionAndAnswer(
-          HADOOP_QUESTIONS.stored,
+          HADOOP_DIAGNOSTIC_QUESTIONS.stored,
           count === undefined ? undefined : formatLocalizedCounts([HADOOP_LABELS.applications, count]),
           tree.path(APPS_PATH),
         ),

@@ -17,7 +17,7 @@ import {
 } from './cluster.ts';
 import { findHBaseProblems } from './findings.ts';
 import { buildHBaseLensTables } from './tables.ts';
-import { HBASE_NODE_TEXTS, HBASE_QUESTIONS, HBASE_LABELS } from './texts.ts';
+import { HBASE_NODE_TEXTS, HBASE_DIAGNOSTIC_QUESTIONS, HBASE_LABELS } from './texts.ts';
 import {
   decodeHBaseClusterId,
   decodeHBaseMaster,
@@ -67,13 +67,13 @@ function answerQuestions(cluster: HBaseClusterState): LensQuestionAndAnswer[] {
     );
   return [
     createLensQuestionAndAnswer(
-      HBASE_QUESTIONS.master,
+      HBASE_DIAGNOSTIC_QUESTIONS.master,
       master === null ? LOCALIZED_NONE : master?.server,
       master?.path,
     ),
-    createLensQuestionAndAnswer(HBASE_QUESTIONS.meta, location ?? undefined, meta?.path),
+    createLensQuestionAndAnswer(HBASE_DIAGNOSTIC_QUESTIONS.meta, location ?? undefined, meta?.path),
     createLensQuestionAndAnswer(
-      HBASE_QUESTIONS.balancer,
+      HBASE_DIAGNOSTIC_QUESTIONS.balancer,
       balancer === null
         ? renderBilingualTemplate(HBASE_LABELS.notStored)
         : balancer && renderBilingualTemplate(balancer.enabled ? HBASE_LABELS.enabled : HBASE_LABELS.disabled),

@@ -22,7 +22,7 @@ export const HBASE_LABELS = {
   disabled: ['disabled', '已禁用'],
 } as const;
 
-export const HBASE_QUESTIONS = {
+export const HBASE_DIAGNOSTIC_QUESTIONS = {
   master: ['Which master is active?', '哪个 Master 是活动的？'],
   meta: ['Where is hbase:meta?', 'hbase:meta 在哪里？'],
   balancer: ['Is the balancer enabled?', '负载均衡器是否已启用？'],

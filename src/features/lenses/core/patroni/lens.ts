@@ -22,7 +22,12 @@ import {
 import { findPatroniProblems } from './findings.ts';
 import type { PatroniMember } from './member.ts';
 import { findPromotionObstacle } from './promotion.ts';
-import { PATRONI_NODE_DESCRIPTIONS, PATRONI_QUESTIONS, PATRONI_TABLE_TEXTS, PATRONI_LABELS } from './texts.ts';
+import {
+  PATRONI_NODE_DESCRIPTIONS,
+  PATRONI_DIAGNOSTIC_QUESTIONS,
+  PATRONI_TABLE_TEXTS,
+  PATRONI_LABELS,
+} from './texts.ts';
 
 /** Returns the host and port of `conn_url`. The user info is removed, because old releases include a password. */
 const getMemberAddress = (member: PatroniMember | undefined): string =>
@@ -85,9 +90,13 @@ function buildAnswers(cluster: PatroniClusterState, tree: LensTree): LensQuestio
       age: formatLocalizedDuration(leader.ageMs),
     });
   return [
-    createLensQuestionAndAnswer(PATRONI_QUESTIONS.leader, leads === null ? LOCALIZED_NONE : leads, leader?.path),
     createLensQuestionAndAnswer(
-      PATRONI_QUESTIONS.successors,
+      PATRONI_DIAGNOSTIC_QUESTIONS.leader,
+      leads === null ? LOCALIZED_NONE : leads,
+      leader?.path,
+    ),
+    createLensQuestionAndAnswer(
+      PATRONI_DIAGNOSTIC_QUESTIONS.successors,
       tree.reader.hasReadEverything
         ? formatNamesOrNone(
             listPatroniReplicas(cluster).filter((member) => findPromotionObstacle(cluster, member) === null),
@@ -96,13 +105,17 @@ function buildAnswers(cluster: PatroniClusterState, tree: LensTree): LensQuestio
         : undefined,
     ),
     createLensQuestionAndAnswer(
-      PATRONI_QUESTIONS.automatic,
+      PATRONI_DIAGNOSTIC_QUESTIONS.automatic,
       config === undefined ? undefined : renderBilingualTemplate(isPaused ? PATRONI_LABELS.off : PATRONI_LABELS.on),
       config?.path,
     ),
     last === undefined
-      ? createLensQuestionAndAnswer(PATRONI_QUESTIONS.promoted, history && LOCALIZED_NONE)
-      : createLensQuestionAndAnswer(PATRONI_QUESTIONS.promoted, formatTime(last[3]) || undefined, tree.path('history')),
+      ? createLensQuestionAndAnswer(PATRONI_DIAGNOSTIC_QUESTIONS.promoted, history && LOCALIZED_NONE)
+      : createLensQuestionAndAnswer(
+          PATRONI_DIAGNOSTIC_QUESTIONS.promoted,
+          formatTime(last[3]) || undefined,
+          tree.path('history'),
+        ),
   ];
 }
 

@@ -37,7 +37,7 @@ export const REPLICA_PROMOTION_BLOCKER_TEXTS = {
   ],
 } as const;
 
-export const PATRONI_QUESTIONS = {
+export const PATRONI_DIAGNOSTIC_QUESTIONS = {
   leader: ['Which member is the leader?', '谁是主库？'],
   successors: ['Which replicas could be promoted?', '哪些备库可以被提升？'],
   automatic: ['Is failover automatic?', '会自动故障切换吗？'],

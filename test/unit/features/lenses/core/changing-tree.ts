@@ -18,7 +18,7 @@ import { ROOT_PATH_BY_PRODUCT, type LensId } from '../../../../support/products/
  * Runs the lens several times. In each run, the tree changes from `before` to `after` at a different request of the
  * lens. Returns the warnings and errors of all runs.
  */
-export async function listLensProblemsDuringTreeChange(
+export async function findTransientLensFindings(
   id: LensId,
   before: TreeFixture,
   after: TreeFixture,

@@ -12,7 +12,7 @@ import {
   type ZnodeFixture,
 } from '../../../../support/products/tree-fixture.ts';
 import { YARN_APP_ROOT, BROKEN_PRODUCT_TREES, encodeProtobufMessage } from '../../../../support/products/trees.ts';
-import { listLensProblemsDuringTreeChange } from './changing-tree.ts';
+import { findTransientLensFindings } from './changing-tree.ts';
 import { readFixtureReport, readLensReportSummary } from './support.ts';
 
 const withFields = (scene: TreeFixture, path: string, fields: Partial<ZnodeFixture>): TreeFixture => ({
@@ -74,7 +74,7 @@ describe('HDFS', () => {
   test('fencing that ends before the last request of a read is not reported', async () => {
     const { scene } = loadProductRecording('hdfs-fencing');
     const finished = withFields(scene, CRUMB, { data: scene[LOCK]!.data });
-    expect(await listLensProblemsDuringTreeChange('hdfs', scene, finished)).toEqual([]);
+    expect(await findTransientLensFindings('hdfs', scene, finished)).toEqual([]);
   });
 
   test('each nameservice is assessed separately', async () => {

@@ -17,7 +17,7 @@ import {
   createKafkaTopicTree,
   HEALTHY_PRODUCT_TREES,
 } from '../../../../support/products/trees.ts';
-import { listLensProblemsDuringTreeChange } from './changing-tree.ts';
+import { findTransientLensFindings } from './changing-tree.ts';
 import { readFixtureReport, readLensReportSummary } from './support.ts';
 
 const LATER = { atMs: FIXTURE_NOW_MS + 11 * MINUTE_MS };
@@ -97,7 +97,7 @@ describe('restarts', () => {
   });
 
   test('a broker that starts during the read is not reported as missing', async () => {
-    expect(await listLensProblemsDuringTreeChange('kafka', load('restarting'), load('healthy'))).toEqual([]);
+    expect(await findTransientLensFindings('kafka', load('restarting'), load('healthy'))).toEqual([]);
   });
 
   test('a broker id that is held by a disconnected session names the session and its expiry', async () => {
@@ -157,8 +157,8 @@ describe('topics', () => {
       ...createKafkaTopicTree('t', [[[1], -1, [1]]]),
       '/kafka/admin/delete_topics/t': createPersistentZnodeFixture(),
     };
-    expect(await listLensProblemsDuringTreeChange('kafka', created, deleting)).toEqual([]);
-    expect(await listLensProblemsDuringTreeChange('kafka', created, HEALTHY_PRODUCT_TREES.kafka)).toEqual([]);
+    expect(await findTransientLensFindings('kafka', created, deleting)).toEqual([]);
+    expect(await findTransientLensFindings('kafka', created, HEALTHY_PRODUCT_TREES.kafka)).toEqual([]);
   });
 
   test('a lost broker blocks a deletion and a reassignment to it, but not one away from it', async () => {

@@ -17,7 +17,7 @@ import {
   createSolrCollectionTree,
   HEALTHY_PRODUCT_TREES,
 } from '../../../../support/products/trees.ts';
-import { listLensProblemsDuringTreeChange } from './changing-tree.ts';
+import { findTransientLensFindings } from './changing-tree.ts';
 import { readFixtureReport, readLensReportSummary } from './support.ts';
 
 const LATER = { atMs: FIXTURE_NOW_MS + 6 * MINUTE_MS };
@@ -149,7 +149,7 @@ describe('restarts', () => {
   });
 
   test('a node that starts during the read is not reported as missing', async () => {
-    expect(await listLensProblemsDuringTreeChange('solr', load('restarting'), load('healthy'))).toEqual([]);
+    expect(await findTransientLensFindings('solr', load('restarting'), load('healthy'))).toEqual([]);
   });
 
   test('a long queue is a warning if its oldest message is old, or if it is too long to list', async () => {
