@@ -7,7 +7,11 @@ import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import LockComparison from './LockComparison.vue';
 import ProtocolComparison from './ProtocolComparison.vue';
 
-const { connectionId } = defineProps<{ connectionId: string }>();
+const { connectionId } = defineProps<{
+  connectionId: string;
+  /** The name of the view that shows the comparison. */
+  label: string;
+}>();
 const { t } = useText();
 const SUBJECTS = ['protocols', 'locks'] as const;
 const subject = ref<(typeof SUBJECTS)[number]>('protocols');
@@ -15,9 +19,9 @@ const subjects = computed(() => SUBJECTS.map((value) => ({ value, label: t(`comp
 </script>
 
 <template>
-  <ViewPage :label="t('comparisons.view.comparisons.name')" :title="t(`comparisons.${subject}.title`)">
+  <ViewPage :label="label" :title="t(`comparisons.${subject}.title`)">
     <template #tools
-      ><SegmentedSwitch v-model="subject" :label="t('comparisons.subject')" :options="subjects"
+      ><SegmentedSwitch v-model="subject" :label="t('comparisons.subject')" :options="subjects" /><slot
     /></template>
     <template #about
       ><span>{{ t(`comparisons.${subject}.about`) }}</span></template

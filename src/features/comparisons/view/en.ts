@@ -104,7 +104,6 @@ export const comparisonMessages = {
   twoHolders: 'Two holders, and nothing tells A.',
   twoHoldersTold:
     'Two holders until A hears that its session has expired: what the lock guards should check a fencing number.',
-  view: {
-    comparisons: { name: 'Side by side', show: 'Compare ZooKeeper’s ZAB with 2PC and Paxos, and its lock with others' },
-  },
+  name: 'Protocol comparison',
+  summary: 'Compare ZAB with 2PC and Paxos, and ZooKeeper locks with other locks.',
 };

@@ -103,7 +103,6 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
   },
   twoHolders: '出现两个持有者，而且没有任何东西通知 A。',
   twoHoldersTold: '在 A 得知会话已过期之前有两个持有者：被保护的资源应检查防护编号（fencing）。',
-  view: {
-    comparisons: { name: '横向对比', show: '对比 ZAB 与 2PC、Paxos，以及各种锁' },
-  },
+  name: '协议对比',
+  summary: '对比 ZAB 与 2PC、Paxos，以及 ZooKeeper 锁与其他锁。',
 };

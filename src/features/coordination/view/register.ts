@@ -34,7 +34,7 @@ registerView('locks', {
   order: 100,
   icon: Lock,
   place: 'tab',
-  hasContent: () => false,
+  sidebar: 'none',
   component: defineAsyncComponent(() => locksAndServicesToolbarSlot.loadWith(import('./locks/LocksView.vue'))),
 });
 
@@ -44,6 +44,6 @@ registerView('services', {
   order: 105,
   icon: Server,
   place: 'tab',
-  hasContent: () => false,
+  sidebar: 'none',
   component: defineAsyncComponent(() => locksAndServicesToolbarSlot.loadWith(import('./services/ServicesView.vue'))),
 });

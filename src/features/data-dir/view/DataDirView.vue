@@ -19,6 +19,7 @@ import ConfidenceBadge from '../../../app/view/components/patterns/ConfidenceBad
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
 import DetailSection from '../../../app/view/components/patterns/DetailSection.vue';
 import DetailPane from '../../../app/view/components/patterns/DetailPane.vue';
+import RefreshControl from '../../../app/view/components/patterns/RefreshControl.vue';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
 import DataDirCheckReport from './DataDirCheckReport.vue';
@@ -133,12 +134,13 @@ async function showTreeBeforeDeletion({ firstZxid, path }: DeletionBurst): Promi
 <template>
   <ViewPage :label="t('view.overview.name')" :title="title">
     <template #tools>
-      <Button size="small" @click="dialogs.open({ kind: 'transfer', what: 'compare', connectionId, path: '/' })">{{
+      <Button @click="dialogs.open({ kind: 'transfer', what: 'compare', connectionId, path: '/' })">{{
         t('file.compare')
       }}</Button>
-      <Button size="small" :busy="starting" :title="t('dataDir.startLocalText')" @click="startLocal">{{
+      <Button :busy="starting" :title="t('dataDir.startLocalText')" @click="startLocal">{{
         t('dataDir.startLocal')
       }}</Button>
+      <RefreshControl @refresh="dialogs.open({ kind: 'openFile', file: source.file })" />
     </template>
     <template #about>
       <span v-if="spans[0]">{{
@@ -149,9 +151,6 @@ async function showTreeBeforeDeletion({ firstZxid, path }: DeletionBurst): Promi
       }}</span>
       <span>{{ count('dataDir.snapshots', source.dataDir?.snapshots ?? 0) }}</span>
       <span>{{ count('dataDir.logs', source.dataDir?.logs ?? 0) }}</span>
-      <button type="button" class="link" @click="dialogs.open({ kind: 'openFile', file: source.file })">
-        {{ t('common.readAgain') }}
-      </button>
     </template>
     <SuspectTxnLogList :source="source" />
     <SkippedDataFileList :connection-id="connectionId" />

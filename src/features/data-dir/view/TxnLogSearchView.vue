@@ -169,7 +169,7 @@ function openNodeHistory(path: string): void {
       <TextField v-model="form.until" :label="t('dataDir.changes.until')" :problem="problems.until" />
       <TextField v-model="form.session" mono :label="t('dataDir.who.session')" :problem="problems.session" />
       <Select v-model="form.kind" :label="t('dataDir.columns.kind')" :options="kindOptions" />
-      <Button type="submit" class="go">{{ t('dataDir.changes.search') }}</Button>
+      <Button type="submit" variant="primary" class="go">{{ t('dataDir.changes.search') }}</Button>
     </form>
     <ErrorNote v-if="searchResult.failure" :failure="searchResult.failure" :title="t('dataDir.failed')" />
     <DataTable

@@ -39,7 +39,7 @@ fileOpenedListeners.add(({ connectionId, source }, from) => {
 registerView('changes', {
   title: 'dataDir.view.changes.name',
   commandTitle: 'dataDir.view.changes.show',
-  order: 40,
+  order: 45,
   icon: Clock,
   place: 'tab',
   isAvailable: isDataDirConnection,

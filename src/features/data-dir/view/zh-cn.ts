@@ -42,9 +42,9 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     newest: '转到最新',
     stepBy: '步长',
     steps: {
-      change: '变更',
+      change: '事务',
       minute: '分钟',
-      node: '节点',
+      node: '此节点',
     },
     noStep: '日志在该方向上没有更多变更。',
     noNode: '请先打开一个节点，再逐步查看其变更。',
@@ -62,7 +62,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
   kinds: {
     all: '全部',
     create: '创建',
-    setData: '修改值',
+    setData: '修改数据',
     setACL: '设置 ACL',
     delete: '删除',
     createSession: '会话开始',
@@ -74,7 +74,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     when: '时间',
     kind: '类型',
     path: '路径',
-    below: '路径及其下',
+    below: '路径前缀',
     nodes: '节点数',
     action: '操作',
     file: '文件',
@@ -85,7 +85,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
   who: {
     title: '操作者',
     client: '客户端',
-    unknown: '机器未知',
+    unknown: '主机未知',
     itself: '服务器自身',
     toldBy: '名称来源',
     by: {
@@ -98,8 +98,8 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     opened: '开始',
     closed: '结束',
     all: '此会话的全部变更',
-    did: '它做了什么',
-    didLast: '它最近做了什么',
+    did: '事务',
+    didLast: '最近的事务',
     hint: '事务不含客户端地址。审计日志中有该地址（3.6 起，需设置 audit.enable=true）；3.5 起，普通服务器日志不再记录每个会话。请把日志复制到 dataDir 旁的 logs 文件夹后重新读取。',
   },
   deletions: {
@@ -123,11 +123,11 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     badSession: '请输入 ID，例如 0x1000a1f3c5e0003',
   },
   life: {
-    tab: '生命周期',
+    tab: '节点历史',
     none: '这些日志中没有此节点的变更。',
     older: '这些日志中没有它的创建记录。',
     deletedWith: '与另外 {n} 个节点一同删除',
-    fields: '值：{fields}',
+    fields: '数据：{fields}',
     before: '之前',
     after: '之后',
     unknownBefore: '这些文件中没有它此前的内容。',
@@ -153,7 +153,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     deletionText: '仅恢复这次删除，不含该会话的其他变更。此后重新创建的节点保持不变。',
   },
   health: {
-    title: '文件健康状况',
+    title: '文件完整性',
     starts: '服务器可以用这些文件启动',
     fails: '服务器无法用这些文件启动，或启动后缺少变更',
     unknown: '这些可能只是服务器的部分文件',

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 /** Lists the firing alerts with their start time, impact and suggested action. Pending alerts are listed below them. */
+import { BellOff } from '@lucide/vue';
 import { computed } from 'vue';
 import type { HealthAlert, HealthMonitorState } from '../contract.ts';
 import { hasAlertRecovered } from '../core/alert-status.ts';
@@ -11,6 +12,7 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useEnsembleStatusStore } from '../../../app/view/stores/status-store.ts';
 import { useHealthStore } from './store.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
+import EmptyState from '../../../app/view/components/base/EmptyState.vue';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import HealthFindingAdvice from './HealthFindingAdvice.vue';
 
@@ -41,7 +43,13 @@ function toggleSilence({ key, silentUntilMs }: HealthAlert): void {
 </script>
 
 <template>
-  <p v-if="alerts.length + pending.length === 0" class="muted">{{ t('health.alarms.none') }}</p>
+  <EmptyState
+    v-if="alerts.length + pending.length === 0"
+    compact
+    :icon="BellOff"
+    :title="t('health.quiet')"
+    :text="t('health.alarms.none')"
+  />
   <ul>
     <template v-for="{ alarm: alert, title, why, next } in alerts" :key="alert.key">
       <FindingRow

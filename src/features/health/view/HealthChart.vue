@@ -14,7 +14,6 @@ import {
   HEALTH_CHART_LAYOUT,
   findNearestIndex,
   buildHealthChartRows,
-  CHART_LINE_STYLES,
   buildLeadershipChartSegments,
   estimateTextWidth,
   computeTimeAxisTicks,
@@ -24,9 +23,12 @@ import {
   type HealthChartRow,
 } from './chart-geometry.ts';
 import { formatHealthEvent } from './event-text.ts';
+import MetricRow from './HealthChartRow.vue';
 
 const MIN_DRAG_PX = 6;
 const MAX_NAME_WIDTH_PX = 60;
+/** The width of a legend item's sample line and spacing. */
+const LEGEND_ITEM_EXTRA_PX = 40;
 
 const { span, before, rules, zoomed } = defineProps<{
   span: HealthTimeSeries;
@@ -43,7 +45,7 @@ defineExpose({ svg });
 
 const width = ref<number>(700);
 const observer = new ResizeObserver(() =>
-  requestAnimationFrame(() => (width.value = Math.max(320, frame.value?.clientWidth || width.value))),
+  requestAnimationFrame(() => (width.value = Math.max(400, frame.value?.clientWidth || width.value))),
 );
 onMounted(() => observer.observe(frame.value as HTMLElement));
 onBeforeUnmount(() => observer.disconnect());
@@ -59,6 +61,27 @@ const axis = computed(() => ({
 }));
 const rows = computed(() => buildHealthChartRows(span, before, rules, axis.value));
 const bottom = computed(() => HEALTH_CHART_LAYOUT.head + rows.value.length * HEALTH_CHART_LAYOUT.row);
+
+/** The legend is part of the SVG, so that an exported picture includes it. It lists only the styles that are in use. */
+const legend = computed(() => {
+  const texts = {
+    leads:
+      span.servers.length === 1
+        ? getShortServerName(span.servers[0] ?? '', span.servers)
+        : t('health.chart.legendLeader'),
+    plain: t('health.chart.legendOthers'),
+    beyond: t('health.chart.legendAbove'),
+    before: t('health.chart.legendYesterday'),
+  };
+  let right = 0;
+  return (['leads', 'plain', 'beyond', 'before'] as const)
+    .filter((style) => rows.value.some(({ paths }) => paths[style] !== ''))
+    .map((style) => {
+      const x = right;
+      right += estimateTextWidth(texts[style]) + LEGEND_ITEM_EXTRA_PX;
+      return { style, text: texts[style], x };
+    });
+});
 
 /** Shortens a long server name to its end, which is usually the part that differs between servers. */
 function abbreviateName(server = ''): string {
@@ -221,45 +244,37 @@ function onKey(event: KeyboardEvent): void {
     @keydown="onKey"
     @blur="pointer = null"
   >
-    <svg ref="svg" :width="width" :height="bottom + HEALTH_CHART_LAYOUT.axis" aria-hidden="true">
-      <text y="14">{{ t('health.chart.leader') }}</text>
-      <g v-for="(term, index) in terms" :key="index" class="term" :class="{ none: term.leader === null }">
-        <title>{{ term.title }}</title>
-        <rect :x="term.x" :width="Math.max(2, term.width - 2)" height="20" rx="3" />
-        <text class="small" :x="term.x + 7" y="14">{{ term.text }}</text>
+    <svg ref="svg" :width="width" :height="bottom" aria-hidden="true">
+      <g v-for="{ style, text, x } in legend" :key="style" class="legend">
+        <path class="line" :class="style" :d="`M${x} 8h16`" />
+        <text class="small" :x="x + 22" y="12">{{ text }}</text>
       </g>
-      <text class="small end" :x="width" y="14">{{ time(atMs) }}</text>
-      <text y="42">{{ t('health.chart.events') }}</text>
-      <g v-for="tick in ticks" :key="tick.x">
-        <path class="grid" :d="`M${Math.round(tick.x) + 0.5} ${HEALTH_CHART_LAYOUT.head}V${bottom}`" />
-        <text class="small tick" :x="tick.x" :y="bottom + 16">{{ tick.text }}</text>
+      <g :transform="`translate(0 ${HEALTH_CHART_LAYOUT.legend})`">
+        <text class="name" y="14">{{ t('health.chart.leader') }}</text>
+        <g v-for="(term, index) in terms" :key="index" class="term" :class="{ none: term.leader === null }">
+          <title>{{ term.title }}</title>
+          <rect :x="term.x" :width="Math.max(2, term.width - 2)" height="20" rx="3" />
+          <text class="small" :x="term.x + 7" y="14">{{ term.text }}</text>
+        </g>
+        <text class="small end" :x="width" y="14">{{ time(atMs) }}</text>
+        <text class="name" y="42">{{ t('health.chart.events') }}</text>
+        <g v-for="(mark, index) in marks" :key="index" class="mark" :class="{ bad: mark.bad }">
+          <title>{{ mark.title }}</title>
+          <path :d="`M${mark.x} 42V${bottom}`" />
+          <circle :cx="mark.x" cy="38" r="3.5" />
+          <text class="small end" :x="mark.x - 7" y="42">{{ mark.text }}</text>
+        </g>
       </g>
-      <g v-for="(mark, index) in marks" :key="index" class="mark" :class="{ bad: mark.bad }">
-        <title>{{ mark.title }}</title>
-        <path :d="`M${mark.x} 42V${bottom}`" />
-        <circle :cx="mark.x" cy="38" r="3.5" />
-        <text class="small end" :x="mark.x - 7" y="42">{{ mark.text }}</text>
-      </g>
-      <g
+      <MetricRow
         v-for="(row, index) in rows"
         :key="row.metric"
-        :data-metric="row.metric"
         :transform="`translate(0 ${HEALTH_CHART_LAYOUT.head + index * HEALTH_CHART_LAYOUT.row})`"
-      >
-        <text y="21">{{ t(`health.metrics.${row.metric}.name`) }}</text>
-        <text class="small" y="37">{{ t(`health.metrics.${row.metric}.unit`) }}</text>
-        <path
-          v-if="row.paths.beyond"
-          class="limit"
-          :d="`M${axis.left} ${valueToChartY(row.top, row.limit)}H${axis.right}`"
-        />
-        <path v-for="stroke in CHART_LINE_STYLES" :key="stroke" class="line" :class="stroke" :d="row.paths[stroke]" />
-        <text class="value end" :x="width" y="21">{{ readOuts[index]?.value }}</text>
-        <text class="small end" :class="{ bad: readOuts[index]?.bad }" :x="width" y="37">
-          {{ readOuts[index]?.note }}
-        </text>
-        <path class="grid" :d="`M0 ${HEALTH_CHART_LAYOUT.row - 0.5}H${width}`" />
-      </g>
+        :row="row"
+        :axis="axis"
+        :time-ticks="ticks"
+        :width="width"
+        :read-out="readOuts[index]"
+      />
       <path v-if="pointer" class="cursor" :d="`M${timeToChartX(axis, atMs)} ${HEALTH_CHART_LAYOUT.head}V${bottom}`" />
       <rect
         v-if="pointer && dragFrom !== null"
@@ -283,103 +298,6 @@ svg {
   background: var(--bg-sheet);
   font-variant-numeric: tabular-nums;
 }
-
-text {
-  fill: var(--text);
-}
-
-path {
-  fill: none;
-}
-
-.small {
-  fill: var(--text-muted);
-  font-size: var(--text-xs);
-}
-
-.small.bad,
-.mark.bad circle,
-.term.none text {
-  fill: var(--danger);
-}
-
-.end {
-  text-anchor: end;
-}
-
-.tick {
-  font-family: var(--font-mono);
-  text-anchor: middle;
-}
-
-.value {
-  font-weight: var(--weight-medium);
-}
-
-.grid {
-  stroke: var(--line);
-}
-
-.term rect {
-  fill: var(--accent-soft);
-}
-
-.term.none rect {
-  fill: var(--danger-soft);
-}
-
-.term text {
-  fill: var(--accent);
-  font-weight: var(--weight-medium);
-}
-
-.mark circle {
-  fill: var(--text-faint);
-}
-
-.mark path {
-  stroke: var(--text-faint);
-  stroke-dasharray: 1 4;
-}
-
-.mark.bad path,
-.limit {
-  stroke: var(--danger);
-  stroke-dasharray: 1 4;
-}
-
-.line {
-  stroke-linecap: round;
-  stroke-linejoin: round;
-}
-
-.plain {
-  stroke: var(--text-faint);
-  opacity: 0.6;
-}
-
-.before {
-  stroke: var(--text-faint);
-  stroke-width: 0.75;
-  stroke-dasharray: 3 3;
-}
-
-.leads {
-  stroke: var(--accent);
-  stroke-width: 1.5;
-}
-
-.beyond {
-  stroke: var(--danger);
-  stroke-width: 1.5;
-}
-
-.cursor {
-  stroke: var(--text-muted);
-}
-
-.range {
-  fill: var(--accent);
-  opacity: 0.12;
-}
 </style>
+
+<style scoped src="./health-chart.css"></style>

@@ -3,6 +3,7 @@
  * Runs the health checks on request. Errors and warnings are listed with their fixes. Passed and inconclusive checks
  * are collapsed.
  */
+import { Download } from '@lucide/vue';
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
 import type { HealthCheckReport, HealthFinding } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
@@ -29,7 +30,7 @@ const { connectionId, name, servers } = defineProps<{
   name: string;
   servers: readonly string[];
 }>();
-const { t } = useText();
+const { t, count } = useText();
 const { time, dateTime } = useFormat();
 const healthStore = useHealthStore();
 const running = shallowRef<AbortController | null>(null);
@@ -54,14 +55,12 @@ const rows = computed(() =>
     findings.map((finding) => ({ point, finding, ...localizeHealthFinding(finding, servers) })),
   ),
 );
-const formatSummary = ({ points, atMs, requests }: HealthCheckReport): string =>
+const formatSummary = ({ points }: HealthCheckReport): string =>
   t('health.checkup.summary', {
     all: points.length,
     wrong: getChecksInState('wrong').length,
     risky: getChecksInState('risky').length,
     unknown: getChecksInState('unknown').length,
-    time: time(atMs),
-    requests,
   });
 
 async function run(): Promise<void> {
@@ -79,7 +78,7 @@ onBeforeUnmount(() => running.value?.abort());
 function saveReport(completedReport: HealthCheckReport): void {
   const text = formatHealthCheckReport(completedReport, formatter);
   saveTextAsFile(
-    `${name}-check-up.txt`,
+    `${name}-health-checks.txt`,
     `${name}, ${dateTime(completedReport.atMs)}\n${formatSummary(completedReport)}\n\n${text}`,
   );
 }
@@ -87,15 +86,20 @@ function saveReport(completedReport: HealthCheckReport): void {
 
 <template>
   <section class="checkup" :aria-label="t('health.checkup.title')">
-    <header>
-      <h3 class="part-title">{{ t('health.checkup.title') }}</h3>
-      <Button size="small" @click="running ? running.abort() : run()">{{
-        t(running ? 'common.cancel' : report ? 'health.checkup.again' : 'health.checkup.run')
+    <div class="toolbar">
+      <p role="status" :class="{ muted: running || !report }">
+        {{ running ? t('health.checkup.running') : report ? formatSummary(report) : t('health.checkup.about') }}
+      </p>
+      <template v-if="report">
+        <span class="muted numeric" :title="count('common.requestCount', report.requests)">{{
+          t('health.checkup.time', { time: time(report.atMs) })
+        }}</span>
+        <Button size="small" :icon="Download" @click="saveReport(report)">{{ t('health.checkup.report') }}</Button>
+      </template>
+      <Button size="small" :variant="running ? 'secondary' : 'primary'" @click="running ? running.abort() : run()">{{
+        t(running ? 'common.cancel' : 'health.checkup.run')
       }}</Button>
-    </header>
-    <p class="muted" role="status">
-      {{ running ? t('health.checkup.running') : report ? formatSummary(report) : t('health.checkup.about') }}
-    </p>
+    </div>
     <ErrorNote v-if="failure" :failure="failure" :title="t('health.checkup.failed')" />
     <template v-if="report">
       <ul>
@@ -141,9 +145,6 @@ function saveReport(completedReport: HealthCheckReport): void {
           </li>
         </ul>
       </details>
-      <button type="button" class="link report" @click="saveReport(report)">
-        {{ t('health.checkup.report') }}
-      </button>
     </template>
   </section>
 </template>
@@ -152,13 +153,17 @@ function saveReport(completedReport: HealthCheckReport): void {
 .checkup {
   display: grid;
   gap: var(--s-2);
-  margin-top: var(--s-6);
 }
 
-header {
+.toolbar {
   display: flex;
+  flex-wrap: wrap;
   align-items: center;
-  justify-content: space-between;
+  gap: var(--s-2);
+}
+
+.toolbar p {
+  flex: 1 1 240px;
 }
 
 .muted {
@@ -172,10 +177,5 @@ summary {
 
 details li {
   padding: var(--s-1) 0 0 var(--s-3);
-}
-
-.report {
-  justify-self: start;
-  font-size: var(--text-sm);
 }
 </style>

@@ -19,7 +19,6 @@ const sourceUrl = computed(() => getFindingDocsUrl(point, finding));
 
 function show(): void {
   if (view.value === 'node') workbench.openNode(connectionId, finding.paths[0] ?? '/');
-  else if (view.value === 'cluster') workbench.showPanel(connectionId, 'cluster');
   else workbench.openView(connectionId, view.value);
 }
 </script>

@@ -8,9 +8,20 @@ import { HEALTH_METRIC_NAMES, HEALTH_METRICS, aggregateAcrossServers, type Healt
 import { ALERT_RULE_NAMES, BUILT_IN_ALERT_RULES, type AlertRulesConfig } from '../core/rules/rules.ts';
 import { MS_PER_DAY, MS_PER_HOUR, MS_PER_MINUTE, MS_PER_SECOND } from '../core/units.ts';
 
-/** The dimensions of the chart's parts, in pixels. */
-export const HEALTH_CHART_LAYOUT = { label: 128, value: 106, head: 54, row: 50, axis: 22 } as const;
-const MARGIN = 6;
+/**
+ * The dimensions of the chart's parts, in pixels. From left to right, a row has the metric's name and the y axis
+ * (`label`), the plot, and the current value. From top to bottom, the chart has the legend, the lanes for leaders and
+ * events (together `head`), and the rows. Each row's time axis is below `plotBottom`.
+ */
+export const HEALTH_CHART_LAYOUT = {
+  label: 204,
+  value: 106,
+  legend: 28,
+  head: 82,
+  row: 100,
+  plotTop: 14,
+  plotBottom: 74,
+} as const;
 
 export interface ChartTimeAxis {
   readonly fromMs: number;
@@ -24,8 +35,16 @@ export const timeToChartX = ({ fromMs, toMs, left, right }: ChartTimeAxis, atMs:
 export const chartXToTime = ({ fromMs, toMs, left, right }: ChartTimeAxis, x: number): number =>
   fromMs + Math.min(1, Math.max(0, (x - left) / (right - left))) * (toMs - fromMs);
 /** Returns the y coordinate of a value, relative to the top of its row. */
-export const valueToChartY = (top: number, value: number): number =>
-  Math.round((HEALTH_CHART_LAYOUT.row - MARGIN - (value / top) * (HEALTH_CHART_LAYOUT.row - 2 * MARGIN)) * 10) / 10;
+export function valueToChartY(top: number, value: number): number {
+  const { plotTop, plotBottom } = HEALTH_CHART_LAYOUT;
+  return Math.round((plotBottom - (value / top) * (plotBottom - plotTop)) * 10) / 10;
+}
+
+/** Returns the upper end of a y axis: the next number at or above `value` whose half is also a round number. */
+export function roundUpToAxisEnd(value: number): number {
+  const magnitude = 10 ** Math.floor(Math.log10(value));
+  return magnitude * ([1, 2, 3, 4, 6, 8].find((step) => step * magnitude >= value) ?? 10);
+}
 
 /** The line styles, in painting order. */
 export const CHART_LINE_STYLES = ['before', 'plain', 'leads', 'beyond'] as const;
@@ -33,7 +52,7 @@ type LineStyle = (typeof CHART_LINE_STYLES)[number];
 
 export interface HealthChartRow {
   readonly metric: HealthMetricName;
-  /** The metric value at the top edge of the row. */
+  /** The metric value at the upper end of the y axis. */
   readonly top: number;
   readonly limit: number;
   readonly paths: Readonly<Record<LineStyle, string>>;
@@ -109,10 +128,12 @@ export function buildHealthChartRows(
     const rule = ALERT_RULE_NAMES.find(
       (name) => BUILT_IN_ALERT_RULES[name].metric === metric && rules.settings[name].on,
     );
-    const top = Math.max(
-      getMaxValue(series, metric) * 1.1,
-      getMaxValue(previousDay, metric) * 1.1,
-      MIN_SCALE_TOP[HEALTH_METRICS[metric].unit],
+    const top = roundUpToAxisEnd(
+      Math.max(
+        getMaxValue(series, metric),
+        getMaxValue(previousDay, metric),
+        MIN_SCALE_TOP[HEALTH_METRICS[metric].unit],
+      ),
     );
     const row = { metric, top, limit: rule === undefined ? Infinity : rules.settings[rule].limit };
     const earlier =

@@ -1,6 +1,6 @@
 /** Adds the health feature to the UI. */
 
-import { ChartLine } from '@lucide/vue';
+import { Bell, ChartLine } from '@lucide/vue';
 import { computed, defineAsyncComponent } from 'vue';
 import { appStartHooks } from '../../../app/view/base/start-hooks.ts';
 import { hasLiveServers, registerView } from '../../../app/view/base/views.ts';
@@ -22,7 +22,7 @@ firingAlertProviders.add(listStatusIndicatorAlerts);
 registerView('health', {
   title: 'health.view.health.name',
   commandTitle: 'health.view.health.show',
-  order: 30,
+  order: 50,
   icon: ChartLine,
   place: 'tab',
   isAvailable: hasLiveServers,
@@ -37,7 +37,14 @@ viewListBadgeProviders.add((connection) =>
   computed(() => {
     const alertCount = useHealthStore().of(connection().connectionId)?.alarms.length ?? 0;
     return alertCount > 0
-      ? { health: { figure: alertCount, note: useText().count('status.alarmCount', alertCount), troubled: true } }
+      ? {
+          health: {
+            figure: alertCount,
+            icon: Bell,
+            note: useText().count('status.alarmCount', alertCount),
+            troubled: true,
+          },
+        }
       : {};
   }),
 );

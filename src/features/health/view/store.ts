@@ -35,7 +35,7 @@ function notifyAboutAlert({ connectionId, desktop, news: { state, alarm: alert }
   const show = (): void => {
     activateWindow();
     workbench.show(connectionId);
-    workbench.openView(connectionId, 'health');
+    useHealthStore().show(connectionId, 'alerts');
   };
   if (desktop && !document.hasFocus() && getNotificationPermission() === 'granted') {
     new Notification(escapeControlCharacters(connection.name), {
@@ -50,21 +50,32 @@ function notifyAboutAlert({ connectionId, desktop, news: { state, alarm: alert }
   }
 }
 
+export type HealthSection = 'metrics' | 'alerts' | 'checks';
+
 /** The health state of each open connection. Every action that calls the backend can throw ApiError. */
 export const useHealthStore = defineStore('monitoring', () => {
   const states = shallowReactive(new Map<string, HealthMonitorState>());
   const checkReports = shallowReactive(new Map<string, HealthCheckReport>());
+  const sections = shallowReactive(new Map<string, HealthSection>());
 
   getBackend().on('health.changed', (state) => states.set(state.connectionId, state));
   getBackend().on('health.news', notifyAboutAlert);
   onConnectionClosed((connectionId) => {
     states.delete(connectionId);
     checkReports.delete(connectionId);
+    sections.delete(connectionId);
   });
 
   return {
     of: (connectionId: string): HealthMonitorState | undefined => states.get(connectionId),
     getCheckReport: (connectionId: string): HealthCheckReport | undefined => checkReports.get(connectionId),
+    getSection: (connectionId: string): HealthSection => sections.get(connectionId) ?? 'metrics',
+    setSection: (connectionId: string, section: HealthSection): void => void sections.set(connectionId, section),
+    /** Opens the Health view on one of its sections. */
+    show(connectionId: string, section: HealthSection): void {
+      sections.set(connectionId, section);
+      useWorkbenchStore().openView(connectionId, 'health');
+    },
     async read(connectionId: string): Promise<void> {
       states.set(connectionId, await getBackend().call('health.state', { connectionId }));
     },

@@ -16,7 +16,7 @@ const outside = computed(() => saved.events.some(({ kind }) => kind === 'role'))
 <template>
   <ViewPage :label="t('lab.view.lab.name')" :title="t('lab.savedTitle', { name: saved.name })">
     <template #tools
-      ><Button size="small" @click="emit('close')">{{ t('lab.closeSaved') }}</Button></template
+      ><Button @click="emit('close')">{{ t('lab.closeSaved') }}</Button></template
     >
     <template #about>
       <span>{{ count('lab.events', saved.events.length) }}</span>

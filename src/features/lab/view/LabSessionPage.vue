@@ -147,23 +147,25 @@ const menuItems = computed<MenuItem[]>(() => {
 
 <template>
   <LabRecordingViewer v-if="viewState.saved" :saved="viewState.saved" @close="viewState.saved = null" />
-  <EmptyState v-else-if="viewState.state === null" :icon="Microscope" :title="t('lab.title')" :text="intro">
-    <Button v-if="lab.servers.length > 1" variant="primary" :busy="viewState.busy > 0" @click="labSession.open()">{{
-      t('lab.open')
-    }}</Button>
-    <Button @click="openRecording">{{ t('lab.openSaved') }}</Button>
-    <ErrorNote v-if="viewState.failure" :failure="viewState.failure" />
-    <LabRecordingError v-if="viewState.unopened" :failure="viewState.unopened" />
-  </EmptyState>
+  <ViewPage v-else-if="viewState.state === null" :label="t('lab.view.lab.name')" :title="t('lab.notRunning')">
+    <template #tools><slot /></template>
+    <EmptyState compact :icon="Microscope" :title="t('lab.title')" :text="intro">
+      <Button v-if="lab.servers.length > 1" variant="primary" :busy="viewState.busy > 0" @click="labSession.open()">{{
+        t('lab.open')
+      }}</Button>
+      <Button @click="openRecording">{{ t('lab.openSaved') }}</Button>
+      <ErrorNote v-if="viewState.failure" :failure="viewState.failure" />
+      <LabRecordingError v-if="viewState.unopened" :failure="viewState.unopened" />
+    </EmptyState>
+  </ViewPage>
   <ViewPage v-else class="stage" :label="t('lab.view.lab.name')" :title="title">
     <template #tools>
+      <slot v-if="viewState.walk === null" />
       <DropdownMenu :items="menuItems" align="end"
-        ><Button size="small" variant="ghost">{{ t('lab.ensemble') }}</Button></DropdownMenu
+        ><Button>{{ t('lab.ensemble') }}</Button></DropdownMenu
       >
-      <Button size="small" variant="ghost" :disabled="isWalkthroughActive" @click="isScriptDialogOpen = true">{{
-        t('lab.script')
-      }}</Button>
-      <Button size="small" variant="ghost" @click="close">{{ t('lab.close') }}</Button>
+      <Button :disabled="isWalkthroughActive" @click="isScriptDialogOpen = true">{{ t('lab.script') }}</Button>
+      <Button @click="close">{{ t('lab.close') }}</Button>
     </template>
     <template #about>
       <span class="notes">
@@ -196,29 +198,27 @@ const menuItems = computed<MenuItem[]>(() => {
       <template #note><LabRecordingError v-if="viewState.unopened" :failure="viewState.unopened" /></template>
     </LabTimelineSection>
     <LabScriptDialog v-model:open="isScriptDialogOpen" :lab-id="lab.labId" />
-    <template #detail
-      ><LabWalkthroughPane :lab-id="lab.labId" :voters="voters"><slot /></LabWalkthroughPane
-    ></template>
+    <template #detail><LabWalkthroughPane :lab-id="lab.labId" :voters="voters" /></template>
   </ViewPage>
 </template>
 
 <style scoped>
 .stage :deep(.page > header) {
-  column-gap: var(--s-1);
   margin-bottom: var(--s-2);
 }
 
-.stage :deep(.page > header > h2) {
-  display: block;
-  flex: 1 1 200px;
+/* The status stays on one line, so that the controls below it do not move under the pointer. */
+.stage :deep(.status-line) {
+  flex-wrap: nowrap;
+}
+
+.stage :deep(.view-summary) {
   overflow: hidden;
-  text-overflow: ellipsis;
   white-space: nowrap;
 }
 
-.stage :deep(.page > header > .tools) {
-  flex: 0 1 auto;
-  gap: 0;
+.stage :deep(.status-line > .about) {
+  flex: 1 0 30%;
 }
 
 .notes {

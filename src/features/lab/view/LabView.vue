@@ -1,7 +1,7 @@
 <script setup lang="ts">
-/** The Lab view for the local ensemble of a connection. */
-import { Scale } from '@lucide/vue';
-import { computed, watch } from 'vue';
+/** The Lab view: fault injection on the connection's local ensemble, and the protocol comparison. */
+import { ArrowLeft, Scale } from '@lucide/vue';
+import { computed, defineAsyncComponent, ref, watch } from 'vue';
 import { WALKTHROUGH_ROOT } from '../core/walkthroughs/walkthrough.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -9,15 +9,16 @@ import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { bulkZnodeChangeListeners } from '../../../app/view/stores/source-events.ts';
 import { useLabStore } from './store.ts';
 import { useTreeStore } from '../../../app/view/stores/tree.ts';
-import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import { canUsePlayground } from '../../playground/view/can-use-playground.ts';
 import { findWritableLocalEnsemble } from './find-lab-ensemble.ts';
 import LabSessionPage from './LabSessionPage.vue';
 
+const ComparisonsView = defineAsyncComponent(() => import('../../comparisons/view/ComparisonsView.vue'));
+
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
-const workbench = useWorkbenchStore();
+const showsComparison = ref(false);
 const connection = computed(() => useConnectionsStore().byId.get(connectionId));
 const localEnsemble = computed(() => findWritableLocalEnsemble(connection.value));
 const labState = computed(() =>
@@ -43,25 +44,23 @@ watch(
 </script>
 
 <template>
+  <ComparisonsView
+    v-if="connection && canUsePlayground(connection) && (showsComparison || !localEnsemble)"
+    :connection-id="connectionId"
+    :label="t('lab.view.lab.name')"
+  >
+    <Button v-if="localEnsemble" :icon="ArrowLeft" @click="showsComparison = false">{{ t('lab.closeSaved') }}</Button>
+  </ComparisonsView>
   <LabSessionPage
-    v-if="localEnsemble && connection"
+    v-else-if="localEnsemble && connection"
     :key="localEnsemble.labId"
     :lab="localEnsemble"
     :session="formatHexId(connection.sessionId)"
   >
-    <p v-if="canUsePlayground(connection)">
-      <Button :icon="Scale" @click="workbench.openView(connectionId, 'comparisons')">{{
-        t('comparisons.view.comparisons.name')
+    <template v-if="canUsePlayground(connection)" #default>
+      <Button :icon="Scale" :title="t('comparisons.summary')" @click="showsComparison = true">{{
+        t('comparisons.name')
       }}</Button>
-      <span>{{ t('comparisons.view.comparisons.show') }}</span>
-    </p>
+    </template>
   </LabSessionPage>
 </template>
-
-<style scoped>
-span {
-  display: block;
-  margin-top: var(--s-1);
-  color: var(--text-muted);
-}
-</style>

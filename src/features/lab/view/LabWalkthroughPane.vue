@@ -139,7 +139,6 @@ async function runStep(step: WalkthroughStep): Promise<void> {
           </button>
         </li>
       </ol>
-      <slot />
       <h3 class="muted">{{ t('lab.words') }}</h3>
       <LabGlossary :terms="GLOSSARY_TERMS" />
     </template>

@@ -5,7 +5,9 @@ import { defineAsyncComponent } from 'vue';
 import { registerView } from '../../../app/view/base/views.ts';
 import { statusBarWarningProviders } from '../../../app/view/components/workbench/extensions.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import { canUsePlayground } from '../../playground/view/can-use-playground.ts';
 import { findWritableLocalEnsemble } from './find-lab-ensemble.ts';
 import './messages.ts';
 
@@ -18,10 +20,12 @@ declare module '../../../app/view/base/views.ts' {
 registerView('lab', {
   title: 'lab.view.lab.name',
   commandTitle: 'lab.view.lab.show',
-  order: 100,
+  order: 90,
   icon: Microscope,
   place: 'tab',
-  isAvailable: (state) => findWritableLocalEnsemble(state) !== undefined,
+  // Any writable local connection can run the protocol comparison, but only a local ensemble gets a row in the sidebar.
+  isAvailable: (state) => findWritableLocalEnsemble(state) !== undefined || canUsePlayground(state),
+  hasContent: (connectionId) => findWritableLocalEnsemble(useConnectionsStore().byId.get(connectionId)) !== undefined,
   component: defineAsyncComponent(() => import('./LabView.vue')),
 });
 

@@ -36,8 +36,8 @@ registerView('products', {
   order: 110,
   icon: Share2,
   place: 'tab',
-  // Hide this view from the list of views above the tree. That list already has a row for each detected product.
-  hasContent: () => false,
+  // The Detected group has a row for each application instead.
+  sidebar: 'none',
   each: {
     component: defineAsyncComponent(() => import('./LensReportView.vue')),
     title: (connectionId, subject) => useLensesStore().getProductTitle(connectionId, parseProductTabId(subject)),

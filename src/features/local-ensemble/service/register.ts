@@ -53,14 +53,19 @@ export function createLocalEnsembleFeature(ports: LocalEnsemblePlatformDeps): Ba
 
 /**
  * Returns a hook that starts a profile's local ensemble before connecting. The hook does nothing if any server is
- * running, because the user may have stopped the other servers on purpose.
+ * running, because the user may have stopped the other servers on purpose. It also leaves an ensemble stopped that the
+ * user has stopped since the app started, because opening a window or reloading a page reconnects too.
  */
 function createAutoStartHook(ensembles: LocalEnsembleService, profiles: ProfilesService) {
+  // Servers that exit by themselves are `failed`. So if one of these ensembles is `stopped`, the user has stopped it.
+  const startedOrStoppedProfileIds = new Set<string>();
+  ensembles.moved.on((profileId) => startedOrStoppedProfileIds.add(profileId));
   return async (profile: ConnectionProfile): Promise<ConnectionProfile> => {
     const { labId, id } = profile;
     const state = labId === null ? undefined : (await ensembles.list()).find((each) => each.labId === labId)?.state;
     if (labId === null || state === undefined) return profile;
-    if (state !== 'running' && state !== 'noQuorum') await ensembles.start(labId);
+    const isStoppedByUser = state === 'stopped' && startedOrStoppedProfileIds.has(id);
+    if (state !== 'running' && state !== 'noQuorum' && !isStoppedByUser) await ensembles.start(labId);
     return profiles.get(id);
   };
 }

@@ -20,6 +20,7 @@ import ServerEngineDialog from './ServerEngineDialog.vue';
 import LocalEnsembleCard from './LocalEnsembleCard.vue';
 import NewLocalEnsembleDialog from './NewLocalEnsembleDialog.vue';
 import RemoveLocalEnsembleDialog from './RemoveLocalEnsembleDialog.vue';
+import StandardPortsButton from './StandardPortsButton.vue';
 
 const { asksAtOnce = false } = defineProps<{
   /** Whether to open the options dialog immediately. */
@@ -112,6 +113,7 @@ onBeforeUnmount(store.unsubscribe);
       >
         {{ t('localEnsemble.startEnsemble') }}
       </Button>
+      <StandardPortsButton size="medium" />
       <Button
         :icon="Play"
         :busy="store.creating?.servers === 1"
@@ -152,15 +154,16 @@ onBeforeUnmount(store.unsubscribe);
     </ul>
     <p v-else class="note">{{ t('localEnsemble.empty') }}</p>
     <!-- Creating another ensemble is a secondary action, because the user usually wants to start an existing one. -->
-    <Button
-      v-if="store.ensembles.length > 0"
-      class="another"
-      size="small"
-      :icon="Plus"
-      :disabled="store.creating !== null"
-      @click="openCreateDialog(DEFAULT_LOCAL_ENSEMBLE_OPTIONS.servers)"
-      >{{ t('localEnsemble.another') }}</Button
-    >
+    <div v-if="store.ensembles.length > 0" class="another">
+      <Button
+        size="small"
+        :icon="Plus"
+        :disabled="store.creating !== null"
+        @click="openCreateDialog(DEFAULT_LOCAL_ENSEMBLE_OPTIONS.servers)"
+        >{{ t('localEnsemble.another') }}</Button
+      >
+      <StandardPortsButton size="small" />
+    </div>
     <p class="note aside">{{ t('localEnsemble.stopWithApp') }}</p>
     <ConfirmDialog
       :open="ensembleToStop !== null"
@@ -213,6 +216,9 @@ h2 {
 }
 
 .another {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--s-2);
   margin-top: var(--s-3);
 }
 

@@ -8,7 +8,7 @@ import type { LocalServerEngineName, LocalEnsembleOptions } from '../contract.ts
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
-import { useLocalEnsemblesStore, DEFAULT_LOCAL_ENSEMBLE_OPTIONS } from './store.ts';
+import { useLocalEnsemblesStore, DEFAULT_LOCAL_ENSEMBLE_OPTIONS, STANDARD_CLIENT_PORT } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import Checkbox from '../../../app/view/components/base/Checkbox.vue';
 import SegmentedField from '../../../app/view/components/base/SegmentedField.vue';
@@ -27,7 +27,7 @@ const { busy, failure, knownFolder, asked } = defineProps<{
   asked: number;
 }>();
 const emit = defineEmits<{ create: [options: LocalEnsembleOptions]; close: [] }>();
-const { t } = useText();
+const { t, count } = useText();
 
 const MAX_NAME_LENGTH = 200;
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
@@ -127,6 +127,9 @@ function create(): void {
         :problem="portProblem"
         :disabled="busy"
       />
+      <Button class="standard" size="small" :disabled="busy" @click="port = String(STANDARD_CLIENT_PORT)">{{
+        count('localEnsemble.useStandardPorts', totalServers, { last: String(STANDARD_CLIENT_PORT + totalServers - 1) })
+      }}</Button>
       <ServerEnginePicker
         v-model:engine="engine"
         v-model:folder="folder"
@@ -158,6 +161,11 @@ function create(): void {
   display: flex;
   flex-direction: column;
   gap: var(--s-3);
+}
+
+.standard {
+  align-self: start;
+  margin-top: calc(-1 * var(--s-1));
 }
 
 .pair {

@@ -24,6 +24,10 @@ export function findLocalServersForConnection(connection: ConnectionState): AppM
   if (ensemble === undefined) return undefined;
   return {
     downReason: ensemble.state === 'running' ? null : t(`localEnsemble.banner.${ensemble.state}`),
+    stoppedTitle:
+      ['stopped', 'starting'].includes(ensemble.state) && ensemble.servers.every(({ role }) => role === null)
+        ? t(`localEnsemble.state.${ensemble.state}`)
+        : null,
     isStarting: ensemble.state === 'starting',
     startLabel: t('localEnsemble.bannerStart'),
     start: () => void startServers(ensemble.labId),

@@ -28,6 +28,9 @@ export const DEFAULT_LOCAL_ENSEMBLE_OPTIONS: LocalEnsembleOptions = {
   sampleTree: true,
 };
 
+/** ZooKeeper's default client port. The further servers of a local ensemble use the ports that follow it. */
+export const STANDARD_CLIENT_PORT = 2181;
+
 /** The codes of the startup errors that the server list already shows. */
 const CODES_SHOWN_IN_LIST: ReadonlySet<string> = new Set(['LocalServerFailed', 'PortTaken', 'NoZooKeeper', 'NoJava']);
 

@@ -30,5 +30,5 @@ function openPlayground(): void {
 </script>
 
 <template>
-  <Button v-if="isAvailable" size="small" @click="openPlayground">{{ label }}</Button>
+  <Button v-if="isAvailable" @click="openPlayground">{{ label }}</Button>
 </template>

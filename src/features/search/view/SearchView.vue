@@ -31,6 +31,7 @@ import SelectionActionBar from '../../../app/view/components/patterns/SelectionA
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import { formatSnippetForDisplay } from '../../../app/view/components/patterns/highlighted-snippet.ts';
 import ProportionBar from '../../../app/view/components/patterns/ProportionBar.vue';
+import ViewHeader from '../../../app/view/components/patterns/ViewHeader.vue';
 import { toBulkEditSelection, formatSearchHitsAsCsv } from './hit-rows.ts';
 import SearchHitTable from './SearchHitTable.vue';
 import SearchCostEstimate from './SearchCostEstimate.vue';
@@ -82,6 +83,11 @@ const cost = computed<{ root: string; values: boolean }>((before) => {
 const executedFilter = computed(() => parseFilter(search.ran).filter);
 const byName = computed(() => executedFilter.value !== null && isNameOnlyFilter(executedFilter.value));
 const byValue = computed(() => executedFilter.value !== null && filterNeedsZnodeData(executedFilter.value));
+const summary = computed(() =>
+  state.phase === 'idle' || (state.failure && state.counts.nodes === 0)
+    ? undefined
+    : count(byName.value ? 'search.foundByName' : 'search.found', state.counts.found),
+);
 const noneText = computed(() =>
   byName.value ? t('search.noNameText') : t(byValue.value ? 'search.noValueText' : 'search.noneText'),
 );
@@ -153,6 +159,21 @@ watch(
 <template>
   <section class="search" :aria-label="t('search.view.search.name')">
     <div class="top">
+      <ViewHeader :label="t('search.view.search.name')" :title="summary">
+        <template v-if="state.phase !== 'idle' && search.hits.length > 0" #tools>
+          <SegmentedSwitch v-model="layout" :label="t('search.layout')" :options="layouts" />
+          <Button v-if="byValue && access.capabilities.write" :icon="Replace" @click="replace">{{
+            t('search.replace')
+          }}</Button>
+          <DropdownMenu :items="exportMenuItems" align="end"
+            ><Button :icon="Download">{{ t('search.save') }}</Button></DropdownMenu
+          >
+        </template>
+        <template #about>
+          <span v-if="summary" :role="walk.isActive ? undefined : 'status'">{{ formatScanProgress(state) }}</span>
+          <span v-else>{{ t('search.intro') }}</span>
+        </template>
+      </ViewHeader>
       <SearchFilterInput
         ref="field"
         v-model="search.typed"
@@ -175,19 +196,6 @@ watch(
           tone="accent"
           :share="state.total ? state.counts.nodes / state.total : 0"
         />
-        <header v-if="!state.failure || state.counts.nodes > 0">
-          <h2 class="numeric">{{ count(byName ? 'search.foundByName' : 'search.found', state.counts.found) }}</h2>
-          <p class="numeric truncate" :role="walk.isActive ? undefined : 'status'">{{ formatScanProgress(state) }}</p>
-          <template v-if="search.hits.length > 0">
-            <SegmentedSwitch v-model="layout" :label="t('search.layout')" :options="layouts" />
-            <Button v-if="byValue && access.capabilities.write" size="small" :icon="Replace" @click="replace">{{
-              t('search.replace')
-            }}</Button>
-            <DropdownMenu :items="exportMenuItems" align="end"
-              ><Button size="small" :icon="Download">{{ t('search.save') }}</Button></DropdownMenu
-            >
-          </template>
-        </header>
         <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('search.failed')"
           ><Button size="small" @click="start()">{{ t('common.retry') }}</Button></ErrorNote
         >
@@ -257,7 +265,7 @@ watch(
 }
 
 .top {
-  padding: 18px var(--s-6) 0;
+  padding: 14px var(--s-6) 0;
 }
 
 .top .progress {
@@ -269,25 +277,6 @@ watch(
 
 .over {
   visibility: hidden;
-}
-
-header {
-  display: flex;
-  align-items: center;
-  gap: var(--s-3);
-  margin-bottom: var(--s-2);
-}
-
-h2 {
-  font-size: var(--text-lg);
-  font-weight: var(--weight-strong);
-  line-height: 26px;
-  white-space: nowrap;
-}
-
-header p {
-  flex: 1;
-  color: var(--text-muted);
 }
 
 .notes {

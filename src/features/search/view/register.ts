@@ -42,7 +42,7 @@ pointInTimeChangedListeners.add((connectionId) => {
 registerView('search', {
   title: 'search.view.search.name',
   commandTitle: 'search.view.search.show',
-  order: 20,
+  order: 40,
   icon: Search,
   place: 'tab',
   // The second shortcut is an alternative for users of the Microsoft Pinyin input method, which intercepts
@@ -54,9 +54,10 @@ registerView('search', {
 registerView('space', {
   title: 'search.view.space.name',
   commandTitle: 'search.view.space.show',
-  order: 80,
+  order: 120,
   icon: ChartPie,
   place: 'tab',
+  sidebar: 'none',
   component: defineAsyncComponent(() => import('./space/SpaceUsageView.vue')),
 });
 

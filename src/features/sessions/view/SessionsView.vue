@@ -17,6 +17,7 @@ import ConfidenceBadge from '../../../app/view/components/patterns/ConfidenceBad
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
 import FilterField from '../../../app/view/components/patterns/FilterField.vue';
 import ProportionBar from '../../../app/view/components/patterns/ProportionBar.vue';
+import RefreshControl from '../../../app/view/components/patterns/RefreshControl.vue';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import {
   matchesSessionFilter,
@@ -33,7 +34,7 @@ type Grouping = 'load' | 'machine' | 'server';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
-const { number, percent, span, time } = useFormat();
+const { number, percent, span } = useFormat();
 const sessions = useSessionsStore();
 
 const filterText = ref('');
@@ -130,18 +131,14 @@ runWhileOnScreen(
       <Select
         v-if="reportingServerCount > 0"
         v-model="grouping"
-        size="small"
         :label="t('sessions.by')"
         hide-label
         :options="groupings"
       />
+      <RefreshControl :at-ms="report?.atMs" :disabled="state.busy !== null" @refresh="refresh" />
     </template>
     <template v-if="report" #about>
       <span>{{ coverageText }}</span>
-      <span>{{ t('common.readAt', { time: time(report.atMs) }) }}</span>
-      <button type="button" class="link" :disabled="state.busy !== null" @click="refresh">
-        {{ t('common.readAgain') }}
-      </button>
     </template>
 
     <template v-if="report">

@@ -21,7 +21,7 @@ ephemeralOwnerLinkExtensions.add({
 registerView('sessions', {
   title: 'sessions.view.sessions.name',
   commandTitle: 'sessions.view.sessions.show',
-  order: 50,
+  order: 60,
   icon: Users,
   place: 'tab',
   isAvailable: hasLiveServers,

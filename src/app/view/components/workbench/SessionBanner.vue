@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A banner at the top of a connection that reports a lost, expired or degraded session, with actions to recover. */
-import { FolderX, KeyRound, Settings2, TimerOff, TriangleAlert, Unplug } from '@lucide/vue';
+import { CirclePause, FolderX, KeyRound, Settings2, TimerOff, TriangleAlert, Unplug } from '@lucide/vue';
 import { computed, onBeforeUnmount, ref, watch, type Component } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
@@ -94,68 +94,77 @@ const lostEphemeralsText = computed(() => {
   );
 });
 
-const banner = computed<{ icon: Component; tone: 'warning' | 'danger'; title: string; text: string } | null>(() => {
-  switch (connection.state) {
-    case 'connecting': {
-      if (!showsConnectionLost.value) return null;
-      const wasConnected = getConnectionHealth(connection) === 'lost';
-      const reason = connection.reason === null ? t('workbench.noAnswerYet') : cause(connection.reason);
-      const explanation = areServersBehind.value
-        ? t('workbench.behindText')
-        : t(wasConnected ? 'workbench.lostText' : 'workbench.waitingText', { reason });
-      return {
-        icon: Unplug,
-        tone: 'warning',
-        title: t(wasConnected ? 'workbench.lostTitle' : 'workbench.waitingTitle'),
-        text: managed.value?.downReason ?? explanation,
-      };
-    }
-    case 'expired':
-      return {
-        icon: TimerOff,
-        tone: 'danger',
-        title: t('workbench.expiredTitle'),
-        text: `${lostEphemeralsText.value}${t('workbench.expiredText')}`,
-      };
-    case 'authFailed':
-      if (profiles.byId(connection.profileId)?.access.kerberos !== undefined) {
+const banner = computed<{ icon: Component; tone: 'note' | 'warning' | 'danger'; title: string; text: string } | null>(
+  () => {
+    switch (connection.state) {
+      case 'connecting': {
+        if (!showsConnectionLost.value) return null;
+        if (managed.value?.stoppedTitle)
+          return {
+            icon: CirclePause,
+            tone: 'note',
+            title: managed.value.stoppedTitle,
+            text: managed.value.downReason ?? '',
+          };
+        const wasConnected = getConnectionHealth(connection) === 'lost';
+        const reason = connection.reason === null ? t('workbench.noAnswerYet') : cause(connection.reason);
+        const explanation = areServersBehind.value
+          ? t('workbench.behindText')
+          : t(wasConnected ? 'workbench.lostText' : 'workbench.waitingText', { reason });
+        return {
+          icon: Unplug,
+          tone: 'warning',
+          title: t(wasConnected ? 'workbench.lostTitle' : 'workbench.waitingTitle'),
+          text: managed.value?.downReason ?? explanation,
+        };
+      }
+      case 'expired':
+        return {
+          icon: TimerOff,
+          tone: 'danger',
+          title: t('workbench.expiredTitle'),
+          text: `${lostEphemeralsText.value}${t('workbench.expiredText')}`,
+        };
+      case 'authFailed':
+        if (profiles.byId(connection.profileId)?.access.kerberos !== undefined) {
+          return {
+            icon: KeyRound,
+            tone: 'danger',
+            title: t('error.KerberosFailed'),
+            text: cause(connection.reason ?? ''),
+          };
+        }
         return {
           icon: KeyRound,
           tone: 'danger',
-          title: t('error.KerberosFailed'),
-          text: cause(connection.reason ?? ''),
+          title: t('workbench.authFailedTitle'),
+          text: t('workbench.authFailedText'),
         };
-      }
-      return {
-        icon: KeyRound,
-        tone: 'danger',
-        title: t('workbench.authFailedTitle'),
-        text: t('workbench.authFailedText'),
-      };
-    case 'closed':
-      return { icon: Unplug, tone: 'danger', title: t('workbench.closedTitle'), text: '' };
-    case 'connectedReadOnly':
-      return {
-        icon: TriangleAlert,
-        tone: 'warning',
-        title: t('workbench.readOnlyServerTitle'),
-        text: t('workbench.readOnlyServerText'),
-      };
-    default:
-      if (connection.chrootMissing === true) {
-        const text = t(connection.readOnly ? 'workbench.chrootMissingReadOnly' : 'workbench.chrootMissingText');
+      case 'closed':
+        return { icon: Unplug, tone: 'danger', title: t('workbench.closedTitle'), text: '' };
+      case 'connectedReadOnly':
         return {
-          icon: FolderX,
+          icon: TriangleAlert,
           tone: 'warning',
-          title: t('workbench.chrootMissingTitle', { chroot: escapeForDisplay(connection.chroot) }),
-          text,
+          title: t('workbench.readOnlyServerTitle'),
+          text: t('workbench.readOnlyServerText'),
         };
-      }
-      return connection.outdated
-        ? { icon: Settings2, tone: 'warning', title: t('workbench.outdatedTitle'), text: t('workbench.outdatedText') }
-        : null;
-  }
-});
+      default:
+        if (connection.chrootMissing === true) {
+          const text = t(connection.readOnly ? 'workbench.chrootMissingReadOnly' : 'workbench.chrootMissingText');
+          return {
+            icon: FolderX,
+            tone: 'warning',
+            title: t('workbench.chrootMissingTitle', { chroot: escapeForDisplay(connection.chroot) }),
+            text,
+          };
+        }
+        return connection.outdated
+          ? { icon: Settings2, tone: 'warning', title: t('workbench.outdatedTitle'), text: t('workbench.outdatedText') }
+          : null;
+    }
+  },
+);
 /**
  * A line about the health of the whole ensemble, which may explain why the connection fails. It is null for a local
  * ensemble, because the banner already says why those servers do not respond.

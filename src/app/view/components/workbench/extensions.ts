@@ -64,6 +64,8 @@ export const statusBarWarningProviders =
 export interface AppManagedServerStatus {
   /** The reason why the servers do not respond, or null while they are running. */
   readonly downReason: string | null;
+  /** The banner's title if the servers are down on purpose, or null if they have failed or are running. */
+  readonly stoppedTitle: string | null;
   readonly isStarting: boolean;
   readonly startLabel: string;
   readonly start: () => void;

@@ -22,6 +22,7 @@ import ConfidenceBadge from '../../../../app/view/components/patterns/Confidence
 import DataTable from '../../../../app/view/components/patterns/DataTable.vue';
 import FilterField from '../../../../app/view/components/patterns/FilterField.vue';
 import type { TableColumn } from '../../../../app/view/components/patterns/table-rows.ts';
+import RefreshControl from '../../../../app/view/components/patterns/RefreshControl.vue';
 import ViewPage from '../../../../app/view/components/patterns/ViewPage.vue';
 import RecipeScanStatus from './RecipeScanStatus.vue';
 import DeadlockDetail from './DeadlockDetail.vue';
@@ -206,6 +207,12 @@ runWhileOnScreen(
     <template #tools>
       <FilterField v-if="recipes.length > 0" v-model="filterText" :label="t('coordination.locks.filter')" />
       <SlotOutlet :of="locksAndServicesToolbarSlot" :props="{ connectionId, recipe: 'lock' }" />
+      <RefreshControl
+        :at-ms="state.report?.atMs"
+        :requests="state.report?.requests"
+        :disabled="state.searched !== null"
+        @refresh="store.refresh(connectionId)"
+      />
     </template>
     <template #about><RecipeScanStatus :connection-id="connectionId" @further="searching = true" /></template>
 

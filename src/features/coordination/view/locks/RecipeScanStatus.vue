@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The status line below the title of the Locks and Services views. It shows which paths were scanned, the number of
- * requests, what was skipped, and a link to scan more paths.
+ * The status line below the title of the Locks and Services views. It shows which paths were scanned, what was
+ * skipped, and a link to scan more paths.
  */
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
@@ -46,15 +46,11 @@ const scannedPathsText = computed(() => {
     </button>
   </template>
   <template v-else-if="state.report">
-    <span>{{
-      isLive ? t('coordination.locks.live') : t('coordination.locks.asOf', { time: time(state.report.atMs) })
-    }}</span>
+    <span v-if="!isLive">{{ t('coordination.locks.asOf', { time: time(state.report.atMs) }) }}</span>
     <span v-if="state.searched !== null">{{ t('coordination.locks.searched', { path: state.searched }) }}</span>
-    <span v-else-if="state.report.coverage === 'tree'">{{
-      count('coordination.locks.wholeTree', state.report.requests)
-    }}</span>
+    <span v-else-if="state.report.coverage === 'tree'">{{ t('coordination.locks.wholeTree') }}</span>
     <span v-else-if="scannedPathsText === ''">{{ t('coordination.locks.noPlaces') }}</span>
-    <span v-else>{{ count('coordination.locks.places', state.report.requests, { places: scannedPathsText }) }}</span>
+    <span v-else>{{ t('coordination.locks.places', { places: scannedPathsText }) }}</span>
     <span v-if="state.report.unreadableTotal > 0" :title="state.report.unreadable.map(escapeForDisplay).join('\n')">{{
       count('coordination.locks.unreadable', state.report.unreadableTotal)
     }}</span>

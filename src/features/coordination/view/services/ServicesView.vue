@@ -22,6 +22,7 @@ import ConfidenceBadge from '../../../../app/view/components/patterns/Confidence
 import DataTable from '../../../../app/view/components/patterns/DataTable.vue';
 import FilterField from '../../../../app/view/components/patterns/FilterField.vue';
 import type { TableColumn } from '../../../../app/view/components/patterns/table-rows.ts';
+import RefreshControl from '../../../../app/view/components/patterns/RefreshControl.vue';
 import ViewPage from '../../../../app/view/components/patterns/ViewPage.vue';
 import NamingServiceTables from './NamingServiceTables.vue';
 import RegisterServiceDialog from './RegisterServiceDialog.vue';
@@ -160,10 +161,14 @@ runWhileOnScreen(
         v-model="filterText"
         :label="t('coordination.services.filter')"
       />
-      <Button v-if="access.canWrite" size="small" @click="registering = true">{{
-        t('coordination.services.register.open')
-      }}</Button>
+      <Button v-if="access.canWrite" @click="registering = true">{{ t('coordination.services.register.open') }}</Button>
       <SlotOutlet :of="locksAndServicesToolbarSlot" :props="{ connectionId, recipe: 'service' }" />
+      <RefreshControl
+        :at-ms="state.report?.atMs"
+        :requests="state.report?.requests"
+        :disabled="state.searched !== null"
+        @refresh="store.refresh(connectionId)"
+      />
     </template>
     <template #about><RecipeScanStatus :connection-id="connectionId" @further="searching = true" /></template>
 

@@ -4,7 +4,6 @@ import type * as en from './space-en.ts';
 import type { TranslationOf } from '../../../../app/view/i18n/message-types.ts';
 
 export const spaceUsageMessages: TranslationOf<typeof en.spaceUsageMessages> = {
-  question: '空间被什么占用？',
   measuring: '正在统计…',
   total: '{n} 个节点，共 {size}',
   about: '约 {n} 个节点，共约 {size}',
@@ -14,7 +13,6 @@ export const spaceUsageMessages: TranslationOf<typeof en.spaceUsageMessages> = {
   sample: '抽样估算',
   countAll: '完整统计',
   countAllIn: '完整统计，约 {time}',
-  again: '重新统计',
   failed: '无法统计',
   wholeTree: '整棵树',
   by: '面积表示',
@@ -23,15 +21,15 @@ export const spaceUsageMessages: TranslationOf<typeof en.spaceUsageMessages> = {
   ephemerals: '临时节点',
   children: '子节点',
   share: '占比',
-  ways: '查看',
+  ways: '操作',
   enter: '进入',
   map: '按面积显示的子树；下表内容相同',
   rest: '其余部分',
-  largest: '列出的内容',
+  largest: '排行',
   tables: {
     subtrees: '最大的子树',
     values: '最大的值',
-    lists: '最长的子节点列表',
+    lists: '子节点最多',
   },
   ofLimit: '占 jute.maxbuffer（{limit}）',
   nearLimit: '接近上限',

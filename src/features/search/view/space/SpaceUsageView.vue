@@ -3,6 +3,7 @@
  * The size analysis view. A small tree is scanned completely, and a large tree is sampled first. On a production
  * connection, no scan starts until the user requests it.
  */
+import { RefreshCw } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { isInSubtree, getZnodeName, listPathsFromRoot } from '../../../../core/model/znode-path.ts';
@@ -83,7 +84,7 @@ const isLarge = computed(
   () => access.value.capabilities.servers && (nodeCount.value ?? Infinity) > MAX_NODES_FOR_FULL_SCAN,
 );
 const title = computed(() => {
-  if (rootSubtree.value === undefined) return t(walk.isActive ? 'search.space.measuring' : 'search.space.question');
+  if (rootSubtree.value === undefined) return t(walk.isActive ? 'search.space.measuring' : 'search.space.notYet');
   return count(
     report.value?.estimated === true ? 'search.space.about' : 'search.space.total',
     rootSubtree.value.nodes,
@@ -129,6 +130,12 @@ watch(
         :label="t('search.space.by')"
         :options="(['bytes', 'nodes'] as const).map((value) => ({ value, label: t(`search.space.${value}`) }))"
       />
+      <Button
+        v-if="report && !walk.isActive"
+        :icon="report.estimated ? undefined : RefreshCw"
+        @click="measure(false)"
+        >{{ report.estimated ? fullScanLabel : t('common.refresh') }}</Button
+      >
     </template>
     <template #about>
       <span v-if="space.path !== '/'">
@@ -142,9 +149,6 @@ watch(
       <span v-if="walk.state.phase === 'done' ? report?.estimated === false : walk.state.phase !== 'idle'">{{
         formatScanProgress(walk.state)
       }}</span>
-      <button v-if="report && !walk.isActive" type="button" class="link" @click="measure(false)">
-        {{ report.estimated ? fullScanLabel : t('search.space.again') }}
-      </button>
     </template>
     <div class="parts">
       <ErrorNote
@@ -189,9 +193,7 @@ watch(
         v-else-if="!walk.isActive"
         compact
         drawing="whole"
-        :title="
-          nodeCount === null ? t('search.space.notYet') : count('search.cost.nodes', nodeCount, { path: space.path })
-        "
+        :title="nodeCount === null ? undefined : count('search.cost.nodes', nodeCount, { path: space.path })"
         :text="t('search.space.costText')"
       >
         <Button v-if="isLarge" variant="primary" @click="measure(true)">{{ t('search.space.sample') }}</Button>
