@@ -84,7 +84,7 @@ const buildRedrawScript = (label) => `new Promise((resolve) => {
   const began = performance.now();
   const observer = new MutationObserver(() => (observer.disconnect(), requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - began)))));
   observer.observe(document.querySelector('[data-metric=requests]'), { subtree: true, attributeFilter: ['d'] });
-  [...document.querySelectorAll('[aria-label="Span of time"] *')].find((each) => each.textContent.trim() === '${label}').click();
+  [...document.querySelectorAll('[aria-label="Time range"] *')].find((each) => each.textContent.trim() === '${label}').click();
 })`;
 
 async function measureMonth() {

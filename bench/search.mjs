@@ -132,9 +132,9 @@ async function measureWindow(port) {
       .click();
     const rows = [['in the window', 'hits', 'first after ms', 'frames', 'longest ms', 'over 50 ms']];
     for (const [pace = '', filter = ''] of [
-      ['Gentle', 'value db-7'],
-      ['Quick', 'value db-7'],
-      ['Quick', 'value host'],
+      ['Throttled', 'value db-7'],
+      ['Full speed', 'value db-7'],
+      ['Full speed', 'value host'],
     ]) {
       await page.getByRole('radio', { name: pace }).click();
       await page.getByRole('combobox', { name: 'Filter' }).fill(`below ${PART} ${filter}`);
@@ -142,7 +142,7 @@ async function measureWindow(port) {
       const { firstMs, frames } = /** @type {{ firstMs: number, frames: number[] }} */ (
         await page.evaluate(measureSearchFrames)
       );
-      const hits = await page.locator('.search header h2').innerText();
+      const hits = await page.locator('.search .view-summary').innerText();
       rows.push([
         `${pace}: ${filter}`,
         hits,

@@ -91,7 +91,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'a restart', () => {
       await page.getByRole('button', { name: 'Start with options…' }).click();
       const dialog = page.getByRole('dialog', { name: 'New local ensemble' });
       await dialog.getByLabel('Name').fill('mine');
-      await dialog.getByRole('radiogroup', { name: 'Servers that vote' }).getByRole('radio', { name: '1' }).click();
+      await dialog.getByRole('radiogroup', { name: 'Voting members' }).getByRole('radio', { name: '1' }).click();
       await dialog.getByRole('radio', { name: 'Leave them running' }).click();
       await dialog.getByRole('button', { name: 'Start', exact: true }).click();
       await page.getByRole('tab', { name: 'mine', selected: true }).waitFor({ timeout: 60_000 });

@@ -12,6 +12,7 @@ import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
+  getViewSummary,
   selectDropdownOption,
   retryUntilPasses,
   navigateToNode,
@@ -56,33 +57,31 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     await page.getByText('A server could start from these files').waitFor();
     await clickButton(page, '/catalogue');
     await page
-      .getByRole('complementary', { name: /41 nodes deleted/ })
+      .getByRole('complementary', { name: /41 znodes deleted/ })
       .getByText('10.0.1.44')
       .waitFor();
     await page.getByRole('button', { name: 'Undo all that the session did…' }).waitFor();
     // The dot between the items of the subtitle must be positioned absolutely. Otherwise it would indent an item that
     // wraps to a new line.
     expect(
-      await page
-        .getByRole('button', { name: 'Read again' })
-        .evaluate((part) => getComputedStyle(part, '::before').position),
+      await page.locator('.about > :last-child').evaluate((part) => getComputedStyle(part, '::before').position),
     ).toBe('absolute');
     await captureScreenshotVariants(app, page, 'data-dir-overview');
     expect(await findAxeViolations(page)).toEqual([]);
-    await clickButton(page, 'Show the tree just before');
-    await getTreeRow(page, '/catalogue').getByText('gone now').waitFor();
+    await clickButton(page, 'Show tree before');
+    await getTreeRow(page, '/catalogue').getByText('deleted since').waitFor();
     await navigateToNode(page, '/catalogue/7');
     await waitForEditorText(page, '/catalogue/7', '"price": 11');
-    await page.getByRole('region', { name: 'Moment that is shown' }).getByText('Node', { exact: true }).click();
+    await page.getByRole('region', { name: 'Point in time' }).getByText('This znode', { exact: true }).click();
     await retryUntilPasses(async () => {
       await clickButton(page, 'Step back');
       await waitForEditorText(page, '/catalogue/7', '"price": 12', 1_000);
     });
-    await selectNodeTab(page, 'Life');
-    await page.getByText('Value: price').click();
+    await selectNodeTab(page, 'Node history');
+    await page.getByText('Data: price').click();
     await page.getByText(/^Before: /).waitFor();
     await captureScreenshotVariants(app, page, 'data-dir-life');
-    await clickButton(page, 'Put back all 41…');
+    await clickButton(page, 'Restore all 41…');
     await page.getByRole('button', { name: 'Put back 41 nodes' }).waitFor();
     const warning = await page.getByText('A node that differs when its turn comes').boundingBox();
     const list = await page.getByRole('listbox', { name: 'Nodes of this job' }).boundingBox();
@@ -121,7 +120,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     await clickButton(page, '/catalogue');
     await page.getByText('Before you restore this, check the origin of log.1:').waitFor();
     await page
-      .getByRole('complementary', { name: /41 nodes deleted/ })
+      .getByRole('complementary', { name: /41 znodes deleted/ })
       .getByText('10.0.1.44')
       .waitFor();
     expect(await page.getByRole('button', { name: 'Undo all that the session did…' }).count()).toBe(0);
@@ -141,9 +140,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     await captureScreenshotVariants(app, page, 'data-dir-damaged');
     await clickButton(page, 'Write the repaired copy');
     await page.getByText(`Written to ${copy}-repaired`).waitFor();
-    await page.getByRole('slider', { name: 'Line of time' }).press('Home');
+    await page.getByRole('slider', { name: 'Timeline' }).press('Home');
     await getTreeRow(page, '/catalogue').waitFor({ state: 'detached' });
-    const timeline = (await page.getByRole('slider', { name: 'Line of time' }).boundingBox()) ?? {
+    const timeline = (await page.getByRole('slider', { name: 'Timeline' }).boundingBox()) ?? {
       x: 0,
       y: 0,
       width: 0,
@@ -154,8 +153,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     await page.mouse.up();
     await getTreeRow(page, '/catalogue').waitFor();
     await clickButton(page, 'Changes');
-    await selectDropdownOption(page, 'Kind', 'Value set');
-    await page.getByRole('heading', { name: '1 change', exact: true }).waitFor();
+    await selectDropdownOption(page, 'Type', 'Data set');
+    await getViewSummary(page, /^1 change$/).waitFor();
     await page.getByRole('cell', { name: '/catalogue/7' }).click();
     await page.getByText(/^Before: /).waitFor();
     // The changed price is at the end of a line that is wider than its diff pane. It must still be visible.
@@ -172,14 +171,14 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
       });
     }
     await captureScreenshotVariants(app, page, 'data-dir-value');
-    await selectDropdownOption(page, 'Kind', 'Deleted');
-    await page.getByRole('heading', { name: '1 change', exact: true }).waitFor();
+    await selectDropdownOption(page, 'Type', 'Deleted');
+    await getViewSummary(page, /^1 change$/).waitFor();
     await page.getByText('multi, 41 parts').click();
-    await clickButton(page, 'Show the tree just before');
+    await clickButton(page, 'Show tree before');
     await getTreeRow(page, '/cleaner').waitFor();
     await captureScreenshotVariants(app, page, 'data-dir-changes');
     await page.getByRole('button', { name: 'Overview' }).first().click();
-    await clickButton(page, 'Start as a local server');
+    await clickButton(page, 'Start as local server');
     await waitUntilConnected(page);
     await navigateToNode(page, '/catalogue/7');
     await waitForEditorText(page, '/catalogue/7', '"price": 11');

@@ -15,6 +15,7 @@ import {
   type AppPage,
 } from './support/browser.ts';
 import {
+  getViewSummary,
   selectDropdownOption,
   retryUntilPasses,
   navigateToNode,
@@ -64,14 +65,17 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
       const owners = await Promise.all(contenders.map((name) => otherClient.exists(`/locks/nightly-report/${name}`)));
       expect(new Set(owners.map((stat) => stat?.ephemeralOwner)).size).toBe(3);
     });
-    await page.getByRole('button', { name: /^Locks .*worker-\d holds it, 2 wait/ }).waitFor();
-    await page.getByRole('navigation', { name: 'Views' }).getByTitle('1 held, 2 wait').waitFor();
+    await page.getByRole('button', { name: /^Locks .*held by worker-\d, 2 clients waiting/ }).waitFor();
+    await page
+      .getByRole('navigation', { name: 'Views' })
+      .getByTitle(/1 lock held by worker-\d, 2 clients waiting/)
+      .waitFor();
     await page.getByRole('tab', { name: 'readme' }).waitFor();
     await navigateToNode(page, '/config/app/features.json');
     await waitForEditorText(page, '/config/app/features.json', '"percentage"');
     await captureScreenshot(page, 'first-run');
     await page.getByRole('button', { name: 'Start page' }).click();
-    await page.getByRole('region', { name: 'Local servers' }).getByText('running', { exact: true }).waitFor();
+    await page.getByRole('region', { name: 'Local servers' }).getByText('Running', { exact: true }).waitFor();
     await captureScreenshot(page, 'start-page-first-run');
     await page.getByRole('tab', { name: /Local ensemble/ }).click();
   });
@@ -221,10 +225,10 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     await otherClient.create('/owned', 'desk-7', { ephemeral: true });
     await navigateToNode(page, '/owned');
     await selectNodeTab(page, 'Stat');
-    await page.getByRole('button', { name: 'Show this client' }).click();
+    await page.getByRole('button', { name: 'Show client' }).click();
     const client = page.getByRole('complementary', { name: 'desk-7' });
     await client.getByText(`0x${otherClient.sessionId.toString(16)}`).waitFor();
-    await page.getByRole('heading', { name: /^\d+ sessions from 1 machine$/ }).waitFor();
+    await getViewSummary(page, /^\d+ sessions from 1 host$/).waitFor();
     await captureScreenshot(page, 'sessions');
     await client.getByRole('button', { name: '/owned' }).click();
     await page.getByRole('tab', { name: 'owned', selected: true }).waitFor();

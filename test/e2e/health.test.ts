@@ -1,4 +1,4 @@
-/** Tests the Health view on an Apache server with default settings: metrics, the check-up, a rule and its alert. */
+/** Tests the Health view on an Apache server with default settings: metrics, the checks, a rule and its alert. */
 
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -36,7 +36,7 @@ async function writeYesterdaysMetrics(app: WebAppProcess, server: string): Promi
 }
 
 describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the Health view', () => {
-  test('shows the metrics of a default server, runs the check-up, and raises the alert of a path rule', async () => {
+  test('shows the metrics of a default server, runs the checks, and raises the alert of a path rule', async () => {
     const server = await startApacheStandalone({ config: { '4lw.commands.whitelist': 'srvr' } });
     onTestFinished(() => server.stopAll());
     const app = await startWebApp(server.connectString, { name: 'orders' });
@@ -44,6 +44,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the Health view', 
     await writeYesterdaysMetrics(app, server.connectString);
     const { page, complaints } = await openAppPage(app.url, { width: 1440, height: 900 });
     const click = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).first().click();
+    const showSection = (name: string): Promise<void> =>
+      page.getByRole('tablist', { name: 'Health sections' }).getByRole('tab', { name }).click();
     const downloadFromMenu = async (menu: string, item: string): Promise<Buffer> => {
       await click(menu);
       const [download] = await Promise.all([
@@ -56,13 +58,15 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the Health view', 
     await page.evaluate(FAKE_DESKTOP_SCRIPT);
     await click('Health');
     await page.getByText('4lw.commands.whitelist=srvr,ruok,mntr').waitFor();
-    expect(await page.getByRole('slider').getAttribute('aria-valuetext')).toContain('Nodes 5');
+    expect(await page.getByRole('slider').getAttribute('aria-valuetext')).toContain('Znodes 5');
+    expect(await page.locator('[data-metric=nodes] .value-tick').allTextContents()).toEqual(['0', '5', '10']);
+    expect(await page.locator('[data-metric=latency] .value-tick').last().textContent()).toMatch(/ m?s$/);
     expect(await page.locator('[data-metric=watches]').count()).toBe(0);
     await captureScreenshotVariants(app, page, 'health-first');
     await page.getByRole('region', { name: 'Health', exact: true }).getByRole('button', { name: 'Dismiss' }).click();
     await page.getByText('4lw.commands.whitelist=').waitFor({ state: 'detached' });
 
-    await click('Rules…');
+    await click('Alert rules…');
     await page.getByLabel('Above: Latency').fill('2 s');
     await captureScreenshotVariants(app, page, 'health-rules');
     expect(String(await downloadFromMenu('Import and export', 'Rules for Prometheus'))).toMatch(
@@ -75,32 +79,37 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the Health view', 
     await captureScreenshotVariants(app, page, 'health-paths');
     await click('Save');
 
-    await click('Run the check-up');
+    await showSection('Checks');
+    await click('Run checks');
     await page.getByRole('listitem').filter({ hasText: 'One server holds everything' }).getByRole('button').click();
     await page.getByText('run three servers on three hosts').waitFor();
     await retryUntilPasses(
       async () =>
         expect(await page.evaluate('notified')).toEqual([
-          expect.stringContaining('orders: Alarm: Too few nodes below /zookeeper: 2 of 3'),
+          expect.stringContaining('orders: Alert: Too few nodes below /zookeeper: 2 of 3'),
         ]),
       30_000,
     );
     await page.getByText('Could not be checked').click();
-    await page.getByText('Not known whether disks confirm writes quickly: a server did not report the value').waitFor();
+    await page.getByText('Unknown whether disks confirm writes quickly: a server did not report the value').waitFor();
+    await captureScreenshotVariants(app, page, 'health-checks');
+    await showSection('Alerts');
     await page
       .getByText(/^\(first seen \d\d:\d\d\)$/)
       .first()
       .waitFor();
     await click('Silence 1 h');
-    await page.getByText('Silent until').waitFor();
+    await page.getByText('Silenced until').waitFor();
     expect(await findAxeViolations(page)).toEqual([]);
     await captureScreenshotVariants(app, page, 'health-alarm');
 
-    expect(String(await downloadFromMenu('Save this span', 'As CSV'))).toMatch(
+    await showSection('Metrics');
+    await page.getByRole('slider').waitFor();
+    expect(String(await downloadFromMenu('Export', 'CSV'))).toMatch(
       /^time,server,serves,leads,epoch,latency_ms.*\r\n"20.*Z","127\.0\.0\.1:\d+",true/,
     );
-    expect((await downloadFromMenu('Save this span', 'As a picture')).subarray(1, 4).toString()).toBe('PNG');
-    expect(JSON.parse(String(await downloadFromMenu('Save this span', 'As JSON')))).toMatchObject({
+    expect((await downloadFromMenu('Export', 'PNG image')).subarray(1, 4).toString()).toBe('PNG');
+    expect(JSON.parse(String(await downloadFromMenu('Export', 'JSON')))).toMatchObject({
       version: 1,
       readings: expect.arrayContaining([
         expect.objectContaining({ server: server.connectString, serves: true, nodes: 5, watches: null }),
@@ -109,9 +118,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the Health view', 
         expect.objectContaining({ finding: expect.objectContaining({ code: 'tooFew' }) }),
       ]),
     });
-    await page.getByText('Yesterday', { exact: true }).click();
-    await page.getByText('day before: 9').waitFor();
+    await page.getByText('Compare with yesterday').click();
+    await page.getByText('yesterday: 9').waitFor();
     expect(await page.locator('[data-metric=nodes] .before').getAttribute('d')).toMatch(/^M.*L/);
+    await page.locator('.legend').getByText('Yesterday').waitFor();
+    expect(await findAxeViolations(page)).toEqual([]);
     await captureScreenshotVariants(app, page, 'health-yesterday');
     await page.getByRole('slider').press('+');
     await click('Zoom out');

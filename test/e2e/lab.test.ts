@@ -15,6 +15,7 @@ import {
   openAppPage,
   captureScreenshotOnFailure,
 } from './support/browser.ts';
+import { getViewSummary } from './support/workbench.ts';
 
 const TEST_MS = 180_000;
 const POLL = { timeout: 15_000 };
@@ -28,16 +29,16 @@ const clickCardButton = (id: number, name: string) => card(id).getByRole('button
 const clickServerMenuItem = (id: number, name: string) => clickCardButton(id, 'More…').then(() => clickMenuItem(name));
 const clickEnsembleMenuItem = (name: string) => clickButton('Ensemble…').then(() => clickMenuItem(name));
 const waitForEvent = (text: string | RegExp) =>
-  page.getByRole('list', { name: 'What happened' }).getByText(text).first().waitFor();
+  page.getByRole('list', { name: 'Events, newest first' }).getByText(text).first().waitFor();
 const waitForSummary = (text: string | RegExp) =>
-  page.getByRole('list', { name: 'In short' }).getByText(text).first().waitFor();
+  page.getByRole('list', { name: 'Summary' }).getByText(text).first().waitFor();
 const uploadFile = async (button: string, name: string, buffer: Buffer): Promise<void> => {
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), clickButton(button)]);
   await chooser.setFiles({ name, buffer, mimeType: 'text/plain' });
 };
 const listServers = async () =>
   (await (await app.api()).call('localEnsemble.list', {})).flatMap((localEnsemble) => localEnsemble.servers);
-const waitForServing = (count: string) => page.getByRole('heading', { name: `${count} servers serve` }).waitFor();
+const waitForServing = (count: string) => getViewSummary(page, `${count} online`).waitFor();
 
 /** Runs the first step of the observer walkthrough, which adds an observer. */
 async function startObserverWalkthrough(): Promise<void> {
@@ -53,8 +54,11 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
     app = await startWebApp(null);
     ({ page } = await openAppPage(app.url));
     page.setDefaultTimeout(45_000);
-    await clickButton('Learn how it works');
-    await clickButton('Open the lab');
+    await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Lab' }).click();
+    await clickButton('Protocol comparison');
+    await page.getByRole('region', { name: 'Paxos', exact: true }).waitFor();
+    await clickButton('Back to Lab');
+    await clickButton('Open Lab');
     await waitForServing('3 of 3');
   }, TEST_MS);
   afterAll(async () => {
@@ -103,7 +107,7 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
       await clickCardButton(1, 'Resume');
       await clickServerMenuItem(1, 'Stop cleanly');
       await card(1).getByText('stopped').waitFor();
-      await clickEnsembleMenuItem('Start and mend everything');
+      await clickEnsembleMenuItem('Heal all');
       await waitForServing('3 of 3');
       const api = await app.api();
       const [{ connectionId = '' } = {}] = await api.call('connections.list', {});
@@ -118,14 +122,14 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
   test(
     'shows that a write to an isolated leader is proposed and lost, while the majority commits its write',
     async () => {
-      const oldLeader = Number(/\d/.exec(await page.getByRole('heading', { name: 'servers serve' }).innerText())?.[0]);
+      const oldLeader = Number(/\d/.exec(await getViewSummary(page, ' online').innerText())?.[0]);
       const others = [1, 2, 3].filter((id) => id !== oldLeader);
       const cardBox = await card(1).boundingBox();
       for (const id of others)
-        await clickButton(`Cut the line between ${Math.min(id, oldLeader)} and ${Math.max(id, oldLeader)}`);
+        await clickButton(`Cut link between ${Math.min(id, oldLeader)} and ${Math.max(id, oldLeader)}`);
       await clickCardButton(oldLeader, 'Write');
       await clickCardButton(1, 'Write');
-      await page.getByText(`No answer yet: writer${oldLeader}, writer1`).waitFor();
+      await page.getByText(`Waiting for a response: writer${oldLeader}, writer1`).waitFor();
       await waitForEvent(new RegExp(`proposes create /lab/via${oldLeader}-.*does not count as written`));
       await card(oldLeader)
         .getByText(/applied …\w+, logged …/)
@@ -135,7 +139,7 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
       await waitForEvent('commits create /lab/via1-');
       await waitForEvent('the client cannot know whether it was done');
       await waitForSummary('ConnectionLoss');
-      await clickButton('Mend all lines');
+      await clickButton('Heal all links');
       await waitForEvent(new RegExp(`It throws away: .*create /lab/via${oldLeader}-.*That is lost`));
       await waitForServing('3 of 3');
       expect(await page.locator('.page .error-note').allInnerTexts()).toEqual([]);
@@ -147,17 +151,17 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
   test(
     'records link faults as a script, and steps through, saves and reopens the timeline',
     async () => {
-      await clickServerMenuItem(1, 'Slow down by 200 ms');
-      await clickServerMenuItem(1, 'Lose 20%');
+      await clickServerMenuItem(1, 'Add 200 ms delay');
+      await clickServerMenuItem(1, 'Drop 20%');
       await page.getByText('200 ms 20%').first().waitFor();
-      await clickServerMenuItem(1, 'Cut all its lines');
-      await card(1).getByText('cut off').waitFor();
+      await clickServerMenuItem(1, 'Isolate');
+      await card(1).getByText('isolated').waitFor();
       await captureScreenshotVariants(app, page, 'lab-cut');
-      await clickButton('Mend the line between 1 and 2');
-      await clickServerMenuItem(1, 'Mend its lines');
-      await clickButton('Cut the line between 1 and 3');
-      await clickEnsembleMenuItem('Part in two: 1 and 2,3');
-      await clickButton('Mend all lines');
+      await clickButton('Restore link between 1 and 2');
+      await clickServerMenuItem(1, 'Reconnect');
+      await clickButton('Cut link between 1 and 3');
+      await clickEnsembleMenuItem('Partition: 1 and 2,3');
+      await clickButton('Heal all links');
       await clickButton('Script…');
       const script = page.getByRole('textbox', { name: 'Script' });
       await expect
@@ -170,7 +174,7 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
       for (let run = 0; run < 2; run++) {
         await clickButton('Run');
         await page.getByText('Step 4 of 5: wait 2s').waitFor();
-        await page.getByText('The script ran to its end').waitFor();
+        await page.getByText('The script finished').waitFor();
         await clickButton('Script…');
       }
       await uploadFile('Open…', 'notepad.lab', Buffer.from('\ufeffkill nobody', 'utf16le'));
@@ -182,18 +186,18 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
       await page.getByRole('button', { name: 'The ensemble is parted' }).click();
       await page.getByText(/Paused at .*the servers go on/).waitFor();
       expect(await page.locator('.names .role').count()).toBe(3);
-      await clickButton('One event back');
+      await clickButton('Previous event');
       expect(await page.locator('.page .sentence').innerText()).not.toContain('parted');
-      await clickButton('One event on');
+      await clickButton('Next event');
       expect(await page.locator('.page .sentence').innerText()).toContain('parted');
-      await clickButton('Go on live');
+      await clickButton('Resume live');
       const [download] = await Promise.all([
         page.waitForEvent('download'),
         clickButton('Save…').then(() => clickMenuItem('As events')),
       ]);
-      await uploadFile('Open saved lanes…', 'lab.txt', Buffer.from('Server 1 is killed.'));
+      await uploadFile('Open trace…', 'lab.txt', Buffer.from('Server 1 is killed.'));
       const errorAlert = page.getByRole('alert').filter({ hasText: 'no line of it is an event' });
-      expect(await errorAlert.innerText()).toMatch(/^This file cannot be shown as lanes\s+no line/);
+      expect(await errorAlert.innerText()).toMatch(/^This file is not a Lab trace\s+no line/);
       await expect
         .poll(
           () =>
@@ -203,13 +207,13 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
           POLL,
         )
         .toBe(true);
-      await uploadFile('Open saved lanes…', 'kept.ndjson', readFileSync(await download.path()));
-      await page.getByRole('heading', { name: 'The lanes of kept.ndjson' }).waitFor();
+      await uploadFile('Open trace…', 'kept.ndjson', readFileSync(await download.path()));
+      await getViewSummary(page, 'Trace kept.ndjson').waitFor();
       await waitForEvent(/commits createSession of writer2/);
       await waitForSummary('All lines are mended.');
-      expect(await page.getByText('not understood').count()).toBe(0);
+      expect(await page.getByText('invalid').count()).toBe(0);
       await captureScreenshotVariants(app, page, 'lab-saved');
-      await clickButton('Back to the lab');
+      await clickButton('Back to Lab');
     },
     TEST_MS,
   );
@@ -217,12 +221,12 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
   test(
     'adds and removes servers, and closes the Lab',
     async () => {
-      await clickEnsembleMenuItem('Add a server');
+      await clickEnsembleMenuItem('Add server');
       await waitForServing('4 of 4');
-      await clickServerMenuItem(1, 'Take away');
-      await clickButton('Take away');
+      await clickServerMenuItem(1, 'Remove server');
+      await clickButton('Remove server');
       await waitForServing('3 of 3');
-      await clickEnsembleMenuItem('Add an observer');
+      await clickEnsembleMenuItem('Add observer');
       await card(5).getByText('observer').waitFor();
       expect(await card(1).count()).toBe(0);
       const addresses = (await listServers()).map(({ clientPort }) => `127.0.0.1:${clientPort}`);
@@ -243,10 +247,10 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
           return getComputedStyle(document.body).getPropertyValue('font-synthesis-style');
         }, lang);
       expect([await getFontSynthesisStyle('zh-CN'), await getFontSynthesisStyle('en')]).toEqual(['none', 'auto']);
-      await clickButton('The lab is open');
-      await clickButton('Close the lab');
-      await page.getByRole('button', { name: 'Open the lab' }).click({ trial: true });
-      expect(await page.getByRole('button', { name: 'The lab is open' }).count()).toBe(0);
+      await clickButton('Lab is open');
+      await clickButton('Close Lab');
+      await page.getByRole('button', { name: 'Open Lab' }).click({ trial: true });
+      expect(await page.getByRole('button', { name: 'Lab is open' }).count()).toBe(0);
       await captureScreenshotVariants(app, page, 'lab-closed');
     },
     TEST_MS,
@@ -255,7 +259,7 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
   test(
     'stops all servers and removes the observer from zoo.cfg when the app exits during a walkthrough',
     async () => {
-      await clickButton('Open the lab');
+      await clickButton('Open Lab');
       await waitForServing('4 of 4');
       await startObserverWalkthrough();
       const [localEnsemble] = await (await app.api()).call('localEnsemble.list', {});

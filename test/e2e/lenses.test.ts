@@ -28,7 +28,13 @@ import { spawnCli } from './cli-process.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
-import { retryUntilPasses, navigateToNode, waitUntilConnected, getTreeRow } from './support/workbench.ts';
+import {
+  getViewSummary,
+  retryUntilPasses,
+  navigateToNode,
+  waitUntilConnected,
+  getTreeRow,
+} from './support/workbench.ts';
 
 const VIEWPORT = { width: 1440, height: 900 };
 const EVENTS_TABLE_PATH = '/clickhouse/tables/01/events';
@@ -67,6 +73,11 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const sidebar = (page: Page, name: string) =>
   page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name });
 
+async function showApplications(page: Page): Promise<void> {
+  await sidebar(page, 'Overview').click();
+  await view(page, 'Detected applications').getByRole('button', { name: 'Show all' }).click();
+}
+
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', () => {
   const suite = setUpBrowserSuite();
   const server = (): string => `127.0.0.1:${suite.server.clientPort}`;
@@ -89,24 +100,24 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
 
   test('Kafka: navigates from the Overview to a problem, its repair command and its znode', async () => {
     const { page, app } = await suite.open(undefined, {}, VIEWPORT);
-    await view(page, 'What lives here')
-      .getByRole('button', { name: /^Kafka.*not checked.*3 topics/ })
+    await view(page, 'Detected applications')
+      .getByRole('button', { name: /^Kafka.*3 topics.*Not scanned/ })
       .waitFor();
     const thirdBroker = await startKazoo(server(), { timeoutSeconds: 10 });
     await thirdBroker.create('/kafka/brokers/ids/3', JSON.stringify(createKafkaBrokerRegistration(3)), {
       ephemeral: true,
     });
     await sidebar(page, 'Kafka').click();
-    await page.getByRole('heading', { name: '1 of 16 partitions has no leader' }).waitFor();
+    await getViewSummary(page, '1 of 16 partitions has no leader').waitFor();
     await thirdBroker.kill();
-    await button(page, 'Read again').click();
+    await page.locator('.page > header').getByRole('button', { name: 'Refresh' }).click();
     await page.getByText('NodeExists until the session expires').waitFor();
     expect(await view(page, 'Kafka').innerText()).toMatch(
       /Broker 2 is not registered.*Broker id 3 is held by a session without a connection.*carts-v1 has been marked.*SCRAM-SHA-512\s+•/s,
     );
     await captureScreenshotVariants(app, page, 'lens-kafka');
     await page.getByRole('listitem').filter({ hasText: 'orders-1 is offline' }).getByRole('button').click();
-    await button(page, 'Copy the command').click();
+    await button(page, 'Copy command').click();
     expect(await page.evaluate('navigator.clipboard.readText()')).toContain('UNCLEAN --topic orders --partition 1');
     expect(await findAxeViolations(page)).toEqual([]);
     await captureScreenshotVariants(app, page, 'lens-steps');
@@ -116,13 +127,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
       .getByRole('table', { name: 'Partitions' })
       .getByRole('button', { name: /state$/ })
       .click();
-    expect(await page.getByRole('note', { name: 'What this node is' }).innerText()).toMatch(
+    expect(await page.getByRole('note', { name: 'About this znode' }).innerText()).toMatch(
       /leader -1 means offline.*orders-1 is offline/s,
     );
     await page.getByRole('tree').getByRole('img', { name: 'Partition orders-1 is offline' }).waitFor();
     await captureScreenshotVariants(app, page, 'lens-node');
     await sidebar(page, 'Overview').click();
-    await button(page, 'Find and check all products').click();
+    await button(page, 'Scan for applications').click();
     // The products are read one after another, so wait for each result instead of only the last.
     for (const product of ['ClickHouse', 'Dubbo', 'Solr', 'HDFS', 'YARN', 'Patroni']) {
       await view(page, 'Worth a look')
@@ -138,7 +149,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     await page.reload();
     await page.getByText(/^Brokers? 2.* not registered$/).waitFor();
     await navigateToNode(page, '/kafka/config/users/billing');
-    await page.getByText('Its value is secret.').waitFor();
+    await page.getByText('Its data is secret.').waitFor();
     await page.getByText('••••••', { exact: true }).waitFor();
     await navigateToNode(page, '/hadoop-ha/lake/ActiveBreadCrumb');
     await page.getByText('nn1.lake.internal').first().waitFor();
@@ -157,13 +168,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     );
     writeFileSync(join(app.home, 'lenses', 'half.json'), '{"version": 1}');
     for (const [name, findings] of Object.entries({ ...EXPECTED_FINDINGS, Canal: ['Nobody runs stock'] })) {
-      await sidebar(page, 'More products').click();
-      await view(page, 'Products').getByRole('button', { name, exact: true }).click();
+      await showApplications(page);
+      await view(page, 'Detected applications').getByRole('button', { name, exact: true }).click();
       for (const finding of findings) await view(page, name).getByText(finding).waitFor();
       expect(await view(page, name).innerHTML()).not.toContain('not-for-all-eyes');
       await captureScreenshotVariants(app, page, `lens-${name.toLowerCase()}`);
     }
-    await sidebar(page, 'More products').click();
+    await showApplications(page);
     await page.getByText('name is missing; recognise is missing').waitFor();
     await captureScreenshotVariants(app, page, 'lens-products');
     await button(page, 'Patroni').click();
@@ -175,7 +186,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     for (const [finding, scene] of Object.entries(scenesByFinding)) {
       await suite.other.delete('/service', { recursive: true });
       await createTreeOnServer(suite.other, scene);
-      await button(page, 'Read again').click();
+      await page.locator('.page > header').getByRole('button', { name: 'Refresh' }).click();
       await page.getByText(finding).waitFor();
     }
   });
@@ -235,16 +246,16 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     );
     const { page, app } = await suite.open(`${server()}/odd`, {}, VIEWPORT);
     await waitUntilConnected(page);
-    await button(page, 'Products').click();
-    await page.getByRole('heading', { name: 'No product is recognised' }).waitFor();
+    await sidebar(page, 'Find applications…').click();
+    await getViewSummary(page, 'No applications detected').waitFor();
     await captureScreenshotVariants(app, page, 'lens-none');
     await navigateToNode(page, '/eu/kafka/controller_epoch');
     await sidebar(page, 'Kafka').click();
     await button(page, 'Read all').waitFor();
     await captureScreenshotVariants(app, page, 'lens-partly');
     await button(page, 'Read all').click();
-    await page.getByRole('heading', { name: 'All 5,104 partitions have a leader' }).waitFor();
-    await page.getByRole('searchbox', { name: 'Filter the tables' }).fill('RETENTION');
+    await getViewSummary(page, 'All 5,104 partitions have a leader').waitFor();
+    await page.getByRole('searchbox', { name: 'Filter tables' }).fill('RETENTION');
     await retryUntilPasses(async () =>
       expect(await view(page, 'Kafka').getByRole('row').allInnerTexts()).toEqual([
         expect.any(String),
@@ -253,8 +264,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     );
     for (const name of ['cluster', 'controller_epoch', 'isr_change_notification'])
       await suite.other.delete(`/odd/eu/kafka/${name}`, { recursive: true });
-    await button(page, 'Read again').click();
-    await page.getByText('is not recognised in /eu/kafka').waitFor();
+    await page.locator('.page > header').getByRole('button', { name: 'Refresh' }).click();
+    await page.getByText('is not detected at /eu/kafka').waitFor();
     await captureScreenshotVariants(app, page, 'lens-gone');
   });
 });

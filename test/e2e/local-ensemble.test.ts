@@ -66,7 +66,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
         .getByText(/^(leader|follower)$/)
         .waitFor();
     expect(await ensembleItem(page).getByText('leader', { exact: true }).count()).toBe(1);
-    await ensembleItem(page).getByText('running', { exact: true }).waitFor();
+    await ensembleItem(page).getByText('Running', { exact: true }).waitFor();
     await captureScreenshotVariants(app, page, 'lab-ensemble');
     expect(await findLowContrastTexts(page)).toEqual([]);
     expect(await findAxeViolations(page)).toEqual([]);
@@ -106,7 +106,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await clickServerAction(page, id, 'Start');
     await serverItem(page, id).getByRole('alert').getByText('initLimit=none').waitFor();
     await captureScreenshotVariants(app, page, 'lab-failed');
-    await ensembleItem(page).getByText('running', { exact: true }).waitFor();
+    await ensembleItem(page).getByText('Running', { exact: true }).waitFor();
     writeFileSync(file, before);
     await clickServerAction(page, id, 'Start');
     await serverItem(page, id).getByText('follower', { exact: true }).waitFor();
@@ -187,19 +187,25 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await captureScreenshotVariants(app, page, 'lab-two');
     await clickEnsembleAction(page, 'Local server', 'Stop…');
     await page.getByRole('alertdialog', { name: 'Stop “Local server”?' }).getByRole('button', { name: 'Stop' }).click();
-    await ensembleItem(page, 'Local server').getByRole('status').getByText('stopped', { exact: true }).waitFor();
+    await ensembleItem(page, 'Local server').getByRole('status').getByText('Stopped', { exact: true }).waitFor();
     await clickEnsembleAction(page, 'Local ensemble', 'Stop…');
     await page.getByRole('alertdialog').getByRole('button', { name: 'Stop' }).click();
-    await ensembleItem(page).getByRole('status').getByText('stopped', { exact: true }).waitFor();
+    await ensembleItem(page).getByRole('status').getByText('Stopped', { exact: true }).waitFor();
     expect(findServerPids(app.home)).toEqual([]);
     await captureScreenshotVariants(app, page, 'lab-stopped');
+    // Reconnecting must not restart servers that the user has stopped.
+    const api = await app.api();
+    const { connectionId = '' } =
+      (await api.call('connections.list', {})).find(({ name }) => name === 'Local server') ?? {};
+    await api.call('connections.reopen', { connectionId });
+    expect(findServerPids(app.home)).toEqual([]);
     await page.getByRole('tab', { name: 'Local ensemble' }).click();
-    await page.getByText('Its local servers are stopped.').waitFor();
+    await page.getByRole('note').getByText('This local ensemble is not running.').waitFor();
     await (await openBottomPanel(page, 'Cluster')).getByText('Stopped from here.').first().waitFor();
     await captureScreenshotVariants(app, page, 'lab-stopped-open');
-    await page.getByRole('button', { name: 'Start the servers' }).click();
+    await page.getByRole('note').getByRole('button', { name: 'Start' }).click();
     await waitUntilConnected(page);
-    await page.getByText('Its local servers are').waitFor({ state: 'detached' });
+    await page.getByText('The local servers are starting.').waitFor({ state: 'detached' });
     expect(findServerPids(app.home)).toHaveLength(3);
     await clickTreeRowMenuItem(page, '/readme', 'Refresh');
     await waitForEditorText(page, '/readme', 'written after the second election');
@@ -210,7 +216,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await goToStartPage(page);
     await clickEnsembleAction(page, 'Local ensemble', 'Stop…');
     await page.getByRole('alertdialog').getByRole('button', { name: 'Stop' }).click();
-    await ensembleItem(page).getByRole('status').getByText('stopped', { exact: true }).waitFor();
+    await ensembleItem(page).getByRole('status').getByText('Stopped', { exact: true }).waitFor();
     // Make the start hang: give each server wrong election ports for its peers, so that no leader is elected.
     const files = readdirSync(join(app.home, 'servers'))
       .flatMap((name) => [1, 2, 3].map((id) => join(app.home, 'servers', name, `server-${id}`, 'zoo.cfg')))
@@ -223,8 +229,8 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await clickEnsembleAction(page, 'Local ensemble', 'Start');
     await ensembleItem(page).getByRole('status').getByText('first write…').waitFor();
     await captureScreenshotVariants(app, page, 'lab-start-long');
-    await ensembleItem(page).getByRole('button', { name: 'Cancel the start of Local ensemble' }).click();
-    await ensembleItem(page).getByRole('status').getByText('stopped', { exact: true }).waitFor();
+    await ensembleItem(page).getByRole('button', { name: 'Cancel starting Local ensemble' }).click();
+    await ensembleItem(page).getByRole('status').getByText('Stopped', { exact: true }).waitFor();
     for (const container of [localServersSection(page), page.getByRole('list', { name: 'Notifications' })])
       expect(await container.getByRole('alert').count()).toBe(0);
     expect(findServerPids(app.home)).toEqual([]);
@@ -261,14 +267,14 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     const api = await app.api();
     await api.call('settings.set', { theme: 'dark', language: 'zh-CN' });
     await page.getByRole('heading', { name: '本地服务器' }).waitFor();
-    await page.getByRole('button', { name: '再启动一个…' }).waitFor();
+    await page.getByRole('button', { name: '新建本地集群…' }).waitFor();
     await captureScreenshot(page, 'lab-zh-dark');
     expect(await findLowContrastTexts(page)).toEqual([]);
     await page.getByRole('button', { name: '“Local ensemble”的操作' }).click();
     await page.getByRole('menuitem', { name: '删除…' }).waitFor();
     await captureScreenshot(page, 'lab-zh-dark-menu');
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: '再启动一个…' }).click();
+    await page.getByRole('button', { name: '新建本地集群…' }).click();
     await page.getByRole('dialog').getByRole('radio', { name: '1', exact: true }).first().click();
     await page.getByRole('dialog').getByRole('button', { name: '启动', exact: true }).click();
     await page.getByRole('status').getByText('已连接', { exact: true }).waitFor();
@@ -316,15 +322,15 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
   test('reports a port in use before creating anything, and shows that it is set to outlive the app', async () => {
     const { page } = opened;
     const [usedPort = 0] = await readPortsFromStartPage(page);
-    await page.getByRole('button', { name: 'Start another…' }).click();
+    await page.getByRole('button', { name: 'New local ensemble…' }).click();
     const dialog = page.getByRole('dialog', { name: 'New local ensemble' });
     await captureScreenshotVariants(app, page, 'lab-options');
     await dialog.getByLabel('Name').fill('mine');
-    await dialog.getByRole('radiogroup', { name: 'Servers that vote' }).getByRole('radio', { name: '1' }).click();
+    await dialog.getByRole('radiogroup', { name: 'Voting members' }).getByRole('radio', { name: '1' }).click();
     await dialog.getByLabel('Client port of the first server').fill(String(usedPort));
     await dialog.getByRole('radio', { name: 'Leave them running' }).click();
     await dialog.getByRole('button', { name: 'Start', exact: true }).click();
-    await dialog.getByRole('alert').getByText(`port ${usedPort} is taken`).waitFor();
+    await dialog.getByRole('alert').getByText(`Port ${usedPort} is in use`).waitFor();
     await captureScreenshotVariants(app, page, 'lab-options-port');
     expect(await findLowContrastTexts(page)).toEqual([]);
     expect(await findAxeViolations(page)).toEqual([]);
@@ -333,7 +339,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await page.getByRole('tab', { name: 'mine', selected: true }).waitFor();
     await waitUntilConnected(page);
     await goToStartPage(page);
-    await ensembleItem(page, 'mine').getByText('stays when Zooscope ends').waitFor();
+    await ensembleItem(page, 'mine').getByText('keeps running after exit').waitFor();
     await ensembleItem(page).getByText('stops with Zooscope').waitFor();
     await captureScreenshotVariants(app, page, 'lab-stays');
   });
@@ -368,15 +374,15 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     const { page } = opened;
     await page.getByRole('tab', { name: '127.0.0.1:1', selected: true }).waitFor();
     await goToStartPage(page);
-    await ensembleItem(page, 'mine').getByRole('status').getByText('running', { exact: true }).waitFor();
+    await ensembleItem(page, 'mine').getByRole('status').getByText('Running', { exact: true }).waitFor();
     await ensembleItem(page, 'mine').getByText('standalone').waitFor();
     expect(findServerPids(app.home)).toEqual(remainingPids);
     await captureScreenshotVariants(app, page, 'lab-found');
     await page.getByRole('button', { name: 'Actions for mine', exact: true }).click();
-    await page.getByRole('menuitemcheckbox', { name: 'Stay when Zooscope ends', checked: true }).click();
+    await page.getByRole('menuitemcheckbox', { name: 'Keep running after exit', checked: true }).click();
     await ensembleItem(page, 'mine').getByText('stops with Zooscope').waitFor();
     await ensembleItem(page).getByRole('button', { name: 'Start Local ensemble' }).click();
-    await ensembleItem(page).getByRole('status').getByText('running', { exact: true }).waitFor();
+    await ensembleItem(page).getByRole('status').getByText('Running', { exact: true }).waitFor();
   });
 
   test('stops with the app unless it is set to keep running', async () => {
@@ -389,10 +395,10 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
 
 const goToStartPage = (page: Page): Promise<void> => page.getByRole('button', { name: 'Start page' }).click();
 async function startAnotherEnsemble(page: Page, servers: number): Promise<void> {
-  await page.getByRole('button', { name: 'Start another…' }).click();
+  await page.getByRole('button', { name: 'New local ensemble…' }).click();
   const dialog = page.getByRole('dialog', { name: 'New local ensemble' });
   await dialog
-    .getByRole('radiogroup', { name: 'Servers that vote' })
+    .getByRole('radiogroup', { name: 'Voting members' })
     .getByRole('radio', { name: String(servers) })
     .click();
   await dialog.getByRole('button', { name: 'Start', exact: true }).click();

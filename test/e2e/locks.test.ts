@@ -17,6 +17,7 @@ import {
   type AppPage,
 } from './support/browser.ts';
 import {
+  getViewSummary,
   createAndOpenConnection,
   retryUntilPasses,
   fillConnectionDialog,
@@ -52,7 +53,9 @@ for name in ['worker-3', 'worker-9', 'worker-4', 'worker-2']:
 def lock(path, name, blocks=True):
     one = clients[name].Lock(path, name)
     threading.Thread(target=one.acquire, daemon=True).start() if blocks else one.acquire()
-    time.sleep(0.1)
+    # Wait for this contender's znode, so that the contenders queue in the order of the calls.
+    while name not in one.contenders():
+        time.sleep(0.02)
     return one
 kept = [lock('/locks/invoices/4711', 'worker-3', False), lock('/locks/stock/88', 'worker-9', False), lock('/locks/price-import', 'worker-2', False)]
 kept += [lock('/locks/stock/88', 'worker-3'), lock('/locks/invoices/4711', 'worker-9'), lock('/locks/nightly-report', 'worker-4'), lock('/locks/nightly-report', 'worker-2')]
@@ -63,17 +66,31 @@ zk.delete('/services/inventory/gone')
 threading.Thread(target=zk.Election('/election/scheduler', 'scheduler-a').run, args=(lambda: time.sleep(600),), daemon=True).start()
 `;
 
+const SESSION_TIMEOUT_SECONDS = 600;
+
+/** Ends the session of a dead client, by reconnecting with its ID and password and closing it. */
+const END_SESSION_SCRIPT = `
+heir = KazooClient(hosts=args['hosts'], client_id=(int(args['session'][0]), bytes.fromhex(args['session'][1])))
+heir.start(timeout=20)
+heir.stop()
+heir.close()
+`;
+
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the Locks and Services views', () => {
   let server: ServerGroupHandle;
   let app: WebAppProcess;
   let opened: AppPage;
   let kazoo: KazooClient;
+  let victimSession: string[];
 
   captureScreenshotOnFailure(() => opened?.page);
   beforeAll(async () => {
-    server = await startApacheStandalone();
-    const victim = await startKazoo(server.connectString, { timeoutSeconds: 10 });
-    await victim.run("lock = zk.Lock('/locks/nightly-report', 'worker-7'); lock.acquire()");
+    // The victim's session must outlive its process for as long as the test inspects it. The test then ends the session.
+    server = await startApacheStandalone({ config: { maxSessionTimeout: String(SESSION_TIMEOUT_SECONDS * 1_000) } });
+    const victim = await startKazoo(server.connectString, { timeoutSeconds: SESSION_TIMEOUT_SECONDS });
+    victimSession = (await victim.run(
+      "zk.Lock('/locks/nightly-report', 'worker-7').acquire(); result = [str(zk.client_id[0]), zk.client_id[1].hex()]",
+    )) as string[];
     kazoo = await startKazoo(server.connectString);
     const services = [
       ['payment', '9f2c41d0', 8443, true],
@@ -104,9 +121,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the Locks
   test('shows holders and problems, marks a disconnected holder, and updates when the lock passes on', async () => {
     const { page } = opened;
     await page.keyboard.press('Control+Shift+P');
-    await page.keyboard.type('Show who holds locks');
+    await page.keyboard.type('Show locks');
     await page.keyboard.press('Enter');
-    await page.getByRole('heading', { name: '4 locks held, 4 clients wait' }).waitFor();
+    await getViewSummary(page, '4 locks held, 4 clients waiting').waitFor();
     await page.getByText('nightly-report is held by a disconnected client').waitFor();
     await page.getByRole('button', { name: '/locks/nightly-report' }).click();
     const detail = page.getByRole('complementary', { name: 'nightly-report' });
@@ -114,8 +131,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the Locks
     await captureScreenshotVariants(app, page, 'locks');
     expect(await findLowContrastTexts(page)).toEqual([]);
     expect(await findAxeViolations(page)).toEqual([]);
-    // When the holder's session expires, the next waiter acquires the lock without any user action.
-    await detail.getByRole('button', { name: /^worker-4 has it/ }).waitFor({ timeout: 20_000 });
+    // When the holder's session ends, the next waiter acquires the lock without any user action.
+    await kazoo.run(END_SESSION_SCRIPT, { hosts: server.connectString, session: victimSession });
+    await detail.getByRole('button', { name: /^worker-4 holds the lock/ }).waitFor();
     await page.getByText(/^Possible deadlock: worker-\d and worker-\d wait for each other\s*Inferred$/).waitFor();
   });
 
@@ -131,7 +149,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the Locks
     await captureScreenshotVariants(app, page, 'locks-deadlock');
     expect(await deadlockDetail.getByRole('button', { name: /^Break/ }).count()).toBe(0);
     await deadlockDetail.getByRole('button', { name: 'Show stock/88' }).click();
-    await page.getByRole('button', { name: 'Break the lock…' }).click();
+    await page.getByRole('button', { name: 'Force release…' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('button', { name: /^Delete/ }).click();
     await dialog.waitFor({ state: 'hidden' });
@@ -150,16 +168,16 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the Locks
       .click();
     const detail = page.getByRole('complementary', { name: 'export-lock' });
     await detail.getByText('These znodes only resemble this recipe').waitFor();
-    expect(await detail.getByRole('button', { name: 'Break the lock…' }).count()).toBe(0);
+    expect(await detail.getByRole('button', { name: 'Force release…' }).count()).toBe(0);
     await captureScreenshotVariants(app, page, 'locks-inferred');
   });
 
   test('lists services with their instances and problems, and hides secret payload values', async () => {
     const { page } = opened;
     await page.keyboard.press('Control+Shift+P');
-    await page.keyboard.type('Show the services');
+    await page.keyboard.type('Show services');
     await page.keyboard.press('Enter');
-    await page.getByRole('heading', { name: '3 services, 3 instances' }).waitFor();
+    await getViewSummary(page, '3 services, 3 instances').waitFor();
     await page.getByText('inventory has no instance').waitFor();
     await page.getByRole('button', { name: /9f2c41d0/ }).click();
     const detail = page.getByRole('complementary', { name: 'payment' });
@@ -191,7 +209,7 @@ zk.create('/dubbo/mapping/com.shop.Cart', b'catalogue', makepath=True)`);
     await getSaveButton(page, path).click();
     expect(await page.getByRole('dialog').locator('p[role=alert]').textContent()).toContain('Line 1, column 11');
     await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).click();
-    await page.getByRole('button', { name: 'Show this client' }).click();
+    await page.getByRole('button', { name: 'Show client' }).click();
     await page.getByRole('complementary').getByText(path).waitFor();
   });
 
@@ -231,17 +249,17 @@ kept += [lock('/shop/locks/cart', 'worker-2', False), lock('/shop/eu/billing', '
     await page.getByText('You are logged in as ops').waitFor();
     await captureScreenshotVariants(app, page, 'overview-denied');
     await page.keyboard.press('Control+Shift+P');
-    await page.keyboard.type('Show who holds locks');
+    await page.keyboard.type('Show locks');
     await page.keyboard.press('Enter');
     await page.getByRole('button', { name: '/shop/locks/cart' }).waitFor();
-    await page.getByRole('button', { name: 'Look further…' }).click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Search' }).click();
+    await page.getByRole('button', { name: 'Scan more paths…' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Scan' }).click();
     await page.getByRole('button', { name: '/shop/eu/billing' }).click();
-    expect(await page.getByRole('button', { name: 'Break the lock…' }).isDisabled()).toBe(true);
+    expect(await page.getByRole('button', { name: 'Force release…' }).isDisabled()).toBe(true);
     await captureScreenshotVariants(app, page, 'locks-read-only');
     await page.getByRole('button', { name: 'Allow writes…' }).click();
     await page.getByRole('alertdialog').getByRole('button', { name: 'Allow writes' }).click();
-    await page.getByRole('button', { name: 'Break the lock…' }).click();
+    await page.getByRole('button', { name: 'Force release…' }).click();
     await page.getByRole('dialog', { name: 'Take billing away from worker-4?' }).getByRole('textbox').fill('billing');
     await captureScreenshotVariants(app, page, 'locks-break');
     await page.keyboard.press('Enter');

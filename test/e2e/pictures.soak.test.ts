@@ -15,7 +15,13 @@ import { BROKEN_PRODUCT_TREES } from '../support/products/trees.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
 import { closeAppPages, openAppPage, captureScreenshotOnFailure } from './support/browser.ts';
-import { navigateToNode, waitUntilConnected, getStatusLine, waitForEditorText } from './support/workbench.ts';
+import {
+  getViewSummary,
+  navigateToNode,
+  waitUntilConnected,
+  getStatusLine,
+  waitForEditorText,
+} from './support/workbench.ts';
 
 const OUTPUT_FOLDER = process.env['ZOOSCOPE_PICTURES'];
 const SETTLE_MS = 400;
@@ -63,9 +69,9 @@ async function highlightAndClick(target: Locator): Promise<void> {
 const viewButton = (name: string): Locator =>
   page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name });
 const waitForServing = (count: string): Promise<void> =>
-  page.getByRole('heading', { name: `leads, ${count} servers serve` }).waitFor();
+  getViewSummary(page, `is the leader, ${count} online`).waitFor();
 const waitForEvent = (text: RegExp): Promise<void> =>
-  page.getByRole('list', { name: 'What happened' }).getByText(text).first().waitFor();
+  page.getByRole('list', { name: 'Events, newest first' }).getByText(text).first().waitFor();
 
 describeWithPrerequisites(['chromium', 'kazoo'], 'the README images', () => {
   captureScreenshotOnFailure(() => page);
@@ -81,12 +87,12 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the README images', () => {
   });
 
   test('the animation starts with a lock holder and a search', async () => {
-    await page.getByRole('button', { name: /^Locks .*worker-\d holds it, 2 wait/ }).waitFor();
+    await page.getByRole('button', { name: /^Locks .*held by worker-\d, 2 clients waiting/ }).waitFor();
     await recordFrame(3);
     await highlightAndClick(viewButton('Locks'));
     await page.getByRole('region', { name: 'Locks', exact: true }).getByText('nightly-report').first().click();
-    await page.getByRole('button', { name: 'Break the lock' }).waitFor();
-    await page.getByRole('heading', { name: '2 clients wait' }).waitFor();
+    await page.getByRole('button', { name: 'Force release…' }).waitFor();
+    await getViewSummary(page, '2 clients wait').waitFor();
     await recordFrame(3);
     await highlightAndClick(viewButton('Search'));
     const field = page.getByRole('region', { name: 'Search', exact: true }).getByRole('combobox', { name: 'Filter' });
@@ -95,14 +101,14 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the README images', () => {
       await recordFrame(0.4);
     }
     await field.press('Enter');
-    await page.getByText(/^Went through .* nodes/).waitFor();
-    await page.getByRole('heading', { name: /^[1-9]\d* found/ }).waitFor();
+    await page.getByText(/^Scanned .* znodes/).waitFor();
+    await getViewSummary(page, /^[1-9]\d* found/).waitFor();
     await recordFrame(2.5);
   });
 
   test('the animation ends with a killed leader that rejoins as a follower', async () => {
     await highlightAndClick(viewButton('Lab'));
-    await page.getByRole('button', { name: 'Open the lab' }).click();
+    await page.getByRole('button', { name: 'Open Lab' }).click();
     await waitForServing('3 of 3');
     await waitUntilConnected(page);
     await recordFrame(1.5);
@@ -133,7 +139,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the README images', () => {
     await viewButton('Overview').click();
     await page.reload();
     await viewButton('Kafka').click();
-    await page.getByRole('heading', { name: '1 of 16 partitions has no leader' }).waitFor();
+    await getViewSummary(page, '1 of 16 partitions has no leader').waitFor();
     await saveScreenshot('kafka');
     await navigateToNode(page, COMPRESSED_NODE_PATH);
     await waitForEditorText(page, COMPRESSED_NODE_PATH, 'shard1');

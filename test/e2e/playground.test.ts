@@ -12,7 +12,7 @@ import {
   captureScreenshotOnFailure,
   type AppPage,
 } from './support/browser.ts';
-import { waitUntilConnected } from './support/workbench.ts';
+import { getViewSummary, waitUntilConnected } from './support/workbench.ts';
 
 describeWithPrerequisites(['chromium'], 'the lock playground', () => {
   let servers: ServerGroupHandle;
@@ -37,7 +37,7 @@ describeWithPrerequisites(['chromium'], 'the lock playground', () => {
     const { page } = opened;
     await waitUntilConnected(page);
     await page.keyboard.press('Control+Shift+P');
-    await page.keyboard.type('Show who holds locks');
+    await page.keyboard.type('Show locks');
     await page.keyboard.press('Enter');
     await page.getByRole('button', { name: 'Try a lock…' }).click();
     const you = page.getByRole('region', { name: 'You', exact: true });
@@ -46,7 +46,7 @@ describeWithPrerequisites(['chromium'], 'the lock playground', () => {
     await you.getByText(/^Holding the lock for/).waitFor();
     await second.getByRole('button', { name: 'Take the lock' }).click();
     await second.getByText(/1 client comes first$/).waitFor();
-    await page.getByRole('heading', { name: '1 lock held, 1 client waits' }).waitFor();
+    await getViewSummary(page, '1 lock held, 1 client waiting').waitFor();
     await captureScreenshotVariants(app, page, 'practice');
     expect(await findLowContrastTexts(page)).toEqual([]);
     expect(await findAxeViolations(page)).toEqual([]);
@@ -56,6 +56,6 @@ describeWithPrerequisites(['chromium'], 'the lock playground', () => {
     expect(await second.getByText(/1 client comes first$/).count()).toBe(1);
     await second.getByText(/^Holding the lock for/).waitFor();
     await you.getByText('The session has ended, and its node is gone').waitFor();
-    await page.getByRole('heading', { name: '1 lock held', exact: true }).waitFor();
+    await getViewSummary(page, /^1 lock held$/).waitFor();
   });
 });

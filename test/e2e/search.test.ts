@@ -11,6 +11,7 @@ import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
+  getViewSummary,
   retryUntilPasses,
   expandTreeRow,
   waitUntilConnected,
@@ -56,7 +57,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await page.keyboard.press('ControlOrMeta+Shift+F');
     const search = view(page, 'Search');
     const field = search.getByRole('combobox', { name: 'Filter' });
-    await search.getByText(/nodes to go through at \/ .* at 2,000 nodes a second/).waitFor();
+    await search.getByText(/znodes under \/ .* at 2,000 znodes per second/).waitFor();
     await field.fill('size > lots');
     await field.press('Enter');
     await search.getByRole('alert').getByText('Expected a size').waitFor();
@@ -65,13 +66,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await captureScreenshotVariants(app, page, 'search-start');
     await field.press('Tab');
     await page.keyboard.type('db-7\n');
-    await search.getByText(/^Went through .* nodes/).waitFor({ timeout: 60_000 });
-    await search.getByRole('heading', { name: '30 found' }).waitFor();
-    await search.getByText('1 node could not be read').waitFor();
-    await search.getByRole('button', { name: 'Save to a file' }).click();
+    await search.getByText(/^Scanned .* znodes/).waitFor({ timeout: 60_000 });
+    await getViewSummary(search, '30 found').waitFor();
+    await search.getByText('1 znode could not be read').waitFor();
+    await search.getByRole('button', { name: 'Export' }).click();
     const [download] = await Promise.all([
       page.waitForEvent('download'),
-      page.getByRole('menuitem', { name: 'Paths, one a line' }).click(),
+      page.getByRole('menuitem', { name: 'Paths, one per line' }).click(),
     ]);
     expect(readFileSync(await download.path(), 'utf8')).toBe(`${PATHS.join('\n')}\n`);
     await search.getByRole('checkbox', { name: 'Choose all' }).click();
@@ -80,7 +81,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
 
     const dialog = page.getByRole('dialog');
     await suite.other.set(PATHS[2]!, ORIGINAL_VALUE);
-    await search.getByRole('listbox', { name: 'What was found' }).press('Delete');
+    await search.getByRole('listbox', { name: 'Search results' }).press('Delete');
     await dialog.getByText(`is skipped. Search again to check it: ${PATHS[2]}`).waitFor();
     await dialog.getByText('app-00/db.properties').waitFor();
     await captureScreenshotVariants(app, page, 'search-delete');
@@ -150,18 +151,20 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await page.keyboard.press('ControlOrMeta+p');
     await dialog.getByRole('combobox').fill('db-7');
     await page.keyboard.press('Enter');
-    await view(page, 'Search').getByText('No node has such a name').waitFor({ timeout: 60_000 });
-    await view(page, 'Search').getByText('Only names were looked at.', { exact: true }).waitFor();
+    await view(page, 'Search').getByText('No znode name matches').waitFor({ timeout: 60_000 });
+    await view(page, 'Search').getByText('Only names were searched.', { exact: true }).waitFor();
     await captureScreenshotVariants(app, page, 'search-none');
-    await page.getByRole('button', { name: 'Look for it in values' }).click();
+    await page.getByRole('button', { name: 'Search in data' }).click();
     await view(page, 'Search')
       .getByRole('option', { name: /db\.properties/ })
       .first()
       .click();
     await getZnodeDetailPane(page, PATHS[0]!).waitFor();
 
-    await page.getByRole('button', { name: 'Space', exact: true }).click();
-    const space = view(page, 'Space');
+    await page.keyboard.press('ControlOrMeta+Shift+P');
+    await dialog.getByRole('combobox').fill('Show size analysis');
+    await page.keyboard.press('Enter');
+    const space = view(page, 'Size analysis');
     await space.getByText('/blobs/catalogue holds 900 kB: 86% of jute.maxbuffer').waitFor();
     await space.getByRole('button', { name: '/blobs', exact: true }).click();
     await captureScreenshotVariants(app, page, 'space');
@@ -172,9 +175,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await space.getByText('900 kB of 1 MB, hard').waitFor();
     await space
       .getByRole('row', { name: /^\/blobs/ })
-      .getByRole('button', { name: 'Go in' })
+      .getByRole('button', { name: 'Drill down' })
       .click();
-    await space.getByRole('heading', { name: '900 kB in 4 nodes' }).waitFor();
+    await getViewSummary(space, '900 kB in 4 znodes').waitFor();
     await captureScreenshotVariants(app, page, 'space-within');
     expect(await findAxeViolations(page)).toEqual([]);
   });

@@ -7,6 +7,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
+  getViewSummary,
   expandTreeRow,
   waitUntilConnected,
   waitForJobAndOpenDetail,
@@ -55,8 +56,8 @@ async function searchAndSelectAll(page: Page, filter: string, hits: number): Pro
   const search = page.getByRole('region', { name: 'Search', exact: true });
   await search.getByRole('combobox', { name: 'Filter' }).fill(filter);
   await search.getByRole('combobox', { name: 'Filter' }).press('Enter');
-  await search.getByText(/^Went through .* nodes/).waitFor();
-  await search.getByRole('heading', { name: `${hits} found` }).waitFor();
+  await search.getByText(/^Scanned .* znodes/).waitFor();
+  await getViewSummary(search, `${hits} found`).waitFor();
   await search.getByRole('checkbox', { name: 'Choose all' }).click();
   return search;
 }
@@ -103,7 +104,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions o
     expect(await listChildren('/jobs/done')).toEqual(['3', 'fresh', 'late']);
 
     await search.getByRole('button', { name: 'Search again' }).click();
-    await search.getByRole('heading', { name: '1 found' }).waitFor();
+    await getViewSummary(search, '1 found').waitFor();
     await search.getByRole('checkbox', { name: 'Choose all' }).click();
     await search.getByRole('listbox').press('Delete');
     await deleteDialog.getByText('There is nothing to delete.').waitFor();

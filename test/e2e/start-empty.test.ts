@@ -51,7 +51,7 @@ describeWithPrerequisites(['chromium'], 'the empty start page', () => {
     await page.getByRole('button', { name: 'Start with options…' }).click();
     const dialog = page.getByRole('dialog', { name: 'New local ensemble' });
     await dialog.getByLabel('Name').fill('mine');
-    await dialog.getByRole('radiogroup', { name: 'Servers that vote' }).getByRole('radio', { name: '1' }).click();
+    await dialog.getByRole('radiogroup', { name: 'Voting members' }).getByRole('radio', { name: '1' }).click();
     // Check on every animation frame, because the message may be visible for less than a second.
     const startingMessage = page.waitForFunction(() => document.body.textContent.includes('Starting 1 server'));
     await dialog.getByRole('button', { name: 'Start', exact: true }).click();

@@ -21,6 +21,7 @@ import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
+  getViewSummary,
   getEditedBadge,
   getValueEditor,
   retryUntilPasses,
@@ -312,10 +313,10 @@ describeWithPrerequisites(
         .getByRole('button', { name: /^Search/ })
         .first()
         .click();
-      await page.getByText(/nodes to go through/).waitFor();
+      await page.getByText(/znodes under/).waitFor();
       await page.getByRole('combobox', { name: 'Filter' }).fill('below /many value $.host = db-7');
       await page.keyboard.press('Enter');
-      await page.getByRole('heading', { name: '4 found' }).waitFor();
+      await getViewSummary(page, '4 found').waitFor();
       await page.getByRole('button', { name: 'Replace…' }).click();
       await page.getByText('0 of 4 nodes will change').waitFor();
       expect(await page.getByRole('dialog').getByLabel('Replace by').inputValue()).toBe('');

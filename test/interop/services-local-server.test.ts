@@ -86,8 +86,10 @@ test('a killed server with the sample tree is reported as failed, and restarts w
   expect(stopped).toMatchObject({ state: 'stopped', servers: [{ pid: null }], failure: null });
   expect(isAlive(restarted.servers[0]!.pid!)).toBe(false);
   await app.call('connections.close', { connectionId });
-  // Opening a connection to a stopped local server starts that server.
+  // Opening a connection does not start a server that the user has stopped.
   const reopened = await app.call('connections.open', { profileId });
+  expect(await app.call('localEnsemble.list', {})).toMatchObject([{ state: 'stopped' }]);
+  await app.call('localEnsemble.start', { labId });
   const running = await app.call('localEnsemble.list', {});
   expect(running[0]?.state).toBe('running');
   expect(

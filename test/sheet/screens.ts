@@ -75,7 +75,7 @@ const search = (filter: string): Step[] => [
   runCommand(englishMessages.search.view.search.show),
   fill(englishMessages.search.field, filter),
   pressKey('Enter'),
-  waitForVisibleText(/^Went through/),
+  waitForVisibleText(/^Scanned \d/),
 ];
 const selectAll: Step = ({ page }) => page.getByRole('checkbox', { name: englishMessages.common.chooseAll }).check();
 
@@ -85,11 +85,13 @@ const selectAll: Step = ({ page }) => page.getByRole('checkbox', { name: english
  */
 export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<string, readonly Step[]>>>> = {
   views: {
-    overview: [runCommand(view.overview.show), waitForVisibleText('holds it')],
-    health: [
-      runCommand(englishMessages.health.view.health.show),
+    overview: [runCommand(view.overview.show), waitForVisibleText('held by')],
+    health: [runCommand(englishMessages.health.view.health.show), ({ page }) => page.getByRole('slider').waitFor()],
+    alerts: [({ page }) => page.getByRole('tab', { name: englishMessages.health.alarms.title }).click()],
+    checks: [
+      ({ page }) => page.getByRole('tab', { name: englishMessages.health.checkup.title }).click(),
       clickButton(englishMessages.health.checkup.run),
-      waitForVisibleText(/^Of \d+ points/),
+      waitForVisibleText(/^\d+ checks/),
     ],
     rules: [clickButton(englishMessages.health.rules.open), waitForVisibleText(englishMessages.health.rules.about)],
     sessions: [runCommand(englishMessages.sessions.view.sessions.show), clickFirstRow],
@@ -102,7 +104,10 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
       waitForVisibleText(englishMessages.search.space.tables.subtrees),
     ],
     products: [runCommand(englishMessages.lenses.view.products.show), waitForVisibleText(englishMessages.lenses.own)],
-    product: [clickFirstRow, waitForVisibleText(englishMessages.lenses.whatToDo)],
+    product: [
+      ({ page }) => page.getByRole('table').getByRole('button', { name: 'Kafka' }).click(),
+      waitForVisibleText(englishMessages.lenses.whatToDo),
+    ],
   },
   search: {
     start: [runCommand(englishMessages.search.view.search.show), waitForVisibleText(englishMessages.search.oftenAsked)],
@@ -198,14 +203,14 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
       waitForVisibleText(englishMessages.dataDir.health.starts),
     ],
     changes: [runCommand(englishMessages.dataDir.view.changes.show), clickFirstRow],
-    life: [openNode(SAMPLE_NODE_PATH), openTab('Life')],
+    life: [openNode(SAMPLE_NODE_PATH), openTab('Node history')],
   },
   bare: {
     overview: [
       runCommand(command.startPage),
       ({ page, bare }) =>
         createAndOpenConnection(page, { name: 'orders', connectString: bare.connectString, environment: 'Production' }),
-      waitForVisibleText(englishMessages.overview.livesNothing),
+      waitForVisibleText(englishMessages.detected.none),
     ],
     health: [runCommand(englishMessages.health.view.health.show)],
     sessions: [
@@ -234,11 +239,12 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
   },
   lab: {
     protocols: [
-      runCommand(englishMessages.comparisons.view.comparisons.show),
+      runCommand(englishMessages.lab.view.lab.show),
+      clickButton(englishMessages.comparisons.name),
       waitForVisibleText(englishMessages.comparisons.names.paxos),
     ],
     locks: [selectRadio(englishMessages.comparisons.locks.name)],
-    closed: [runCommand(englishMessages.lab.view.lab.show)],
-    open: [clickButton(englishMessages.lab.open), waitForVisibleText('3 of 3 servers serve')],
+    closed: [clickButton(englishMessages.lab.closeSaved)],
+    open: [clickButton(englishMessages.lab.open), waitForVisibleText('3 of 3 online')],
   },
 };

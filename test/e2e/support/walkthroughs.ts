@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Walkthrough } from '../../../src/features/lab/core/walkthroughs/walkthrough.ts';
 import { startWebApp, type WebAppProcess } from './app.ts';
 import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshotOnFailure } from './browser.ts';
+import { getViewSummary } from './workbench.ts';
 
 const TEST_MS = 180_000;
 /**
@@ -26,9 +27,9 @@ export function defineWalkthroughTests(walkthroughs: readonly Walkthrough[]): vo
     app = await startWebApp(null);
     ({ page } = await openAppPage(app.url));
     page.setDefaultTimeout(45_000);
-    await clickButton('Learn how it works');
-    await clickButton('Open the lab');
-    await page.getByRole('heading', { name: '3 of 3 servers serve' }).waitFor();
+    await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Lab' }).click();
+    await clickButton('Open Lab');
+    await getViewSummary(page, '3 of 3 online').waitFor();
   }, TEST_MS);
   afterAll(async () => {
     await closeAppPages();
@@ -45,13 +46,18 @@ export function defineWalkthroughTests(walkthroughs: readonly Walkthrough[]): vo
           await pane.getByRole('radio').first().check();
           if (title.startsWith('A write') && step === 1) await captureScreenshotVariants(app, page, 'lab-walkthrough');
           await clickButton('Try it');
-          await pane.locator('.verdict').nth(step).or(pane.getByText('Begin again')).first().waitFor();
+          await pane
+            .locator('.verdict')
+            .nth(step)
+            .or(pane.getByRole('button', { name: 'Restart' }))
+            .first()
+            .waitFor();
           expect(await page.locator('.page .error-note').allInnerTexts()).toEqual([]);
         }
         if (title.includes('fair lock')) {
-          await waitForItem('In short', 'C: ls /walkthrough/fair: [lock-0000000002]');
+          await waitForItem('Summary', 'C: ls /walkthrough/fair: [lock-0000000002]');
           const watches = await page
-            .getByRole('list', { name: 'What happened' })
+            .getByRole('list', { name: 'Events, newest first' })
             .getByText(/fires a watch.*fair/)
             .allInnerTexts();
           expect(watches.map((text) => /of (\w+)/.exec(text)?.[1])).toEqual(['C', 'B']);
@@ -59,7 +65,8 @@ export function defineWalkthroughTests(walkthroughs: readonly Walkthrough[]): vo
           expect(lane!.y + lane!.height).toBeLessThan(720);
         }
         expect(await pane.innerText()).not.toContain('Server ?');
-        if (title.includes('comes back')) await waitForItem('What happened', 'It throws away: setData /walkthrough/x');
+        if (title.includes('comes back'))
+          await waitForItem('Events, newest first', 'It throws away: setData /walkthrough/x');
       } finally {
         await pane.getByRole('button', { name: 'Leave' }).click();
       }

@@ -220,3 +220,7 @@ export async function waitForJobAndOpenDetail(page: Page, kind: string): Promise
   await detail.getByText('done', { exact: true }).waitFor();
   return detail;
 }
+
+/** Locates the bold start of a view's status line, such as "2 locks held". */
+export const getViewSummary = (within: Page | Locator, text: string | RegExp): Locator =>
+  within.locator('.view-summary').filter({ hasText: text });

@@ -152,7 +152,7 @@ export const healthMessages = {
     tested: 'The test was delivered.',
     files: 'Import and export',
     load: 'Import rules…',
-    file: 'Rules for zooscope monitor',
+    file: 'Rules for zooscope watch',
     prometheus: 'Rules for Prometheus',
     grafana: 'Dashboard for Grafana',
   },

@@ -137,7 +137,7 @@ export const labMessages = {
     observer: 'Observer: a server with all the data and no vote.',
   },
   view: {
-    lab: { name: 'Lab', show: 'Show Lab: walkthroughs and protocol comparison' },
+    lab: { name: 'Lab', show: 'Show Lab: walkthroughs, and ZAB compared with 2PC and Paxos' },
   },
   failures: {
     error: {

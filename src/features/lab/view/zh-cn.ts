@@ -133,7 +133,7 @@ export const labMessages: TranslationOf<typeof en> = {
     observer: 'observer：拥有全部数据但没有投票权的服务器。',
   },
   view: {
-    lab: { name: '实验室', show: '显示实验室：导览和协议对比' },
+    lab: { name: '实验室', show: '显示实验室：导览，以及 ZAB 与 2PC、Paxos 的对比' },
   },
   failures: {
     error: {

@@ -57,7 +57,7 @@ export const partitionWalkthrough: Walkthrough = {
       script: ['heal', 'expect old is follower', 'client C on old', 'C get /walkthrough/x', 'expect C says "x: 3"'],
       right: 2,
       en: {
-        action: 'Mend the lines, and read from Server {old}.',
+        action: 'Heal the links, and read from Server {old}.',
         question: 'Which value does it have?',
         answers: ['2, its own', 'Both, to be merged', '3'],
         why:

@@ -237,9 +237,10 @@ describe('local servers', () => {
   });
 
   test('start when their connection is opened, and only once for concurrent requests', async () => {
-    const h = createServiceHarness();
-    const { labId, profileId } = await h.call('localEnsemble.create', ONE_SERVER);
-    await h.call('localEnsemble.stop', { labId });
+    const previous = createServiceHarness();
+    const { labId, profileId } = await previous.call('localEnsemble.create', ONE_SERVER);
+    await previous.services.close();
+    const h = createServiceHarness({ stores: previous.stores });
     h.localServers.port = 20_002;
     const [state] = await Promise.all([
       h.call('connections.open', { profileId }),

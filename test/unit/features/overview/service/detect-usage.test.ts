@@ -161,3 +161,13 @@ test('a large ensemble takes no more requests than a small one, and unrelated zn
     { kind: 'config', path: '/config', entries: 1 },
   ]);
 });
+
+test.each([
+  ['org.apache.dubbo.registry.zookeeper.ZookeeperInstance', true],
+  ['com.shop.Details', undefined],
+])('a service whose payload is a %s is marked as Dubbo: %s', async (payloadClass, isDubbo) => {
+  const instance = { name: 'cart', id: 'a:1', address: 'a', port: 1, payload: { '@class': payloadClass } };
+  const { source } = createSource({ '/services/cart/a:1': JSON.stringify(instance) });
+  const [usage] = (await detectEnsembleUseCases(source, signal)).inhabitants;
+  expect(usage?.kind === 'services' && usage.isDubbo).toBe(isDubbo);
+});

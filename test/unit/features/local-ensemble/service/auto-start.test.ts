@@ -1,0 +1,40 @@
+/** Tests when opening a connection starts its local ensemble. */
+
+import { expect, test } from 'vitest';
+import type { LocalEnsembleOptions } from '../../../../../src/features/local-ensemble/contract.ts';
+import { createServiceHarness } from '../../../app/service/service-harness.ts';
+
+const OPTIONS: LocalEnsembleOptions = {
+  name: null,
+  servers: 1,
+  observers: 0,
+  clientPort: null,
+  engine: 'embedded',
+  zookeeper: null,
+  stays: false,
+  sampleTree: false,
+};
+
+test.each(['stop', 'stopServer', 'killServer'] as const)(
+  'after %s, the ensemble stays stopped when its connection is opened, until the user starts it',
+  async (action) => {
+    const h = createServiceHarness();
+    const { labId, profileId } = await h.call('localEnsemble.create', OPTIONS);
+    await (action === 'stop'
+      ? h.call('localEnsemble.stop', { labId })
+      : h.call(`localEnsemble.${action}`, { labId, serverId: 1 }));
+    const { connectionId } = await h.call('connections.open', { profileId });
+    await h.call('connections.reopen', { connectionId });
+    expect(await h.call('localEnsemble.list', {})).toMatchObject([{ state: 'stopped' }]);
+    expect((await h.call('localEnsemble.start', { labId })).state).toBe('running');
+  },
+);
+
+test('an ensemble that stopped with the app starts when its connection is opened', async () => {
+  const previous = createServiceHarness();
+  const { profileId } = await previous.call('localEnsemble.create', OPTIONS);
+  await previous.services.close();
+  const h = createServiceHarness({ stores: previous.stores });
+  await h.call('connections.open', { profileId });
+  expect(await h.call('localEnsemble.list', {})).toMatchObject([{ state: 'running' }]);
+});
