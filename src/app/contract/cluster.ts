@@ -82,6 +82,31 @@ export const ClusterMember = v.object({
 });
 export type ClusterMember = v.InferOutput<typeof ClusterMember>;
 
+/** What earlier polls of an open connection found out about a server. */
+export const ServerHistory = v.object({
+  server: v.string(),
+  /** The last status in which the server reported its values. */
+  lastReport: v.nullable(ServerStatus),
+  /** The latency in recent polls, oldest first. For an idle server, this is its average since it started. */
+  latenciesMs: v.array(v.number()),
+  /** Null until two consecutive polls have succeeded. */
+  requestsPerSecond: v.nullable(v.number()),
+});
+export type ServerHistory = v.InferOutput<typeof ServerHistory>;
+
+/** The output of `conf` or `mntr`. */
+export const CommandReport = v.object({
+  /** `disabled` means that the server does not allow the command, and `unavailable` that it sent no usable reply. */
+  state: v.picklist(['ok', 'disabled', 'unavailable']),
+  entries: v.array(v.object({ key: v.string(), value: v.string() })),
+  /** The number of entries that were dropped because the output was too long. */
+  omitted: v.number(),
+});
+export type CommandReport = v.InferOutput<typeof CommandReport>;
+
+export const ServerReports = v.object({ atMs: v.number(), conf: CommandReport, mntr: CommandReport });
+export type ServerReports = v.InferOutput<typeof ServerReports>;
+
 export const ClusterStatus = v.object({
   connectionId: v.string(),
   atMs: v.number(),
@@ -95,6 +120,9 @@ export const ClusterStatus = v.object({
    * replies.
    */
   isKeeper: v.optional(v.boolean()),
+  /** The last known text of the dynamic configuration. Only open connections have this field and the next. */
+  config: v.optional(v.string()),
+  history: v.optional(v.array(ServerHistory)),
 });
 export type ClusterStatus = v.InferOutput<typeof ClusterStatus>;
 
@@ -107,6 +135,12 @@ export const clusterCommands = {
     'read',
     ConnectionRefSchema,
     v.array(v.object({ name: v.string(), address: v.string() })),
+  ),
+  /** Reads the complete `conf` and `mntr` output of one of the connection's servers, given as `host:port`. */
+  'cluster.serverReports': defineCommand(
+    'read',
+    v.object({ connectionId: v.string(), server: v.string() }),
+    ServerReports,
   ),
   /** Polls every server once, immediately. */
   'cluster.status': defineCommand('read', ConnectionRefSchema, ClusterStatus),

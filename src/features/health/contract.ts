@@ -46,10 +46,20 @@ const StoredFindingSchema = v.object({
   confidence: v.optional(v.picklist(CONFIDENCE_LEVELS), 'inferred'),
 });
 
+export const LeaderElection = v.object({
+  kind: v.literal('election'),
+  atMs: v.number(),
+  server: v.string(),
+  leaderlessMs: v.nullable(v.number()),
+  /** The new epoch. It is missing for ClickHouse Keeper, and in events that older releases stored. */
+  epoch: v.optional(v.number()),
+});
+export type LeaderElection = v.InferOutput<typeof LeaderElection>;
+
 /** An event that is shown on the same time axis as the metrics. */
 export const HealthEvent = v.variant('kind', [
   v.object({ kind: v.picklist(['down', 'back', 'rejoined']), atMs: v.number(), server: v.string() }),
-  v.object({ kind: v.literal('election'), atMs: v.number(), server: v.string(), leaderlessMs: v.nullable(v.number()) }),
+  LeaderElection,
   v.object({ kind: v.picklist(['firing', 'resolved']), atMs: v.number(), finding: StoredFindingSchema }),
   v.object({
     kind: v.literal('majorityLost'),
@@ -159,6 +169,8 @@ export const healthCommands = {
     }),
     HealthTimeSeries,
   ),
+  /** Returns the stored leader elections, newest first, without querying any server. */
+  'health.elections': defineCommand('read', v.object({ connectionId }), v.array(LeaderElection)),
   'health.check': defineCommand('read', v.object({ connectionId }), HealthCheckReport),
   /**
    * Replaces the alert rules of a saved connection. A read-only connection never runs the write probe, even if a rule

@@ -31,6 +31,8 @@ export interface ClusterPollState {
    */
   readonly observers: Set<string>;
   members: ClusterStatus['members'];
+  /** The text from which `members` was parsed. */
+  config: string;
   /** The id that each server reported in `conf`, or null if its reply had none. */
   readonly serverIds: Map<string, bigint | null>;
   isKeeper: boolean;
@@ -56,6 +58,7 @@ export const createClusterPollState = (cancel: CancelSource): ClusterPollState =
   cancel,
   observers: new Set(),
   members: null,
+  config: '',
   serverIds: new Map(),
   isKeeper: false,
   connectString: null,
@@ -198,11 +201,14 @@ async function readMembers(
   if (connectString !== pollState.connectString) {
     pollState.connectString = connectString;
     pollState.members = null;
+    pollState.config = '';
     pollState.isKeeper = false;
     pollState.observers.clear();
     pollState.serverIds.clear();
   }
-  if (config !== null && config !== '') pollState.members = parseEnsembleConfig(config, connection.servers);
+  if (config === null || config === '') return;
+  pollState.members = parseEnsembleConfig(config, connection.servers);
+  pollState.config = config;
 }
 
 /**

@@ -5,7 +5,10 @@
  */
 
 import type { CancelTimerFn } from '../../../core/base/clock.ts';
-import type { ClusterStatus } from '../../contract/cluster.ts';
+import type { CancelSignal } from '../../../core/base/signal.ts';
+import { formatServer } from '../../../core/client/connect-string.ts';
+import { UsageError } from '../../../core/model/errors.ts';
+import type { ClusterStatus, ServerReports } from '../../contract/cluster.ts';
 import type { ConnectionState } from '../../contract/connections.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
@@ -22,6 +25,8 @@ import {
   type ClusterPollState,
 } from './cluster-poll.ts';
 import { findMemberAddresses } from './member-addresses.ts';
+import { trackServers, type TrackedServer } from './server-history.ts';
+import { readServerReports } from './server-reports.ts';
 
 /** The delay before the next poll if one was requested while the previous poll was running. */
 const REPOLL_DELAY_MS = 50;
@@ -32,6 +37,8 @@ const SLOW_POLL_INTERVAL_MS = 12_000;
  * leader needs a moment to notice that it has lost its quorum.
  */
 const FOLLOW_UP_POLL_MS = 2_000;
+/** Every status carries the dynamic configuration, so its length is limited. This is enough for hundreds of members. */
+const MAX_CONFIG_LENGTH = 32_000;
 
 type PollRate = 'often' | 'seldom';
 
@@ -53,6 +60,7 @@ export interface ClusterMetricsConsumer {
 
 interface PolledConnection extends ClusterPollState {
   reader: ClusterMetricsConsumer | null;
+  tracked: readonly TrackedServer[];
   /** The monotonic time at which the last poll with metrics ended. */
   lastMetricsAtMs: number;
   readonly callers: Map<CallingRenderer, Subscription>;
@@ -90,6 +98,8 @@ export interface ClusterService {
   onConnectionStateChanged(state: ConnectionState): void;
   /** Asks the servers for the addresses of members whose host names cannot be resolved on this machine. */
   findMemberAddresses(connectionId: string): Promise<HostAddressOverride[]>;
+  /** @throws UsageError if `server` is not one of the connection's servers. */
+  readReports(connectionId: string, server: string, signal: CancelSignal | undefined): Promise<ServerReports>;
   stop(): void;
 }
 
@@ -101,7 +111,7 @@ export interface ClusterDeps {
   readonly emit: ServiceEventEmitFn;
 }
 
-/** Creates the service that supplies the cluster panel and all health information about an ensemble. */
+/** Creates the service that supplies the Cluster view and all health information about an ensemble. */
 export function createClusterService(deps: ClusterDeps): ClusterService {
   return new ClusterPoller(deps);
 }
@@ -178,6 +188,21 @@ class ClusterPoller implements ClusterService {
     return findMemberAddresses(connections.get(connectionId), askServer, ports.clock);
   }
 
+  async readReports(connectionId: string, server: string, signal: CancelSignal | undefined): Promise<ServerReports> {
+    const { connections, askServer, ports } = this.#deps;
+    const connection = connections.get(connectionId);
+    const address = connection.servers.find((each) => formatServer(each) === server);
+    if (address === undefined) throw new UsageError('InvalidParams', `${server} is not a server of this connection`);
+    const sendCommand = withRequestLogging(askServer, connection, ports.clock);
+    const reports = await readServerReports(
+      sendCommand,
+      address,
+      this.#getOrCreateEntry(connectionId).isKeeper,
+      signal,
+    );
+    return { ...reports, atMs: ports.clock.wallMs() };
+  }
+
   stop(): void {
     for (const connectionId of [...this.#watched.keys()]) this.#drop(connectionId);
   }
@@ -198,6 +223,7 @@ class ClusterPoller implements ClusterService {
       ...createClusterPollState(createCancelSource()),
       callers: new Map(),
       reader: null,
+      tracked: [],
       lastMetricsAtMs: -Infinity,
       runningPoll: null,
       timer: null,
@@ -236,7 +262,9 @@ class ClusterPoller implements ClusterService {
         void entry.reader
           ?.onStatus(status)
           .then(() => (entry.runningPoll === null ? this.#schedule(connection.id) : undefined));
-      return status;
+      entry.tracked = trackServers(entry.tracked, status.servers);
+      const history = entry.tracked.map((server) => server.history);
+      return { ...status, config: entry.config.slice(0, MAX_CONFIG_LENGTH), history };
     };
     const result = (running === null ? runPoll() : running.answer.then(runPoll, runPoll)).finally(() => {
       if (entry.runningPoll?.answer === result) entry.runningPoll = null;
@@ -333,10 +361,12 @@ function getConsumerDelayMs(
 /** Creates the handlers for the `cluster.*` calls. */
 export function createClusterHandlers(
   cluster: ClusterService,
-): CommandHandlersFor<'cluster.status' | 'cluster.watch' | 'cluster.places'> {
+): CommandHandlersFor<'cluster.status' | 'cluster.watch' | 'cluster.places' | 'cluster.serverReports'> {
   return {
     'cluster.status': ({ connectionId }) => cluster.status(connectionId),
     'cluster.places': ({ connectionId }) => cluster.findMemberAddresses(connectionId),
+    'cluster.serverReports': ({ connectionId, server }, { signal }) =>
+      cluster.readReports(connectionId, server, signal),
     'cluster.watch': ({ connectionId, on, seldom }, { caller }) => {
       cluster.watch(connectionId, on, seldom === true, caller);
       return null;

@@ -204,6 +204,7 @@ export class HealthSampler {
       atMs,
       server: referenceServer.role === 'leader' ? referenceServer.server : '',
       leaderlessMs,
+      epoch: referenceServer.epoch,
     };
   }
 

@@ -73,6 +73,7 @@ export class HealthService {
     'health.state': async ({ connectionId }) => (await this.#get(connectionId)).state(),
     'health.span': async ({ connectionId, fromMs, toMs, pointsMax }) =>
       (await this.#get(connectionId)).stored.timeline.getTimeSeries(fromMs, toMs, pointsMax),
+    'health.elections': async ({ connectionId }) => (await this.#get(connectionId)).stored.timeline.listElections(),
     'health.saveRules': async ({ connectionId, rules }) =>
       (await this.#get(connectionId)).saveRules(parseRulesOrThrow(rules)).then(() => null),
     'health.check': async ({ connectionId }, { signal }) => {

@@ -3,7 +3,7 @@
  * downsampled to five-minute intervals.
  */
 
-import type { HealthEvent, HealthTimeSeries } from '../../contract.ts';
+import type { HealthEvent, HealthTimeSeries, LeaderElection } from '../../contract.ts';
 import { HEALTH_METRIC_NAMES, HEALTH_METRICS, roundMetricValue, type HealthSample } from '../metrics.ts';
 import { MS_PER_DAY, MS_PER_MINUTE } from '../units.ts';
 
@@ -103,6 +103,11 @@ export class HealthTimeline {
 
   addEvent(event: HealthEvent): void {
     if (this.#events.push(event) > MAX_HEALTH_EVENTS) this.#events.shift();
+  }
+
+  /** Returns the leader elections, newest first. */
+  listElections(): LeaderElection[] {
+    return this.#events.filter((event) => event.kind === 'election').reverse();
   }
 
   /**

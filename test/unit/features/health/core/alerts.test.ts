@@ -35,7 +35,7 @@ test('a killed leader gives an election event immediately, and an alert after a 
   servers.elect(2);
   expect((await read(5_000)).events).toMatchObject([
     { kind: 'down', server: 'zk-3:2181' },
-    { kind: 'election', server: 'zk-2:2181', leaderlessMs: 2_400 },
+    { kind: 'election', server: 'zk-2:2181', leaderlessMs: 2_400, epoch: 2 },
   ]);
   expect(await reported(600)).toEqual(['60 firing: zk-3:2181 is down']);
   set(3, { state: 'looking' });

@@ -1,0 +1,34 @@
+/** Lists an ensemble's leader elections for the Cluster view. */
+
+import type { ServerStatus } from '../../../app/contract/cluster.ts';
+import type { LeaderElection } from '../contract.ts';
+
+export interface ElectionRow {
+  /** Null for ClickHouse Keeper, and for elections that an older release recorded. */
+  readonly epoch: number | null;
+  /** The address of the elected server, or an empty string if it is unknown. */
+  readonly server: string;
+  readonly atMs: number | null;
+  readonly leaderlessMs: number | null;
+  /** False for the current leader's election if monitoring did not see it. Its time then comes from the uptime. */
+  readonly isObserved: boolean;
+}
+
+/**
+ * Returns the recorded elections, preceded by that of the current leader if it is not the latest of them.
+ *
+ * @param recorded The elections that monitoring has seen, newest first.
+ */
+export function listElectionRows(recorded: readonly LeaderElection[], leader: ServerStatus | undefined): ElectionRow[] {
+  const rows = recorded.map(({ epoch = null, server, atMs, leaderlessMs }): ElectionRow => {
+    return { epoch, server, atMs, leaderlessMs, isObserved: true };
+  });
+  const [latest, ...earlier] = rows;
+  if (leader === undefined) return rows;
+  if (latest !== undefined && latest.epoch === leader.epoch && [leader.server, ''].includes(latest.server))
+    return [{ ...latest, server: leader.server }, ...earlier];
+  // Apache's server resets its uptime when its role changes, so a leader's uptime is the age of its epoch.
+  const uptimeMs = leader.product === 'zookeeper' ? leader.figures?.['uptime'] : undefined;
+  const atMs = uptimeMs === undefined ? null : leader.atMs - uptimeMs;
+  return [{ epoch: leader.epoch, server: leader.server, atMs, leaderlessMs: null, isObserved: false }, ...rows];
+}
