@@ -241,6 +241,7 @@ describe('local servers', () => {
     const { labId, profileId } = await previous.call('localEnsemble.create', ONE_SERVER);
     await previous.services.close();
     const h = createServiceHarness({ stores: previous.stores });
+    await h.call('localEnsemble.list', {});
     h.localServers.port = 20_002;
     const [state] = await Promise.all([
       h.call('connections.open', { profileId }),
