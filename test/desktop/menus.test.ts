@@ -206,7 +206,9 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
 
     await callBackend(page, 'settings.set', { language: 'en' });
     await page.getByRole('button', { name: 'Save', exact: true }).click();
-    await retryUntilPasses(async () => expect(await page.getByText('Edited', { exact: true }).count()).toBe(0));
+    await retryUntilPasses(async () =>
+      expect(await page.getByText('Unsaved changes', { exact: true }).count()).toBe(0),
+    );
   });
 
   test('with macOS emulated, text fields keep Option and the arrows, and the Mac shortcuts work', async () => {

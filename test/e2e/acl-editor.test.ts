@@ -71,9 +71,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await navigateToNode(page, '/secrets/public');
     await selectNodeTab(page, 'ACL');
     await getTreeRow(page, '/secrets/public').dblclick();
-    await clickTreeRowMenuItem(page, '/secrets', 'Set ACL from here down…');
+    await clickTreeRowMenuItem(page, '/secrets', 'Set ACL recursively…');
     await page.getByText('8 znodes scanned: 5 will change, 2 are skipped, 1 is unchanged').waitFor();
-    expect(await page.getByRole('textbox', { name: 'Id of entry 1' }).inputValue()).toMatch(/^keeper:/);
+    expect(await page.getByRole('textbox', { name: 'ID of entry 1' }).inputValue()).toMatch(/^keeper:/);
     await page.getByText('digest:deploy would gain permissions on /secrets/payments and 2 more.').waitFor();
     await page.getByText('digest:deploy loses DELETE and ADMIN.').waitFor();
     await page.getByRole('button', { name: 'Show paths' }).first().click();
@@ -108,8 +108,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await checkbox(page, 'Apply to descendants').click();
     await page.getByRole('radio', { name: 'Add' }).click();
     await clickButton(page, 'Remove entry 2');
-    await clickButton(page, 'Add a user…');
-    const dialog = page.getByRole('dialog', { name: 'Add a user' });
+    await clickButton(page, 'Add user…');
+    const dialog = page.getByRole('dialog', { name: 'Add user' });
     await dialog.getByLabel('User').fill('bob');
     await dialog.getByLabel('Password').fill('pw');
     await clickButton(dialog, 'Add');
@@ -132,7 +132,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await exclude('/shop/billing');
     await page.getByText('2 will change, 4 are excluded').waitFor();
     await clickButton(page, 'Stop excluding /shop/billing');
-    await selectNodeTab(page, 'Stat');
+    await selectNodeTab(page, 'Data');
     await selectNodeTab(page, 'ACL');
 
     await clickButton(page, 'Apply to 3 znodes…');
@@ -144,7 +144,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
 
   test('the tree unlocks a znode when credentials for it are added', async () => {
     const { page } = await openTree('/vault');
-    const lock = (path: string): Locator => getTreeRow(page, path).getByLabel('Locked: this session may not read it');
+    const lock = (path: string): Locator => getTreeRow(page, path).getByLabel('No READ permission');
     await getTreeRow(page, '/vault').waitFor();
     await lock('/vault').waitFor({ state: 'detached', timeout: 5000 });
     await expandTreeRow(page, '/vault');
@@ -175,7 +175,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await apply.click();
     await getToast(page, 'Changed the ACLs of 5 znodes').waitFor();
     expect(await readPerms('/live/payments')).toEqual([15]);
-    await page.getByText('The hashes came back masked').waitFor();
+    await page.getByText('Editing is disabled, because saving would destroy them').waitFor();
   });
 
   test('a preview cannot be applied while read-only or outdated, and a later change by others is kept', async () => {
@@ -203,7 +203,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await api.call('console.run', { consoleId: 'test', connectionId, text, language: 'en' });
     await page.getByText('may have changed since the scan').waitFor();
     await expectEnabled(false);
-    await clickButton(getZnodeDetailPane(page, '/plain'), 'Refresh');
+    await clickButton(getZnodeDetailPane(page, '/plain'), 'Scan again');
     await expectEnabled(true);
     await suite.other.setAcl('/plain/b', [{ perms: 17, scheme: 'world', id: 'anyone' }]);
     await apply.click();
@@ -211,7 +211,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await getToast(page, 'Znodes changed: 2. Expected from the preview: 3.').waitFor();
     expect(await readPerms('/plain/b')).toEqual([17]);
 
-    await clickTreeRowMenuItem(page, '/zookeeper', 'Set ACL from here down…');
+    await clickTreeRowMenuItem(page, '/zookeeper', 'Set ACL recursively…');
     await page.getByText('The ACLs under /zookeeper could not be scanned').waitFor();
     await captureScreenshotVariants(app, page, 'acl-scan-failed');
   });
@@ -220,7 +220,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     const { page, app } = await openTree('/apps');
     await selectNodeTab(page, 'ACL');
     const save = getZnodeDetailPane(page, '/apps').getByRole('button', { name: 'Save', exact: true });
-    await clickButton(page, 'Add an entry');
+    await clickButton(page, 'Add entry');
     expect(await save.isDisabled()).toBe(true);
     await selectDropdownOption(page, 'Scheme of entry 3', 'world');
     await page.getByText('Everyone gains READ.').waitFor();
@@ -243,7 +243,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     const dialog = page.getByRole('dialog');
     await dialog.getByText('The selected znodes have different ACLs.').waitFor();
     await dialog.getByText('The first is /apps/masked.').waitFor();
-    await clickButton(dialog, 'Add an entry');
+    await clickButton(dialog, 'Add entry');
     await selectDropdownOption(dialog, 'Scheme of entry 1', 'world');
     await dialog.getByText('You lose ADMIN on 2 znodes.').waitFor();
     await captureScreenshotVariants(app, page, 'acl-selection');

@@ -1,5 +1,5 @@
 /**
- * Tests the configuration view in the browser, which edits several znodes in one table and saves or undoes them
+ * Tests the key/value table in the browser, which edits several znodes in one table and saves or undoes them
  * together.
  */
 
@@ -34,7 +34,7 @@ const VALUES = {
   greeting: 'hello',
 };
 
-describeWithPrerequisites(['chromium', 'kazoo'], 'the configuration view on the embedded server', () => {
+describeWithPrerequisites(['chromium', 'kazoo'], 'the key/value table on the embedded server', () => {
   let app: WebAppProcess;
   let opened: AppPage;
   let otherClient: KazooClient;
@@ -60,7 +60,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the configuration view on the 
 
   const readValue = async (name: string): Promise<string> =>
     (await otherClient.get(`/shop/${name}`)).data.toString('utf8');
-  const configurationView = (page: Page): Locator => page.getByRole('region', { name: 'Configuration', exact: true });
+  const configurationView = (page: Page): Locator => page.getByRole('region', { name: 'Key/value table', exact: true });
   async function typeValue(page: Page, name: string, value: string): Promise<void> {
     await configurationView(page).getByRole('button', { name, exact: true }).click();
     const editor = page.getByRole('textbox', { name: `Value of /shop/${name}`, exact: true });
@@ -72,7 +72,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the configuration view on the 
   test('saves and undoes two edits together, after resolving a conflict with another client', async () => {
     const { page } = opened;
     await getTreeRow(page, '/shop').waitFor();
-    await clickTreeRowMenuItem(page, '/shop', 'Show as configuration');
+    await clickTreeRowMenuItem(page, '/shop', 'Show as key/value table');
     await configurationView(page).getByRole('heading', { name: '5 values below /shop' }).waitFor();
     await configurationView(page)
       .getByRole('row', { name: /db\/password hidden/ })
@@ -122,14 +122,14 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the configuration view on the 
       await otherClient.create(path as string, value);
     await configurationView(page).getByRole('button', { name: 'Compare…' }).click();
     const bar = page.getByRole('group', { name: 'Compare with' });
-    await bar.getByLabel('Path there').fill('/staging');
-    await bar.getByLabel('Path there').press('Enter');
+    await bar.getByLabel('Path to compare').fill('/staging');
+    await bar.getByLabel('Path to compare').press('Enter');
     await configurationView(page).getByRole('heading', { name: '5 values differ from /staging' }).waitFor();
-    await bar.getByRole('checkbox', { name: 'Only what differs' }).click();
+    await bar.getByRole('checkbox', { name: 'Differences only' }).click();
     await configurationView(page)
       .getByRole('row', { name: /^db\/pool/ })
       .waitFor({ state: 'detached' });
-    await page.getByRole('button', { name: 'Take this value over' }).click();
+    await page.getByRole('button', { name: 'Use this value' }).click();
     await captureScreenshotVariants(app, page, 'configuration-compare');
     await configurationView(page).getByRole('button', { name: 'Review 1 change…' }).click();
     await captureScreenshotVariants(app, page, 'configuration-take-over');
@@ -137,8 +137,13 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the configuration view on the 
     await retryUntilPasses(async () => expect(await readValue('greeting')).toBe('hi there'));
     await configurationView(page).getByRole('heading', { name: '4 values differ from /staging' }).waitFor();
     await page.reload();
+    await getTreeRow(page, '/shop').waitFor();
+    // The palette opens the tab `configuration`, which older saved layouts also contain.
+    await page.keyboard.press('F1');
+    await page.getByRole('dialog').getByRole('combobox').fill('Show configuration table');
+    await page.getByRole('option', { name: 'Show configuration table' }).click();
     await configurationView(page).getByRole('heading', { name: '5 values below /shop' }).waitFor();
-    await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Configuration' }).waitFor();
+    expect(await page.getByRole('tab', { name: 'Configuration' }).count()).toBe(0);
     expect(opened.complaints).toEqual([]);
   });
 });

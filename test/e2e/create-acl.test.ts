@@ -38,8 +38,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
   }
 
   async function openCreateDialog(page: Page): Promise<Locator> {
-    await clickTreeRowMenuItem(page, '/', 'Create a child');
-    return page.getByRole('dialog', { name: 'Create a node' });
+    await clickTreeRowMenuItem(page, '/', 'New child');
+    return page.getByRole('dialog', { name: 'New znode' });
   }
 
   test('the ACL follows the typed path, warns of wider access, and must be selected when the parent ACL is masked', async () => {
@@ -56,21 +56,21 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     await dialog.getByText('The ACL of /shared cannot be copied').waitFor();
     expect(await submit(dialog).isDisabled()).toBe(true);
     await captureScreenshotVariants(app, page, 'create-masked');
-    await selectDropdownOption(dialog, 'ACL', 'Open to everybody');
+    await selectDropdownOption(dialog, 'ACL', 'Open (world:anyone:cdrwa)');
     await dialog.getByText('This ACL grants access that /shared does not').waitFor();
     expect(await submit(dialog).isDisabled()).toBe(true);
     await dialog.getByRole('checkbox', { name: 'Accept the ACL shown for the missing parents' }).click();
     expect(await submit(dialog).isEnabled()).toBe(true);
     await captureScreenshotVariants(app, page, 'create-widens');
-    await selectDropdownOption(dialog, 'ACL', 'Everything for this session’s credentials');
+    await selectDropdownOption(dialog, 'ACL', 'Creator only (auth::cdrwa)');
     await dialog.getByText('lose it on the missing parents: digest:alice').waitFor();
     await dialog.getByText('No client will have ADMIN on the missing parents').waitFor();
     await captureScreenshotVariants(app, page, 'create-drops-admin');
 
     await path.fill('/vault/a/b');
-    await selectDropdownOption(dialog, 'ACL', 'Everybody may read');
+    await selectDropdownOption(dialog, 'ACL', 'Read-only (world:anyone:r)');
     await dialog.getByText('will not be able to change the ACL').waitFor();
-    await selectDropdownOption(dialog, 'ACL', 'Own entries…');
+    await selectDropdownOption(dialog, 'ACL', 'Custom…');
     await captureScreenshotVariants(app, page, 'create-own');
     await selectDropdownOption(dialog, 'ACL', 'Same as the parent');
     await dialog.getByText('Copied from /vault').waitFor();
@@ -89,8 +89,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     await getTreeRow(page, '/gone/item').waitFor();
     await suite.other.delete('/gone/item');
     await suite.other.delete('/gone');
-    await getZnodeDetailPane(page, '/gone/item').getByRole('button', { name: 'Create again with this data' }).click();
-    const dialog = page.getByRole('dialog', { name: 'Create /gone/item again' });
+    await getZnodeDetailPane(page, '/gone/item').getByRole('button', { name: 'Recreate with this data' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Recreate /gone/item' });
     await dialog.getByText('This is the ACL that Zooscope last read').waitFor();
     await captureScreenshotVariants(app, page, 'create-again');
     await submit(dialog).click();
@@ -105,13 +105,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     await navigateToNode(page, '/masked');
     await waitForEditorText(page, '/masked', 'value');
     await suite.other.delete('/masked');
-    await getZnodeDetailPane(page, '/masked').getByRole('button', { name: 'Create again with this data' }).click();
-    const dialog = page.getByRole('dialog', { name: 'Create /masked again' });
+    await getZnodeDetailPane(page, '/masked').getByRole('button', { name: 'Recreate with this data' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Recreate /masked' });
     await dialog.getByText('Choose “Same as the parent” to copy the ACL of /').waitFor();
     expect(await dialog.getByRole('combobox', { name: 'ACL' }).innerText()).toBe('Choose an ACL');
     expect(await submit(dialog).isDisabled()).toBe(true);
     await captureScreenshotVariants(app, page, 'create-again-unknown');
-    await selectDropdownOption(dialog, 'ACL', 'Everything for this session’s credentials');
+    await selectDropdownOption(dialog, 'ACL', 'Creator only (auth::cdrwa)');
     await submit(dialog).click();
     await dialog.waitFor({ state: 'detached' });
   });
@@ -124,10 +124,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     const dialog = await openCreateDialog(page);
     const path = dialog.getByRole('textbox', { name: 'Path' });
     await path.fill('/queue/job-');
-    await selectDropdownOption(dialog, 'Kind', 'Persistent, sequential');
+    await selectDropdownOption(dialog, 'Create mode', 'Persistent, sequential');
     proxy.loseNext('reply', () => suite.other.create('/queue/other', ''));
     await submit(dialog).click();
-    await dialog.getByText('The node may or may not have been created').waitFor();
+    await dialog.getByText('The znode may or may not have been created').waitFor();
     await path.press('Enter');
     await captureScreenshotVariants(app, page, 'create-unknown');
     await dialog.getByRole('button', { name: 'Create anyway' }).click();

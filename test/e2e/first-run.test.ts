@@ -88,14 +88,14 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
       ['Persistent, sequential', 'seq-'],
       ['Ephemeral, sequential', 'passing-seq-'],
       ['Container', 'container'],
-      ['With a time to live', 'ttl'],
-      ['With a time to live, sequential', 'ttl-seq-'],
+      ['TTL', 'ttl'],
+      ['TTL, sequential', 'ttl-seq-'],
     ] as const;
     await otherClient.create('/made', '');
     await getTreeRow(page, '/made').waitFor();
     for (const [kind, name] of kinds) {
-      await clickTreeRowMenuItem(page, '/made', 'Create a child…');
-      const dialog = page.getByRole('dialog', { name: 'Create a node' });
+      await clickTreeRowMenuItem(page, '/made', 'New child…');
+      const dialog = page.getByRole('dialog', { name: 'New znode' });
       // The path field has the focus, and typed text is appended to the parent path.
       await retryUntilPasses(async () =>
         expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('INPUT'),
@@ -105,8 +105,8 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
         expect(await dialog.getByLabel('Path', { exact: true }).inputValue()).toBe('/made/typed');
       }
       await dialog.getByLabel('Path', { exact: true }).fill(`/made/${name}`);
-      await selectDropdownOption(dialog, 'Kind', kind);
-      if (kind === 'With a time to live') await captureScreenshot(page, 'create-dialog');
+      await selectDropdownOption(dialog, 'Create mode', kind);
+      if (kind === 'TTL') await captureScreenshot(page, 'create-dialog');
       await dialog.getByRole('button', { name: 'Create', exact: true }).click();
       await dialog.waitFor({ state: 'detached' });
     }
@@ -131,10 +131,10 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
   test('distinguishes null from empty data, and sets either', async () => {
     const { page } = opened;
     await navigateToNode(page, '/samples/null');
-    await page.getByText('null: the node holds no data at all. That is not the same as empty.').waitFor();
+    await page.getByText('The data is null, which is different from empty.').waitFor();
     await captureScreenshot(page, 'value-null');
     await navigateToNode(page, '/samples/empty');
-    await page.getByText('Empty: zero bytes. That is not the same as null.').waitFor();
+    await page.getByText('The data is empty (0 bytes), which is different from null.').waitFor();
     await getZnodeDetailPane(page, '/samples/empty').getByRole('button', { name: 'Set to null' }).click();
     await saveNodeValue(page, '/samples/empty');
     // kazoo returns None for null data, and the test's kazoo wrapper converts None to null.
@@ -150,8 +150,8 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     await selectNodeTab(page, 'ACL');
     const table = page.getByRole('table', { name: 'ACL of /made/container' });
     await table.getByRole('checkbox', { name: 'Delete for entry 1' }).click();
-    await getZnodeDetailPane(page, '/made/container').getByRole('button', { name: 'Add a user…' }).click();
-    const dialog = page.getByRole('dialog', { name: 'Add a user' });
+    await getZnodeDetailPane(page, '/made/container').getByRole('button', { name: 'Add user…' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Add user' });
     await dialog.getByLabel('User').fill('bob');
     await dialog.getByLabel('Password').fill('bobsecret');
     await dialog
@@ -167,10 +167,11 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
       [31 - 8, 'world'],
       [1, 'digest'],
     ]);
-    await selectNodeTab(page, 'Stat');
-    await page.getByRole('rowheader', { name: 'aversion' }).waitFor();
-    await captureScreenshot(page, 'stat');
     await selectNodeTab(page, 'Data');
+    const inspector = page.getByRole('region', { name: 'Inspector of /made/container' });
+    await inspector.getByRole('row', { name: /^aclVersion.* 1$/ }).waitFor();
+    await inspector.getByText('digest:bob').waitFor();
+    await captureScreenshot(page, 'stat');
   });
 
   test('shows the events of a recursive watch in the live feed', async () => {
@@ -207,10 +208,10 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     const { page } = opened;
     await clickTreeRowMenuItem(page, '/made', 'Delete…');
     const dialog = page.getByRole('dialog', { name: 'Delete made?' });
-    await dialog.getByText(/^Deletes 8 nodes/).waitFor();
+    await dialog.getByText(/^Deletes 8 znodes/).waitFor();
     await dialog.getByText('2 of them are ephemeral').waitFor();
     await captureScreenshot(page, 'delete-preview');
-    await dialog.getByRole('button', { name: 'Delete 8 nodes' }).click();
+    await dialog.getByRole('button', { name: 'Delete 8 znodes' }).click();
     await getTreeRow(page, '/made').waitFor({ state: 'detached' });
     await dialog.waitFor({ state: 'detached' });
     expect(await otherClient.exists('/made')).toBeNull();
@@ -224,7 +225,6 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     const { page } = opened;
     await otherClient.create('/owned', 'desk-7', { ephemeral: true });
     await navigateToNode(page, '/owned');
-    await selectNodeTab(page, 'Stat');
     await page.getByRole('button', { name: 'Show client' }).click();
     const client = page.getByRole('complementary', { name: 'desk-7' });
     await client.getByText(`0x${otherClient.sessionId.toString(16)}`).waitFor();

@@ -173,7 +173,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     await getTreeRow(page, '/branch').waitFor();
     await clickTreeRowMenuItem(page, '/branch', 'Delete…');
     const deleteDialog = page.getByRole('dialog', { name: 'Delete branch?' });
-    await deleteDialog.getByRole('button', { name: 'Delete 4 nodes' }).click();
+    await deleteDialog.getByRole('button', { name: 'Delete 4 znodes' }).click();
     await deleteDialog.waitFor({ state: 'detached' });
     expect(await otherClient.exists('/branch')).toBeNull();
     await page.getByRole('button', { name: /^Jobs and history/ }).click();

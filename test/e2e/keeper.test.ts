@@ -9,7 +9,6 @@ import {
   selectDropdownOption,
   navigateToNode,
   getZnodeDetailPane,
-  selectNodeTab,
   getTreeRow,
   clickTreeRowMenuItem,
   getToast,
@@ -27,26 +26,25 @@ describeWithPrerequisites(['chromium'], 'the UI on ClickHouse Keeper', () => {
     });
     const { page } = opened;
     await getTreeRow(page, '/').waitFor();
-    await clickTreeRowMenuItem(page, '/', 'Create a child');
-    const dialog = page.getByRole('dialog', { name: 'Create a node' });
+    await clickTreeRowMenuItem(page, '/', 'New child');
+    const dialog = page.getByRole('dialog', { name: 'New znode' });
     const submit = dialog.getByRole('button', { name: 'Create', exact: true });
     await dialog.getByRole('textbox', { name: 'Path' }).fill('/job-');
-    await selectDropdownOption(dialog, 'Kind', 'Container');
+    await selectDropdownOption(dialog, 'Create mode', 'Container');
     await submit.click();
     await dialog.getByText('does not support container znodes').first().waitFor();
     await captureScreenshotVariants(app, page, 'keeper-unsupported');
 
-    await selectDropdownOption(dialog, 'Kind', 'Persistent, sequential');
+    await selectDropdownOption(dialog, 'Create mode', 'Persistent, sequential');
     await dialog.getByText('/job-…').waitFor();
     await submit.click();
     const path = '/job-0000000001';
     await getToast(page, `Created ${path}`).waitFor();
     await navigateToNode(page, path);
-    await selectNodeTab(page, 'Stat');
     await getZnodeDetailPane(page, path).getByText('czxid').first().waitFor();
     expect(
       await getZnodeDetailPane(page, path)
-        .getByText(/epoch \d/)
+        .getByText(/^\d+:\d+$/)
         .count(),
     ).toBe(0);
     await captureScreenshotVariants(app, page, 'keeper-stat');

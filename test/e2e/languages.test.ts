@@ -71,7 +71,6 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
     ).toEqual(['zh-CN', 'dark']);
     for (const tabName of [
       chineseMessages.node.tabs.data,
-      chineseMessages.node.tabs.stat,
       chineseMessages.node.tabs.acl,
       chineseMessages.node.tabs.watch,
     ]) {
@@ -128,7 +127,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
       };
       await navigateToNode(page, path);
       await waitForEditorText(page, path, 'limit');
-      for (const name of ['Stat', 'ACL', 'Watch', 'Data']) {
+      for (const name of ['ACL', 'Watchers', 'Data']) {
         await page.getByRole('tab', { name, exact: true }).click();
         await checkAccessibility(name);
         await captureScreenshot(page, `${theme}-${name.toLowerCase()}`);

@@ -222,7 +222,7 @@ zk.create('/mend/open')`);
     await navigateToNode(page, '/mend/open');
     await selectNodeTab(page, 'ACL');
     await page.getByRole('button', { name: 'Templates' }).click();
-    await page.getByRole('menuitem', { name: 'The same as its parent' }).click();
+    await page.getByRole('menuitem', { name: 'Same as parent' }).click();
     await page.getByRole('button', { name: /^Save/ }).click();
     await retryUntilPasses(() => kazoo.run("assert zk.get_acls('/mend/open')[0] == zk.get_acls('/mend')[0]"));
     await fillConnectionDialog(page, { name: 'prod', connectString: server.connectString });
@@ -260,7 +260,7 @@ kept += [lock('/shop/locks/cart', 'worker-2', False), lock('/shop/eu/billing', '
     await page.getByRole('button', { name: 'Allow writes…' }).click();
     await page.getByRole('alertdialog').getByRole('button', { name: 'Allow writes' }).click();
     await page.getByRole('button', { name: 'Force release…' }).click();
-    await page.getByRole('dialog', { name: 'Take billing away from worker-4?' }).getByRole('textbox').fill('billing');
+    await page.getByRole('dialog', { name: 'Force worker-4 to release billing?' }).getByRole('textbox').fill('billing');
     await captureScreenshotVariants(app, page, 'locks-break');
     await page.keyboard.press('Enter');
     await page.getByRole('row', { name: /billing.*worker-9/ }).waitFor();

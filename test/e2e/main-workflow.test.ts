@@ -102,12 +102,10 @@ describeWithPrerequisites(
       await page.getByRole('textbox', { name: 'Data of /a/b, formatted' }).focus();
       for (const key of ['Control+Home', 'ArrowDown', 'End', 'Enter']) await page.keyboard.press(key);
       await page.keyboard.type('"new": 1,');
-      await getZnodeDetailPane(page, '/a/b').getByRole('radio', { name: 'As stored' }).click();
+      await getZnodeDetailPane(page, '/a/b').getByRole('radio', { name: 'Raw' }).click();
       await waitForEditorText(page, '/a/b', '{"limit": 10, "new": 1, "on": true}');
-      await getZnodeDetailPane(page, '/a/b')
-        .getByRole('button', { name: 'Change the value, or take it from a file' })
-        .click();
-      await page.getByRole('menuitem', { name: 'Lay out the value itself' }).click();
+      await getZnodeDetailPane(page, '/a/b').getByRole('button', { name: 'More data actions' }).click();
+      await page.getByRole('menuitem', { name: 'Format data' }).click();
       await waitForEditorText(page, '/a/b', /\n {2}"limit": 10/);
       await getValueEditor(page, '/a/b').focus();
       await page.keyboard.press('Control+Home');

@@ -26,6 +26,7 @@ import {
   waitUntilConnected,
   waitForJobAndOpenDetail,
   getZnodeDetailPane,
+  revealMenuItem,
   selectNodeTab,
   getTreeRow,
   clickTreeRowMenuItem,
@@ -116,19 +117,18 @@ describeWithPrerequisites(['chromium'], 'an opened file', () => {
     await navigateToNode(page, '/greeting');
     await waitForEditorText(page, '/greeting', '"hello": "file"');
     expect(await page.getByText(/Too large/).count()).toBe(0);
-    const tabs = page.getByRole('tablist', { name: 'Parts of the node' }).getByRole('tab');
-    expect(await tabs.allTextContents()).toEqual(['Children1', 'Data', 'Stat', 'ACL']);
+    const tabs = page.getByRole('tablist', { name: 'Znode tabs' }).getByRole('tab');
+    expect(await tabs.allTextContents()).toEqual(['Data', 'Children1', 'ACL']);
     await captureScreenshotVariants(app, page, 'file-node');
     expect(await findLowContrastTexts(page)).toEqual([]);
     expect(await findAxeViolations(page)).toEqual([]);
-    await selectNodeTab(page, 'Stat');
-    await getZnodeDetailPane(page, '/greeting').getByText('czxid', { exact: true }).waitFor();
+    await getZnodeDetailPane(page, '/greeting').getByText('cZxid', { exact: true }).waitFor();
     await selectNodeTab(page, 'ACL');
     await getZnodeDetailPane(page, '/greeting').getByText('anyone').first().waitFor();
     await captureScreenshotVariants(app, page, 'file-acl');
     await getTreeRow(page, '/greeting').click({ button: 'right' });
-    await page.getByRole('menuitem', { name: 'Copy to…' }).waitFor();
-    expect(await page.getByRole('menuitem', { name: /Delete|Watch|Create|Import|Export|Move/ }).count()).toBe(0);
+    await (await revealMenuItem(page, 'Copy to…')).waitFor();
+    expect(await page.getByRole('menuitem', { name: /Delete|Watch|New|Import|Export|Move/ }).count()).toBe(0);
     await page.keyboard.press('Escape');
     await page.getByRole('textbox', { name: /^Filter/ }).fill('greet');
     await getTreeRow(page, '/greeting').waitFor();

@@ -95,12 +95,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions o
       .first()
       .click();
     const deleteDialog = page.getByRole('dialog', { name: /^Delete/ });
-    await page.getByRole('dialog', { name: 'Delete 3 nodes of jobs?' }).waitFor();
+    await page.getByRole('dialog', { name: 'Delete 3 znodes under jobs?' }).waitFor();
     await deleteDialog.getByText(/has descendants that are not being deleted: \/jobs\/done$/).waitFor();
     await deleteDialog.getByText(/changed after the search .*: \/jobs\/done\/3$/).waitFor();
     await captureScreenshotVariants(app, page, 'selection-delete');
-    await deleteDialog.getByRole('button', { name: 'Delete 3 nodes' }).click();
-    await getToast(page, 'Deleted 3 nodes of /jobs').waitFor();
+    await deleteDialog.getByRole('button', { name: 'Delete 3 znodes' }).click();
+    await getToast(page, 'Deleted 3 znodes under /jobs').waitFor();
     expect(await listChildren('/jobs/done')).toEqual(['3', 'fresh', 'late']);
 
     await search.getByRole('button', { name: 'Search again' }).click();
@@ -112,8 +112,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions o
     await deleteDialog.getByRole('checkbox', { name: 'Also delete descendants that are not selected' }).click();
     await deleteDialog.getByText(/^This includes 3 descendants that are not selected: \S+, \S+, \S+$/).waitFor();
     await captureScreenshotVariants(app, page, 'selection-delete-descendants');
-    await deleteDialog.getByRole('button', { name: 'Delete 4 nodes' }).click();
-    await getToast(page, 'Deleted 4 nodes of /jobs').waitFor();
+    await deleteDialog.getByRole('button', { name: 'Delete 4 znodes' }).click();
+    await getToast(page, 'Deleted 4 znodes under /jobs').waitFor();
     expect(await listChildren('/jobs')).toEqual(['archive']);
   });
 

@@ -73,7 +73,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unsaved e
     await getValueEditor(page, '/limits').focus();
     await page.keyboard.press('ControlOrMeta+Home');
     await page.keyboard.type('base_');
-    await page.getByText('Escape, then Tab leaves').last().waitFor();
+    await page.getByText('Escape, then Tab to leave').last().waitFor();
     const confirmation = page.getByRole('dialog', { name: /^Save \/.*limits\?$/ });
     await page.keyboard.press('ControlOrMeta+s');
     await confirmation.getByText('Now: version 0, 22 B').waitFor();

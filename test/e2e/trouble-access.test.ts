@@ -38,10 +38,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
     await page.getByText('No permission to read the data').waitFor();
     await captureScreenshot(page, 'trouble-wrong-password');
     // The ACL is unreadable too, so the view offers no button to show it.
-    await page.getByText('and may not see its ACL either').waitFor();
-    expect(await page.getByRole('button', { name: 'Show the ACL' }).count()).toBe(0);
-    await selectNodeTab(page, 'Stat');
-    await page.getByRole('tabpanel', { name: 'Stat' }).getByRole('button', { name: 'Add credentials…' }).waitFor();
+    await page.getByText('can read neither the data nor the ACL').waitFor();
+    expect(await page.getByRole('button', { name: 'Show ACL' }).count()).toBe(0);
+    await selectNodeTab(page, 'Children');
+    await page.getByRole('tabpanel', { name: 'Children' }).getByRole('button', { name: 'Add credentials…' }).waitFor();
     await selectNodeTab(page, 'ACL');
     await page.getByText('No permission to read the ACL').waitFor();
     await captureScreenshot(page, 'trouble-wrong-password-acl');
@@ -123,7 +123,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
       await waitForEditorText(page, '/open/door', 'come in');
       await getTreeRow(page, '/open/door').waitFor();
       await captureScreenshot(page, 'trouble-unreadable-root');
-      await getChildrenPlaceholderRow(page, '/').getByRole('button', { name: 'Open a path' }).click();
+      await getChildrenPlaceholderRow(page, '/').getByRole('button', { name: 'Go to path' }).click();
       const pathField = page.getByRole('dialog', { name: 'Go to path' }).getByRole('combobox');
       await pathField.fill('/open');
       await pathField.press('Enter');
@@ -170,7 +170,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
     await captureScreenshot(page, 'trouble-read-only');
     expect(await other.get('/look')).toMatchObject({ data: Buffer.from('but do not touch') });
     await getTreeRow(page, '/look').click({ button: 'right' });
-    for (const command of ['Create a child…', 'Delete…']) {
+    for (const command of ['New child…', 'Delete…']) {
       expect(await page.getByRole('menuitem', { name: command }).getAttribute('aria-disabled')).toBe('true');
     }
     await page.keyboard.press('Escape');
@@ -196,7 +196,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
     await getTreeRow(page, '/prod').click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Delete…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Delete prod?' });
-    const confirm = dialog.getByRole('button', { name: 'Delete 2 nodes' });
+    const confirm = dialog.getByRole('button', { name: 'Delete 2 znodes' });
     await confirm.waitFor();
     expect(await confirm.isDisabled()).toBe(true);
     await captureScreenshot(page, 'delete-production');

@@ -60,7 +60,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
       .getByText(/^Disconnected since .*, retrying$/)
       .waitFor();
     await getZnodeDetailPane(page, path)
-      .getByText(/^Not connected: as it was read/)
+      .getByText(/^Not connected. Last read/)
       .waitFor();
     const banner = page.getByRole('alert').filter({ hasText: /Not connected .*edits are kept/ });
     await banner.getByText('connection refused').waitFor();

@@ -43,7 +43,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     const page = await createEditConflict('/conflict-mine');
     await captureScreenshot(page, 'trouble-changed-while-editing');
     await getSaveButton(page, '/conflict-mine').click();
-    const dialog = page.getByRole('dialog', { name: 'Somebody else changed conflict-mine' });
+    const dialog = page.getByRole('dialog', { name: 'Another client changed conflict-mine' });
     await dialog.waitFor();
     await retryUntilPasses(async () => {
       const diffText = (await dialog.locator('.view-lines').allTextContents()).join('\n').replaceAll('\u00a0', ' ');
@@ -52,7 +52,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     });
     expect(await readValue('/conflict-mine')).toBe('{"who": "them"}');
     await captureScreenshot(page, 'trouble-conflict');
-    await dialog.getByRole('button', { name: 'Save mine over version 1' }).click();
+    await dialog.getByRole('button', { name: 'Overwrite version 1' }).click();
     await dialog.waitFor({ state: 'detached' });
     expect(await readValue('/conflict-mine')).toBe('{"who": "me"}');
     await getEditedBadge(page, '/conflict-mine').waitFor({ state: 'detached' });
@@ -62,7 +62,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     const path = '/conflict-theirs';
     const page = await createEditConflict(path);
     await getSaveButton(page, path).click();
-    const dialog = page.getByRole('dialog', { name: /^Somebody else changed/ });
+    const dialog = page.getByRole('dialog', { name: /^Another client changed/ });
     await dialog.getByRole('button', { name: 'Keep editing' }).click();
     await waitForEditorText(page, path, '"me"');
     await getSaveButton(page, path).click();
@@ -80,7 +80,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     await pasteIntoEditor(page, path, 'hours of typing');
     await getEditedBadge(page, path).waitFor();
     await suite.other.delete(path);
-    await getZnodeDetailPane(page, path).getByText('The node was deleted. Your edit is kept.').waitFor();
+    await getZnodeDetailPane(page, path).getByText('The znode was deleted. Your edit is kept.').waitFor();
     await waitForEditorText(page, path, 'hours of typing');
     expect(await getSaveButton(page, path).isDisabled()).toBe(true);
     await captureScreenshot(page, 'trouble-deleted-while-editing');
@@ -88,8 +88,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     const confirmDialog = page.getByRole('alertdialog', { name: 'Close without saving?' });
     await captureScreenshot(page, 'close-without-saving');
     await confirmDialog.getByRole('button', { name: 'Cancel' }).click();
-    await getZnodeDetailPane(page, path).getByRole('button', { name: 'Create again with this data' }).click();
-    const recreate = page.getByRole('dialog', { name: 'Create /going again' });
+    await getZnodeDetailPane(page, path).getByRole('button', { name: 'Recreate with this data' }).click();
+    const recreate = page.getByRole('dialog', { name: 'Recreate /going' });
     await recreate.getByRole('button', { name: 'Create', exact: true }).click();
     await getEditedBadge(page, path).waitFor({ state: 'detached' });
     await retryUntilPasses(async () => expect(await readValue(path)).toBe('hours of typing'));
@@ -173,11 +173,11 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     await getEditedBadge(page, path).waitFor();
     const rightEdge = (): Promise<number> =>
       page
-        .getByRole('button', { name: 'Actions of the node' })
+        .getByRole('button', { name: 'More znode actions' })
         .evaluate((button) => button.getBoundingClientRect().right);
     expect(await rightEdge()).toBeLessThanOrEqual(720);
     await selectNodeTab(page, 'ACL');
-    expect((await page.getByRole('textbox', { name: 'Id of entry 1' }).boundingBox())?.width).toBeGreaterThan(140);
+    expect((await page.getByRole('textbox', { name: 'ID of entry 1' }).boundingBox())?.width).toBeGreaterThan(140);
     expect(await rightEdge()).toBeLessThanOrEqual(720);
   });
 
@@ -186,11 +186,13 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     await suite.other.create(path, '');
     const { page } = await suite.open();
     await navigateToNode(page, path);
-    await getZnodeDetailPane(page, path).getByText('Empty: zero bytes. That is not the same as null.').waitFor();
+    await getZnodeDetailPane(page, path)
+      .getByText('The data is empty (0 bytes), which is different from null.')
+      .waitFor();
     await captureScreenshot(page, 'value-empty');
     await getZnodeDetailPane(page, path).getByRole('button', { name: 'Set to null' }).click();
     await saveNodeValue(page, path);
-    await getZnodeDetailPane(page, path).getByText('null: the node holds no data at all.').waitFor();
+    await getZnodeDetailPane(page, path).getByText('The data is null, which is different from empty.').waitFor();
     await getValueEditor(page, path).focus();
     await page.keyboard.type('now some');
     await saveNodeValue(page, path);

@@ -132,8 +132,8 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     expect(await palette.inputValue()).toBe('配');
     await palette.press('Escape');
 
-    await clickTreeRowMenuItem(page, '/', 'Create a child');
-    const dialog = page.getByRole('dialog', { name: 'Create a node' });
+    await clickTreeRowMenuItem(page, '/', 'New child');
+    const dialog = page.getByRole('dialog', { name: 'New znode' });
     await dialog.getByRole('textbox', { name: 'Data' }).focus();
     await pressDuringComposition('Escape');
     await dialog.locator('.view-line').getByText('配').waitFor();

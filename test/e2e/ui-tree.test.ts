@@ -130,7 +130,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
       .getByRole('tab', { name: 'alpha', selected: true })
       .waitFor();
     await page.keyboard.press('Shift+F10');
-    await page.getByRole('menuitem', { name: 'Create a child…' }).waitFor();
+    await page.getByRole('menuitem', { name: 'New child…' }).waitFor();
     await page.keyboard.press('Escape');
   });
 
@@ -162,7 +162,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await getTreeRow(page, '/wide').getByText('3,000').waitFor();
     await getTreeRow(page, '/wide').locator('.twisty').click();
     await getChildrenPlaceholderRow(page, '/wide').getByText('3,000 children').waitFor();
-    await getChildrenPlaceholderRow(page, '/wide').getByRole('button', { name: 'List them' }).click();
+    await getChildrenPlaceholderRow(page, '/wide').getByRole('button', { name: 'List children' }).click();
     await getTreeRow(page, '/wide/item-00000').waitFor();
     expect(await page.getByRole('treeitem').count()).toBeLessThan(120);
     await page.keyboard.press('Control+Shift+E');
@@ -224,7 +224,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
 
   test('filters the loaded names', async () => {
     const { page } = appPage;
-    const filter = page.getByRole('textbox', { name: 'Filters the names that are loaded' });
+    const filter = page.getByRole('textbox', { name: 'Filter loaded znodes by name' });
     await filter.fill('0299');
     await getTreeRow(page, '/wide/item-02990').waitFor();
     await retryUntilPasses(async () => expect(await page.getByRole('treeitem').count()).toBe(13));
@@ -236,6 +236,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     const { page } = appPage;
     for (const name of ['a', 'b', 'c/below', 'd']) await create(`/many/${name}`);
     await navigateToNode(page, '/many');
+    await page.getByRole('button', { name: 'Show 4 children' }).click();
     const list = page.getByRole('listbox', { name: 'Children of /many' });
     const readSelectedNames = async (): Promise<string[]> =>
       (await list.getByRole('option', { selected: true }).allTextContents()).map((text) => text.trim().charAt(0));
@@ -248,9 +249,9 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await page.keyboard.press('Space');
     expect(await readSelectedNames()).toEqual(['b', 'c', 'd']);
     await page.keyboard.press('Delete');
-    const deleteDialog = page.getByRole('dialog', { name: 'Delete 4 nodes of many?' });
+    const deleteDialog = page.getByRole('dialog', { name: 'Delete 4 znodes under many?' });
     await captureScreenshotVariants(app, page, 'children-delete');
-    await deleteDialog.getByRole('button', { name: 'Delete 4 nodes' }).click();
+    await deleteDialog.getByRole('button', { name: 'Delete 4 znodes' }).click();
     await retryUntilPasses(async () => expect((await list.getByRole('option').allTextContents()).length).toBe(1));
     await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).click();
     await page.getByRole('dialog', { name: 'Undo: many' }).getByRole('button', { name: 'Undo', exact: true }).click();
@@ -297,6 +298,9 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     expect((sequence?.x ?? Infinity) + (sequence?.width ?? 0)).toBeLessThan(
       (await getTreeWidget(page).boundingBox())?.width ?? 0,
     );
+    await getTreeRow(page, '/names/dubbo%3A%2F%2F10.0.0.7%3A20880%2Forders')
+      .getByText('10.0.0.7:20880', { exact: true })
+      .waitFor();
     await navigateToNode(page, '/names/lock\\u0020');
     const opened = page.getByRole('tablist', { name: 'Open nodes' }).getByRole('tab', { selected: true });
     expect((await opened.textContent())?.trim()).toBe('lock\\u0020');
@@ -304,7 +308,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await page.getByRole('dialog', { name: '\\u202egpj.exe' }).getByText('/names/\\u202egpj.exe').waitFor();
     await captureScreenshotVariants(app, page, 'tree-names');
     await page.keyboard.press('Escape');
-    const filter = page.getByRole('textbox', { name: 'Filters the names that are loaded' });
+    const filter = page.getByRole('textbox', { name: 'Filter loaded znodes by name' });
     await filter.fill('10.0.0.7:20880');
     await retryUntilPasses(async () => expect(await page.getByRole('treeitem').count()).toBe(3));
     await filter.press('Escape');
@@ -345,7 +349,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
   test('reports a path that does not exist, and offers its nearest ancestor', async () => {
     const { page } = appPage;
     await navigateToNode(page, '/keys/alpha/typo/x');
-    await page.getByText('There is no node at this path').waitFor();
+    await page.getByText('This znode does not exist').waitFor();
     expect(await getTreeRow(page, '/keys/alpha/typo/x').count()).toBe(0);
     await captureScreenshotVariants(app, page, 'tree-no-node');
     await page.getByRole('button', { name: 'Open /keys/alpha', exact: true }).click();

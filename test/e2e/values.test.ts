@@ -185,7 +185,7 @@ describeWithPrerequisites(
         await openAndExpectText(page, path, `"name": "${words}"`);
         await expectLayerChips(page, `${chips} › JSON`);
         if (/zstd|gzip/.test(encodings))
-          expect(await page.getByText('not packed to the byte').count()).toBe(chips === 'zstd' ? 1 : 0);
+          expect(await page.getByText('differ from the original encoder').count()).toBe(chips === 'zstd' ? 1 : 0);
         await pressInEditor(page, path, 'ControlOrMeta+Home', 'ArrowDown', 'End', 'ArrowLeft', 'Backspace', '1');
         if (encodings === 'zstd') await captureScreenshotVariants(app, page, 'value-layers');
         await getSaveButton(page, path).click();
@@ -207,7 +207,7 @@ describeWithPrerequisites(
       await openAndExpectText(page, path, '订单服务');
       await pasteIntoEditor(page, path, 'title=支付😀');
       await getEditedBadge(page, path).waitFor();
-      await selectNodeTab(page, 'Stat');
+      await selectNodeTab(page, 'ACL');
       await selectNodeTab(page, 'Data');
       await waitForEditorText(page, path, '支付😀');
       await page.getByText('GBK has no character “😀”').waitFor();
@@ -217,7 +217,7 @@ describeWithPrerequisites(
       await write(path, 'gzip,GBK', 'title=库存服务');
       await getSaveButton(page, path).click();
       await page.getByRole('dialog').locator('.view-line', { hasText: '库存服务' }).first().waitFor();
-      await button(page, 'Save mine over version 1').click();
+      await button(page, 'Overwrite version 1').click();
       await retryUntilPasses(async () => expect(await read(path, 'gzip,GBK')).toBe('title=支付'));
 
       await clickMenuItem(page, 'gzip', 'Store without gzip');
@@ -258,7 +258,7 @@ describeWithPrerequisites(
       await waitForEditorText(page, '/shop/db', 'hunter2 too');
       await clickMenuItem(page, 'base64', 'Show without decoding base64');
       await waitForEditorText(page, '/shop/db', /^H4sI/);
-      await button(page, 'Recognise again').click();
+      await button(page, 'Detect automatically').click();
       await expectLayerChips(page, 'base64 › gzip › Properties');
 
       await navigateToNode(page, '/shop/cut');

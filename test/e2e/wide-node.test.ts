@@ -72,7 +72,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode w
     const before = (await listOperationsOn(api, WIDE_PATH)).length;
     const countServerPackets = async (): Promise<number> =>
       Number(/Received: (\d+)/.exec(await suite.server.fourLetterWord('srvr'))?.[1]);
-    await note.getByRole('button', { name: 'List them' }).click();
+    await note.getByRole('button', { name: 'List children' }).click();
     await getTreeRow(page, childPath(0)).waitFor();
     const sent = (await listOperationsOn(api, WIDE_PATH)).slice(before);
     expect(sent.filter((operation) => /children/i.test(operation))).toEqual(['getChildren2']);
@@ -118,9 +118,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode w
     const { page } = await suite.open();
     await getTreeRow(page, WIDE_PATH).click();
     await getTreeWidget(page).press('ArrowRight');
-    await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List them' }).click();
+    await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List children' }).click();
     await getTreeRow(page, childPath(0)).waitFor();
-    await page.getByRole('textbox', { name: 'Filters the names that are loaded' }).fill('0004242');
+    await page.getByRole('textbox', { name: 'Filter loaded znodes by name' }).fill('0004242');
     await getTreeRow(page, childPath(42_420)).waitFor();
     const visibleKeys = await page
       .getByRole('treeitem')
@@ -133,7 +133,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode w
     await suite.other.set(childPath(42_424), 'deep down');
     await getTreeRow(page, childPath(42_424)).click();
     await waitForEditorText(page, childPath(42_424), 'deep down');
-    await page.getByRole('button', { name: 'Clear the filter' }).click();
+    await page.getByRole('button', { name: 'Clear filter' }).click();
     await getTreeRow(page, childPath(42_424)).waitFor();
     await navigateToNode(page, childPath(99_998));
     await getTreeRow(page, childPath(99_998)).waitFor();
@@ -143,15 +143,16 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode w
     const { page } = await suite.open();
     await getTreeRow(page, WIDE_PATH).click();
     await getTreeWidget(page).press('ArrowRight');
-    await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List them' }).click();
+    await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List children' }).click();
     await getTreeRow(page, childPath(0)).waitFor();
     for (const first of [CHILD_COUNT - 1, 0]) {
-      await page.getByRole('button', { name: 'Tree options' }).click();
-      await page.getByText('Last first').click();
+      await page.getByRole('button', { name: 'Sort options' }).click();
+      await page.getByText('Descending').click();
       await getTreeRow(page, childPath(first)).waitFor();
     }
 
-    await page.getByRole('button', { name: 'List them' }).click();
+    await page.getByRole('tab', { name: /^Children/ }).click();
+    await page.getByRole('button', { name: 'List children' }).click();
     const table = page.getByRole('listbox', { name: `Children of ${WIDE_PATH}` });
     const expectFirstRow = (n: number): Promise<void> =>
       retryUntilPasses(async () =>
@@ -172,7 +173,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode w
     const api = await app.api();
     await getTreeRow(page, WIDE_PATH).click();
     await getTreeWidget(page).press('ArrowRight');
-    await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List them' }).click();
+    await getChildrenPlaceholderRow(page, WIDE_PATH).getByRole('button', { name: 'List children' }).click();
     await getTreeRow(page, childPath(0)).waitFor();
     await suite.other.create(`${WIDE_PATH}/a-newcomer`, '');
     const note = getChildrenPlaceholderRow(page, WIDE_PATH).getByText('Changed since it was listed');

@@ -116,15 +116,15 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
     change: [clickButton(englishMessages.bulkEdit.changeValues), fill(englishMessages.bulkEdit.replace.value, 'false')],
   },
   node: {
-    children: [openNode('/samples'), waitForVisibleText('binary')],
+    children: [openNode('/samples'), openTab('Children'), waitForVisibleText('binary')],
     binary: [openNode('/samples/binary'), openTab('Data')],
-    packed: [openNode('/samples/compressed.json.gz'), waitForVisibleText('inside')],
+    packed: [openNode('/samples/compressed.json.gz'), waitForVisibleText('decoded')],
     denied: [openNode('/samples/protected')],
     missing: [openNode('/nowhere')],
     data: [openNode(SAMPLE_NODE_PATH), ({ page }) => waitForEditorText(page, SAMPLE_NODE_PATH, '{')],
-    stat: [openTab('Stat')],
+    noChildren: [openTab('Children')],
     acl: [openTab('ACL'), waitForVisibleText(englishMessages.node.acl.rights)],
-    watch: [openTab('Watch')],
+    watch: [openTab('Watchers')],
     history: [
       openTab('Data'),
       ({ page }) => pasteIntoEditor(page, SAMPLE_NODE_PATH, '{"cart": true}'),
@@ -132,6 +132,7 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
       openTab('History'),
       waitForVisibleText(englishMessages.history.was),
     ],
+    actions: [clickButton(englishMessages.node.actions)],
     menu: [({ page }) => getTreeRow(page, SAMPLE_NODE_PATH).click({ button: 'right' })],
   },
   acl: {

@@ -12,18 +12,15 @@ import { useConnectionsStore } from './connections.ts';
 import { useNodeStore } from './node.ts';
 import { useWorkbenchStore } from './workbench.ts';
 
-/** The views in which the user can edit znodes. Closing the tab of such a view can lose unsaved edits. */
-export const viewsWithUnsavedEdits = defineExtensionPoint<{
-  readonly view: string;
-  readonly listUnsavedPaths: (connectionId: string) => readonly string[];
-}>();
-
 /**
- * Returns the paths of the znodes that have unsaved edits in the given tab. Returns undefined if the tab does not show
- * one of the `viewsWithUnsavedEdits`.
+ * Features that edit a subtree inside a znode's tab register a function here. It returns the paths of the znodes with
+ * unsaved edits in that tab.
  */
-const listUnsavedInView = (connectionId: string, tab: string): readonly string[] | undefined =>
-  viewsWithUnsavedEdits.items.find(({ view }) => view === tab)?.listUnsavedPaths(connectionId);
+export const unsavedDescendantProviders =
+  defineExtensionPoint<(connectionId: string, path: string) => readonly string[]>();
+
+export const listUnsavedDescendants = (connectionId: string, path: string): string[] =>
+  unsavedDescendantProviders.items.flatMap((listPaths) => listPaths(connectionId, path));
 
 export const useUnsavedEditsStore = defineStore('unsaved', () => {
   const nodes = useNodeStore();
@@ -31,11 +28,14 @@ export const useUnsavedEditsStore = defineStore('unsaved', () => {
   const workbench = useWorkbenchStore();
   const connections = useConnectionsStore();
 
+  function listUnsavedInTab(connectionId: string, path: string): string[] {
+    const isEdited = nodes.isNodeDirty(connectionId, path) || acls.isAclDirty(connectionId, path);
+    return [...new Set([...(isEdited ? [path] : []), ...listUnsavedDescendants(connectionId, path)])];
+  }
+
   function isUnsaved(connectionId: string, path: string): boolean {
     flushPendingEdits();
-    const inView = listUnsavedInView(connectionId, path);
-    if (inView !== undefined) return inView.length > 0;
-    const dirty = nodes.isNodeDirty(connectionId, path) || acls.isAclDirty(connectionId, path);
+    const dirty = listUnsavedInTab(connectionId, path).length > 0;
     // Update the tab's dirty flag now. Otherwise the flag would only change on the next render, and the caller could
     // read a stale value.
     workbench.setDirty(connectionId, path, dirty);
@@ -46,7 +46,7 @@ export const useUnsavedEditsStore = defineStore('unsaved', () => {
     workbench
       .tabsOf(connectionId)
       .filter(({ path }) => isUnsaved(connectionId, path))
-      .flatMap(({ path }) => listUnsavedInView(connectionId, path) ?? [path]);
+      .flatMap(({ path }) => listUnsavedInTab(connectionId, path));
 
   const hasAny = (): boolean => connections.list.some(({ connectionId }) => of(connectionId).length > 0);
 

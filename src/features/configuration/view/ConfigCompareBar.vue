@@ -8,6 +8,7 @@ import { computed, onMounted, ref, watch } from 'vue';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { normalizeTypedPath } from '../../../app/view/base/path-completion.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
+import { toConfigTableId } from './configuration-state.ts';
 import { useConfigurationStore } from './store.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import Checkbox from '../../../app/view/components/base/Checkbox.vue';
@@ -23,14 +24,15 @@ const onlyDiffering = defineModel<boolean>('onlyDiffering', { required: true });
 const emit = defineEmits<{ end: [] }>();
 const { t } = useText();
 const store = useConfigurationStore();
+const tableId = toConfigTableId(connectionId, root);
 const connections = useConnectionsStore();
 
-const comparedSubtree = computed(() => store.of(connectionId).beside);
+const comparedSubtree = computed(() => store.of(tableId).beside);
 const options = computed(() => connections.list.map(({ connectionId: value, name }) => ({ value, label: name })));
 const getEquivalentPath = (id: string): string =>
   translatePathBetweenChroots(root, connections.byId.get(connectionId), connections.byId.get(id));
 const getInitialTarget = (): { readonly id: string; readonly path: string } => {
-  const current = store.of(connectionId).beside;
+  const current = store.of(tableId).beside;
   if (current !== null) return { id: current.connectionId, path: current.path };
   const id = connections.list.find((each) => each.connectionId !== connectionId)?.connectionId ?? connectionId;
   return { id, path: getEquivalentPath(id) };
@@ -44,7 +46,7 @@ function compare(): void {
   const isAlreadyCompared =
     comparedSubtree.value?.connectionId === selectedConnectionId.value && comparedSubtree.value.path === path.value;
   if (pathInput.value.trim().startsWith('/') && !isItself && !isAlreadyCompared)
-    store.compare(connectionId, { connectionId: selectedConnectionId.value, path: path.value });
+    store.compare(tableId, { connectionId: selectedConnectionId.value, path: path.value });
 }
 watch(selectedConnectionId, (id) => {
   pathInput.value = escapeForDisplay(getEquivalentPath(id));
@@ -77,7 +79,7 @@ onMounted(compare);
       <ConfigLoadStatus
         v-if="comparedSubtree"
         :reading="comparedSubtree"
-        @read="store.read(connectionId, 'beside', $event)"
+        @read="store.read(tableId, 'beside', $event)"
       />
       <IconButton class="end" size="small" :icon="X" :label="t('configuration.endCompare')" @click="emit('end')" />
     </div>

@@ -12,6 +12,7 @@ import { detectValueKind } from '../../../app/view/editor/value/value-kind.ts';
 import { toMonacoLanguage, resolveViewMode } from '../../../app/view/editor/value/view-mode.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
+import { toConfigTableId } from './configuration-state.ts';
 import { useConfigurationStore } from './store.ts';
 import { isSameConfigData } from './config-edits.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
@@ -37,6 +38,7 @@ const emit = defineEmits<{ reveal: []; close: [] }>();
 const { t } = useText();
 const { bytes, dateTime, number } = useFormat();
 const store = useConfigurationStore();
+const tableId = toConfigTableId(connectionId, root);
 const dialogs = useDialogsStore();
 const workbench = useWorkbenchStore();
 const access = useZnodeEditRestrictions(
@@ -45,7 +47,7 @@ const access = useZnodeEditRestrictions(
 );
 
 const path = computed(() => resolveConfigRowPath(root, row.name));
-const edit = computed(() => store.of(connectionId).edits.get(path.value));
+const edit = computed(() => store.of(tableId).edits.get(path.value));
 const stored = computed(() => (row.here?.value.kind === 'read' ? row.here.value.data : null));
 const data = computed(() => (edit.value === undefined ? stored.value : edit.value.data));
 const before = computed(() => detectValueKind(edit.value?.before.data ?? stored.value));
@@ -72,7 +74,7 @@ const notEditableReason = computed(() => {
 const text = computed({
   get: () => form.value?.text ?? '',
   set: (newText) =>
-    store.edit(connectionId, path.value, encodeUtf8Text(newText, form.value?.bom === true) as Uint8Array<ArrayBuffer>),
+    store.edit(tableId, path.value, encodeUtf8Text(newText, form.value?.bom === true) as Uint8Array<ArrayBuffer>),
 });
 const hasJsonError = computed(
   () => before.value.kind === 'json' && edit.value !== undefined && findJsonSyntaxProblem(text.value) !== null,
@@ -102,7 +104,7 @@ const canUseComparedValue = computed(
  */
 const canCopy = computed(() => access.value.canWrite && row.here === null && row.there !== null);
 function copyFromCompared(): void {
-  const from = store.of(connectionId).beside;
+  const from = store.of(tableId).beside;
   if (from === null || row.there === null) return;
   dialogs.open({
     kind: 'transfer',
@@ -163,14 +165,12 @@ const metadata = computed(() => {
         :label="t('configuration.detail.label', { path })"
       />
       <p v-if="hasJsonError" class="problem">{{ t('configuration.detail.badJson') }}</p>
-      <Button v-if="edit" size="small" @click="store.discardEdits(connectionId, [path])">{{
-        t('node.data.revert')
-      }}</Button>
+      <Button v-if="edit" size="small" @click="store.discardEdits(tableId, [path])">{{ t('node.data.revert') }}</Button>
     </DetailSection>
     <DetailSection v-if="besideName" :title="t('configuration.detail.there', { name: besideName })">
       <pre v-if="!hidden && row.there" class="mono selectable there" tabindex="0">{{ comparedText }}</pre>
       <p v-else class="muted">{{ row.there ? t('configuration.line.hidden') : comparedText }}</p>
-      <Button v-if="canUseComparedValue" size="small" @click="store.edit(connectionId, path, comparedData)">{{
+      <Button v-if="canUseComparedValue" size="small" @click="store.edit(tableId, path, comparedData)">{{
         t('configuration.detail.takeOver')
       }}</Button>
       <Button v-if="canCopy" size="small" @click="copyFromCompared">{{ t('configuration.detail.copyNode') }}</Button>

@@ -8,6 +8,7 @@ import { computed, ref } from 'vue';
 import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { getZnodeName } from '../../../core/model/znode-path.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
+import { toConfigTableId } from './configuration-state.ts';
 import { useConfigurationStore } from './store.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import Button from '../../../app/view/components/base/Button.vue';
@@ -19,20 +20,20 @@ import { useUndoToastAction } from '../../../app/view/components/history/use-und
 import { useZnodeEditRestrictions } from '../../../app/view/components/node/use-node-access.ts';
 import ConfigEditDiff from './ConfigEditDiff.vue';
 
-const { connectionId } = defineProps<{ connectionId: string }>();
+const { connectionId, root } = defineProps<{ connectionId: string; root: string }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const store = useConfigurationStore();
+const tableId = toConfigTableId(connectionId, root);
 const toasts = useToastsStore();
 const undoAction = useUndoToastAction();
 
-const edits = computed(() => [...store.of(connectionId).edits.values()]);
-const root = computed(() => store.of(connectionId).here?.path ?? '/');
+const edits = computed(() => [...store.of(tableId).edits.values()]);
 const access = useZnodeEditRestrictions(
   () => connectionId,
-  () => root.value,
+  () => root,
 );
-const name = computed(() => getZnodeName(root.value) || '/');
+const name = computed(() => getZnodeName(root) || '/');
 const hasConflicts = computed(() => edits.value.some(({ theirs }) => theirs !== undefined));
 const typedName = ref<string>('');
 const { busy, failure, attempt } = useAsyncActionState();
@@ -50,7 +51,7 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
 
 const apply = (): Promise<void> =>
   attempt(async () => {
-    const { written, path, changed, refused, stopped, unconfirmed = [] } = await store.write(connectionId);
+    const { written, path, changed, refused, stopped, unconfirmed = [] } = await store.write(tableId);
     if (written > 0)
       toasts.show(count('configuration.change.done', written), 'success', undoAction(connectionId, path), connectionId);
     hadConcurrentChange.value = changed.length > 0;
@@ -59,10 +60,10 @@ const apply = (): Promise<void> =>
     if (edits.value.length === 0) emit('close');
   });
 function discardEdit(path: string): void {
-  store.discardEdits(connectionId, [path]);
+  store.discardEdits(tableId, [path]);
   if (edits.value.length === 0) emit('close');
 }
-void attempt(() => store.checkConflicts(connectionId));
+void attempt(() => store.checkConflicts(tableId));
 </script>
 
 <template>
@@ -82,7 +83,7 @@ void attempt(() => store.checkConflicts(connectionId));
         :edit="edit"
         :root="root"
         @give-up="discardEdit(edit.path)"
-        @keep-mine="store.keepMine(connectionId, edit.path)"
+        @keep-mine="store.keepMine(tableId, edit.path)"
       />
     </ul>
     <p v-if="hasConflicts" class="notice">{{ t('configuration.change.open') }}</p>

@@ -1,5 +1,5 @@
 /**
- * Loads settings for the Configuration view on demand, up to a limit. It loads either the view's main subtree, or the
+ * Loads settings for a key/value table on demand, up to a limit. It loads either the table's main subtree, or the
  * subtree that is compared with it.
  */
 
@@ -20,8 +20,8 @@ export interface ConfigLoader {
    *
    * @param nodesMax The maximum number of znodes to read. The default is the limit of the previous read.
    */
-  readonly read: (connectionId: string, side: Side, nodesMax?: number) => Promise<void>;
-  readonly stop: (connectionId: string, side: Side) => void;
+  readonly read: (tableId: string, side: Side, nodesMax?: number) => Promise<void>;
+  readonly stop: (tableId: string, side: Side) => void;
 }
 
 export const createUnloadedConfigSubtree = (connectionId: string, path: string): ConfigSubtreeReadResult => ({
@@ -35,24 +35,24 @@ export const createUnloadedConfigSubtree = (connectionId: string, path: string):
 
 export function createConfigLoader({ of, update }: ConfigViewStateRegistry): ConfigLoader {
   const controllers = new Map<string, AbortController>();
-  const stop = (connectionId: string, side: Side): void => {
-    controllers.get(`${connectionId} ${side}`)?.abort();
-    controllers.delete(`${connectionId} ${side}`);
+  const stop = (tableId: string, side: Side): void => {
+    controllers.get(`${tableId} ${side}`)?.abort();
+    controllers.delete(`${tableId} ${side}`);
   };
   return {
     stop,
-    async read(connectionId, side, nodesMax) {
-      const subtree = of(connectionId)[side];
+    async read(tableId, side, nodesMax) {
+      const subtree = of(tableId)[side];
       if (subtree === null) return;
-      stop(connectionId, side);
-      const key = `${connectionId} ${side}`;
+      stop(tableId, side);
+      const key = `${tableId} ${side}`;
       const controller = new AbortController();
       controllers.set(key, controller);
       const nodeLimit = nodesMax ?? subtree.nodesMax;
       // A read that was stopped or replaced by a newer read must not update the state.
       const updateIfLatest = (patch: Partial<ConfigSubtreeReadResult>): boolean => {
         const isLatest = controllers.get(key) === controller;
-        if (isLatest) update(connectionId, { [side]: { ...subtree, nodesMax: nodeLimit, ...patch } });
+        if (isLatest) update(tableId, { [side]: { ...subtree, nodesMax: nodeLimit, ...patch } });
         return isLatest;
       };
       updateIfLatest({ busy: true });
@@ -64,7 +64,7 @@ export function createConfigLoader({ of, update }: ConfigViewStateRegistry): Con
         );
         const isLatest = updateIfLatest({ report, failure: null, busy: false });
         if (isLatest && side === 'here')
-          update(connectionId, { edits: reconcileConfigEdits(of(connectionId).edits, iterateSnapshots(report)) });
+          update(tableId, { edits: reconcileConfigEdits(of(tableId).edits, iterateSnapshots(report)) });
       } catch (thrown) {
         updateIfLatest({ busy: false, failure: isCallCancelledError(thrown) ? null : toUiFailure(thrown) });
       }

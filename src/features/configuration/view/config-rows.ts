@@ -4,6 +4,8 @@ import { joinPath } from '../../../core/model/znode-path.ts';
 import { maskSecretsInText } from '../../../core/values/secrets.ts';
 import { formatLayerChain, decodeValueAsText } from '../../../core/values/value-text.ts';
 import { compareNames, NATURAL_NAME_ORDER } from '../../../app/view/base/tree/name-order.ts';
+import { decodePropertiesEscapes } from '../../../app/view/editor/value/properties-escapes.ts';
+import { detectValueKind } from '../../../app/view/editor/value/value-kind.ts';
 import type { ConfigEntry } from './store.ts';
 import { isSameConfigData, type ConfigZnodeBytes, type PendingConfigEdits } from './config-edits.ts';
 
@@ -81,8 +83,10 @@ export function summarizeConfigValue(data: ConfigZnodeBytes, isHidden: boolean):
   if (isHidden) return { kind: 'hidden' };
   const { text, labels } = decodeValueAsText(data, { bytesMax: MAX_DECODED_BYTES });
   if (text === null) return { kind: 'binary' };
+  const start = text.slice(0, 4 * MAX_SUMMARY_LENGTH);
+  const isProperties = start.includes('\\u') && detectValueKind(data).kind === 'properties';
   // Mask secrets before joining the lines, because a secret ends at the end of its line.
-  const line = maskSecretsInText(text.slice(0, 4 * MAX_SUMMARY_LENGTH))
+  const line = maskSecretsInText(isProperties ? decodePropertiesEscapes(start) : start)
     .replace(/\s+/g, ' ')
     .trim()
     .slice(0, MAX_SUMMARY_LENGTH);

@@ -4,7 +4,7 @@ import type { ConfigEntry } from '../contract.ts';
 import type { BulkWriteOutcome } from '../../bulk-edit/contract.ts';
 import { flushPendingEdits } from '../../../app/view/base/pending-edits.ts';
 import { getBackend, toUiFailure } from '../../../app/view/stores/backend.ts';
-import type { ConfigViewStateRegistry } from './configuration-state.ts';
+import { getTableConnectionId, type ConfigViewStateRegistry } from './configuration-state.ts';
 import {
   toConfigZnodeDataAndStat,
   reconcileConfigEdits,
@@ -19,78 +19,76 @@ import {
 const MAX_CONCURRENT_READS = 8;
 
 export interface ConfigWriter {
-  readonly edit: (connectionId: string, path: string, data: ConfigZnodeBytes) => void;
-  readonly discardEdits: (connectionId: string, paths: Iterable<string>) => void;
+  readonly edit: (tableId: string, path: string, data: ConfigZnodeBytes) => void;
+  readonly discardEdits: (tableId: string, paths: Iterable<string>) => void;
   /**
    * Resolves a conflict in favour of the user's edit. The edit will overwrite the version that caused the conflict. If
    * the znode changes again before the write, there is a new conflict.
    */
-  readonly keepMine: (connectionId: string, path: string) => void;
+  readonly keepMine: (tableId: string, path: string) => void;
   /**
    * Reads the edited znodes again, so that the user reviews the values that will really be overwritten.
    *
    * @throws ApiError
    */
-  readonly checkConflicts: (connectionId: string) => Promise<void>;
+  readonly checkConflicts: (tableId: string) => Promise<void>;
   /**
    * Writes all pending edits together.
    *
    * @returns Which edits were written, and which conflicted or were rejected.
    * @throws ApiError if the call fails. Some edits may have been written even then.
    */
-  readonly write: (connectionId: string) => Promise<BulkWriteOutcome>;
-  readonly isWriting: (connectionId: string) => boolean;
+  readonly write: (tableId: string) => Promise<BulkWriteOutcome>;
+  readonly isWriting: (tableId: string) => boolean;
 }
 
 export function createConfigWriter(state: ConfigViewStateRegistry): ConfigWriter {
   const { of, update } = state;
   const writing = new Set<string>();
 
-  async function checkConflicts(connectionId: string): Promise<void> {
+  async function checkConflicts(tableId: string): Promise<void> {
     flushPendingEdits();
-    const paths = [...of(connectionId).edits.keys()];
+    const paths = [...of(tableId).edits.keys()];
     const currentNodes = new Map<string, ConfigZnodeDataAndStat | null>();
     for (let at = 0; at < paths.length; at += MAX_CONCURRENT_READS) {
       await Promise.all(
         paths
           .slice(at, at + MAX_CONCURRENT_READS)
-          .map(async (path) => currentNodes.set(path, await readCurrentValue(connectionId, path))),
+          .map(async (path) => currentNodes.set(path, await readCurrentValue(tableId, path))),
       );
     }
-    applyCurrentValues(state, connectionId, currentNodes);
+    applyCurrentValues(state, tableId, currentNodes);
   }
 
   return {
     checkConflicts,
-    isWriting: (connectionId) => writing.has(connectionId),
-    discardEdits: (connectionId, paths) =>
-      update(connectionId, { edits: removeConfigEdits(of(connectionId).edits, paths) }),
-    keepMine: (connectionId, path) =>
-      update(connectionId, { edits: resolveConflictByKeepingUserEdit(of(connectionId).edits, path) }),
-    edit(connectionId, path, data) {
-      const { edits, here } = of(connectionId);
+    isWriting: (tableId) => writing.has(tableId),
+    discardEdits: (tableId, paths) => update(tableId, { edits: removeConfigEdits(of(tableId).edits, paths) }),
+    keepMine: (tableId, path) => update(tableId, { edits: resolveConflictByKeepingUserEdit(of(tableId).edits, path) }),
+    edit(tableId, path, data) {
+      const { edits, here } = of(tableId);
       const setting = here?.report?.settings.find((each) => each.path === path);
       const current = edits.get(path)?.before ?? (setting === undefined ? null : toConfigZnodeDataAndStat(setting));
-      if (current !== null) update(connectionId, { edits: addConfigEdit(edits, path, current, data) });
+      if (current !== null) update(tableId, { edits: addConfigEdit(edits, path, current, data) });
     },
-    async write(connectionId) {
-      const edits = [...of(connectionId).edits.values()];
-      writing.add(connectionId);
+    async write(tableId) {
+      const edits = [...of(tableId).edits.values()];
+      writing.add(tableId);
       try {
-        const outcome = await send(connectionId, edits).catch(async (thrown: unknown) => {
-          await checkConflicts(connectionId).catch(() => undefined);
+        const outcome = await send(tableId, edits).catch(async (thrown: unknown) => {
+          await checkConflicts(tableId).catch(() => undefined);
           throw thrown;
         });
-        await checkConflicts(connectionId).catch(() => undefined);
-        return removeWrittenEdits(state, connectionId, edits, outcome);
+        await checkConflicts(tableId).catch(() => undefined);
+        return removeWrittenEdits(state, tableId, edits, outcome);
       } finally {
-        writing.delete(connectionId);
+        writing.delete(tableId);
       }
     },
   };
 }
 
-function send(connectionId: string, edits: readonly PendingConfigEdit[]): Promise<BulkWriteOutcome> {
+function send(tableId: string, edits: readonly PendingConfigEdit[]): Promise<BulkWriteOutcome> {
   const changes = edits.map(
     ({
       path,
@@ -100,7 +98,7 @@ function send(connectionId: string, edits: readonly PendingConfigEdit[]): Promis
       },
     }) => ({ path, data, version, shown: { czxid, ctime } }),
   );
-  return getBackend().call('bulkEdit.writeValues', { connectionId, changes });
+  return getBackend().call('bulkEdit.writeValues', { connectionId: getTableConnectionId(tableId), changes });
 }
 
 /**
@@ -109,15 +107,15 @@ function send(connectionId: string, edits: readonly PendingConfigEdit[]): Promis
  */
 function removeWrittenEdits(
   { of, update }: ConfigViewStateRegistry,
-  connectionId: string,
+  tableId: string,
   sent: readonly PendingConfigEdit[],
   outcome: BulkWriteOutcome,
 ): BulkWriteOutcome {
   const edits = removeConfigEdits(
-    of(connectionId).edits,
+    of(tableId).edits,
     sent.slice(0, outcome.written).map(({ path }) => path),
   );
-  update(connectionId, { edits });
+  update(tableId, { edits });
   const written = sent.filter(({ path }) => !edits.has(path)).length;
   if (written === sent.length) return { written, path: outcome.path, changed: [] };
   return { ...outcome, written, changed: outcome.changed.filter(({ path }) => edits.has(path)) };
@@ -126,10 +124,10 @@ function removeWrittenEdits(
 /** Stores freshly read znodes in the table, and checks the pending edits against them. */
 function applyCurrentValues(
   { of, update }: ConfigViewStateRegistry,
-  connectionId: string,
+  tableId: string,
   currentNodes: ReadonlyMap<string, ConfigZnodeDataAndStat | null>,
 ): void {
-  const { here, edits } = of(connectionId);
+  const { here, edits } = of(tableId);
   const settings = here?.report?.settings.flatMap((setting): ConfigEntry[] => {
     const current = currentNodes.get(setting.path);
     return current === undefined
@@ -140,13 +138,13 @@ function applyCurrentValues(
   });
   const table =
     here?.report == null || settings === undefined ? {} : { here: { ...here, report: { ...here.report, settings } } };
-  update(connectionId, { ...table, edits: reconcileConfigEdits(edits, currentNodes) });
+  update(tableId, { ...table, edits: reconcileConfigEdits(edits, currentNodes) });
 }
 
 /** Reads a znode. Returns null if it no longer exists. */
-async function readCurrentValue(connectionId: string, path: string): Promise<ConfigZnodeDataAndStat | null> {
+async function readCurrentValue(tableId: string, path: string): Promise<ConfigZnodeDataAndStat | null> {
   try {
-    return await getBackend().call('node.read', { connectionId, path, watch: false });
+    return await getBackend().call('node.read', { connectionId: getTableConnectionId(tableId), path, watch: false });
   } catch (thrown) {
     if (toUiFailure(thrown).code === 'NoNode') return null;
     throw thrown;

@@ -1,5 +1,5 @@
 /**
- * Holds the loaded settings and the pending edits of each connection. The state is immutable: every change replaces it.
+ * Holds the loaded settings and the pending edits of each key/value table. Every change replaces the state.
  */
 
 import { shallowRef } from 'vue';
@@ -25,34 +25,31 @@ export interface ConfigViewState {
   readonly edits: PendingConfigEdits;
 }
 
+/** Returns the ID of the table that shows the subtree at `root`. Each open znode has its own table. */
+export const toConfigTableId = (connectionId: string, root: string): string => `${connectionId}\n${root}`;
+
+export const getTableConnectionId = (tableId: string): string => tableId.slice(0, tableId.indexOf('\n'));
+
 const EMPTY_STATE: ConfigViewState = { here: null, beside: null, edits: new Map() };
 
 export interface ConfigViewStateRegistry {
   readonly all: () => ReadonlyMap<string, ConfigViewState>;
-  readonly of: (connectionId: string) => ConfigViewState;
-  readonly update: (connectionId: string, patch: Partial<ConfigViewState>) => void;
-  readonly remove: (connectionId: string) => void;
+  readonly of: (tableId: string) => ConfigViewState;
+  readonly update: (tableId: string, patch: Partial<ConfigViewState>) => void;
+  readonly remove: (tableId: string) => void;
 }
 
-/**
- * Creates the registry that holds the configuration view's state for each connection.
- *
- * @param onEdited Called whenever the pending edits of a connection change.
- */
-export function createConfigViewStateRegistry(
-  onEdited: (connectionId: string, edits: PendingConfigEdits) => void,
-): ConfigViewStateRegistry {
+export function createConfigViewStateRegistry(): ConfigViewStateRegistry {
   const all = shallowRef<ReadonlyMap<string, ConfigViewState>>(new Map());
-  const of = (connectionId: string): ConfigViewState => all.value.get(connectionId) ?? EMPTY_STATE;
+  const of = (tableId: string): ConfigViewState => all.value.get(tableId) ?? EMPTY_STATE;
   return {
     all: () => all.value,
     of,
-    update(connectionId, patch) {
-      setInMapRef(all, connectionId, { ...of(connectionId), ...patch });
-      if (patch.edits !== undefined) onEdited(connectionId, patch.edits);
+    update(tableId, patch) {
+      setInMapRef(all, tableId, { ...of(tableId), ...patch });
     },
-    remove(connectionId) {
-      deleteFromMapRef(all, connectionId);
+    remove(tableId) {
+      deleteFromMapRef(all, tableId);
     },
   };
 }

@@ -1,14 +1,15 @@
 /** Adds the configuration feature to the UI. */
 
-import { SlidersHorizontal } from '@lucide/vue';
+import { Table2 } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { hasCommandTargetZnode } from '../../../app/view/base/app-commands.ts';
 import { registerNodeCommand } from '../../../app/view/base/commands.ts';
 import { registerView } from '../../../app/view/base/views.ts';
-import { znodeWatchTabSlot } from '../../../app/view/components/node/extensions.ts';
-import { pointInTimeChangedListeners } from '../../../app/view/stores/source-events.ts';
-import { viewsWithUnsavedEdits } from '../../../app/view/stores/unsaved.ts';
-import { useConfigurationStore } from './store.ts';
+import { childrenModeExtensions, znodeWatchTabSlot } from '../../../app/view/components/node/extensions.ts';
+import { unsavedDescendantProviders } from '../../../app/view/stores/unsaved.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import { toConfigTableId } from './configuration-state.ts';
+import { KEY_VALUE_MODE, useConfigurationStore } from './store.ts';
 import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
@@ -24,32 +25,35 @@ declare module '../../../app/view/base/commands.ts' {
 }
 
 znodeWatchTabSlot.addLazy(() => import('./ConfigEntryWatchers.vue'));
-viewsWithUnsavedEdits.add({
-  view: 'configuration',
-  listUnsavedPaths: (connectionId) => [...useConfigurationStore().of(connectionId).edits.keys()],
-});
 
-pointInTimeChangedListeners.add((connectionId) => {
-  const configuration = useConfigurationStore();
-  if (configuration.of(connectionId).here !== null) void configuration.read(connectionId, 'here');
+const listEditedPaths = (connectionId: string, root: string): string[] => [
+  ...useConfigurationStore().of(toConfigTableId(connectionId, root)).edits.keys(),
+];
+unsavedDescendantProviders.add(listEditedPaths);
+
+childrenModeExtensions.add({
+  id: KEY_VALUE_MODE,
+  label: 'configuration.mode',
+  component: defineAsyncComponent(() => import('./KeyValueTable.vue')),
+  isPreferred: (connectionId, path) =>
+    useWorkbenchStore().getWorkspace(connectionId)?.configuration === path ||
+    listEditedPaths(connectionId, path).length > 0,
 });
 
 registerView('configuration', {
   title: 'configuration.view.configuration.name',
   commandTitle: 'configuration.view.configuration.show',
   order: 90,
-  icon: SlidersHorizontal,
+  icon: Table2,
   place: 'tab',
-  hasContent: (connectionId) =>
-    useConfigurationStore().getConfigRoots(connectionId).length > 0 ||
-    useConfigurationStore().getInitialRoot(connectionId) !== null,
-  component: defineAsyncComponent(() => import('./ConfigurationView.vue')),
+  sidebar: 'none',
+  component: defineAsyncComponent(() => import('./ConfigurationRedirect.vue')),
 });
 
 registerNodeCommand('asConfiguration', {
   title: 'configuration.command.asConfiguration',
   menuTitle: 'configuration.menu.asConfiguration',
-  icon: SlidersHorizontal,
+  icon: Table2,
   menu: 'node:subtree',
   order: 80,
   when: hasCommandTargetZnode,

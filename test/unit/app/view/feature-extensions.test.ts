@@ -1,6 +1,6 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { getInitialNodeViewTab, rememberNodeViewTab } from '../../../../src/app/view/components/node/last-node-tab.ts';
+import { getInitialNodeViewTab, rememberNodeViewTab } from '../../../../src/app/view/components/node/node-tabs.ts';
 import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
 import { pointInTimeChangedListeners } from '../../../../src/app/view/stores/source-events.ts';
 import type { SearchHit } from '../../../../src/features/search/contract.ts';
@@ -15,11 +15,11 @@ beforeEach(() => {
 });
 
 describe('what features add to the app', () => {
-  it('keeps a preferred node tab selected for a node that would open at its children', () => {
-    rememberNodeViewTab('preferred', 'stat');
-    expect(getInitialNodeViewTab('preferred', true, false)).toBe('children');
+  it('keeps a preferred node tab selected for the next znode', () => {
+    rememberNodeViewTab('preferred', 'acl');
+    expect(getInitialNodeViewTab('preferred')).toBe('data');
     rememberNodeViewTab('preferred', 'life');
-    expect(getInitialNodeViewTab('preferred', true, false)).toBe('life');
+    expect(getInitialNodeViewTab('preferred')).toBe('life');
   });
 
   it('suggests search hits as paths until the source moves to another point in time', () => {

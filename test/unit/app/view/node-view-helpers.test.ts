@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ServerStatus } from '../../../../src/app/contract/cluster.ts';
 import type { AclReadResult } from '../../../../src/app/contract/nodes.ts';
-import { getInitialNodeViewTab, rememberNodeViewTab } from '../../../../src/app/view/components/node/last-node-tab.ts';
+import { getInitialNodeViewTab, rememberNodeViewTab } from '../../../../src/app/view/components/node/node-tabs.ts';
 import {
   isSequentialCreateMode,
   validateNewNodePath,
@@ -67,20 +67,9 @@ describe('the form for a new znode', () => {
 });
 
 describe('the initial tab of a znode', () => {
-  it('is the one last used on this connection, or the children tab if there is no value', () => {
-    expect(getInitialNodeViewTab('a', false, true)).toBe('data');
-    rememberNodeViewTab('a', 'acl');
-    expect([
-      getInitialNodeViewTab('a', false, true),
-      getInitialNodeViewTab('a', true, true),
-      getInitialNodeViewTab('b', false, true),
-    ]).toEqual(['acl', 'acl', 'data']);
-    expect(getInitialNodeViewTab('a', true, false)).toBe('children');
-    rememberNodeViewTab('a', 'children');
-    expect([getInitialNodeViewTab('a', true, true), getInitialNodeViewTab('a', false, true)]).toEqual([
-      'children',
-      'data',
-    ]);
+  it.each(['acl', 'children'])('is Data, even if %s was selected last', (tab) => {
+    rememberNodeViewTab('a', tab);
+    expect(getInitialNodeViewTab('a')).toBe('data');
   });
 });
 

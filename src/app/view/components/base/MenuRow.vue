@@ -3,7 +3,7 @@
 import { Check } from '@lucide/vue';
 import type { MenuAction } from './menu-item.ts';
 
-defineProps<{ item: MenuAction }>();
+defineProps<{ item: Pick<MenuAction, 'label' | 'icon' | 'keys' | 'checked'> }>();
 </script>
 
 <template>
@@ -61,7 +61,7 @@ kbd {
   border-radius: var(--radius-s);
 }
 
-.menu-item[data-highlighted] {
+.menu-item:is([data-highlighted], [data-state='open']) {
   --text-faint: var(--text-muted);
 
   background: var(--bg-selected);

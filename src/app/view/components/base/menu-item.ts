@@ -35,4 +35,20 @@ export interface MenuHeading {
   readonly label: string;
 }
 
-export type MenuItem = MenuAction | MenuSeparator | MenuHeading;
+export interface Submenu {
+  readonly kind: 'submenu';
+  readonly id: string;
+  readonly label: string;
+  readonly icon?: Component | undefined;
+  readonly items: readonly MenuItem[];
+}
+
+export type MenuItem = MenuAction | MenuSeparator | MenuHeading | Submenu;
+
+/** Joins groups of items into one menu, with a separator between the groups that are not empty. */
+export const joinMenuGroups = (groups: readonly (readonly MenuItem[])[]): MenuItem[] =>
+  groups
+    .filter((group) => group.length > 0)
+    .flatMap((group, at) =>
+      at === 0 ? group : [{ kind: 'separator' as const, id: `before ${group[0]?.id}` }, ...group],
+    );

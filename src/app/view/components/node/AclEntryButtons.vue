@@ -51,10 +51,10 @@ const templates = computed<MenuItem[]>(() => {
 
 <template>
   <div class="entry-buttons">
-    <Button size="small" :icon="Plus" @click="add(NEW_ACL_ENTRY)">{{ t('node.acl.add') }}</Button>
-    <Button size="small" :icon="UserPlus" @click="addingUser = true">{{ t('node.acl.addDigest') }}</Button>
+    <Button :icon="Plus" @click="add(NEW_ACL_ENTRY)">{{ t('node.acl.add') }}</Button>
+    <Button :icon="UserPlus" @click="addingUser = true">{{ t('node.acl.addDigest') }}</Button>
     <DropdownMenu :items="templates"
-      ><Button size="small" :icon="ChevronDown">{{ t('node.acl.templates') }}</Button></DropdownMenu
+      ><Button :icon="ChevronDown">{{ t('node.acl.templates') }}</Button></DropdownMenu
     >
     <DigestIdDialog v-model:open="addingUser" @add="add({ ...NEW_ACL_ENTRY, id: { scheme: 'digest', id: $event } })" />
   </div>

@@ -137,7 +137,7 @@ onBeforeMount(() => void startScan(excludePaths.value));
             @added="refresh"
           />
           <Button v-if="scan.running" size="small" @click="stopScan">{{ t('aclEditor.stopScan') }}</Button>
-          <Button v-else size="small" :disabled="applying" @click="refresh">{{ t('common.refresh') }}</Button>
+          <Button v-else size="small" :disabled="applying" @click="refresh">{{ t('aclEditor.rescan') }}</Button>
         </header>
         <AclExclusions
           v-model:typed="typedPath"
@@ -226,7 +226,7 @@ onBeforeMount(() => void startScan(excludePaths.value));
   grid-template-columns: minmax(0, 1fr);
   gap: var(--s-2);
   max-width: var(--content-max);
-  padding: var(--s-3) var(--s-4) var(--s-4);
+  padding: var(--s-4) var(--s-6);
 }
 
 header,
@@ -256,8 +256,8 @@ header p {
 }
 
 footer {
-  padding: var(--s-2) var(--s-4);
-  padding-inline-end: max(var(--s-4), 100% - var(--content-max) + var(--s-4));
+  padding: var(--s-2) var(--s-6);
+  padding-inline-end: max(var(--s-6), 100% - var(--content-max) + var(--s-6));
   border-top: 1px solid var(--line);
   font-size: var(--text-sm);
 }

@@ -3,7 +3,6 @@
  * The ACL tab of a znode. The user edits the ACL in a table, and then either saves it to this znode or applies it to
  * the whole subtree.
  */
-import { RotateCcw, Save } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import {
   assessAclChange,
@@ -18,13 +17,10 @@ import { useText } from '../../i18n/use-text.ts';
 import { useSessionIdentities } from '../../stores/acl-identities.ts';
 import { getCurrentAclEntries, hasBlockingAclProblem, useAclStore } from '../../stores/acl.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import Badge from '../base/Badge.vue';
 import Button from '../base/Button.vue';
-import AllowWritesButton from '../connection/AllowWritesButton.vue';
 import ConfirmDialog from '../base/ConfirmDialog.vue';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import IconButton from '../base/IconButton.vue';
 import { useCommandHandler } from '../base/use-command.ts';
 import LoadingIndicator from '../base/LoadingIndicator.vue';
 import { useUndoToastAction } from '../history/use-undo-action.ts';
@@ -34,6 +30,7 @@ import AclSessionPermissions from './AclSessionPermissions.vue';
 import AclSubtreeEditor from './AclSubtreeEditor.vue';
 import AclTable from './AclTable.vue';
 import AclWarnings from './AclWarnings.vue';
+import { useNodeSaveAction } from './node-save-action.ts';
 import NoticeBar from './NoticeBar.vue';
 import NodeTabToolbar from './NodeTabToolbar.vue';
 import SaveReviewDialog from './SaveReviewDialog.vue';
@@ -135,33 +132,18 @@ function checkLockout(): void {
 
 reload();
 useCommandHandler('save', () => save(false));
+useNodeSaveAction({
+  canSave: () => canSave.value,
+  isSaving: () => doc.value?.busy === 'saving',
+  save: () => save(false),
+});
 </script>
 
 <template>
   <div class="acl-tab">
     <template v-if="doc && base">
       <NodeTabToolbar>
-        <Badge v-if="access.readOnly" :title="access.readOnlyReason">{{ t('node.data.readOnly') }}</Badge>
-        <AllowWritesButton :connection-id="connectionId" />
-        <span class="version numeric">{{ t('node.acl.version', { version: base.stat.aversion }) }}</span>
-        <span v-if="dirty" class="edited"><span class="dot" aria-hidden="true" />{{ t('node.acl.edited') }}</span>
-        <IconButton
-          v-if="dirty"
-          :icon="RotateCcw"
-          :label="t('node.acl.revert')"
-          @click="acls.revert(connectionId, path)"
-        />
-        <Button
-          v-if="!readOnly && subtreeMode === null"
-          size="small"
-          :variant="dirty ? 'primary' : 'secondary'"
-          :icon="Save"
-          :busy="doc.busy === 'saving'"
-          :disabled="!canSave"
-          @click="save(false)"
-        >
-          {{ t('node.acl.save') }}
-        </Button>
+        <Button v-if="dirty" size="small" @click="acls.revert(connectionId, path)">{{ t('node.acl.revert') }}</Button>
       </NodeTabToolbar>
       <NoticeBar v-if="doc.gone && !gone" tone="danger" :text="t('node.acl.gone')" />
       <NoticeBar v-if="base.masked" tone="warning" :text="t('node.acl.masked')">
@@ -268,34 +250,13 @@ useCommandHandler('save', () => save(false));
   min-height: 0;
 }
 
-.version,
-.edited {
-  margin-right: var(--s-1);
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-  white-space: nowrap;
-}
-
-.edited {
-  display: flex;
-  align-items: center;
-  gap: 5px;
-}
-
-.dot {
-  width: 7px;
-  height: 7px;
-  border-radius: 50%;
-  background: var(--accent);
-}
-
 .body {
   /* Relative positioning makes the absolutely positioned screen-reader labels scroll with the body. */
   position: relative;
   max-width: var(--content-max);
   flex: 1;
   min-height: 0;
-  padding: var(--s-3) var(--s-4) var(--s-4);
+  padding: var(--s-4) var(--s-6);
   overflow: auto;
 }
 

@@ -190,10 +190,23 @@ function getProblemText(index: number): string | undefined {
 <style scoped>
 .acl-table {
   width: 100%;
+  border: 1px solid var(--line);
+  border-collapse: separate;
+  border-radius: var(--radius-m);
+  border-spacing: 0;
+}
+
+:is(th, td):first-child {
+  padding-left: var(--s-3);
+}
+
+tbody tr:last-child td {
+  border-bottom: 0;
 }
 
 th {
-  padding: 0 var(--s-2) 4px 0;
+  padding: 5px var(--s-2) 5px 0;
+  background: var(--bg-sunken);
   border-bottom: 1px solid var(--line);
 }
 
@@ -204,7 +217,7 @@ td {
 }
 
 td.scheme {
-  width: 96px;
+  width: 116px;
 }
 
 /* In a narrow window, the table scrolls instead of truncating the id column. */
@@ -240,8 +253,7 @@ td.perm :deep(.checkbox) {
 }
 
 .tools {
-  width: 68px;
-  padding-right: 0;
+  width: 76px;
 }
 
 td.tools {

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /**
- * The cell of the children table that shows a child's name. A URL-encoded name is also shown decoded, and icons mark
+ * The cell of the children table that shows a child's name. A URL-encoded name is shown decoded, and icons mark
  * ephemeral and locked znodes.
  */
 import { Lock, Zap } from '@lucide/vue';
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { decodeUrlEncodedName } from '../../../../core/model/znode-path.ts';
+import { decodeReadableName } from '../../base/readable-names.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { NodeRowSummary } from '../../stores/children-table.ts';
 import NodeName from '../base/NodeName.vue';
@@ -17,13 +17,15 @@ const { name } = defineProps<{
   brief: NodeRowSummary | undefined;
 }>();
 const { t } = useText();
-const decoded = computed(() => decodeUrlEncodedName(name));
+const readable = computed(() => decodeReadableName(name));
 </script>
 
 <template>
   <span class="named mono" :title="escapeForDisplay(name)">
-    <NodeName :name="name" />
-    <span v-if="decoded !== null" class="decoded truncate">{{ escapeForDisplay(decoded) }}</span>
+    <NodeName :name="readable?.label ?? name" />
+    <span v-if="readable" class="decoded truncate">{{
+      escapeForDisplay(readable.label === readable.decoded ? name : readable.decoded)
+    }}</span>
     <Zap
       v-if="(brief?.stat?.ephemeralOwner ?? 0n) !== 0n"
       class="sign"
@@ -44,8 +46,7 @@ const decoded = computed(() => decodeUrlEncodedName(name));
 }
 
 .decoded {
-  flex: none;
-  max-width: 70%;
+  flex: 1 1 0;
   color: var(--text-muted);
 }
 

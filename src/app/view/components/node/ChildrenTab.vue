@@ -264,7 +264,7 @@ watch(
   flex: none;
   align-items: center;
   gap: var(--s-3);
-  padding: var(--s-2) var(--s-4);
+  padding: var(--s-2) var(--s-6);
 }
 
 .found {
@@ -279,7 +279,7 @@ watch(
   align-items: center;
   width: 100%;
   height: 100%;
-  padding: 0 var(--s-4);
+  padding: 0 var(--s-6);
   border-bottom: 1px solid var(--line);
 }
 

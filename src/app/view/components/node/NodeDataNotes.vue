@@ -24,9 +24,11 @@ const { view, data, content, access } = defineProps<{
   content: ZnodeValueBytes;
   access: ZnodeEditRestrictions;
   tooLarge: boolean;
+  childCount: number;
 }>();
+const emit = defineEmits<{ showChildren: [] }>();
 const NO_BYTES = new Uint8Array(0);
-const { t } = useText();
+const { t, count } = useText();
 const commands = useCommandsStore();
 const { number, bytes } = useFormat();
 
@@ -65,11 +67,17 @@ const binaryText = computed(() => {
     <Button size="small" @click="commands.run('editConnection')">{{ t('node.data.settings') }}</Button>
   </NoticeBar>
   <NoticeBar v-if="data === null" :text="t('node.data.isNull')">
+    <Button v-if="childCount > 0" size="small" @click="emit('showChildren')">{{
+      count('node.data.showChildren', childCount)
+    }}</Button>
     <Button v-if="!access.readOnly" size="small" variant="ghost" @click="view.replaceValue(NO_BYTES)">{{
       t('node.data.setEmpty')
     }}</Button>
   </NoticeBar>
   <NoticeBar v-else-if="data.length === 0" :text="t('node.data.isEmpty')">
+    <Button v-if="childCount > 0" size="small" @click="emit('showChildren')">{{
+      count('node.data.showChildren', childCount)
+    }}</Button>
     <Button v-if="!access.readOnly" size="small" variant="ghost" @click="view.replaceValue(null)">{{
       t('node.data.setNull')
     }}</Button>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Shows and edits a znode's data. A save expects the znode version that was read. */
-import { FileCog, RotateCcw, Save, Search, WrapText } from '@lucide/vue';
+import { FileCog, Search, WrapText } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, useTemplateRef, watch } from 'vue';
 import { flushPendingEdits } from '../../base/pending-edits.ts';
 import HexEditor from '../../editor/HexEditor.vue';
@@ -12,14 +12,12 @@ import { toMonacoLanguage } from '../../editor/value/view-mode.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
-import { useCommandsStore } from '../../stores/commands.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { getCurrentNodeData, hasUnsavedData, useNodeStore, type NodeEditorState } from '../../stores/node.ts';
+import { useInspectorPreferencesStore } from '../../stores/inspector-preferences.ts';
 import { getDraftEncodingError } from '../../stores/node-doc.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import Badge from '../base/Badge.vue';
 import Button from '../base/Button.vue';
-import AllowWritesButton from '../connection/AllowWritesButton.vue';
 import IconButton from '../base/IconButton.vue';
 import DropdownMenu from '../base/DropdownMenu.vue';
 import { useCommandHandler } from '../base/use-command.ts';
@@ -35,6 +33,7 @@ import ValueLayoutSwitch from './ValueLayoutSwitch.vue';
 import NoticeBar from './NoticeBar.vue';
 import NodeTabToolbar from './NodeTabToolbar.vue';
 import NodeReadInfo from './NodeReadInfo.vue';
+import { useNodeSaveAction } from './node-save-action.ts';
 import SaveReviewDialog from './SaveReviewDialog.vue';
 import { useDataTabMenu } from './use-data-menu.ts';
 import type { ZnodeEditRestrictions } from './use-node-access.ts';
@@ -46,6 +45,7 @@ const MonacoEditor = defineAsyncComponent(() => import('../../editor/MonacoEdito
 const ValueTable = defineAsyncComponent(() => import('../value/ValueTable.vue'));
 
 const { doc, access } = defineProps<{ doc: NodeEditorState; access: ZnodeEditRestrictions }>();
+const emit = defineEmits<{ showChildren: [] }>();
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -54,6 +54,7 @@ const { bytes } = useFormat();
 const nodes = useNodeStore();
 const toasts = useToastsStore();
 const dialogs = useDialogsStore();
+const inspector = useInspectorPreferencesStore();
 type Editor = InstanceType<(typeof import('../../editor/MonacoEditor.vue'))['default']>;
 const storedEditor = useTemplateRef<Editor>('storedEditor');
 const readingEditor = useTemplateRef<Editor>('readingEditor');
@@ -128,6 +129,7 @@ const size = computed(() => data.value?.length ?? 0);
 const tooLarge = computed(() => size.value > access.maxDataBytes);
 const textReadOnly = computed(() => access.readOnly || shown.value.textLocked);
 const inEditor = computed(() => readOnlyText.value === null && layout.value !== 'table');
+const isProperties = computed(() => shown.value.mode === 'properties' && binaryAsJson.value === null);
 const isHex = computed(() => inEditor.value && shown.value.mode === 'hex');
 
 const problem = computed(() => {
@@ -143,7 +145,7 @@ const problem = computed(() => {
   return { line, column, text: t('node.data.problemAt', { line, column, what }) };
 });
 
-const { canSave, reviewing, save, write } = useSaveNodeValue({
+const { canSave, reviewing, review, save, write } = useSaveNodeValue({
   doc: latestDoc,
   access: () => access,
   view,
@@ -173,7 +175,11 @@ watch(isHex, () => {
 });
 useCommandHandler('save', () => void save());
 useCommandHandler('focusNode', focus);
-const saveKeys = useCommandsStore().getShortcutLabel('save');
+useNodeSaveAction({
+  canSave: () => canSave.value,
+  isSaving: () => latestDoc.value.busy === 'saving',
+  save: () => void save(),
+});
 </script>
 
 <template>
@@ -185,7 +191,7 @@ const saveKeys = useCommandsStore().getShortcutLabel('save');
         :has-reading="binaryAsJson !== null"
         :disabled="encodingError !== null"
       />
-      <ValueLayoutSwitch v-if="layouts.length > 1" v-model="layout" :looks="layouts" />
+      <ValueLayoutSwitch v-if="layouts.length > 1" v-model="layout" :layouts="layouts" :decodes="isProperties" />
       <template v-if="!isHex && layout !== 'table'">
         <IconButton
           :icon="WrapText"
@@ -197,28 +203,12 @@ const saveKeys = useCommandsStore().getShortcutLabel('save');
         <IconButton :icon="Search" :label="t('node.data.find')" @click="editor?.find()" />
       </template>
       <DropdownMenu :items="menu"><IconButton :icon="FileCog" :label="t('node.data.more')" /></DropdownMenu>
-      <Badge v-if="access.readOnly" :title="access.readOnlyReason">{{ t('node.data.readOnly') }}</Badge>
-      <AllowWritesButton :connection-id="doc.connectionId" />
-      <span v-if="dirty" class="edited"><span class="dot" aria-hidden="true" />{{ t('node.data.edited') }}</span>
-      <IconButton
-        v-if="dirty"
-        :icon="RotateCcw"
-        :label="t('node.data.revert')"
-        :disabled="doc.busy === 'saving'"
-        @click="nodes.revert(doc.connectionId, doc.path)"
-      />
-      <Button
-        v-if="!access.readOnly"
-        :variant="dirty ? 'primary' : 'secondary'"
-        size="small"
-        :icon="Save"
-        :busy="doc.busy === 'saving'"
-        :disabled="!canSave"
-        :title="access.canWrite ? saveKeys : t('node.data.notConnected')"
-        @click="save"
-      >
-        {{ t('node.data.save') }}
-      </Button>
+      <template v-if="dirty">
+        <Button size="small" :disabled="!canSave" @click="review">{{ t('node.data.showDiff') }}</Button>
+        <Button size="small" :disabled="doc.busy === 'saving'" @click="nodes.revert(doc.connectionId, doc.path)">
+          {{ t('node.data.revert') }}
+        </Button>
+      </template>
     </NodeTabToolbar>
     <ValueLayerBar
       v-if="hasLayers || isLayerBarRequested"
@@ -251,6 +241,8 @@ const saveKeys = useCommandsStore().getShortcutLabel('save');
       :content="inEditor && !opened.stopped ? content : null"
       :access="access"
       :too-large="tooLarge"
+      :child-count="doc.base?.stat.numChildren ?? 0"
+      @show-children="emit('showChildren')"
     />
     <ValueTable
       v-if="layout === 'table'"
@@ -329,8 +321,15 @@ const saveKeys = useCommandsStore().getShortcutLabel('save');
       :encoding="encoding ? VALUE_LAYER_CODECS[encoding].label : null"
       @go-to="(line, column) => editor?.goTo(line, column)"
     >
-      <span v-if="canEditFormatted && dirty && !problem">{{ t('node.data.savedPacked') }}</span>
-      <NodeReadInfo v-if="doc.base" :connection-id="doc.connectionId" :value="doc.base" :access="access" />
+      <span v-if="canEditFormatted && dirty && !problem">{{
+        t(isProperties ? 'node.data.savedEscaped' : 'node.data.savedPacked')
+      }}</span>
+      <NodeReadInfo
+        v-if="doc.base && !inspector.isShownOn('data')"
+        :connection-id="doc.connectionId"
+        :value="doc.base"
+        :access="access"
+      />
     </NodeDataStatusBar>
     <SaveReviewDialog
       v-if="reviewing"
@@ -356,22 +355,6 @@ const saveKeys = useCommandsStore().getShortcutLabel('save');
   flex-direction: column;
   height: 100%;
   min-height: 0;
-}
-
-.edited {
-  display: flex;
-  align-items: center;
-  gap: 5px;
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-  white-space: nowrap;
-}
-
-.dot {
-  width: 7px;
-  height: 7px;
-  border-radius: 50%;
-  background: var(--accent);
 }
 
 .editor {

@@ -1,20 +1,26 @@
 <script setup lang="ts">
 /** Switches between showing a value as stored, formatted or as a table. Switching does not change the value. */
+import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import type { ValueLayout } from '../../stores/value-view-preferences.ts';
 import SegmentedSwitch from '../base/SegmentedSwitch.vue';
 
-defineProps<{ looks: readonly ValueLayout[] }>();
+const { layouts, decodes } = defineProps<{
+  layouts: readonly ValueLayout[];
+  /** Whether the formatted layout decodes escapes instead of pretty-printing. */
+  decodes: boolean;
+}>();
 const layout = defineModel<ValueLayout>({ required: true });
 const { t } = useText();
+
+const options = computed(() =>
+  layouts.map((value) => {
+    const key = decodes && value === 'formatted' ? 'decoded' : value;
+    return { value, label: t(`node.data.looks.${key}`), title: t(`node.data.lookTexts.${key}`) };
+  }),
+);
 </script>
 
 <template>
-  <SegmentedSwitch
-    v-model="layout"
-    :label="t('node.data.look')"
-    :options="
-      looks.map((value) => ({ value, label: t(`node.data.looks.${value}`), title: t(`node.data.lookTexts.${value}`) }))
-    "
-  />
+  <SegmentedSwitch v-model="layout" :label="t('node.data.look')" :options="options" />
 </template>

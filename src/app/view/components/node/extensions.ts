@@ -19,13 +19,25 @@ export interface ZnodeViewTabDefinition {
   readonly when: (connection: ConnectionState) => boolean;
   /**
    * Whether the znode view prefers this tab. A preferred tab opens first for a znode that does not exist. It also opens
-   * instead of the Children tab if it was the user's last selected tab.
+   * instead of the Data tab if it was the user's last selected tab.
    */
   readonly isPreferred?: boolean;
 }
 
 /** The tabs that features add to the znode view. They appear after the built-in tabs. */
 export const znodeViewTabExtensions = defineExtensionPoint<ZnodeViewTabDefinition>();
+
+export interface ChildrenModeDefinition {
+  readonly id: string;
+  readonly label: MessageKey;
+  /** `refreshed` is a counter that increases whenever the user requests a refresh. */
+  readonly component: Component<NodeProps & { readonly refreshed: number }>;
+  /** Returns whether the Children tab of this znode starts in this mode instead of the list. */
+  readonly isPreferred: (connectionId: string, path: string) => boolean;
+}
+
+/** The modes that features add to the Children tab. */
+export const childrenModeExtensions = defineExtensionPoint<ChildrenModeDefinition>();
 
 /**
  * Holds the banners shown above an open znode and in the delete dialog. `mzxid` identifies the version of the znode

@@ -6,4 +6,4 @@
 import type { InjectionKey, Ref } from 'vue';
 
 export const ZNODE_TAB_TOOLBAR_INJECTION_KEY: InjectionKey<Readonly<Ref<HTMLElement | null>>> =
-  Symbol('tools of the part');
+  Symbol('znode tab toolbar');

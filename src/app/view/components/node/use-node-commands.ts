@@ -1,29 +1,21 @@
 /**
- * Runs commands on one znode and builds its menus, for the tree's shortcuts, the command palette and context menus. The
+ * Runs commands on one znode, for the toolbars, the tree's shortcuts, the command palette and the menus. The
  * command registry defines each command's icon, order and conditions. This module implements the built-in commands.
  */
 
 import { getZnodeName } from '../../../../core/model/znode-path.ts';
 import type { BuiltInNodeCommandId } from '../../base/app-commands.ts';
-import {
-  canRunCommand,
-  getCommandDefinition,
-  isCommandAvailableOffline,
-  getMenuGroups,
-  type NodeCommandId,
-} from '../../base/commands.ts';
+import { getCommandDefinition, type NodeCommandId } from '../../base/commands.ts';
 import { getCommandLabelKey } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
 import { useActivityStore } from '../../stores/activity.ts';
-import { useCommandsStore } from '../../stores/commands.ts';
-import { getSourceCapabilities, useConnectionsStore } from '../../stores/connections.ts';
+import { useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { useNodeStore } from '../../stores/node.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
-import type { MenuItem } from '../base/menu-item.ts';
 import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
 
 interface NodeRef {
@@ -33,13 +25,6 @@ interface NodeRef {
 
 export interface ZnodeCommandController {
   readonly run: (id: NodeCommandId, node: NodeRef) => void;
-  /**
-   * Builds the menu for a znode.
-   *
-   * @param tree Whether the menu belongs to the tree. It then includes the tree-only commands and shows the tree's
-   *   shortcuts.
-   */
-  readonly menu: (node: NodeRef, readOnly: boolean, tree: boolean) => MenuItem[];
 }
 
 /** Returns the handler of each built-in znode command. */
@@ -94,45 +79,6 @@ export function getNodeCommandMenuLabel(id: NodeCommandId): string {
 }
 
 export function useNodeCommands(): ZnodeCommandController {
-  const connections = useConnectionsStore();
-  const commands = useCommandsStore();
   const handlers: Partial<Record<NodeCommandId, (node: NodeRef) => void>> = useNodeCommandHandlers();
-  const run: ZnodeCommandController['run'] = (id, node) => (handlers[id] ?? getCommandDefinition(id)?.run)?.(node);
-
-  function createMenuItem(id: NodeCommandId, node: NodeRef, readOnly: boolean, tree: boolean): MenuItem {
-    const { icon, danger, keys, treeKeys } = getCommandDefinition(id) ?? {};
-    return {
-      id,
-      icon,
-      danger,
-      label: getNodeCommandMenuLabel(id),
-      keys: (tree ? treeKeys : keys) ? commands.getShortcutLabel(id) : undefined,
-      disabled: !canRunCommand(id, { path: node.path, readOnly }),
-      run: () => run(id, node),
-    };
-  }
-
-  return {
-    run,
-    menu(node, readOnly, tree) {
-      const state = connections.byId.get(node.connectionId);
-      const groups = getMenuGroups('node') as readonly (readonly NodeCommandId[])[];
-      const visibleGroups = groups
-        .map((ids) =>
-          ids.filter(
-            (id) =>
-              (tree || !TREE_ONLY_COMMANDS.has(id)) &&
-              (getSourceCapabilities(state).write || isCommandAvailableOffline(id, state?.source?.format)),
-          ),
-        )
-        .filter((ids) => ids.length > 0);
-      return visibleGroups.flatMap((ids, at): MenuItem[] => [
-        ...(at === 0 ? [] : [{ kind: 'separator' as const, id: `line ${at}` }]),
-        ...ids.map((id) => createMenuItem(id, node, readOnly, tree)),
-      ]);
-    },
-  };
+  return { run: (id, node) => (handlers[id] ?? getCommandDefinition(id)?.run)?.(node) };
 }
-
-/** The commands whose effect is visible only in the tree. */
-const TREE_ONLY_COMMANDS: ReadonlySet<NodeCommandId> = new Set(['refreshBranch', 'collapseAll']);

@@ -59,6 +59,13 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, problem }: SaveV
     else await write();
   }
 
+  /** Shows the edit as a diff. The user can save from that dialog. */
+  function review(): void {
+    flushPendingEdits();
+    view.checkNow();
+    reviewing.value = canSave.value;
+  }
+
   async function write(): Promise<void> {
     reviewing.value = false;
     isSaveQueued = doc.value.busy === 'saving';
@@ -75,5 +82,5 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, problem }: SaveV
     if (isSaveQueued) await save();
   }
 
-  return { canSave, reviewing, save, write };
+  return { canSave, reviewing, review, save, write };
 }

@@ -1,6 +1,7 @@
 /**
- * Shows a znode's text either as stored or pretty-printed. Switching between the two layouts never changes the value.
- * The pretty-printed text is editable only if saving it keeps the unedited parts exactly as they were stored.
+ * Shows a znode's text either as stored or formatted: pretty-printed JSON or XML, or properties with decoded escapes.
+ * Switching between the two layouts never changes the value. The formatted text is editable only if saving it keeps
+ * the unedited parts exactly as they were stored.
  */
 
 import { computed, ref, shallowRef, type ComputedRef, type Ref } from 'vue';
@@ -11,6 +12,7 @@ import {
   formatSingleLineJson,
   type SingleLineJsonStyle,
 } from '../../../../core/values/json-text.ts';
+import { decodePropertiesEscapes, encodePropertiesEdit } from '../../editor/value/properties-escapes.ts';
 import type { ResolvedViewMode } from '../../editor/value/view-mode.ts';
 import { formatXml } from '../../editor/value/xml-layout.ts';
 
@@ -40,12 +42,37 @@ export interface TextLayoutState {
    * parsed.
    */
   readonly formatted: ComputedRef<string | null>;
+  /** Whether the text has a formatted layout at all. */
+  readonly canFormat: ComputedRef<boolean>;
   /** Whether the formatted text can be edited. */
   readonly canEditFormatted: ComputedRef<boolean>;
   /** Handles an edit in the editor that shows the stored text. */
   readonly onStoredEdit: (text: string) => void;
   /** Handles an edit in the editor that shows the formatted text. Invalid JSON is stored exactly as typed. */
   readonly onFormattedEdit: (text: string) => void;
+}
+
+/** Shows a properties text with its `\uXXXX` escapes decoded, and escapes the user's edits again. */
+function useDecodedProperties(text: Readonly<Ref<string>>, mode: () => ResolvedViewMode) {
+  const lastTyped = shallowRef<{ readonly shown: string; readonly stored: string; readonly original: string } | null>(
+    null,
+  );
+  const draft = computed(() => (lastTyped.value?.stored === text.value ? lastTyped.value : null));
+  /** The decoded text, or null if there is nothing to decode. */
+  const decoded = computed(() => {
+    if (mode() !== 'properties') return null;
+    if (draft.value !== null) return draft.value.shown;
+    const shown = decodePropertiesEscapes(text.value);
+    return shown === text.value ? null : shown;
+  });
+
+  function encode(shown: string): string {
+    const original = draft.value?.original ?? text.value;
+    lastTyped.value = { shown, original, stored: encodePropertiesEdit(original, shown) };
+    return lastTyped.value.stored;
+  }
+
+  return { decoded, encode };
 }
 
 /**
@@ -73,14 +100,17 @@ export function useTextLayout(
   const jsonStyle = computed(
     () => draft.value?.packing ?? (mode() === 'json' ? detectSingleLineJsonStyle(text.value) : null),
   );
+  const properties = useDecodedProperties(text, mode);
   const { length } = text.value;
   const isFormatted = ref<boolean>(
     initiallyFormatted ??
-      lastChoiceWasFormatted ??
+      (properties.decoded.value === null ? lastChoiceWasFormatted : length <= MAX_AUTO_FORMAT_LENGTH) ??
       (length > MIN_AUTO_FORMAT_LENGTH && length <= MAX_AUTO_FORMAT_LENGTH && jsonStyle.value !== null),
   );
   const formatted = computed(() =>
-    isFormatted.value ? (draft.value?.shown ?? getTextFormatter(mode())?.(text.value) ?? null) : null,
+    isFormatted.value
+      ? (properties.decoded.value ?? draft.value?.shown ?? getTextFormatter(mode())?.(text.value) ?? null)
+      : null,
   );
 
   return {
@@ -92,7 +122,10 @@ export function useTextLayout(
       },
     }),
     formatted,
-    canEditFormatted: computed(() => formatted.value !== null && jsonStyle.value !== null),
+    canFormat: computed(() => getTextFormatter(mode()) !== null || properties.decoded.value !== null),
+    canEditFormatted: computed(
+      () => formatted.value !== null && (jsonStyle.value !== null || properties.decoded.value !== null),
+    ),
     onStoredEdit(next) {
       // After an edit, keep showing the text as stored. Otherwise the formatted editor could replace this editor while
       // the user types, as soon as the text became valid.
@@ -100,6 +133,7 @@ export function useTextLayout(
       change(next);
     },
     onFormattedEdit(shown) {
+      if (properties.decoded.value !== null) return change(properties.encode(shown));
       if (jsonStyle.value === null) return;
       lastTyped.value = {
         shown,

@@ -63,7 +63,7 @@ function itemOf(row: number): TreeRowViewModel {
 function getAriaLabel(view: TreeRowViewModel): string | undefined {
   if (view.note !== null) return undefined;
   const marks = [
-    view.decoded !== null && escapeForDisplay(view.decoded),
+    view.readable !== null && escapeForDisplay(view.readable.decoded),
     view.ephemeral && t('tree.marks.ephemeral'),
     view.locked && t('tree.marks.locked'),
     watched.has(view.path) && t('tree.marks.watched'),

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-/** The left pane, which contains the znode tree with its filter, its options and its context menu. */
-import { ArrowDown01, ChevronsDownUp, Ellipsis, ListFilter, ListTree, PanelRightOpen, RefreshCw, X } from '@lucide/vue';
+/** The znode tree with its toolbar, filter, sort options and context menu. */
+import { ArrowDown01, ArrowDownAZ, Columns2, ListFilter, SquarePlus, X } from '@lucide/vue';
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { unescapeDisplayText } from '../../../../core/model/display-escape.ts';
 import type { ConnectionState } from '../../../contract/connections.ts';
@@ -16,13 +16,14 @@ import ContextMenu from '../base/ContextMenu.vue';
 import EmptyState from '../base/EmptyState.vue';
 import IconButton from '../base/IconButton.vue';
 import DropdownMenu from '../base/DropdownMenu.vue';
-import type { MenuItem } from '../base/menu-item.ts';
+import { joinMenuGroups, type MenuItem } from '../base/menu-item.ts';
 import { useCommandHandler } from '../base/use-command.ts';
 import { useBulkNodeCommands } from '../node/use-bulk-node-commands.ts';
-import { useNodeCommands } from '../node/use-node-commands.ts';
+import { useNodeMenu } from '../node/use-node-menu.ts';
 import SelectionActionBar from '../patterns/SelectionActionBar.vue';
 import { useTreeDecorations } from './decorations.ts';
 import TreeList from './TreeList.vue';
+import TreeToolbar from './TreeToolbar.vue';
 import { useTreeCommands } from './use-tree-commands.ts';
 
 const FILTER_DELAY_MS = 90;
@@ -90,7 +91,7 @@ function onNote(path: string): void {
   else void tree.listAnyway(path);
 }
 
-const nodeCommands = useNodeCommands();
+const { buildTreeGroups } = useNodeMenu();
 const getBulkCommands = useBulkNodeCommands();
 const selection = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);
 const selectionActions = computed(() =>
@@ -127,23 +128,27 @@ const menu = computed<MenuItem[]>(() => {
   const path = menuPath.value;
   if (path === null) return [];
   if (selection.value.names.has(path)) return selectionActions.value;
-  const items: MenuItem[] = [
-    { id: 'open', label: t('tree.menu.open'), icon: ListTree, run: () => open(path, false) },
-    { id: 'openTab', label: t('tree.menu.openInNewTab'), icon: PanelRightOpen, run: () => open(path, true) },
-    ...nodeCommands.menu({ connectionId: id.value, path }, connection.readOnly, true),
-  ];
-  if (tree.isExtraRoot(path))
-    items.push({ id: 'unroot', label: t('tree.menu.removeRoot'), icon: X, run: () => tree.removeRoot(path) });
-  return items;
+  return joinMenuGroups([
+    [
+      { id: 'openTab', label: t('tree.menu.openInNewTab'), icon: SquarePlus, run: () => open(path, true) },
+      {
+        id: 'openBeside',
+        label: t('tree.menu.openBeside'),
+        icon: Columns2,
+        run: () => workbench.openBeside(id.value, path),
+      },
+    ],
+    ...buildTreeGroups({ connectionId: id.value, path, readOnly: connection.readOnly }),
+    tree.isExtraRoot(path)
+      ? [{ id: 'unroot', label: t('tree.menu.removeRoot'), icon: X, run: () => tree.removeRoot(path) }]
+      : [],
+  ]);
 });
 
 const options = computed<MenuItem[]>(() => {
   void tree.version.value;
   const { order } = tree.model;
   return [
-    { id: 'refresh', label: t('tree.refreshAll'), icon: RefreshCw, run: () => void tree.refreshAll() },
-    { id: 'collapse', label: t('tree.collapseAll'), icon: ChevronsDownUp, run: () => tree.collapseAll() },
-    { kind: 'separator', id: 's1' },
     {
       id: 'natural',
       label: t('tree.sortNatural'),
@@ -172,7 +177,7 @@ const options = computed<MenuItem[]>(() => {
   ];
 });
 
-const onTreeKey = useTreeCommands({
+const { onKey: onTreeKey, findToolbarAction } = useTreeCommands({
   connection: () => connection,
   cursor: getCursorPath,
   selection: () => selection.value.names,
@@ -185,6 +190,7 @@ useCommandHandler('filterTree', () => filterInput.value?.select());
 
 <template>
   <section class="pane" :aria-label="t('tree.title')">
+    <TreeToolbar :connection="connection" :tree="tree" :find-action="findToolbarAction" />
     <header>
       <div class="filter">
         <ListFilter :size="13" aria-hidden="true" />
@@ -207,7 +213,7 @@ useCommandHandler('filterTree', () => filterInput.value?.select());
         </button>
       </div>
       <DropdownMenu :items="options" align="end">
-        <IconButton size="small" :icon="Ellipsis" :label="t('tree.options')" />
+        <IconButton size="small" :icon="ArrowDownAZ" :label="t('tree.options')" />
       </DropdownMenu>
     </header>
     <ContextMenu :items="menu">
@@ -257,9 +263,8 @@ header {
   display: flex;
   flex: none;
   align-items: center;
-  gap: var(--s-1);
-  height: 34px;
-  padding: 0 6px 0 var(--s-2);
+  gap: 6px;
+  padding: 2px 10px 6px;
 }
 
 .filter {

@@ -26,10 +26,14 @@ const { t, any } = useText();
 const { number } = useFormat();
 
 const title = computed(() =>
-  [view.path, view.decoded]
+  [view.path, view.readable?.decoded ?? null]
     .filter((text) => text !== null)
     .map(escapeForDisplay)
     .join('\n'),
+);
+/** The text after a decoded label: the whole URL, or else the stored name. */
+const secondaryName = computed(() =>
+  view.readable === null || view.readable.label === view.readable.decoded ? view.name : view.readable.decoded,
 );
 const noteText = computed(() => {
   const { note } = view;
@@ -67,8 +71,8 @@ const action = computed(() => {
       </span>
       <span class="name" :title="title">
         <span v-if="view.path === '/' && chroot" class="chroot mono truncate">{{ escapeForDisplay(chroot) }}</span>
-        <NodeName :class="{ encoded: view.decoded }" :name="view.name" />
-        <span v-if="view.decoded" class="decoded mono truncate">{{ escapeForDisplay(view.decoded) }}</span>
+        <NodeName :name="view.readable?.label ?? view.name" />
+        <span v-if="view.readable" class="decoded mono truncate">{{ escapeForDisplay(secondaryName) }}</span>
       </span>
       <span class="marks">
         <RefreshCw v-if="view.stale" class="stale" :size="12" :aria-label="t('tree.marks.stale')" />
@@ -150,14 +154,9 @@ span.name {
   color: var(--text-faint);
 }
 
-/* The encoded name shrinks first, because the decoded name is more useful. */
-.encoded {
-  flex: 0 8 auto;
-  min-width: 56px;
-}
-
+/* This text gets only the space that the label leaves. */
 .decoded {
-  flex: 0 1 auto;
+  flex: 1 1 0;
   margin-inline-start: var(--s-2);
 }
 

@@ -2,7 +2,7 @@
 
 import { STATUS_NOTE_ROW_INDEX } from '../../base/tree/flat-tree.ts';
 import { TreeNodeFlag, UNKNOWN_CHILD_COUNT, type ChildListingStatusRow } from '../../base/tree/listing.ts';
-import { decodeUrlEncodedName } from '../../../../core/model/znode-path.ts';
+import { decodeReadableName, type ReadableName } from '../../base/readable-names.ts';
 import type { ZnodeTreeController } from '../../stores/tree.ts';
 
 export interface TreeRowViewModel {
@@ -16,7 +16,7 @@ export interface TreeRowViewModel {
   readonly note: ChildListingStatusRow | null;
   readonly name: string;
   /** The decoded name if the name is URL-encoded, otherwise null. */
-  readonly decoded: string | null;
+  readonly readable: ReadableName | null;
   readonly expanded: boolean;
   readonly loading: boolean;
   /** The number of children, or null if it is unknown. */
@@ -45,7 +45,7 @@ export function buildTreeRowViewModel(tree: ZnodeTreeController, row: number): T
     level: listing.depth + 1,
     position: index + 1,
     setSize: listing.names.length,
-    decoded: null,
+    readable: null,
     expanded: false,
     loading: false,
     count: null,
@@ -72,7 +72,7 @@ export function buildTreeRowViewModel(tree: ZnodeTreeController, row: number): T
     note: null,
     ephemeral,
     gone,
-    decoded: decodeUrlEncodedName(name),
+    readable: decodeReadableName(name),
     expanded: childListing?.expanded ?? false,
     loading: tree.loading.has(path),
     // An outdated count is misleading, so it is not shown.

@@ -23,6 +23,13 @@ import { useNodeCommands } from '../node/use-node-commands.ts';
  */
 const DISPLAY_COMMANDS: ReadonlySet<NodeCommandId> = new Set(['refreshBranch', 'collapseAll']);
 
+export interface TreeCommands {
+  /** Handles a key that is pressed in the tree. */
+  readonly onKey: (event: KeyboardEvent) => void;
+  /** Returns the function for a toolbar button, or null if it is disabled. Without a cursor, it acts on the root. */
+  readonly findToolbarAction: (id: NodeCommandId) => (() => void) | null;
+}
+
 interface TreeCommandSource {
   readonly connection: () => ConnectionState;
   readonly cursor: () => string | null;
@@ -33,10 +40,8 @@ interface TreeCommandSource {
 /**
  * Registers the znode commands for the tree. If rows are selected, a command acts on the selection and not on the
  * cursor row. Single-znode commands are unavailable while several rows are selected.
- *
- * @returns The handler for keys that are pressed in the tree.
  */
-export function useTreeCommands(source: TreeCommandSource): (event: KeyboardEvent) => void {
+export function useTreeCommands(source: TreeCommandSource): TreeCommands {
   const commands = useCommandsStore();
   const nodeCommands = useNodeCommands();
   /**
@@ -46,14 +51,14 @@ export function useTreeCommands(source: TreeCommandSource): (event: KeyboardEven
   const treeCommands = listZnodeCommandIds().filter((id) => id !== 'copyPath');
 
   /** Returns the function that runs a command, or null if the command is unavailable. */
-  function findAction(id: NodeCommandId): (() => void) | null {
+  function findAction(id: NodeCommandId, fallbackPath: string | null = null): (() => void) | null {
     const connection = source.connection();
     if (!getSourceCapabilities(connection).write && !isCommandAvailableOffline(id, connection.source?.format))
       return null;
     const bulk = source.selectionActions().find((action) => action.id === id);
     if (bulk !== undefined) return bulk.disabled === true ? null : bulk.run;
     const [first, second] = DISPLAY_COMMANDS.has(id) ? [] : source.selection();
-    const path = first ?? source.cursor();
+    const path = first ?? source.cursor() ?? fallbackPath;
     if (second !== undefined || !canRunCommand(id, { path, readOnly: connection.readOnly })) return null;
     return () => nodeCommands.run(id, { connectionId: connection.connectionId, path: path ?? '/' });
   }
@@ -65,7 +70,7 @@ export function useTreeCommands(source: TreeCommandSource): (event: KeyboardEven
       () => findAction(id) !== null,
     );
 
-  return (event) => {
+  function onKey(event: KeyboardEvent): void {
     // Run the action directly instead of through the command registry. A table with checked rows may have replaced the
     // registered handlers, but a key pressed in the tree must act on the tree's rows.
     const pressed = findCommandForKeyPress(event, isMac, ['tree']);
@@ -73,5 +78,7 @@ export function useTreeCommands(source: TreeCommandSource): (event: KeyboardEven
     const action = id === undefined ? null : findAction(id);
     action?.();
     if (action !== null || (id === undefined && commands.handleKeyPress(event, ['tree']))) event.preventDefault();
-  };
+  }
+
+  return { onKey, findToolbarAction: (id) => findAction(id, '/') };
 }

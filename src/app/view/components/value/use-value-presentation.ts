@@ -11,7 +11,6 @@ import { hasJsonTable } from '../../editor/value/json-tables.ts';
 import { hasUnsavedData, type NodeEditorState } from '../../stores/node.ts';
 import type { ValueLayout } from '../../stores/value-view-preferences.ts';
 import { sensitiveZnodeDetectors } from '../node/extensions.ts';
-import { getTextFormatter } from '../node/use-text-layout.ts';
 import type { ValueEditorModel } from '../node/use-value-view.ts';
 import type { ValueLayersModel } from './use-value-layers.ts';
 import { useSecretMasking, type SecretMasking } from './use-secret-masking.ts';
@@ -65,11 +64,7 @@ export function useValueDisplayState(
   const layouts = computed<readonly ValueLayout[]>(() => {
     if (secrets.hidden.value && isWhollySecret()) return [];
     const textLayouts: ValueLayout[] =
-      binaryAsJson.value !== null
-        ? ['formatted']
-        : getTextFormatter(view.shown.value.mode) === null
-          ? []
-          : ['stored', 'formatted'];
+      binaryAsJson.value !== null ? ['formatted'] : view.canFormat.value ? ['stored', 'formatted'] : [];
     return hasTable.value ? [...textLayouts, 'table'] : textLayouts;
   });
   const layout = computed<ValueLayout>({

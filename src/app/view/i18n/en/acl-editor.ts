@@ -1,6 +1,7 @@
 /** Messages for previewing and applying an ACL change to one znode, a selection or a subtree. */
 
 export const aclEditorMessages = {
+  rescan: 'Scan again',
   descendants: 'Apply to descendants',
   mode: 'Mode',
   modes: { replace: 'Replace', add: 'Add', remove: 'Remove' },
@@ -12,9 +13,9 @@ export const aclEditorMessages = {
   preview: 'Preview',
   scanning: 'Scanning: {n} znode so far | Scanning: {n} znodes so far',
   stopScan: 'Stop scan',
-  scanStopped: 'The scan was stopped. Refresh to preview the change.',
+  scanStopped: 'The scan was stopped. Scan again to preview the change.',
   scanFailed: 'The ACLs under {path} could not be scanned',
-  outdated: 'ACLs in this subtree may have changed since the scan. Refresh the preview.',
+  outdated: 'ACLs in this subtree may have changed since the scan. Scan again to update the preview.',
   incompleteEntries: 'Complete the entries above to preview the change.',
   exceeded: {
     nodes: 'This subtree has more than {limit} znodes. Choose a smaller subtree, or use setAcl -R in the console.',
@@ -92,7 +93,7 @@ export const aclEditorMessages = {
   },
   acceptLockout: 'I understand that I may lose access and be unable to undo this change',
   keepsAdmin: 'You keep ADMIN on the {n} changed znode. | You keep ADMIN on all {n} changed znodes.',
-  undoable: 'Not atomic. Can be undone in History.',
+  undoable: 'Not atomic. Can be undone in Activity.',
   notUndoable: 'Not atomic. Undo may need other credentials.',
   apply: 'Apply to {n} znode… | Apply to {n} znodes…',
   confirmTitle: 'Change the ACL of {n} znode on {connection}? | Change the ACLs of {n} znodes on {connection}?',

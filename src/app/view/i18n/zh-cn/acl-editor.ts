@@ -4,6 +4,7 @@ import type * as en from '../en/acl-editor.ts';
 import type { TranslationOf } from '../message-types.ts';
 
 export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
+  rescan: '重新扫描',
   descendants: '应用到所有后代节点',
   mode: '模式',
   modes: { replace: '替换', add: '添加', remove: '移除' },
@@ -15,9 +16,9 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
   preview: '预览',
   scanning: '正在扫描：已扫描 {n} 个节点',
   stopScan: '停止扫描',
-  scanStopped: '扫描已停止。请刷新以预览更改。',
+  scanStopped: '扫描已停止。请重新扫描以预览更改。',
   scanFailed: '无法扫描 {path} 下的 ACL',
-  outdated: '扫描之后，此子树中的 ACL 可能已更改。请刷新预览。',
+  outdated: '扫描之后，此子树中的 ACL 可能已更改。请重新扫描。',
   incompleteEntries: '请先填写完上面的条目，才能预览更改。',
   exceeded: {
     nodes: '此子树的节点超过 {limit} 个。请选择较小的子树，或在控制台中使用 setAcl -R。',
@@ -94,7 +95,7 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
   },
   acceptLockout: '我了解自己可能失去访问权限，并且无法撤销此更改',
   keepsAdmin: '对于要更改的 {n} 个节点，您仍保有管理权限。',
-  undoable: '非原子操作。可在“历史”中撤销。',
+  undoable: '非原子操作。可在“活动”中撤销。',
   notUndoable: '非原子操作。撤销可能需要其他凭据。',
   apply: '应用到 {n} 个节点…',
   confirmTitle: '要更改 {connection} 上 {n} 个节点的 ACL 吗？',

@@ -4,6 +4,9 @@ import type { TranslationOf } from '../message-types.ts';
 import type { nodeDataMessages as en } from '../en/node-data.ts';
 
 export const nodeDataMessages: TranslationOf<typeof en> = {
+  savedEscaped: '保存时使用 Unicode 转义',
+  showDiff: '查看差异',
+  showChildren: '查看 {n} 个子节点',
   editor: '{path} 的数据',
   mode: '显示方式',
   modes: {
@@ -41,17 +44,23 @@ export const nodeDataMessages: TranslationOf<typeof en> = {
   looksLike: '看起来是{what}。',
   wrap: '长行自动换行',
   look: '排版方式',
-  looks: { stored: '原样', formatted: '格式化', table: '表格' },
+  looks: {
+    decoded: '已解码',
+    stored: '原始',
+    formatted: '格式化',
+    table: '表格',
+  },
   lookTexts: {
+    decoded: '将 Unicode 转义显示为字符，不改变数据',
     stored: '显示值本身，可以编辑',
     formatted: '排版后便于阅读，值本身的排版不变',
     table: '将结构相似的对象按行显示',
   },
   savedPacked: '保存为一行',
   formattedOf: '{path} 的数据（格式化）',
-  formattedLocked: '格式化内容仅供阅读。要编辑，请选择“原样”。',
-  format: '对值本身排版',
-  minify: '对值本身压缩',
+  formattedLocked: '格式化内容仅供阅读。要编辑，请选择“原始”。',
+  format: '格式化数据',
+  minify: '压缩为一行',
   find: '查找',
   setNull: '设为 null',
   setEmpty: '设为空',
@@ -68,7 +77,6 @@ export const nodeDataMessages: TranslationOf<typeof en> = {
   useCrlf: '行尾统一为 CRLF',
   save: '保存',
   revert: '还原',
-  edited: '已编辑',
   saved: '已保存 {path}，版本 {version}',
   readOnly: '只读',
   readOnlyConnection: '该连接为只读。',
@@ -80,7 +88,7 @@ export const nodeDataMessages: TranslationOf<typeof en> = {
   tooLarge:
     '过大，无法保存：{size} 字节，比单个请求的上限多 {over} 字节。如需允许，请在每台服务器上将 jute.maxbuffer 设为至少 {needed} 并重启，再在此连接中设为相同的值（当前为 {limit}）。在此期间内容不会丢失。',
   settings: '连接设置…',
-  more: '修改值，或从文件载入',
+  more: '更多数据操作',
   wayOut: '按 Esc 再按 Tab 离开',
   leaving: '按 Tab 离开编辑器',
   cursor: '第 {line} 行，第 {column} 列',

@@ -10,7 +10,10 @@ import { ApiError, type BackendApiClient } from '../../../../../src/app/view/api
 import { isPreviewOfChangedZnode, previewValueEdit } from '../../../../../src/features/bulk-edit/view/preview-rows.ts';
 import { createTextReplaceEdit } from '../../../../../src/app/view/editor/value/value-edits.ts';
 import { provideBackend } from '../../../../../src/app/view/stores/backend.ts';
-import { createConfigViewStateRegistry } from '../../../../../src/features/configuration/view/configuration-state.ts';
+import {
+  createConfigViewStateRegistry,
+  toConfigTableId,
+} from '../../../../../src/features/configuration/view/configuration-state.ts';
 import { useBulkEdit } from '../../../../../src/features/bulk-edit/view/store.ts';
 import {
   createConfigLoader,
@@ -140,16 +143,17 @@ test('History omits the znodes of a second transaction that was rejected', async
 
 test('Configuration, saved again after a lost reply, reports success and no conflict', async () => {
   const { h, connectionId, faults, loseNextMulti, history } = await setUp();
-  const state = createConfigViewStateRegistry(() => undefined);
-  state.update(connectionId, { here: createUnloadedConfigSubtree(connectionId, '/app') });
-  await createConfigLoader(state).read(connectionId, 'here');
+  const state = createConfigViewStateRegistry();
+  const tableId = toConfigTableId(connectionId, '/app');
+  state.update(tableId, { here: createUnloadedConfigSubtree(connectionId, '/app') });
+  await createConfigLoader(state).read(tableId, 'here');
   const { edit, write } = createConfigWriter(state);
-  edit(connectionId, '/app/a', toUtf8Bytes('db-2'));
+  edit(tableId, '/app/a', toUtf8Bytes('db-2'));
   loseNextMulti({ offline: true });
-  expect(await write(connectionId)).toMatchObject({ written: 0, unconfirmed: ['/app/a'] });
+  expect(await write(tableId)).toMatchObject({ written: 0, unconfirmed: ['/app/a'] });
   faults.offline = false;
-  expect(await write(connectionId)).toEqual({ written: 1, path: '/app/a', changed: [] });
-  expect(state.of(connectionId).edits.size).toBe(0);
+  expect(await write(tableId)).toEqual({ written: 1, path: '/app/a', changed: [] });
+  expect(state.of(tableId).edits.size).toBe(0);
   expect(h.ensemble.node('/app/a').stat.version).toBe(1);
   expect(await history()).toEqual([1]);
 });

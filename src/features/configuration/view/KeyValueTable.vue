@@ -1,25 +1,27 @@
 <script setup lang="ts">
 /**
- * Shows all settings below a znode in one table, where the user can filter them, edit them and compare them with
- * another ensemble. Edits stay pending until the user reviews them, and are then written together.
+ * The key/value mode of the Children tab. It shows all values below a znode in one table, where the user can filter,
+ * edit and compare them. Edits stay pending until the user reviews them, and are then written together.
  */
 import { Pencil } from '@lucide/vue';
-import { computed, ref, watch } from 'vue';
+import { computed, ref } from 'vue';
 import { escapeForDisplay, escapeValueForDisplay } from '../../../core/model/display-escape.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { isSecretName } from '../../../core/values/secrets.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
+import { toConfigTableId } from './configuration-state.ts';
 import { useConfigurationStore } from './store.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../app/view/components/base/EmptyState.vue';
 import { useCommandHandler } from '../../../app/view/components/base/use-command.ts';
-import { useIsOnScreen } from '../../../app/view/components/base/use-is-on-screen.ts';
+import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
+import LoadingIndicator from '../../../app/view/components/base/LoadingIndicator.vue';
+import { useNodeSaveAction } from '../../../app/view/components/node/node-save-action.ts';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
 import FilterField from '../../../app/view/components/patterns/FilterField.vue';
 import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
-import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import ConfigCompareBar from './ConfigCompareBar.vue';
 import ConfigLoadStatus from './ConfigLoadStatus.vue';
 import ConfigReviewDialog from './ConfigReviewDialog.vue';
@@ -32,24 +34,29 @@ import {
   type ConfigValueSummary,
   type ConfigTableRow,
 } from './config-rows.ts';
+import { useConfigTableLoading } from './use-config-table-loading.ts';
 
-const { connectionId } = defineProps<{ connectionId: string }>();
+const {
+  connectionId,
+  path: root,
+  refreshed,
+} = defineProps<{ connectionId: string; path: string; refreshed: number }>();
 const { t, count } = useText();
 const { bytes, shortTime } = useFormat();
 const app = useAppStore();
 const store = useConfigurationStore();
+const tableId = toConfigTableId(connectionId, root);
 const connections = useConnectionsStore();
 
 const filterText = ref<string>('');
 const selected = ref<string | null>(null);
-const comparing = ref<boolean>(false);
+const comparing = ref<boolean>(store.of(tableId).beside !== null);
 const onlyDiffering = ref<boolean>(false);
 const reviewing = ref<boolean>(false);
 /** The names of the rows whose secret values the user has revealed. */
 const revealed = ref<ReadonlySet<string>>(new Set());
 
-const state = computed(() => store.of(connectionId));
-const root = computed(() => state.value.here?.path ?? null);
+const state = computed(() => store.of(tableId));
 const report = computed(() => state.value.here?.report ?? null);
 const edits = computed(() => state.value.edits);
 const comparedSubtree = computed(() => {
@@ -65,14 +72,12 @@ const comparedName = computed(() => {
 });
 const localName = computed(() =>
   state.value.beside?.connectionId === connectionId
-    ? escapeForDisplay(root.value ?? '')
+    ? escapeForDisplay(root)
     : (connections.byId.get(connectionId)?.name ?? ''),
 );
 
 const allRows = computed(() =>
-  report.value === null || root.value === null
-    ? []
-    : buildConfigRows({ root: root.value, settings: report.value.settings }, comparedSubtree.value),
+  report.value === null ? [] : buildConfigRows({ root, settings: report.value.settings }, comparedSubtree.value),
 );
 const isMaskedSecret = ({ name }: ConfigTableRow): boolean => isSecretName(name) && !revealed.value.has(name);
 const getLocalSummary = (row: ConfigTableRow): ConfigValueSummary =>
@@ -92,13 +97,9 @@ const rows = computed(() =>
 const selectedRow = computed(() => allRows.value.find(({ name }) => name === selected.value));
 
 const title = computed(() => {
-  if (root.value === null) return t('configuration.title.none');
-  const path = escapeForDisplay(root.value);
-  if (report.value === null)
-    return state.value.here?.busy === false ? path : t('configuration.title.reading', { path });
   if (comparedSubtree.value !== null)
     return count('configuration.title.differ', differingRows.value.length, { name: comparedName.value });
-  return count('configuration.title.values', allRows.value.length, { path });
+  return count('configuration.title.values', allRows.value.length, { path: root });
 });
 
 const isEdited = ({ here }: ConfigTableRow): boolean => here !== null && edits.value.has(here.path);
@@ -145,130 +146,151 @@ function reveal(name: string): void {
 function endCompare(): void {
   comparing.value = false;
   onlyDiffering.value = false;
-  store.compare(connectionId, null);
+  store.compare(tableId, null);
 }
 
-function refresh(): void {
-  void store.read(connectionId, 'here');
-  void store.read(connectionId, 'beside');
+const refresh = useConfigTableLoading(connectionId, root, () => refreshed);
+const hasEdits = (): boolean => edits.value.size > 0;
+function review(): void {
+  reviewing.value = true;
 }
-
-useCommandHandler(
-  'save',
-  () => (reviewing.value = true),
-  () => edits.value.size > 0,
-);
-
-const onScreen = useIsOnScreen();
-const isConnected = computed(() =>
-  ['connected', 'connectedReadOnly'].includes(connections.byId.get(connectionId)?.state ?? ''),
-);
-watch(
-  () => (onScreen.value && isConnected.value && root.value === null ? store.getInitialRoot(connectionId) : null),
-  (path) => {
-    if (path !== null) store.show(connectionId, path);
-  },
-  { immediate: true },
-);
+useCommandHandler('save', review, hasEdits);
+useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, save: review });
 </script>
 
 <template>
-  <ViewPage
-    :label="t('configuration.view.configuration.name')"
-    :title="title"
-    :waiting="report === null && state.here?.busy"
-    :failure="state.here?.failure"
-    :failed="t('configuration.failed', { path: root ?? '' })"
-    :refresh="root === null ? undefined : refresh"
-  >
-    <template #tools>
-      <FilterField v-if="allRows.length > 0" v-model="filterText" :label="t('configuration.filter')" />
-      <Button v-if="root !== null && !comparing" size="small" @click="comparing = true">{{
-        t('configuration.compare')
-      }}</Button>
-      <Button v-if="edits.size > 0" size="small" variant="primary" @click="reviewing = true">{{
-        count('configuration.review', edits.size)
-      }}</Button>
-    </template>
-    <template v-if="state.here" #about>
-      <ConfigLoadStatus :reading="state.here" @read="store.read(connectionId, 'here', $event)" />
-    </template>
-
-    <ConfigCompareBar
-      v-if="comparing && root !== null"
-      v-model:only-differing="onlyDiffering"
-      :connection-id="connectionId"
-      :root="root"
-      @end="endCompare"
-    />
-    <DataTable
-      v-if="allRows.length > 0"
-      v-model:selected="selected"
-      :label="title"
-      :columns="columns"
-      :rows="rows"
-      filtered
-      :key-of="({ name }) => name"
-    >
-      <template #path="{ row }">
-        <template v-if="row.name === ''">{{ t('configuration.top') }}</template>
-        <template v-else
-          ><span class="folder">{{ escapeForDisplay(folderOf(row.name)) }}</span
-          >{{ escapeForDisplay(row.name.slice(folderOf(row.name).length)) }}</template
-        >
-      </template>
-      <template #value="{ row }">
-        <span v-if="row.here === null" class="faint">{{ t('configuration.notHere') }}</span>
-        <span
-          v-else
-          :class="{
-            faint: getLocalSummary(row).kind !== 'text',
-            edited: isEdited(row),
-            differs: row.differs && !isEdited(row),
-          }"
-        >
-          <Pencil v-if="isEdited(row)" :size="12" role="img" :aria-label="t('configuration.edited')" />
-          {{ formatSummary(getLocalSummary(row)) }}
-        </span>
-      </template>
-      <template #there="{ row }">
-        <span v-if="row.there === null" class="faint">{{ comparedSubtree ? t('configuration.notHere') : '' }}</span>
-        <span
-          v-else
-          :class="{ faint: getComparedSummary(row).kind !== 'text', differs: row.differs && !isEdited(row) }"
-          >{{ formatSummary(getComparedSummary(row)) }}</span
-        >
-      </template>
-    </DataTable>
-    <EmptyState v-else-if="report" compact drawing="empty" :title="t('configuration.nothing', { path: root ?? '' })" />
-    <EmptyState v-else-if="root === null" compact drawing="empty" :text="t('configuration.none')">
-      <Button
-        v-for="path in store.getConfigRoots(connectionId)"
-        :key="path"
-        size="small"
-        @click="store.show(connectionId, path)"
-        >{{ escapeForDisplay(path) }}</Button
+  <div class="key-values">
+    <section class="page" tabindex="0" :aria-label="t('configuration.label')">
+      <div class="bar">
+        <FilterField v-if="allRows.length > 0" v-model="filterText" :label="t('configuration.filter')" />
+        <Button v-if="!comparing" size="small" @click="comparing = true">{{ t('configuration.compare') }}</Button>
+        <Button v-if="edits.size > 0" size="small" @click="review">{{
+          count('configuration.review', edits.size)
+        }}</Button>
+      </div>
+      <div v-if="state.here && report" class="bar summary">
+        <h3>{{ title }}</h3>
+        <ConfigLoadStatus :reading="state.here" @read="store.read(tableId, 'here', $event)" />
+      </div>
+      <ErrorNote
+        v-if="state.here?.failure"
+        :failure="state.here.failure"
+        :title="t('configuration.failed', { path: root })"
       >
-    </EmptyState>
-
-    <template #detail>
-      <ConfigEntryDetail
-        v-if="selectedRow && root !== null"
-        :key="`${root} ${selectedRow.name}`"
+        <Button size="small" @click="refresh">{{ t('common.retry') }}</Button>
+      </ErrorNote>
+      <ConfigCompareBar
+        v-if="comparing"
+        v-model:only-differing="onlyDiffering"
         :connection-id="connectionId"
         :root="root"
-        :row="selectedRow"
-        :hidden="isMaskedSecret(selectedRow)"
-        :beside-name="comparedName"
-        @reveal="reveal(selectedRow.name)"
-        @close="selected = null"
+        @end="endCompare"
       />
-    </template>
-  </ViewPage>
-  <ConfigReviewDialog v-if="reviewing" :connection-id="connectionId" @close="reviewing = false" />
+      <DataTable
+        v-if="allRows.length > 0"
+        v-model:selected="selected"
+        :label="title"
+        :columns="columns"
+        :rows="rows"
+        filtered
+        :key-of="({ name }) => name"
+      >
+        <template #path="{ row }">
+          <template v-if="row.name === ''">{{ t('configuration.top') }}</template>
+          <template v-else
+            ><span class="folder">{{ escapeForDisplay(folderOf(row.name)) }}</span
+            >{{ escapeForDisplay(row.name.slice(folderOf(row.name).length)) }}</template
+          >
+        </template>
+        <template #value="{ row }">
+          <span v-if="row.here === null" class="faint">{{ t('configuration.notHere') }}</span>
+          <span
+            v-else
+            :class="{
+              faint: getLocalSummary(row).kind !== 'text',
+              edited: isEdited(row),
+              differs: row.differs && !isEdited(row),
+            }"
+          >
+            <Pencil v-if="isEdited(row)" :size="12" role="img" :aria-label="t('configuration.edited')" />
+            {{ formatSummary(getLocalSummary(row)) }}
+          </span>
+        </template>
+        <template #there="{ row }">
+          <span v-if="row.there === null" class="faint">{{ comparedSubtree ? t('configuration.notHere') : '' }}</span>
+          <span
+            v-else
+            :class="{ faint: getComparedSummary(row).kind !== 'text', differs: row.differs && !isEdited(row) }"
+            >{{ formatSummary(getComparedSummary(row)) }}</span
+          >
+        </template>
+      </DataTable>
+      <EmptyState v-else-if="report" compact drawing="empty" :title="t('configuration.nothing', { path: root })" />
+      <LoadingIndicator v-else-if="!state.here?.failure" />
+    </section>
+    <ConfigEntryDetail
+      v-if="selectedRow"
+      :key="selectedRow.name"
+      :connection-id="connectionId"
+      :root="root"
+      :row="selectedRow"
+      :hidden="isMaskedSecret(selectedRow)"
+      :beside-name="comparedName"
+      @reveal="reveal(selectedRow.name)"
+      @close="selected = null"
+    />
+    <ConfigReviewDialog v-if="reviewing" :connection-id="connectionId" :root="root" @close="reviewing = false" />
+  </div>
 </template>
 
 <style scoped>
+.key-values {
+  display: flex;
+  min-height: 0;
+}
+
+.page {
+  flex: 1;
+  min-width: 0;
+  max-width: calc(var(--content-max) + 2 * var(--s-6));
+  padding: var(--s-2) var(--s-6) var(--s-6);
+  overflow: auto;
+  outline-offset: -2px;
+  container: page / inline-size;
+}
+
+.bar {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--s-1) var(--s-2);
+  margin-bottom: var(--s-2);
+}
+
+.summary {
+  column-gap: var(--s-3);
+  color: var(--text-muted);
+}
+
+h3 {
+  color: var(--text);
+  font-size: inherit;
+  font-weight: var(--weight-strong);
+}
+
+@container znode (width < 720px) {
+  .key-values {
+    flex-direction: column;
+  }
+
+  .key-values > aside {
+    flex: 1;
+    max-width: none;
+    border-top: 1px solid var(--line);
+    border-inline-start: 0;
+  }
+}
+
 .folder {
   color: var(--text-muted);
 }

@@ -1,0 +1,172 @@
+<script setup lang="ts">
+/** The header of the znode editor: the path as its title, the toolbar, and the status line in the default slot. */
+import { Ellipsis, Plus, RefreshCw, Save } from '@lucide/vue';
+import { computed } from 'vue';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { maskSecretsInPath } from '../../../../core/values/secrets.ts';
+import { toReadablePath } from '../../base/readable-names.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useCommandsStore } from '../../stores/commands.ts';
+import type { NodeEditorState } from '../../stores/node.ts';
+import { useTreeStore } from '../../stores/tree.ts';
+import Button from '../base/Button.vue';
+import DropdownMenu from '../base/DropdownMenu.vue';
+import IconButton from '../base/IconButton.vue';
+import { joinMenuGroups, type MenuAction } from '../base/menu-item.ts';
+import AllowWritesButton from '../connection/AllowWritesButton.vue';
+import type { NodeSaveAction } from './node-save-action.ts';
+import type { ZnodeEditRestrictions } from './use-node-access.ts';
+import { useNodeMenu } from './use-node-menu.ts';
+
+const { doc, access, saveAction } = defineProps<{
+  doc: NodeEditorState;
+  access: ZnodeEditRestrictions;
+  saveAction: NodeSaveAction | null;
+}>();
+const emit = defineEmits<{ refresh: [] }>();
+const { t, any } = useText();
+const commands = useCommandsStore();
+const tree = useTreeStore();
+const { buildHeader } = useNodeMenu();
+
+const segments = computed(() => {
+  const names = doc.path.split('/');
+  return names.map((name, at) => ({
+    path: names.slice(0, at + 1).join('/') || '/',
+    label: escapeForDisplay(toReadablePath(name)) + (at < names.length - 1 ? '/' : ''),
+  }));
+});
+const isAbsent = computed(() => doc.gone || (doc.base === null && doc.failure?.code === 'NoNode'));
+const menus = computed(() =>
+  buildHeader({ connectionId: doc.connectionId, path: doc.path, readOnly: access.readOnly }),
+);
+const actions = computed((): MenuAction[] => [
+  // A watch on a znode that does not exist is still useful, because it reports the znode's creation.
+  ...menus.value.toolbar.map((action) => ({
+    ...action,
+    disabled: action.disabled === true || (isAbsent.value && action.id !== 'watchNode'),
+  })),
+  ...(access.capabilities.watch
+    ? [{ id: 'refresh', label: t('common.refresh'), icon: RefreshCw, run: () => emit('refresh') }]
+    : []),
+]);
+const canSave = computed(() => saveAction?.canSave() ?? false);
+</script>
+
+<template>
+  <header class="node-header">
+    <h2 class="mono selectable" :title="escapeForDisplay(maskSecretsInPath(doc.path))">
+      <span class="ancestors truncate"
+        ><span
+          v-for="{ path, label } in segments.slice(0, -1)"
+          :key="path"
+          class="ancestor"
+          @click="tree.goTo(doc.connectionId, path)"
+          >{{ label }}</span
+        ></span
+      ><span class="name truncate">{{ segments.at(-1)?.label }}</span>
+    </h2>
+    <div class="toolbar" role="group" :aria-label="t('node.toolbar.label')">
+      <div class="wide">
+        <Button
+          v-for="action in actions"
+          :key="action.id"
+          :class="{ destructive: action.danger }"
+          :icon="action.id === 'createChild' ? Plus : action.icon"
+          :disabled="action.disabled"
+          :title="action.disabled ? access.readOnlyReason : undefined"
+          @click="action.run()"
+        >
+          {{ any(`node.toolbar.${action.id}`) ?? action.label }}
+        </Button>
+        <DropdownMenu :items="menus.menu" align="end">
+          <IconButton :icon="Ellipsis" :label="t('node.actions')" />
+        </DropdownMenu>
+      </div>
+      <div class="narrow">
+        <DropdownMenu :items="joinMenuGroups([actions, menus.menu])" align="end">
+          <IconButton :icon="Ellipsis" :label="t('node.actions')" />
+        </DropdownMenu>
+      </div>
+      <AllowWritesButton :connection-id="doc.connectionId" />
+      <Button
+        v-if="!access.readOnly"
+        :variant="canSave || saveAction?.isSaving() ? 'primary' : 'secondary'"
+        :icon="Save"
+        :busy="saveAction?.isSaving()"
+        :disabled="!canSave"
+        :title="access.canWrite ? commands.getShortcutLabel('save') : t('node.data.notConnected')"
+        @click="saveAction?.save()"
+      >
+        {{ t('node.data.save') }}
+      </Button>
+    </div>
+    <slot />
+  </header>
+</template>
+
+<style scoped>
+.node-header {
+  display: grid;
+  flex: none;
+  grid-template-columns: minmax(0, 1fr) auto;
+  align-items: center;
+  gap: 2px var(--s-4);
+  padding: 14px var(--s-6) var(--s-2);
+}
+
+h2 {
+  display: flex;
+  font-size: var(--text-lg);
+  font-weight: normal;
+  line-height: var(--control);
+}
+
+.ancestors {
+  flex: 0 1000 auto;
+  min-width: 1ch;
+  color: var(--text-muted);
+}
+
+.ancestor:hover {
+  color: var(--text);
+  cursor: pointer;
+  text-decoration: underline;
+}
+
+.name {
+  font-weight: var(--weight-strong);
+}
+
+.toolbar,
+.wide {
+  display: flex;
+  align-items: center;
+  gap: var(--s-2);
+}
+
+.destructive {
+  color: var(--danger);
+}
+
+.narrow {
+  display: none;
+}
+
+/* Without their icons, the buttons leave enough room for the path. */
+@container znode (width < 920px) {
+  .wide :deep(.button > .icon) {
+    display: none;
+  }
+}
+
+@container znode (width < 720px) {
+  .wide {
+    display: none;
+  }
+
+  .narrow {
+    display: flex;
+  }
+}
+</style>

@@ -1,0 +1,117 @@
+<script setup lang="ts">
+/** The line below the title of the znode editor: the connection, unsaved changes, and a summary of the Stat. */
+import { computed } from 'vue';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useAclStore } from '../../stores/acl.ts';
+import { useAppStore } from '../../stores/app.ts';
+import type { NodeEditorState } from '../../stores/node.ts';
+import Badge from '../base/Badge.vue';
+import ConnectionBadge from '../base/ConnectionBadge.vue';
+import GlossaryTerm from '../base/GlossaryTerm.vue';
+import Spinner from '../base/Spinner.vue';
+import { useEditorGroup } from '../workbench/editor-group-context.ts';
+import { ephemeralOwnerLinkExtensions } from './extensions.ts';
+import type { ZnodeEditRestrictions } from './use-node-access.ts';
+
+const { doc, activeTab } = defineProps<{
+  doc: NodeEditorState;
+  access: ZnodeEditRestrictions;
+  activeTab: string;
+  /** The sub-tabs that have unsaved edits. */
+  editedTabs: readonly ('data' | 'children' | 'acl')[];
+}>();
+const emit = defineEmits<{ showTab: [tab: string] }>();
+const { t, count } = useText();
+const { bytes, shortTime } = useFormat();
+const app = useAppStore();
+const acls = useAclStore();
+const { showsConnection } = useEditorGroup();
+
+const owner = computed(() => doc.base?.stat.ephemeralOwner ?? 0n);
+const summary = computed((): string[] => {
+  if (doc.base === null) return [];
+  const { data, stat, noStat } = doc.base;
+  const size = data === null ? t('node.status.null') : data.length === 0 ? t('node.status.empty') : bytes(data.length);
+  const children = stat.numChildren > 0 ? [count('tree.children', stat.numChildren)] : [];
+  if (noStat === true) return [size, ...children];
+  const aclVersion = acls.doc(doc.connectionId, doc.path)?.base?.stat.aversion ?? stat.aversion;
+  if (activeTab === 'acl') return [size, ...children, t('node.acl.version', { version: aclVersion })];
+  const modifiedMs = Number(stat.mtime);
+  // The built-in znodes have no modification time, and a wrong server clock can produce an invalid one.
+  const hasTime = modifiedMs > 0 && !Number.isNaN(new Date(modifiedMs).getTime());
+  const modified = hasTime ? [t('node.status.modified', { time: shortTime(modifiedMs, app.nowMs) })] : [];
+  return [size, ...children, t('node.status.version', { version: stat.version }), ...modified];
+});
+</script>
+
+<template>
+  <div class="status-line">
+    <ConnectionBadge v-if="showsConnection" :connection-id="doc.connectionId" />
+    <Badge v-if="access.readOnly" :title="access.readOnlyReason">{{ t('node.data.readOnly') }}</Badge>
+    <strong v-if="editedTabs.length > 0" class="edited">{{ t('node.status.unsaved') }}</strong>
+    <template v-for="tab in editedTabs" :key="tab">
+      <button v-if="tab !== activeTab" type="button" class="link" @click="emit('showTab', tab)">
+        {{ t('node.status.showEdits', { tab: t(`node.tabs.${tab}`) }) }}
+      </button>
+    </template>
+    <p v-if="doc.base" class="summary numeric">
+      <span v-if="owner !== 0n"
+        ><GlossaryTerm word="ephemeral">{{ t('tree.marks.ephemeral') }}</GlossaryTerm></span
+      >
+      <span v-else-if="!doc.base.noStat" :title="t('node.status.persistentHint')">{{
+        t('node.create.kinds.persistent')
+      }}</span>
+      <span v-for="part in summary" :key="part">{{ part }}</span>
+    </p>
+    <template v-if="owner !== 0n && access.capabilities.servers">
+      <button
+        v-for="link in ephemeralOwnerLinkExtensions.items"
+        :key="link.label"
+        type="button"
+        class="link"
+        @click="link.open(doc.connectionId, owner)"
+      >
+        {{ t(link.label) }}
+      </button>
+    </template>
+    <Spinner v-if="doc.busy === 'reading'" />
+  </div>
+</template>
+
+<style scoped>
+.status-line {
+  display: flex;
+  grid-column: 1 / -1;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 0 var(--s-3);
+  min-height: var(--row);
+}
+
+.edited {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+  font-weight: var(--weight-strong);
+}
+
+.edited::before {
+  width: 8px;
+  height: 8px;
+  border-radius: 50%;
+  background: var(--accent);
+  content: '';
+}
+
+.summary {
+  display: flex;
+  flex-wrap: wrap;
+  color: var(--text-muted);
+}
+
+.summary > :not(:last-child)::after {
+  margin-inline: 7px;
+  content: '·';
+}
+</style>

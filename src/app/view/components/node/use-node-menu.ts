@@ -1,0 +1,117 @@
+/** Builds the menus of a znode: the context menu in the tree, and the menu in the header of the znode editor. */
+
+import { ArrowLeftRight, ArrowUp, Copy, Ellipsis, Star } from '@lucide/vue';
+import { getParentPath } from '../../../../core/model/znode-path.ts';
+import {
+  canRunCommand,
+  getCommandDefinition,
+  isCommandAvailableOffline,
+  listZnodeCommandIds,
+  type NodeCommandId,
+  type ZnodeCommandTarget,
+} from '../../base/commands.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useCommandsStore } from '../../stores/commands.ts';
+import { getSourceCapabilities, useConnectionsStore } from '../../stores/connections.ts';
+import { useTreeStore } from '../../stores/tree.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
+import { joinMenuGroups, type MenuAction, type MenuItem } from '../base/menu-item.ts';
+import { layOutNodeMenu, NODE_TOOLBAR_COMMANDS } from './node-menu-layout.ts';
+import { getNodeCommandMenuLabel, useNodeCommands } from './use-node-commands.ts';
+
+const SUBMENU_ICONS = { copy: Copy, transfer: ArrowLeftRight, more: Ellipsis };
+
+export interface NodeMenuTarget extends ZnodeCommandTarget {
+  readonly readOnly: boolean;
+}
+
+/** Lists the znode commands that a connection supports. "Collapse all" is in the tree's toolbar instead. */
+function listOfferedCommands(connectionId: string): NodeCommandId[] {
+  const state = useConnectionsStore().byId.get(connectionId);
+  return listZnodeCommandIds().filter(
+    (id) =>
+      id !== 'collapseAll' &&
+      (getSourceCapabilities(state).write || isCommandAvailableOffline(id, state?.source?.format)),
+  );
+}
+
+function createFavouriteItem({ connectionId, path }: ZnodeCommandTarget): MenuAction {
+  const workspace = useWorkbenchStore().getWorkspace(connectionId);
+  const isFavourite = workspace?.favourites.includes(path) === true;
+  return {
+    id: 'favourite',
+    icon: Star,
+    label: useText().t(isFavourite ? 'tree.menu.removeFavourite' : 'tree.menu.addFavourite'),
+    run() {
+      if (workspace === undefined) return;
+      const others = workspace.favourites.filter((other) => other !== path);
+      workspace.favourites = isFavourite ? others : [path, ...others];
+    },
+  };
+}
+
+function createParentItem({ connectionId, path }: ZnodeCommandTarget): MenuAction {
+  const parent = getParentPath(path);
+  return {
+    id: 'parent',
+    icon: ArrowUp,
+    label: useText().t('command.goToParent'),
+    keys: useCommandsStore().getShortcutLabel('goToParent'),
+    disabled: parent === null,
+    run: () => void useTreeStore().goTo(connectionId, parent ?? path),
+  };
+}
+
+export function useNodeMenu() {
+  const { t } = useText();
+  const commands = useCommandsStore();
+  const nodeCommands = useNodeCommands();
+
+  function createAction(id: NodeCommandId, { readOnly, ...node }: NodeMenuTarget, inTree: boolean): MenuAction {
+    const { icon, danger, keys, treeKeys } = getCommandDefinition(id) ?? {};
+    return {
+      id,
+      icon,
+      danger,
+      label: getNodeCommandMenuLabel(id),
+      keys: (inTree ? treeKeys : keys) ? commands.getShortcutLabel(id) : undefined,
+      disabled: !canRunCommand(id, { path: node.path, readOnly }),
+      run: () => nodeCommands.run(id, node),
+    };
+  }
+
+  function createSections(target: NodeMenuTarget, inTree: boolean) {
+    const layout = layOutNodeMenu(listOfferedCommands(target.connectionId), (id) => getCommandDefinition(id)?.menu);
+    const submenus = layout.submenus.map(({ name, ids }) => ({
+      kind: 'submenu' as const,
+      id: name,
+      icon: SUBMENU_ICONS[name],
+      label: t(`tree.submenus.${name}`),
+      items: [
+        ...ids.map((id) => createAction(id, target, inTree)),
+        ...(name === 'more' ? [createFavouriteItem(target)] : []),
+      ],
+    }));
+    return { main: layout.main.map((id) => createAction(id, target, inTree)), submenus };
+  }
+
+  return {
+    /** Returns the groups of a row's context menu. */
+    buildTreeGroups(target: NodeMenuTarget): MenuItem[][] {
+      const { main, submenus } = createSections(target, true);
+      return [main, submenus];
+    },
+    /** Returns the toolbar actions of the znode editor, and the menu with all other commands. */
+    buildHeader(target: NodeMenuTarget): { toolbar: MenuAction[]; menu: MenuItem[] } {
+      const { main, submenus } = createSections(target, false);
+      const others = main.filter(({ id }) => !NODE_TOOLBAR_COMMANDS.includes(id) && id !== 'refreshBranch');
+      return {
+        toolbar: main.filter(({ id }) => NODE_TOOLBAR_COMMANDS.includes(id)),
+        menu: joinMenuGroups([
+          [...others, createParentItem(target), ...submenus.filter(({ id }) => id !== 'more')],
+          submenus.find(({ id }) => id === 'more')?.items ?? [],
+        ]),
+      };
+    },
+  };
+}

@@ -1,0 +1,55 @@
+/** Remembers the width of the znode inspector and the sub-tabs that show it. All connections share these settings. */
+
+import { defineStore } from 'pinia';
+import { shallowRef } from 'vue';
+
+export interface InspectorPreferences {
+  readonly widthPx: number;
+  /** The IDs of the sub-tabs beside which the inspector is shown. */
+  readonly tabs: readonly string[];
+}
+
+export const INSPECTOR_WIDTH_LIMITS_PX = { min: 240, max: 560 } as const;
+const DEFAULT_PREFERENCES: InspectorPreferences = { widthPx: 304, tabs: ['data'] };
+const STORAGE_KEY = 'zooscope.inspector';
+const VERSION = 1;
+
+const clampWidth = (px: number): number =>
+  Math.min(INSPECTOR_WIDTH_LIMITS_PX.max, Math.max(INSPECTOR_WIDTH_LIMITS_PX.min, Math.round(px)));
+
+/** Loads the preferences. Missing or invalid fields get their default values. */
+export function loadInspectorPreferences(storage?: Pick<Storage, 'getItem'>): InspectorPreferences {
+  try {
+    const stored = JSON.parse((storage ?? localStorage).getItem(STORAGE_KEY) ?? '{}') as Record<string, unknown>;
+    const { version, widthPx, tabs } = stored;
+    if (version !== VERSION) return DEFAULT_PREFERENCES;
+    return {
+      widthPx: typeof widthPx === 'number' ? clampWidth(widthPx) : DEFAULT_PREFERENCES.widthPx,
+      tabs: Array.isArray(tabs) ? tabs.filter((tab) => typeof tab === 'string') : DEFAULT_PREFERENCES.tabs,
+    };
+  } catch {
+    return DEFAULT_PREFERENCES;
+  }
+}
+
+export const useInspectorPreferencesStore = defineStore('inspectorPreferences', () => {
+  const preferences = shallowRef(loadInspectorPreferences());
+
+  function update(patch: Partial<InspectorPreferences>): void {
+    preferences.value = { ...preferences.value, ...patch };
+    try {
+      localStorage.setItem(STORAGE_KEY, JSON.stringify({ version: VERSION, ...preferences.value }));
+    } catch {
+      // If localStorage is unavailable, the preferences last until the window closes.
+    }
+  }
+
+  const isShownOn = (tab: string): boolean => preferences.value.tabs.includes(tab);
+
+  function toggle(tab: string): void {
+    const others = preferences.value.tabs.filter((other) => other !== tab);
+    update({ tabs: isShownOn(tab) ? others : [...others, tab] });
+  }
+
+  return { preferences, isShownOn, toggle, resize: (px: number) => update({ widthPx: clampWidth(px) }) };
+});
