@@ -1,9 +1,10 @@
 /** Registers the app's own views. */
 
-import { Activity, Eye, Gauge, Network, ScrollText } from '@lucide/vue';
+import { Activity, Eye, Gauge, ScrollText } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { hasLiveServers, isDataDirConnection, registerView } from './base/views.ts';
 import './components/activity/register.ts';
+import './components/cluster/register.ts';
 
 registerView('overview', {
   title: 'view.overview.name',
@@ -33,16 +34,6 @@ registerView('feed', {
   place: 'panel',
   isAvailable: hasLiveServers,
   component: defineAsyncComponent(() => import('./components/panels/FeedPanel.vue')),
-});
-
-registerView('cluster', {
-  title: 'view.cluster.name',
-  commandTitle: 'view.cluster.show',
-  order: 20,
-  icon: Network,
-  place: 'tab',
-  isAvailable: hasLiveServers,
-  component: defineAsyncComponent(() => import('./components/panels/ClusterPanel.vue')),
 });
 
 registerView('requests', {

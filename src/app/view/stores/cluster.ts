@@ -6,7 +6,7 @@
 import { defineStore } from 'pinia';
 import { watch } from 'vue';
 import type { AddressOverride } from '../../contract/access.ts';
-import type { ClusterStatus } from '../../contract/cluster.ts';
+import type { ClusterStatus, ServerReports } from '../../contract/cluster.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import { isWindowVisible } from '../base/window-visibility.ts';
 import { getBackend, toUiFailure, isCallCancelledError } from './backend.ts';
@@ -24,6 +24,8 @@ export interface ClusterStatusLoadState {
   readonly receivedAtMs: number;
   readonly busy: boolean;
   readonly failure: Failure | null;
+  /** The server in the Cluster view's inspector. Null if the user closed it, and missing before the first choice. */
+  readonly selectedServer?: string | null;
 }
 
 /** A status older than this is hidden while the servers are queried again. */
@@ -128,5 +130,16 @@ export const useClusterStore = defineStore('cluster', () => {
   const findMemberAddresses = (connectionId: string): Promise<readonly AddressOverride[]> =>
     getBackend().call('cluster.places', { connectionId });
 
-  return { byConnection, of, subscribe, unsubscribe, refresh, findMemberAddresses };
+  /**
+   * Reads the `conf` and `mntr` output of one server.
+   *
+   * @throws ApiError if the call fails.
+   */
+  const readServerReports = (connectionId: string, server: string, signal: AbortSignal): Promise<ServerReports> =>
+    getBackend().call('cluster.serverReports', { connectionId, server }, { signal });
+
+  const selectServer = (connectionId: string, selectedServer: string | null): void =>
+    put(connectionId, { selectedServer });
+
+  return { byConnection, of, subscribe, unsubscribe, refresh, findMemberAddresses, readServerReports, selectServer };
 });

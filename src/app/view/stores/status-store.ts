@@ -3,11 +3,7 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import type { EnsembleHealth } from '../../../core/model/ensemble-health.ts';
-import {
-  deriveEnsembleStatus,
-  type EnsembleStatus,
-  type ServerAvailability,
-} from '../../core/cluster/ensemble-status.ts';
+import { deriveEnsembleStatus, type EnsembleStatus } from '../../core/cluster/ensemble-status.ts';
 import {
   toLocalEnsemblePollResult,
   toEnsemblePollResult,
@@ -52,6 +48,8 @@ export interface EnsembleHealthSummary extends EnsembleStatus {
   readonly tone: EnsembleHealth['tone'];
   /** The time of the last poll if the status is stale because polling has stopped, or null if it is current. */
   readonly oldSinceMs: number | null;
+  /** Whether this is a local ensemble that the user has stopped. Its servers are then not reported as failed. */
+  readonly isStopped: boolean;
 }
 
 /** The age at which an ensemble's status is stale. It equals three intervals of slow polling. */
@@ -66,6 +64,11 @@ function getStatusTone({ tone }: EnsembleHealth, active: readonly FiringHealthAl
   return active.some(({ isCritical }) => isCritical) ? 'bad' : 'warning';
 }
 
+function summarizeStopped(ensemble: EnsembleStatus): EnsembleHealthSummary {
+  const health: EnsembleHealth = { ...ensemble.health, tone: 'unknown', confidence: 'confirmed', notes: [] };
+  return { ...ensemble, health, alarms: [], tone: 'unknown', oldSinceMs: null, isStopped: true };
+}
+
 export const useEnsembleStatusStore = defineStore('health', () => {
   const app = useAppStore();
   const cluster = useClusterStore();
@@ -78,11 +81,12 @@ export const useEnsembleStatusStore = defineStore('health', () => {
     for (const { connectionId, profileId } of connections.list) {
       const { status, receivedAtMs } = cluster.of(connectionId);
       if (status === null) continue;
-      const pollResult = toEnsemblePollResult(
-        status,
-        listLocalEnsembles().find((localEnsemble) => localEnsemble.profileId === profileId),
-      );
-      const ensemble = deriveEnsembleStatus(pollResult);
+      const localEnsemble = listLocalEnsembles().find((each) => each.profileId === profileId);
+      const ensemble = deriveEnsembleStatus(toEnsemblePollResult(status, localEnsemble));
+      if (localEnsemble?.state === 'stopped') {
+        summaries.set(connectionId, summarizeStopped(ensemble));
+        continue;
+      }
       const alerts = firingAlertProviders.items
         .flatMap((listAlerts) => listAlerts(connectionId))
         .filter((alert) => !alert.hasRecovered(ensemble));
@@ -91,6 +95,7 @@ export const useEnsembleStatusStore = defineStore('health', () => {
         alarms: alerts,
         tone: getStatusTone(ensemble.health, alerts),
         oldSinceMs: app.nowMs - receivedAtMs > STALE_AFTER_MS ? status.atMs : null,
+        isStopped: false,
       });
     }
     return summaries;
@@ -116,12 +121,14 @@ export const useEnsembleStatusStore = defineStore('health', () => {
     if (pollResult === null) return null;
     const ensemble = deriveEnsembleStatus(pollResult);
     const alerts = ofProfile(localEnsemble.profileId)?.alarms.filter((alert) => !alert.hasRecovered(ensemble)) ?? [];
-    return { ...ensemble, alarms: alerts, tone: getStatusTone(ensemble.health, alerts), oldSinceMs: null };
+    return {
+      ...ensemble,
+      alarms: alerts,
+      tone: getStatusTone(ensemble.health, alerts),
+      oldSinceMs: null,
+      isStopped: false,
+    };
   }
 
-  /** Returns the state of one server of an open connection. */
-  const getServerState = (profileId: string, server: string): ServerAvailability =>
-    ofProfile(profileId)?.states.get(server) ?? 'pending';
-
-  return { byConnection, of, ofProfile, ofLocalEnsemble, getServerState };
+  return { byConnection, of, ofProfile, ofLocalEnsemble };
 });

@@ -6,7 +6,7 @@ import { DOWNSAMPLE_INTERVAL_MS } from '../core/history/timeline.ts';
 import { HEALTH_METRICS } from '../core/metrics.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
 import { MS_PER_DAY, formatMetricValue, MS_PER_MINUTE } from '../core/units.ts';
-import { getShortServerName } from './finding-text.ts';
+import { getShortServerName } from '../../../app/core/cluster/server-names.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import {

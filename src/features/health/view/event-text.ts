@@ -2,7 +2,8 @@
 
 import type { HealthEvent } from '../contract.ts';
 import { formatMetricValue } from '../core/units.ts';
-import { getShortServerName, formatConfidenceLabelSuffix, localizeHealthFinding } from './finding-text.ts';
+import { getShortServerName } from '../../../app/core/cluster/server-names.ts';
+import { formatConfidenceLabelSuffix, localizeHealthFinding } from './finding-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 
 /**

@@ -1,21 +1,12 @@
 /** Formats health findings and errors in alert rules in the current UI language. */
 
 import type { Confidence } from '../../../core/model/confidence.ts';
-import { isIpAddress, splitAddress } from '../../../core/model/server-address.ts';
+import { getShortServerName } from '../../../app/core/cluster/server-names.ts';
 import type { AlertRuleParseProblem } from '../core/rules/rules-file.ts';
 import { getFindingTemplateParams, type HealthFindingText } from '../core/messages/format-findings.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 
 const { t, any } = useText();
-
-/** Shortens `zk-3.orders.internal:2181` to `zk-3`, unless another server has the same short name. */
-export function getShortServerName(server: string, allServers: readonly string[]): string {
-  const shorten = (address: string): string => {
-    const host = splitAddress(address)?.host ?? address;
-    return isIpAddress(host) ? host : (host.split('.')[0] ?? host);
-  };
-  return allServers.some((other) => other !== server && shorten(other) === shorten(server)) ? server : shorten(server);
-}
 
 /**
  * Returns the title, explanation and suggested action of a finding.

@@ -4,6 +4,7 @@ import { Bell, ChartLine } from '@lucide/vue';
 import { computed, defineAsyncComponent } from 'vue';
 import { appStartHooks } from '../../../app/view/base/start-hooks.ts';
 import { hasLiveServers, registerView } from '../../../app/view/base/views.ts';
+import { clusterSectionSlot } from '../../../app/view/components/cluster/extensions.ts';
 import { viewListBadgeProviders } from '../../../app/view/components/workbench/extensions.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { firingAlertProviders } from '../../../app/view/stores/status-store.ts';
@@ -18,6 +19,7 @@ declare module '../../../app/view/base/views.ts' {
 }
 
 firingAlertProviders.add(listStatusIndicatorAlerts);
+clusterSectionSlot.add(defineAsyncComponent(() => import('./LeaderElections.vue')));
 
 registerView('health', {
   title: 'health.view.health.name',

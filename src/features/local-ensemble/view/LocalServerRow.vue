@@ -20,7 +20,7 @@ const statusText = computed(() => {
   if (server.state !== 'running') return t(`localEnsemble.serverState.${server.state}`);
   return server.role === null
     ? t(lab.servers.length === 1 ? 'localEnsemble.notServing' : 'localEnsemble.electing')
-    : t(`panels.clusterPanel.roles.${server.role}`);
+    : t(`localEnsemble.roles.${server.role}`);
 });
 const tooltip = computed(() =>
   server.zxid === null || server.pid === null
@@ -46,7 +46,7 @@ const tooltip = computed(() =>
         >
       </span>
       <Badge v-if="server.observer && server.role !== 'observer'" class="observer">{{
-        t('panels.clusterPanel.roles.observer')
+        t('localEnsemble.roles.observer')
       }}</Badge>
       <span class="mono port">:{{ server.clientPort }}</span>
       <DropdownMenu :items="menu" align="end">

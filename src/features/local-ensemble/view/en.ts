@@ -44,6 +44,13 @@ export const localEnsembleMessages = {
     paused: 'Paused from here: it does nothing until it is resumed.',
     failed: 'It ended by itself. Its log, in its menu, says more.',
   },
+  roles: {
+    leader: 'leader',
+    follower: 'follower',
+    observer: 'observer',
+    standalone: 'standalone',
+    'read-only': 'read-only',
+  },
   electing: 'no leader yet',
   notServing: 'not serving yet',
   zxidTitle: 'zxid {zxid}, process {pid}',

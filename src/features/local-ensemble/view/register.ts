@@ -3,7 +3,7 @@
 import { bindComponentProps } from '../../../app/view/base/bound-component.ts';
 import { registerCommand } from '../../../app/view/base/commands.ts';
 import { appStartHooks } from '../../../app/view/base/start-hooks.ts';
-import { serverControlProviders } from '../../../app/view/components/panels/server-controls.ts';
+import { serverControlProviders } from '../../../app/view/components/cluster/extensions.ts';
 import { startPageSections } from '../../../app/view/components/start/extensions.ts';
 import { managedServerProviders } from '../../../app/view/components/workbench/extensions.ts';
 import { registerDialog } from '../../../app/view/stores/dialogs.ts';

@@ -1,6 +1,6 @@
-/** Provides the state and the menu of a local server for its row in the cluster panel. */
+/** Provides the state and the menu of a local server for Overview and Cluster. */
 
-import type { ServerControlsFinder } from '../../../app/view/components/panels/server-controls.ts';
+import type { ServerControlsFinder } from '../../../app/view/components/cluster/extensions.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import type { LocalServerStatus } from '../contract.ts';
 import { useLocalEnsemblesStore } from './store.ts';
@@ -23,6 +23,7 @@ export function useLocalServerControls(): ServerControlsFinder {
     if (found === null) return null;
     const { ensemble, server } = found;
     return {
+      id: server.id,
       state: server.state,
       downReason: explainDown(server),
       menuLabel: t('localEnsemble.actionsOfServer', { id: server.id, name: ensemble.name }),

@@ -46,6 +46,7 @@ export const localEnsembleMessages: TranslationOf<typeof en> = {
     paused: '已从此处暂停：恢复之前不做任何事。',
     failed: '已自行结束。详情见其菜单中的日志。',
   },
+  roles: { leader: 'Leader', follower: 'Follower', observer: 'Observer', standalone: '单机', 'read-only': '只读' },
   electing: '尚无 leader',
   notServing: '尚未提供服务',
   zxidTitle: 'zxid {zxid}，进程 {pid}',

@@ -1,186 +1,200 @@
 <script setup lang="ts">
-/**
- * Shows one server with its role and round-trip time. For a server that this app runs, the card also offers the actions
- * that control the server.
- */
-import { Ellipsis } from '@lucide/vue';
+/** The card of one server. A click opens the server in Cluster. A server that this app runs also has its controls. */
+import { Clock, Ellipsis } from '@lucide/vue';
 import { computed } from 'vue';
-import type { ServerStatus } from '../../../app/contract/cluster.ts';
-import { useFormat } from '../../../app/view/i18n/use-format.ts';
-import { useText } from '../../../app/view/i18n/use-text.ts';
-import { useEnsembleStatusStore } from '../../../app/view/stores/status-store.ts';
-import { useLocalEnsemblesStore } from '../../local-ensemble/view/store.ts';
-import { countServerSessions } from './store.ts';
-import IconButton from '../../../app/view/components/base/IconButton.vue';
+import Badge from '../../../app/view/components/base/Badge.vue';
 import DropdownMenu from '../../../app/view/components/base/DropdownMenu.vue';
-import GlossaryTerm from '../../../app/view/components/base/GlossaryTerm.vue';
-import { useHealthTextFormatter } from '../../../app/view/components/status/use-health-text.ts';
-import { useLocalServerMenu } from '../../local-ensemble/view/use-server-menu.ts';
+import IconButton from '../../../app/view/components/base/IconButton.vue';
+import ServerRole from '../../../app/view/components/cluster/ServerRole.vue';
+import ServerStateDot from '../../../app/view/components/cluster/ServerStateDot.vue';
+import {
+  NO_VALUE,
+  explainServerField,
+  formatServerField,
+  isOutlierField,
+} from '../../../app/view/components/cluster/server-fields.ts';
+import type { DisplayedServer } from '../../../app/view/components/cluster/use-servers.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import LatencySparkline from './LatencySparkline.vue';
 
-const { server, profileId } = defineProps<{ server: ServerStatus; profileId: string }>();
+const { server } = defineProps<{ server: DisplayedServer }>();
+const emit = defineEmits<{ open: [] }>();
 const { t, count } = useText();
-const { duration } = useFormat();
-const { explainFailure } = useHealthTextFormatter();
-const ensembleStatus = useEnsembleStatusStore();
-const localEnsembles = useLocalEnsemblesStore();
-const buildServerMenu = useLocalServerMenu(false);
 
-const local = computed(() => localEnsembles.findServerByAddress(profileId, server.server));
-const state = computed(() => local.value?.server.state ?? 'running');
-const serverState = computed(() => ensembleStatus.getServerState(profileId, server.server));
-const isUp = computed(() => serverState.value === 'up');
-const isStoppedByUser = computed(() => state.value === 'stopped' || state.value === 'killed');
-const isLeader = computed(() => isUp.value && server.role === 'leader');
-
-const role = computed(() => {
-  if (!isUp.value)
-    return state.value === 'running'
-      ? t(`status.state.${serverState.value}`)
-      : t(`localEnsemble.endedHere.${state.value}`);
-  return server.role === null ? '' : t(`panels.clusterPanel.roles.${server.role}`);
+const lagText = computed(() => {
+  const lag = server.values?.lag ?? null;
+  return lag === null || server.newEpochSync !== null
+    ? formatServerField(server, 'lag')
+    : count('cluster.transactions', lag);
 });
-const currentServerLabel = computed(() =>
-  isUp.value && server.current ? `${role.value === '' ? '' : ' · '}${t('overview.here')}` : '',
-);
-const glossaryRole = computed(() =>
-  isUp.value && (server.role === 'leader' || server.role === 'follower' || server.role === 'observer')
-    ? server.role
-    : null,
-);
-const failureText = computed(() =>
-  isUp.value || isStoppedByUser.value || server.failure === null ? null : explainFailure(serverState.value, server),
-);
-
-/**
- * Starts or stops this local server through its menu action. For example, the user can stop the leader to watch an
- * election.
- */
-function runMenuAction(actionId: 'start' | 'stop'): void {
-  if (local.value === null) return;
-  const action = buildServerMenu(local.value.ensemble, local.value.server).find(({ id }) => id === actionId);
-  if (action !== undefined && 'run' in action) action.run();
-}
+/** The menu action that has its own link: stopping the leader to watch an election, or starting a stopped server. */
+const shortcut = computed(() => {
+  const state = server.controls?.state;
+  const isLeader = server.isLive && server.latest.role === 'leader';
+  const id = isLeader ? 'stop' : state === 'stopped' || state === 'killed' ? 'start' : null;
+  const action = server.controls?.menu.find((item) => item.id === id);
+  if (action === undefined || !('run' in action)) return null;
+  return { label: t(isLeader ? 'overview.stopLeader' : 'overview.startServer'), run: action.run };
+});
 </script>
 
 <template>
-  <li class="card" :class="{ leads: isLeader, gone: !isUp && !isStoppedByUser }">
-    <div class="row">
-      <strong class="name truncate" :class="{ mono: !local }" :title="server.server">{{
-        local ? t('overview.server', { id: local.server.id }) : server.server
-      }}</strong>
-      <span class="role"
-        ><GlossaryTerm v-if="glossaryRole" :word="glossaryRole">{{ role }}</GlossaryTerm
-        ><template v-else>{{ role }}</template
-        >{{ currentServerLabel }}</span
+  <li class="card" :class="[server.tone, { stale: !server.isLive }]" @click="emit('open')">
+    <div class="heading">
+      <ServerStateDot :server="server" />
+      <button
+        type="button"
+        class="name truncate"
+        :title="server.address"
+        :aria-label="t('overview.openServer', { server: server.address })"
       >
-    </div>
-    <span v-if="local" class="mono address">{{ server.server }}</span>
-    <p v-if="failureText" class="why">{{ failureText }}</p>
-    <div class="row foot numeric">
-      <span>{{ server.roundTripMs === null || !isUp ? '–' : duration(server.roundTripMs) }}</span>
-      <span class="fill" />
-      <span v-if="isUp && server.connections !== null">{{
-        count('overview.facts.sessions', countServerSessions(server))
+        {{ server.name }}
+      </button>
+      <Badge v-if="!server.isLive" :tone="server.tone" :title="server.reason">{{ server.stateLabel }}</Badge>
+      <span v-else-if="server.latest.current" class="current" :title="t('cluster.connectedHelp')">{{
+        t('cluster.connected')
       }}</span>
-      <button v-if="local && isLeader" type="button" class="act" @click="runMenuAction('stop')">
-        {{ t('overview.stopLeader') }}
-      </button>
-      <button v-if="local && isStoppedByUser" type="button" class="act" @click="runMenuAction('start')">
-        {{ t('overview.startAgain') }}
-      </button>
-      <DropdownMenu v-if="local" :items="buildServerMenu(local.ensemble, local.server)">
-        <IconButton
-          size="small"
-          :icon="Ellipsis"
-          :label="t('localEnsemble.actionsOfServer', { id: local.server.id, name: local.ensemble.name })"
-        />
-      </DropdownMenu>
+    </div>
+    <dl class="numeric">
+      <dt>{{ t('cluster.field.myid') }}</dt>
+      <dd>{{ server.myid ?? NO_VALUE }}</dd>
+      <dt>{{ t('cluster.field.role') }}</dt>
+      <dd><ServerRole :server="server" explained /></dd>
+      <dt>{{ t('cluster.field.zxid') }}</dt>
+      <dd class="zxid" :title="explainServerField(server, 'zxid')">
+        <span v-if="server.values?.epoch != null" class="epoch">{{
+          t('cluster.epochValue', { epoch: server.values.epoch })
+        }}</span>
+        <span class="mono">{{ formatServerField(server, 'zxid') }}</span>
+      </dd>
+      <dt>{{ t('cluster.field.lag') }}</dt>
+      <dd :class="{ outlier: isOutlierField(server, 'lag') }" :title="explainServerField(server, 'lag')">
+        {{ lagText }}
+      </dd>
+      <dt>{{ t('cluster.field.latency') }}</dt>
+      <dd :class="{ outlier: isOutlierField(server, 'latency') }" :title="explainServerField(server, 'latency')">
+        {{ formatServerField(server, 'latency') }}
+      </dd>
+    </dl>
+    <p v-if="server.lastKnownText" class="note"><Clock :size="12" aria-hidden="true" />{{ server.lastKnownText }}</p>
+    <p v-else-if="server.reason" class="note">{{ server.reason }}</p>
+    <LatencySparkline v-else-if="server.latenciesMs.length > 0" :latencies-ms="server.latenciesMs" />
+    <div v-if="server.controls" class="controls">
+      <button v-if="shortcut" type="button" class="link" @click.stop="shortcut.run()">{{ shortcut.label }}</button>
+      <span class="menu" @click.stop>
+        <DropdownMenu :items="server.controls.menu">
+          <IconButton size="small" :icon="Ellipsis" :label="server.controls.menuLabel" />
+        </DropdownMenu>
+      </span>
     </div>
   </li>
 </template>
 
 <style scoped>
 .card {
+  --tone: var(--text-muted);
+
   display: flex;
   flex-direction: column;
-  gap: 4px;
   min-width: 0;
-  padding: 10px var(--s-3) 8px;
+  padding: var(--s-2) var(--s-3);
   border: 1px solid var(--line);
   border-radius: var(--radius-l);
-  /*
-   * CSS cannot animate a gradient. The gradient therefore stays fixed, and the background colour below it fades when
-   * the leader changes.
-   */
-  background-image: linear-gradient(transparent, var(--bg-sheet));
-  transition:
-    border-color 240ms,
-    background-color 240ms;
+  font-size: var(--text-sm);
 }
 
-.leads {
+.card.warning {
+  --tone: var(--warning);
+}
+
+.card.danger {
+  --tone: var(--danger);
+}
+
+.card:hover {
   border-color: var(--accent);
-  background-color: var(--accent-soft);
 }
 
-.row {
+.stale {
+  border: 1px dashed var(--tone);
+  background: var(--bg-sunken);
+  color: var(--text-faint);
+}
+
+.heading {
   display: flex;
   align-items: center;
-  gap: var(--s-2);
-  min-width: 0;
+  gap: 6px;
 }
 
 .name {
   flex: 1;
+  color: var(--text);
+  font-size: var(--text-md);
+  font-weight: var(--weight-strong);
+  line-height: var(--row-roomy);
+}
+
+.current {
+  flex: none;
+  color: var(--accent);
+  font-size: var(--text-xs);
+}
+
+dl {
+  display: grid;
+  grid-template-columns: auto 1fr;
+  margin-bottom: 2px;
+  line-height: var(--row);
+  white-space: nowrap;
+}
+
+dt {
+  color: var(--text-muted);
+}
+
+.stale dt {
+  color: inherit;
+}
+
+dd {
+  display: flex;
+  align-items: center;
+  justify-content: flex-end;
+  gap: 6px;
+  min-width: 0;
+  height: var(--row);
+}
+
+.epoch {
+  color: var(--text-faint);
+  font-size: var(--text-xs);
+}
+
+.outlier {
+  color: var(--warning);
   font-weight: var(--weight-strong);
 }
 
-.role {
-  flex: none;
-  color: var(--text-muted);
+.note {
+  display: flex;
+  align-items: center;
+  gap: var(--s-1);
+  min-height: 20px;
+  color: var(--tone);
   font-size: var(--text-xs);
-}
-
-.leads .role {
-  color: var(--accent);
-  font-size: var(--text-sm);
-  font-weight: var(--weight-medium);
-}
-
-.gone .role {
-  color: var(--danger);
-}
-
-.address,
-.foot,
-.why {
-  color: var(--text-muted);
-}
-
-.foot,
-.why {
-  font-size: var(--text-xs);
-}
-
-.why {
   overflow-wrap: anywhere;
 }
 
-.foot {
+.controls {
+  display: flex;
+  align-items: center;
   margin-top: auto;
-  height: 24px;
+  padding-top: var(--s-1);
 }
 
-.fill {
-  flex: 1;
-}
-
-.act {
-  color: var(--accent);
-  font-weight: var(--weight-medium);
-}
-
-.act:hover {
-  text-decoration: underline;
+.menu {
+  display: flex;
+  margin-inline-start: auto;
 }
 </style>

@@ -19,16 +19,9 @@ export interface OverviewState {
   /** The wall-clock time of the last read in milliseconds, or 0 before the first read. */
   readonly atMs: number;
   readonly failure: Failure | null;
-  /** The detected usages (products or recipes found in the tree) that changed between two polls, newest first. */
-  readonly news: readonly DetectedUsageChange[];
 }
 
-export interface DetectedUsageChange {
-  readonly atMs: number;
-  readonly inhabitant: DetectedUsage;
-}
-
-const EMPTY_STATE: OverviewState = { inhabitants: null, atMs: 0, failure: null, news: [] };
+const EMPTY_STATE: OverviewState = { inhabitants: null, atMs: 0, failure: null };
 /**
  * The poll interval for local servers. It is short because they are used for experiments, while other servers may carry
  * a real workload.
@@ -37,7 +30,6 @@ const LOCAL_POLL_INTERVAL_MS = 3_000;
 /** The second poll comes early, because the demo clients start shortly after their servers. */
 const LOCAL_SECOND_POLL_DELAY_MS = 1_200;
 const POLL_INTERVAL_MS = 60_000;
-const MAX_USAGE_CHANGES = 10;
 
 /**
  * Returns the number of client sessions on a server. It is the connection count minus one, because the server also
@@ -57,25 +49,6 @@ export function countConnectedSessions(
   return reporting.length === 0 ? null : reporting.reduce((sum, server) => sum + countServerSessions(server), 0);
 }
 
-/**
- * Adds each detected usage (a product or recipe found in the tree) that changed since the previous poll to the list of
- * changes. The list holds only one entry per path, so that a path that changes often cannot displace the other entries.
- */
-export function mergeUsageChanges(
-  { inhabitants: before, news }: OverviewState,
-  after: readonly DetectedUsage[],
-  atMs: number,
-): DetectedUsageChange[] {
-  const previousByPath = new Map(before?.map((usage) => [usage.path, JSON.stringify(usage)]));
-  const newChanges = after
-    .filter((usage) => previousByPath.has(usage.path) && previousByPath.get(usage.path) !== JSON.stringify(usage))
-    .map((inhabitant) => ({ atMs, inhabitant }));
-  return [
-    ...newChanges,
-    ...news.filter((old) => newChanges.every(({ inhabitant }) => inhabitant.path !== old.inhabitant.path)),
-  ].slice(0, MAX_USAGE_CHANGES);
-}
-
 export const useOverviewStore = defineStore('overview', () => {
   const connections = useConnectionsStore();
   const timers = new Map<string, ReturnType<typeof setTimeout>>();
@@ -90,14 +63,7 @@ export const useOverviewStore = defineStore('overview', () => {
     if (connections.byId.get(connectionId)?.state !== 'connected') return;
     try {
       const { inhabitants, unreadable } = await getBackend().call('overview.inhabitants', { connectionId });
-      const atMs = Date.now();
-      update(connectionId, {
-        inhabitants,
-        unreadable,
-        atMs,
-        failure: null,
-        news: mergeUsageChanges(of(connectionId), inhabitants, atMs),
-      });
+      update(connectionId, { inhabitants, unreadable, atMs: Date.now(), failure: null });
     } catch (thrown) {
       if (!isCallCancelledError(thrown)) update(connectionId, { failure: toUiFailure(thrown) });
     }

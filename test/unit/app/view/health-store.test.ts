@@ -102,11 +102,11 @@ describe('the health of a connection', () => {
       };
       api.emit('health.changed', { connectionId: 'c', alarms: [alert] } as HealthMonitorState);
       const view = health.of('c')!;
-      return [view.tone, useHealthTextFormatter().formatAssessment(view)];
+      return [view.tone, useHealthTextFormatter().formatSentence(view)];
     };
     api.emit('cluster.changed', status(['up', 'up', 'up']));
-    expect(fire('errors')).toEqual(['bad', '3 of 3 up; 1 alarm']);
-    expect(fire('down')).toEqual(['good', 'Healthy: 3 of 3 servers are up']);
+    expect(fire('errors')).toEqual(['bad', '3 of 3 servers online. 1 alert.']);
+    expect(fire('down')).toEqual(['good', '3 of 3 servers online.']);
   });
 
   it('is known after the first poll, and unknown while the backend is disconnected', async () => {
@@ -118,6 +118,16 @@ describe('the health of a connection', () => {
     expect(health.ofProfile('another')).toBeNull();
     useAppStore().link = { kind: 'closed', reason: null, opened: 1, retryAtMs: null };
     expect(health.of('c')).toBeNull();
+  });
+
+  it('is "Stopped", and not a failure, for a local ensemble that the user stopped', async () => {
+    await openConnection();
+    api.emit('cluster.changed', status(['down', 'down', 'down']));
+    const ensemble = { labId: 'l', profileId: 'p', state: 'stopped', servers: [] };
+    api.emit('localEnsemble.changed', ensemble as unknown as LocalEnsembleStatus);
+    const view = useEnsembleStatusStore().of('c')!;
+    const { formatSentence, formatBrief } = useHealthTextFormatter();
+    expect([formatSentence(view), formatBrief(view), view.tone]).toEqual(['Stopped', 'Stopped', 'unknown']);
   });
 
   it('counts a local server as down as soon as the app kills or pauses it', async () => {

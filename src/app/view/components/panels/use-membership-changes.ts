@@ -41,7 +41,7 @@ export function useMembershipChanges(connectionId: () => string): MembershipChan
     const names = changes.value?.unknownNames ?? [];
     return names.length === 0
       ? ''
-      : count('panels.clusterPanel.news.unknown', names.length, { names: names.join(t('common.list')) });
+      : count('cluster.membership.unresolved', names.length, { names: names.join(t('common.list')) });
   });
 
   async function editAddressMappings(): Promise<void> {
@@ -55,7 +55,7 @@ export function useMembershipChanges(connectionId: () => string): MembershipChan
         true,
       );
     } catch (thrown) {
-      toasts.showError(t('panels.clusterPanel.news.enterFailed'), thrown, connectionId());
+      toasts.showError(t('cluster.membership.lookupFailed'), thrown, connectionId());
     }
   }
 
@@ -64,9 +64,9 @@ export function useMembershipChanges(connectionId: () => string): MembershipChan
     if (profile.value === undefined || connectString == null) return;
     try {
       await profiles.save({ ...toProfileDraft(profile.value), connectString });
-      toasts.show(t('panels.clusterPanel.news.takenOver'), 'success', undefined, connectionId());
+      toasts.show(t('cluster.membership.updated'), 'success', undefined, connectionId());
     } catch (thrown) {
-      toasts.showError(t('panels.clusterPanel.news.takeOverFailed'), thrown, connectionId());
+      toasts.showError(t('cluster.membership.updateFailed'), thrown, connectionId());
     }
   }
 
@@ -94,8 +94,8 @@ export function useUnresolvedHostsToast(connectionId: () => string): void {
       const profileId = connections.byId.get(connectionId())?.profileId ?? '';
       if (text === '' || !markNoticeShownIfFirstTime(`names.${profileId}`, (changes.value?.unknownNames ?? []).join()))
         return;
-      const action = { label: t('panels.clusterPanel.news.enter'), run: () => void editAddressMappings() };
-      toastId = toasts.showSticky(t('panels.clusterPanel.news.unknownNote', { unknown: text }), action, connectionId());
+      const action = { label: t('cluster.membership.addOverrides'), run: () => void editAddressMappings() };
+      toastId = toasts.showSticky(t('cluster.membership.unresolvedNote', { unknown: text }), action, connectionId());
     },
     { immediate: true },
   );

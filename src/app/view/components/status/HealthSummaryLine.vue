@@ -1,18 +1,14 @@
 <script setup lang="ts">
-/** Shows an ensemble's health as an icon and one sentence. The tooltip names the unavailable servers. */
+/** Shows an ensemble's health in a list, as an icon and one line. The tooltip names the unavailable servers. */
 import { computed } from 'vue';
 import type { EnsembleHealthSummary } from '../../stores/status-store.ts';
 import ConfidenceBadge from '../patterns/ConfidenceBadge.vue';
 import HealthStatusIcon from './HealthStatusIcon.vue';
 import { useHealthTextFormatter } from './use-health-text.ts';
 
-const { view, judged = false } = defineProps<{
-  view: EnsembleHealthSummary;
-  /** Whether to say "Healthy" explicitly when there is no problem. */
-  judged?: boolean | undefined;
-}>();
-const { formatLine, formatAssessment, formatFull } = useHealthTextFormatter();
-const text = computed(() => (judged ? formatAssessment : formatLine)(view));
+const { view } = defineProps<{ view: EnsembleHealthSummary }>();
+const { formatLine, formatFull } = useHealthTextFormatter();
+const text = computed(() => formatLine(view));
 </script>
 
 <template>

@@ -1,9 +1,7 @@
-/**
- * Formats an ensemble's health in three lengths: brief for a tab, one line for the status bar, and in full for a
- * tooltip.
- */
+/** Formats an ensemble's status for tabs, view headers, the status bar and tooltips. */
 
 import type { ServerStatus } from '../../../contract/cluster.ts';
+import { getShortServerName } from '../../../core/cluster/server-names.ts';
 import type { MessageParams } from '../../i18n/use-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -15,17 +13,19 @@ import type {
 } from '../../stores/status-store.ts';
 
 export interface HealthTextFormatter {
-  /** Returns a very short status, such as `2 of 3 up`. */
+  /** Returns a very short status, such as `2/3`. */
   readonly formatBrief: (view: EnsembleHealthSummary) => string;
+  /** Returns the ensemble status sentence, such as `4 of 5 servers online. zk-2 is not responding.` */
+  readonly formatSentence: (view: EnsembleHealthSummary) => string;
+  /** Returns the phrases that follow the sentence in a view's header: the fault tolerance and the observers. */
+  readonly formatDetails: (view: EnsembleHealthSummary) => string[];
   /**
-   * Returns the health status in one sentence. If all servers are up but there is still a problem, the sentence
-   * mentions that problem.
+   * Returns the status without a full stop, for lists, banners and screen readers. For missing voters it gives the
+   * fault tolerance instead of their states, so it does not change at every step of a restart.
    */
   readonly formatLine: (view: EnsembleHealthSummary) => string;
-  /** Returns the health status in one sentence, or just "Healthy" if there is no problem. */
-  readonly formatAssessment: (view: EnsembleHealthSummary) => string;
-  /** Returns one sentence for each group of unavailable servers. */
-  readonly formatNotes: (health: EnsembleHealth) => string[];
+  /** Returns one sentence for each of `health.notes`, which are the groups of unavailable servers. */
+  readonly formatNotes: (view: EnsembleHealthSummary) => string[];
   /** Returns the full status, including the names of the unavailable servers. */
   readonly formatFull: (view: EnsembleHealthSummary) => string;
   /** Explains why a server reported no state, for every view that lists servers. Returns null if no cause is known. */
@@ -56,11 +56,8 @@ const BRIEF_KEY_BY_VERDICT: Readonly<Record<EnsembleHealthVerdict, BriefKey | nu
   apart: null,
   unknown: null,
 };
-/**
- * The health verdicts which mean that all servers are up. If the ensemble has a problem anyway, a note about it is
- * appended to the verdict's text.
- */
-const ALL_UP_VERDICTS: ReadonlySet<EnsembleHealthVerdict> = new Set(['all', 'brittle', 'single']);
+/** The verdicts whose text only counts the servers. The sentence then names the first group of unavailable servers. */
+const COUNTING_VERDICTS: ReadonlySet<EnsembleHealthVerdict> = new Set(['all', 'brittle', 'single', 'stands', 'last']);
 
 /** The error hints that advise retrying a request. They are not shown for a failed status poll. */
 const RETRY_HINTS: ReadonlySet<string> = new Set(['hint.retry', 'hint.lookThenRetry']);
@@ -72,60 +69,52 @@ export function useHealthTextFormatter(): HealthTextFormatter {
 
   const paramsOf = ({ up, all }: EnsembleHealth): MessageParams => ({ up: number(up), all: number(all) });
 
-  function formatVerdict(health: EnsembleHealth): string {
-    const { verdict: key, weighed, more } = health;
-    if (weighed && (key === 'brittle' || key === 'last')) return t(`status.weighed.${key}`, paramsOf(health));
-    return count(`status.verdict.${key}`, more, paramsOf(health));
+  function formatTolerance({ verdict, weighed, more }: EnsembleHealth): string[] {
+    if (verdict === 'all' || verdict === 'stands') return [count(`status.tolerance.${verdict}`, more)];
+    return verdict === 'brittle' || verdict === 'last' ? [t(`status.tolerance.${weighed ? 'weighted' : verdict}`)] : [];
   }
 
-  const formatNotes = ({ notes }: EnsembleHealth): string[] =>
-    notes.map(({ kind, servers }) =>
-      count(`status.note.${kind}`, servers.length, { servers: servers.join(t('common.list')) }),
-    );
+  const formatNotes = ({ health, states }: EnsembleHealthSummary): string[] =>
+    health.notes.map(({ kind, servers }) => {
+      const isDown = kind === 'unreachable' && servers.every((server) => states.get(server) === 'down');
+      const names = servers.map((server) => getShortServerName(server, [...states.keys()]));
+      return count(`status.note.${isDown ? 'down' : kind}`, names.length, { servers: names.join(t('common.list')) });
+    });
 
-  const addTimeIfStale = (text: string, { oldSinceMs }: EnsembleHealthSummary): string =>
-    oldSinceMs === null ? text : t('status.asOf', { text, time: time(oldSinceMs) });
-
-  const formatHealthy = ({ health, observers }: EnsembleHealthSummary): string =>
-    observers === 0
-      ? t('status.healthy', paramsOf(health))
-      : count('status.healthyObserved', observers, paramsOf(health));
-
-  function formatAlertCount({ alarms }: EnsembleHealthSummary): string[] {
-    const { length } = alarms.filter(({ isInVerdict }) => !isInVerdict);
-    return length === 0 ? [] : [count('status.alarmCount', length)];
+  /** Joins the verdict, the given remarks and the number of alerts. */
+  function compose(view: EnsembleHealthSummary, remarks: readonly string[]): string {
+    if (view.isStopped) return t('status.stopped');
+    const alertCount = view.alarms.filter(({ isInVerdict }) => !isInVerdict).length;
+    const text = [
+      t(`status.verdict.${view.health.verdict}`, paramsOf(view.health)),
+      ...remarks,
+      ...(alertCount === 0 ? [] : [count('status.alarmCount', alertCount)]),
+    ].join(t('common.sentences'));
+    return view.oldSinceMs === null ? text : t('status.asOf', { text, time: time(view.oldSinceMs) });
   }
 
-  function formatLine(view: EnsembleHealthSummary): string {
-    const { health, observers } = view;
-    const observing = observers === 0 ? [] : [count('status.observers', observers)];
-    const [note] = ALL_UP_VERDICTS.has(health.verdict) ? [...formatNotes(health), ...observing] : [];
-    return addTimeIfStale(
-      [formatVerdict(health), ...(note === undefined ? [] : [note]), ...formatAlertCount(view)].join(
-        t('common.between'),
-      ),
-      view,
-    );
-  }
+  const formatFirstNote = (view: EnsembleHealthSummary): string[] =>
+    COUNTING_VERDICTS.has(view.health.verdict) ? formatNotes(view).slice(0, 1) : [];
 
   return {
-    formatBrief({ health }) {
+    formatBrief({ health, isStopped }) {
+      if (isStopped) return t('status.stopped');
       const key = BRIEF_KEY_BY_VERDICT[health.verdict];
       return key === null ? '' : t(`status.brief.${key}`, paramsOf(health));
     },
-    formatLine,
-    formatAssessment: (view) =>
-      view.health.verdict === 'all' && view.tone === 'good'
-        ? addTimeIfStale(formatHealthy(view), view)
-        : formatLine(view),
-    formatNotes,
-    formatFull: (view) =>
-      addTimeIfStale(
-        [formatVerdict(view.health), ...formatNotes(view.health), ...formatAlertCount(view)].join(
-          t('common.sentences'),
-        ),
+    formatSentence: (view) =>
+      view.isStopped ? t('status.stopped') : t('status.sentence', { text: compose(view, formatFirstNote(view)) }),
+    formatDetails: ({ health, observers }) => [
+      ...formatTolerance(health),
+      ...(observers === 0 ? [] : [count('status.observers', observers)]),
+    ],
+    formatLine: (view) =>
+      compose(
         view,
+        ['stands', 'last'].includes(view.health.verdict) ? formatTolerance(view.health) : formatFirstNote(view),
       ),
+    formatNotes,
+    formatFull: (view) => compose(view, [...formatNotes(view), ...formatTolerance(view.health)]),
     explainFailure: useFailureExplainer(),
   };
 }
@@ -141,6 +130,6 @@ function useFailureExplainer(): HealthTextFormatter['explainFailure'] {
     if (failure.code === 'ConnectionLoss') return cause(failure.message.replace(`${server}: `, ''));
     const message = any(`error.${failure.code}`) ?? cause(failure.message);
     const hint = failure.hint === null || RETRY_HINTS.has(failure.hint) ? undefined : any(failure.hint);
-    return hint === undefined ? message : t('panels.clusterPanel.failureHint', { message, hint });
+    return hint === undefined ? message : t('status.failureHint', { message, hint });
   };
 }

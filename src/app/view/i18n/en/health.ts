@@ -1,59 +1,73 @@
 /**
- * Messages that say whether an ensemble can accept writes, and how many more server failures it can tolerate. `verdict`
- * has one message for each health verdict.
+ * The messages of the ensemble status sentence. `verdict` has one message for each health verdict. Messages that can be
+ * joined to others have no full stop.
  */
 
-import { SERVER_STATE_LABELS } from '../../../core/server-states.ts';
+const ONLINE = '{up} of {all} servers online';
 
 export const ensembleStatusMessages = {
   verdict: {
-    all: '{up} of {all} up',
-    brittle: '{up} of {all} up: one failure stops it',
-    stands: '{up} of {all} up: one more may fail | {up} of {all} up: {n} more may fail',
-    last: '{up} of {all} up: one more failure stops it',
-    electing: '{up} of {all} up, no leader yet: nothing can be written',
-    stopped: '{up} of {all} up: no majority, nothing can be written',
-    seen: 'It serves, but only {up} of {all} can be reached from here',
-    atLeast: 'At least {up} of {all} up: this connection does not name the others',
-    adrift: '{up} of {all} up without a leader: this connection does not name the others',
-    uneven: '{up} of {all} up: votes have weights, and which servers are missing is not known',
-    mute: '{up} of {all} answer, but their state is unknown',
-    member: 'Up, in an ensemble whose other servers are not known',
-    single: 'A single server, up',
-    singleDown: 'The server cannot be reached from here',
-    singleHangs: 'The server takes connections and does not answer',
-    singleMute: 'The server answers, but its state is unknown',
-    singleLeaderless: 'The server answers, but belongs to no quorum: nothing can be written',
-    apart: '{up} servers that each stand alone: they share no data',
-    none: 'None of {all} can be reached from here',
-    unknown: 'Servers not asked yet',
+    all: ONLINE,
+    brittle: ONLINE,
+    stands: ONLINE,
+    last: ONLINE,
+    electing: '{up} of {all} servers running. No leader yet, so writes fail',
+    stopped: '{up} of {all} servers running. No quorum, so writes fail',
+    seen: 'The ensemble is serving, but only {up} of {all} servers are reachable',
+    atLeast: 'At least {up} of {all} servers online. The others are not in the connection string',
+    adrift: '{up} of {all} servers running without a leader. The others are not in the connection string',
+    uneven: '{up} of {all} servers online. Votes are weighted, and the missing servers are unknown',
+    mute: '{up} of {all} servers respond, but their state is unknown',
+    member: 'Server online. The other members of its ensemble are unknown',
+    single: 'Standalone server online',
+    singleDown: 'The server is unreachable',
+    singleHangs: 'The server is not responding',
+    singleMute: 'The server responds, but its state is unknown',
+    singleLeaderless: 'The server is not in a quorum, so writes fail',
+    apart: '{up} servers run in standalone mode and share no data',
+    none: 'All {all} servers are unreachable',
+    unknown: 'Querying the servers',
   },
-  /** The health messages for an ensemble with weighted votes, where the outcome depends on which server fails. */
-  weighed: {
-    brittle: '{up} of {all} up: one failure can stop it',
-    last: '{up} of {all} up: one more failure can stop it',
+  stopped: 'Stopped',
+  sentence: '{text}.',
+  tolerance: {
+    all: 'Tolerates 1 failure | Tolerates {n} failures',
+    stands: 'Tolerates 1 more failure | Tolerates {n} more failures',
+    brittle: 'No fault tolerance',
+    last: 'No fault tolerance left',
+    /** With weighted votes, the outcome depends on which server fails. */
+    weighted: 'One more failure may break the quorum',
   },
-  /** Short health messages for the connection's tab. */
+  /** Short messages for the connection's tab. */
   brief: {
-    count: '{up} of {all} up',
-    stopped: 'no majority',
-    electing: 'no leader',
-    none: 'unreachable',
-    down: 'down',
-    mute: '{up} of {all} answer',
-    single: 'up',
+    count: '{up}/{all}',
+    stopped: 'No quorum',
+    electing: 'No leader',
+    none: 'Unreachable',
+    down: 'Down',
+    mute: '{up}/{all} responding',
+    single: 'Online',
   },
   note: {
     unseen:
-      '{servers} cannot be reached from here, but counts as in sync | {servers} cannot be reached from here, but count as in sync',
-    observers:
-      '{servers} is missing: an observer, which has no vote | {servers} are missing: observers, which have no vote',
-    outside: '{servers} answers, but belongs to no quorum | {servers} answer, but belong to no quorum',
-    hangs: '{servers} takes connections and does not answer | {servers} take connections and do not answer',
+      '{servers} is unreachable, but the leader lists it as synced | {servers} are unreachable, but the leader lists them as synced',
+    observers: 'Observer {servers} is offline | Observers {servers} are offline',
+    outside: '{servers} is not in a quorum | {servers} are not in a quorum',
+    hangs: '{servers} is not responding | {servers} are not responding',
     closes: '{servers} closes connections without a reply | {servers} close connections without a reply',
-    unreachable: '{servers} cannot be reached | {servers} cannot be reached',
+    unreachable: '{servers} is unreachable | {servers} are unreachable',
+    down: '{servers} is down | {servers} are down',
   },
-  state: SERVER_STATE_LABELS,
+  state: {
+    up: 'Online',
+    noQuorum: 'Not in a quorum',
+    unknown: 'State unknown',
+    unresponsive: 'Not responding',
+    closing: 'Closing connections',
+    down: 'Down',
+    unreachable: 'Unreachable',
+    pending: 'Not queried',
+  },
   silence: {
     unresponsive: 'It accepts connections but does not reply. Check for a paused process or a stuck disk.',
     closing:
@@ -61,11 +75,9 @@ export const ensembleStatusMessages = {
     refused: 'It does not allow srvr, so its state is unknown.',
     unparsed: 'Its reply to srvr was empty or could not be parsed, so its state is unknown.',
   },
-  healthyObserved:
-    'Healthy: {up} of {all} servers that vote are up, and 1 observer | Healthy: {up} of {all} servers that vote are up, and {n} observers',
-  observers: 'plus 1 observer | plus {n} observers',
-  healthy: 'Healthy: {up} of {all} servers are up',
+  failureHint: '{message}. {hint}',
+  observers: '1 observer online | {n} observers online',
   asOf: '{text} (at {time})',
   news: '{name}: {text}',
-  alarmCount: '1 alarm | {n} alarms',
+  alarmCount: '1 alert | {n} alerts',
 };

@@ -5,6 +5,7 @@
 
 import { connectionAccessMessages } from './access.ts';
 import { aclEditorMessages } from './acl-editor.ts';
+import { clusterMessages } from './cluster.ts';
 import { commandMessages } from './commands.ts';
 import { commonMessages } from './common.ts';
 import { connectionMessages } from './connection.ts';
@@ -36,6 +37,7 @@ import { workbenchMessages } from './workbench.ts';
 export const englishAppMessages = {
   access: connectionAccessMessages,
   aclEditor: aclEditorMessages,
+  cluster: clusterMessages,
   command: commandMessages,
   common: commonMessages,
   connection: connectionMessages,

@@ -3,10 +3,10 @@
 import { panelMessages } from './panels.ts';
 
 export const viewLabelMessages = {
-  overview: { name: 'Overview', show: 'Show the overview' },
+  overview: { name: 'Overview', show: 'Show Overview' },
   watches: { name: 'Watches', show: 'Show Watches' },
   feed: { name: 'Watch events', show: 'Show watch events in panel' },
-  cluster: { name: panelMessages.cluster, show: 'Show the cluster' },
+  cluster: { name: 'Cluster', show: 'Show Cluster' },
   activity: { name: 'Activity', show: 'Show Activity' },
   compare: { name: 'Compare', show: 'Compare subtrees' },
   requests: { name: panelMessages.requests, show: 'Show the request log' },

@@ -4,6 +4,7 @@ import type { TranslationOf } from '../message-types.ts';
 import type { englishAppMessages } from '../en/index.ts';
 import { connectionAccessMessages } from './access.ts';
 import { aclEditorMessages } from './acl-editor.ts';
+import { clusterMessages } from './cluster.ts';
 import { commandMessages } from './commands.ts';
 import { commonMessages } from './common.ts';
 import { connectionMessages } from './connection.ts';
@@ -35,6 +36,7 @@ import { workbenchMessages } from './workbench.ts';
 export const chineseAppMessages: TranslationOf<typeof englishAppMessages> = {
   access: connectionAccessMessages,
   aclEditor: aclEditorMessages,
+  cluster: clusterMessages,
   command: commandMessages,
   common: commonMessages,
   connection: connectionMessages,

@@ -8,7 +8,7 @@ export const viewLabelMessages: TranslationOf<typeof en> = {
   overview: { name: '概览', show: '显示概览' },
   watches: { name: '监听', show: '显示监听' },
   feed: { name: '监听事件', show: '在面板中显示监听事件' },
-  cluster: { name: panelMessages.cluster, show: '显示集群' },
+  cluster: { name: '集群', show: '显示集群' },
   activity: { name: '操作记录', show: '显示操作记录' },
   compare: { name: '比较', show: '比较子树' },
   requests: { name: panelMessages.requests, show: '显示请求日志' },

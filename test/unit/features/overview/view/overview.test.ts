@@ -7,7 +7,7 @@ import type { DetectedUsage } from '../../../../../src/features/overview/contrac
 import { useHealthTextFormatter } from '../../../../../src/app/view/components/status/use-health-text.ts';
 import { findPersistentLockHolders } from '../../../../../src/features/overview/view/persistent-holders.ts';
 import { computeViewBadgeCounts } from '../../../../../src/features/overview/view/view-counts.ts';
-import { mergeUsageChanges, countServerSessions } from '../../../../../src/features/overview/view/store.ts';
+import { countServerSessions } from '../../../../../src/features/overview/view/store.ts';
 
 const locks = (held: number | null, ephemeral = true): DetectedUsage => ({
   kind: 'locks',
@@ -15,10 +15,10 @@ const locks = (held: number | null, ephemeral = true): DetectedUsage => ({
   held,
   locks: [{ name: 'a', holder: { who: 'w', ephemeral, confidence: 'confirmed' }, waiting: 2 }],
 });
-const overviewOf = (...usages: DetectedUsage[]) => ({ inhabitants: usages, atMs: 10, failure: null, news: [] });
+const overviewOf = (...usages: DetectedUsage[]) => ({ inhabitants: usages, atMs: 10, failure: null });
 
-test('an ensemble is described as healthy only if no server is missing', () => {
-  const { formatAssessment } = useHealthTextFormatter();
+test('the status sentence names a missing server, and the details give the fault tolerance', () => {
+  const { formatSentence, formatDetails } = useHealthTextFormatter();
   const health = {
     verdict: 'all',
     tone: 'good',
@@ -37,16 +37,19 @@ test('an ensemble is described as healthy only if no server is missing', () => {
     alarms: [],
     tone: 'good',
     oldSinceMs: null,
+    isStopped: false,
   } as const;
-  expect(formatAssessment(view)).toBe('Healthy: 3 of 3 servers are up');
-  expect(formatAssessment({ ...view, observers: 2 })).toBe('Healthy: 3 of 3 servers that vote are up, and 2 observers');
-  expect(
-    formatAssessment({
-      ...view,
-      health: { ...health, tone: 'warning', notes: [{ kind: 'observers', servers: ['o:1'] }] },
-      tone: 'warning',
-    }),
-  ).toMatch(/^3 of 3 up; o:1 is missing/);
+  expect(formatSentence(view)).toBe('3 of 3 servers online.');
+  expect(formatDetails({ ...view, observers: 2 })).toEqual(['Tolerates 1 failure', '2 observers online']);
+  expect(formatSentence({ ...view, health: { ...health, notes: [{ kind: 'observers', servers: ['o:1'] }] } })).toBe(
+    '3 of 3 servers online. Observer o is offline.',
+  );
+  const notes = [{ kind: 'hangs', servers: ['zk-2.internal:2181'] }] as const;
+  const degraded = { ...view, health: { ...health, verdict: 'stands', up: 4, all: 5, notes } } as const;
+  expect([formatSentence(degraded), ...formatDetails(degraded)]).toEqual([
+    '4 of 5 servers online. zk-2 is not responding.',
+    'Tolerates 1 more failure',
+  ]);
 });
 
 test('a server that accepts no connection is explained by the cause, without advice to retry', () => {
@@ -57,15 +60,6 @@ test('a server that accepts no connection is explained by the cause, without adv
 
 test('the connection that queries a server is not counted as a session', () => {
   expect([null, 1, 5].map((connections) => countServerSessions({ connections }))).toEqual([0, 0, 4]);
-});
-
-test('a usage that changes repeatedly has only one entry in the recent changes', () => {
-  const queue = (waiting: number): DetectedUsage => ({ kind: 'queue', path: '/queue', waiting });
-  const news = mergeUsageChanges(overviewOf(locks(1), queue(1)), [locks(2), queue(2)], 20);
-  expect(mergeUsageChanges({ ...overviewOf(locks(2), queue(2)), news }, [locks(2), queue(3)], 30)).toEqual([
-    { atMs: 30, inhabitant: queue(3) },
-    { atMs: 20, inhabitant: locks(2) },
-  ]);
 });
 
 test('a count from a partial list is not shown as the total', () => {

@@ -7,7 +7,7 @@ import { Info } from '@lucide/vue';
 import { ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
-import { useMembershipChanges } from './use-membership-changes.ts';
+import { useMembershipChanges } from '../panels/use-membership-changes.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
@@ -25,45 +25,43 @@ async function run(work: () => Promise<void>): Promise<void> {
 </script>
 
 <template>
-  <div v-if="changes?.connectString" class="news" role="status">
+  <div v-if="changes?.connectString" class="notice" role="status">
     <Info :size="14" aria-hidden="true" />
     <p class="selectable">
-      {{ t('panels.clusterPanel.news.differs') }}
+      {{ t('cluster.membership.differs') }}
       <template v-if="changes.added.length > 0">{{
-        t('panels.clusterPanel.news.added', { servers: changes.added.join(t('common.list')) })
+        t('cluster.membership.added', { servers: changes.added.join(t('common.list')) })
       }}</template>
       {{ ' ' }}
       <template v-if="changes.removed.length > 0">{{
-        t('panels.clusterPanel.news.removed', { servers: changes.removed.join(t('common.list')) })
+        t('cluster.membership.removed', { servers: changes.removed.join(t('common.list')) })
       }}</template>
     </p>
-    <Button size="small" :busy="busy" @click="run(saveCurrentServers)">{{
-      t('panels.clusterPanel.news.takeOver')
-    }}</Button>
+    <Button size="small" :busy="busy" @click="run(saveCurrentServers)">{{ t('cluster.membership.update') }}</Button>
   </div>
-  <div v-if="unresolvedHostsText" class="news" role="status">
+  <div v-if="unresolvedHostsText" class="notice" role="status">
     <Info :size="14" aria-hidden="true" />
     <p class="selectable">{{ unresolvedHostsText }}</p>
     <Button size="small" :busy="busy" @click="run(editAddressMappings)">{{
-      t('panels.clusterPanel.news.enter')
+      t('cluster.membership.addOverrides')
     }}</Button>
   </div>
 </template>
 
 <style scoped>
-.news {
+.notice {
   display: flex;
   flex: none;
   align-items: center;
   gap: var(--s-2);
   min-height: 32px;
   padding: var(--s-1) var(--s-2) var(--s-1) var(--s-3);
-  border-bottom: 1px solid var(--line);
+  border-radius: var(--radius-m);
   background: var(--accent-soft);
   font-size: var(--text-sm);
 }
 
-.news > svg {
+.notice > svg {
   flex: none;
   color: var(--accent);
 }

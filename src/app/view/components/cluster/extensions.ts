@@ -1,10 +1,12 @@
-/** Lets the cluster panel control the servers whose processes this app manages. */
+/** The extension points of the Cluster view. */
 
 import type { ManagedServerStatus } from '../../../core/cluster/poll-result.ts';
 import { defineExtensionPoint } from '../../base/extension-point.ts';
+import { defineSlot } from '../../base/slot.ts';
 import type { MenuItem } from '../base/menu-item.ts';
 
 export interface ServerControls {
+  readonly id: number;
   readonly state: ManagedServerStatus['state'];
   /** The reason why the server does not respond, or null while it is running. */
   readonly downReason: string | null;
@@ -18,8 +20,8 @@ export interface ServerControls {
  */
 export type ServerControlsFinder = (profileId: string, address: string) => ServerControls | null;
 
-/**
- * Composables that provide controls, such as stop and kill, for servers that a feature manages. Each row of the cluster
- * panel calls them in its setup.
- */
+/** Composables that provide controls, such as stop and kill, for servers that a feature manages. */
 export const serverControlProviders = defineExtensionPoint<() => ServerControlsFinder>();
+
+/** Holds the sections that appear between the member table and the dynamic configuration. */
+export const clusterSectionSlot = defineSlot<{ connectionId: string }>();

@@ -1,0 +1,235 @@
+<script setup lang="ts">
+/** The table of an ensemble's servers. A server that is not online keeps its last values, with the cause below them. */
+import { Ellipsis, MapPin, TriangleAlert } from '@lucide/vue';
+import { useText } from '../../i18n/use-text.ts';
+import DropdownMenu from '../base/DropdownMenu.vue';
+import IconButton from '../base/IconButton.vue';
+import Tooltip from '../base/Tooltip.vue';
+import ServerRole from './ServerRole.vue';
+import ServerStateDot from './ServerStateDot.vue';
+import {
+  NO_VALUE,
+  SECONDARY_FIELDS,
+  VALUE_FIELDS,
+  explainServerField,
+  formatServerField,
+  isOutlierField,
+  type ServerValueField,
+} from './server-fields.ts';
+import type { DisplayedServer } from './use-servers.ts';
+
+const COLUMNS = ['myid', 'server', 'role', ...VALUE_FIELDS] as const;
+
+defineProps<{ servers: readonly DisplayedServer[]; label: string; selected: string | null }>();
+const emit = defineEmits<{ select: [address: string] }>();
+const { t } = useText();
+
+const getColumnClasses = (column: (typeof COLUMNS)[number]): Record<string, boolean> => ({
+  [column]: true,
+  number: !['myid', 'server', 'role', 'zxid', 'version'].includes(column),
+  secondary: SECONDARY_FIELDS.includes(column as ServerValueField),
+});
+const describeOutliers = ({ outliers }: DisplayedServer): string =>
+  [...outliers].map((kind) => t(`cluster.outlier.${kind}`)).join(t('common.sentences'));
+
+function moveFocus(event: KeyboardEvent, step: number): void {
+  const button = event.currentTarget as HTMLElement;
+  const buttons = [...(button.closest('table')?.querySelectorAll<HTMLElement>('.name') ?? [])];
+  buttons[buttons.indexOf(button) + step]?.focus();
+}
+</script>
+
+<template>
+  <div class="frame">
+    <table :aria-label="label">
+      <thead class="table-head">
+        <tr>
+          <th v-for="column in COLUMNS" :key="column" scope="col" :class="getColumnClasses(column)">
+            <Tooltip side="top" :text="t(`cluster.help.${column}`)">
+              <span tabindex="0">{{ t(`cluster.field.${column}`) }}</span>
+            </Tooltip>
+          </th>
+        </tr>
+      </thead>
+      <tbody
+        v-for="server in servers"
+        :key="server.address"
+        :class="{ stale: !server.isLive, selected: server.address === selected }"
+        :data-server="server.address"
+        @click="emit('select', server.address)"
+      >
+        <tr>
+          <td>{{ server.myid ?? NO_VALUE }}</td>
+          <th scope="row">
+            <span class="server-cell">
+              <ServerStateDot :server="server" />
+              <button
+                type="button"
+                class="name truncate"
+                :title="server.address"
+                :aria-label="server.address"
+                :aria-pressed="server.address === selected"
+                @keydown.down.prevent="moveFocus($event, 1)"
+                @keydown.up.prevent="moveFocus($event, -1)"
+              >
+                {{ server.name }}
+              </button>
+              <span v-if="server.isLive && server.latest.current" class="current" :title="t('cluster.connectedHelp')">
+                <MapPin :size="13" role="img" :aria-label="t('cluster.connectedHelp')" />
+              </span>
+              <span v-if="server.outliers.size > 0" class="warning" :title="describeOutliers(server)">
+                <TriangleAlert :size="13" role="img" :aria-label="describeOutliers(server)" />
+              </span>
+              <span v-if="server.controls" class="controls" @click.stop>
+                <DropdownMenu :items="server.controls.menu">
+                  <IconButton size="small" :icon="Ellipsis" :label="server.controls.menuLabel" />
+                </DropdownMenu>
+              </span>
+            </span>
+          </th>
+          <td class="role"><ServerRole :server="server" /></td>
+          <td
+            v-for="field in VALUE_FIELDS"
+            :key="field"
+            class="selectable"
+            :class="[getColumnClasses(field), { mono: field === 'zxid', outlier: isOutlierField(server, field) }]"
+            :title="explainServerField(server, field)"
+          >
+            {{ formatServerField(server, field) }}
+          </td>
+        </tr>
+        <tr v-if="!server.isLive">
+          <td class="cause" />
+          <td class="cause selectable" :class="server.tone" :colspan="COLUMNS.length - 1">
+            <p>
+              <strong>{{ server.stateLabel }}</strong>
+              <span v-if="server.lastKnownText">{{ server.lastKnownText }}</span>
+              <span v-if="server.reason">{{ server.reason }}</span>
+            </p>
+          </td>
+        </tr>
+      </tbody>
+    </table>
+  </div>
+</template>
+
+<style scoped>
+.frame {
+  overflow-x: auto;
+  container: members / inline-size;
+}
+
+table {
+  width: 100%;
+  font-size: var(--text-sm);
+  font-variant-numeric: tabular-nums;
+  white-space: nowrap;
+}
+
+thead {
+  background: var(--bg-sunken);
+}
+
+th,
+td {
+  height: 36px;
+  padding: 0 var(--s-2);
+}
+
+thead th {
+  height: var(--control);
+}
+
+tr > :first-child {
+  width: 1%;
+  padding-inline-start: var(--s-3);
+}
+
+tbody {
+  border-top: 1px solid var(--line);
+}
+
+tbody:hover {
+  background: var(--bg-hover);
+}
+
+tbody.selected {
+  background: var(--bg-selected);
+}
+
+.number {
+  text-align: end;
+}
+
+.version {
+  padding-inline-start: var(--s-4);
+}
+
+.server-cell {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+}
+
+.name {
+  max-width: 220px;
+  font-weight: var(--weight-strong);
+  line-height: var(--control-small);
+}
+
+.controls {
+  display: flex;
+  margin-inline-start: auto;
+}
+
+.current {
+  color: var(--accent);
+}
+
+.stale {
+  color: var(--text-faint);
+}
+
+/* The faint colour has too little contrast on the selection's background. */
+.stale.selected {
+  color: var(--text-muted);
+}
+
+.outlier,
+.warning {
+  color: var(--warning);
+}
+
+.outlier {
+  font-weight: var(--weight-strong);
+}
+
+.danger {
+  color: var(--danger);
+}
+
+.cause {
+  height: auto;
+  padding-bottom: var(--s-2);
+}
+
+/* Size containment keeps a long cause from widening the columns. */
+.cause p {
+  display: flex;
+  flex-wrap: wrap;
+  column-gap: var(--s-3);
+  max-width: calc(100cqi - 80px);
+  white-space: normal;
+  contain: inline-size;
+}
+
+.cause strong {
+  font-weight: var(--weight-strong);
+}
+
+@container members (max-width: 1040px) {
+  .secondary {
+    display: none;
+  }
+}
+</style>

@@ -1,0 +1,28 @@
+/** Registers the Cluster view and its count of online servers in the sidebar. */
+
+import { Network } from '@lucide/vue';
+import { computed, defineAsyncComponent } from 'vue';
+import { hasLiveServers, registerView } from '../../base/views.ts';
+import { useEnsembleStatusStore } from '../../stores/status-store.ts';
+import { useHealthTextFormatter } from '../status/use-health-text.ts';
+import { viewListBadgeProviders, type BadgesByViewName } from '../workbench/extensions.ts';
+
+registerView('cluster', {
+  title: 'view.cluster.name',
+  commandTitle: 'view.cluster.show',
+  order: 20,
+  icon: Network,
+  place: 'tab',
+  isAvailable: hasLiveServers,
+  component: defineAsyncComponent(() => import('./ClusterView.vue')),
+});
+
+viewListBadgeProviders.add((connection) =>
+  computed((): BadgesByViewName => {
+    const summary = useEnsembleStatusStore().of(connection().connectionId);
+    if (summary === null || summary.isStopped || summary.health.all < 2) return {};
+    const { up, all, tone } = summary.health;
+    const note = useHealthTextFormatter().formatSentence(summary);
+    return { cluster: { text: `${up}/${all}`, note, warning: tone === 'warning', troubled: tone === 'bad' } };
+  }),
+);

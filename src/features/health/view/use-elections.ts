@@ -1,0 +1,33 @@
+/** Loads the leader elections that health monitoring has recorded for a connection. */
+
+import { defineStore } from 'pinia';
+import { computed, watch, type ComputedRef } from 'vue';
+import { useIsOnScreen } from '../../../app/view/components/base/use-is-on-screen.ts';
+import { getBackend } from '../../../app/view/stores/backend.ts';
+import { usePerConnectionState } from '../../../app/view/stores/connection-state.ts';
+import type { LeaderElection } from '../contract.ts';
+import { useHealthStore } from './store.ts';
+
+const useElectionsStore = defineStore('elections', () => {
+  const { of, put } = usePerConnectionState<{ readonly elections: readonly LeaderElection[] }>({ elections: [] });
+  async function load(connectionId: string): Promise<void> {
+    put(connectionId, { elections: await getBackend().call('health.elections', { connectionId }) });
+  }
+  return { of, load };
+});
+
+/** Returns the elections, newest first. They are reloaded after each health sample while the view is on screen. */
+export function useLeaderElections(connectionId: string): ComputedRef<readonly LeaderElection[]> {
+  const store = useElectionsStore();
+  const healthStore = useHealthStore();
+  const onScreen = useIsOnScreen();
+  watch(
+    [onScreen, () => healthStore.of(connectionId)?.atMs],
+    () => {
+      // After a failure the previous list stays, and the next sample causes another attempt.
+      if (onScreen.value) store.load(connectionId).catch(() => undefined);
+    },
+    { immediate: true },
+  );
+  return computed(() => store.of(connectionId).elections);
+}

@@ -1,0 +1,61 @@
+<script setup lang="ts">
+/** The Overview's list of findings, each with a link to the view that explains it. */
+import type { DisplayedServer } from '../../../app/view/components/cluster/use-servers.ts';
+import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
+import ViewSection from '../../../app/view/components/patterns/ViewSection.vue';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useHealthStore } from '../../health/view/store.ts';
+import { useOverviewFindings } from './use-findings.ts';
+
+const { connectionId, servers } = defineProps<{ connectionId: string; servers: readonly DisplayedServer[] }>();
+const { t } = useText();
+const { number } = useFormat();
+const health = useHealthStore();
+const findings = useOverviewFindings(connectionId, () => servers);
+</script>
+
+<template>
+  <ViewSection
+    :title="t('overview.findings')"
+    :note="findings.length > 0 ? number(findings.length) : undefined"
+    :empty-text="findings.length > 0 ? undefined : t(servers.length > 0 ? 'overview.noFindings' : 'common.loading')"
+  >
+    <template #actions>
+      <button type="button" class="link" @click="health.show(connectionId, 'checks')">
+        {{ t('overview.openChecks') }}
+      </button>
+    </template>
+    <ul>
+      <FindingRow
+        v-for="{ key, tone, confidence, title, text, actionLabel, run } in findings"
+        :key="key"
+        :tone="tone"
+        :confidence="confidence"
+        :title="title"
+        :text="text"
+        :repair="actionLabel"
+        @repair="run"
+      />
+    </ul>
+  </ViewSection>
+</template>
+
+<style scoped>
+ul > .finding {
+  align-items: center;
+  padding: 6px var(--s-3);
+}
+
+ul > .finding:last-child {
+  border-bottom: 0;
+}
+
+.finding :deep(.says > :first-child) {
+  font-weight: var(--weight-medium);
+}
+
+.finding :deep(.link) {
+  font-size: var(--text-sm);
+}
+</style>

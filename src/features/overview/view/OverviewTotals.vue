@@ -1,0 +1,87 @@
+<script setup lang="ts">
+/** The row of ensemble-wide totals. A total that needs a disabled command says so, and links to the instructions. */
+import { computed } from 'vue';
+import type { ServerRow } from '../../../app/core/cluster/server-rows.ts';
+import GlossaryTerm from '../../../app/view/components/base/GlossaryTerm.vue';
+import { NO_VALUE } from '../../../app/view/components/cluster/server-fields.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { computeEnsembleTotals, TOTAL_NAMES } from './ensemble-totals.ts';
+
+const GLOSSARY_TERMS: Partial<Record<string, 'znode' | 'session'>> = { znodes: 'znode', sessions: 'session' };
+
+const { servers } = defineProps<{ servers: readonly ServerRow[] }>();
+const emit = defineEmits<{ explain: [] }>();
+const { t } = useText();
+const { number, bytes } = useFormat();
+
+const items = computed(() => {
+  const totals = computeEnsembleTotals(servers);
+  const isMntrDisabled = servers.some(({ isLive, latest }) => isLive && latest.refused.includes('mntr'));
+  return TOTAL_NAMES.map((name) => {
+    const value = totals[name];
+    return {
+      name,
+      term: GLOSSARY_TERMS[name],
+      text: value === null ? NO_VALUE : name === 'dataBytes' ? bytes(value) : number(Math.round(value)),
+      needsMntr: value === null && isMntrDisabled && (name === 'dataBytes' || name === 'watches'),
+    };
+  });
+});
+</script>
+
+<template>
+  <dl class="totals">
+    <div v-for="{ name, term, text, needsMntr } in items" :key="name">
+      <dt class="truncate">
+        <GlossaryTerm v-if="term" :word="term">{{ t(`overview.totals.${name}`) }}</GlossaryTerm>
+        <template v-else>{{ t(`overview.totals.${name}`) }}</template>
+      </dt>
+      <dd class="numeric selectable">
+        <button v-if="needsMntr" type="button" class="link" @click="emit('explain')">
+          {{ t('overview.needsMntr') }}
+        </button>
+        <template v-else>{{ text }}</template>
+      </dd>
+    </div>
+  </dl>
+</template>
+
+<style scoped>
+.totals {
+  display: grid;
+  grid-template-columns: repeat(6, minmax(0, 1fr));
+  gap: 1px;
+  overflow: hidden;
+  border: 1px solid var(--line);
+  border-radius: var(--radius-l);
+  background: var(--line);
+}
+
+.totals > div {
+  padding: var(--s-2) var(--s-4) 6px;
+  background: var(--bg-sheet);
+}
+
+dt {
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+}
+
+dd {
+  height: 26px;
+  font-size: var(--text-lg);
+  font-weight: var(--weight-strong);
+  line-height: 26px;
+}
+
+.link {
+  font-size: var(--text-sm);
+}
+
+@container page (max-width: 880px) {
+  .totals {
+    grid-template-columns: repeat(3, minmax(0, 1fr));
+  }
+}
+</style>

@@ -1,0 +1,26 @@
+/** Computes the Overview's totals. Servers that are not online are excluded. */
+
+import { findReferenceServer, type ServerRow } from '../../../app/core/cluster/server-rows.ts';
+import { countConnectedSessions } from './store.ts';
+
+export const TOTAL_NAMES = ['znodes', 'dataBytes', 'sessions', 'watches', 'requests', 'outstanding'] as const;
+export type EnsembleTotals = Readonly<Record<(typeof TOTAL_NAMES)[number], number | null>>;
+
+/** A sum is null unless every online server reports its part, because a partial sum would look like the total. */
+export function computeEnsembleTotals(rows: readonly ServerRow[]): EnsembleTotals {
+  const live = rows.filter(({ isLive }) => isLive);
+  const sum = (read: (row: ServerRow) => number | null): number | null => {
+    const values = live.flatMap((row) => read(row) ?? []);
+    return values.length === 0 || values.length < live.length ? null : values.reduce((total, value) => total + value);
+  };
+  // Every server holds the whole tree, so its size comes from one server.
+  const reference = findReferenceServer(rows)?.latest;
+  return {
+    znodes: reference?.nodeCount ?? null,
+    dataBytes: reference?.dataBytes ?? live.flatMap(({ latest }) => latest.dataBytes ?? [])[0] ?? null,
+    sessions: countConnectedSessions(live.map(({ latest }) => latest)),
+    watches: sum(({ latest }) => latest.watchCount),
+    requests: sum(({ requestsPerSecond }) => requestsPerSecond),
+    outstanding: sum(({ latest }) => latest.outstanding),
+  };
+}

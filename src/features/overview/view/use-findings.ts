@@ -1,0 +1,149 @@
+/** Collects the Overview's findings from data that is already loaded. It sends no request to the servers. */
+
+import { computed, type ComputedRef } from 'vue';
+import { getShortServerName } from '../../../app/core/cluster/server-names.ts';
+import type { DisplayedServer } from '../../../app/view/components/cluster/use-servers.ts';
+import { useWrongPasswordHint } from '../../../app/view/components/node/use-wrong-password-hint.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
+import { useText } from '../../../app/view/i18n/use-text.ts';
+import { useAppStore } from '../../../app/view/stores/app.ts';
+import { useClusterStore } from '../../../app/view/stores/cluster.ts';
+import { useEnsembleStatusStore } from '../../../app/view/stores/status-store.ts';
+import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
+import { useHealthTextFormatter } from '../../../app/view/components/status/use-health-text.ts';
+import type { Confidence } from '../../../core/model/confidence.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { listAlertsNotShownInStatus } from '../../health/view/active-alerts.ts';
+import { localizeHealthFinding } from '../../health/view/finding-text.ts';
+import { useHealthStore } from '../../health/view/store.ts';
+import { useLeaderElections } from '../../health/view/use-elections.ts';
+import { localizeLensText } from '../../lenses/view/lens-text.ts';
+import { toProductTabId, useLensesStore } from '../../lenses/view/store.ts';
+import { findPersistentLockHolders } from './persistent-holders.ts';
+import { useOverviewStore } from './store.ts';
+
+export interface OverviewFinding {
+  readonly key: string;
+  readonly tone: 'wrong' | 'risky' | 'note';
+  readonly confidence?: Confidence;
+  readonly title: string;
+  readonly text: string;
+  readonly actionLabel: string;
+  readonly run: () => void;
+}
+
+/** An election is listed for this long. */
+const RECENT_ELECTION_MS = 24 * 3_600_000;
+const SEVERITY_ORDER = ['wrong', 'risky', 'note'];
+
+const { t } = useText();
+const { time, shortTime } = useFormat();
+
+/** Returns the findings, most severe first. */
+export function useOverviewFindings(
+  connectionId: string,
+  servers: () => readonly DisplayedServer[],
+): ComputedRef<OverviewFinding[]> {
+  const elections = useLeaderElections(connectionId);
+  const getPasswordHint = useWrongPasswordHint();
+  const app = useAppStore();
+  return computed(() => {
+    const addresses = servers().map(({ address }) => address);
+    const election = elections.value.slice(0, 1).filter(({ atMs }) => app.nowMs - atMs < RECENT_ELECTION_MS);
+    const findings: OverviewFinding[] = [
+      ...listServerFindings(connectionId, servers()),
+      ...listAlertFindings(connectionId, addresses),
+      ...listZnodeFindings(connectionId, getPasswordHint(connectionId)),
+      ...listProductFindings(connectionId),
+      ...election.map(({ atMs, server, epoch }): OverviewFinding => ({
+        key: 'election',
+        tone: 'note',
+        title: t('overview.election', { time: shortTime(atMs, app.nowMs) }),
+        text: [
+          ...(server === '' ? [] : [t('overview.electedServer', { server: getShortServerName(server, addresses) })]),
+          ...(epoch === undefined ? [] : [t('overview.newEpoch', { epoch })]),
+        ].join(' '),
+        ...createClusterAction(connectionId, server),
+      })),
+    ];
+    return findings.sort((a, b) => SEVERITY_ORDER.indexOf(a.tone) - SEVERITY_ORDER.indexOf(b.tone));
+  });
+}
+
+function createClusterAction(connectionId: string, address = ''): Pick<OverviewFinding, 'actionLabel' | 'run'> {
+  return {
+    actionLabel: t('overview.openCluster'),
+    run() {
+      if (address !== '') useClusterStore().selectServer(connectionId, address);
+      useWorkbenchStore().openView(connectionId, 'cluster');
+    },
+  };
+}
+
+function listServerFindings(connectionId: string, servers: readonly DisplayedServer[]): OverviewFinding[] {
+  const summary = useEnsembleStatusStore().of(connectionId);
+  if (summary === null) return [];
+  const { notes, tone } = summary.health;
+  const titles = useHealthTextFormatter().formatNotes(summary);
+  // A failure that affects the only server, or all servers, has no note. The status itself is then the finding.
+  const groups = notes.length === 0 && tone === 'bad' ? [servers.slice(0, 1).map(({ address }) => address)] : [];
+  return [...notes.map((note) => note.servers), ...groups].map(([address], index) => ({
+    key: `server ${index}`,
+    tone: tone === 'bad' ? 'wrong' : 'risky',
+    title: titles[index] ?? useHealthTextFormatter().formatLine(summary),
+    text: servers.find((server) => server.address === address)?.reason ?? '',
+    ...createClusterAction(connectionId, address),
+  }));
+}
+
+function listAlertFindings(connectionId: string, addresses: readonly string[]): OverviewFinding[] {
+  return listAlertsNotShownInStatus(connectionId).map((alert) => {
+    const { title, why } = localizeHealthFinding(alert, addresses);
+    const { key, tone, confidence } = alert;
+    const run = (): void => useHealthStore().show(connectionId, 'alerts');
+    return { key: `alert ${key}`, tone, confidence, title, text: why, actionLabel: t('overview.openHealth'), run };
+  });
+}
+
+function listZnodeFindings(connectionId: string, passwordHint: string): OverviewFinding[] {
+  const { inhabitants: usages, unreadable = [] } = useOverviewStore().of(connectionId);
+  const createAction = (path: string): Pick<OverviewFinding, 'actionLabel' | 'run'> => ({
+    actionLabel: t('overview.openZnode'),
+    run: () => useWorkbenchStore().openNode(connectionId, path),
+  });
+  const paths = unreadable.slice(0, 3).map(escapeForDisplay).join(t('common.list'));
+  return [
+    ...findPersistentLockHolders(usages ?? []).map(({ path, confidence }): OverviewFinding => ({
+      key: `holder ${path}`,
+      tone: confidence === 'confirmed' ? 'wrong' : 'risky',
+      confidence,
+      title: t('overview.persistentHolder', { path }),
+      text: t('overview.persistentHolderText'),
+      ...createAction(path),
+    })),
+    ...unreadable.slice(0, 1).map((path): OverviewFinding => ({
+      key: 'unreadable',
+      tone: 'risky',
+      title: t('overview.unreadable', { paths }),
+      text: passwordHint || t('overview.unreadableText'),
+      ...createAction(path),
+    })),
+  ];
+}
+
+/** Returns the most severe problem of each detected product, such as Kafka, whose report has been loaded. */
+function listProductFindings(connectionId: string): OverviewFinding[] {
+  const lenses = useLensesStore();
+  return lenses
+    .getProblems(connectionId)
+    .filter(({ product }, index, all) => all[index - 1]?.product !== product)
+    .map(({ product, tone, confidence, title }) => ({
+      key: toProductTabId(product),
+      tone,
+      confidence,
+      title: localizeLensText(title),
+      text: t('overview.checkedAt', { time: time(lenses.getReportState(connectionId, product).report?.atMs ?? 0) }),
+      actionLabel: t('overview.openApplication', { name: product.name }),
+      run: () => lenses.show(connectionId, product),
+    }));
+}

@@ -1,0 +1,57 @@
+/** Tests the server values, totals and elections that Overview and Cluster show. */
+
+import { describe, expect, test } from 'vitest';
+import type { ClusterStatus, ServerStatus } from '../../../../src/app/contract/cluster.ts';
+import { deriveEnsembleStatus } from '../../../../src/app/core/cluster/ensemble-status.ts';
+import { toEnsemblePollResult } from '../../../../src/app/core/cluster/poll-result.ts';
+import { buildServerRows } from '../../../../src/app/core/cluster/server-rows.ts';
+import { listElectionRows } from '../../../../src/features/health/core/elections.ts';
+import { computeEnsembleTotals } from '../../../../src/features/overview/view/ensemble-totals.ts';
+import { createFakeClusterStatus } from '../../../support/fake-cluster.ts';
+
+const base = createFakeClusterStatus('c');
+const [leader, follower, down] = base.servers as [ServerStatus, ServerStatus, ServerStatus];
+
+function buildRows(fields: Partial<ClusterStatus>) {
+  const status = { ...base, ...fields };
+  return buildServerRows(status, deriveEnsembleStatus(toEnsemblePollResult(status, undefined)).states);
+}
+
+test('a server that is down keeps its last values, which the totals exclude', () => {
+  const lastReport = { ...follower, server: down.server, outstanding: 37 };
+  const rows = buildRows({ history: [{ server: down.server, lastReport, latenciesMs: [1], requestsPerSecond: 9 }] });
+  expect(rows[2]).toMatchObject({ name: 'zk3', isLive: false, values: lastReport, requestsPerSecond: null });
+  expect(computeEnsembleTotals(rows)).toMatchObject({ znodes: 100_482, sessions: 41, watches: 62, outstanding: 0 });
+});
+
+test('a total is unknown if an online server does not report its part', () => {
+  expect(computeEnsembleTotals(buildRows({ servers: [leader, { ...follower, watchCount: null }] })).watches).toBeNull();
+});
+
+test('after an election without a write, followers are synced only if the leader counts all of them', () => {
+  const getSync = (fields: Partial<ServerStatus>) =>
+    buildRows({
+      servers: [{ ...leader, epoch: 8, counter: 0, ...fields }, follower, { ...follower, server: down.server }],
+    }).map(({ newEpochSync }) => newEpochSync);
+  expect(getSync({ syncedFollowers: 2 })).toEqual([null, 'synced', 'synced']);
+  expect(getSync({ syncedFollowers: 1 })).toEqual([null, 'unconfirmed', 'unconfirmed']);
+  expect(getSync({ syncedFollowers: null })).toEqual([null, 'unconfirmed', 'unconfirmed']);
+  expect(getSync({ counter: 1 })).toEqual([null, null, null]);
+});
+
+describe('the list of elections', () => {
+  const recorded = { kind: 'election', atMs: 5, server: leader.server, leaderlessMs: 300 } as const;
+
+  test("has the current leader's election once if it was observed", () => {
+    expect(listElectionRows([{ ...recorded, epoch: 7 }], leader)).toMatchObject([{ epoch: 7, isObserved: true }]);
+  });
+
+  test("dates an election that was not observed by the leader's uptime, if that is known", () => {
+    const withUptime: ServerStatus = { ...leader, product: 'zookeeper', atMs: 9_000, figures: { uptime: 1_000 } };
+    expect(listElectionRows([recorded], withUptime)).toMatchObject([
+      { epoch: 7, atMs: 8_000, isObserved: false },
+      { epoch: null, atMs: 5 },
+    ]);
+    expect(listElectionRows([], leader)).toMatchObject([{ epoch: 7, atMs: null }]);
+  });
+});
