@@ -28,7 +28,7 @@ const clickButton = (page: Page, name: string): Promise<void> =>
   page.getByRole('button', { name, exact: true }).click();
 
 async function openDataDirectory(page: Page, path: string): Promise<void> {
-  await clickButton(page, 'Something deleted? Open a server’s files…');
+  await clickButton(page, 'Recover from transaction logs…');
   await page.getByLabel('File on this machine').fill(path);
   await clickButton(page, 'Open');
 }

@@ -13,13 +13,8 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { spawnCli } from './cli-process.ts';
 import { startWebApp } from './support/app.ts';
 import { closeAppPages, captureScreenshotVariants, openAppPage } from './support/browser.ts';
-import {
-  retryUntilPasses,
-  waitUntilConnected,
-  openBottomPanel,
-  getClusterServerRow,
-  getStatusLine,
-} from './support/workbench.ts';
+import { getClusterServerRow, getServerCard, openClusterView } from './support/cluster.ts';
+import { retryUntilPasses, waitUntilConnected, getStatusLine } from './support/workbench.ts';
 
 /**
  * Creates a data directory by running two writes on a server. The first write creates `/a`. The second creates `/b` if
@@ -62,32 +57,42 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
     const diverged = spawnCli(folder, ['check', ensemble.connectString, '--fail-on', 'wrong']);
     expect(await diverged.ended, diverged.out()).toBe(3);
     expect(diverged.out()).toMatch(/^Wrong\n +consistency +Servers hold different data at the same zxid\n/);
-    await page.getByRole('region', { name: 'Worth a look' }).getByText('Servers hold different data').waitFor();
-    await getStatusLine(page).getByText('3 of 3 up; 1 alarm').waitFor();
-    expect(await page.getByText('Healthy').count()).toBe(0);
+    await page.getByRole('region', { name: 'Findings' }).getByText('Servers hold different data').waitFor();
+    await getStatusLine(page).getByText('3 of 3 servers online. 1 alert.').waitFor();
     expect(await page.locator('.health.good, .tab-health.good').count()).toBe(0);
 
     const session = (await getStatusLine(page).textContent()) ?? '';
     const paused = (await ensemble.followers()).find(({ connectString }) => !session.includes(connectString))!;
+    const card = getServerCard(page, paused.connectString);
+    await card.getByText(/^0x[0-9a-f]+$/).waitFor();
+    await card.click();
+    await page
+      .getByRole('region', { name: `conf of ${paused.connectString}` })
+      .getByText('syncLimit')
+      .waitFor();
+    await page.getByRole('tab', { name: 'Overview' }).click();
     await paused.pause();
     const watch = spawnCli(folder, ['watch', ensemble.connectString, '--count', '1']);
     const check = spawnCli(folder, ['check', ensemble.connectString]);
-    const cluster = await openBottomPanel(page, 'Cluster');
+    const sentence = `2 of 3 servers online. ${paused.connectString} is not responding.`;
+    await page.getByRole('region', { name: 'Overview', exact: true }).getByText(sentence).waitFor();
+    expect(await card.innerText()).toMatch(/Not responding.*Follower.*0x[0-9a-f]+.*Last known values, \d/s);
+    await captureScreenshotVariants(app, page, 'status-paused-overview');
+    const cluster = await openClusterView(page);
     await getClusterServerRow(page, paused.connectString)
       .getByText('It accepts connections but does not reply.')
       .waitFor();
-    await page.locator('.card.gone').getByText('not responding').waitFor();
-    await getStatusLine(page).getByText('2 of 3 up: one more failure stops it').waitFor();
-    await cluster.getByText('2 of 3 up').waitFor();
+    await getStatusLine(page).getByText(sentence).waitFor();
+    await cluster.getByText(sentence).waitFor();
     await cluster.getByText('Inferred').waitFor();
     // The announcement for screen readers follows after a short delay.
-    await page.locator('[data-health-news]').getByText('2 of 3 up').waitFor({ state: 'attached' });
+    await page.locator('[data-health-news]').getByText('2 of 3 servers online').waitFor({ state: 'attached' });
     expect(await page.locator('body').innerText()).not.toMatch(/3 of 3|firewall|silent|Healthy/);
-    await captureScreenshotVariants(app, page, 'status-paused-overview');
+    await captureScreenshotVariants(app, page, 'status-paused-cluster');
     await page.getByRole('button', { name: 'Health', exact: true }).first().click();
     await retryUntilPasses(async () => {
       const text = await page.getByRole('region', { name: 'Health', exact: true }).innerText();
-      expect(text).toContain('2 of 3 up');
+      expect(text).toContain(sentence);
       expect(text).not.toMatch(/3 of 3|firewall/);
     });
     await captureScreenshotVariants(app, page, 'status-paused-health');

@@ -127,7 +127,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the Health view', 
     await page.getByRole('slider').press('+');
     await click('Zoom out');
     await click('Overview');
-    await page.getByRole('region', { name: 'Worth a look' }).getByText('Too few nodes below /zookeeper').waitFor();
+    await page.getByRole('region', { name: 'Findings' }).getByText('Too few nodes below /zookeeper').waitFor();
     expect(complaints).toEqual([]);
   }, 120_000);
 });

@@ -136,11 +136,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     await button(page, 'Scan for applications').click();
     // The products are read one after another, so wait for each result instead of only the last.
     for (const product of ['ClickHouse', 'Dubbo', 'Solr', 'HDFS', 'YARN', 'Patroni']) {
-      await view(page, 'Worth a look')
+      await view(page, 'Findings')
         .getByRole('button', { name: `Open ${product}` })
         .waitFor();
     }
-    await view(page, 'Worth a look').getByText('No member is healthy enough').waitFor();
+    await view(page, 'Findings').getByText('No member is healthy enough').waitFor();
     await captureScreenshotVariants(app, page, 'lens-overview');
     await button(page, 'Open Kafka').click();
     await page.getByRole('table', { name: 'Brokers' }).getByRole('button', { name: '1', exact: true }).click();

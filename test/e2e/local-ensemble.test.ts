@@ -15,17 +15,16 @@ import {
   captureScreenshotOnFailure,
   type AppPage,
 } from './support/browser.ts';
+import { getClusterServerRow, openClusterView } from './support/cluster.ts';
 import {
   retryUntilPasses,
   navigateToNode,
   waitUntilConnected,
   getZnodeDetailPane,
-  openBottomPanel,
   pasteIntoEditor,
   getTreeRow,
   clickTreeRowMenuItem,
   saveNodeValue,
-  getClusterServerRow,
   readDisplayedSessionId,
   getToast,
   waitForEditorText,
@@ -112,17 +111,23 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await serverItem(page, id).getByText('follower', { exact: true }).waitFor();
   });
 
-  test('lets the user kill servers from the cluster panel, which shows the new leader and the loss of quorum', async () => {
+  test('lets the user kill servers from the Cluster view, which shows the new leader and the loss of quorum', async () => {
     const { page } = opened;
     await page.getByRole('tab', { name: 'Local ensemble' }).click();
-    const area = await openBottomPanel(page, 'Cluster');
-    await area.getByText('3 of 3 up').waitFor();
-    const ports = await readPortsFromClusterPanel(page);
+    const area = await openClusterView(page);
+    await area.getByText('3 of 3 servers online').waitFor();
+    const ports = await readPortsFromClusterView(page);
     const findLeaderPorts = async (): Promise<number[]> => {
       const texts = await Promise.all(
-        ports.map((port) => getClusterServerRow(page, `127.0.0.1:${port}`).getByRole('cell').first().textContent()),
+        ports.map((port) =>
+          getClusterServerRow(page, `127.0.0.1:${port}`)
+            .and(page.locator(':not(.stale)'))
+            .getByRole('cell')
+            .nth(1)
+            .allTextContents(),
+        ),
       );
-      return ports.filter((_port, index) => texts[index]?.trim() === 'leader');
+      return ports.filter((_port, index) => texts[index]?.[0]?.trim() === 'Leader');
     };
     const [oldLeaderPort = 0] = await retryUntilPasses(async () => {
       const now = await findLeaderPorts();
@@ -137,7 +142,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await captureScreenshot(page, 'lab-cluster-menu');
     await page.getByRole('menuitem', { name: 'Kill (kill -9)' }).click();
     await captureScreenshot(page, 'lab-cluster-during');
-    await area.getByText('2 of 3 up').waitFor();
+    await area.getByText('2 of 3 servers online').waitFor();
     await captureScreenshot(page, 'lab-cluster-during-2');
     await retryUntilPasses(async () => {
       const now = await findLeaderPorts();
@@ -147,30 +152,31 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await captureScreenshotVariants(app, page, 'lab-cluster-after');
     await waitUntilConnected(page);
     await writeReadme(page, 'written after the second election');
-    const [toastBox, panelBox] = await Promise.all([
+    const [toastBox, treeBox] = await Promise.all([
       getToast(page, 'Saved /readme').last().boundingBox(),
-      area.boundingBox(),
+      page.getByRole('tree').boundingBox(),
     ]);
-    if (toastBox === null || panelBox === null) throw new TypeError('the message or the panel is gone');
-    // The notification must not cover the panel.
-    expect(toastBox.x + toastBox.width).toBeLessThan(panelBox.x);
+    if (toastBox === null || treeBox === null) throw new TypeError('the notification or the tree is gone');
+    // The notification must not cover the tree.
+    expect(toastBox.x).toBeGreaterThan(treeBox.x + treeBox.width);
+    await openClusterView(page);
     expect(await readDisplayedSessionId(page)).toBe(session);
     const [newLeaderPort = 0] = await findLeaderPorts();
     await getClusterServerRow(page, `127.0.0.1:${newLeaderPort}`)
       .getByRole('button', { name: /^Actions for server/ })
       .click();
     await page.getByRole('menuitem', { name: 'Kill (kill -9)' }).click();
-    await area.getByText('No leader among those that answer').waitFor();
+    await retryUntilPasses(async () => expect(await findLeaderPorts()).toEqual([]));
     const last = ports.find((port) => port !== oldLeaderPort && port !== newLeaderPort) ?? 0;
     await getClusterServerRow(page, `127.0.0.1:${last}`).getByText('Not serving: it has no leader').waitFor();
     await getClusterServerRow(page, `127.0.0.1:${newLeaderPort}`).getByText('Killed from here.').waitFor();
-    await area.getByText('no majority').waitFor();
+    await area.getByText('No quorum').waitFor();
     await captureScreenshotVariants(app, page, 'lab-cluster-no-quorum');
     await getClusterServerRow(page, `127.0.0.1:${newLeaderPort}`)
       .getByRole('button', { name: /^Actions for server/ })
       .click();
     await page.getByRole('menuitem', { name: 'Start', exact: true }).click();
-    await area.getByText('2 of 3 up').waitFor();
+    await area.getByText('2 of 3 servers online').waitFor();
     await waitUntilConnected(page);
   });
 
@@ -201,7 +207,12 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     expect(findServerPids(app.home)).toEqual([]);
     await page.getByRole('tab', { name: 'Local ensemble' }).click();
     await page.getByRole('note').getByText('This local ensemble is not running.').waitFor();
-    await (await openBottomPanel(page, 'Cluster')).getByText('Stopped from here.').first().waitFor();
+    await (await openClusterView(page)).locator('.health').getByText('Stopped', { exact: true }).waitFor();
+    await page
+      .getByRole('table', { name: /^Servers of/ })
+      .getByText('Stopped from here.')
+      .first()
+      .waitFor();
     await captureScreenshotVariants(app, page, 'lab-stopped-open');
     await page.getByRole('note').getByRole('button', { name: 'Start' }).click();
     await waitUntilConnected(page);
@@ -426,7 +437,7 @@ async function readPortsFromStartPage(page: Page): Promise<number[]> {
   return texts.map((text) => Number(text.slice(1)));
 }
 
-async function readPortsFromClusterPanel(page: Page): Promise<number[]> {
+async function readPortsFromClusterView(page: Page): Promise<number[]> {
   const headers = await page
     .getByRole('table', { name: /^Servers of/ })
     .getByRole('rowheader')

@@ -16,7 +16,8 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
 import { captureScreenshotVariants, openAppPage, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
-import { retryUntilPasses, waitUntilConnected, openBottomPanel, getToast } from './support/workbench.ts';
+import { openClusterView } from './support/cluster.ts';
+import { retryUntilPasses, waitUntilConnected, getToast } from './support/workbench.ts';
 
 /** Returns a host name that never resolves (RFC 2606). */
 const nameOf = (id: number): string => `zk-${id}.invalid`;
@@ -51,18 +52,18 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemb
   const connectString = (...ids: number[]): string => ids.map((id) => server(id).connectString).join();
   const readSavedProfile = async (): Promise<ConnectionProfile> =>
     (await (await app.api()).call('profiles.list', {}))[0] as ConnectionProfile;
-  const panelNotice = (page: Page, text: string | RegExp) =>
-    page.getByRole('region', { name: 'Panel' }).getByRole('status').filter({ hasText: text });
+  const membershipNotice = (page: Page, text: string | RegExp) =>
+    page.getByRole('region', { name: 'Cluster', exact: true }).getByRole('status').filter({ hasText: text });
 
   test('reports unresolvable host names once, and lets the user map them to addresses', async () => {
     const { page } = opened;
     await waitUntilConnected(page);
-    const warningToast = getToast(page, 'names that this machine does not know');
+    const warningToast = getToast(page, 'cannot resolve the member host names');
     await warningToast.waitFor();
-    await openBottomPanel(page, 'Cluster');
-    await panelNotice(page, 'zk-1.invalid, zk-2.invalid, zk-3.invalid').waitFor();
+    await openClusterView(page);
+    await membershipNotice(page, 'zk-1.invalid, zk-2.invalid, zk-3.invalid').waitFor();
     await captureScreenshotVariants(app, page, 'ensemble-unknown-names');
-    await panelNotice(page, 'zk-1.invalid').getByRole('button', { name: 'Enter the addresses…' }).click();
+    await membershipNotice(page, 'zk-1.invalid').getByRole('button', { name: 'Add host overrides…' }).click();
 
     const dialog = page.getByRole('dialog', { name: 'Edit connection' });
     const field = dialog.getByLabel('Addresses of servers');
@@ -77,7 +78,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemb
     expect((await readSavedProfile()).access.addresses).toEqual(
       [1, 2, 3].map((id) => ({ name: nameOf(id), address: '127.0.0.1' })),
     );
-    await panelNotice(page, 'zk-1.invalid').waitFor({ state: 'detached' });
+    await membershipNotice(page, 'zk-1.invalid').waitFor({ state: 'detached' });
     await warningToast.waitFor({ state: 'detached' });
   });
 
@@ -98,10 +99,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemb
     const { page } = opened;
     const [currentId, otherId, spareId] = await getServerIds();
     await reconfigureWithKazoo(server(currentId), '', String(spareId));
-    const notice = panelNotice(page, `Gone: ${connectString(spareId)}`);
+    const notice = membershipNotice(page, `Removed: ${connectString(spareId)}`);
     await notice.waitFor();
     await captureScreenshotVariants(app, page, 'ensemble-other-servers');
-    await notice.getByRole('button', { name: 'Take over into the connection' }).click();
+    await notice.getByRole('button', { name: 'Update connection' }).click();
     await notice.waitFor({ state: 'detached' });
     expect((await readSavedProfile()).connectString).toBe(connectString(...[currentId, otherId].sort()));
     await waitUntilConnected(page);

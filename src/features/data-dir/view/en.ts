@@ -191,7 +191,6 @@ export const dataDirMessages = {
     restore: `${SUSPECT_TXN_LOG_MESSAGES.restore} (inferred).`,
   },
   skipped: { title: '{n} file was skipped | {n} files were skipped', reasons: SKIPPED_FILE_MESSAGES },
-  lost: 'Something deleted? Open a server’s files…',
   showFiles: 'Show the files',
   view: {
     changes: { name: 'Changes', show: 'Search the transaction logs' },

@@ -239,7 +239,6 @@ export const dataDirMessages: TranslationOf<typeof en> = {
       unreadable: '已跳过 {name}：无法打开，请检查权限',
     },
   },
-  lost: '误删了节点？打开服务器的数据文件…',
   showFiles: '显示文件',
   view: {
     changes: { name: '变更', show: '搜索事务日志' },
