@@ -14,10 +14,13 @@ const { t, count } = useText();
 const notes = computed(() => {
   const sync = (['unconfirmed', 'synced'] as const).find((kind) => servers.some((row) => row.newEpochSync === kind));
   const ids = status.members?.filter(({ id }) => servers.every(({ myid }) => myid !== id)).map(({ id }) => id) ?? [];
-  return [
-    ...(sync === undefined ? [] : [explainNewEpoch(sync)]),
-    ...(ids.length === 0 ? [] : [count('cluster.unmatched', ids.length, { ids: ids.join(t('common.list')) })]),
+  const unmatched = [
+    count('cluster.unmatched', ids.length, { ids: ids.join(t('common.list')) }),
+    ...(!status.isKeeper && servers.some(({ isLive, myid }) => isLive && myid === null)
+      ? [t('cluster.needsConf')]
+      : []),
   ];
+  return [...(sync === undefined ? [] : [explainNewEpoch(sync)]), ...(ids.length === 0 ? [] : [unmatched.join(' ')])];
 });
 const disabledCommands = computed(() =>
   (['srvr', 'mntr'] as const).flatMap((command) => {

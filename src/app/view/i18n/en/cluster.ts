@@ -12,6 +12,7 @@ export const clusterMessages = {
   observers: '1 observer | {n} observers',
   unmatched:
     'Member {ids} could not be matched to an address of this connection. | Members {ids} could not be matched to addresses of this connection.',
+  needsConf: 'To show myid, enable conf on the servers, or list their client ports in the configuration.',
   field: {
     myid: 'myid',
     server: 'Server',

@@ -14,6 +14,7 @@ export const clusterMessages: TranslationOf<typeof en> = {
   weightedQuorum: '加权 Quorum',
   observers: '{n} 个 Observer',
   unmatched: '无法将成员 {ids} 与此连接中的地址对应。',
+  needsConf: '如需显示 myid，请在服务器上启用 conf，或在配置中写明客户端端口。',
   field: {
     myid: 'myid',
     server: '服务器',
