@@ -70,7 +70,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
       .getByRole('region', { name: `conf of ${paused.connectString}` })
       .getByText('syncLimit')
       .waitFor();
-    await page.getByRole('tab', { name: 'Overview' }).click();
+    await page.getByRole('navigation').getByRole('button', { name: 'Overview' }).click();
     await paused.pause();
     const watch = spawnCli(folder, ['watch', ensemble.connectString, '--count', '1']);
     const check = spawnCli(folder, ['check', ensemble.connectString]);
