@@ -16,6 +16,7 @@ import {
   captureScreenshotOnFailure,
   type AppPage,
 } from './support/browser.ts';
+import { getClusterServerRow, openClusterView } from './support/cluster.ts';
 import {
   getEditedBadge,
   getValueEditor,
@@ -25,12 +26,10 @@ import {
   navigateToNode,
   waitUntilConnected,
   getZnodeDetailPane,
-  openBottomPanel,
   pasteIntoEditor,
   getTreeRow,
   saveNodeValue,
   getSaveButton,
-  getClusterServerRow,
   readDisplayedSessionId,
   getStatusLine,
   waitForEditorText,
@@ -134,14 +133,14 @@ describeWithPrerequisites(
 
     test('shows the new roles, keeps the session and accepts writes after the leader is killed', async () => {
       const { page } = opened;
-      await openBottomPanel(page, 'Cluster');
+      const cluster = await openClusterView(page);
       const leader = await ensemble.leader();
       const readRowText = async (server: ServerHandle): Promise<string> =>
         (await getClusterServerRow(page, server.connectString).textContent()) ?? '';
       await retryUntilPasses(async () => {
-        expect(await readRowText(leader)).toMatch(/leader/);
+        expect(await readRowText(leader)).toMatch(/Leader/);
         const followers = ensemble.servers.filter(({ id }) => id !== leader.id);
-        for (const server of followers) expect(await readRowText(server)).toMatch(/follower/);
+        for (const server of followers) expect(await readRowText(server)).toMatch(/Follower/);
       });
       await captureScreenshot(page, 'cluster-three');
       const session = await readDisplayedSessionId(page);
@@ -150,15 +149,18 @@ describeWithPrerequisites(
       await leader.kill();
       const newLeader = await ensemble.leader();
       await retryUntilPasses(async () => {
-        expect(await readRowText(newLeader)).toMatch(/leader/);
-        expect(await readRowText(leader)).toMatch(/down/);
-        expect(await page.getByRole('region', { name: 'Panel' }).textContent()).toContain('2 of 3 up');
+        expect(await readRowText(newLeader)).toMatch(/Leader/);
+        expect(await readRowText(leader)).toMatch(/Down.*Last known values/s);
+        expect(await cluster.textContent()).toContain('2 of 3 servers online');
+        const elections = cluster.getByRole('table', { name: 'Leader elections' });
+        expect(await elections.getByRole('row').nth(1).textContent()).toContain(newLeader.connectString);
       }, 30_000);
       await waitUntilConnected(page);
       expect(await readDisplayedSessionId(page)).toBe(session);
       expect(await getStatusLine(page).textContent()).not.toContain(leader.connectString);
       await captureScreenshot(page, 'cluster-leader-killed');
 
+      await getTreeRow(page, '/a/b').click();
       await pasteIntoEditor(page, '/a/b', '{"after": "the election"}');
       // A write during the election fails and the edit stays unsaved, so retry the save.
       await retryUntilPasses(async () => {
@@ -171,11 +173,12 @@ describeWithPrerequisites(
       expect(opened.complaints).toEqual([]);
     });
 
-    test('with the cluster panel closed, shows server failures in the tab, status line and start page, and announces each once', async () => {
+    test('with the Cluster view hidden, shows server failures in the tab, status line and start page, and announces each once', async () => {
       const { page } = opened;
-      await openBottomPanel(page, 'Feed');
       const liveRegion = page.locator('[data-health-news]');
-      await liveRegion.getByText('orders: 2 of 3 up: one more failure stops it').waitFor({ state: 'attached' });
+      await liveRegion
+        .getByText('orders: 2 of 3 servers online. No fault tolerance left')
+        .waitFor({ state: 'attached' });
       const announcements: string[] = [];
       await page.exposeFunction('hear', (text: string) => announcements.push(text));
       await liveRegion.evaluate((element) => {
@@ -184,32 +187,34 @@ describeWithPrerequisites(
         ).observe(element, { childList: true, characterData: true, subtree: true });
       });
       const tab = page.getByRole('tab', { name: 'orders' });
-      await tab.getByText('2 of 3 up').waitFor();
-      await getStatusLine(page).getByText('2 of 3 up: one more failure stops it').waitFor();
+      await tab.getByText('2/3').waitFor();
+      await getStatusLine(page)
+        .getByText(/^2 of 3 servers online\. \S+ is down\.$/)
+        .waitFor();
       const dead = ensemble.servers.find(({ running }) => !running) as ServerHandle;
       await dead.start();
-      await tab.getByText('3 of 3 up').waitFor({ timeout: 30_000 });
-      await getStatusLine(page).getByText('3 of 3 up', { exact: true }).waitFor();
-      await retryUntilPasses(() => expect(announcements).toEqual(['orders: 3 of 3 up']));
+      await tab.getByText('3/3').waitFor({ timeout: 30_000 });
+      await getStatusLine(page).getByText('3 of 3 servers online.', { exact: true }).waitFor();
+      await retryUntilPasses(() => expect(announcements).toEqual(['orders: 3 of 3 servers online']));
       await Promise.all(ensemble.servers.slice(1).map((server) => server.kill()));
-      await tab.getByText('no majority').waitFor({ timeout: 30_000 });
-      await getStatusLine(page).getByText('1 of 3 up: no majority, nothing can be written').waitFor();
-      await page.getByRole('alert').getByText('1 of 3 up: no majority, nothing can be written').waitFor();
+      await tab.getByText('No quorum').waitFor({ timeout: 30_000 });
+      await getStatusLine(page).getByText('1 of 3 servers running. No quorum, so writes fail').waitFor();
+      await page.getByRole('alert').getByText('1 of 3 servers running. No quorum, so writes fail').waitFor();
       // The app may poll the surviving server before that server notices that the other two are down. One extra
       // announcement is therefore allowed.
-      const transientAnnouncement = 'orders: It serves, but only 1 of 3 can be reached from here';
+      const transientAnnouncement = 'orders: The ensemble is serving, but only 1 of 3 servers are reachable';
       await retryUntilPasses(() =>
         expect(announcements.filter((text, index) => index !== 1 || text !== transientAnnouncement)).toEqual([
-          'orders: 3 of 3 up',
-          'orders: 1 of 3 up: no majority, nothing can be written',
+          'orders: 3 of 3 servers online',
+          'orders: 1 of 3 servers running. No quorum, so writes fail',
         ]),
       );
-      expect(await page.title()).toMatch(/^⚠ no majority · /);
+      expect(await page.title()).toMatch(/^⚠ No quorum · /);
       await captureScreenshot(page, 'no-majority');
       await page.getByRole('button', { name: 'Start page' }).click();
       await page
         .getByRole('row', { name: 'orders' })
-        .getByText('1 of 3 up: no majority, nothing can be written')
+        .getByText('1 of 3 servers running. No quorum, so writes fail')
         .waitFor();
       await captureScreenshot(page, 'no-majority-start');
       expect(opened.complaints).toEqual([]);

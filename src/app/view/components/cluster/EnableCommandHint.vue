@@ -21,7 +21,9 @@ const setting = computed(() => (isKeeper ? 'four_letter_word_white_list' : FOUR_
   <div class="hint selectable">
     <p>{{ lead }} {{ t(isKeeper ? 'cluster.disabled.keeper' : 'cluster.disabled.zookeeper') }}</p>
     <p class="setting">
-      <code class="mono">{{ setting }}</code>
+      <code class="mono"
+        ><template v-for="part in setting.split(/(?<=[=,])/)" :key="part">{{ part }}<wbr /></template
+      ></code>
       <IconButton size="small" :icon="Copy" :label="t('cluster.disabled.copy')" @click="copy(setting)" />
     </p>
   </div>

@@ -24,7 +24,9 @@ const notes = computed(() => {
 });
 const disabledCommands = computed(() =>
   (['srvr', 'mntr'] as const).flatMap((command) => {
-    const names = servers.filter(({ latest }) => latest.refused.includes(command)).map(({ name }) => name);
+    const names = servers
+      .filter(({ latest, values }) => [latest, values].some((each) => each?.refused.includes(command)))
+      .map(({ name }) => name);
     if (names.length === 0) return [];
     const isEverywhere = names.length > 1 && names.length === servers.length;
     const where = isEverywhere ? t('cluster.disabled.allServers') : names.join(t('common.list'));

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The table of an ensemble's servers. A server that is not online keeps its last values, with the cause below them. */
-import { Ellipsis, MapPin, TriangleAlert } from '@lucide/vue';
+import { Clock, Ellipsis, MapPin, TriangleAlert } from '@lucide/vue';
 import { useText } from '../../i18n/use-text.ts';
 import DropdownMenu from '../base/DropdownMenu.vue';
 import IconButton from '../base/IconButton.vue';
@@ -103,8 +103,10 @@ function moveFocus(event: KeyboardEvent, step: number): void {
           <td class="cause selectable" :class="server.tone" :colspan="COLUMNS.length - 1">
             <p>
               <strong>{{ server.stateLabel }}</strong>
-              <span v-if="server.lastKnownText">{{ server.lastKnownText }}</span>
               <span v-if="server.reason">{{ server.reason }}</span>
+              <span v-if="server.lastKnownText" class="last-known"
+                ><Clock :size="12" aria-hidden="true" />{{ server.lastKnownText }}</span
+              >
             </p>
           </td>
         </tr>
@@ -143,6 +145,10 @@ thead th {
 tr > :first-child {
   width: 1%;
   padding-inline-start: var(--s-3);
+}
+
+tr > :last-child {
+  padding-inline-end: var(--s-3);
 }
 
 tbody {
@@ -223,6 +229,12 @@ tbody.selected {
   contain: inline-size;
 }
 
+.last-known {
+  display: inline-flex;
+  align-items: center;
+  gap: var(--s-1);
+}
+
 .cause strong {
   font-weight: var(--weight-strong);
 }
@@ -230,6 +242,21 @@ tbody.selected {
 @container members (max-width: 1040px) {
   .secondary {
     display: none;
+  }
+}
+
+@container members (max-width: 860px) {
+  th,
+  td {
+    padding-inline: var(--s-1);
+  }
+
+  .version {
+    padding-inline-start: var(--s-2);
+  }
+
+  .outstanding {
+    padding-inline-end: var(--s-3);
   }
 }
 </style>

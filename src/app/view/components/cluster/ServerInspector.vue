@@ -136,6 +136,7 @@ dl {
   display: grid;
   grid-template-columns: auto 1fr;
   column-gap: var(--s-2);
+  margin-top: var(--s-1);
   line-height: var(--row);
 }
 

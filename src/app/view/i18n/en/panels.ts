@@ -2,6 +2,7 @@
 
 export const panelMessages = {
   feed: 'Feed',
+  cluster: 'Cluster',
   requests: 'Requests',
   missing: '{n} entry was dropped before it could be shown | {n} entries were dropped before they could be shown',
   newer: '{n} new | {n} new',
