@@ -16,6 +16,7 @@ import TopBar from './components/workbench/TopBar.vue';
 import { useOpenFileAndLinkHandler } from './components/workbench/use-open-requests.ts';
 import { useUnsavedChangesGuard } from './components/workbench/use-unload-guard.ts';
 import { useDiagnosticsCommands } from './components/workbench/use-diagnostics-commands.ts';
+import { useWorkbenchCommands } from './components/workbench/use-workbench-commands.ts';
 import { useText } from './i18n/use-text.ts';
 import ActivityPage from './pages/ActivityPage.vue';
 import StartPage from './pages/StartPage.vue';
@@ -30,8 +31,6 @@ import { createEmptyProfileDraft } from './stores/profiles.ts';
 import { useRoutePromptsStore } from './stores/route-prompts.ts';
 import { useSecretsStore } from './stores/secrets.ts';
 import { useWorkbenchStore } from './stores/workbench.ts';
-
-const MAX_CACHED_PAGES = 8;
 
 const { t } = useText();
 const app = useAppStore();
@@ -66,6 +65,7 @@ watchEffect(() => {
 useUnsavedChangesGuard();
 useOpenFileAndLinkHandler();
 useDiagnosticsCommands();
+useWorkbenchCommands();
 
 function onKey(event: KeyboardEvent): void {
   const inTextField = event.target instanceof Element && event.target.matches('input, textarea, [role=textbox]');
@@ -89,6 +89,7 @@ useCommandHandler('newConnection', () =>
 useCommandHandler('importConnections', () => dialogs.open({ kind: 'importConnections' }));
 useCommandHandler('exportConnections', () => dialogs.open({ kind: 'exportConnections' }));
 useCommandHandler('openFile', () => dialogs.open({ kind: 'openFile', file: null }));
+useCommandHandler('openDataDirectory', () => dialogs.open({ kind: 'openFile', file: null }));
 useCommandHandler('settings', () => dialogs.open({ kind: 'settings' }));
 useCommandHandler('showShortcuts', () => dialogs.open({ kind: 'shortcuts' }));
 useCommandHandler('showAbout', () => dialogs.open({ kind: 'about' }));
@@ -98,8 +99,7 @@ useCommandHandler(
   () => app.info?.host === 'electron',
 );
 useCommandHandler('startPage', () => workbench.show(null));
-useCommandHandler('showJobs', () => activity.showJob(null));
-useCommandHandler('showHistory', () => activity.showHistory());
+useCommandHandler('showActivity', () => activity.show());
 useCommandHandler(
   'nextConnection',
   () => workbench.stepConnection(1),
@@ -125,13 +125,9 @@ useCommandHandler('languageChinese', () => void app.updateSettings({ language: '
       <BackendLostBanner />
       <main class="page">
         <h1 class="sr-only">{{ t('common.appName') }}</h1>
-        <KeepAlive :max="MAX_CACHED_PAGES">
+        <KeepAlive>
           <ActivityPage v-if="activity.shown" />
-          <WorkbenchPage
-            v-else-if="workbench.shown"
-            :key="workbench.shown.connectionId"
-            :connection-id="workbench.shown.connectionId"
-          />
+          <WorkbenchPage v-else-if="workbench.shown" />
           <StartPage v-else />
         </KeepAlive>
       </main>
@@ -141,7 +137,7 @@ useCommandHandler('languageChinese', () => void app.updateSettings({ language: '
     <RoutePromptDialog v-if="routePrompts.shown" :key="routePrompts.shown.id" :question="routePrompts.shown" />
     <HealthAnnouncer />
     <PasswordDialogs />
-    <ToastArea v-if="activity.shown || !workbench.shown" floats />
+    <ToastArea />
   </UiProviders>
 </template>
 

@@ -11,6 +11,7 @@ import { useText } from './i18n/use-text.ts';
 import { useAppStore } from './stores/app.ts';
 import { provideBackend } from './stores/backend.ts';
 import { useActivityStore } from './stores/activity.ts';
+import { useBrowserAddressStore } from './stores/browser-address.ts';
 import { useRequestsToOpenStore } from './stores/open-requests.ts';
 import { useConnectionsStore } from './stores/connections.ts';
 import { useDialogsStore } from './stores/dialogs.ts';
@@ -66,29 +67,35 @@ export async function startUi(link: BackendConnection, element: Element): Promis
 }
 
 /**
- * The sessionStorage key for the id of the active connection. Each browser tab has its own value, which is discarded
- * when the tab closes.
+ * The sessionStorage key for the ID of the connection in the left editor group. Each browser tab has its own value,
+ * which is discarded when the tab closes.
  */
 const ACTIVE_CONNECTION_KEY = 'zooscope.shown';
 
 async function showInitialPage(toasts: ReturnType<typeof useToastsStore>): Promise<void> {
   const workbench = useWorkbenchStore();
   const connections = useConnectionsStore();
-  const { startProfileId = null, startFile } = useAppStore().info ?? {};
+  const address = useBrowserAddressStore();
+  const { startProfileId = null, startFile, host } = useAppStore().info ?? {};
   const open = connections.list.at(-1);
   // Restore the active connection, so that a reload never switches the user to a different ensemble.
   const previousId = sessionStorage.getItem(ACTIVE_CONNECTION_KEY) ?? '';
   watch(
-    () => workbench.shownId,
+    () => workbench.leftId,
     (id) => sessionStorage.setItem(ACTIVE_CONNECTION_KEY, id ?? ''),
   );
+  // Any open connection can have tabs in the right editor group.
+  for (const state of connections.list) workbench.ensureWorkspace(state);
   try {
     if (connections.byId.has(previousId)) workbench.show(previousId);
-    else if (startFile !== undefined) useDialogsStore().open({ kind: 'openFile', file: startFile });
+    if ((host === 'web' && (await address.openCurrent())) || workbench.shownId !== null) return;
+    if (startFile !== undefined) useDialogsStore().open({ kind: 'openFile', file: startFile });
     else if (startProfileId !== null) await workbench.openProfile(startProfileId);
     else if (open !== undefined) workbench.show(open.connectionId);
   } catch (error) {
     toasts.showError(i18n.global.t('start.openFailed'), error);
+  } finally {
+    if (host === 'web') address.start();
   }
 }
 

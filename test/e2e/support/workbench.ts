@@ -50,7 +50,7 @@ export async function createAndOpenConnection(page: Page, values: ConnectionForm
 }
 
 /** Locates the status line at the bottom of the window, which shows the session state. */
-export const getStatusLine = (page: Page): Locator => page.getByRole('region', { name: 'State of the connection' });
+export const getStatusLine = (page: Page): Locator => page.getByRole('region', { name: 'Connection status' });
 
 export async function waitUntilConnected(page: Page): Promise<void> {
   await getStatusLine(page).getByRole('status').getByText('Connected', { exact: true }).waitFor();
@@ -87,12 +87,29 @@ export async function expandTreeRow(page: Page, path: string): Promise<void> {
 /** Opens the context menu of a znode's row and clicks a command. */
 export async function clickTreeRowMenuItem(page: Page, path: string, command: string): Promise<void> {
   await getTreeRow(page, path).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: command }).click();
+  await (await revealMenuItem(page, command)).click();
 }
 
-/** Opens a znode by typing its path into the path bar. */
+/** Locates an item of the open menu. If the item is in a submenu, that submenu is opened. */
+export async function revealMenuItem(page: Page, name: string): Promise<Locator> {
+  const menu = page.getByRole('menu').first();
+  const item = page.getByRole('menuitem', { name });
+  await menu.getByRole('menuitem').first().waitFor();
+  for (const trigger of await menu.locator('[aria-haspopup="menu"]').all()) {
+    if ((await item.count()) > 0) break;
+    await trigger.press('ArrowRight');
+    await page.getByRole('menu', { name: (await trigger.textContent())?.trim() ?? '', exact: true }).waitFor();
+  }
+  return item;
+}
+
+/** Locates the title bar's field for paths and commands. */
+export const getPathField = (page: Page): Locator =>
+  page.getByRole('navigation', { name: 'Path' }).getByRole('combobox');
+
+/** Opens a znode by typing its path into the title bar's field. */
 export async function navigateToNode(page: Page, path: string): Promise<void> {
-  const bar = page.getByRole('navigation', { name: 'Path' }).getByRole('combobox', { name: 'Path' });
+  const bar = getPathField(page);
   await bar.fill(path);
   await bar.press('Enter');
   await getZnodeDetailPane(page, path).waitFor();
@@ -100,11 +117,11 @@ export async function navigateToNode(page: Page, path: string): Promise<void> {
 
 /** Locates the pane that shows the details of an open znode. */
 export const getZnodeDetailPane = (page: Page, path: string): Locator =>
-  page.getByRole('region', { name: `Node ${path}`, exact: true });
+  page.getByRole('region', { name: `Znode ${path}`, exact: true });
 
-/** Selects a tab of the open znode, such as Data, Stat, ACL or Watch. */
+/** Selects a tab of the open znode, such as Data, Children or ACL. */
 export async function selectNodeTab(page: Page, name: string): Promise<void> {
-  await page.getByRole('tablist', { name: 'Parts of the node' }).getByRole('tab', { name }).click();
+  await page.getByRole('tablist', { name: 'Znode tabs' }).getByRole('tab', { name }).click();
 }
 
 export const getValueEditor = (page: Page, path: string): Locator =>
@@ -134,16 +151,7 @@ export async function waitForEditorText(
   timeout?: number,
 ): Promise<void> {
   const field = getZnodeDetailPane(page, path).getByRole('textbox', { name: `Data of ${path}` });
-  await retryUntilPasses(async () => {
-    // A znode with children and no value opens on its Children tab.
-    if (
-      await getZnodeDetailPane(page, path)
-        .getByRole('tab', { name: /^Children/, selected: true })
-        .isVisible()
-    )
-      await selectNodeTab(page, 'Data');
-    await field.waitFor({ state: 'attached', timeout: 1_000 });
-  });
+  await field.waitFor({ state: 'attached' });
   await retryUntilPasses(async () => {
     const visibleText = await readEditorText(page, path);
     if (typeof text === 'string') expect(visibleText).toContain(text);
@@ -169,9 +177,9 @@ export async function saveNodeValue(page: Page, path: string): Promise<void> {
   await getToast(page, `Saved ${path}`).last().waitFor();
 }
 
-/** Locates the "Edited" label, which marks unsaved changes. */
+/** Locates the "Unsaved changes" label in the status line of a znode. */
 export const getEditedBadge = (page: Page, path: string): Locator =>
-  getZnodeDetailPane(page, path).getByText('Edited', { exact: true });
+  getZnodeDetailPane(page, path).getByText('Unsaved changes', { exact: true });
 
 export const getToast = (page: Page, text: string): Locator =>
   page.getByRole('list', { name: 'Notifications' }).getByText(text);
@@ -179,8 +187,6 @@ export const getToast = (page: Page, text: string): Locator =>
 /** Opens one of the panels at the bottom of the window, and returns its locator. */
 export async function openBottomPanel(page: Page, name: 'Feed' | 'Cluster' | 'Requests'): Promise<Locator> {
   const panelRegion = page.getByRole('region', { name: 'Panel' });
-  if (!(await panelRegion.isVisible()))
-    await getStatusLine(page).getByRole('button', { name: 'Show or hide the panel' }).click();
   await panelRegion.getByRole('tab', { name }).click();
   return panelRegion;
 }

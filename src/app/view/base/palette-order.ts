@@ -14,8 +14,7 @@ const PRIORITY_COMMANDS: readonly string[] = [
   'newConnection',
   'startPage',
   'nextConnection',
-  'showHistory',
-  'showJobs',
+  'showActivity',
   'showCluster',
   'showFeed',
   'showRequests',
@@ -37,6 +36,12 @@ export interface PaletteEntry {
 }
 
 export const isDestructiveCommand = (command: string): boolean => getCommandDefinition(command)?.destroys ?? false;
+
+/** Returns the entries whose title contains every word of the query, in any order and case. */
+export function filterPaletteEntries<T extends PaletteEntry>(entries: readonly T[], query: string): T[] {
+  const terms = query.toLowerCase().split(/\s+/);
+  return entries.filter(({ title }) => terms.every((term) => title.toLowerCase().includes(term)));
+}
 
 /**
  * Sorts the palette's entries. Destructive commands come last. Otherwise, recent commands come first, then common

@@ -4,8 +4,7 @@
  *
  * These rules always hold:
  * - Each path has at most one tab, and the active path has a tab.
- * - There is at most one preview tab for znodes and one for views. A preview tab is replaced by the next tab that is
- *   opened.
+ * - There is at most one preview tab, which the next preview replaces. Only a znode can be a preview.
  * - A tab with unsaved edits is never a preview, and is never replaced.
  */
 
@@ -36,7 +35,7 @@ export const EMPTY_TAB_SET: TabSet = { tabs: [], active: null, history: [], at: 
 /**
  * Opens a tab for a path, or activates the existing one.
  *
- * @param pin True for a permanent tab, false for a preview tab.
+ * @param pin True for a permanent tab, false for a preview tab. A view's tab is always permanent.
  */
 export function openTab(set: TabSet, path: string, pin: boolean): TabSet {
   return pushHistory(activateTab(set, path, pin), path);
@@ -49,10 +48,8 @@ function activateTab(set: TabSet, path: string, pin: boolean): TabSet {
     const nextTabs = pin ? tabs.map((tab) => (tab.path === path ? { ...tab, preview: false } : tab)) : tabs;
     return { ...set, tabs: nextTabs, active: path };
   }
-  const newTab: WorkbenchTab = { path, preview: !pin, dirty: false };
-  const replaced = pin
-    ? -1
-    : tabs.findIndex((tab) => tab.preview && isNonZnodeTabPath(tab.path) === isNonZnodeTabPath(path));
+  const newTab: WorkbenchTab = { path, preview: !pin && !isNonZnodeTabPath(path), dirty: false };
+  const replaced = newTab.preview ? tabs.findIndex((tab) => tab.preview) : -1;
   if (replaced !== -1) return { ...set, tabs: tabs.with(replaced, newTab), active: path };
   const after = tabs.findIndex((tab) => tab.path === set.active);
   const at = after === -1 ? tabs.length : after + 1;
@@ -102,12 +99,23 @@ export function closeOtherTabs(set: TabSet, path: string | null): TabSet {
   return next === undefined ? closed : pushHistory(closed, next.path);
 }
 
-/** Goes one step back (-1) or forward (1) in the history. A path whose tab was closed reopens as a preview. */
+/** Goes one step back (-1) or forward (1) in the history. A closed tab reopens, as a preview if it is a znode. */
 export function navigateTabHistory(set: TabSet, step: -1 | 1): TabSet {
   const at = set.at + step;
   const path = set.history[at];
   if (path === undefined) return set;
   return { ...activateTab(set, path, false), at };
+}
+
+/** Removes paths from the history, so that Back and Forward skip them. */
+export function removeFromTabHistory(set: TabSet, isRemoved: (path: string) => boolean): TabSet {
+  const history: string[] = [];
+  let at = -1;
+  for (const [index, path] of set.history.entries()) {
+    if (!isRemoved(path) && history.at(-1) !== path) history.push(path);
+    if (index === set.at) at = history.length - 1;
+  }
+  return { ...set, history, at };
 }
 
 export function canNavigateTabHistory(set: TabSet, step: -1 | 1): boolean {

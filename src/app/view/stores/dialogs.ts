@@ -54,7 +54,6 @@ export type DialogRequest =
   | { readonly kind: 'openFile'; readonly file: string | null }
   | { readonly kind: 'settings' }
   | { readonly kind: 'manual' | 'shortcuts' | 'about' }
-  | { readonly kind: 'goToPath' }
   | { readonly kind: 'palette' }
   | { readonly kind: 'closeTab'; readonly connectionId: string; readonly path: string }
   /** Confirms closing a session. With `renew`, the connection is then reopened with its new settings. */

@@ -6,15 +6,21 @@ import { findView } from '../base/views.ts';
 import { parseViewTabId, type ViewName } from '../i18n/command-name.ts';
 
 export interface WorkbenchLayout {
-  /** The open tabs, as znode paths or view names. */
+  /** The tabs of the left editor group, as znode paths or view names. */
   readonly tabs: readonly string[];
   readonly active: string | null;
-  /** The width of the tree, in pixels. */
+  /** This connection's tabs in the right editor group. */
+  readonly rightTabs: readonly string[];
+  readonly rightActive: string | null;
+  /** The width of the right editor group, as a percentage. */
+  readonly rightShare: number;
+  /** The width of the sidebar, in pixels. */
   readonly treePx: number;
   /** The height of the bottom panel, as a percentage. */
   readonly panelShare: number;
   readonly panelOpen: boolean;
-  readonly panel: ViewName;
+  /** The view in the bottom panel, or null for the first one. */
+  readonly panel: ViewName | null;
   readonly expanded: readonly string[];
   /** The znodes that the user opened by entering their paths, and that the tree shows as additional top-level rows. */
   readonly roots: readonly string[];
@@ -35,10 +41,13 @@ export interface WorkbenchLayout {
 export const DEFAULT_WORKBENCH_LAYOUT: WorkbenchLayout = {
   tabs: [],
   active: null,
-  treePx: 280,
+  rightTabs: [],
+  rightActive: null,
+  rightShare: 45,
+  treePx: 256,
   panelShare: 32,
   panelOpen: false,
-  panel: 'feed',
+  panel: null,
   expanded: ['/'],
   roots: [],
   order: NATURAL_NAME_ORDER,
@@ -58,6 +67,10 @@ export const TREE_WIDTH_LIMITS_PX = { min: 180, max: 720 } as const;
  */
 const LEGACY_DEFAULT_TREE_SHARE = 26;
 
+/** Version 1 had no `version` field and no right group, and showed Cluster in the bottom panel. */
+const LAYOUT_VERSION = 2;
+/** The views of version 1 that are now part of another view. */
+const MERGED_VIEWS = new Map<unknown, string>([['comparisons', 'lab']]);
 const MAX_TABS = 20;
 const MAX_PATHS = 100;
 const STORAGE_KEY_PREFIX = 'zooscope.layout.';
@@ -68,11 +81,30 @@ export function loadWorkbenchLayout(profileId: string, storage: Storage = localS
     const text = storage.getItem(STORAGE_KEY_PREFIX + profileId);
     const stored: unknown = text === null ? null : JSON.parse(text);
     return typeof stored === 'object' && stored !== null
-      ? parseLayout(stored as Record<string, unknown>)
+      ? parseLayout(upgradeLayout(stored as Record<string, unknown>))
       : DEFAULT_WORKBENCH_LAYOUT;
   } catch {
     return DEFAULT_WORKBENCH_LAYOUT;
   }
+}
+
+/** Converts a version 1 layout. If its open panel showed a view that is now a tab, that tab is opened instead. */
+function upgradeLayout(stored: Record<string, unknown>): Record<string, unknown> {
+  if (stored['version'] !== undefined) return stored;
+  const rename = (tab: unknown): unknown => MERGED_VIEWS.get(tab) ?? tab;
+  const tabs = Array.isArray(stored['tabs']) ? stored['tabs'].map(rename) : [];
+  const renamed = { ...stored, tabs, active: rename(stored['active']) };
+  const view = findView(stored['panel']);
+  if (view?.place !== 'tab' || stored['panelOpen'] !== true) return renamed;
+  return { ...renamed, tabs: [...tabs.slice(0, MAX_TABS - 1), view.name], panelOpen: false };
+}
+
+/** Returns whether a tab can be reopened after a restart. */
+function isRestorableTab(tab: string): boolean {
+  if (!isNonZnodeTabPath(tab)) return true;
+  const { name, subject } = parseViewTabId(tab);
+  const view = findView(name);
+  return view?.place === 'tab' && (subject === '' || view.each?.isTransient !== true);
 }
 
 function parseLayout(stored: Record<string, unknown>): WorkbenchLayout {
@@ -82,20 +114,24 @@ function parseLayout(stored: Record<string, unknown>): WorkbenchLayout {
     strings(value, fallback)
       .filter((path) => path.startsWith('/'))
       .slice(0, max);
-  const isKnownTab = (tab: string): boolean =>
-    !isNonZnodeTabPath(tab) || findView(parseViewTabId(tab).name) !== undefined;
+  const tabList = (value: unknown): readonly string[] =>
+    [...new Set(strings(value, []))].filter(isRestorableTab).slice(0, MAX_TABS);
   const share = (value: unknown, fallback: number): number =>
     typeof value === 'number' && value >= 5 && value <= 95 ? value : fallback;
-  const tabs = strings(stored['tabs'], []).filter(isKnownTab).slice(0, MAX_TABS);
+  const tabs = tabList(stored['tabs']);
+  const rightTabs = tabList(stored['rightTabs']).filter((tab) => !tabs.includes(tab));
   const expanded = paths(stored['expanded'], MAX_PATHS, []);
-  const panel = findView(stored['panel'])?.name;
+  const panel = findView(stored['panel']);
   return {
     tabs,
     active: tabs.find((path) => path === stored['active']) ?? tabs[0] ?? null,
+    rightTabs,
+    rightActive: rightTabs.find((path) => path === stored['rightActive']) ?? null,
+    rightShare: share(stored['rightShare'], DEFAULT_WORKBENCH_LAYOUT.rightShare),
     treePx: parseTreeWidth(stored),
     panelShare: share(stored['panelShare'], DEFAULT_WORKBENCH_LAYOUT.panelShare),
     panelOpen: typeof stored['panelOpen'] === 'boolean' ? stored['panelOpen'] : DEFAULT_WORKBENCH_LAYOUT.panelOpen,
-    panel: panel ?? DEFAULT_WORKBENCH_LAYOUT.panel,
+    panel: panel?.place === 'panel' ? panel.name : null,
     expanded: expanded.length === 0 ? DEFAULT_WORKBENCH_LAYOUT.expanded : expanded,
     roots: paths(stored['roots'], MAX_PATHS, []),
     order: parseNameOrder(stored['order']),
@@ -128,12 +164,13 @@ export function saveWorkbenchLayout(profileId: string, layout: WorkbenchLayout, 
   const limited: WorkbenchLayout = {
     ...layout,
     tabs: layout.tabs.slice(0, MAX_TABS),
+    rightTabs: layout.rightTabs.slice(0, MAX_TABS),
     expanded: layout.expanded.slice(0, MAX_PATHS),
     roots: layout.roots.slice(0, MAX_PATHS),
     recent: layout.recent.slice(0, 30),
   };
   try {
-    storage.setItem(STORAGE_KEY_PREFIX + profileId, JSON.stringify(limited));
+    storage.setItem(STORAGE_KEY_PREFIX + profileId, JSON.stringify({ version: LAYOUT_VERSION, ...limited }));
   } catch {
     // A storage failure is harmless. Only the layout is lost.
   }

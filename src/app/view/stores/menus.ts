@@ -23,16 +23,25 @@ const MENUS = ['file', 'node', 'view', 'go', 'help'] as const;
 
 type CommandGroups = readonly (readonly CommandId[])[];
 
-/** The View menu has too many commands for a small screen, so most of them are in these submenus. */
-function listViewSubmenus() {
-  const listViews = (place: 'tab' | 'panel'): CommandId[] =>
-    listConnectionViews(undefined, place).map(({ command }) => command);
-  return [
-    { name: 'views', groups: [listViews('tab')] },
-    { name: 'panel', groups: [getMenuGroup('view:panel'), listViews('panel')] },
-    { name: 'theme', groups: [getMenuGroup('view:theme')] },
-    { name: 'language', groups: [getMenuGroup('view:language')] },
+const listViewCommands = (place: 'tab' | 'panel'): CommandId[] =>
+  listConnectionViews(undefined, place)
+    .filter(({ sidebar = 'main' }) => sidebar === 'main')
+    .map(({ command }) => command);
+
+/** Returns the submenus of a menu. They hold its less common commands, which keeps the menu short. */
+function listSubmenus(menu: (typeof MENUS)[number]) {
+  const all = [
+    { menu: 'file', name: 'connection', groups: [getMenuGroup('file:connection')] },
+    { menu: 'view', name: 'views', groups: [listViewCommands('tab')] },
+    { menu: 'view', name: 'editor', groups: [getMenuGroup('view:editor')] },
+    { menu: 'view', name: 'panel', groups: [getMenuGroup('view:panel'), listViewCommands('panel')] },
+    { menu: 'view', name: 'theme', groups: [getMenuGroup('view:theme')] },
+    { menu: 'view', name: 'language', groups: [getMenuGroup('view:language')] },
+    { menu: 'node', name: 'subtree', groups: [getMenuGroup('node:subtree')] },
+    { menu: 'go', name: 'focus', groups: [getMenuGroup('go:focus')] },
+    { menu: 'go', name: 'switch', groups: [getMenuGroup('go:tab'), getMenuGroup('go:connection')] },
   ] as const;
+  return all.filter((submenu) => submenu.menu === menu && submenu.groups.some((group) => group.length > 0));
 }
 
 /** Returns whether a theme or language command matches the current setting, or null for any other command. */
@@ -76,7 +85,7 @@ export const useMenusStore = defineStore('menus', () => {
 
   const menus = computed((): readonly NativeMenuDefinition[] =>
     MENUS.map((name) => {
-      const submenus = name === 'view' ? listViewSubmenus() : [];
+      const submenus = listSubmenus(name);
       const nested = new Set<CommandId>(submenus.flatMap(({ groups }) => groups.flat()));
       return {
         name,

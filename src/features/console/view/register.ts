@@ -14,7 +14,7 @@ declare module '../../../app/view/base/views.ts' {
 registerView('console', {
   title: 'console.view.console.name',
   commandTitle: 'console.view.console.show',
-  order: 160,
+  order: 130,
   icon: Terminal,
   place: 'panel',
   keys: ['Mod+Shift+Y'],

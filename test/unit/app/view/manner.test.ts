@@ -136,9 +136,9 @@ test('the Space view descends to the subtree that holds most of the data, and no
   ]);
 });
 
-test("a view's preview tab is replaced by the next view, but not by a znode", () => {
+test('views never replace each other, and a znode replaces only the preview of a znode', () => {
   const { tabs } = ['/a', 'locks', 'search', '/b'].reduce((set, path) => openTab(set, path, false), EMPTY_TAB_SET);
-  expect(tabs.map(({ path }) => path)).toEqual(['/b', 'search']);
+  expect(tabs.map(({ path }) => path)).toEqual(['/b', 'locks', 'search']);
 });
 
 test('times use 00 for the hour after midnight', () => {

@@ -287,7 +287,9 @@ describe('the stored layout', () => {
       tabs: ['/a', '/b'],
       active: '/b',
       treePx: 333,
-      panel: 'cluster' as const,
+      rightTabs: ['/c', 'search'],
+      rightActive: 'search',
+      panel: 'feed' as const,
       expanded: ['/', '/a'],
       order: { by: 'codeUnit', ignoreCase: true, descending: true } as const,
     };
@@ -315,7 +317,7 @@ describe('the stored layout', () => {
   });
 
   test.each([
-    ['{"treeShare": 26}', 280],
+    ['{"treeShare": 26}', 256],
     ['{"treeShare": 40}', 512],
     ['{"treeShare": 90}', 720],
     ['{"treePx": 9000}', 720],
@@ -324,6 +326,48 @@ describe('the stored layout', () => {
     vi.stubGlobal('innerWidth', 1_280);
     expect(loadWorkbenchLayout('p1', createStorage(text)).treePx).toBe(px);
     vi.unstubAllGlobals();
+  });
+
+  describe('of version 1', () => {
+    // Version 1 stored neither a `version` nor the selected Stat or Watch tab of a znode.
+    const version1 = {
+      tabs: ['/config/app', 'overview', 'health', 'locks', 'space', 'products:kafka', 'comparisons', 'lab'],
+      active: 'comparisons',
+      treePx: 280,
+      panelShare: 40,
+      panelOpen: true,
+      panel: 'feed',
+      expanded: ['/', '/config'],
+      roots: ['/hidden'],
+      order: { by: 'natural', ignoreCase: true, descending: false },
+      recent: ['/config/app'],
+      favourites: ['/config'],
+      searches: ['name app'],
+      lastFolder: '/config',
+      configuration: '/config',
+      knowsWhitelist: true,
+    };
+    const load = (fields: object) =>
+      loadWorkbenchLayout('p1', createStorage(JSON.stringify({ ...version1, ...fields })));
+
+    test('keeps every field, docks the watch events, and opens Lab for the protocol comparisons', () => {
+      const tabs = version1.tabs.filter((tab) => tab !== 'comparisons');
+      expect(load({})).toEqual({ ...DEFAULT_WORKBENCH_LAYOUT, ...version1, tabs, active: 'lab' });
+    });
+
+    test('opens Cluster as a tab only if the panel showed it', () => {
+      const layout = { tabs: ['/a'], active: '/a', panel: 'cluster' };
+      expect(load(layout)).toMatchObject({ tabs: ['/a', 'cluster'], active: '/a', panel: null, panelOpen: false });
+      expect(load({ ...layout, panelOpen: false })).toMatchObject({ tabs: ['/a'], panel: null });
+    });
+
+    test.each(['search', 'changes', 'sessions', 'services', 'configuration', 'products'])('keeps the tab %s', (tab) =>
+      expect(load({ tabs: [tab] }).tabs).toEqual([tab]),
+    );
+
+    test.each(['requests', 'console', 'practice'])('keeps the panel %s', (panel) =>
+      expect(load({ panel })).toMatchObject({ panel, panelOpen: true }),
+    );
   });
 
   test('limits the length of its lists', () => {

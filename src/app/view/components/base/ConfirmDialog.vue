@@ -14,6 +14,7 @@ import {
 } from 'reka-ui';
 import { useText } from '../../i18n/use-text.ts';
 import Button from './Button.vue';
+import DialogConnectionBadge from './DialogConnectionBadge.vue';
 
 const {
   danger = true,
@@ -38,6 +39,7 @@ const { t } = useText();
     <AlertDialogPortal>
       <AlertDialogOverlay class="scrim" />
       <AlertDialogContent class="confirm dialog-surface">
+        <DialogConnectionBadge />
         <AlertDialogTitle class="heading">{{ title }}</AlertDialogTitle>
         <AlertDialogDescription class="text selectable">{{ text }}</AlertDialogDescription>
         <slot />

@@ -15,6 +15,7 @@ import {
 } from 'reka-ui';
 import { useTemplateRef } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
+import DialogConnectionBadge from './DialogConnectionBadge.vue';
 
 const {
   width = 480,
@@ -70,6 +71,7 @@ function preventCloseIfPersistent(event: Event): void {
       >
         <header>
           <DialogTitle class="heading">{{ title }}</DialogTitle>
+          <DialogConnectionBadge />
           <slot name="header" />
           <DialogClose class="close" :aria-label="t('common.close')"><X :size="16" aria-hidden="true" /></DialogClose>
         </header>

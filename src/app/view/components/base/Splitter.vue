@@ -5,7 +5,7 @@
  * `single`, the second pane is removed and the first stays mounted.
  */
 import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui';
-import { computed, onBeforeUnmount, onMounted, ref, useId, useTemplateRef } from 'vue';
+import { computed, onBeforeUnmount, onMounted, ref, useId, useTemplateRef, watch } from 'vue';
 
 /** The distance that the divider moves on one press of an arrow key. */
 const KEY_STEP_PX = 16;
@@ -44,10 +44,25 @@ function getPaneProps(pane: 'first' | 'second'): Record<string, unknown> {
   return unit === 'px' ? { minSize: 10 } : { minSize: 100 - max };
 }
 
+const firstPane = useTemplateRef<{ resize: (size: number) => void }>('first');
+const secondPane = useTemplateRef<{ resize: (size: number) => void }>('second');
+let renderedSize = size.value;
+
+// The size also changes from outside, for example when another connection with its own layout is shown.
+watch(
+  size,
+  (next) => {
+    if (!single && frame.value?.isConnected === true && Math.abs(next - renderedSize) > ROUNDING_TOLERANCE[unit])
+      (of === 'first' ? firstPane : secondPane).value?.resize(next);
+  },
+  { flush: 'post' },
+);
+
 function onLayout(sizes: number[]): void {
   const newSize = sizes[of === 'first' ? 0 : 1];
-  if (sizes.length === 2 && newSize !== undefined && Math.abs(newSize - size.value) > ROUNDING_TOLERANCE[unit])
-    size.value = newSize;
+  if (sizes.length !== 2 || newSize === undefined) return;
+  renderedSize = newSize;
+  if (Math.abs(newSize - size.value) > ROUNDING_TOLERANCE[unit]) size.value = newSize;
 }
 
 const observer = new ResizeObserver(([entry]) => {
@@ -61,12 +76,12 @@ onBeforeUnmount(() => observer.disconnect());
 <template>
   <div ref="frame" class="splitter">
     <SplitterGroup :id="id" :direction="direction" :keyboard-resize-by="keyStep" @layout="onLayout">
-      <SplitterPanel :id="`${id}-first`" class="pane" :order="1" v-bind="getPaneProps('first')">
+      <SplitterPanel :id="`${id}-first`" ref="first" class="pane" :order="1" v-bind="getPaneProps('first')">
         <slot name="first" />
       </SplitterPanel>
       <template v-if="!single">
         <SplitterResizeHandle :id="`${id}-handle`" class="handle" :class="direction" :aria-label="label" />
-        <SplitterPanel :id="`${id}-second`" class="pane" :order="2" v-bind="getPaneProps('second')">
+        <SplitterPanel :id="`${id}-second`" ref="second" class="pane" :order="2" v-bind="getPaneProps('second')">
           <slot name="second" />
         </SplitterPanel>
       </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Shows toast notifications in a region with `aria-live="polite"`. Error toasts stay until the user dismisses them. The
- * toasts have their own area in the layout, so they cover no other content.
+ * Shows toast notifications at the bottom right, in a region with `aria-live="polite"`. Error toasts stay until the user
+ * dismisses them.
  */
 import { CircleCheck, CircleX, Info, X } from '@lucide/vue';
 import { computed } from 'vue';
@@ -11,17 +11,13 @@ import { useToastsStore, type Toast } from '../../stores/toasts.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import ErrorNote from './ErrorNote.vue';
 
-const { floats = false } = defineProps<{
-  /** Whether the toasts float in a corner of the window. Use this in layouts that do not reserve space for toasts. */
-  floats?: boolean | undefined;
-}>();
 const store = useToastsStore();
 const connections = useConnectionsStore();
 const workbench = useWorkbenchStore();
 const toasts = computed(() =>
   store.toasts.filter(
     ({ connectionId, failure }) =>
-      connectionId === undefined || failure !== undefined || connectionId === workbench.shownId,
+      connectionId === undefined || failure !== undefined || workbench.visibleIds.includes(connectionId),
   ),
 );
 const getConnectionName = ({ connectionId }: Toast): string | undefined =>
@@ -33,7 +29,6 @@ const icons = { info: Info, success: CircleCheck, error: CircleX } as const;
 <template>
   <ol
     class="toasts"
-    :class="{ floats }"
     aria-live="polite"
     :aria-label="t('common.notifications')"
     @pointerenter="store.isPaused = true"
@@ -67,25 +62,22 @@ const icons = { info: Info, success: CircleCheck, error: CircleX } as const;
 
 <style scoped>
 .toasts {
+  position: fixed;
+  right: var(--s-1);
+  /* Leaves the status bar and the collapsed panel uncovered. */
+  bottom: 52px;
+  z-index: var(--layer-toast);
   display: flex;
-  flex: none;
   flex-direction: column;
   gap: var(--s-2);
+  width: 380px;
+  max-width: calc(100vw - 16px);
   max-height: 60%;
   overflow: auto;
 }
 
 .toasts:not(:empty) {
   padding: var(--s-2);
-}
-
-.floats {
-  position: fixed;
-  right: var(--s-2);
-  bottom: var(--s-2);
-  z-index: var(--layer-toast);
-  width: 396px;
-  max-width: calc(100vw - 16px);
 }
 
 .toast {
@@ -96,9 +88,6 @@ const icons = { info: Info, success: CircleCheck, error: CircleX } as const;
   border: 1px solid var(--line-strong);
   border-radius: var(--radius-m);
   background: var(--bg-raised);
-}
-
-.floats .toast {
   box-shadow: var(--shadow-raised);
 }
 

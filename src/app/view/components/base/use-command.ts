@@ -1,10 +1,12 @@
 /**
  * Registers a command handler while the component is mounted. For a component inside KeepAlive, the handler is also
- * removed while the component is deactivated.
+ * removed while the component is deactivated. Inside an editor group, it is enabled only while that group has the
+ * focus.
  */
 
 import { onActivated, onBeforeUnmount, onDeactivated, onMounted } from 'vue';
 import { useCommandsStore, type UiCommandHandler, type CommandId } from '../../stores/commands.ts';
+import { useEditorGroup } from '../workbench/editor-group-context.ts';
 
 export function useCommandHandler(
   id: CommandId,
@@ -13,7 +15,8 @@ export function useCommandHandler(
   keys?: readonly string[],
 ): void {
   const commands = useCommandsStore();
-  const handler: UiCommandHandler = { run, enabled, keys };
+  const { isFocused } = useEditorGroup();
+  const handler: UiCommandHandler = { run, enabled: () => isFocused.value && (enabled?.() ?? true), keys };
   let dispose: (() => void) | null = null;
   const register = (): void => {
     dispose ??= commands.register(id, handler);

@@ -18,7 +18,6 @@ import OpenFileDialog from '../files/OpenFileDialog.vue';
 import UndoDialog from '../history/UndoDialog.vue';
 import CommandPalette from './CommandPalette.vue';
 import EndSessionDialog from './EndSessionDialog.vue';
-import GoToPathDialog from './GoToPathDialog.vue';
 import CloseWindowDialog from './CloseWindowDialog.vue';
 import SettingsDialog from './SettingsDialog.vue';
 
@@ -103,11 +102,6 @@ async function confirm(): Promise<void> {
   <ShortcutsDialog v-else-if="current?.kind === 'shortcuts'" @close="dialogs.close" />
   <AboutDialog v-else-if="current?.kind === 'about'" @close="dialogs.close" />
   <CommandPalette v-else-if="current?.kind === 'palette'" @close="dialogs.close" />
-  <GoToPathDialog
-    v-else-if="current?.kind === 'goToPath' && workbench.shownId"
-    :connection-id="workbench.shownId"
-    @close="dialogs.close"
-  />
   <EndSessionDialog
     v-else-if="current?.kind === 'endSession'"
     :connection-id="current.connectionId"

@@ -1,68 +1,147 @@
 <script setup lang="ts">
-/** The bottom panel, with one tab for each panel view. */
-import { ChevronDown } from '@lucide/vue';
-import { computed } from 'vue';
-import type { ViewName } from '../../i18n/command-name.ts';
+/** The bottom panel of a connection, with one tab for each panel view. While it is collapsed, only its tabs show. */
+import { ChevronDown, ChevronUp } from '@lucide/vue';
+import { computed, provide, useId, useTemplateRef } from 'vue';
+import { listConnectionViews } from '../../base/views.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
+import ConnectionBadge from '../base/ConnectionBadge.vue';
 import IconButton from '../base/IconButton.vue';
-import Tabs from '../base/Tabs.vue';
-import { listConnectionViews } from '../../base/views.ts';
+import { PANEL_ACTIONS_KEY } from './panel-actions.ts';
 
-const { connectionId } = defineProps<{ connectionId: string }>();
+const { connectionId, collapsed = false } = defineProps<{ connectionId: string; collapsed?: boolean }>();
 const { t } = useText();
 const workbench = useWorkbenchStore();
 const commands = useCommandsStore();
 const connections = useConnectionsStore();
+const id = useId();
+provide(PANEL_ACTIONS_KEY, useTemplateRef<HTMLElement>('actions'));
 
 const views = computed(() => listConnectionViews(connections.byId.get(connectionId), 'panel'));
-const tabs = computed(() => views.value.map(({ name, title, icon }) => ({ value: name, label: t(title), icon })));
-const workspace = computed(() => workbench.getWorkspace(connectionId));
-/** The view to show in the panel. It falls back to the first view if the last open view is no longer available. */
-const activePanel = computed(
-  () => views.value.find(({ name }) => name === workspace.value?.panel)?.name ?? views.value[0]?.name,
+/** The selected view. It falls back to the first view if the saved one is not available. */
+const current = computed(
+  () => views.value.find(({ name }) => name === workbench.getWorkspace(connectionId)?.panel) ?? views.value[0],
 );
 
-function selectPanel(panel: ViewName): void {
-  if (workspace.value !== undefined) workspace.value.panel = panel;
-}
-
-function hide(): void {
-  if (workspace.value !== undefined) workspace.value.panelOpen = false;
+function onKey(event: KeyboardEvent): void {
+  if (event.altKey || (event.key !== 'ArrowRight' && event.key !== 'ArrowLeft')) return;
+  const tabs = [...(event.currentTarget as HTMLElement).querySelectorAll('button')];
+  const at = tabs.indexOf(event.target as HTMLButtonElement) + (event.key === 'ArrowRight' ? 1 : -1);
+  tabs.at(at % tabs.length)?.focus();
 }
 </script>
 
 <template>
-  <section v-if="workspace && activePanel" class="panel-area" :aria-label="t('workbench.panel')">
-    <Tabs :model-value="activePanel" :label="t('workbench.panel')" :tabs="tabs" @update:model-value="selectPanel">
-      <template v-for="view in views" :key="view.name" #[view.name]
-        ><component :is="view.component" :connection-id="connectionId"
-      /></template>
-      <template #end>
-        <IconButton
-          size="small"
-          :icon="ChevronDown"
-          :label="t('workbench.hidePanel')"
-          :keys="commands.getShortcutLabel('togglePanel')"
-          @click="hide"
-        />
-      </template>
-    </Tabs>
+  <section v-if="current" class="panel-area" :class="{ collapsed }" :aria-label="t('workbench.panel')">
+    <div class="bar">
+      <div class="list" role="tablist" :aria-label="t('workbench.panel')" @keydown="onKey">
+        <button
+          v-for="{ name, title, icon } in views"
+          :id="`${id}-${name}`"
+          :key="name"
+          type="button"
+          role="tab"
+          class="tab"
+          :aria-selected="!collapsed && name === current.name"
+          :tabindex="name === current.name ? 0 : -1"
+          @click="workbench.showPanel(connectionId, name)"
+        >
+          <component :is="icon" :size="14" aria-hidden="true" />{{ t(title) }}
+        </button>
+      </div>
+      <ConnectionBadge v-if="workbench.isMixed" :connection-id="connectionId" />
+      <div ref="actions" class="actions" />
+      <IconButton
+        class="toggle"
+        size="small"
+        :icon="collapsed ? ChevronUp : ChevronDown"
+        :label="t(collapsed ? 'workbench.showPanel' : 'workbench.hidePanel')"
+        :keys="commands.getShortcutLabel('togglePanel')"
+        @click="commands.run('togglePanel')"
+      />
+    </div>
+    <div v-if="!collapsed" class="content" role="tabpanel" tabindex="0" :aria-labelledby="`${id}-${current.name}`">
+      <component :is="current.component" :key="current.name" :connection-id="connectionId" />
+    </div>
   </section>
 </template>
 
 <style scoped>
 .panel-area {
   container-type: inline-size;
+  display: flex;
+  flex-direction: column;
   height: 100%;
   background: var(--bg-sheet);
 }
 
-/* In a narrow panel, the tab icons are hidden to leave room for the labels and the hide button. */
+.collapsed {
+  flex: none;
+  height: 28px;
+  border-top: 1px solid var(--line);
+}
+
+.bar {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: var(--s-2);
+  height: 27px;
+  padding: 0 var(--s-2) 0 var(--s-4);
+  background: var(--bg-sunken);
+}
+
+.list {
+  display: flex;
+  gap: var(--s-1);
+  height: 100%;
+}
+
+.tab {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+  padding: 0 var(--s-2);
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+  white-space: nowrap;
+}
+
+.tab:hover {
+  color: var(--text);
+}
+
+.tab[aria-selected='true'] {
+  box-shadow: inset 0 -2px var(--accent);
+  color: var(--text);
+}
+
+.actions {
+  display: flex;
+  flex: 1;
+  align-items: center;
+  justify-content: flex-end;
+  gap: var(--s-2);
+  min-width: 0;
+}
+
+.content {
+  flex: 1;
+  min-height: 0;
+  overflow: auto;
+  border-top: 1px solid var(--line);
+}
+
+.tab:focus-visible,
+.content:focus-visible {
+  outline-offset: -2px;
+}
+
+/* In a narrow panel, the tab icons are hidden to leave room for the labels and the buttons. */
 @container (width < 520px) {
-  .panel-area > :deep(.tabs > .bar .tab svg) {
+  .tab svg {
     display: none;
   }
 }

@@ -2,6 +2,7 @@
 /** Lets the user search and run the currently available commands, and shows their shortcuts. */
 import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
 import {
+  filterPaletteEntries,
   getInitialPaletteIndex,
   recordRecentCommand,
   sortPaletteEntries,
@@ -26,14 +27,8 @@ const recent = loadRecentCommands();
 const available = commands.available.filter((command) => command !== 'showPalette');
 
 const matches = computed(() => {
-  const terms = query.value
-    .toLowerCase()
-    .split(/\s+/)
-    .filter((term) => term !== '');
-  const matching = available
-    .map((command) => ({ command, title: t(getCommandLabelKey(command)) }))
-    .filter(({ title }) => terms.every((term) => title.toLowerCase().includes(term)));
-  return sortPaletteEntries(matching, recent, language.value);
+  const entries = available.map((command) => ({ command, title: t(getCommandLabelKey(command)) }));
+  return sortPaletteEntries(filterPaletteEntries(entries, query.value), recent, language.value);
 });
 /**
  * The index of the highlighted command, or -1 for none. A destructive command is never highlighted automatically, so

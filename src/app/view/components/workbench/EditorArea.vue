@@ -1,74 +1,105 @@
 <script setup lang="ts">
-/** Shows the tab strip and the znode or view of the active tab. Inactive tabs keep their state. */
-import { computed, defineAsyncComponent } from 'vue';
-import { isNonZnodeTabPath } from '../../base/tab-set.ts';
-import { parseViewTabId } from '../../i18n/command-name.ts';
+/** The one or two editor groups. It keeps the focused group and the keyboard focus together. */
+import { computed, useTemplateRef, watch } from 'vue';
+import { getOtherSide, type EditorSide } from '../../base/editor-groups.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { useCommandsStore } from '../../stores/commands.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
-import Button from '../base/Button.vue';
-import EmptyState from '../base/EmptyState.vue';
-import { znodeWatchTabSlot } from '../node/extensions.ts';
-import EditorTabs from './EditorTabs.vue';
-import { getView, HOME_VIEW, listConnectionViews } from '../../base/views.ts';
+import Splitter from '../base/Splitter.vue';
+import EditorGroup from './EditorGroup.vue';
+import { draggedTab } from './tab-drag.ts';
 
-/** The maximum number of tabs whose state KeepAlive retains. */
-const MAX_CACHED_TABS = 12;
+const MAX_CACHED_CONNECTIONS = 8;
 
-const { connectionId } = defineProps<{ connectionId: string }>();
+const rightShare = defineModel<number>('rightShare', { required: true });
 const { t } = useText();
 const connections = useConnectionsStore();
 const workbench = useWorkbenchStore();
-const commands = useCommandsStore();
-const NodeView = defineAsyncComponent(() => znodeWatchTabSlot.loadWith(import('../node/NodeView.vue')));
-const home = computed(() =>
-  listConnectionViews(connections.byId.get(connectionId)).some(({ name }) => name === HOME_VIEW) ? HOME_VIEW : null,
+const area = useTemplateRef<HTMLElement>('area');
+const left = computed(() => connections.byId.get(workbench.leftId ?? ''));
+const right = computed(() => connections.byId.get(workbench.rightId ?? ''));
+
+function getGroupAttributes(side: EditorSide) {
+  const focus = (): void => workbench.focusGroup(side);
+  return {
+    'data-side': side,
+    ...(right.value && { role: 'region', 'aria-label': t(`workbench.group.${side}`) }),
+    onPointerdownCapture: focus,
+    onKeydownCapture: focus,
+    onFocusin: focus,
+  };
+}
+
+/** The drop area covers the other group, or the place where the right group will appear. */
+const dropStyle = computed(() =>
+  draggedTab.value?.from === 'left'
+    ? { right: 0, width: `${rightShare.value}%` }
+    : { left: 0, width: `${100 - rightShare.value}%` },
 );
-const active = computed(() => workbench.activeTab(connectionId) ?? home.value);
-const activeContent = computed(() => {
-  const path = active.value;
-  if (path === null) return null;
-  if (!isNonZnodeTabPath(path)) return { component: NodeView, props: { connectionId, path } };
-  const { name, subject } = parseViewTabId(path);
-  const { component, each } = getView(name);
-  return each === undefined || subject === ''
-    ? { component, props: { connectionId } }
-    : { component: each.component, props: { connectionId, subject } };
-});
+
+function onDrop(): void {
+  if (draggedTab.value !== null) workbench.moveTab(draggedTab.value.tab, getOtherSide(draggedTab.value.from));
+  draggedTab.value = null;
+}
+
+// Without this, the user could type into one group while Save goes to the other.
+watch(
+  () => workbench.groups.focus,
+  (side) => {
+    const group = area.value?.querySelector<HTMLElement>(`[data-side="${side}"]`);
+    const { activeElement } = document;
+    const isInEditorArea = activeElement === document.body || area.value?.contains(activeElement) === true;
+    if (group && isInEditorArea && !group.contains(activeElement))
+      (group.querySelector<HTMLElement>('[role="tab"][aria-selected="true"]') ?? group).focus({ preventScroll: true });
+  },
+  { flush: 'post' },
+);
 </script>
 
 <template>
-  <section class="node-area">
-    <EditorTabs v-if="workbench.tabsOf(connectionId).length > 0" :connection-id="connectionId" />
-    <div class="view">
-      <KeepAlive :max="MAX_CACHED_TABS">
-        <component :is="activeContent.component" v-if="activeContent" :key="active" v-bind="activeContent.props" />
-      </KeepAlive>
-      <EmptyState
-        v-if="!activeContent"
-        drawing="whole"
-        :title="t('workbench.noNodeTitle')"
-        :text="t('workbench.noNodeText')"
-      >
-        <Button size="small" @click="commands.run('goToPath')">{{ t('command.goToPath') }}</Button>
-      </EmptyState>
-    </div>
-  </section>
+  <div ref="area" class="editor-area">
+    <Splitter
+      v-model="rightShare"
+      direction="horizontal"
+      of="second"
+      :label="t('workbench.resize.groups')"
+      :min="20"
+      :max="80"
+      :single="!right"
+    >
+      <template #first>
+        <div class="group" tabindex="-1" v-bind="getGroupAttributes('left')">
+          <KeepAlive :max="MAX_CACHED_CONNECTIONS">
+            <EditorGroup v-if="left" :key="left.connectionId" side="left" :connection="left" />
+          </KeepAlive>
+        </div>
+      </template>
+      <template #second>
+        <div class="group" tabindex="-1" v-bind="getGroupAttributes('right')">
+          <EditorGroup v-if="right" side="right" :connection="right" />
+        </div>
+      </template>
+    </Splitter>
+    <div v-if="draggedTab" class="drop" :style="dropStyle" @dragover.prevent @drop.prevent="onDrop" />
+  </div>
 </template>
 
 <style scoped>
-.node-area {
-  container: group / inline-size;
-  display: flex;
-  flex-direction: column;
+.editor-area {
+  position: relative;
   height: 100%;
-  background: var(--bg-sheet);
 }
 
-.view {
-  flex: 1;
-  min-height: 0;
-  overflow: hidden;
+.group {
+  height: 100%;
+  outline: none;
+}
+
+.drop {
+  position: absolute;
+  inset-block: 32px 0;
+  z-index: var(--layer-toast);
+  border: 2px dashed var(--accent);
+  background: var(--bg-press);
 }
 </style>

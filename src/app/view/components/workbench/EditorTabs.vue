@@ -1,173 +1,168 @@
 <script setup lang="ts">
-/**
- * The tab strip for a connection's open znodes and views. A preview tab is in italics, and a dot marks unsaved edits.
- */
-import { X } from '@lucide/vue';
-import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
+/** The tab bar of an editor group. A preview tab is in italics, and a dot marks unsaved edits. */
+import { Columns2, Ellipsis, File, X } from '@lucide/vue';
+import { computed, nextTick, shallowRef, useTemplateRef, watch } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { getOtherSide, toTabKey, type EditorSide, type GroupTab, type TabRef } from '../../base/editor-groups.ts';
+import { toReadablePath } from '../../base/readable-names.ts';
 import { getShortestUniquePathSuffix } from '../../base/short-names.ts';
-import { isNonZnodeTabPath, type WorkbenchTab } from '../../base/tab-set.ts';
+import { isNonZnodeTabPath } from '../../base/tab-set.ts';
+import { getView } from '../../base/views.ts';
 import { parseViewTabId, type ViewTabId } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { useDialogsStore } from '../../stores/dialogs.ts';
-import { useTreeStore } from '../../stores/tree.ts';
-import { useUnsavedEditsStore } from '../../stores/unsaved.ts';
+import { useCommandsStore } from '../../stores/commands.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
+import ConnectionBadge from '../base/ConnectionBadge.vue';
 import ContextMenu from '../base/ContextMenu.vue';
+import DropdownMenu from '../base/DropdownMenu.vue';
+import IconButton from '../base/IconButton.vue';
 import NodeName from '../base/NodeName.vue';
-import type { MenuItem } from '../base/menu-item.ts';
-import { useCommandHandler } from '../base/use-command.ts';
-import { getView } from '../../base/views.ts';
+import { draggedTab } from './tab-drag.ts';
+import { useTabClosing } from './use-tab-closing.ts';
+import { useTabMenu } from './use-tab-menu.ts';
 
-const { connectionId } = defineProps<{ connectionId: string }>();
+const { side, tabs, active } = defineProps<{ side: EditorSide; tabs: readonly GroupTab[]; active: TabRef | null }>();
 const { t } = useText();
+const commands = useCommandsStore();
 const workbench = useWorkbenchStore();
-const dialogs = useDialogsStore();
-const tree = useTreeStore();
-const unsaved = useUnsavedEditsStore();
+const { close } = useTabClosing();
+const getMenu = useTabMenu(side);
 const strip = useTemplateRef<HTMLElement>('strip');
 
-const tabs = computed(() => workbench.tabsOf(connectionId));
-const active = computed(() => workbench.activeTab(connectionId));
+const activeKey = computed(() => active && toTabKey(active));
+const activeTab = computed(() => tabs.find((tab) => toTabKey(tab) === activeKey.value));
+const menuTab = shallowRef<GroupTab>();
+const groupMenu = computed(() => getMenu(activeTab.value));
 
-/** Returns the full title of a tab: the znode's path or the view's name. */
-function getFullTitle(path: string): string {
-  if (!isNonZnodeTabPath(path)) return escapeForDisplay(path);
+function describe({ connectionId, path }: GroupTab) {
+  const ownBadge = workbench.isMixed ? [connectionId] : [];
+  if (!isNonZnodeTabPath(path)) {
+    const paths = tabs.map((tab) => tab.path).filter((other) => !isNonZnodeTabPath(other));
+    const name = toReadablePath(getShortestUniquePathSuffix(path, paths));
+    return { icon: File, name, title: escapeForDisplay(path), badges: ownBadge };
+  }
   const { name, subject } = parseViewTabId(path);
-  return subject === ''
-    ? t(getView(name).title)
-    : escapeForDisplay(getView(name).each?.title(connectionId, subject) ?? subject);
+  const { icon, title, each } = getView(name);
+  const text = subject === '' ? t(title) : escapeForDisplay(each?.title(connectionId, subject) ?? subject);
+  const badges = subject === '' ? undefined : each?.connections?.(connectionId, subject);
+  return { icon, name: text, title: text, badges: badges?.length ? [...new Set(badges)] : ownBadge };
 }
 
-const paths = computed(() => tabs.value.map(({ path }) => path).filter((path) => !isNonZnodeTabPath(path)));
-const getShortTitle = ({ path }: WorkbenchTab): string =>
-  isNonZnodeTabPath(path) ? getFullTitle(path) : getShortestUniquePathSuffix(path, paths.value);
+const entries = computed(() => tabs.map((tab) => ({ tab, key: toTabKey(tab), ...describe(tab) })));
+const findActiveElement = () => strip.value?.querySelector<HTMLElement>('[aria-selected="true"]');
 
-function show(path: string): void {
-  if (isNonZnodeTabPath(path)) workbench.openView(connectionId, path as ViewTabId, false);
+function show({ connectionId, path }: TabRef): void {
+  if (isNonZnodeTabPath(path)) workbench.openView(connectionId, path as ViewTabId);
   else workbench.openNode(connectionId, path);
 }
 
-function close(path: string): void {
-  if (unsaved.isUnsaved(connectionId, path)) dialogs.open({ kind: 'closeTab', connectionId, path });
-  else workbench.closeTab(connectionId, path);
-}
-
-/** Closes all tabs except the one for `path` and any tabs with unsaved edits. */
-function closeOthers(path: string | null): void {
-  unsaved.of(connectionId);
-  workbench.closeOthers(connectionId, path);
-}
-
-const menuPath = ref<string | null>(null);
-const menu = computed<MenuItem[]>(() => {
-  const path = menuPath.value;
-  if (path === null) return [];
-  return [
-    { id: 'close', label: t('workbench.tabMenu.close'), run: () => close(path) },
-    { id: 'others', label: t('workbench.tabMenu.closeOthers'), run: () => closeOthers(path) },
-    { id: 'all', label: t('workbench.tabMenu.closeAll'), run: () => closeOthers(null) },
-    { kind: 'separator', id: 's1' },
-    { id: 'keep', label: t('workbench.tabMenu.keep'), run: () => workbench.pinTab(connectionId, path) },
-    {
-      id: 'reveal',
-      label: t('workbench.tabMenu.reveal'),
-      disabled: isNonZnodeTabPath(path),
-      run: () => void tree.of(connectionId).reveal(path),
-    },
-  ];
-});
-
-function onAuxClick(event: MouseEvent, path: string): void {
-  if (event.button === 1) close(path);
-}
-
 function onKey(event: KeyboardEvent): void {
-  const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
-  if (step === 0) {
-    if (event.key === 'Delete' && active.value !== null) close(active.value);
-    return;
-  }
+  if (event.altKey || event.ctrlKey || event.metaKey) return;
+  if (event.key === 'ArrowRight') workbench.stepTab(1);
+  else if (event.key === 'ArrowLeft') workbench.stepTab(-1);
+  else if (event.key === 'Delete' && active !== null) close(active);
+  else return;
   event.preventDefault();
-  workbench.stepTab(connectionId, step);
-  void nextTick(() => strip.value?.querySelector<HTMLElement>('[aria-selected="true"]')?.focus());
+  void nextTick(() => findActiveElement()?.focus());
+}
+
+function onDragStart(event: DragEvent, tab: TabRef): void {
+  event.dataTransfer?.setData('application/x-zooscope-tab', '');
+  draggedTab.value = { tab, from: side };
 }
 
 watch(
-  active,
-  () => {
-    void nextTick(() =>
-      strip.value?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' }),
-    );
+  activeKey,
+  () => void nextTick(() => findActiveElement()?.scrollIntoView({ block: 'nearest', inline: 'nearest' })),
+  {
+    immediate: true,
   },
-  { immediate: true },
-);
-
-useCommandHandler(
-  'closeTab',
-  () => close(active.value ?? ''),
-  () => active.value !== null,
-);
-useCommandHandler(
-  'nextTab',
-  () => workbench.stepTab(connectionId, 1),
-  () => tabs.value.length > 1,
-);
-useCommandHandler(
-  'previousTab',
-  () => workbench.stepTab(connectionId, -1),
-  () => tabs.value.length > 1,
 );
 </script>
 
 <template>
-  <ContextMenu :items="menu">
-    <div ref="strip" class="strip" role="tablist" :aria-label="t('workbench.tabs')" @keydown="onKey">
+  <div class="tab-bar" :class="{ focused: workbench.groups.focus === side }">
+    <ContextMenu v-if="tabs.length > 0" :items="getMenu(menuTab ?? activeTab)">
       <div
-        v-for="tab in tabs"
-        :key="tab.path"
-        class="tab"
-        role="tab"
-        :class="{ active: tab.path === active, preview: tab.preview, dirty: tab.dirty }"
-        :tabindex="tab.path === active ? 0 : -1"
-        :aria-selected="tab.path === active"
-        :title="tab.preview ? `${getFullTitle(tab.path)}\n${t('workbench.previewTab')}` : getFullTitle(tab.path)"
-        @click="show(tab.path)"
-        @dblclick="workbench.pinTab(connectionId, tab.path)"
-        @auxclick="onAuxClick($event, tab.path)"
-        @contextmenu="menuPath = tab.path"
+        ref="strip"
+        class="strip"
+        role="tablist"
+        :aria-label="t(side === 'left' ? 'workbench.tabs' : 'workbench.rightTabs')"
+        @keydown="onKey"
+        @contextmenu.self="menuTab = undefined"
+        @wheel.passive="strip?.scrollBy($event.deltaY, 0)"
       >
-        <component
-          :is="getView(parseViewTabId(tab.path).name).icon"
-          v-if="isNonZnodeTabPath(tab.path)"
-          :size="14"
-          aria-hidden="true"
-        />
-        <span v-if="isNonZnodeTabPath(tab.path)" class="name truncate">{{ getShortTitle(tab) }}</span>
-        <NodeName v-else class="name" :name="getShortTitle(tab)" />
-        <span v-if="tab.dirty" class="sr-only">{{ t('workbench.unsaved') }}</span>
-        <!-- This button is for the mouse only. Keyboard users have the Close tab command. -->
-        <span
-          class="close"
-          aria-hidden="true"
-          :title="t('workbench.closeTab', { path: isNonZnodeTabPath(tab.path) ? getFullTitle(tab.path) : tab.path })"
-          @click.stop="close(tab.path)"
-          ><X :size="13"
-        /></span>
+        <div
+          v-for="{ tab, key, icon, name, title, badges } in entries"
+          :key="key"
+          class="tab"
+          role="tab"
+          draggable="true"
+          :class="{ active: key === activeKey, preview: tab.preview, dirty: tab.dirty }"
+          :tabindex="key === activeKey ? 0 : -1"
+          :aria-selected="key === activeKey"
+          :title="tab.preview ? `${title}\n${t('workbench.previewTab')}` : title"
+          @click="show(tab)"
+          @dblclick="workbench.pinTab(tab.connectionId, tab.path)"
+          @auxclick="$event.button === 1 && close(tab)"
+          @contextmenu="menuTab = tab"
+          @dragstart="onDragStart($event, tab)"
+          @dragend="draggedTab = null"
+        >
+          <component :is="icon" :size="14" aria-hidden="true" />
+          <span v-if="isNonZnodeTabPath(tab.path)" class="name truncate">{{ name }}</span>
+          <NodeName v-else class="name" :name="name" />
+          <ConnectionBadge v-for="id in badges" :key="id" :connection-id="id" />
+          <span v-if="tab.dirty" class="sr-only">{{ t('workbench.unsaved') }}</span>
+          <!-- This button is for the mouse only. Keyboard users have the Close tab command. -->
+          <span
+            class="close"
+            aria-hidden="true"
+            :title="t('workbench.closeTab', { path: isNonZnodeTabPath(tab.path) ? title : tab.path })"
+            @click.stop="close(tab)"
+            ><X :size="13"
+          /></span>
+        </div>
       </div>
-    </div>
-  </ContextMenu>
+    </ContextMenu>
+    <span v-else class="strip" />
+    <IconButton
+      size="small"
+      :icon="Columns2"
+      :label="t(`workbench.moveTo.${getOtherSide(side)}`)"
+      :keys="commands.getShortcutLabel('splitEditor')"
+      :disabled="active === null"
+      @click="active && workbench.moveTab(active, getOtherSide(side))"
+    />
+    <DropdownMenu :items="groupMenu" align="end">
+      <IconButton size="small" :icon="Ellipsis" :label="t('workbench.tabActions')" :disabled="groupMenu.length === 0" />
+    </DropdownMenu>
+  </div>
 </template>
 
 <style scoped>
-.strip {
+.tab-bar {
   display: flex;
   flex: none;
+  align-items: center;
+  gap: var(--s-1);
   height: 32px;
+  padding-inline-end: var(--s-2);
+  background: var(--bg-chrome);
+  box-shadow: inset 0 -1px var(--line);
+}
+
+.strip {
+  display: flex;
+  flex: 1;
+  min-width: 0;
+  height: 100%;
   overflow: auto hidden;
   scrollbar-width: none;
-  border-bottom: 1px solid var(--line);
-  background: var(--bg-chrome);
+}
+
+.tab > svg {
+  flex: none;
 }
 
 .tab {
@@ -175,8 +170,8 @@ useCommandHandler(
   display: flex;
   flex: none;
   align-items: center;
-  gap: var(--s-1);
-  max-width: 240px;
+  gap: 6px;
+  max-width: 360px;
   padding: 0 4px 0 var(--s-3);
   border-inline-end: 1px solid var(--line);
   color: var(--text-muted);
@@ -187,12 +182,11 @@ useCommandHandler(
 }
 
 .tab.active {
-  margin-bottom: -1px;
   background: var(--bg-sheet);
   color: var(--text);
 }
 
-.tab.active::before {
+.focused .tab.active::before {
   position: absolute;
   inset: 0 0 auto;
   height: 2px;
@@ -211,8 +205,13 @@ useCommandHandler(
   text-underline-offset: 3px;
 }
 
+.tab:focus-visible {
+  outline-offset: -2px;
+}
+
 .close {
   position: relative;
+  flex: none;
   display: flex;
   align-items: center;
   justify-content: center;

@@ -3,53 +3,48 @@
  * A znode path field with autocompletion (the ARIA combobox pattern). The arrow keys highlight a suggestion, Tab
  * completes it, Enter navigates and Escape cancels.
  *
- * Unless the field is part of a form, text without a leading slash is treated as a name. The suggestions are then known
- * znodes that match, followed by an option to search.
+ * Unless the field is part of a form, text without a leading slash is not completed. `findChoices` supplies the
+ * suggestions for such text.
  */
-import { Search, Star } from '@lucide/vue';
+import { Star } from '@lucide/vue';
 import { computed, nextTick, ref, toRef, useId, useTemplateRef, watch } from 'vue';
-import { quoteFilterTextIfNeeded } from '../../../../core/filter/tokenizer.ts';
 import { unescapeDisplayText, escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { describeInvalidPath } from '../../../../core/model/znode-path.ts';
-import { fuzzyMatchPaths } from '../../base/fuzzy-paths.ts';
 import { normalizeTypedPath } from '../../base/path-completion.ts';
 import { usePathValidator } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { usePathCompletionStore } from '../../stores/path-completion.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Spinner from '../base/Spinner.vue';
-import { nodeNameSearchProviders } from './extensions.ts';
+import type { PathFieldChoice } from './use-path-field-choices.ts';
 import { usePathCompletion } from './use-path-completion.ts';
-
-const MAX_NAME_MATCHES = 10;
-/** The value of the last suggestion, which starts a search instead of opening a path. */
-const SEARCH_OPTION = '';
 
 const {
   connectionId,
   path,
   recent = [],
-  inline = false,
   keep = false,
+  placeholder = undefined,
+  findChoices = undefined,
 } = defineProps<{
-  connectionId: string;
+  /** The connection whose paths are completed, or null if there is none. */
+  connectionId: string | null;
   /** The path shown while the user is not typing. */
   path: string;
   label: string;
+  placeholder?: string | undefined;
   /** The paths to suggest before the user types. */
   recent?: readonly string[] | undefined;
-  /** Whether the suggestions take up space below the field instead of overlaying the page. */
-  inline?: boolean | undefined;
   /**
    * Whether the input is part of a form. If so, the input emits the path while the user types, and keeps its text when
    * it loses the focus.
    */
   keep?: boolean | undefined;
+  findChoices?: ((text: string) => readonly PathFieldChoice[]) | undefined;
 }>();
-const emit = defineEmits<{ go: [path: string]; leave: []; search: [] }>();
+const emit = defineEmits<{ go: [path: string]; leave: [] }>();
 const { t } = useText();
 const getPathProblem = usePathValidator();
-const [nameSearch] = nodeNameSearchProviders.items;
+const workbench = useWorkbenchStore();
 const id = useId();
 const input = useTemplateRef<HTMLInputElement>('input');
 const listbox = useTemplateRef<HTMLElement>('listbox');
@@ -61,29 +56,22 @@ const edited = ref<boolean>(false);
 const activeIndex = ref<number>(-1);
 const active = computed(() => focused.value && edited.value);
 const { completedPaths, note, busy } = usePathCompletion(() => connectionId, inputText, active);
-const favourites = computed(() => (keep ? [] : (useWorkbenchStore().getWorkspace(connectionId)?.favourites ?? [])));
-const isNameQuery = computed(() => !keep && edited.value && /^\s*[^\s/]/.test(inputText.value));
-const suggestions = computed(() => {
-  if (!isNameQuery.value) return edited.value ? completedPaths.value : [...new Set([...favourites.value, ...recent])];
-  const known = fuzzyMatchPaths(
-    usePathCompletionStore().listKnownPaths(connectionId),
-    unescapeDisplayText(inputText.value),
-    MAX_NAME_MATCHES,
-  );
-  // Text that contains a slash may be a path without its leading slash, so suggest that path too.
-  return [
-    ...new Set([
-      ...known,
-      ...(inputText.value.includes('/') && problem.value === null ? [normalizeTypedPath(inputText.value)] : []),
-      SEARCH_OPTION,
-    ]),
-  ];
+const favourites = computed(() => (keep ? [] : (workbench.getWorkspace(connectionId ?? '')?.favourites ?? [])));
+const isQuery = computed(
+  () => !keep && (connectionId === null || (edited.value && /^\s*[^\s/]/.test(inputText.value))),
+);
+const suggestions = computed((): readonly PathFieldChoice[] => {
+  if (!focused.value) return [];
+  if (isQuery.value) return findChoices?.(inputText.value) ?? [];
+  return edited.value ? completedPaths.value : [...new Set([...favourites.value, ...recent])];
 });
-const open = computed(() => focused.value && (suggestions.value.length > 0 || note.value !== null));
-const problem = computed(() => {
-  const text = normalizeTypedPath(inputText.value);
-  return edited.value && inputText.value.trim() !== '' ? getPathProblem(text) : null;
-});
+const open = computed(() => focused.value && (suggestions.value.length > 0 || note.value !== null || isQuery.value));
+const problem = computed(() =>
+  edited.value && !isQuery.value && inputText.value.trim() !== ''
+    ? getPathProblem(normalizeTypedPath(inputText.value))
+    : null,
+);
+const getChoiceKey = (choice: PathFieldChoice): string => (typeof choice === 'string' ? choice : choice.id);
 
 watch(
   toRef(() => path),
@@ -91,24 +79,15 @@ watch(
     if (!focused.value) inputText.value = escapeForDisplay(next);
   },
 );
-watch(suggestions, () => {
-  activeIndex.value = isNameQuery.value ? 0 : -1;
-});
-
-function search(): void {
-  const terms = inputText.value.trim().split(/\s+/);
-  input.value?.blur();
-  emit('search');
-  nameSearch?.run(
-    connectionId,
-    terms
-      .map(
-        (term, at) =>
-          `${at < terms.length - 1 || term.includes('/') ? 'path' : 'name'} ${quoteFilterTextIfNeeded(term)}`,
-      )
-      .join(' '),
-  );
-}
+// Compare the keys, because the list is rebuilt whenever the state of a command changes.
+watch(
+  () => [inputText.value, ...suggestions.value.map(getChoiceKey)].join('\n'),
+  () => {
+    const [first] = suggestions.value;
+    const canPreselect = isQuery.value && first !== undefined && (typeof first === 'string' || first.isRisky !== true);
+    activeIndex.value = canPreselect ? 0 : -1;
+  },
+);
 
 /**
  * Returns the normalized path that the user typed. A trailing space is removed, unless the suggestions contain a znode
@@ -119,8 +98,12 @@ function getTypedPath(): string {
   return completedPaths.value.includes(exact) ? exact : normalizeTypedPath(inputText.value);
 }
 
-function go(target: string): void {
-  if (target === SEARCH_OPTION) search();
+function go(target: PathFieldChoice): void {
+  if (typeof target !== 'string') {
+    input.value?.blur();
+    emit('leave');
+    return target.run();
+  }
   if (describeInvalidPath(target) !== null) return;
   inputText.value = escapeForDisplay(target);
   edited.value = false;
@@ -145,7 +128,7 @@ function onTab(event: KeyboardEvent): void {
   const only = suggestions.value.length === 1 ? suggestions.value[0] : undefined;
   const suggestion =
     suggestions.value[activeIndex.value] ?? (edited.value ? (only ?? suggestions.value[0]) : undefined);
-  if (suggestion === undefined || suggestion === SEARCH_OPTION || event.shiftKey) return;
+  if (typeof suggestion !== 'string' || event.shiftKey) return;
   event.preventDefault();
   complete(suggestion);
 }
@@ -160,7 +143,7 @@ function onKey(event: KeyboardEvent): void {
       moveHighlight(-1);
       break;
     case 'Enter':
-      go(suggestions.value[activeIndex.value] ?? getTypedPath());
+      if (activeIndex.value !== -1 || !isQuery.value) go(suggestions.value[activeIndex.value] ?? getTypedPath());
       break;
     case 'Escape':
       inputText.value = escapeForDisplay(path);
@@ -195,12 +178,20 @@ if (keep) {
   });
 }
 
-defineExpose({ focus: () => input.value?.focus() });
+/** Focuses the field with `text` selected in it. */
+async function focus(text: string): Promise<void> {
+  inputText.value = escapeForDisplay(text);
+  await nextTick();
+  input.value?.focus();
+}
+
+defineExpose({ focus });
 </script>
 
 <template>
-  <div class="path-field" :class="{ inline }">
+  <div class="path-field">
     <div class="box" :class="{ focused, bad: problem }">
+      <slot name="start" />
       <input
         ref="input"
         v-model="inputText"
@@ -215,47 +206,50 @@ defineExpose({ focus: () => input.value?.focus() });
         :aria-controls="`${id}-list`"
         :aria-activedescendant="activeIndex === -1 ? undefined : `${id}-${activeIndex}`"
         :aria-invalid="problem ? true : undefined"
-        :placeholder="t(keep ? 'workbench.pathPlaceholder' : 'workbench.pathOrName')"
+        :placeholder="placeholder ?? t('workbench.pathPlaceholder')"
         @input="edited = true"
         @focus="onFocus"
         @blur="onBlur"
         @keydown="onKey"
       />
       <Spinner v-if="busy && active" :size="12" />
+      <slot v-if="!focused" name="end" />
     </div>
-    <div v-if="open || problem" class="popup">
+    <div v-if="open || problem" class="popup" @mousedown.prevent>
       <p v-if="problem" class="note problem" role="alert">{{ t('workbench.pathInvalid', { why: problem }) }}</p>
-      <p v-if="!edited && suggestions.length > 0" class="caption">
+      <p v-if="!edited && !isQuery && suggestions.length > 0" class="caption">
         {{ t(favourites.length > 0 ? 'workbench.favouritesAndRecent' : 'workbench.recentPaths') }}
       </p>
       <ul :id="`${id}-list`" ref="listbox" role="listbox" :aria-label="label">
         <li
           v-for="(suggestion, at) in suggestions"
           :id="`${id}-${at}`"
-          :key="suggestion"
-          class="choice truncate"
+          :key="getChoiceKey(suggestion)"
+          class="choice"
           role="option"
-          :class="{ chosen: at === activeIndex, mono: suggestion !== SEARCH_OPTION }"
+          :class="{ chosen: at === activeIndex }"
           :aria-selected="at === activeIndex"
-          @mousedown.prevent
           @click="go(suggestion)"
         >
-          <Search v-if="suggestion === SEARCH_OPTION" class="sign" :size="12" aria-hidden="true" />
-          {{
-            suggestion === SEARCH_OPTION
-              ? nameSearch && t(nameSearch.label, { text: inputText.trim() })
-              : escapeForDisplay(suggestion)
-          }}
-          <Star
-            v-if="favourites.includes(suggestion)"
-            class="sign"
-            :size="12"
-            role="img"
-            :aria-label="t('workbench.favourite')"
-          />
+          <template v-if="typeof suggestion === 'string'">
+            <span class="mono truncate">{{ escapeForDisplay(suggestion) }}</span>
+            <Star
+              v-if="favourites.includes(suggestion)"
+              class="sign"
+              :size="12"
+              role="img"
+              :aria-label="t('workbench.favourite')"
+            />
+          </template>
+          <template v-else>
+            <component :is="suggestion.icon" class="sign" :size="12" aria-hidden="true" />
+            <span class="truncate">{{ suggestion.label }}</span>
+            <kbd v-if="suggestion.keys">{{ suggestion.keys }}</kbd>
+          </template>
         </li>
       </ul>
       <p v-if="note" class="note">{{ note }}</p>
+      <p v-else-if="isQuery && suggestions.length === 0" class="note">{{ t('workbench.paletteEmpty') }}</p>
     </div>
   </div>
 </template>
@@ -314,16 +308,10 @@ input:focus-visible {
   box-shadow: var(--shadow-raised);
 }
 
-.inline .popup {
-  position: static;
-  max-height: 50vh;
-  margin-top: var(--s-2);
-  padding: 0;
-  border: 0;
-  box-shadow: none;
-}
-
 .choice {
+  display: flex;
+  align-items: center;
+  gap: 6px;
   padding: 0 var(--s-2);
   border-radius: var(--radius-s);
   line-height: 22px;
@@ -349,8 +337,15 @@ input:focus-visible {
 }
 
 .sign {
-  display: inline;
+  flex: none;
   color: var(--accent);
-  vertical-align: -1px;
+}
+
+kbd {
+  margin-inline-start: auto;
+  color: var(--text-muted);
+  font: inherit;
+  font-size: var(--text-sm);
+  white-space: nowrap;
 }
 </style>

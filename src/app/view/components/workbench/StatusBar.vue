@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /**
- * The status bar of a connection. It shows the session, its server or the time of disconnection, whether the ensemble
- * accepts writes, and the request and traffic totals.
+ * The status bar of the focused connection. It shows the session's state and server, the ensemble status, whether
+ * writes are allowed, and the identity and ID of the session.
  */
-import { Lock, LockOpen, PanelBottom } from '@lucide/vue';
+import { Lock, LockOpen } from '@lucide/vue';
 import { computed } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
@@ -13,48 +13,69 @@ import { useAppStore } from '../../stores/app.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { getConnectionHealth, useConnectionsStore } from '../../stores/connections.ts';
 import { useEnsembleStatusStore } from '../../stores/status-store.ts';
+import { useProfilesStore } from '../../stores/profiles.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Spinner from '../base/Spinner.vue';
 import Tooltip from '../base/Tooltip.vue';
 import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
 import AllowWritesButton from '../connection/AllowWritesButton.vue';
-import HealthSummaryLine from '../status/HealthSummaryLine.vue';
+import EnsembleStatusLine from '../status/EnsembleStatusLine.vue';
 import { statusBarWarningProviders } from './extensions.ts';
 import RunningJobsIndicator from './RunningJobsIndicator.vue';
 
-const { connection } = defineProps<{ connection: ConnectionState; panelOpen: boolean }>();
+const { connection } = defineProps<{ connection: ConnectionState }>();
 const { t, cause, count } = useText();
 const copyText = useCopyToClipboard();
 const { time, duration, bytes, number } = useFormat();
 const app = useAppStore();
 const commands = useCommandsStore();
+const profiles = useProfilesStore();
 const healthStore = useEnsembleStatusStore();
 
 /** The health of the connection. It is unknown while the UI has no link to the backend. */
-const health = computed(() => (app.link.kind === 'open' ? getConnectionHealth(connection) : 'unknown'));
+const health = computed(() => {
+  if (app.link.kind !== 'open') return 'unknown';
+  const state = getConnectionHealth(connection);
+  return state !== 'fine' && Reflect.get(healthStore.of(connection.connectionId) ?? {}, 'isStopped') === true ? 'stopped' : state;
+});
 const stateLabel = computed(() => {
   if (health.value === 'unknown') return t('connection.state.unknown');
+  if (health.value === 'stopped') return t('workbench.stopped');
   return t(`connection.state.${health.value === 'lost' ? 'reconnecting' : connection.state}`);
 });
 const stateSinceText = computed(() => {
   const params = { time: time(connection.sinceMs) };
   if (health.value === 'lost') return t('workbench.disconnectedSince', params);
-  if (health.value === 'unknown') return stateLabel.value;
+  if (health.value === 'unknown' || health.value === 'stopped') return stateLabel.value;
   if (health.value === 'waiting') return t('workbench.connectingSince', params);
   return `${stateLabel.value} ${t('workbench.since', params)}`;
 });
 // Show no ensemble health while the connection waits for user input, because it is unknown then. A banner elsewhere
 // explains what input is needed.
-const ensemble = computed(() => (connection.needsPerson ? null : healthStore.of(connection.connectionId)));
+const ensemble = computed(() =>
+  connection.needsPerson || health.value === 'stopped' ? null : healthStore.of(connection.connectionId),
+);
 const warnings = computed(() =>
   statusBarWarningProviders.items.flatMap((findWarning) => findWarning(connection) ?? []),
 );
-const traffic = computed(() => {
-  const { bytesIn, bytesOut } = connection.totals;
+const sessionDetails = computed(() => {
+  const { bytesIn, bytesOut, requests } = connection.totals;
   return [
+    t('workbench.sessionTimeout', { time: duration(connection.sessionTimeoutMs) }),
+    count('workbench.requests', requests),
     t('workbench.traffic', { out: bytes(bytesOut), in: bytes(bytesIn) }),
     count('workbench.watches', connection.load.watches),
-  ].join(t('common.list'));
+    t('workbench.copySession'),
+  ].join(' · ');
+});
+/** The user names that the connection is configured to authenticate with. */
+const identities = computed(() => {
+  const profile = profiles.byId(connection.profileId);
+  const sasl = profile?.access.sasl;
+  return [
+    ...(sasl?.mechanism === 'DIGEST-MD5' ? [`sasl:${sasl.user}`] : []),
+    ...(profile?.auth ?? []).filter(({ user }) => user !== '').map(({ scheme, user }) => `${scheme}:${user}`),
+  ].join(' ');
 });
 
 async function copySessionId(): Promise<void> {
@@ -76,14 +97,15 @@ async function revokeWrites(): Promise<void> {
       <Tooltip :text="connection.reason ? `${stateSinceText}: ${cause(connection.reason)}` : stateSinceText" side="top">
         <span>{{ health === 'fine' ? stateLabel : stateSinceText }}</span>
       </Tooltip>
+      <span v-if="connection.server && health === 'fine'">{{ t('workbench.toServer') }}</span>
       <span v-if="connection.server" class="mono">{{ connection.server }}</span>
     </span>
     <button v-if="ensemble" type="button" class="ensemble" @click="commands.run('showCluster')">
-      <HealthSummaryLine :view="ensemble" />
+      <EnsembleStatusLine :connection-id="connection.connectionId" compact />
     </button>
     <AllowWritesButton v-slot="{ ask }" :connection-id="connection.connectionId">
       <button type="button" class="read-only" :title="t('connection.permit.offer')" @click="ask">
-        <Lock :size="11" aria-hidden="true" />{{ t('common.readOnly') }}
+        <Lock :size="13" aria-hidden="true" />{{ t('common.readOnly') }}
       </button>
     </AllowWritesButton>
     <button
@@ -93,7 +115,7 @@ async function revokeWrites(): Promise<void> {
       :title="t('connection.permit.end')"
       @click="revokeWrites"
     >
-      <LockOpen :size="11" aria-hidden="true" />{{
+      <LockOpen :size="13" aria-hidden="true" />{{
         t('connection.permit.until', { time: time(connection.writableUntilMs) })
       }}
     </button>
@@ -105,7 +127,7 @@ async function revokeWrites(): Promise<void> {
       :title="tooltip"
       @click="run"
     >
-      <component :is="icon" :size="11" aria-hidden="true" />{{ label }}
+      <component :is="icon" :size="13" aria-hidden="true" />{{ label }}
     </button>
     <span class="gap" />
     <RunningJobsIndicator />
@@ -113,40 +135,21 @@ async function revokeWrites(): Promise<void> {
     <span v-if="connection.load.inFlight > 0">{{
       t('workbench.inFlight', { n: number(connection.load.inFlight) })
     }}</span>
+    <span v-if="identities" class="identity mono truncate" :title="t('workbench.identity')">{{ identities }}</span>
     <span v-if="connection.sessionId !== 0n" class="own">
       {{ t('workbench.ownSession') }}
-      <Tooltip :text="t('workbench.copySession', { time: duration(connection.sessionTimeoutMs) })" side="top">
+      <Tooltip :text="sessionDetails" side="top">
         <button type="button" class="session mono" @click="copySessionId">
           {{ formatHexId(connection.sessionId) }}
         </button>
       </Tooltip>
     </span>
-    <Tooltip :text="traffic" side="top">
-      <button type="button" class="numeric" @click="commands.run('showRequests')">
-        {{ count('workbench.requests', connection.totals.requests) }}
-      </button>
-    </Tooltip>
-    <Tooltip
-      :text="panelOpen ? t('workbench.hidePanel') : t('workbench.showPanel')"
-      :keys="commands.getShortcutLabel('togglePanel')"
-      side="top"
-    >
-      <button
-        type="button"
-        class="panel"
-        :aria-label="t('command.togglePanel')"
-        :aria-pressed="panelOpen"
-        @click="commands.run('togglePanel')"
-      >
-        <PanelBottom :size="13" aria-hidden="true" />
-      </button>
-    </Tooltip>
   </section>
 </template>
 
 <style scoped>
 .status {
-  padding: 0 var(--s-2) 0 var(--s-3);
+  gap: var(--s-4);
 }
 
 .status .mono {
@@ -156,11 +159,11 @@ async function revokeWrites(): Promise<void> {
 .state {
   display: flex;
   align-items: center;
-  gap: 6px;
-  color: var(--text);
+  gap: var(--s-1);
 }
 
 .lamp {
+  margin-inline-end: 2px;
   width: 8px;
   height: 8px;
   border-radius: 50%;
@@ -171,6 +174,7 @@ async function revokeWrites(): Promise<void> {
   background: var(--danger);
 }
 
+.lamp.stopped,
 .lamp.unknown {
   border: 1.5px solid currentColor;
   background: none;
@@ -196,8 +200,7 @@ async function revokeWrites(): Promise<void> {
 .read-only {
   display: flex;
   align-items: center;
-  gap: 3px;
-  color: var(--text);
+  gap: 5px;
 }
 
 .lifted {
@@ -206,12 +209,6 @@ async function revokeWrites(): Promise<void> {
 
 .gap {
   flex: 1;
-}
-
-@media (max-width: 1020px) {
-  .session {
-    display: none;
-  }
 }
 
 button {
@@ -224,14 +221,16 @@ button:hover {
   color: var(--text);
 }
 
-.panel {
-  justify-content: center;
-  width: 22px;
-}
-
 .own {
   display: flex;
   align-items: center;
   gap: var(--s-1);
+}
+
+@media (max-width: 1020px) {
+  .identity,
+  .own {
+    display: none;
+  }
 }
 </style>

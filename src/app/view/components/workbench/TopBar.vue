@@ -1,10 +1,22 @@
 <script setup lang="ts">
 /**
- * The bar at the top of the window, with the start page button, one tab for each open connection, and the settings
- * menu.
+ * The title bar, with one tab for each open connection, Back and Forward, the field for paths and commands, and the Help
+ * and Settings menus.
  */
-import { FileText, History, House, Lock, Plus, Settings, Unplug, X } from '@lucide/vue';
-import { computed } from 'vue';
+import {
+  CircleHelp,
+  CircleStop,
+  Columns2,
+  FileText,
+  History,
+  House,
+  Lock,
+  Plus,
+  Settings,
+  Unplug,
+  X,
+} from '@lucide/vue';
+import { computed, nextTick, ref } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { getShortestUniquePathSuffix } from '../../base/short-names.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -14,9 +26,10 @@ import { useCommandsStore } from '../../stores/commands.ts';
 import { getConnectionHealth, useConnectionsStore } from '../../stores/connections.ts';
 import { useEnsembleStatusStore } from '../../stores/status-store.ts';
 import { useMenusStore } from '../../stores/menus.ts';
-import { useJobsStore } from '../../stores/jobs.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
+import ContextMenu from '../base/ContextMenu.vue';
+import type { MenuItem } from '../base/menu-item.ts';
 import EnvironmentBadge from '../base/EnvironmentBadge.vue';
 import IconButton from '../base/IconButton.vue';
 import DropdownMenu from '../base/DropdownMenu.vue';
@@ -24,16 +37,16 @@ import Spinner from '../base/Spinner.vue';
 import HealthStatusIcon from '../status/HealthStatusIcon.vue';
 import ConnectionTabHealth from '../status/ConnectionTabHealth.vue';
 import AppMenu from './AppMenu.vue';
+import TitleBarNavigation from './TitleBarNavigation.vue';
 import { useEndSession } from './use-end-session.ts';
 import { useCommandMenuItems } from './use-command-menu-items.ts';
 
-const { t, count } = useText();
+const { t } = useText();
 const app = useAppStore();
 const connections = useConnectionsStore();
 const workbench = useWorkbenchStore();
 const commands = useCommandsStore();
 const activity = useActivityStore();
-const jobs = useJobsStore();
 const healthStore = useEnsembleStatusStore();
 const endSession = useEndSession();
 const menus = useMenusStore();
@@ -44,6 +57,20 @@ const LANGUAGES = ['languageSystem', 'languageEnglish', 'languageChinese'] as co
 const settings = computed(() =>
   toMenuItems([THEMES, LANGUAGES, ['settings', 'showPalette'] as const].map((group) => group.map(menus.toMenuEntry))),
 );
+
+const help = computed(() => toMenuItems(menus.menus.find(({ name }) => name === 'help')?.groups ?? []));
+
+const menuTarget = ref<string>('');
+const tabMenu = computed((): MenuItem[] => [
+  {
+    id: 'beside',
+    label: t('workbench.openToSide'),
+    icon: Columns2,
+    disabled: workbench.leftId === null || workbench.leftId === menuTarget.value,
+    run: () => workbench.showOnRight(menuTarget.value),
+  },
+  { id: 'close', label: t('command.closeConnection'), run: () => void endSession.close(menuTarget.value) },
+]);
 
 const getLocation = ({ source, servers }: ConnectionState): string =>
   source?.file.replaceAll('\\', '/') ?? servers[0] ?? '';
@@ -61,7 +88,10 @@ function close({ connectionId }: ConnectionState): void {
 
 function onKey(event: KeyboardEvent): void {
   const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
-  if (step !== 0 && workbench.shownId !== null) workbench.stepConnection(step);
+  if (step === 0) return;
+  workbench.stepConnection(step);
+  const tabs = event.currentTarget as HTMLElement;
+  void nextTick(() => tabs.querySelector<HTMLElement>('[aria-selected="true"]')?.focus());
 }
 </script>
 
@@ -79,60 +109,68 @@ function onKey(event: KeyboardEvent): void {
     >
       <House :size="15" aria-hidden="true" />
     </button>
-    <div
-      v-if="connections.list.length > 0"
-      class="tabs"
-      role="tablist"
-      :aria-label="t('workbench.connections')"
-      @keydown="onKey"
-    >
-      <div
-        v-for="connection in connections.list"
-        :key="connection.connectionId"
-        class="tab"
-        role="tab"
-        :class="[connection.environment, { active: connection.connectionId === workbench.shownId && !activity.shown }]"
-        :style="{ '--line-colour': `var(--colour-${connection.colour})` }"
-        :tabindex="connection.connectionId === workbench.shownId ? 0 : -1"
-        :aria-selected="connection.connectionId === workbench.shownId"
-        @click="workbench.show(connection.connectionId)"
-        @keydown.enter="workbench.show(connection.connectionId)"
-        @auxclick="(event) => event.button === 1 && close(connection)"
-      >
-        <Spinner
-          v-if="getConnectionHealth(connection) === 'waiting' || getConnectionHealth(connection) === 'lost'"
-          :size="9"
-        />
-        <Unplug
-          v-else-if="getConnectionHealth(connection) === 'ended'"
-          class="unplugged"
-          :size="12"
-          aria-hidden="true"
-        />
-        <FileText v-else-if="connection.source" class="file" :size="12" aria-hidden="true" />
-        <HealthStatusIcon v-else :tone="healthStore.of(connection.connectionId)?.tone ?? 'unknown'" />
-        <span class="name truncate" :class="getConnectionHealth(connection)" :title="connection.name">{{
-          connection.name
-        }}</span>
-        <span v-if="getDisambiguator(connection)" class="place truncate" :title="getLocation(connection)">{{
-          getDisambiguator(connection)
-        }}</span>
-        <ConnectionTabHealth :view="healthStore.of(connection.connectionId)" />
-        <Lock v-if="connection.readOnly" class="lock" :size="12" :aria-label="t('common.readOnly')" />
-        <EnvironmentBadge v-if="!connection.source" :environment="connection.environment" />
-        <!--
+    <ContextMenu v-if="connections.list.length > 0" :items="tabMenu">
+      <div class="tabs" role="tablist" :aria-label="t('workbench.connections')" @keydown="onKey">
+        <div
+          v-for="(connection, index) in connections.list"
+          :key="connection.connectionId"
+          class="tab"
+          role="tab"
+          :class="[
+            connection.environment,
+            { active: connection.connectionId === workbench.shownId && !activity.shown },
+          ]"
+          :style="{ '--line-colour': `var(--colour-${connection.colour})` }"
+          :tabindex="
+            (workbench.shownId === null ? index === 0 : connection.connectionId === workbench.shownId) ? 0 : -1
+          "
+          :aria-selected="connection.connectionId === workbench.shownId"
+          @click="workbench.showOnLeft(connection.connectionId)"
+          @keydown.enter="workbench.showOnLeft(connection.connectionId)"
+          @contextmenu="menuTarget = connection.connectionId"
+          @auxclick="(event) => event.button === 1 && close(connection)"
+        >
+          <CircleStop
+            v-if="Reflect.get(healthStore.of(connection.connectionId) ?? {}, 'isStopped')"
+            class="file"
+            :size="13"
+            aria-hidden="true"
+          />
+          <Spinner
+            v-else-if="getConnectionHealth(connection) === 'waiting' || getConnectionHealth(connection) === 'lost'"
+            :size="9"
+          />
+          <Unplug
+            v-else-if="getConnectionHealth(connection) === 'ended'"
+            class="unplugged"
+            :size="12"
+            aria-hidden="true"
+          />
+          <FileText v-else-if="connection.source" class="file" :size="12" aria-hidden="true" />
+          <HealthStatusIcon v-else :tone="healthStore.of(connection.connectionId)?.tone ?? 'unknown'" />
+          <span class="name truncate" :class="getConnectionHealth(connection)" :title="connection.name">{{
+            connection.name
+          }}</span>
+          <span v-if="getDisambiguator(connection)" class="place truncate" :title="getLocation(connection)">{{
+            getDisambiguator(connection)
+          }}</span>
+          <ConnectionTabHealth :view="healthStore.of(connection.connectionId)" />
+          <Lock v-if="connection.readOnly" class="lock" :size="12" :aria-label="t('common.readOnly')" />
+          <EnvironmentBadge v-if="!connection.source" :environment="connection.environment" />
+          <!--
           This close button is hidden from keyboards and screen readers. Their users run the command that closes the
           connection.
         -->
-        <span
-          class="close"
-          aria-hidden="true"
-          :title="t('workbench.closeConnection', { name: connection.name })"
-          @click.stop="close(connection)"
-          ><X :size="13"
-        /></span>
+          <span
+            class="close"
+            aria-hidden="true"
+            :title="t('workbench.closeConnection', { name: connection.name })"
+            @click.stop="close(connection)"
+            ><X :size="13"
+          /></span>
+        </div>
       </div>
-    </div>
+    </ContextMenu>
     <!--
       While only one connection is open, the "New connection" button has a text label instead of only an icon. A new
       user may have just the sample ensemble open, and needs to see how to connect to a real one.
@@ -155,20 +193,17 @@ function onKey(event: KeyboardEvent): void {
       @click="commands.run('newConnection')"
     />
     <span class="gap" />
-    <button
-      type="button"
-      class="jobs"
-      :class="{ active: activity.shown }"
-      :aria-label="
-        jobs.running > 0 ? `${t('jobs.openPage')}: ${count('jobs.running', jobs.running)}` : t('jobs.openPage')
-      "
-      :aria-current="activity.shown ? 'page' : undefined"
-      :title="t('jobs.openPage')"
+    <TitleBarNavigation />
+    <IconButton
+      v-if="workbench.shownId === null"
+      :icon="History"
+      :label="t('view.activity.name')"
+      :pressed="activity.shown"
       @click="activity.show()"
-    >
-      <History :size="15" aria-hidden="true" />
-      <span v-if="jobs.running > 0" class="running numeric" aria-hidden="true">{{ jobs.running }}</span>
-    </button>
+    />
+    <DropdownMenu :items="help" align="end">
+      <IconButton :icon="CircleHelp" :label="t('workbench.menus.help')" />
+    </DropdownMenu>
     <DropdownMenu :items="settings" align="end">
       <IconButton :icon="Settings" :label="t('common.settings')" />
     </DropdownMenu>
@@ -180,7 +215,7 @@ function onKey(event: KeyboardEvent): void {
   display: flex;
   flex: none;
   align-items: center;
-  height: var(--bar);
+  height: 38px;
   padding-inline-end: var(--s-2);
   border-bottom: 1px solid var(--line);
   background: var(--bg-chrome);
@@ -196,7 +231,7 @@ function onKey(event: KeyboardEvent): void {
   flex: none;
   align-items: center;
   justify-content: center;
-  width: 44px;
+  width: 36px;
   height: 100%;
   border-inline-end: 1px solid var(--line);
   color: var(--text-muted);
@@ -259,6 +294,10 @@ function onKey(event: KeyboardEvent): void {
   background: var(--env-production-solid);
 }
 
+.tab.active .name {
+  font-weight: var(--weight-medium);
+}
+
 .unplugged {
   flex: none;
   color: var(--danger);
@@ -285,43 +324,6 @@ function onKey(event: KeyboardEvent): void {
 
 .close:hover {
   background: var(--bg-press);
-}
-
-.jobs {
-  position: relative;
-  display: flex;
-  align-items: center;
-  justify-content: center;
-  width: 32px;
-  height: 100%;
-  color: var(--text-muted);
-}
-
-.jobs:hover,
-.jobs.active {
-  color: var(--text);
-}
-
-.jobs.active::after {
-  position: absolute;
-  inset: 0 0 auto;
-  height: 2px;
-  background: var(--accent);
-  content: '';
-}
-
-.running {
-  position: absolute;
-  top: 4px;
-  right: 1px;
-  min-width: 14px;
-  padding: 0 3px;
-  border-radius: 7px;
-  background: var(--accent);
-  color: var(--text-on-accent);
-  font-size: var(--text-xs);
-  line-height: 14px;
-  text-align: center;
 }
 
 .another {

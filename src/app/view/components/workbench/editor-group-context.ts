@@ -3,6 +3,8 @@
 import { computed, inject, type InjectionKey, type Ref } from 'vue';
 
 export interface EditorGroupContext {
+  /** The connection of the group's active tab. It is null outside a group. */
+  readonly connectionId: Readonly<Ref<string | null>>;
   /** Whether commands and shortcuts go to this group. */
   readonly isFocused: Readonly<Ref<boolean>>;
   /** Whether the two groups have tabs of different connections. A view that writes must then name its connection. */
@@ -12,6 +14,7 @@ export interface EditorGroupContext {
 export const EDITOR_GROUP_KEY: InjectionKey<EditorGroupContext> = Symbol('editor group');
 
 const OUTSIDE_ANY_GROUP: EditorGroupContext = {
+  connectionId: computed(() => null),
   isFocused: computed(() => true),
   showsConnection: computed(() => false),
 };

@@ -23,7 +23,7 @@ export interface PathCompletion {
  * @param inputText The text of the field.
  */
 export function usePathCompletion(
-  connectionId: () => string,
+  connectionId: () => string | null,
   inputText: Ref<string>,
   active: Ref<boolean>,
 ): PathCompletion {
@@ -45,11 +45,12 @@ export function usePathCompletion(
   async function loadSuggestions(): Promise<void> {
     activeController?.abort();
     const query = parsePathCompletionQuery(inputText.value.trim());
-    if (query === null) return show([], null);
+    const id = connectionId();
+    if (query === null || id === null) return show([], null);
     const controller = new AbortController();
     activeController = controller;
     busy.value = true;
-    const listing = await paths.getChildNames(connectionId(), query.parent, controller.signal);
+    const listing = await paths.getChildNames(id, query.parent, controller.signal);
     if (activeController !== controller) return undefined;
     if (listing.kind === 'wide') return show([], t('workbench.wideCompletions', { count: number(listing.count) }));
     if (listing.kind === 'failed') return show([], t('workbench.completionFailed', { path: query.parent }));

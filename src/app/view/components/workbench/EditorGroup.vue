@@ -1,0 +1,122 @@
+<script setup lang="ts">
+/** One editor group: its tab bar, its connection's banners, and the active znode or view. Other tabs keep their state. */
+import { computed, defineAsyncComponent, provide } from 'vue';
+import type { ConnectionState } from '../../../contract/connections.ts';
+import { getActiveTab, listGroupTabs, toTabKey, type EditorSide } from '../../base/editor-groups.ts';
+import { isNonZnodeTabPath } from '../../base/tab-set.ts';
+import { getView, HOME_VIEW, listConnectionViews } from '../../base/views.ts';
+import { parseViewTabId } from '../../i18n/command-name.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useCommandsStore } from '../../stores/commands.ts';
+import { useDialogsStore } from '../../stores/dialogs.ts';
+import { useProfilesStore } from '../../stores/profiles.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
+import Button from '../base/Button.vue';
+import EmptyState from '../base/EmptyState.vue';
+import ConnectionUnreachableView from '../connection/ConnectionUnreachableView.vue';
+import { useIsConnectionUnreachable } from '../connection/use-is-unreachable.ts';
+import { znodeWatchTabSlot } from '../node/extensions.ts';
+import ConnectionBanners from './ConnectionBanners.vue';
+import { EDITOR_GROUP_KEY } from './editor-group-context.ts';
+import EditorTabs from './EditorTabs.vue';
+import EnvironmentLine from './EnvironmentLine.vue';
+
+/** The maximum number of tabs whose state KeepAlive retains. */
+const MAX_CACHED_TABS = 12;
+
+/** @property connection The connection of the left group, or that of the right group's active tab. */
+const { side, connection } = defineProps<{ side: EditorSide; connection: ConnectionState }>();
+const { t } = useText();
+const commands = useCommandsStore();
+const dialogs = useDialogsStore();
+const profiles = useProfilesStore();
+const workbench = useWorkbenchStore();
+const NodeView = defineAsyncComponent(() => znodeWatchTabSlot.loadWith(import('../node/NodeView.vue')));
+
+const connectionId = computed(() => connection.connectionId);
+const tabs = computed(() => listGroupTabs(workbench.groups, side, connectionId.value));
+const active = computed(() => getActiveTab(workbench.groups, side, connectionId.value));
+const hasHome = computed(() => listConnectionViews(connection).some(({ name }) => name === HOME_VIEW));
+
+const isUnreachable = useIsConnectionUnreachable(() => connection);
+/** Activity reads only local records, so it also works while no server can be reached. */
+const showsFailure = computed(
+  () => isUnreachable.value && parseViewTabId(active.value?.path ?? '').name !== 'activity',
+);
+
+const content = computed(() => {
+  if (active.value === null || showsFailure.value) return null;
+  const { connectionId: id, path } = active.value;
+  const key = toTabKey(active.value);
+  if (!isNonZnodeTabPath(path)) return { key, component: NodeView, props: { connectionId: id, path } };
+  const { name, subject } = parseViewTabId(path);
+  const { component, each } = getView(name);
+  return each === undefined || subject === ''
+    ? { key, component, props: { connectionId: id } }
+    : { key, component: each.component, props: { connectionId: id, subject } };
+});
+
+function editConnection(): void {
+  const profile = profiles.byId(connection.profileId);
+  if (profile !== undefined) dialogs.editProfile(profile);
+}
+
+provide(EDITOR_GROUP_KEY, {
+  connectionId,
+  isFocused: computed(() => workbench.groups.focus === side),
+  showsConnection: computed(() => workbench.isMixed),
+});
+</script>
+
+<template>
+  <div class="editor-group">
+    <EnvironmentLine :environment="connection.environment" />
+    <EditorTabs :side="side" :tabs="tabs" :active="active" />
+    <ConnectionBanners
+      v-if="side === 'left' || connectionId !== workbench.leftId"
+      :key="connectionId"
+      :connection="connection"
+      :is-unreachable="isUnreachable"
+      @edit="editConnection"
+    />
+    <div class="view">
+      <KeepAlive :max="MAX_CACHED_TABS">
+        <component :is="content.component" v-if="content" :key="content.key" v-bind="content.props" />
+      </KeepAlive>
+      <ConnectionUnreachableView
+        v-if="showsFailure"
+        :key="connectionId"
+        :connection="connection"
+        @edit="editConnection"
+      />
+      <EmptyState
+        v-else-if="!content"
+        drawing="whole"
+        :title="t('workbench.noNodeTitle')"
+        :text="t('workbench.noNodeText')"
+      >
+        <Button v-if="hasHome" size="small" @click="workbench.moveTab({ connectionId, path: HOME_VIEW }, side)">{{
+          t(getView(HOME_VIEW).commandTitle)
+        }}</Button>
+        <Button v-else size="small" @click="commands.run('goToPath')">{{ t('command.goToPath') }}</Button>
+      </EmptyState>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.editor-group {
+  position: relative;
+  container: group / inline-size;
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+  background: var(--bg-sheet);
+}
+
+.view {
+  flex: 1;
+  min-height: 0;
+  overflow: hidden;
+}
+</style>
