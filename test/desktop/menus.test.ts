@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import {
+  getPathField,
   getValueEditor,
   readEditorText,
   retryUntilPasses,
@@ -219,7 +220,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
     const { keyboard } = page;
     for (const path of [PATH, '/zookeeper']) {
       await keyboard.press('Meta+p');
-      await page.getByRole('dialog').getByRole('combobox').fill(path);
+      await getPathField(page).and(page.locator(':focus')).fill(path);
       await keyboard.press('Enter');
       await getZnodeDetailPane(page, path).waitFor();
       await expectFocus(page.getByRole('tree'));

@@ -53,17 +53,17 @@ describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop arou
     await app.page.getByRole('dialog').waitFor({ state: 'detached' });
   }
 
-  test('"Show the log file" shows zooscope.log in the file manager', async () => {
+  test('"Show log file" shows zooscope.log in the file manager', async () => {
     const log = join(dataDirectory, 'logs/zooscope.log');
-    await runCommand('Show the log file');
+    await runCommand('Show log file');
     await retryUntilPasses(() =>
       expect(services.eventsOf('FileManager1.ShowItems')[0]?.[0]).toEqual([pathToFileURL(log).href]),
     );
     expect(readFileSync(log, 'utf8')).toMatch(/Zooscope \S+ starts/);
   });
 
-  test('"Copy details for a report" puts three lines of versions on the system clipboard', async () => {
-    await runCommand('Copy details for a report');
+  test('"Copy details for bug report" puts three lines of versions on the system clipboard', async () => {
+    await runCommand('Copy details for bug report');
     await getToast(app.page, 'Copied').waitFor();
     const lines = (await session.run('xclip', ['-out', '-selection', 'clipboard'])).split('\n');
     expect(lines).toEqual([

@@ -48,6 +48,8 @@ describeWithPrerequisites(['chromium'], 'the web host in Chromium', () => {
   afterEach(() => context.close());
 
   const origin = (): string => new URL(address).origin;
+  /** Removes the connection and view that the app adds to the URL once it has started, and nothing else. */
+  const withoutLocation = (url: string): string => url.replace(/#connection=[\w-]+&view=overview$/, '');
   /**
    * Opens the login URL that the app printed. Then waits until the page has fetched and stored its access key, which
    * happens after the load event.
@@ -60,7 +62,7 @@ describeWithPrerequisites(['chromium'], 'the web host in Chromium', () => {
   test('removes the token from the URL, and hides the cookie from scripts', async () => {
     const response = await page.goto(address);
     expect(response?.status()).toBe(200);
-    expect(page.url()).toBe(`${origin()}/`);
+    expect(withoutLocation(page.url())).toBe(`${origin()}/`);
     expect(await page.title()).toContain('Zooscope');
     expect(await page.evaluate(() => document.cookie)).toBe('');
     const [cookie] = await context.cookies();
@@ -83,7 +85,7 @@ describeWithPrerequisites(['chromium'], 'the web host in Chromium', () => {
     await waitForApp(second);
     await second.goto(address);
     await waitForApp(second);
-    expect([page.url(), second.url()]).toStrictEqual([`${origin()}/`, `${origin()}/`]);
+    expect([page.url(), second.url()].map(withoutLocation)).toStrictEqual([`${origin()}/`, `${origin()}/`]);
   });
 
   test('explains how to log in when a page has the cookie but not the key', async () => {

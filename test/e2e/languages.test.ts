@@ -141,9 +141,12 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
       await captureScreenshot(page, `${theme}-row-menu`);
       await checkAccessibility('the menu of a row');
       await page.keyboard.press('Escape');
+      await page.keyboard.press('Control+k');
+      await page.getByRole('listbox', { name: 'Go to path' }).waitFor();
+      await checkAccessibility('go-to-path');
+      await page.keyboard.press('Escape');
       for (const [keys, dialogName] of [
         ['F1', 'palette'],
-        ['Control+p', 'go-to-path'],
         ['Control+Alt+n', 'connection'],
       ] as const) {
         await page.keyboard.press(keys);

@@ -87,7 +87,7 @@ describeWithPrerequisites(['chromium'], 'an opened file', () => {
 
   async function openFile(page: Page, name: string): Promise<Locator> {
     await page.getByRole('button', { name: 'Start page' }).click();
-    await page.getByRole('button', { name: 'Open a file…' }).click();
+    await page.getByRole('button', { name: 'Open file…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Open an export' });
     await dialog.getByLabel('File on this machine').fill(name);
     await dialog.getByRole('button', { name: 'Open', exact: true }).click();

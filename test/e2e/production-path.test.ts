@@ -214,7 +214,7 @@ describeWithPrerequisites(
       await banner.getByRole('button', { name: 'Reopen' }).waitFor();
       expect(await banner.textContent()).not.toContain('cannot be reached');
       await captureScreenshotVariants(app, page, 'mistake-opened');
-      await banner.getByRole('button', { name: 'Edit the connection…' }).click();
+      await banner.getByRole('button', { name: 'Edit connection…' }).click();
       await dialog.getByLabel('Trusted authorities').fill(rootCa.own.certificateFile);
       await dialog.getByRole('button', { name: 'Save and open' }).click();
       await waitUntilConnected(page);

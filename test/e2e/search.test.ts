@@ -11,6 +11,7 @@ import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
+  getPathField,
   getViewSummary,
   retryUntilPasses,
   expandTreeRow,
@@ -114,7 +115,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     const dialog = page.getByRole('dialog');
     await expandTreeRow(page, '/blobs');
     await getTreeRow(page, '/blobs/a.json').click();
-    await page.getByRole('button', { name: 'Favourite' }).click();
+    await getPathField(page).fill('>toggle favourite');
+    await page.getByRole('option', { name: 'Toggle favourite' }).click();
     await getTreeRow(page, '/blobs/b.json').click({ modifiers: ['ControlOrMeta'] });
     await clickTreeRowMenuItem(page, '/blobs/b.json', 'Change values…');
     await dialog.getByRole('radio', { name: 'Set a JSON field' }).click();
@@ -143,13 +145,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await dialog.waitFor({ state: 'detached' });
 
     await page.keyboard.press('ControlOrMeta+p');
-    await dialog.getByRole('option', { name: '/blobs/a.json Favourite' }).waitFor();
-    await dialog.getByRole('combobox').fill('bjsn');
+    await page.getByRole('option', { name: '/blobs/a.json Favourite' }).waitFor();
+    await getPathField(page).fill('bjsn');
     await captureScreenshotVariants(app, page, 'go-to-name');
     await page.keyboard.press('Enter');
     await getZnodeDetailPane(page, '/blobs/b.json').waitFor();
     await page.keyboard.press('ControlOrMeta+p');
-    await dialog.getByRole('combobox').fill('db-7');
+    await getPathField(page).and(page.locator(':focus')).fill('db-7');
     await page.keyboard.press('Enter');
     await view(page, 'Search').getByText('No znode name matches').waitFor({ timeout: 60_000 });
     await view(page, 'Search').getByText('Only names were searched.', { exact: true }).waitFor();

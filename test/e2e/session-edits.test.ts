@@ -5,17 +5,22 @@ import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { WebAppProcess } from './support/app.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
+import { findAxeViolations } from './support/accessibility.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
+  createAndOpenConnection,
   getEditedBadge,
-  getValueEditor,
-  retryUntilPasses,
-  navigateToNode,
-  waitUntilConnected,
-  getZnodeDetailPane,
-  readDisplayedSessionId,
+  getPathField,
   getToast,
+  getTreeRow,
+  getValueEditor,
+  getZnodeDetailPane,
+  navigateToNode,
+  pasteIntoEditor,
+  readDisplayedSessionId,
+  retryUntilPasses,
   waitForEditorText,
+  waitUntilConnected,
 } from './support/workbench.ts';
 
 const CREATOR_ACL_ENTRY = { perms: 31, scheme: 'auth', id: '' };
@@ -109,7 +114,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unsaved e
     await page.keyboard.press('ControlOrMeta+Shift+P');
     await captureScreenshotVariants(app, page, 'session-palette');
     await page.keyboard.press('Enter');
-    await page.getByRole('dialog', { name: 'Go to path' }).waitFor();
+    await getPathField(page).and(page.locator(':focus')).waitFor();
     await page.keyboard.press('Escape');
     expect(await readDisplayedSessionId(page)).toBe(session);
     await page.getByTitle('Close orders').click();
@@ -148,5 +153,51 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unsaved e
     await navigateToNode(page, '/gold');
     await waitForEditorText(page, '/gold', 'bars');
     await getZnodeDetailPane(page, '/gold').waitFor();
+  });
+
+  test('two editor groups show two connections, and Save reaches only the focused one', async () => {
+    const paths = ['/split-prod/app', '/split-staging/app'];
+    await suite.other.run('for path in args: zk.create(path, b"old", makepath=True)', paths);
+    const readValues = () => suite.other.run('result = [zk.get(path)[0].decode() for path in args]', paths);
+    const address = suite.server.connectString;
+    const { page, app } = await suite.open(`${address}/split-staging`, { name: 'staging', environment: 'staging' });
+    const [left, right] = [page.locator('[data-side=left]'), page.locator('[data-side=right]')];
+    const getConnectionTab = (name: string, selected: boolean) =>
+      page.getByRole('tablist', { name: 'Open connections' }).getByRole('tab', { name, selected });
+    await waitUntilConnected(page);
+    await navigateToNode(page, '/app');
+    await waitForEditorText(page, '/app', 'old');
+    await pasteIntoEditor(page, '/app', 'for staging');
+    await page.keyboard.press('Control+\\');
+    await right.locator('.view-line').getByText('for staging').waitFor();
+
+    await createAndOpenConnection(page, { name: 'prod', connectString: `${address}/split-prod` });
+    await getTreeRow(page, '/app').click();
+    await left.locator('.view-line').getByText('old').click();
+    await page.keyboard.press('End');
+    await page.keyboard.type('2');
+    await left.getByRole('tab', { name: /app prod unsaved/ }).waitFor();
+    await page.keyboard.press('F6');
+    await getConnectionTab('staging', true).waitFor();
+    await captureScreenshotVariants(app, page, 'split');
+    expect(await findAxeViolations(page)).toEqual([]);
+    await page.keyboard.press('Control+s');
+    await retryUntilPasses(async () => expect(await readValues()).toEqual(['old', 'for staging']));
+
+    await left.getByRole('tab', { name: /^app/ }).dragTo(right, { force: true });
+    await right.locator('.view-line').getByText('old2').waitFor();
+    await getConnectionTab('prod', true).waitFor();
+    await page.keyboard.press('Control+s');
+    await retryUntilPasses(async () => expect(await readValues()).toEqual(['old2', 'for staging']));
+
+    await right.getByRole('tab', { name: 'app prod', exact: true }).waitFor();
+    await page.reload();
+    await right.getByRole('tab', { name: 'app prod', selected: true }).waitFor();
+    await getConnectionTab('prod', true).getByTitle('Close prod').click();
+    await getConnectionTab('staging', true).waitFor();
+    await right.locator('.view-line').getByText('for staging').waitFor();
+    expect(await right.getByRole('tablist').first().getByRole('tab').count()).toBe(1);
+    await right.getByRole('tab', { name: 'app' }).click({ button: 'middle' });
+    await right.waitFor({ state: 'detached' });
   });
 });

@@ -8,6 +8,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshot } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
+  getPathField,
   getValueEditor,
   expandTreeRow,
   fillConnectionDialog,
@@ -73,7 +74,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
     const alert = page.getByRole('alert').filter({ hasText: 'The server refused the credentials' });
     await alert.waitFor();
     await captureScreenshot(page, 'trouble-auth-failed');
-    await alert.getByRole('button', { name: 'Edit the connection…' }).click();
+    await alert.getByRole('button', { name: 'Edit connection…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Edit connection' });
     await dialog.getByRole('button', { name: 'Test' }).click();
     await dialog.getByText('It fails here: Authenticate.').waitFor();
@@ -124,7 +125,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
       await getTreeRow(page, '/open/door').waitFor();
       await captureScreenshot(page, 'trouble-unreadable-root');
       await getChildrenPlaceholderRow(page, '/').getByRole('button', { name: 'Go to path' }).click();
-      const pathField = page.getByRole('dialog', { name: 'Go to path' }).getByRole('combobox');
+      const pathField = getPathField(page).and(page.locator(':focus'));
       await pathField.fill('/open');
       await pathField.press('Enter');
       await getZnodeDetailPane(page, '/open').waitFor();

@@ -169,7 +169,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     await notConnectedView.getByText('It fails here: Connect.').waitFor();
     await notConnectedView.getByRole('button', { name: 'Test again' }).waitFor();
     await captureScreenshot(page, 'trouble-connecting');
-    await notConnectedView.getByRole('button', { name: 'Edit the connection…' }).click();
+    await notConnectedView.getByRole('button', { name: 'Edit connection…' }).click();
     await page.getByRole('dialog', { name: 'Edit connection' }).getByRole('button', { name: 'Cancel' }).click();
     const tryNow = notConnectedView.getByRole('button', { name: 'Try now' });
     await tryNow.click({ trial: true });

@@ -11,6 +11,7 @@ import {
   type AppPage,
 } from './support/browser.ts';
 import {
+  getPathField,
   selectDropdownOption,
   retryUntilPasses,
   expandTreeRow,
@@ -18,7 +19,9 @@ import {
   waitUntilConnected,
   getZnodeDetailPane,
   openBottomPanel,
+  getToast,
   getTreeRow,
+  navigateToNode,
   clickTreeRowMenuItem,
 } from './support/workbench.ts';
 
@@ -41,7 +44,7 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     const { page } = opened;
     await page.keyboard.press('Control+Shift+P');
     const palette = page.getByRole('dialog', { name: 'Commands' });
-    await palette.getByRole('option', { name: 'Go to path… Ctrl+P' }).waitFor();
+    await palette.getByRole('option', { name: 'Go to path or run a command… Ctrl+K' }).waitFor();
     await palette.getByRole('combobox').fill('dark theme');
     await retryUntilPasses(async () =>
       expect(await palette.getByRole('option').allTextContents()).toEqual(['Theme: dark']),
@@ -65,7 +68,7 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     await retryUntilPasses(async () => expect(await focused()).toBe(before));
     await page.keyboard.press('F10');
     await page.getByRole('menuitem', { name: 'View', exact: true }).press('ArrowRight');
-    await page.getByRole('menuitem', { name: 'Show all commands Ctrl+Shift+P' }).waitFor();
+    await page.getByRole('menuitem', { name: 'Command palette Ctrl+Shift+P' }).waitFor();
     await page.getByRole('menuitem', { name: 'Theme', exact: true }).press('ArrowRight');
     await captureScreenshot(page, 'shell-submenu');
     await page.getByRole('menuitemcheckbox', { name: 'Theme: dark', checked: true }).waitFor();
@@ -75,10 +78,10 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     );
   });
 
-  test('the Go to path dialog completes a path from the children of its parent', async () => {
+  test('the path field completes a path from the children of its parent', async () => {
     const { page } = opened;
     await page.keyboard.press('Control+p');
-    const field = page.getByRole('dialog', { name: 'Go to path' }).getByRole('combobox');
+    const field = getPathField(page).and(page.locator(':focus'));
     await field.fill('/conf');
     await page.getByRole('option', { name: '/config', exact: true }).waitFor();
     await field.press('Tab');
@@ -91,13 +94,23 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     expect(await getTreeRow(page, '/config/app').getAttribute('aria-selected')).toBe('true');
   });
 
-  test('the path bar rejects an invalid path', async () => {
+  test('the path field rejects an invalid path, and runs a command', async () => {
     const { page } = opened;
-    const bar = page.getByRole('navigation', { name: 'Path' }).getByRole('combobox', { name: 'Path' });
+    const bar = getPathField(page);
     await bar.fill('/a/../b');
-    await page.getByRole('alert').getByText('must not hold the name ..').waitFor();
+    await page.getByRole('alert').getByText('must not contain the name ..').waitFor();
     await bar.press('Escape');
-    expect(await bar.inputValue()).toBe('/config/app');
+    expect(await bar.inputValue()).toBe('');
+    await bar.fill('copy link');
+    await page.getByRole('option', { name: 'Copy link', selected: true }).waitFor();
+    await bar.press('Enter');
+    await getToast(page, 'Link copied').waitFor();
+    const link = await page.evaluate(() => navigator.clipboard.readText());
+    expect(link).toMatch(/^zk:\/\/[\w.:,]+\/\?path=\/config\/app$/);
+    await navigateToNode(page, '/queue');
+    await bar.fill(link);
+    await bar.press('Enter');
+    await getZnodeDetailPane(page, '/config/app').waitFor();
   });
 
   test('back, forward and up navigate between znodes', async () => {
@@ -109,7 +122,21 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     await page.keyboard.press('Alt+ArrowRight');
     await getZnodeDetailPane(page, '/readme').waitFor();
     await page.keyboard.press('Alt+ArrowUp');
-    await page.getByRole('tablist', { name: 'Open nodes' }).getByRole('tab', { name: '/', selected: true }).waitFor();
+    await page.getByRole('tablist', { name: 'Open tabs' }).getByRole('tab', { name: '/', selected: true }).waitFor();
+  });
+
+  test("the URL follows the tab, and the browser's Back and reload return to it", async () => {
+    const { page } = opened;
+    await getTreeRow(page, '/queue').click();
+    await page.waitForURL(/\/#connection=[\w-]+&path=\/queue$/);
+    await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Search' }).click();
+    await page.waitForURL(/&view=search$/);
+    await page.goBack();
+    await getZnodeDetailPane(page, '/queue').waitFor();
+    await page.reload();
+    await getZnodeDetailPane(page, '/queue').waitFor();
+    await page.goForward();
+    await page.getByRole('tab', { name: 'Search', selected: true }).waitFor();
   });
 
   test('keys during IME composition run no command and close no dialog, and a missing parent is reported', async () => {
@@ -172,7 +199,7 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     const { page } = opened;
     await page.getByRole('button', { name: 'Settings' }).click();
     await page.getByRole('menuitemcheckbox', { name: '简体中文' }).click();
-    await page.getByRole('tab', { name: '集群' }).waitFor();
+    await page.getByRole('tab', { name: '控制台' }).waitFor();
     expect(await page.evaluate(() => document.documentElement.lang)).toBe('zh-CN');
     await captureScreenshot(page, 'shell-chinese');
     await page.getByRole('button', { name: '起始页' }).click();

@@ -126,7 +126,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await getTreeRow(page, '/keys/beta/three').waitFor();
     await page.keyboard.press('Enter');
     await page
-      .getByRole('tablist', { name: 'Open nodes' })
+      .getByRole('tablist', { name: 'Open tabs' })
       .getByRole('tab', { name: 'alpha', selected: true })
       .waitFor();
     await page.keyboard.press('Shift+F10');
@@ -138,7 +138,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     const { page } = appPage;
     // Ignore the Overview and readme tabs, which the app opens automatically on its first start.
     const tabs = page
-      .getByRole('tablist', { name: 'Open nodes' })
+      .getByRole('tablist', { name: 'Open tabs' })
       .getByRole('tab')
       .filter({ hasNotText: /Overview|readme/ });
     await getTreeRow(page, '/keys/bravo').click();
@@ -302,7 +302,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
       .getByText('10.0.0.7:20880', { exact: true })
       .waitFor();
     await navigateToNode(page, '/names/lock\\u0020');
-    const opened = page.getByRole('tablist', { name: 'Open nodes' }).getByRole('tab', { selected: true });
+    const opened = page.getByRole('tablist', { name: 'Open tabs' }).getByRole('tab', { selected: true });
     expect((await opened.textContent())?.trim()).toBe('lock\\u0020');
     await clickTreeRowMenuItem(page, '/names/\u202egpj.exe', 'Delete…');
     await page.getByRole('dialog', { name: '\\u202egpj.exe' }).getByText('/names/\\u202egpj.exe').waitFor();

@@ -160,7 +160,8 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
     sharing: openDialog(command.importConnections),
     settings: openDialog(command.settings),
     palette: [pressKey('F1')],
-    path: [pressKey('ControlOrMeta+p')],
+    path: [pressKey('ControlOrMeta+k')],
+    split: [openNode(SAMPLE_NODE_PATH), runCommand(command.splitEditor)],
   },
   panels: {
     feed: [runCommand(view.feed.show)],
@@ -191,7 +192,7 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
       clickButton('Compare'),
       waitForVisibleText('only in A'),
     ],
-    history: [runCommand(command.showHistory)],
+    history: [runCommand(view.activity.show)],
     start: [runCommand(command.startPage)],
     ensemble: openDialog(englishMessages.localEnsemble.command.startLocalEnsemble),
   },

@@ -2,7 +2,7 @@
 
 export const exportFileMessages = {
   notSaved: 'The file was not saved',
-  open: 'Open a file…',
+  open: 'Open file…',
   title: 'Open an export or a data directory',
   text: 'An export of Zooscope, zk_shell, ZooNavigator or zkui. Or a server’s dataDir, zoo.cfg, snapshot or log, also as tar or zip: see who changed what, and put back what was deleted. The files are only read.',
   begin: 'Open',
