@@ -131,7 +131,7 @@ function onKey(event: KeyboardEvent): void {
           @auxclick="(event) => event.button === 1 && close(connection)"
         >
           <CircleStop
-            v-if="Reflect.get(healthStore.of(connection.connectionId) ?? {}, 'isStopped')"
+            v-if="'isStopped' in connection"
             class="file"
             :size="13"
             aria-hidden="true"
