@@ -46,7 +46,10 @@ export async function createAndOpenConnection(page: Page, values: ConnectionForm
   const dialog = await fillConnectionDialog(page, values);
   await dialog.getByRole('button', { name: 'Save and open' }).click();
   await dialog.waitFor({ state: 'detached' });
-  await page.getByRole('tab', { name: values.name, selected: true }).waitFor();
+  await page
+    .getByRole('tablist', { name: 'Open connections' })
+    .getByRole('tab', { name: values.name, selected: true })
+    .waitFor();
 }
 
 /** Locates the status line at the bottom of the window, which shows the session state. */

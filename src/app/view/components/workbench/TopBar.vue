@@ -130,12 +130,7 @@ function onKey(event: KeyboardEvent): void {
           @contextmenu="menuTarget = connection.connectionId"
           @auxclick="(event) => event.button === 1 && close(connection)"
         >
-          <CircleStop
-            v-if="'isStopped' in connection"
-            class="file"
-            :size="13"
-            aria-hidden="true"
-          />
+          <CircleStop v-if="'isStopped' in connection" class="file" :size="13" aria-hidden="true" />
           <Spinner
             v-else-if="getConnectionHealth(connection) === 'waiting' || getConnectionHealth(connection) === 'lost'"
             :size="9"

@@ -36,7 +36,7 @@ export const commandMessages = {
   createChild: 'New child…',
   deleteNode: 'Delete…',
   renameNode: 'Rename…',
-  watchNode: 'Watch…',
+  watchNode: 'Watch',
   collapseAll: 'Collapse all',
   closeTab: 'Close tab',
   nextTab: 'Next tab',

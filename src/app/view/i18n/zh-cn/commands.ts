@@ -37,7 +37,7 @@ export const commandMessages: TranslationOf<typeof en> = {
   createChild: '新建子节点…',
   deleteNode: '删除…',
   renameNode: '重命名…',
-  watchNode: '监视…',
+  watchNode: '监听',
   collapseAll: '全部折叠',
   closeTab: '关闭标签页',
   nextTab: '下一个标签页',
