@@ -36,9 +36,7 @@ const healthStore = useEnsembleStatusStore();
 const health = computed(() => {
   if (app.link.kind !== 'open') return 'unknown';
   const state = getConnectionHealth(connection);
-  return state !== 'fine' && Reflect.get(healthStore.of(connection.connectionId) ?? {}, 'isStopped') === true
-    ? 'stopped'
-    : state;
+  return state !== 'fine' && healthStore.of(connection.connectionId)?.isStopped === true ? 'stopped' : state;
 });
 const stateLabel = computed(() => {
   if (health.value === 'unknown') return t('connection.state.unknown');

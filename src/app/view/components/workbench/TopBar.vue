@@ -130,7 +130,12 @@ function onKey(event: KeyboardEvent): void {
           @contextmenu="menuTarget = connection.connectionId"
           @auxclick="(event) => event.button === 1 && close(connection)"
         >
-          <CircleStop v-if="'isStopped' in connection" class="file" :size="13" aria-hidden="true" />
+          <CircleStop
+            v-if="healthStore.of(connection.connectionId)?.isStopped"
+            class="file"
+            :size="13"
+            aria-hidden="true"
+          />
           <Spinner
             v-else-if="getConnectionHealth(connection) === 'waiting' || getConnectionHealth(connection) === 'lost'"
             :size="9"
