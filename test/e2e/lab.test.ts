@@ -184,7 +184,7 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
       await captureScreenshotVariants(app, page, 'lab-script');
       await page.keyboard.press('Escape');
       await page.getByRole('button', { name: 'The ensemble is parted' }).click();
-      await page.getByText(/Paused at .*the servers go on/).waitFor();
+      await page.getByText(/Paused at .*the servers keep running/).waitFor();
       expect(await page.locator('.names .role').count()).toBe(3);
       await clickButton('Previous event');
       expect(await page.locator('.page .sentence').innerText()).not.toContain('parted');
@@ -193,7 +193,7 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
       await clickButton('Resume live');
       const [download] = await Promise.all([
         page.waitForEvent('download'),
-        clickButton('Save…').then(() => clickMenuItem('As events')),
+        clickButton('Save…').then(() => clickMenuItem('As a trace')),
       ]);
       await uploadFile('Open trace…', 'lab.txt', Buffer.from('Server 1 is killed.'));
       const errorAlert = page.getByRole('alert').filter({ hasText: 'no line of it is an event' });

@@ -186,7 +186,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the Locks
     await captureScreenshotVariants(app, page, 'services');
     expect(await findLowContrastTexts(page)).toEqual([]);
     expect(await findAxeViolations(page)).toEqual([]);
-    await page.getByRole('button', { name: 'Register…' }).click();
+    await page.getByRole('button', { name: 'Register…', exact: true }).click();
     await page.getByRole('dialog').getByLabel('Address').fill('10.0.3.17:8443');
     await page.keyboard.press('Enter');
     await page.getByText('payment has 10.0.3.17:8443 registered 2 times').waitFor();

@@ -7,6 +7,11 @@
 const MIN_PAUSE_MS = 120;
 /** The pause after a slow listing is this many times the listing's duration. */
 const PAUSE_FACTOR = 4;
+/**
+ * A listing's duration includes any time for which the machine or the network stalled. Without this limit, one stall
+ * would leave the whole tree outdated for several times as long.
+ */
+const MAX_PAUSE_MS = 2_000;
 
 export class ChildListRefreshQueue {
   readonly #list: (path: string) => Promise<void>;
@@ -21,6 +26,11 @@ export class ChildListRefreshQueue {
   request(path: string): void {
     this.#waiting.add(path);
     if (!this.#running) void this.#run();
+  }
+
+  /** Drops a queued reload, so that a deleted znode does not delay the reload of its parent. */
+  cancel(path: string): void {
+    this.#waiting.delete(path);
   }
 
   stop(): void {
@@ -38,7 +48,7 @@ export class ChildListRefreshQueue {
       this.#waiting.delete(path);
       const startMs = performance.now();
       await this.#list(path);
-      pauseMs = Math.max(MIN_PAUSE_MS, (performance.now() - startMs) * PAUSE_FACTOR);
+      pauseMs = Math.min(MAX_PAUSE_MS, Math.max(MIN_PAUSE_MS, (performance.now() - startMs) * PAUSE_FACTOR));
     }
     this.#running = false;
   }

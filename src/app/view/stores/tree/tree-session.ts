@@ -340,6 +340,7 @@ export class ZnodeTreeController {
 
   #markDeleted(node: TreeNodeRef, path: string): void {
     this.#stale.add(path);
+    this.#relistQueue.cancel(path);
     this.#change(() => {
       this.model.setNodeInfo(node, TreeNodeFlag.gone, UNKNOWN_CHILD_COUNT, performance.now());
       if (this.model.listingOf(node) !== undefined) this.model.setChildren(node, [], { kind: 'gone' });
