@@ -187,7 +187,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the conso
     await pasteIntoEditor(page, '/config/checkout/db.properties', 'two words');
     await getSaveButton(page, '/config/checkout/db.properties').click();
     await page.getByRole('dialog').getByRole('button', { name: /^Save/ }).click();
-    await (await openBottomPanel(page, 'Feed')).getByRole('button', { name: 'Copy as command' }).click();
+    const panel = await openBottomPanel(page, 'Watch events');
+    await panel.getByRole('button', { name: 'Show filters' }).click();
+    await panel.getByRole('button', { name: 'Include' }).click();
+    await page.getByRole('menuitemcheckbox', { name: 'Your writes' }).click();
+    await panel.getByRole('button', { name: 'Copy as command' }).click();
     await retryUntilPasses(async () =>
       expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
         "set /config/checkout/db.properties 'two words'",

@@ -21,7 +21,6 @@ import {
   navigateToNode,
   waitUntilConnected,
   getZnodeDetailPane,
-  openBottomPanel,
   selectNodeTab,
   getTreeRow,
   clickTreeRowMenuItem,
@@ -174,33 +173,58 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     await captureScreenshot(page, 'stat');
   });
 
-  test('shows the events of a recursive watch in the live feed', async () => {
+  test('watches a subtree with one click, shows old and new values, restores one, and exports the events', async () => {
     const { page } = opened;
+    await otherClient.create('/made/plain/pool', '{"max":40,"password":"hunter2"}');
     await navigateToNode(page, '/made');
-    await selectNodeTab(page, 'Watch');
-    await getZnodeDetailPane(page, '/made')
-      .getByRole('listitem')
-      .filter({ hasText: 'Follow everything below' })
-      .getByRole('button', { name: 'Follow' })
-      .click();
+    await getZnodeDetailPane(page, '/made').getByRole('button', { name: 'Watch', exact: true }).click();
     await getTreeRow(page, '/made').getByLabel('Watched').waitFor();
-    const area = await openBottomPanel(page, 'Feed');
-    const feed = area.getByRole('list', { name: /^Live feed/ });
+    const area = page.getByRole('region', { name: 'Watches', exact: true });
+    const feed = area.getByRole('list', { name: 'Watch events' });
+    await area.getByRole('cell', { name: /^\d+ znodes$/ }).waitFor();
+    await otherClient.set('/made/plain/pool', '{"max":60,"password":"hunter2"}');
+    const changed = feedEntry(feed, 'Data changed', '/made/plain/pool').filter({ hasText: '0 to 1' });
+    await changed.filter({ hasText: /max\s*40\s*60/ }).waitFor();
+    await changed.getByRole('button', { name: 'Show values' }).click();
+    await changed.getByRole('button', { name: 'Restore old value…' }).click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByText('"max": 60').waitFor();
+    await otherClient.set('/made/plain/pool', '{"max":70,"password":"hunter2"}');
+    await dialog.getByRole('button', { name: 'Restore', exact: true }).click();
+    await dialog.getByText('nothing was written').waitFor();
+    await dialog.getByRole('button', { name: 'Restore', exact: true }).click();
+    await dialog.waitFor({ state: 'hidden' });
+    await changed.getByRole('button', { name: 'Show values' }).click();
+    await feed.focus();
+    await page.keyboard.press('Home');
+    await feedEntry(feed, 'Data changed', '/made/plain/pool')
+      .filter({ hasText: /max\s*70\s*40/ })
+      .waitFor();
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      area.getByRole('button', { name: 'Export' }).click(),
+    ]);
+    const csv = readFileSync(await download.path(), 'utf8');
+    expect([csv.includes('""max"":60'), csv.includes('hunter2')]).toEqual([true, false]);
+    await otherClient.delete('/made/plain/pool');
     await otherClient.create('/made/plain/below', 'one');
-    await feedEntry(feed, 'created', '/made/plain/below').waitFor();
-    await otherClient.set('/made/plain/below', 'two');
-    await feedEntry(feed, 'data changed', '/made/plain/below').waitFor();
+    await feedEntry(feed, 'Created', '/made/plain/below')
+      .filter({ hasText: /does not exist\s*one/ })
+      .waitFor();
     await otherClient.delete('/made/plain/below');
-    await feedEntry(feed, 'deleted', '/made/plain/below').waitFor();
-    await captureScreenshot(page, 'watch-and-feed');
-    // While an entry in the event feed is expanded, new events must not scroll its values out of view.
-    await feed.getByRole('button', { name: 'Show the values' }).first().click();
+    await feedEntry(feed, 'Deleted', '/made/plain/below')
+      .filter({ hasText: /one\s*does not exist/ })
+      .waitFor();
+    await captureScreenshot(page, 'watches');
+    // While an event is expanded, new events must not scroll its values out of view.
+    await feed.getByRole('button', { name: 'Show values' }).first().click();
     for (let index = 0; index < 60; index++)
       await otherClient.create(`/made/plain/n${index}`, '').then(() => otherClient.delete(`/made/plain/n${index}`));
     await area.getByRole('button', { name: /^(9\d|1\d\d) new/ }).waitFor();
     const [values, list] = await Promise.all([feed.locator('.values').boundingBox(), feed.boundingBox()]);
     expect(values!.y).toBeGreaterThan(list!.y);
     expect(values!.y).toBeLessThan(list!.y + list!.height);
+    await navigateToNode(page, '/made');
     await selectNodeTab(page, 'Data');
   });
 

@@ -213,15 +213,29 @@ function defineReadingTests(context: SuiteContext): void {
     const children = await app.call('watches.add', { ...user.at('/watched/a'), kind: 'children' });
     await app.call('watches.remove', { connectionId, watchId: children.watchId });
     await app.call('watches.add', { ...user.at('/watched/a'), kind: 'data' });
-    const recursive = await app.dispatcher.call('watch', 'watches.add', { ...user.at('/watched'), kind: 'recursive' });
-    const lacksPersistent = target.lacks.includes('persistentWatches');
-    const failure = { code: 'Unimplemented', message: expect.stringContaining('does not support persistent watches') };
-    expect(recursive).toMatchObject(lacksPersistent ? { failure } : { ok: true });
+    const recursive = await app.call('watches.add', { ...user.at('/watched'), kind: 'recursive' });
+    expect(recursive.emulated).toBe(target.lacks.includes('persistentWatches'));
+    const listWatches = () => app.call('watches.list', { connectionId });
+    await pollUntilValueAvailable(
+      'the baseline',
+      async () => (await listWatches()).at(-1)?.baseline?.state === 'complete',
+    );
     await app.call('node.write', { ...user.at('/watched/a'), data: toUtf8Bytes('two'), version: 0 });
     await user.create('/watched/a/b', null);
-    const watches = await app.call('watches.list', { connectionId });
-    const counts = Object.fromEntries(watches.map(({ kind, events }) => [kind, events]));
-    expect(counts).toEqual({ data: 1, ...(lacksPersistent ? {} : { recursive: 2 }) });
+    const events = await pollUntilValueAvailable('both events', async () => {
+      const feed = await app.call('feed.history', { connectionId, afterSeq: 0 });
+      const found = feed.filter(({ watchId }) => watchId === recursive.watchId);
+      return found.length === 2 ? found : undefined;
+    });
+    expect(events).toMatchObject([
+      { type: 'NodeDataChanged', path: '/watched/a', before: toUtf8Bytes('one'), after: toUtf8Bytes('two') },
+      { type: 'NodeCreated', path: '/watched/a/b' },
+    ]);
+    const watches = await listWatches();
+    expect(Object.fromEntries(watches.map(({ kind, events: count }) => [kind, count]))).toEqual({
+      data: 1,
+      recursive: 2,
+    });
     for (const { watchId } of watches) await app.call('watches.remove', { connectionId, watchId });
   });
 

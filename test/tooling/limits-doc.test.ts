@@ -8,7 +8,13 @@ import { DEFAULT_MAX_IN_FLIGHT, DEFAULT_MAX_QUEUED_REQUESTS } from '../../src/co
 import { DEFAULT_MAX_COMMAND_RESPONSE_BYTES } from '../../src/core/client/four-letter.ts';
 import { MAX_REPLY_BYTES } from '../../src/core/client/framed-connection.ts';
 import { MAX_CONSOLE_LINES } from '../../src/features/console/contract.ts';
-import { MAX_EVENT_FEED_ENTRIES, MAX_REQUEST_LOG_ENTRIES } from '../../src/app/contract/watches.ts';
+import {
+  MAX_BASELINE_ZNODES,
+  MAX_RETAINED_VALUE_BYTES,
+  MAX_WATCH_VALUE_BYTES,
+  MAX_EVENT_FEED_ENTRIES,
+  MAX_REQUEST_LOG_ENTRIES,
+} from '../../src/app/contract/watches.ts';
 import { MAX_RENDERER_FRAME_BYTES } from '../../src/app/contract/wire-api.ts';
 import { MAX_BROWSER_CLIENTS } from '../../src/hosts/web/web-host.ts';
 import { LENS_READ_BUDGETS, type LensReadBudget } from '../../src/features/lenses/core/kit/reader.ts';
@@ -49,6 +55,8 @@ import { MAX_REPORTED_SESSIONS } from '../../src/features/sessions/service/repor
 import { MAX_OPEN_FILES } from '../../src/app/service/sources/opened-files.ts';
 import { MAX_JOB_ITEMS } from '../../src/app/service/jobs/job-items.ts';
 import { MAX_RUNNING_JOBS } from '../../src/app/service/jobs/job-service.ts';
+import { MAX_BASELINE_BYTES } from '../../src/app/service/watches/baseline.ts';
+import { MAX_WATCH_READS_PER_SECOND } from '../../src/app/service/watches/read-scheduler.ts';
 import { MAX_USER_WATCHES } from '../../src/app/service/watches/watches-service.ts';
 import { MAX_INDEXED_NODES } from '../../src/core/transfer/format/index-file.ts';
 import { MAX_IN_MEMORY_EXPORT_BYTES } from '../../src/core/transfer/third-party/bytes.ts';
@@ -131,7 +139,10 @@ const LIMITS: Readonly<Record<string, string>> = {
   'what a window sends the app at once, such as a value': formatMebibytes(MAX_RENDERER_FRAME_BYTES),
   'sessions that are listed': formatNumber(MAX_REPORTED_SESSIONS),
   History: `${formatMebibytes(MAX_HISTORY_BYTES)}, ${formatNumber(MAX_HISTORY_OPERATIONS)} operations`,
-  'rows of the feed, and of the requests, of one connection': formatNumber(
+  'baseline of one watch': `${formatNumber(MAX_BASELINE_ZNODES)} znodes, ${formatMebibytes(MAX_BASELINE_BYTES)}`,
+  'reads for the watches of one connection': `${MAX_WATCH_READS_PER_SECOND} per second`,
+  'values of watch events': `${MAX_WATCH_VALUE_BYTES / 1024} KiB each, ${formatMebibytes(MAX_RETAINED_VALUE_BYTES)} together`,
+  'watch events, and logged requests, of one connection': formatNumber(
     Math.max(MAX_EVENT_FEED_ENTRIES, MAX_REQUEST_LOG_ENTRIES),
   ),
   'connect string': `${formatNumber(MAX_CONNECT_STRING_LENGTH)} characters`,

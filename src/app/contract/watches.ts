@@ -2,9 +2,23 @@
 
 import * as v from 'valibot';
 import { defineCommand } from './define.ts';
-import { ConnectionRefSchema, CountSchema, NodeDataSchema, Int64Schema, NodePathSchema } from './shapes.ts';
+import { ConnectionRefSchema, CountSchema, NodeDataSchema, Int64Schema, NodePathSchema, StatSchema } from './shapes.ts';
 
 export const WATCH_KINDS = ['data', 'children', 'exists', 'persistent', 'recursive'] as const;
+
+/** The number of znodes that a watch reads when it starts. An emulated watch covers only these znodes. */
+export const MAX_BASELINE_ZNODES = 1_000;
+/** Of a larger value, only the Stat is retained. */
+export const MAX_WATCH_VALUE_BYTES = 64 * 1024;
+/** The total size of the values in a connection's feed, and separately of its cached old values. */
+export const MAX_RETAINED_VALUE_BYTES = 16 * 1024 * 1024;
+
+/** The values that were read when a watch started. The first change of any other znode has no old value. */
+export const WatchBaseline = v.object({
+  znodes: CountSchema,
+  state: v.picklist(['reading', 'complete', 'incomplete']),
+});
+export type WatchBaseline = v.InferOutput<typeof WatchBaseline>;
 
 export const UserWatchStatus = v.object({
   watchId: v.string(),
@@ -15,6 +29,11 @@ export const UserWatchStatus = v.object({
   oneShot: v.boolean(),
   setAtMs: v.number(),
   events: CountSchema,
+  lastEventAtMs: v.nullable(v.number()),
+  /** Null for a child watch, which reports no values. */
+  baseline: v.nullable(WatchBaseline),
+  /** Whether the server lacks persistent watches, so that one-time watches are set again after each event. */
+  emulated: v.boolean(),
   /**
    * Why the watch has ended: its session expired, or it was a one-shot watch and fired. Ended watches stay in the list.
    */
@@ -50,9 +69,20 @@ export const EventFeedEntry = v.object({
   watchId: v.nullable(v.string()),
   /** The kind of the watch. It is recorded here because a one-shot watch no longer exists after its event. */
   watchKind: v.optional(v.picklist(WATCH_KINDS)),
-  /** The old and new data of a watched znode that changed, if both were read. Each is at most 4 kB. */
+  /** The old and new data of a watched znode. Data can be absent although its Stat is present, if it was not retained. */
   before: v.optional(NodeDataSchema),
   after: v.optional(NodeDataSchema),
+  beforeStat: v.optional(StatSchema),
+  afterStat: v.optional(StatSchema),
+  /** Set if other writes happened, or may have happened, between `before` and this event. */
+  beforeOutdated: v.optional(v.literal(true)),
+  /**
+   * Why a created or changed znode has no new value: a later write replaced it, a later write cannot be ruled out, the
+   * read was skipped to limit the load, the ACL denied it, or it failed.
+   */
+  afterMissing: v.optional(v.picklist(['replaced', 'unconfirmed', 'skipped', 'denied', 'failed'])),
+  /** The duration of the outage, for a `gap` entry. */
+  outageMs: v.optional(v.number()),
   /** The console command that is equivalent to this write. */
   command: v.optional(v.string()),
 });
@@ -60,6 +90,14 @@ export type EventFeedEntry = v.InferOutput<typeof EventFeedEntry>;
 
 /** The number of most recent feed entries that are retained for each connection. */
 export const MAX_EVENT_FEED_ENTRIES = 5_000;
+
+export const getEntryValueBytes = ({ before, after }: EventFeedEntry): number =>
+  (before?.length ?? 0) + (after?.length ?? 0);
+
+/** Returns an entry without its data, to stay within `MAX_RETAINED_VALUE_BYTES`. The Stats remain. */
+export function omitEntryValues({ before: _before, after: _after, ...entry }: EventFeedEntry): EventFeedEntry {
+  return entry;
+}
 
 export const RequestLogEntry = v.object({
   connectionId: v.string(),

@@ -8,12 +8,20 @@
 
 import type { CancelTimerFn, Clock } from '../../../core/base/clock.ts';
 import type { ReplyInfo } from '../../../core/client/api.ts';
-import { MAX_EVENT_FEED_ENTRIES, type EventFeedEntry } from '../../contract/watches.ts';
+import {
+  getEntryValueBytes,
+  omitEntryValues,
+  MAX_EVENT_FEED_ENTRIES,
+  MAX_RETAINED_VALUE_BYTES,
+  type EventFeedEntry,
+} from '../../contract/watches.ts';
 import { SequencedRingBuffer } from '../util/ring-buffer.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 
 /** How long an event may be withheld from the UI while the znode's values for that event are being read. */
 const MAX_HOLD_MS = 1_000;
+/** An entry is also released when this many follow it. Otherwise a flood would drop entries before they are sent. */
+const MAX_ENTRIES_BEHIND_HELD = MAX_EVENT_FEED_ENTRIES / 2;
 
 export type EventFeedEntryInput = Pick<EventFeedEntry, 'kind' | 'type'> &
   Partial<Omit<EventFeedEntry, 'connectionId' | 'seq' | 'kind' | 'type'>>;
@@ -24,6 +32,9 @@ export class ConnectionEventFeed {
   readonly #ring = new SequencedRingBuffer<EventFeedEntry>(MAX_EVENT_FEED_ENTRIES);
   readonly #held = new Map<number, CancelTimerFn>();
   readonly #onNew: () => void;
+  /** The size of the values in each entry that has any, by sequence number, in the order in which they were added. */
+  readonly #valueBytes = new Map<number, number>();
+  #totalValueBytes = 0;
 
   /** @param onNew Called when there are entries to send. */
   constructor(connectionId: string, clock: Clock, onNew: () => void) {
@@ -75,6 +86,7 @@ export class ConnectionEventFeed {
    */
   complete(entry: EventFeedEntry): void {
     this.#ring.replace(entry);
+    this.#limitValueBytes(entry);
     this.#release(entry.seq);
   }
 
@@ -95,7 +107,7 @@ export class ConnectionEventFeed {
   }
 
   #push(entry: EventFeedEntryInput): EventFeedEntry {
-    return this.#ring.push((seq) => ({
+    const added = this.#ring.push((seq) => ({
       atMs: this.#clock.wallMs(),
       path: null,
       zxid: null,
@@ -106,6 +118,24 @@ export class ConnectionEventFeed {
       connectionId: this.#connectionId,
       seq,
     }));
+    this.#release(added.seq - MAX_ENTRIES_BEHIND_HELD);
+    this.#limitValueBytes(added);
+    return added;
+  }
+
+  /** Counts the values of a new or completed entry, and removes the oldest values if the total is too large. */
+  #limitValueBytes(entry: EventFeedEntry): void {
+    const bytes = getEntryValueBytes(entry);
+    if (bytes === 0) return;
+    this.#totalValueBytes += bytes - (this.#valueBytes.get(entry.seq) ?? 0);
+    this.#valueBytes.set(entry.seq, bytes);
+    for (const [seq, size] of this.#valueBytes) {
+      const oldest = this.#ring.get(seq);
+      if (oldest !== undefined && this.#totalValueBytes <= MAX_RETAINED_VALUE_BYTES) break;
+      if (oldest !== undefined) this.#ring.replace(omitEntryValues(oldest));
+      this.#valueBytes.delete(seq);
+      this.#totalValueBytes -= size;
+    }
   }
 
   #release(seq: number): void {

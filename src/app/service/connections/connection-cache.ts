@@ -39,7 +39,6 @@ export interface CachedChildCount {
 }
 
 const MAX_PATHS = 20_000;
-const MAX_VALUES = 200;
 const MAX_EPHEMERALS = 1_000;
 const MAX_LISTED_EPHEMERALS = 50;
 
@@ -61,18 +60,12 @@ export class ConnectionCache {
   readonly acls = new LruMap<string, CachedAcl>(MAX_PATHS);
   /** The child count from each tree row's latest stat, keyed by path. */
   readonly counts = new LruMap<string, CachedChildCount>(MAX_PATHS);
-  /**
-   * The most recently read data of each watched znode. When the znode changes, the event feed shows this data as the
-   * old value. Only short values are cached.
-   */
-  readonly values = new LruMap<string, { readonly data: Uint8Array | null; readonly mzxid: bigint }>(MAX_VALUES);
   identities: Promise<CachedSessionIdentities> | null = null;
   /** The ephemeral znodes that this app created. Used with servers that cannot list a session's ephemeral znodes. */
   readonly ephemerals = new LruMap<string, true>(MAX_EPHEMERALS);
 
-  /** Removes a deleted znode from the cached values and from the list of ephemeral znodes that this app created. */
+  /** Removes a deleted znode from the list of ephemeral znodes that this app created. */
   onNodeDeleted(path: string): void {
-    this.values.delete(path);
     this.ephemerals.delete(path);
   }
 
@@ -95,7 +88,6 @@ export class ConnectionCache {
     this.invalidateServerInfo();
     this.acls.clear();
     this.counts.clear();
-    this.values.clear();
     this.ephemerals.clear();
   }
 }

@@ -13,6 +13,7 @@ import type { ConnectionSecretsProvider } from '../profiles/required-secrets.ts'
 import type { ProfilesService } from '../profiles/profiles-service.ts';
 import type { RoutePromptService } from '../prompts/prompt-service.ts';
 import { createRandomId } from '../util/ids.ts';
+import { retryUnreadableWatches } from '../watches/set-watch.ts';
 import { createChrootZnode } from './chroot.ts';
 import { ActiveEnsembleConnection, type SessionSettings } from './open-connection.ts';
 import { summarizeSessionEphemerals } from './session-ephemerals.ts';
@@ -198,6 +199,7 @@ class Connections implements ConnectionsService {
     }
     await connection.client.addAuth(scheme, auth, { signal });
     connection.addCredentials(credentials);
+    void retryUnreadableWatches(connection);
     connection.feed.add({ kind: 'session', type: 'addAuth', detail: user === '' ? scheme : `${scheme}:${user}` });
   }
 

@@ -14,6 +14,7 @@ import type { ServiceEventEmitFn } from '../context.ts';
 import type { PlatformAdapters, ConnectionRoute, RouteSettings } from '../ports.ts';
 import { isSameAuthUser, type AuthCredentials } from '../profiles/credentials.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
+import { WatchEventValues } from '../watches/event-values.ts';
 import { UserWatchRegistry } from '../watches/user-watches.ts';
 import { indicatesMissingChroot } from './chroot.ts';
 import { diffEnsembleAgainstProfile } from './ensemble-servers.ts';
@@ -58,6 +59,7 @@ export class ActiveEnsembleConnection {
   readonly feed: ConnectionEventFeed;
   readonly requests: RequestLog;
   readonly watches: UserWatchRegistry;
+  readonly watchValues: WatchEventValues;
   /** Notifies the UI when a znode that it has read changes. */
   readonly stale: ChangedZnodeNotifier;
   readonly notes = new ConnectionCache();
@@ -105,6 +107,7 @@ export class ActiveEnsembleConnection {
     this.#sinceMs = clock.wallMs();
     this.feed = new ConnectionEventFeed(id, clock, () => this.#feedSender.scheduleSend());
     this.#sessionFeed = new SessionStateFeedRecorder(this.feed);
+    this.watchValues = new WatchEventValues(clock, this.feed);
     this.requests = new RequestLog(id);
     this.watches = new UserWatchRegistry(
       id,
@@ -257,7 +260,6 @@ export class ActiveEnsembleConnection {
   addCredentials(credentials: AuthCredentials): void {
     this.#added = [...this.#added.filter((entry) => !isSameAuthUser(entry, credentials)), credentials];
     this.notes.invalidatePermissions();
-    void this.watches.retryUnreadable(this.#client);
   }
 
   /**
@@ -301,6 +303,7 @@ export class ActiveEnsembleConnection {
     this.#stateThrottle.stop();
     this.feed.stop();
     this.watches.stop();
+    this.watchValues.reads.stop();
     this.stale.stop();
   }
 
@@ -313,6 +316,7 @@ export class ActiveEnsembleConnection {
     this.#unsubscribes = [];
     this.watches.expireAll();
     this.stale.clear();
+    this.watchValues.cache.deleteWhere(() => true);
     this.notes.clear();
     this.#sessionFeed.reset();
   }
@@ -359,7 +363,7 @@ export class ActiveEnsembleConnection {
       this.#needsUserAction = false;
       this.notes.invalidateServerInfo();
       this.#ensemble.onConnected();
-    }
+    } else this.watchValues.interrupt();
     this.#sessionFeed.record(change);
     if (change.state === 'expired') this.#onExpired();
     this.#stateThrottle.request();

@@ -19,7 +19,13 @@ export class SessionStateFeedRecorder {
   record({ state, previous, atMs, server, reason }: StateChange): void {
     if ((state === 'connected' || state === 'connectedReadOnly') && this.#lostAtMs !== null) {
       const outageMs = Math.max(0, atMs - this.#lostAtMs);
-      this.#feed.add({ kind: 'gap', type: 'disconnected', atMs, detail: `${outageMs} ms without a connection` });
+      this.#feed.add({
+        kind: 'gap',
+        type: 'disconnected',
+        atMs,
+        outageMs,
+        detail: `${outageMs} ms without a connection`,
+      });
       this.#lostAtMs = null;
     }
     if (state === 'connecting' && previous !== 'connecting') this.#lostAtMs = atMs;

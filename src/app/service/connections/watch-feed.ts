@@ -3,8 +3,8 @@
 import type { WatchedEvent, ZooKeeper } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import { EventType, getWatchEventName } from '../../../core/model/watch.ts';
-import { asArrayBufferBytesOrNull } from '../util/plain-bytes.ts';
-import type { UserWatchRegistry } from '../watches/user-watches.ts';
+import type { WatchEventValues } from '../watches/event-values.ts';
+import { isWatchActive, type UserWatchRegistry } from '../watches/user-watches.ts';
 import type { ConnectionEventFeed } from './activity-feed.ts';
 import type { ConnectionCache } from './connection-cache.ts';
 
@@ -12,6 +12,7 @@ export interface WatchFeedDeps {
   readonly client: ZooKeeper;
   readonly feed: ConnectionEventFeed;
   readonly watches: UserWatchRegistry;
+  readonly watchValues: WatchEventValues;
   readonly notes: ConnectionCache;
 }
 
@@ -21,48 +22,21 @@ export interface WatchFeedDeps {
  * @param path The event's path. Events without a path are session events and must not be passed here.
  */
 export function recordWatchEvent(connection: WatchFeedDeps, event: WatchedEvent, path: string): void {
-  const { server } = connection.client;
+  const { client } = connection;
   const watch = connection.watches.takeEventOwner(event);
+  if (event.type === EventType.NodeDeleted) connection.notes.onNodeDeleted(path);
+  // An emulated watch adds its own entries after it has read the znode again.
+  if (watch?.emulation) return;
   const entry = {
     kind: 'watch' as const,
     type: getWatchEventName(event.type),
     path,
     zxid: event.zxid,
-    server: server === null ? null : formatServer(server),
+    server: client.server === null ? null : formatServer(client.server),
     watchId: watch?.watchId ?? null,
     ...(watch === null ? {} : { watchKind: watch.kind }),
   };
-  if (watch !== null && event.type === EventType.NodeDataChanged) addDataChange(connection, path, entry);
-  else connection.feed.add(entry);
-  if (event.type === EventType.NodeDeleted) connection.notes.onNodeDeleted(path);
-}
-
-/**
- * Adds a data change to the event feed immediately. It then reads the znode's new value, and adds the old and new
- * values to the feed entry.
- */
-function addDataChange(
-  connection: WatchFeedDeps,
-  path: string,
-  entry: Parameters<ConnectionEventFeed['addHeld']>[0],
-): void {
-  const read = connection.watches.readValue(connection.client, path);
-  if (read === null) {
+  if (watch === null || watch.kind === 'children' || event.type === EventType.NodeChildrenChanged)
     connection.feed.add(entry);
-    return;
-  }
-  const added = connection.feed.addHeld(entry);
-  const before = connection.notes.values.get(path);
-  void read.then((value) => {
-    if (value === null || value === 'refused') {
-      connection.feed.complete(added);
-      return;
-    }
-    connection.notes.values.set(path, value);
-    connection.feed.complete({
-      ...added,
-      after: asArrayBufferBytesOrNull(value.data),
-      ...(before === undefined ? {} : { before: asArrayBufferBytesOrNull(before.data) }),
-    });
-  });
+  else connection.watchValues.record(client, path, entry, () => isWatchActive(watch));
 }

@@ -30,6 +30,12 @@ export class SequencedRingBuffer<T extends { readonly seq: number }> {
     if (this.#entries[at]?.seq === entry.seq) this.#entries[at] = entry;
   }
 
+  /** Returns the entry with this sequence number, unless it has been dropped. */
+  get(seq: number): T | undefined {
+    const entry = this.#entries[this.#indexAfter(seq - 1)];
+    return entry?.seq === seq ? entry : undefined;
+  }
+
   /** Returns the entries with a sequence number greater than `seq`, oldest first. */
   after(seq: number): T[] {
     const oldestAt = Math.max(0, this.#entries.length - this.#maxEntries);

@@ -1,17 +1,14 @@
 /** Tracks the watches that the user has set on one connection, and records which watch received each event. */
 
 import type { Clock } from '../../../core/base/clock.ts';
-import type { WatchedEvent, Watcher, ZooKeeper } from '../../../core/client/api.ts';
-import { isNoAuthError } from '../../../core/client/znode-existence.ts';
-import type { UserWatchStatus } from '../../contract/watches.ts';
+import type { WatchedEvent, Watcher } from '../../../core/client/api.ts';
+import type { UserWatchStatus, WatchBaseline } from '../../contract/watches.ts';
 import { EventType } from '../../../core/model/watch.ts';
+import { isInSubtree } from '../../../core/model/znode-path.ts';
+import type { EmulatedPersistentWatch } from './emulated-watch.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 
-/** The event feed shows a znode's data only up to this size. */
-export const MAX_EVENT_FEED_VALUE_BYTES = 4_096;
 const CHANGED_INTERVAL_MS = 250;
-/** The maximum number of concurrent data reads for the event feed. Further events are shown without their data. */
-const MAX_CONCURRENT_READS = 8;
 /** The number of fired one-shot watches that remain listed. The oldest are dropped first. */
 const MAX_FIRED_WATCHES = 100;
 
@@ -23,16 +20,19 @@ export interface UserWatch {
   readonly setAtMs: number;
   readonly watcher: Watcher;
   events: number;
+  lastEventAtMs: number | null;
+  baseline: WatchBaseline | null;
+  /** Set if the server lacks persistent watches. */
+  emulation: EmulatedPersistentWatch | null;
+  /** Set as soon as the user asks to remove the watch, before the server has confirmed it. */
+  isRemoving: boolean;
   ended: 'expired' | 'fired' | null;
   endedAtMs: number | null;
   /** Whether the session lacks READ permission on the znode. The server may then send no events for this watch. */
   unread: boolean;
 }
 
-export interface WatchedNodeValue {
-  readonly data: Uint8Array | null;
-  readonly mzxid: bigint;
-}
+export const isWatchActive = ({ ended, isRemoving }: UserWatch): boolean => ended === null && !isRemoving;
 
 export class UserWatchRegistry {
   readonly #connectionId: string;
@@ -43,7 +43,6 @@ export class UserWatchRegistry {
   readonly #throttle: Throttle;
   readonly #clock: Clock;
   readonly #onUncovered: (path: string) => void;
-  #reads = 0;
   /** The number of watch requests that are still waiting for the server's reply. */
   pendingCount = 0;
 
@@ -73,6 +72,10 @@ export class UserWatchRegistry {
       setAtMs: this.#clock.wallMs(),
       watcher: (event) => this.#onEvent(watch, event),
       events: 0,
+      lastEventAtMs: null,
+      baseline: null,
+      emulation: null,
+      isRemoving: false,
       ended: null,
       endedAtMs: null,
       unread: false,
@@ -97,7 +100,7 @@ export class UserWatchRegistry {
   /** Undoes `beginCoverage`. Call this if setting the watch has failed, or after the watch has been removed. */
   endCoverage(watch: UserWatch): void {
     const count = this.#persistentCounts.get(watch.path);
-    if (watch.oneShot || count === undefined) return;
+    if (watch.oneShot || watch.emulation !== null || count === undefined) return;
     if (count > 1) this.#persistentCounts.set(watch.path, count - 1);
     else this.#persistentCounts.delete(watch.path);
   }
@@ -106,7 +109,7 @@ export class UserWatchRegistry {
   kindsAt(path: string): Set<UserWatchStatus['kind']> {
     return new Set(
       [...this.#watches.values()]
-        .filter((watch) => watch.path === path && watch.ended === null)
+        .filter((watch) => watch.path === path && watch.ended === null && watch.emulation === null)
         .map(({ kind }) => kind),
     );
   }
@@ -156,8 +159,8 @@ export class UserWatchRegistry {
   }
 
   infoOf(watch: UserWatch): UserWatchStatus {
-    const { watcher: _, ...info } = watch;
-    return { ...info, connectionId: this.#connectionId };
+    const { watcher: _watcher, isRemoving: _isRemoving, emulation, ...info } = watch;
+    return { ...info, emulated: emulation !== null, connectionId: this.#connectionId };
   }
 
   /** The number of watches that have not fired. It includes the watches that were lost when their session ended. */
@@ -175,33 +178,32 @@ export class UserWatchRegistry {
     return watch;
   }
 
-  /**
-   * Reads a znode's data for the event feed. To limit the server's load, it skips the read if too many reads are
-   * running or if the client has queued requests.
-   *
-   * @returns null if the read is skipped, and otherwise a promise. The promise resolves with null if the data is too
-   *   long or missing.
-   */
-  readValue(client: ZooKeeper, path: string): Promise<WatchedNodeValue | 'refused' | null> | null {
-    if (this.#reads >= MAX_CONCURRENT_READS || client.load.queued > 0) return null;
-    this.#reads++;
-    return client
-      .getData(path)
-      .then(({ data, stat }) => ((data?.length ?? 0) > MAX_EVENT_FEED_VALUE_BYTES ? null : { data, mzxid: stat.mzxid }))
-      .catch((error: unknown) => (isNoAuthError(error) ? 'refused' : null))
-      .finally(() => this.#reads--);
+  /** Attributes an event to a watch. If several watches receive the event, the first persistent one is preferred. */
+  setEventOwner(event: WatchedEvent, watch: UserWatch): void {
+    const owner = this.#owners.get(event);
+    if (owner === undefined || (owner.oneShot && !watch.oneShot)) this.#owners.set(event, watch);
   }
 
-  /**
-   * Checks again whether the watched znodes that were unreadable can now be read. Call this after adding credentials.
-   */
-  async retryUnreadable(client: ZooKeeper): Promise<void> {
-    for (const watch of [...this.#watches.values()].filter(({ unread }) => unread)) {
-      const read = this.readValue(client, watch.path);
-      if (read === null) return;
-      watch.unread = (await read) === 'refused';
-      this.#throttle.request();
-    }
+  countEvent(watch: UserWatch): void {
+    this.update(watch, { events: watch.events + 1, lastEventAtMs: this.#clock.wallMs() });
+  }
+
+  /** Changes the status of a watch and notifies the UI. */
+  update(watch: UserWatch, fields: Partial<Pick<UserWatch, 'events' | 'lastEventAtMs' | 'baseline'>>): void {
+    Object.assign(watch, fields);
+    if (this.#watches.has(watch.watchId)) this.#throttle.request();
+  }
+
+  /** Returns a function that checks whether an active watch reports the next data change of a znode. */
+  createDataCoverageCheck(): (path: string) => boolean {
+    const active = [...this.#watches.values()].filter((watch) => isWatchActive(watch) && watch.kind !== 'children');
+    const paths = new Set(active.map(({ path }) => path));
+    const roots = active.filter(({ kind }) => kind === 'recursive');
+    return (path) => paths.has(path) || roots.some((root) => isInSubtree(path, root.path));
+  }
+
+  listUnreadable(): UserWatch[] {
+    return [...this.#watches.values()].filter((watch) => watch.unread && isWatchActive(watch));
   }
 
   stop(): void {
@@ -229,14 +231,12 @@ export class UserWatchRegistry {
     if (event.type === EventType.PersistentWatchRemoved) return this.#onRemoved(watch);
     // Ignore session events and the client's own events about removed watches.
     if (event.type < EventType.NodeCreated || event.type > EventType.NodeChildrenChanged) return;
-    watch.events++;
-    // Several watches can receive the same event. The event feed attributes it to the first watch that receives it.
-    if (!this.#owners.has(event)) this.#owners.set(event, watch);
+    this.setEventOwner(event, watch);
     if (event.path === watch.path) watch.unread = false;
     if (watch.oneShot) {
       watch.ended = 'fired';
       watch.endedAtMs = this.#clock.wallMs();
     }
-    this.#throttle.request();
+    this.countEvent(watch);
   }
 }

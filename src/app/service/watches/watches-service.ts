@@ -4,14 +4,16 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import type { UserWatchStatus } from '../../contract/watches.ts';
 import { UsageError, ZooError, isKeeperError } from '../../../core/model/errors.ts';
-import { AddWatchMode, WatcherType } from '../../../core/model/watch.ts';
+import { WatcherType } from '../../../core/model/watch.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
 import type { CommandHandlersFor } from '../context.ts';
 import type { PlatformAdapters } from '../ports.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
 import { createRandomId } from '../util/ids.ts';
-import { MAX_EVENT_FEED_VALUE_BYTES, type UserWatch } from './user-watches.ts';
+import { isInSubtree } from '../../../core/model/znode-path.ts';
+import { setWatchOnServer } from './set-watch.ts';
+import type { UserWatch } from './user-watches.ts';
 
 export const MAX_USER_WATCHES = 1_000;
 
@@ -19,7 +21,7 @@ export const MAX_USER_WATCHES = 1_000;
  * Sets a watch for the user.
  *
  * @throws UsageError TooManyWatches or WatchConflict.
- * @throws KeeperError NoNode for a data or children watch, or Unimplemented for a persistent watch before 3.6.
+ * @throws KeeperError NoNode for a data or children watch.
  */
 async function addWatch(
   connection: ActiveEnsembleConnection,
@@ -37,10 +39,11 @@ async function addWatch(
     });
   }
   const watch = watches.prepare(watchId, path, kind);
+  dropUnwatchedValues(connection, path);
   watches.beginCoverage(watch);
   watches.pendingCount++;
   try {
-    await setOnServer(connection, watch, signal);
+    await setWatchOnServer(connection, watch, signal);
   } catch (error) {
     if (client === connection.client) watches.endCoverage(watch);
     if (!watch.oneShot) connection.stale.onWatchRemoved(path);
@@ -104,49 +107,10 @@ function findConflictingKind(
   return persistentKind ?? (kind === 'recursive' && existingKinds.has('children') ? 'children' : undefined);
 }
 
-async function setOnServer(
-  connection: ActiveEnsembleConnection,
-  watch: UserWatch,
-  signal: CancelSignal,
-): Promise<void> {
-  const { client } = connection;
-  const { path, kind, watcher } = watch;
-  switch (kind) {
-    case 'data': {
-      const { data, stat } = await client.getData(path, { watch: watcher, signal });
-      cacheValue(connection, path, data, stat.mzxid);
-      return;
-    }
-    case 'children':
-      // Only the watch is needed, so use the raw call, which does not decode the names.
-      await client.getChildrenRaw(path, { watch: watcher, signal });
-      return;
-    case 'exists':
-      await client.exists(path, { watch: watcher, signal });
-      break;
-    case 'persistent':
-      await client.addWatch(path, AddWatchMode.PERSISTENT, watcher, { signal });
-      break;
-    case 'recursive':
-      await client.addWatch(path, AddWatchMode.PERSISTENT_RECURSIVE, watcher, { signal });
-      break;
-  }
-  await readOldValue(connection, watch);
-}
-
-/**
- * Caches the znode's current data, so that the activity feed can show the old value after a change. If the session may
- * not read the znode, the watch is marked `unread`, because the server may send no events for it.
- */
-async function readOldValue(connection: ActiveEnsembleConnection, watch: UserWatch): Promise<void> {
-  const { path } = watch;
-  const value = await connection.watches.readValue(connection.client, path);
-  if (value === 'refused') watch.unread = true;
-  else if (value !== null) cacheValue(connection, path, value.data, value.mzxid);
-}
-
-function cacheValue({ notes }: ActiveEnsembleConnection, path: string, data: Uint8Array | null, mzxid: bigint): void {
-  if ((data?.length ?? 0) <= MAX_EVENT_FEED_VALUE_BYTES) notes.values.set(path, { data, mzxid });
+/** Drops the cached values in a subtree that no watch keeps up to date, so that none is shown as an old value. */
+function dropUnwatchedValues({ watches, watchValues }: ActiveEnsembleConnection, root: string): void {
+  const isCovered = watches.createDataCoverageCheck();
+  watchValues.cache.deleteWhere((path) => isInSubtree(path, root) && !isCovered(path));
 }
 
 /** Maps each kind of watch to the server's watcher type. */
@@ -161,9 +125,17 @@ const WATCHER_TYPES: Readonly<Record<UserWatchStatus['kind'], WatcherType>> = {
 async function removeWatch(connection: ActiveEnsembleConnection, watchId: string, signal: CancelSignal): Promise<void> {
   const watch = connection.watches.find(watchId);
   if (watch === undefined) throw new UsageError('UnknownWatch', `there is no watch ${watchId}`);
-  if (watch.ended === null && !connection.ended) await removeFromServer(connection.client, watch, signal);
+  watch.isRemoving = true;
+  try {
+    if (watch.emulation !== null) watch.emulation.stop();
+    else if (watch.ended === null && !connection.ended) await removeFromServer(connection.client, watch, signal);
+  } catch (error) {
+    watch.isRemoving = false;
+    throw error;
+  }
   if (watch.ended === null) connection.watches.endCoverage(watch);
   connection.watches.remove(watchId);
+  dropUnwatchedValues(connection, watch.path);
   if (!watch.oneShot) connection.stale.onWatchRemoved(watch.path);
 }
 

@@ -32,16 +32,18 @@ export interface ConnectionLogTracker<T extends ConnectionLogEntry> {
   readonly drop: (connectionId: string) => void;
 }
 
+/** @param compact Reduces the memory of a log after entries were added. */
 export function createConnectionLogTracker<T extends ConnectionLogEntry>(
   maxEntries: number,
   history: (connectionId: string, afterSeq: number) => Promise<readonly T[]>,
+  compact: (log: SequencedLog<T>) => SequencedLog<T> = (log) => log,
 ): ConnectionLogTracker<T> {
   const logs = shallowRef<ReadonlyMap<string, SequencedLog<T>>>(new Map());
   /** The entries that arrive during a `history` call, by connection. They are added to the log after the call. */
   const pendingBatches = new Map<string, T[]>();
 
   function put(connectionId: string, log: SequencedLog<T>): void {
-    if (logs.value.get(connectionId) !== log) setInMapRef(logs, connectionId, log);
+    if (logs.value.get(connectionId) !== log) setInMapRef(logs, connectionId, compact(log));
   }
 
   async function fetchHistory(connectionId: string): Promise<void> {

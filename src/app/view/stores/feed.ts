@@ -5,10 +5,16 @@
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
-import { MAX_EVENT_FEED_ENTRIES, type EventFeedEntry } from '../../contract/watches.ts';
+import {
+  getEntryValueBytes,
+  omitEntryValues,
+  MAX_EVENT_FEED_ENTRIES,
+  MAX_RETAINED_VALUE_BYTES,
+  type EventFeedEntry,
+} from '../../contract/watches.ts';
 import { getBackend } from './backend.ts';
 import { onConnectionClosed } from './connection-state.ts';
-import { EMPTY_SEQUENCED_LOG, type SequencedLog, type SequencedLogGap } from './entry-log.ts';
+import { EMPTY_SEQUENCED_LOG, isSequencedLogGap, type SequencedLog, type SequencedLogGap } from './entry-log.ts';
 import { createConnectionLogTracker } from './entry-tracker.ts';
 import { deleteFromMapRef, setInMapRef } from './map-ref.ts';
 
@@ -16,9 +22,24 @@ export { isSequencedLogGap } from './entry-log.ts';
 export type { EventFeedEntry };
 export type EventFeedRow = EventFeedEntry | SequencedLogGap;
 
+/** Removes the values of the oldest entries, if all values together exceed the limit. */
+function limitValueBytes(log: SequencedLog<EventFeedEntry>): SequencedLog<EventFeedEntry> {
+  const bytesOf = (row: EventFeedRow): number => (isSequencedLogGap(row) ? 0 : getEntryValueBytes(row));
+  let excess = log.rows.reduce((sum, row) => sum + bytesOf(row), 0) - MAX_RETAINED_VALUE_BYTES;
+  if (excess <= 0) return log;
+  const rows = log.rows.map((row) => {
+    if (excess <= 0 || isSequencedLogGap(row) || bytesOf(row) === 0) return row;
+    excess -= bytesOf(row);
+    return omitEntryValues(row);
+  });
+  return { ...log, rows };
+}
+
 export const useEventFeedStore = defineStore('feed', () => {
-  const tracker = createConnectionLogTracker<EventFeedEntry>(MAX_EVENT_FEED_ENTRIES, (connectionId, afterSeq) =>
-    getBackend().call('feed.history', { connectionId, afterSeq }),
+  const tracker = createConnectionLogTracker<EventFeedEntry>(
+    MAX_EVENT_FEED_ENTRIES,
+    (connectionId, afterSeq) => getBackend().call('feed.history', { connectionId, afterSeq }),
+    limitValueBytes,
   );
   getBackend().on('feed.entries', tracker.addBatch);
   getBackend().onLinkState((link) => link.kind === 'open' && tracker.catchUp());
@@ -39,8 +60,8 @@ export const useEventFeedStore = defineStore('feed', () => {
   const clearedSeq = (connectionId: string): number => cleared.value.get(connectionId) ?? 0;
   onConnectionClosed((connectionId) => deleteFromMapRef(cleared, connectionId));
 
-  function clear(connectionId: string): void {
-    setInMapRef(cleared, connectionId, log(connectionId).lastSeq);
+  function clear(connectionId: string, upToSeq = log(connectionId).lastSeq): void {
+    setInMapRef(cleared, connectionId, upToSeq);
   }
 
   return { logs: tracker.logs, track, log, clearedSeq, clear };

@@ -1,5 +1,6 @@
 /** Converts search hits to table rows and to CSV. */
 
+import { escapeCsvCell } from '../../../app/view/base/csv.ts';
 import type { SearchHit } from '../contract.ts';
 import { listFilterConditions, type NodeFilter } from '../../../core/filter/filter.ts';
 import { escapeRegExp } from '../../../core/filter/text-pattern.ts';
@@ -63,13 +64,6 @@ export function toBulkEditSelection(filter: NodeFilter | null, hits: readonly Se
       : { text, expression: how === 'expression' },
   };
 }
-
-/**
- * Quotes a CSV cell. Text that starts like a formula gets an apostrophe prefix, because spreadsheets evaluate it even
- * inside quotes.
- */
-const escapeCsvCell = (text: string): string =>
-  `"${(/^\s*[=+\-@]|^[\t\r]/.test(text) ? `'${text}` : text).replaceAll('"', '""')}"`;
 
 /**
  * Formats the hits as CSV with a byte order mark, which Excel needs to read UTF-8.

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { flushAsyncWork } from './fake-clock.ts';
+import { MAX_WATCH_VALUE_BYTES } from '../../../../src/app/contract/watches.ts';
 import { Perms } from '../../../../src/core/model/acl.ts';
 import { createServiceHarness, toUtf8Bytes, type ServiceHarness } from './service-harness.ts';
 
@@ -19,9 +20,10 @@ describe('watches', () => {
     expect(watch).toMatchObject({ path: '/a', kind: 'data', oneShot: true, events: 0, ended: null });
     expect(await h.call('watches.list', { connectionId })).toEqual([watch]);
     h.ensemble.put('/a', 'two');
+    await flushAsyncWork();
     h.ensemble.put('/a', 'three');
     await flushAsyncWork();
-    const fired = { ...watch, events: 1, ended: 'fired', endedAtMs: h.clock.wallMs() };
+    const fired = { ...watch, events: 1, lastEventAtMs: h.clock.wallMs(), ended: 'fired', endedAtMs: h.clock.wallMs() };
     expect(await h.call('watches.list', { connectionId })).toEqual([fired]);
     expect(await readWatchEvents(h, connectionId)).toMatchObject([
       {
@@ -30,7 +32,7 @@ describe('watches', () => {
         watchId: watch.watchId,
         watchKind: 'data',
         before: toUtf8Bytes('one'),
-        after: toUtf8Bytes('three'),
+        after: toUtf8Bytes('two'),
       },
     ]);
     // The watch has fired, so adding it again replaces the old entry. After the replacement has fired too, a new
@@ -93,6 +95,7 @@ describe('watches', () => {
     await h.call('tree.children', { connectionId, path: '/', wideAbove: null, watch: true });
     h.ensemble.put('/a/b/c', 'x');
     h.ensemble.put('/other');
+    await flushAsyncWork();
     const feed = await readWatchEvents(h, connectionId);
     expect(feed.map(({ type, path, watchId: id }) => [type, path, id])).toEqual([
       ['NodeCreated', '/a/b', watchId],
@@ -106,6 +109,7 @@ describe('watches', () => {
     const connectionId = await h.open();
     const { watchId } = await h.call('watches.add', { connectionId, path: '/soon', kind: 'exists' });
     h.ensemble.put('/soon');
+    await flushAsyncWork();
     expect(await readWatchEvents(h, connectionId)).toMatchObject([{ type: 'NodeCreated', path: '/soon', watchId }]);
     expect((await h.fail('watches.add', { connectionId, path: '/never', kind: 'data' })).code).toBe('NoNode');
     expect(await h.call('watches.list', { connectionId })).toMatchObject([{ path: '/soon', ended: 'fired' }]);
@@ -114,13 +118,13 @@ describe('watches', () => {
   test('long values are omitted from the feed', async () => {
     const h = createServiceHarness();
     const connectionId = await h.open();
-    h.ensemble.put('/a', 'x'.repeat(4_097));
+    h.ensemble.put('/a', 'x'.repeat(MAX_WATCH_VALUE_BYTES + 1));
     await h.call('watches.add', { connectionId, path: '/a', kind: 'persistent' });
-    h.ensemble.put('/a', 'y'.repeat(4_096));
+    h.ensemble.put('/a', 'y'.repeat(MAX_WATCH_VALUE_BYTES));
     await flushAsyncWork();
     const [entry] = await readWatchEvents(h, connectionId);
     expect(entry?.before).toBeUndefined();
-    expect(entry?.after?.length).toBe(4_096);
+    expect(entry?.after?.length).toBe(MAX_WATCH_VALUE_BYTES);
   });
 
   test('a removed watch emits no more events, and is removed on the server', async () => {

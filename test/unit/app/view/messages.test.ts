@@ -111,7 +111,7 @@ describe('messages', () => {
     ]);
     expect(captured.length).toBeGreaterThan(5);
     for (const [, method, type] of captured)
-      expect(english.has(`panels.feedPanel.${method === 'Write(' ? 'wrote' : 'types'}.${type}`), type).toBe(true);
+      expect(english.has(`watches.${method === 'Write(' ? 'writeTypes' : 'eventTypes'}.${type}`), type).toBe(true);
   });
 
   test("use the first supported language of the user's preferences", () => {

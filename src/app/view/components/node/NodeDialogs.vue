@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * Renders the dialog that creates, renames, deletes or watches a znode, when the dialogs store requests one. The app
+ * Renders the dialog that creates, renames or deletes a znode, when the dialogs store requests one. The app
  * mounts this component once.
  */
 import { useDialogsStore } from '../../stores/dialogs.ts';
@@ -8,7 +8,6 @@ import CreateNodeDialog from './CreateNodeDialog.vue';
 import DeleteNodeDialog from './DeleteNodeDialog.vue';
 import RenameNodeDialog from './RenameNodeDialog.vue';
 import { useEditorPreload } from './use-editor-preload.ts';
-import WatchDialog from './WatchDialog.vue';
 
 const dialogs = useDialogsStore();
 
@@ -34,12 +33,6 @@ useEditorPreload();
   />
   <RenameNodeDialog
     v-else-if="dialogs.current?.kind === 'renameNode'"
-    :connection-id="dialogs.current.connectionId"
-    :path="dialogs.current.path"
-    @close="dialogs.close()"
-  />
-  <WatchDialog
-    v-else-if="dialogs.current?.kind === 'watchNode'"
     :connection-id="dialogs.current.connectionId"
     :path="dialogs.current.path"
     @close="dialogs.close()"

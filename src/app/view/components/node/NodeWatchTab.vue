@@ -1,68 +1,68 @@
 <script setup lang="ts">
-/** Shows the watch controls of one znode, its recent events, and the other clients that watch it. */
-import { computed } from 'vue';
+/** The Watchers tab of a znode: the user's watches that cover it, the other clients that watch it, and its events. */
+import { Plus } from '@lucide/vue';
+import { computed, ref } from 'vue';
 import { isInSubtree } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { isSequencedLogGap, useEventFeedStore, type EventFeedEntry } from '../../stores/feed.ts';
+import { isSequencedLogGap, useEventFeedStore } from '../../stores/feed.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
-import EmptyState from '../base/EmptyState.vue';
-import FeedEntryRow from '../panels/FeedEntryRow.vue';
+import Button from '../base/Button.vue';
+import AddWatchDialog from '../watches/AddWatchDialog.vue';
+import { isGapRow } from '../watches/use-watch-events.ts';
+import WatchEventList from '../watches/WatchEventList.vue';
+import WatchTable from '../watches/WatchTable.vue';
 import { znodeWatchTabSlot } from './extensions.ts';
-import NoticeBar from './NoticeBar.vue';
-import WatchControls from './WatchControls.vue';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const { t } = useText();
-const watches = useWatchesStore();
+const store = useWatchesStore();
 const feed = useEventFeedStore();
 const toasts = useToastsStore();
 
-const MAX_EVENTS = 100;
-
-const coveringWatch = computed(() =>
-  watches
+const isAdding = ref<boolean>(false);
+const watches = computed(() =>
+  store
     .of(connectionId)
-    .find((watch) => watch.kind === 'recursive' && watch.path !== path && isInSubtree(path, watch.path)),
+    .filter((watch) => watch.path === path || (watch.kind === 'recursive' && isInSubtree(path, watch.path))),
 );
-const hasRecursiveWatch = computed(() =>
-  watches.of(connectionId).some((watch) => watch.kind === 'recursive' && watch.path === path),
-);
-const events = computed(() => {
-  const matches: EventFeedEntry[] = [];
-  for (const row of feed.log(connectionId).rows.toReversed()) {
-    if (isSequencedLogGap(row) || row.path === null) continue;
-    if (row.path === path || (hasRecursiveWatch.value && isInSubtree(row.path, path))) matches.push(row);
-    if (matches.length === MAX_EVENTS) break;
-  }
-  return matches;
+const rows = computed(() => {
+  const hasRecursiveWatch = watches.value.some(({ kind }) => kind === 'recursive');
+  const matches = feed.log(connectionId).rows.filter((row) => {
+    if (isSequencedLogGap(row) || row.path === null) return isGapRow(row);
+    return row.path === path || (hasRecursiveWatch && isInSubtree(row.path, path));
+  });
+  return matches.every(isGapRow) ? [] : matches.reverse();
 });
 
-feed.track(connectionId).catch((thrown: unknown) => toasts.showError(t('panels.historyFailed'), thrown, connectionId));
+Promise.all([store.track(connectionId), feed.track(connectionId)]).catch((thrown: unknown) =>
+  toasts.showError(t('watches.listFailed'), thrown, connectionId),
+);
 </script>
 
 <template>
   <div class="watch-tab">
-    <NoticeBar v-if="coveringWatch" :text="t('node.watch.covers', { path: coveringWatch.path })" />
-    <div class="body">
-      <h3 class="part-title">{{ t('node.watch.heading') }}</h3>
-      <WatchControls :connection-id="connectionId" :path="path" />
-      <component
-        :is="component"
-        v-for="{ key, component } in znodeWatchTabSlot.select({ connectionId, path })"
-        :key="`${key} ${path}`"
-        class="watchers"
-        :connection-id="connectionId"
-        :path="path"
-      />
-      <h3 class="part-title">{{ t('node.watch.recent') }}</h3>
-      <ul v-if="events.length > 0" class="events" :aria-label="t('node.watch.recent')">
-        <li v-for="event in events" :key="event.seq">
-          <FeedEntryRow :entry="event" :show-path="event.path !== path" />
-        </li>
-      </ul>
-      <EmptyState v-else compact :title="t('node.watch.noEvents')" :text="t('node.watch.noEventsText')" />
-    </div>
+    <section>
+      <div class="heading">
+        <h3 class="part-title">{{ t('watches.yours') }}</h3>
+        <Button size="small" :icon="Plus" @click="isAdding = true">{{ t('watches.add.open') }}</Button>
+      </div>
+      <WatchTable v-if="watches.length > 0" :connection-id="connectionId" :watches="watches" />
+      <p v-else class="muted">{{ t('watches.notWatched') }}</p>
+    </section>
+    <component
+      :is="component"
+      v-for="{ key, component } in znodeWatchTabSlot.select({ connectionId, path })"
+      :key="`${key} ${path}`"
+      :connection-id="connectionId"
+      :path="path"
+    />
+    <section class="recent">
+      <h3 class="part-title">{{ t('view.feed.name') }}</h3>
+      <WatchEventList v-if="rows.length > 0" dense class="list" :connection-id="connectionId" :rows="rows" />
+      <p v-else class="muted">{{ t('watches.events.none') }}</p>
+    </section>
+    <AddWatchDialog v-if="isAdding" :connection-id="connectionId" :initial-path="path" @close="isAdding = false" />
   </div>
 </template>
 
@@ -70,35 +70,34 @@ feed.track(connectionId).catch((thrown: unknown) => toasts.showError(t('panels.h
 .watch-tab {
   display: flex;
   flex-direction: column;
+  gap: var(--s-4);
   height: 100%;
   min-height: 0;
-}
-
-.body {
-  /* Limits the width, so that each button stays near its text in a wide window. */
-  max-width: 880px;
-  flex: 1;
-  min-height: 0;
-  padding: var(--s-3) var(--s-4) var(--s-4);
+  padding: var(--s-3) var(--s-6) var(--s-4);
   overflow: auto;
 }
 
-h3 {
+.heading {
   display: flex;
   align-items: center;
-  gap: 6px;
-  margin: var(--s-4) 0 var(--s-1);
+  justify-content: space-between;
+  margin-bottom: var(--s-2);
 }
 
-h3:first-child {
-  margin-top: 0;
+.muted {
+  color: var(--text-muted);
 }
 
-.watchers {
-  margin-top: var(--s-4);
+.recent {
+  display: flex;
+  flex: 1 0 180px;
+  flex-direction: column;
+  gap: var(--s-2);
+  min-height: 0;
 }
 
-.events li {
-  border-bottom: 1px solid var(--line);
+.list {
+  border: 1px solid var(--line);
+  border-radius: var(--radius-l);
 }
 </style>

@@ -17,6 +17,7 @@ import { useToastsStore } from '../../stores/toasts.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
+import { useStartWatch } from '../watches/use-start-watch.ts';
 
 interface NodeRef {
   readonly connectionId: string;
@@ -33,6 +34,7 @@ function useNodeCommandHandlers(): Readonly<Record<BuiltInNodeCommandId, (node: 
   const copy = useCopyToClipboard();
   const connections = useConnectionsStore();
   const dialogs = useDialogsStore();
+  const startWatch = useStartWatch();
   const activity = useActivityStore();
   const toasts = useToastsStore();
   const trees = useTreeStore();
@@ -59,7 +61,7 @@ function useNodeCommandHandlers(): Readonly<Record<BuiltInNodeCommandId, (node: 
     readNewest: ({ connectionId, path }) => void readNewest(connectionId, path),
     createChild: ({ connectionId, path }) => dialogs.open({ kind: 'createNode', connectionId, parent: path }),
     renameNode: (node) => dialogs.open({ kind: 'renameNode', ...node }),
-    watchNode: (node) => dialogs.open({ kind: 'watchNode', ...node }),
+    watchNode: ({ connectionId, path }) => void startWatch(connectionId, path),
     deleteNode: (node) => dialogs.open({ kind: 'deleteNode', ...node }),
     setAclBelow: ({ connectionId, path }) => {
       workbench.openNode(connectionId, path, true);

@@ -1,10 +1,208 @@
 <script setup lang="ts">
-/** The Watches view. */
-import FeedPanel from '../panels/FeedPanel.vue';
+/** The Watches view: the user's watches on one connection, and their events. */
+import { Download, Eraser, Eye, PanelBottom, Pause, Play, Plus, RotateCcw } from '@lucide/vue';
+import { computed, ref } from 'vue';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useConnectionsStore } from '../../stores/connections.ts';
+import { useWatchesStore } from '../../stores/watches.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
+import Banner from '../base/Banner.vue';
+import Button from '../base/Button.vue';
+import EmptyState from '../base/EmptyState.vue';
+import { useAsyncActionState } from '../base/use-attempt.ts';
+import ViewPage from '../patterns/ViewPage.vue';
+import AddWatchDialog from './AddWatchDialog.vue';
+import { resumeWatches } from './use-start-watch.ts';
+import { useWatchEvents } from './use-watch-events.ts';
+import WatchEventFilters from './WatchEventFilters.vue';
+import WatchEventList from './WatchEventList.vue';
+import WatchEventsFooter from './WatchEventsFooter.vue';
+import WatchTable from './WatchTable.vue';
 
-defineProps<{ connectionId: string }>();
+const MAX_NAMED_RESUMABLE_PATHS = 3;
+
+const { connectionId } = defineProps<{ connectionId: string }>();
+const { t, count } = useText();
+const { time } = useFormat();
+const connections = useConnectionsStore();
+const store = useWatchesStore();
+const workbench = useWorkbenchStore();
+const list = useWatchEvents(connectionId);
+const { state, rows } = list;
+const loading = useAsyncActionState();
+const resuming = useAsyncActionState();
+
+const isAdding = ref<boolean>(false);
+const watches = computed(() => store.of(connectionId));
+const activeCount = computed(() => watches.value.filter(({ ended }) => ended === null).length);
+const isConnected = computed(() => connections.liveSessions.has(connectionId));
+const isInterrupted = computed(() => !isConnected.value && store.getActive(connectionId).length > 0);
+const summary = computed(() => {
+  if (isInterrupted.value) return t('watches.interrupted');
+  return activeCount.value === 0 ? t('watches.none') : count('watches.active', activeCount.value);
+});
+const eventTotal = computed(() =>
+  count(
+    'watches.eventsSince',
+    watches.value.reduce((sum, { events }) => sum + events, 0),
+    { time: time(Math.min(Date.now(), ...watches.value.map(({ setAtMs }) => setAtMs))) },
+  ),
+);
+const resumablePaths = computed(() => store.getResumable(connectionId).map(({ path }) => escapeForDisplay(path)));
+const isFiltered = computed(() => state.value.text !== '' || state.value.type !== 'all');
+
+const load = (): Promise<void> => loading.attempt(() => store.track(connectionId));
+
+function dock(): void {
+  workbench.showPanel(connectionId, 'feed');
+  workbench.closeTab(connectionId, 'watches');
+}
+
+void load();
 </script>
 
 <template>
-  <FeedPanel :connection-id="connectionId" />
+  <ViewPage
+    class="watches-view"
+    :label="t('view.watches.name')"
+    :failure="loading.failure.value"
+    :failed="t('watches.listFailed')"
+    :refresh="load"
+  >
+    <template #tools>
+      <Button variant="primary" :icon="Plus" :disabled="!isConnected" @click="isAdding = true">{{
+        t('watches.add.open')
+      }}</Button>
+    </template>
+    <template v-if="store.byConnection.has(connectionId)" #status>
+      <strong class="summary" role="status">
+        <span class="dot" :class="{ active: activeCount > 0, interrupted: isInterrupted }" />{{ summary }}
+      </strong>
+    </template>
+    <template v-if="watches.length > 0" #about
+      ><span>{{ eventTotal }}</span></template
+    >
+    <Banner v-if="resumablePaths.length > 0" class="resume" tone="note" :icon="RotateCcw">
+      {{ count('watches.resume.offer', resumablePaths.length) }}
+      <span class="mono"
+        >{{ resumablePaths.slice(0, MAX_NAMED_RESUMABLE_PATHS).join(', ')
+        }}{{ resumablePaths.length > MAX_NAMED_RESUMABLE_PATHS ? ', …' : '' }}</span
+      >
+      <template #actions>
+        <Button
+          size="small"
+          :busy="resuming.busy.value"
+          :disabled="!isConnected"
+          @click="resuming.attempt(() => resumeWatches(connectionId))"
+          >{{ t('watches.resume.action') }}</Button
+        >
+        <Button size="small" variant="ghost" @click="store.dismissResumable(connectionId)">{{
+          t('common.dismiss')
+        }}</Button>
+      </template>
+    </Banner>
+    <WatchTable v-if="watches.length > 0" class="watch-table" :connection-id="connectionId" :watches="watches" />
+    <div class="toolbar">
+      <h3>{{ t('view.feed.name') }}</h3>
+      <WatchEventFilters :list="list" />
+      <div class="actions">
+        <Button :icon="state.pausedLog ? Play : Pause" @click="list.togglePause">{{
+          t(state.pausedLog ? 'watches.events.resume' : 'watches.events.pause')
+        }}</Button>
+        <Button :icon="Eraser" :disabled="rows.length === 0" @click="list.clear">{{
+          t('watches.events.clear')
+        }}</Button>
+        <Button :icon="Download" :disabled="rows.length === 0" @click="list.exportCsv">{{
+          t('watches.events.export')
+        }}</Button>
+        <Button :icon="PanelBottom" @click="dock">{{ t('watches.events.dock') }}</Button>
+      </div>
+    </div>
+    <div class="event-area">
+      <WatchEventList :connection-id="connectionId" :rows="rows">
+        <template #empty>
+          <EmptyState v-if="isFiltered" compact :title="t('common.noMatch')" />
+          <EmptyState v-else-if="activeCount > 0" :icon="Eye" :title="t('watches.events.empty')" />
+          <EmptyState v-else :icon="Eye" :title="t('watches.emptyHint')" />
+        </template>
+      </WatchEventList>
+      <WatchEventsFooter :list="list" />
+    </div>
+    <AddWatchDialog v-if="isAdding" :connection-id="connectionId" @close="isAdding = false" />
+  </ViewPage>
 </template>
+
+<style scoped>
+/* The event list fills the rest of the page, and scrolls by itself. */
+.watches-view > :deep(.page) {
+  --content-max: none;
+
+  display: flex;
+  flex-direction: column;
+  padding-bottom: 0;
+}
+
+.summary {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+  font-weight: var(--weight-strong);
+}
+
+.dot {
+  flex: none;
+  width: 8px;
+  height: 8px;
+  border-radius: 50%;
+  background: var(--text-faint);
+}
+
+.dot.active {
+  background: var(--success);
+}
+
+.dot.interrupted {
+  background: var(--warning);
+}
+
+.watches-view .resume {
+  margin-bottom: var(--s-4);
+  border: 1px solid var(--line);
+  border-radius: var(--radius-l);
+  overflow-wrap: anywhere;
+}
+
+.watch-table {
+  margin-bottom: var(--s-4);
+}
+
+.toolbar {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--s-2) var(--s-3);
+  margin-bottom: var(--s-2);
+}
+
+h3 {
+  font-size: var(--text-md);
+  font-weight: var(--weight-strong);
+}
+
+.actions {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--s-2);
+}
+
+.event-area {
+  display: flex;
+  flex: 1 0 200px;
+  flex-direction: column;
+  min-height: 0;
+  margin: 0 calc(-1 * var(--s-6));
+  border-top: 1px solid var(--line);
+}
+</style>

@@ -1,22 +1,40 @@
-/** Starts a watch and shows its events. */
+/** Starts or resumes watches, and shows their events. */
 
+import { DEFAULT_WATCH_EVENT_FILTER } from '../../base/watches/event-filter.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
+import { useWatchEventsStore } from '../../stores/watch-events.ts';
 import { useWatchesStore, type UserWatchKind } from '../../stores/watches.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 
+/** Opens the Watches view, unless the events are docked. A pause or a filter would hide the new events, so both end. */
+export function showWatchEvents(connectionId: string): void {
+  const workbench = useWorkbenchStore();
+  const { text, type } = DEFAULT_WATCH_EVENT_FILTER;
+  useWatchEventsStore().update(connectionId, { text, type, pausedLog: null });
+  const workspace = workbench.getWorkspace(connectionId);
+  if (!(workspace?.panelOpen && workspace.panel === 'feed')) workbench.openView(connectionId, 'watches');
+}
+
 /** Returns a function that watches a znode, by default with its subtree, and shows the events. It reports failures. */
 export function useStartWatch(): (connectionId: string, path: string, kind?: UserWatchKind) => Promise<void> {
-  const { t } = useText();
   const watches = useWatchesStore();
   const toasts = useToastsStore();
-  const workbench = useWorkbenchStore();
   return async (connectionId, path, kind = 'recursive') => {
     try {
       await watches.add(connectionId, path, kind);
-      workbench.openView(connectionId, 'watches');
+      showWatchEvents(connectionId);
     } catch (thrown) {
-      toasts.showError(t('node.watch.failed'), thrown, connectionId);
+      toasts.showError(useText().t('watches.addFailed'), thrown, connectionId);
     }
   };
+}
+
+/** Sets the watches that a connection had when it was last open. It reports failures. */
+export async function resumeWatches(connectionId: string): Promise<void> {
+  try {
+    await useWatchesStore().resume(connectionId);
+  } catch (thrown) {
+    useToastsStore().showError(useText().t('watches.resume.failed'), thrown, connectionId);
+  }
 }

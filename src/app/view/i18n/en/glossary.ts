@@ -10,8 +10,4 @@ export const glossaryMessages = {
   leader: 'The leader puts all changes in order; the other servers follow it.',
   follower: 'A follower answers reads, passes changes on to the leader, and votes.',
   observer: 'An observer answers like any server and has no vote, so it makes nobody wait.',
-  persistentWatch: 'A persistent watch stays and tells every change until it is removed; servers know it from 3.6 on.',
-  recursiveWatch:
-    'A recursive watch is a persistent one that covers everything below the node too; servers know it from 3.6 on.',
-  oneShot: 'One-shot: the server tells the next change only, then forgets the watch.',
 };

@@ -32,6 +32,7 @@ import { treeMessages } from './tree.ts';
 import { valueFormatMessages } from './value.ts';
 import { viewLabelMessages } from './views.ts';
 import { glossaryMessages } from './glossary.ts';
+import { watchMessages } from './watches.ts';
 import { workbenchMessages } from './workbench.ts';
 
 export const englishAppMessages = {
@@ -67,6 +68,7 @@ export const englishAppMessages = {
   tree: treeMessages,
   value: valueFormatMessages,
   view: viewLabelMessages,
+  watches: watchMessages,
   word: glossaryMessages,
   workbench: workbenchMessages,
 };

@@ -4,7 +4,6 @@
  */
 
 import { nodeDataMessages } from './node-data.ts';
-import { nodeWatchMessages } from './node-watch.ts';
 
 export const nodeMessages = {
   toolbar: {
@@ -234,7 +233,6 @@ export const nodeMessages = {
     userColon: 'A user name cannot contain a colon.',
     failed: 'The ID could not be computed',
   },
-  watch: nodeWatchMessages,
   create: {
     title: 'New znode',
     path: 'Path',

@@ -13,7 +13,4 @@ export const glossaryMessages: TranslationOf<typeof en> = {
   leader: 'leader 为所有变更排序，其他服务器跟随它。',
   follower: 'follower 响应读取，把变更转给 leader，并参与投票。',
   observer: 'observer 与其他服务器一样响应请求，但没有投票权，因此不会拖慢写入。',
-  persistentWatch: '持久监视会一直保留并通知每次变更，直到被移除；3.6 及以上的服务器支持。',
-  recursiveWatch: '递归监视是同时覆盖其下所有节点的持久监视；3.6 及以上的服务器支持。',
-  oneShot: '一次性：服务器只通知下一次变更，随后便忘记该监视。',
 };

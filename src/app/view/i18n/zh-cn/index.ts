@@ -31,6 +31,7 @@ import { treeMessages } from './tree.ts';
 import { valueFormatMessages } from './value.ts';
 import { viewLabelMessages } from './views.ts';
 import { glossaryMessages } from './glossary.ts';
+import { watchMessages } from './watches.ts';
 import { workbenchMessages } from './workbench.ts';
 
 export const chineseAppMessages: TranslationOf<typeof englishAppMessages> = {
@@ -66,6 +67,7 @@ export const chineseAppMessages: TranslationOf<typeof englishAppMessages> = {
   tree: treeMessages,
   value: valueFormatMessages,
   view: viewLabelMessages,
+  watches: watchMessages,
   word: glossaryMessages,
   workbench: workbenchMessages,
 };

@@ -6,7 +6,6 @@
 import type { TranslationOf } from '../message-types.ts';
 import type { nodeMessages as en } from '../en/node.ts';
 import { nodeDataMessages } from './node-data.ts';
-import { nodeWatchMessages } from './node-watch.ts';
 
 export const nodeMessages: TranslationOf<typeof en> = {
   toolbar: {
@@ -231,7 +230,6 @@ export const nodeMessages: TranslationOf<typeof en> = {
     userColon: '用户名不能包含冒号。',
     failed: '无法生成标识',
   },
-  watch: nodeWatchMessages,
   create: {
     title: '新建节点',
     path: '路径',

@@ -1,0 +1,119 @@
+/// <reference lib="dom" />
+/**
+ * Measures the Watches view during a flood of events, in the whole app in Chromium against an Apache server. One
+ * session writes at a fixed rate to the children of a znode that the app watches recursively.
+ *
+ * npm run build && node bench/watch-flood.mjs [--rate 5000] [--seconds 10] [--znodes 2000]
+ *
+ * For each half of the run, prints the achieved write rate, the app's requests per second, the frame durations and the
+ * memory. The halves should have similar figures. Then prints what the view says it dropped.
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { cleanUpProcessesAndFiles, sendFourLetterCommand, startApacheServer } from '../scripts/golden/launch.mjs';
+import { startWebHost } from './lib/app.mjs';
+import { launchUninstrumentedTab } from './lib/plain-tab.mjs';
+import { computeMedian, printTable } from './lib/table.mjs';
+import { openSession, toConnectString } from './lib/watching.mjs';
+
+const { values } = parseArgs({
+  options: {
+    rate: { type: 'string', default: '5000' },
+    seconds: { type: 'string', default: '10' },
+    znodes: { type: 'string', default: '2000' },
+  },
+});
+const [rate, seconds, znodes] = [Number(values.rate), Number(values.seconds), Number(values.znodes)];
+/** The writes are sent as transactions of this size, so that the writer needs little CPU time. */
+const WRITES_PER_MULTI = 50;
+const SET_DATA = 5;
+
+/**
+ * Waits in the page for an element with the given text, and returns its whole text.
+ * @param {{ selector: string, text: string, click?: boolean }} target
+ */
+async function findElement({ selector, text, click }) {
+  for (const deadline = performance.now() + 60_000; performance.now() < deadline;) {
+    const element = [...document.querySelectorAll(selector)].find((each) => each.textContent?.includes(text));
+    if (click) element?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+    if (element !== undefined) return element.textContent?.trim();
+    await new Promise((resolve) => setTimeout(resolve, 100));
+  }
+  throw new Error(`Found no ${selector} with the text "${text}" within a minute.`);
+}
+
+/** Returns the durations of the page's animation frames. @param {number} durationMs */
+async function recordFrames(durationMs) {
+  const frames = [];
+  for (let last = performance.now(), end = last + durationMs; last < end;) {
+    await new Promise(requestAnimationFrame);
+    frames.push(performance.now() - last);
+    last = performance.now();
+  }
+  return frames;
+}
+
+const server = await startApacheServer({ name: 'flood', options: ['-Dzookeeper.forceSync=no'] });
+const hosts = toConnectString([server.port]);
+const writer = await openSession(hosts);
+let written = 0;
+
+/** Writes at the configured rate, and returns the number of requests. @param {number} durationMs */
+async function flood(durationMs) {
+  const startMs = performance.now();
+  const requests = [];
+  while (performance.now() < startMs + durationMs) {
+    while (requests.length * WRITES_PER_MULTI < ((performance.now() - startMs) * rate) / 1_000) {
+      const ops = Array.from({ length: WRITES_PER_MULTI }, () => {
+        const data = Buffer.from(JSON.stringify({ weight: ++written, zone: 'eu-west-1' }));
+        return /** @type {const} */ ({
+          type: SET_DATA,
+          request: { path: `/flood/n${written % znodes}`, data, version: -1 },
+        });
+      });
+      requests.push(writer.multi(ops));
+    }
+    await delay(10);
+  }
+  return (await Promise.all(requests)).length;
+}
+
+const queryReceivedCount = async () =>
+  Number(/Received: (\d+)/.exec(await sendFourLetterCommand(server.port, 'srvr'))?.[1]);
+
+await writer.create('/flood', null);
+await Promise.all(Array.from({ length: znodes }, (_, n) => writer.create(`/flood/n${n}`, Buffer.from('{"weight":0}'))));
+const [app, page] = await Promise.all([startWebHost(hosts), launchUninstrumentedTab()]);
+const table = [['', 'writes/s', 'app requests/s', 'median frame, ms', 'longest frame, ms', 'page heap, MB', 'app, MB']];
+try {
+  await page.goto(app.url);
+  await delay(2_000);
+  await page.evaluate(findElement, { selector: '[data-key="/flood"]', text: 'flood', click: true });
+  await page.evaluate(findElement, { selector: 'header button', text: 'Watch', click: true });
+  await page.evaluate(findElement, { selector: '.watch-table td', text: znodes < 1_000 ? 'znodes' : 'incomplete' });
+  for (const name of ['first half', 'second half']) {
+    const [received, startMs] = [await queryReceivedCount(), performance.now()];
+    const [multis, frames] = await Promise.all([flood(seconds * 500), page.evaluate(recordFrames, seconds * 500)]);
+    const elapsed = (performance.now() - startMs) / 1_000;
+    const appRequests = (await queryReceivedCount()) - received - multis;
+    await page.call('HeapProfiler.collectGarbage', {});
+    const { usedSize } = await page.call('Runtime.getHeapUsage', {});
+    const figures = [
+      (multis * WRITES_PER_MULTI) / elapsed,
+      appRequests / elapsed,
+      computeMedian(frames),
+      Math.max(...frames),
+    ];
+    table.push([name, ...[...figures, usedSize / 1e6, app.hostBytes() / 1e6].map((figure) => figure.toFixed(0))]);
+  }
+  await delay(2_000);
+  printTable(table);
+  console.log(
+    `${written} writes.`,
+    await page.evaluate(findElement, { selector: '.watches-view .about', text: 'since' }),
+  );
+  console.log(await page.evaluate(findElement, { selector: '.events-footer', text: '' }));
+} finally {
+  await Promise.all([page.close(), app.stop(), writer.close()]);
+  cleanUpProcessesAndFiles();
+}

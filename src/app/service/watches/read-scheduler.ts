@@ -1,0 +1,83 @@
+/** Limits the reads that the watches of one connection send, by concurrency, rate and bytes. */
+
+import type { CancelTimerFn, Clock } from '../../../core/base/clock.ts';
+
+export const MAX_CONCURRENT_WATCH_READS = 16;
+export const MAX_WATCH_READS_PER_SECOND = 500;
+const WINDOW_MS = 200;
+const MAX_READS_PER_WINDOW = (MAX_WATCH_READS_PER_SECOND * WINDOW_MS) / 1_000;
+/** No further read starts in a window after its replies have reached this size. */
+const MAX_BYTES_PER_WINDOW = 1024 * 1024;
+
+/** Event reads and subtree scans take turns, so that neither can starve the other. */
+type ReadQueueName = 'event' | 'scan';
+
+export class WatchReadScheduler {
+  readonly #clock: Clock;
+  readonly #queues: Record<ReadQueueName, (() => void)[]> = { event: [], scan: [] };
+  #lastQueue: ReadQueueName = 'scan';
+  #inFlight = 0;
+  #window = { startMs: Number.NEGATIVE_INFINITY, reads: 0, bytes: 0 };
+  #cancelTimer: CancelTimerFn | null = null;
+  #stopped = false;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /** The number of event reads that have not started yet. */
+  get queuedEventReads(): number {
+    return this.#queues.event.length;
+  }
+
+  /** Calls `read` when the limits allow it. After `stop`, the promise of a queued read never settles. */
+  run<T>(queue: ReadQueueName, read: () => Promise<T>): Promise<T> {
+    return new Promise<T>((resolve, reject) => {
+      if (this.#stopped) return;
+      this.#queues[queue].push(() => {
+        void read()
+          .then(resolve, reject)
+          .finally(() => {
+            this.#inFlight--;
+            this.#startReads();
+          });
+      });
+      this.#startReads();
+    });
+  }
+
+  /** Counts the size of a reply towards the byte limit. */
+  countBytes(bytes: number): void {
+    this.#window.bytes += bytes;
+  }
+
+  stop(): void {
+    this.#stopped = true;
+    this.#cancelTimer?.();
+    this.#queues.event = [];
+    this.#queues.scan = [];
+  }
+
+  #startReads(): void {
+    const { event, scan } = this.#queues;
+    while (
+      this.#cancelTimer === null &&
+      this.#inFlight < MAX_CONCURRENT_WATCH_READS &&
+      event.length + scan.length > 0
+    ) {
+      const nowMs = this.#clock.monotonicMs();
+      if (nowMs >= this.#window.startMs + WINDOW_MS) this.#window = { startMs: nowMs, reads: 0, bytes: 0 };
+      if (this.#window.reads >= MAX_READS_PER_WINDOW || this.#window.bytes >= MAX_BYTES_PER_WINDOW) {
+        this.#cancelTimer = this.#clock.after(Math.ceil(this.#window.startMs + WINDOW_MS - nowMs), () => {
+          this.#cancelTimer = null;
+          this.#startReads();
+        });
+        return;
+      }
+      this.#lastQueue = scan.length === 0 || (event.length > 0 && this.#lastQueue === 'scan') ? 'event' : 'scan';
+      this.#window.reads++;
+      this.#inFlight++;
+      this.#queues[this.#lastQueue].shift()?.();
+    }
+  }
+}

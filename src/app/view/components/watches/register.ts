@@ -1,0 +1,76 @@
+/** Registers the Watches view, its docked panel, its count in the sidebar, and the offer to resume watches. */
+
+import { Eye } from '@lucide/vue';
+import { computed, defineAsyncComponent, watch } from 'vue';
+import { appStartHooks } from '../../base/start-hooks.ts';
+import { hasLiveServers, registerView } from '../../base/views.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useConnectionsStore } from '../../stores/connections.ts';
+import { loadSavedWatches } from '../../stores/saved-watches.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
+import { useWatchesStore } from '../../stores/watches.ts';
+import { viewListBadgeProviders } from '../workbench/extensions.ts';
+import { resumeWatches, showWatchEvents } from './use-start-watch.ts';
+
+registerView('watches', {
+  title: 'view.watches.name',
+  commandTitle: 'view.watches.show',
+  order: 30,
+  icon: Eye,
+  place: 'tab',
+  isAvailable: hasLiveServers,
+  component: defineAsyncComponent(() => import('./WatchesView.vue')),
+});
+
+registerView('feed', {
+  title: 'view.feed.name',
+  commandTitle: 'view.feed.show',
+  order: 160,
+  icon: Eye,
+  place: 'panel',
+  isAvailable: hasLiveServers,
+  component: defineAsyncComponent(() => import('./WatchEventsPanel.vue')),
+});
+
+viewListBadgeProviders.add((connection) => {
+  const watches = useWatchesStore();
+  const figure = computed(() => watches.of(connection().connectionId).filter(({ ended }) => ended === null).length);
+  return computed(() =>
+    figure.value === 0
+      ? {}
+      : { watches: { figure: figure.value, note: useText().count('watches.active', figure.value) } },
+  );
+});
+
+async function offerToResume(connectionId: string): Promise<void> {
+  const { t, count } = useText();
+  const watches = useWatchesStore();
+  await watches.track(connectionId);
+  const { length } = watches.getResumable(connectionId);
+  if (length === 0) return;
+  const run = (): void => void resumeWatches(connectionId).then(() => showWatchEvents(connectionId));
+  useToastsStore().show(
+    count('watches.resume.offer', length),
+    'info',
+    { label: t('watches.resume.action'), run },
+    connectionId,
+  );
+}
+
+appStartHooks.add(() => {
+  const connections = useConnectionsStore();
+  const offered = new Set<string>();
+  connections.onClosed((connectionId) => offered.delete(connectionId));
+  watch(
+    () => connections.liveSessions,
+    (sessions) => {
+      for (const { connectionId, profileId } of connections.list) {
+        if (!sessions.has(connectionId) || offered.has(connectionId)) continue;
+        offered.add(connectionId);
+        // If the list cannot be loaded now, the Watches view makes the offer when it is opened.
+        if (loadSavedWatches(profileId).length > 0) offerToResume(connectionId).catch(() => undefined);
+      }
+    },
+    { immediate: true },
+  );
+});
