@@ -7,6 +7,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { isSoakTestRun } from '../support/soak.ts';
 import { findLowContrastTexts, findAxeViolations, checkFocusVisibility } from './support/accessibility.ts';
 import { captureScreenshot } from './support/browser.ts';
+import { openClusterView } from './support/cluster.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
   retryUntilPasses,
@@ -80,14 +81,14 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
     }
     await captureScreenshot(page, 'zh-dark-watch');
     await page.keyboard.press('ControlOrMeta+j');
-    for (const name of [chineseMessages.panels.feed, chineseMessages.panels.cluster, chineseMessages.panels.requests]) {
+    for (const name of [chineseMessages.panels.feed, chineseMessages.panels.requests]) {
       await page.getByRole('tab', { name, exact: true }).click();
       expect(await findVisibleEnglishMessages(page), name).toEqual([]);
-      await captureScreenshot(
-        page,
-        `zh-dark-${name === chineseMessages.panels.feed ? 'feed' : name === chineseMessages.panels.cluster ? 'cluster' : 'requests'}`,
-      );
+      await captureScreenshot(page, `zh-dark-${name === chineseMessages.panels.feed ? 'feed' : 'requests'}`);
     }
+    await page.getByRole('navigation').getByRole('button', { name: chineseMessages.view.cluster.name }).click();
+    await page.getByText(chineseMessages.cluster.config.title, { exact: true }).waitFor();
+    expect(await findVisibleEnglishMessages(page)).toEqual([]);
     await getTreeRow(page, '/zh').click({ button: 'right' });
     expect(await findVisibleEnglishMessages(page)).toEqual([]);
     await page.getByRole('menuitem', { name: chineseMessages.tree.menu.createChild }).click();
@@ -132,11 +133,13 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
         await checkAccessibility(name);
         await captureScreenshot(page, `${theme}-${name.toLowerCase()}`);
       }
-      for (const name of ['Requests', 'Cluster', 'Feed'] as const) {
+      for (const name of ['Requests', 'Feed'] as const) {
         await openBottomPanel(page, name);
         await checkAccessibility(name);
         await captureScreenshot(page, `${theme}-${name.toLowerCase()}`);
       }
+      await (await openClusterView(page)).getByText('Dynamic configuration').waitFor();
+      await checkAccessibility('Cluster');
       await getTreeRow(page, path).click({ button: 'right' });
       await captureScreenshot(page, `${theme}-row-menu`);
       await checkAccessibility('the menu of a row');

@@ -86,6 +86,7 @@ const selectAll: Step = ({ page }) => page.getByRole('checkbox', { name: english
 export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<string, readonly Step[]>>>> = {
   views: {
     overview: [runCommand(view.overview.show), waitForVisibleText('held by')],
+    cluster: [runCommand(view.cluster.show), waitForVisibleText('zk_server_state')],
     health: [runCommand(englishMessages.health.view.health.show), ({ page }) => page.getByRole('slider').waitFor()],
     alerts: [({ page }) => page.getByRole('tab', { name: englishMessages.health.alarms.title }).click()],
     checks: [
@@ -165,7 +166,6 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
   },
   panels: {
     feed: [runCommand(view.feed.show)],
-    cluster: [runCommand(view.cluster.show)],
     requests: [runCommand(view.requests.show)],
     console: [
       runCommand(englishMessages.console.view.console.show),

@@ -7,7 +7,7 @@ import { Info } from '@lucide/vue';
 import { ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
-import { useMembershipChanges } from '../panels/use-membership-changes.ts';
+import { useMembershipChanges } from './use-membership-changes.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();

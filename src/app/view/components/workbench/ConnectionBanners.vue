@@ -5,7 +5,7 @@ import type { ConnectionState } from '../../../contract/connections.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import SlotOutlet from '../base/SlotOutlet.vue';
 import OpenedFileBanner from '../files/OpenedFileBanner.vue';
-import { useUnresolvedHostsToast } from '../panels/use-membership-changes.ts';
+import { useUnresolvedHostsToast } from '../cluster/use-membership-changes.ts';
 import { EDITOR_GROUP_KEY } from './editor-group-context.ts';
 import { offlineSourceBarSlot } from './extensions.ts';
 import ProductionAliasBanner from './ProductionAliasBanner.vue';

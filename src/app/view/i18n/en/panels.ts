@@ -2,7 +2,6 @@
 
 export const panelMessages = {
   feed: 'Watch events',
-  cluster: 'Cluster',
   requests: 'Requests',
   missing: '{n} entry was dropped before it could be shown | {n} entries were dropped before they could be shown',
   newer: '{n} new | {n} new',

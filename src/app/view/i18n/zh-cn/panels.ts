@@ -5,7 +5,6 @@ import type { panelMessages as en } from '../en/panels.ts';
 
 export const panelMessages: TranslationOf<typeof en> = {
   feed: '监听事件',
-  cluster: '集群',
   requests: '请求',
   missing: '有 {n} 条记录在显示之前已被丢弃',
   newer: '{n} 条新记录',
