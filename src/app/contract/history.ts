@@ -4,9 +4,10 @@
  */
 
 import * as v from 'valibot';
+import { isInSubtree } from '../../core/model/znode-path.ts';
 import { defineCommand } from './define.ts';
 import { CountSchema, NodePathSchema } from './shapes.ts';
-import { TransferJob, TransferZnodeDetails } from './jobs.ts';
+import { TransferAction, TransferJob, TransferZnodeDetails } from './jobs.ts';
 
 /** One user action in the undo journal, such as a save, an ACL change, a deletion or a transfer job. */
 export const HistoryOperation = v.object({
@@ -24,6 +25,10 @@ export const HistoryOperation = v.object({
   renamedTo: v.optional(NodePathSchema),
   /** The `TransferJobKind` of a transfer. Operations recorded by older releases lack it. */
   job: v.optional(v.string()),
+  /** The job that wrote this operation. A resumed job, or a move between ensembles, has several operations. */
+  jobId: v.optional(v.string()),
+  /** The ID of the operation that this undo reverts. */
+  undoes: v.optional(v.string()),
   nodes: CountSchema,
   bytes: CountSchema,
   /**
@@ -47,6 +52,25 @@ export const HistoryEntry = v.object({
   obstacle: v.optional(v.picklist(['notRecorded', 'ephemeral', 'aclMasked'])),
 });
 export type HistoryEntry = v.InferOutput<typeof HistoryEntry>;
+
+/** The predicted result of an undo. */
+export const UndoPreview = v.object({
+  /** The first entries in the order of the undo, each checked against the znode's current state. */
+  items: v.array(
+    v.object({ index: CountSchema, path: NodePathSchema, action: TransferAction, reason: v.nullable(v.string()) }),
+  ),
+  /** The number of entries that are not undone yet, including those that are not in `items`. */
+  total: CountSchema,
+});
+export type UndoPreview = v.InferOutput<typeof UndoPreview>;
+
+const UndoRequestSchema = v.object({
+  connectionId: v.string(),
+  operationId: v.string(),
+  indexes: v.nullable(v.array(CountSchema)),
+  conflicts: v.picklist(['leave', 'overwrite']),
+});
+export type UndoRequest = v.InferOutput<typeof UndoRequestSchema>;
 
 export const historyCommands = {
   /**
@@ -82,16 +106,9 @@ export const historyCommands = {
    * happens to znodes that have changed since the operation. With `leave`, the job skips and reports these znodes. With
    * `overwrite`, the job overwrites them.
    */
-  'history.undo': defineCommand(
-    'write',
-    v.object({
-      connectionId: v.string(),
-      operationId: v.string(),
-      indexes: v.nullable(v.array(CountSchema)),
-      conflicts: v.picklist(['leave', 'overwrite']),
-    }),
-    TransferJob,
-  ),
+  'history.undo': defineCommand('write', UndoRequestSchema, TransferJob),
+  /** Predicts what `history.undo` would do, without writing. It reads at most 100 znodes. */
+  'history.previewUndo': defineCommand('read', UndoRequestSchema, UndoPreview),
   /** Permanently deletes the given operations from the journal, or all operations if `operationIds` is null. */
   'history.forget': defineCommand('admin', v.object({ operationIds: v.nullable(v.array(v.string())) }), v.object({})),
 };
@@ -101,3 +118,17 @@ export const historyEvents = {
   'history.operation': HistoryOperation,
   'history.forgotten': v.object({ operationIds: v.nullable(v.array(v.string())) }),
 };
+
+/**
+ * Returns whether an operation may have affected `path`. If `below` is true, the descendants of `path` count too.
+ *
+ * For an operation on several znodes, the history index stores only their topmost path. Such an operation therefore
+ * matches every path in that subtree.
+ */
+export function operationAffectsPath(operation: HistoryOperation, path: string | null, below: boolean): boolean {
+  if (path === null || operation.path === path) return true;
+  const { renamedTo } = operation;
+  if (renamedTo !== undefined && (isInSubtree(path, renamedTo) || (below && isInSubtree(renamedTo, path)))) return true;
+  if ((operation.nodes > 1 || operation.below === true) && isInSubtree(path, operation.path)) return true;
+  return below && isInSubtree(operation.path, path);
+}

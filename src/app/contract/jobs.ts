@@ -190,6 +190,8 @@ export const TransferJob = v.object({
    */
   fromName: v.nullable(v.string()),
   toName: v.nullable(v.string()),
+  /** Maps the connection IDs in `work` to profile IDs, which remain valid after the connections close. */
+  profiles: v.optional(v.record(v.string(), v.string())),
   state: TransferJobStatus,
   phase: v.picklist(['checking', 'running', 'verifying', 'removing', 'finished']),
   startedAtMs: v.number(),

@@ -5,6 +5,7 @@
 
 import { encodeUtf8 } from '../../../src/core/base/utf8.ts';
 import type { HistoryOperation } from '../../../src/app/contract/history.ts';
+import { buildActivityEntries, type ActivityEntry } from '../../../src/app/view/base/activity-entries.ts';
 import { CreateMode } from '../../../src/core/model/create-mode.ts';
 import { KeeperError } from '../../../src/core/model/errors.ts';
 import { joinPath } from '../../../src/core/model/znode-path.ts';
@@ -128,6 +129,7 @@ class Scenario {
     const [name, makeOperation] = this.#choices.pick(Object.entries(WRITE_OPERATION_FACTORIES));
     const operation = makeOperation(simulation, this.#choices);
     const known = new Set((await this.#listHistory()).map(({ operationId }) => operationId));
+    const listed = await this.#listActivity();
     const start = simulation.changes.length;
     const faults = this.#faults;
     this.#log(`run ${operation.title}`);
@@ -141,6 +143,7 @@ class Scenario {
     this.#model.checkOperation(log, succeeded ? operation.promised : null, simulation.tree);
     if (log.changes.some(({ author }) => author === 'app')) this.#count(name);
     const recorded = (await this.#listHistory()).filter(({ operationId }) => !known.has(operationId));
+    await this.#checkListedOnce(listed, recorded.length > 0);
     return { ...log, title: operation.title, start, recorded, output };
   }
 
@@ -152,7 +155,9 @@ class Scenario {
     this.#log(`undo${inConsole ? ' in the console' : ''}: ${operation.title}`);
     for (const { operationId } of operation.recorded) {
       const before = report.reported.size;
+      const listed = await this.#listActivity();
       await (inConsole ? this.#undoInConsole(operationId, report) : this.#undoInUi(operationId, report));
+      await this.#checkListedOnce(listed, !inConsole);
       const state = (await this.#listHistory()).find((each) => each.operationId === operationId)?.state;
       if ((state === 'undone') !== (report.reported.size === before)) throw new Error(`History says "${state}"`);
     }
@@ -255,6 +260,17 @@ class Scenario {
   async #listHistory(): Promise<readonly HistoryOperation[]> {
     const query = { profileId: null, path: null, below: true, from: 0, count: 500 };
     return (await this.#simulation.call('history.list', query)).operations;
+  }
+
+  async #listActivity(): Promise<ActivityEntry[]> {
+    return buildActivityEntries(await this.#simulation.call('jobs.list', {}), await this.#listHistory());
+  }
+
+  /** Checks that one user action added at most one entry to Activity, and exactly one if `isExpected` is true. */
+  async #checkListedOnce(before: readonly ActivityEntry[], isExpected: boolean): Promise<void> {
+    const known = new Set(before.map(({ key }) => key));
+    const added = (await this.#listActivity()).filter(({ key }) => !known.has(key)).length;
+    if (added > 1 || (isExpected && added === 0)) throw new Error(`Activity lists the action ${added} times`);
   }
 
   #count(name: string): void {

@@ -1,7 +1,6 @@
 /** Handles the `history.*` calls. */
 
-import type { HistoryOperation } from '../../contract/history.ts';
-import { isInSubtree } from '../../../core/model/znode-path.ts';
+import { operationAffectsPath, type historyCommands, type UndoRequest } from '../../contract/history.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { CommandHandlersFor } from '../context.ts';
@@ -12,6 +11,7 @@ import { asArrayBufferBytesOrNull } from '../util/plain-bytes.ts';
 import { findUndoObstacle } from './read-before-image.ts';
 import type { UndoJournal } from './journal.ts';
 import { createUndoJob, findCommonRootOfOperation } from './undo-job.ts';
+import { previewUndo } from './undo-preview.ts';
 
 export interface HistoryDeps extends JobSessionDeps {
   readonly ports: PlatformAdapters;
@@ -20,9 +20,7 @@ export interface HistoryDeps extends JobSessionDeps {
   readonly transfers: JobService;
 }
 
-type HistoryCommandName = 'history.list' | 'history.entries' | 'history.value' | 'history.undo' | 'history.forget';
-
-export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<HistoryCommandName> {
+export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<keyof typeof historyCommands> {
   const { journal } = deps;
   return {
     'history.list': async ({ profileId, path, below, from, count }) => {
@@ -65,6 +63,12 @@ export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<His
       throw new UsageError('UnknownOperation', `the operation has no entry ${index}`);
     },
     'history.undo': (params) => startUndo(deps, params),
+    'history.previewUndo': async (request, { signal }) => {
+      const { connection } = await resolveUndoRequest(deps, request);
+      const { identities } = await createJobSessionProvider(deps, connection);
+      const { tools } = deps.ports.transfer;
+      return previewUndo({ journal, client: connection.client, tools, identities }, request, signal);
+    },
     'history.forget': async ({ operationIds }) => {
       await journal.forget(operationIds);
       return {};
@@ -72,52 +76,36 @@ export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<His
   };
 }
 
-/**
- * Returns whether an operation may have affected `path`. If `below` is true, the descendants of `path` count too.
- *
- * For an operation on several znodes, the history index stores only their topmost path. Such an operation therefore
- * matches every path in that subtree.
- */
-export function operationAffectsPath(operation: HistoryOperation, path: string | null, below: boolean): boolean {
-  if (path === null || operation.path === path) return true;
-  const { renamedTo } = operation;
-  if (renamedTo !== undefined && (isInSubtree(path, renamedTo) || (below && isInSubtree(renamedTo, path)))) return true;
-  if ((operation.nodes > 1 || operation.below === true) && isInSubtree(path, operation.path)) return true;
-  return below && isInSubtree(operation.path, path);
-}
-
-async function startUndo(
-  deps: HistoryDeps,
-  {
-    connectionId,
-    operationId,
-    indexes,
-    conflicts,
-  }: { connectionId: string; operationId: string; indexes: number[] | null; conflicts: 'leave' | 'overwrite' },
-): ReturnType<JobService['startCustomJob']> {
-  const { ports, connections, journal, transfers } = deps;
+/** @throws UsageError UnknownOperation, UnknownConnection, or OtherEnsemble if the operation ran elsewhere. */
+async function resolveUndoRequest({ connections, journal }: HistoryDeps, { connectionId, operationId }: UndoRequest) {
   const { operation } = await journal.get(operationId);
   const connection = connections.get(connectionId);
-  const { profile } = connection;
-  if (profile.id !== operation.profileId) {
+  if (connection.profile.id !== operation.profileId) {
     throw new UsageError('OtherEnsemble', `this was done on ${operation.ensemble}: undo it on that connection`);
   }
+  return { operation, connection };
+}
+
+async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<JobService['startCustomJob']> {
+  const { ports, journal, transfers } = deps;
+  const { connectionId, operationId, indexes, conflicts } = request;
+  const { operation, connection } = await resolveUndoRequest(deps, request);
+  const { profile } = connection;
   const source = await createJobSessionProvider(deps, connection);
   const path = findCommonRootOfOperation(operation);
-  const undoOperation = await journal.begin({ ensemble: profile.name, profileId: profile.id, kind: 'undo', path });
-  return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, (listeners) => ({
-    operation: undoOperation,
-    job: createUndoJob(
-      {
-        journal,
-        operationId,
-        path,
-        indexes: indexes === null ? null : new Set(indexes),
-        conflicts,
-        own: undoOperation,
-        source,
-      },
+  return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, async (listeners, jobId) => {
+    const own = await journal.begin({
+      ensemble: profile.name,
+      profileId: profile.id,
+      kind: 'undo',
+      path,
+      jobId,
+      undoes: operationId,
+    });
+    const job = createUndoJob(
+      { journal, operationId, path, indexes: indexes === null ? null : new Set(indexes), conflicts, own, source },
       { clock: ports.clock, tools: ports.transfer.tools, ...listeners },
-    ),
-  }));
+    );
+    return { operation: own, job };
+  });
 }

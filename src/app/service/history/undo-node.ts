@@ -13,13 +13,14 @@ import { hashAcl, hashNodeData } from '../../../core/transfer/hashes.ts';
 import { toCreateMode } from '../../../core/transfer/record.ts';
 import { cancellableSleep } from '../../../core/tasks/cancel.ts';
 import type { JournalEntry } from './journal-entry.ts';
-import { findUndoObstacle, readBeforeImageOrPlaceholder, isPlaceholderBeforeImage } from './read-before-image.ts';
+import { findUndoObstacle, readBeforeImageOrPlaceholder } from './read-before-image.ts';
 import { isFailedWriteOutcomeUnknown } from './write-recorder.ts';
 import { toCreatedZnodeJournalEntry } from './record-creates.ts';
-import type { RestoredByUndoPredicate } from './restored-znodes.ts';
+import { identifyCurrentZnode, type RestoredByUndoPredicate } from './restored-znodes.ts';
 import type { UndoRecorder } from './undo-recorder.ts';
 import {
   decideUndo,
+  INVERSE_UNDO_ACTIONS,
   didUndoRestoreZnode,
   createUndoSkippedOutcome,
   createUndoSuccessOutcome,
@@ -38,7 +39,6 @@ export interface UndoContext extends UndoDecisionInput {
 
 const MAX_ATTEMPTS = 8;
 const BACKOFF_MS = 200;
-const INVERSE_ACTIONS = { create: 'remove', delete: 'create', setData: 'change', setAcl: 'change' } as const;
 
 /**
  * Reverts the change that one journal entry records.
@@ -137,13 +137,7 @@ class NodeUndo {
     const image = await endpoint.read('read', (client) =>
       readBeforeImageOrPlaceholder(client, path, inverse, endpoint.signal),
     );
-    if (image === null) return null;
-    const { czxid } = image.stat;
-    // In a placeholder image, the czxid 0 means "unknown". Otherwise 0 is a real czxid: the znodes that a new server
-    // starts with have it.
-    const isKnown = czxid !== 0n || !isPlaceholderBeforeImage(image);
-    if (isKnown && czxid === stat.czxid) return { image, identity: 'same' };
-    return { image, identity: (await wasRestored(path, czxid, stat.czxid)) ? 'restored' : 'other' };
+    return image === null ? null : identifyCurrentZnode(image, stat.czxid, wasRestored);
   }
 
   /**
@@ -158,7 +152,7 @@ class NodeUndo {
       if (current.image.stat.czxid <= this.#context.startZxid) return createUndoSuccessOutcome('same');
       this.#recordRecreation(current.image.stat);
     }
-    return createUndoSuccessOutcome(INVERSE_ACTIONS[this.#entry.action]);
+    return createUndoSuccessOutcome(INVERSE_UNDO_ACTIONS[this.#entry.action]);
   }
 
   async #record(current: ZnodeBeforeImage | undefined): Promise<void> {
@@ -189,7 +183,7 @@ class NodeUndo {
       await endpoint.sendOnce('write', (client) => sendInverse(client, entry, current.stat));
     }
     this.#written = true;
-    return createUndoSuccessOutcome(INVERSE_ACTIONS[entry.action]);
+    return createUndoSuccessOutcome(INVERSE_UNDO_ACTIONS[entry.action]);
   }
 
   #recordRecreation(stat: Stat): void {

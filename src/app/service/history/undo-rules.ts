@@ -62,6 +62,14 @@ export interface CurrentZnodeAtUndoPath {
   readonly identity: 'same' | 'restored' | 'other';
 }
 
+/** What an undo does to a znode, for each action in the journal. */
+export const INVERSE_UNDO_ACTIONS = {
+  create: 'remove',
+  delete: 'create',
+  setData: 'change',
+  setAcl: 'change',
+} as const;
+
 export const createUndoSuccessOutcome = (action: TransferZnodeAction): UndoOutcome => ({
   action,
   reason: null,

@@ -11,6 +11,7 @@ import { combineUndoRecordsOfMove } from './split-operation.ts';
 export async function beginJournalOperation(
   { connections, journal }: { readonly connections: ConnectionsService; readonly journal: UndoJournal },
   work: TransferJobSpec,
+  jobId: string,
 ): Promise<InProgressJournalOperation | null> {
   if (work.kind === 'export' || work.kind === 'compare') return null;
   const begin = ({
@@ -25,7 +26,7 @@ export async function beginJournalOperation(
       work.kind === 'delete'
         ? { kind: 'delete' as const }
         : { kind: 'transfer' as const, job: getTransferJobKind(work) };
-    return journal.begin({ ensemble: profile.name, profileId: profile.id, ...kindFields, path });
+    return journal.begin({ ensemble: profile.name, profileId: profile.id, ...kindFields, path, jobId });
   };
   if (work.kind !== 'move') return begin(work);
   const profiles = new Set(Object.values(mapJobConnectionsToProfiles(connections, work)));

@@ -37,6 +37,7 @@ export const MAX_RUNNING_JOBS = 4;
 /** The maximum number of finished jobs in the job list. Previews are limited separately and not saved to disk. */
 const MAX_FINISHED_JOBS = 100;
 const MAX_PREVIEWS = 16;
+const MAX_COMPARISONS = 8;
 
 export interface JobServiceDeps extends JobSessionDeps {
   readonly ports: PlatformAdapters;
@@ -62,10 +63,13 @@ interface JobEntry {
 }
 
 /** Creates a job that does not run on the transfer engine, such as an undo. */
-export type NonTransferJobFactory = (tools: {
-  readonly onItems: (items: readonly JobNodeResult[]) => void;
-  readonly onProgress: (progress: JobProgress) => void;
-}) => { readonly job: JobHandle; readonly operation: InProgressJournalOperation | null };
+export type NonTransferJobFactory = (
+  listeners: {
+    readonly onItems: (items: readonly JobNodeResult[]) => void;
+    readonly onProgress: (progress: JobProgress) => void;
+  },
+  jobId: string,
+) => Promise<{ readonly job: JobHandle; readonly operation: InProgressJournalOperation | null }>;
 
 export class JobService {
   readonly #deps: JobServiceDeps;
@@ -112,8 +116,8 @@ export class JobService {
   async startCustomJob(work: AnyTransferJobSpec, createCustomJob: NonTransferJobFactory): Promise<TransferJob> {
     await this.#load();
     const entry = this.#newEntry(createJobStartInfo(this.#deps, work, false, null));
-    await this.#withJobSlot(() => {
-      const { job, operation } = createCustomJob(this.#listeners(entry));
+    await this.#withJobSlot(async () => {
+      const { job, operation } = await createCustomJob(this.#listeners(entry), entry.record.jobId);
       entry.operation = operation;
       return this.#begin(entry, job);
     });
@@ -192,7 +196,7 @@ export class JobService {
     const { ports, createJob } = this.#deps;
     const { record } = entry;
     const engine = await toTransferEngineJobSpec(this.#engineDeps, work, isResume);
-    const operation = record.dryRun ? null : await beginJournalOperation(this.#deps, work);
+    const operation = record.dryRun ? null : await beginJournalOperation(this.#deps, work, record.jobId);
     entry.operation = operation;
     const persisted = isPersisted(record);
     return createJob(engine, toJobOptions(work, record.dryRun, record.nodesPerSecondMax), {
@@ -280,8 +284,8 @@ export class JobService {
   async #relaunch(entry: JobEntry, previousSpec: TransferJobSpec): Promise<void> {
     const work = await reopenJobConnections(this.#deps.connections, entry.profiles, previousSpec);
     assertJobTargetsWritable(this.#deps.connections, work);
-    entry.record = { ...entry.record, work };
     entry.profiles = mapJobConnectionsToProfiles(this.#deps.connections, work);
+    entry.record = { ...entry.record, work, profiles: entry.profiles };
     const job = await this.#buildJob(entry, work, true);
     entry.items.clear();
     entry.itemsOnDisk = false;
@@ -306,9 +310,10 @@ export class JobService {
   }
 
   #newEntry(info: InitialJobFields): JobEntry {
+    const profiles = mapJobConnectionsToProfiles(this.#deps.connections, info.work);
     return {
-      record: createJobRecord(info),
-      profiles: mapJobConnectionsToProfiles(this.#deps.connections, info.work),
+      record: { ...createJobRecord(info), profiles },
+      profiles,
       items: new TransferJobItemList(),
       itemsOnDisk: false,
       job: null,
@@ -335,7 +340,7 @@ export class JobService {
   async #read(): Promise<void> {
     for (const { record, profiles } of await this.#store.load()) {
       const entry: JobEntry = {
-        record,
+        record: { ...record, profiles },
         profiles,
         items: new TransferJobItemList(),
         itemsOnDisk: true,
@@ -361,17 +366,13 @@ export class JobService {
       ({ job, record }) => job === null && record.state !== 'interrupted',
     );
     ended.sort((a, b) => a.record.startedAtMs - b.record.startedAtMs);
-    const drop = async (entries: readonly JobEntry[], max: number): Promise<void> => {
-      for (const entry of entries.slice(0, Math.max(0, entries.length - max))) await this.#forget(entry);
-    };
-    await drop(
-      ended.filter(({ record }) => isPersisted(record)),
-      MAX_FINISHED_JOBS,
-    );
-    await drop(
-      ended.filter(({ record }) => !isPersisted(record)),
-      MAX_PREVIEWS,
-    );
+    // Comparisons have their own limit, so that the previews of their copies cannot evict them.
+    const groups = [
+      [ended.filter(({ record }) => isPersisted(record)), MAX_FINISHED_JOBS],
+      [ended.filter(({ record }) => record.dryRun), MAX_PREVIEWS],
+      [ended.filter(({ record }) => !record.dryRun && !isPersisted(record)), MAX_COMPARISONS],
+    ] as const;
+    for (const [entries, max] of groups) for (const entry of entries.slice(0, -max)) await this.#forget(entry);
   }
 }
 

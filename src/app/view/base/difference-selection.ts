@@ -1,12 +1,16 @@
-/** Pure functions that turn the checked rows of a comparison tree into the list of znodes to write. */
+/** Pure functions that turn the checked rows of a comparison into the list of znodes to write. */
 
-import type { DifferenceWithPath } from './difference-tree.ts';
+import { getRelativeParent, isInRelativeSubtree } from '../../../core/transfer/relative-path.ts';
+
+export type ComparisonSideKey = 'a' | 'b';
 
 /**
  * A difference between two compared trees, A and B. `action` is `create` if the znode exists only in B, `remove` if it
- * exists only in A, and another value if it exists in both.
+ * exists only in A, `change` if it exists in both, and another value if it could not be compared.
  */
-export interface DifferenceWithAction extends DifferenceWithPath {
+export interface DifferenceWithAction {
+  /** The path relative to the root of the comparison. It is empty for the root itself. */
+  readonly path: string;
   readonly action: string;
 }
 
@@ -17,64 +21,62 @@ export interface ZnodeSelectedForWrite {
   readonly below: boolean;
 }
 
-/** Returns whether a znode or one of its ancestors is checked. */
-export function isPathChecked(checked: ReadonlySet<string>, path: string): boolean {
-  return checked.has(path) || hasCheckedAncestor(checked, path);
-}
+/** The action with which a comparison reports a znode that exists only on the given side. */
+export const ONLY_ON_SIDE_ACTIONS = { a: 'remove', b: 'create' } as const;
 
-export function hasCheckedAncestor(checked: ReadonlySet<string>, path: string): boolean {
-  return getAncestorPaths(path).some((parent) => checked.has(parent));
-}
+export const getOtherSide = (side: ComparisonSideKey): ComparisonSideKey => (side === 'a' ? 'b' : 'a');
 
-/**
- * Returns the ancestors of a relative path, from the parent up to the root (the empty string). The root has no
- * ancestors.
- */
-function getAncestorPaths(path: string): string[] {
-  if (path === '') return [];
-  const out: string[] = [];
-  for (let at = path.lastIndexOf('/'); at > 0; at = path.lastIndexOf('/', at - 1)) out.push(path.slice(0, at));
-  return [...out, ''];
-}
+export const canCheckDifference = ({ action }: DifferenceWithAction): boolean =>
+  action !== 'leave' && action !== 'fail';
 
 /**
- * Returns the znodes to write to the target side of a comparison. Ancestors that the target lacks are included, because
- * a selected znode cannot be created without them.
- *
- * @param items The displayed differences.
- * @param checked The paths of the checked rows. Checking a row also selects the differences below it.
- * @param missing The value of `action` which means that the target lacks a znode.
- * @param isComplete Whether `items` holds every difference. If not, checking a row selects its whole subtree, including
- *   znodes that are not displayed.
+ * Checks or unchecks rows. A znode that exists on one side only takes its listed descendants along, which the user can
+ * then change one by one.
  */
-export function listZnodesToWriteForCheckedRows(
+export function setDifferencesChecked(
   items: readonly DifferenceWithAction[],
   checked: ReadonlySet<string>,
-  missing: 'create' | 'remove',
-  isComplete: boolean,
-): ZnodeSelectedForWrite[] {
-  const absent = new Set(items.filter(({ action }) => action === missing).map(({ path }) => path));
-  const selected = new Map<string, ZnodeSelectedForWrite>();
-  const select = (path: string, below: boolean): void => {
-    for (const parent of getAncestorPaths(path)) {
-      if (absent.has(parent) && !selected.has(parent)) selected.set(parent, { path: parent, below: false });
-    }
-    selected.set(path, { path, below });
-  };
-  if (isComplete) for (const { path } of items) if (isPathChecked(checked, path)) select(path, false);
-  if (!isComplete) for (const path of checked) if (!hasCheckedAncestor(checked, path)) select(path, true);
-  return [...selected.values()];
+  rows: readonly DifferenceWithAction[],
+  isChecked: boolean,
+): Set<string> {
+  const next = new Set(checked);
+  const paths = new Set(rows.map(({ path }) => path));
+  let subtree: string | null = null;
+  // The items are in tree order, so the descendants of a znode follow it directly.
+  for (const item of items) {
+    if (subtree !== null && !isInRelativeSubtree(item.path, subtree)) subtree = null;
+    if (!canCheckDifference(item) || (subtree === null && !paths.has(item.path))) continue;
+    if (item.action !== 'change') subtree ??= item.path;
+    if (isChecked) next.add(item.path);
+    else next.delete(item.path);
+  }
+  return next;
 }
 
-/**
- * Returns the znodes to write for one difference. A znode that exists on only one side is included with its
- * descendants.
- */
-export function listZnodesToWriteForOneDifference(
+export interface DifferenceCopyPlan {
+  /** The checked znodes, and their ancestors that the target lacks. No descendant is implied. */
+  readonly only: ZnodeSelectedForWrite[];
+  /** The number of checked znodes that exist only in the target. They are deleted only if the user asks for it. */
+  readonly extraCount: number;
+}
+
+/** Plans a copy of the checked rows to the side `to`. `items` are all loaded differences. */
+export function planDifferenceCopy(
   items: readonly DifferenceWithAction[],
-  item: DifferenceWithAction,
-  missing: 'create' | 'remove',
-): ZnodeSelectedForWrite[] {
-  if (item.action === 'change') return [{ path: item.path, below: false }];
-  return listZnodesToWriteForCheckedRows(items, new Set([item.path]), missing, true);
+  checkedRows: readonly DifferenceWithAction[],
+  to: ComparisonSideKey,
+): DifferenceCopyPlan {
+  const missingAction = ONLY_ON_SIDE_ACTIONS[getOtherSide(to)];
+  const missing = new Set(items.filter(({ action }) => action === missingAction).map(({ path }) => path));
+  const paths = new Set<string>();
+  const add = (path: string): void => {
+    const parent = getRelativeParent(path);
+    if (parent !== null && missing.has(parent) && !paths.has(parent)) add(parent);
+    paths.add(path);
+  };
+  for (const { path } of checkedRows) add(path);
+  return {
+    only: [...paths].map((path) => ({ path, below: false })),
+    extraCount: checkedRows.filter(({ action }) => action === ONLY_ON_SIDE_ACTIONS[to]).length,
+  };
 }

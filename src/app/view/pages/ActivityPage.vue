@@ -7,7 +7,7 @@ import { useText } from '../i18n/use-text.ts';
 import { useActivityPageStore } from '../stores/activity-page.ts';
 
 const ActivityView = defineAsyncComponent(() => import('../components/activity/ActivityView.vue'));
-const JobTab = defineAsyncComponent(() => import('../components/jobs/JobTab.vue'));
+const ActivityItemTab = defineAsyncComponent(() => import('../components/activity/ActivityItemTab.vue'));
 
 const { t } = useText();
 const page = useActivityPageStore();
@@ -15,13 +15,13 @@ const page = useActivityPageStore();
 
 <template>
   <div class="activity-page">
-    <nav v-if="page.jobId !== null" :aria-label="t('view.activity.name')">
+    <nav v-if="page.subject !== null" :aria-label="t('view.activity.name')">
       <Button size="small" variant="ghost" :icon="ArrowLeft" @click="page.show(null)">{{
         t('view.activity.show')
       }}</Button>
     </nav>
     <div class="content">
-      <JobTab v-if="page.jobId !== null" :key="page.jobId" :subject="page.jobId" />
+      <ActivityItemTab v-if="page.subject !== null" :key="page.subject" :subject="page.subject" />
       <ActivityView v-else />
     </div>
   </div>

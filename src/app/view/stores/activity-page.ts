@@ -8,17 +8,17 @@ import { ref } from 'vue';
 
 export const useActivityPageStore = defineStore('activityPage', () => {
   const shown = ref<boolean>(false);
-  /** The job that the page shows instead of the list. */
-  const jobId = ref<string | null>(null);
+  /** The job or operation that the page shows instead of the list. */
+  const subject = ref<string | null>(null);
 
   function show(id: string | null): void {
     shown.value = true;
-    jobId.value = id;
+    subject.value = id;
   }
 
   function hide(): void {
     shown.value = false;
   }
 
-  return { shown, jobId, show, hide };
+  return { shown, subject, show, hide };
 });

@@ -3,9 +3,20 @@
 import type { TransferJobSpec } from '../../contract/jobs.ts';
 import type { ZnodeSelectedForWrite } from '../base/difference-selection.ts';
 
+declare module './dialogs.ts' {
+  interface FeatureDialogs {
+    /** Previews a copy of differences. `extraCount` selected znodes exist only in the target. */
+    copyDifferences: {
+      readonly spec: Extract<TransferJobSpec, { kind: 'write' }>;
+      readonly targetName: string;
+      readonly extraCount: number;
+    };
+  }
+}
+
 /**
  * Builds a job that resolves differences between two compared trees. The job changes the given znodes in the tree `to`
- * so that they match the other tree.
+ * so that they match the other tree. It deletes nothing.
  *
  * @returns Null if there is no comparison, or if the tree `to` is a file.
  */
@@ -22,7 +33,7 @@ export function buildJobToResolveDifferences(
     connectionId: target.connectionId,
     path: target.path,
     policy: 'overwrite',
-    removeExtra: true,
+    removeExtra: false,
     only,
     acl: comparison.acl,
     ephemerals: false,

@@ -5,11 +5,11 @@
 import { defineStore } from 'pinia';
 import { shallowReactive, shallowRef } from 'vue';
 import type { CommandResult } from '../../contract/contract.ts';
-import type { HistoryOperation } from '../../contract/history.ts';
+import type { HistoryOperation, UndoPreview, UndoRequest } from '../../contract/history.ts';
 import type { TransferJob, TransferZnodeDetails } from '../../contract/jobs.ts';
 import { getBackend } from './backend.ts';
 
-export type { HistoryEntry, HistoryOperation } from '../../contract/history.ts';
+export type { HistoryEntry, HistoryOperation, UndoPreview } from '../../contract/history.ts';
 export type HistoryPage = CommandResult<'history.list'>;
 export type HistoryEntriesPage = CommandResult<'history.entries'>;
 
@@ -63,6 +63,14 @@ const undo = (
   });
 
 /**
+ * Predicts the result of an undo.
+ *
+ * @throws ApiError if the call fails.
+ */
+const previewUndo = (request: UndoRequest, signal: AbortSignal): Promise<UndoPreview> =>
+  getBackend().call('history.previewUndo', request, { signal });
+
+/**
  * Removes operations from the history, or all of them if `operationIds` is null.
  *
  * @throws ApiError if the call fails.
@@ -91,5 +99,5 @@ export const useHistoryStore = defineStore('history', () => {
     version.value++;
   });
 
-  return { version, newest, undoCounts, list, listEntries, readRecordedNode, undo, forget };
+  return { version, newest, undoCounts, list, listEntries, readRecordedNode, previewUndo, undo, forget };
 });

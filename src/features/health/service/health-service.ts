@@ -174,9 +174,11 @@ export class HealthService {
   /**
    * Adds an event to the timeline when one of the app's own jobs starts, because the job's load shows in the metrics.
    */
-  #recordJobStart({ jobId, state, dryRun, work }: TransferJob): void {
-    if (state !== 'running') this.#runningJobs.delete(jobId);
-    if (state !== 'running' || dryRun || work.kind === 'compare' || this.#runningJobs.has(jobId)) return;
+  #recordJobStart({ jobId, state, endedAtMs, dryRun, work }: TransferJob): void {
+    // A job that is paused or waits for a session has not ended, so its return to `running` is not another start.
+    const hasEnded = endedAtMs !== null || state === 'interrupted';
+    if (hasEnded) this.#runningJobs.delete(jobId);
+    if (hasEnded || dryRun || work.kind === 'compare' || this.#runningJobs.has(jobId)) return;
     this.#runningJobs.add(jobId);
     this.#monitored
       .get(work.connectionId)

@@ -21,7 +21,9 @@ import { useAsyncActionState } from '../../../app/view/components/base/use-attem
 import { useDefaultTransferDestination } from './use-transfer-target.ts';
 import TransferPreviewPane from './TransferPreviewPane.vue';
 import TransferFormFields from './TransferFormFields.vue';
-import { isRestoreJobSpec, listJobSourceAndTarget } from '../../../app/view/components/jobs/job-display.ts';
+import { isRestoreJobSpec } from '../../../app/view/components/jobs/job-display.ts';
+import JobRoute from '../../../app/view/components/jobs/JobRoute.vue';
+import ConnectionBadge from '../../../app/view/components/base/ConnectionBadge.vue';
 import { parseJobRateLimit } from '../../../app/view/components/jobs/read-rate.ts';
 import {
   canDeleteExtraNodes,
@@ -41,6 +43,7 @@ const {
   only = undefined,
   exact = false,
   ready = null,
+  comparison = undefined,
 } = defineProps<{
   kind: TransferDialogJobKind;
   connectionId: string;
@@ -54,6 +57,8 @@ const {
   exact?: boolean | undefined;
   /** A complete job specification. If it is given, the form is skipped and the preview starts immediately. */
   ready?: WriteJobSpec | null | undefined;
+  /** Set if `ready` copies differences. `extraCount` selected znodes exist only in the target. */
+  comparison?: { readonly targetName: string; readonly extraCount: number } | undefined;
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
@@ -81,8 +86,6 @@ const isFileRejected = ref<boolean>(false);
 const withDescendants = ref<boolean>(!exact);
 const choices = computed(() => (only === undefined ? null : listSelectedPathsForTransfer(only, withDescendants.value)));
 
-/** Whether the job applies only selected znodes, such as those selected in a comparison. */
-const isComparisonSubset = ready?.kind === 'write' && ready.only !== null;
 const isRestore = ready !== null && isRestoreJobSpec(ready);
 const isReadOnlyJob = computed(() => kind === 'export' || kind === 'compare');
 const name = computed(() => getZnodeName(path) || '/');
@@ -112,23 +115,22 @@ const canWrite = computed(
     (!production.value || matchesTypedConfirmation(typedName.value, targetName.value)) &&
     target.value?.readOnly === false,
 );
-/**
- * The action that the submit button is labelled with. It is usually `copy`, `move` or `import`. If the dialog was
- * opened with a fully specified job (`ready`), the action can also be `delete`, `putBack` (restore) or `apply` (apply
- * the differences from a comparison).
- */
-const submitAction = computed(() => {
-  if (kind === 'import' || kind === 'move' || kind === 'delete') return kind;
-  if (isRestore) return 'putBack';
-  return isComparisonSubset ? 'apply' : 'copy';
+/** The label of the submit button. It counts deleted znodes separately, unless deleting is the job's purpose. */
+const submitLabel = computed(() => {
+  if (kind === 'move' || kind === 'delete') return count(`transfer.preview.go.${kind}`, changeCount.value);
+  const action = isRestore ? 'putBack' : kind === 'import' ? 'import' : 'copy';
+  const deleted = preview.value?.counts.remove ?? 0;
+  if (deleted > 0 && deleted === changeCount.value) return count('transfer.preview.go.delete', deleted);
+  const label = count(`transfer.preview.go.${action}`, changeCount.value - deleted);
+  return deleted === 0 ? label : count('transfer.preview.andDelete', deleted, { label });
 });
-const title = computed(() =>
-  isComparisonSubset
-    ? t(isRestore ? 'jobs.kinds.putBack' : 'jobs.compare.apply')
-    : t(`transfer.titles.${kind}`, {
-        name: only === undefined ? escapeForDisplay(name.value) : count('transfer.chosenNodes', only.length),
-      }),
-);
+const title = computed(() => {
+  if (isRestore) return t('jobs.kinds.putBack');
+  if (comparison !== undefined) return t('transfer.titles.copyTo', { name: comparison.targetName });
+  const subject = only === undefined ? escapeForDisplay(name.value) : count('transfer.chosenNodes', only.length);
+  return t(`transfer.titles.${kind}`, { name: subject });
+});
+const deletesExtra = computed(() => writeSpec.value?.kind === 'write' && writeSpec.value.removeExtra);
 
 /** Starts a read-only job directly, or starts the preview of a job that writes. */
 function submitForm(): Promise<void> {
@@ -148,7 +150,18 @@ function submitForm(): Promise<void> {
 
 async function startPreview(): Promise<void> {
   typedName.value = '';
-  if (writeSpec.value !== null) previewId.value = (await transfers.startReadJob(writeSpec.value, true)).jobId;
+  const requested = writeSpec.value;
+  if (requested === null) return;
+  const { jobId } = await transfers.startReadJob(requested, true);
+  // The preview must describe the job that would run, so ignore the reply if the options have changed meanwhile.
+  if (writeSpec.value === requested) previewId.value = jobId;
+}
+
+/** Repeats the preview with or without deleting the selected znodes that exist only in the target. */
+function setDeletesExtra(removeExtra: boolean): Promise<void> {
+  discardPreview();
+  if (writeSpec.value?.kind === 'write') writeSpec.value = { ...writeSpec.value, removeExtra };
+  return attempt(startPreview);
 }
 
 /** Repeats the preview after the user has confirmed that the export file was edited on purpose. */
@@ -196,13 +209,9 @@ if (kind === 'export') {
 
 <template>
   <Dialog v-model:open="open" persistent :title="title" :width="writeSpec === null ? 620 : 860">
-    <p v-if="!preview && kind !== 'import'" class="path mono selectable">{{ escapeForDisplay(path) }}</p>
-    <p v-else-if="preview" class="path route selectable">
-      <span v-for="(end, i) in listJobSourceAndTarget(preview)" :key="i" class="end">
-        <span v-if="i > 0" aria-hidden="true">→</span>
-        <strong v-if="end.name">{{ end.name }}</strong>
-        <span class="mono">{{ escapeForDisplay(end.place) }}</span>
-      </span>
+    <JobRoute v-if="preview" class="route" :job="preview" />
+    <p v-else-if="kind !== 'import'" class="route source">
+      <ConnectionBadge :connection-id="connectionId" /><span class="mono selectable">{{ escapeForDisplay(path) }}</span>
     </p>
     <form v-if="writeSpec === null" @submit.prevent="submitForm">
       <TransferFormFields
@@ -222,6 +231,13 @@ if (kind === 'export') {
     </form>
     <template v-else>
       <p class="nothing-yet">{{ t('transfer.preview.title') }}</p>
+      <Checkbox
+        v-if="comparison && comparison.extraCount > 0"
+        class="route"
+        :model-value="deletesExtra"
+        :label="count('transfer.preview.deleteExtra', comparison.extraCount, { name: comparison.targetName })"
+        @update:model-value="setDeletesExtra"
+      />
       <TransferPreviewPane v-if="preview" :job="preview" @take-edited="acceptEditedFile" />
     </template>
     <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('jobs.form.failed')" />
@@ -256,7 +272,7 @@ if (kind === 'export') {
         :busy="busy"
         @click="write"
       >
-        {{ count(`transfer.preview.go.${submitAction}`, changeCount) }}
+        {{ submitLabel }}
       </Button>
     </template>
   </Dialog>
@@ -267,27 +283,15 @@ if (kind === 'export') {
   margin-top: var(--s-3);
 }
 
-.path {
-  margin-bottom: var(--s-3);
-  color: var(--text-muted);
-  overflow-wrap: anywhere;
-}
-
 .route {
+  margin-bottom: var(--s-3);
+}
+
+.source {
   display: flex;
-  flex-wrap: wrap;
-  gap: 0 var(--s-2);
-}
-
-.end {
-  display: inline-flex;
-  flex-wrap: wrap;
-  gap: 0 var(--s-2);
-}
-
-.end strong {
-  color: var(--text);
-  font-weight: var(--weight-medium);
+  align-items: center;
+  gap: var(--s-2);
+  overflow-wrap: anywhere;
 }
 
 .nothing-yet {

@@ -51,6 +51,8 @@ const { bytes, dateTime } = useFormat();
 const transfers = useJobsStore();
 const connections = useConnectionsStore();
 
+/** A rate limit must not be hidden when the user returns from the preview. */
+const hasInitialRate = form.value.rate !== '';
 const app = useAppStore();
 const compressions = computed(() => EXPORT_COMPRESSIONS.filter((value) => value !== 'zstd' || app.info?.zstd === true));
 watch(
@@ -217,14 +219,16 @@ async function loadFileInfo(file: string): Promise<void> {
       />
       <Checkbox v-if="kind === 'export'" v-model="form.overwriteFile" :label="t('transfer.form.overwriteFile')" />
     </div>
-    <TextField
-      v-if="kind !== 'compare'"
-      v-model="form.rate"
-      class="rate"
-      type="number"
-      :label="t('jobs.form.rate')"
-      :hint="t('jobs.form.rateHint')"
-    />
+    <details :open="hasInitialRate">
+      <summary>{{ t('transfer.form.advanced') }}</summary>
+      <TextField
+        v-model="form.rate"
+        class="rate"
+        type="number"
+        :label="t('jobs.form.rate')"
+        :hint="t('jobs.form.rateHint')"
+      />
+    </details>
   </div>
 </template>
 
@@ -253,6 +257,16 @@ async function loadFileInfo(file: string): Promise<void> {
   display: flex;
   flex-direction: column;
   gap: var(--s-2);
+}
+
+summary {
+  width: fit-content;
+  color: var(--text-muted);
+  cursor: pointer;
+}
+
+.rate {
+  margin-top: var(--s-2);
 }
 
 .rate :deep(input) {

@@ -36,6 +36,16 @@ registerDialog('transfer', ({ what, connectionId, path, only, exact, ready }) =>
   bindComponentProps(TransferDialog, { kind: what, connectionId, path, only, exact, ready }),
 );
 
+registerDialog('copyDifferences', ({ spec, targetName, extraCount }) =>
+  bindComponentProps(TransferDialog, {
+    kind: 'copy',
+    connectionId: spec.connectionId,
+    path: spec.path,
+    ready: spec,
+    comparison: { targetName, extraCount },
+  }),
+);
+
 const openForNode =
   (what: TransferDialogJobKind) =>
   (node: ZnodeCommandTarget): void =>

@@ -1,11 +1,38 @@
 /** Registers the Activity view, whose jobs open as tabs, and the Compare view. */
 
-import { GitCompare, History } from '@lucide/vue';
-import { defineAsyncComponent } from 'vue';
+import { GitCompare, History, LoaderCircle } from '@lucide/vue';
+import { computed, defineAsyncComponent } from 'vue';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { getZnodeName } from '../../../../core/model/znode-path.ts';
 import { registerView } from '../../base/views.ts';
 import { useText } from '../../i18n/use-text.ts';
+import { useActivityListStore } from '../../stores/activity-list.ts';
+import { OPERATION_SUBJECT_PREFIX, useActivityStore } from '../../stores/activity.ts';
+import { isJobActive, useJobsStore } from '../../stores/jobs.ts';
+import { formatOperationName } from '../history/operation-text.ts';
+import { getJobKind } from '../jobs/job-display.ts';
+import { viewListBadgeProviders } from '../workbench/extensions.ts';
 
-const JobTab = defineAsyncComponent(() => import('../jobs/JobTab.vue'));
+const { t, count } = useText();
+const formatName = (path: string): string => escapeForDisplay(getZnodeName(path) || '/');
+
+function formatItemTitle(subject: string): string {
+  const job = useJobsStore().byId.get(subject);
+  if (job !== undefined && job.work.kind !== 'compare')
+    return `${t(`jobs.kinds.${getJobKind(job)}`)} ${formatName(job.work.path)}`;
+  const operation = useActivityListStore().operations.get(subject.slice(OPERATION_SUBJECT_PREFIX.length));
+  return operation === undefined
+    ? t('view.activity.name')
+    : `${formatOperationName(operation)} ${formatName(operation.path)}`;
+}
+
+/** Returns the connections of a comparison, unless both sides are on the tab's own connection. */
+function listComparedConnections(connectionId: string, subject: string): string[] {
+  const work = useJobsStore().byId.get(useActivityStore().comparisons.get(subject) ?? subject)?.work;
+  const sides = work?.kind === 'compare' ? [work.a, work.b] : [];
+  const ids = [...new Set(sides.flatMap((side) => (side.kind === 'live' ? [side.connectionId] : [])))];
+  return ids.every((id) => id === connectionId) ? [] : ids;
+}
 
 registerView('activity', {
   title: 'view.activity.name',
@@ -14,8 +41,14 @@ registerView('activity', {
   icon: History,
   place: 'tab',
   component: defineAsyncComponent(() => import('./ActivityView.vue')),
-  each: { component: JobTab, title: () => useText().t('view.activity.name') },
+  each: {
+    component: defineAsyncComponent(() => import('./ActivityItemTab.vue')),
+    title: (_connectionId, subject) => formatItemTitle(subject),
+    isTransient: true,
+  },
 });
+
+const CompareView = defineAsyncComponent(() => import('../compare/CompareView.vue'));
 
 registerView('compare', {
   title: 'view.compare.name',
@@ -23,7 +56,23 @@ registerView('compare', {
   order: 85,
   icon: GitCompare,
   place: 'tab',
-  hasContent: () => false,
-  component: JobTab,
-  each: { component: JobTab, title: () => useText().t('view.compare.name') },
+  sidebar: 'none',
+  component: CompareView,
+  each: {
+    component: CompareView,
+    title: () => t('view.compare.name'),
+    connections: listComparedConnections,
+    isTransient: true,
+  },
+});
+
+viewListBadgeProviders.add((connection) => {
+  const jobs = useJobsStore();
+  return computed(() => {
+    const { profileId } = connection();
+    const figure = jobs.list.filter(
+      (job) => isJobActive(job) && Object.values(job.profiles ?? {}).includes(profileId),
+    ).length;
+    return figure === 0 ? {} : { activity: { figure, icon: LoaderCircle, note: count('jobs.running', figure) } };
+  });
 });

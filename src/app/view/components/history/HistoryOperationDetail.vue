@@ -141,7 +141,7 @@ function undo(indexes: readonly number[] | null): void {
         :disabled="!connectionId || operation.state === 'undone'"
         @click="undo(null)"
       >
-        {{ operation.nodes > 1 ? t('history.undoAll') : t('history.undo') }}
+        {{ t(operation.nodes > 1 ? 'history.undoAll' : 'history.undoAsks') }}
       </Button>
     </header>
     <p v-if="!connectionId" class="line">{{ t('history.notConnected', { name: operation.ensemble }) }}</p>
@@ -193,10 +193,11 @@ function undo(indexes: readonly number[] | null): void {
 header {
   display: flex;
   flex: none;
+  flex-wrap: wrap;
   align-items: center;
-  gap: var(--s-2);
+  gap: var(--s-1) var(--s-2);
   min-height: 40px;
-  padding: 0 var(--s-4);
+  padding: var(--s-1) var(--s-4);
   border-bottom: 1px solid var(--line);
   white-space: nowrap;
 }

@@ -20,21 +20,14 @@ const app = useAppStore();
     :chosen="chosen"
     :undone="operation.state === 'undone'"
   >
-    <span class="ensemble truncate">{{ operation.ensemble }}</span>
     <span class="numeric nodes">{{ count('history.nodes', operation.nodes) }}</span>
     <span v-if="operation.state !== 'done'" class="state truncate" :title="t(`history.states.${operation.state}`)">{{
-      t(`history.statesShort.${operation.state}`)
+      t(`history.states.${operation.state}`)
     }}</span>
   </ActivityRow>
 </template>
 
 <style scoped>
-/* The ensemble name shrinks first when space runs out. */
-.ensemble {
-  flex-shrink: 1000;
-  min-width: 24px;
-}
-
 .nodes {
   flex: none;
 }

@@ -1,19 +1,25 @@
 <script setup lang="ts">
-/** Confirms an undo, and asks how to handle znodes that have changed since the operation. */
-import { computed, ref } from 'vue';
+/** Previews an undo, and asks how to handle znodes that have changed since the operation. */
+import { computed, onWatcherCleanup, ref, shallowRef, watch } from 'vue';
 import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { getZnodeName } from '../../../../core/model/znode-path.ts';
+import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
+import { toUiFailure } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { useHistoryStore, type HistoryOperation } from '../../stores/history.ts';
+import { useHistoryStore, type HistoryOperation, type UndoPreview } from '../../stores/history.ts';
 import Button from '../base/Button.vue';
 import AllowWritesButton from '../connection/AllowWritesButton.vue';
+import ConnectionBadge from '../base/ConnectionBadge.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
+import LoadingIndicator from '../base/LoadingIndicator.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
 import { useAsyncActionState } from '../base/use-attempt.ts';
 import { useJobOutcomeReporter } from '../jobs/use-job-outcome.ts';
+import { formatOperationName, formatOperationPath, formatUndoSummary } from './operation-text.ts';
+import UndoPreviewList from './UndoPreviewList.vue';
 
 const { connectionId, operation, indexes } = defineProps<{
   connectionId: string;
@@ -31,12 +37,15 @@ const typedName = ref<string>('');
 const { busy, failure, attempt } = useAsyncActionState();
 const name = computed(() => getZnodeName(operation.path) || '/');
 const connection = computed(() => connections.byId.get(connectionId));
-const nodeCount = computed(() => indexes?.length ?? operation.nodes);
+const preview = shallowRef<UndoPreview | null>(null);
+const previewFailure = shallowRef<Failure | null>(null);
+const nodeCount = computed(() => preview.value?.total ?? indexes?.length ?? operation.nodes);
+/** The number of znodes to revert, without those that the preview found to be skipped. */
+const changeCount = computed(
+  () => nodeCount.value - (preview.value?.items.filter(({ reason }) => reason !== null).length ?? 0),
+);
 /** Whether the operation can mix creates, updates and deletes, as a job or an undo can. */
 const isMixed = computed(() => operation.kind === 'transfer' || operation.kind === 'undo');
-const summary = computed(() =>
-  operation.kind === 'create' ? 'undoCreated' : isMixed.value ? 'undoMixed' : 'undoText',
-);
 const mayRecreate = computed(() => operation.kind === 'delete' || (isMixed.value && operation.job !== 'setAcl'));
 /**
  * Whether the user must type the znode's name to confirm the undo. This is required if the connection is marked as
@@ -46,6 +55,8 @@ const requiresTypedName = computed(() => connection.value?.environment === 'prod
 const canUndo = computed(
   () =>
     connection.value?.readOnly === false &&
+    preview.value !== null &&
+    changeCount.value > 0 &&
     (!requiresTypedName.value || matchesTypedConfirmation(typedName.value, name.value)),
 );
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
@@ -53,8 +64,23 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
 const describeChoice = (choice: 'leave' | 'overwrite'): string =>
   t(`history.conflictChoices.${choice === 'overwrite' && operation.kind === 'create' ? 'delete' : choice}`);
 
+async function loadPreview(): Promise<void> {
+  const controller = new AbortController();
+  onWatcherCleanup(() => controller.abort());
+  preview.value = null;
+  previewFailure.value = null;
+  const request = { connectionId, operationId: operation.operationId, conflicts: conflicts.value };
+  try {
+    const result = await history.previewUndo({ ...request, indexes: indexes && [...indexes] }, controller.signal);
+    if (!controller.signal.aborted) preview.value = result;
+  } catch (thrown) {
+    if (!controller.signal.aborted) previewFailure.value = toUiFailure(thrown);
+  }
+}
+watch([conflicts, () => connections.liveSessions.get(connectionId)], () => void loadPreview(), { immediate: true });
+
 async function undo(): Promise<void> {
-  if (!canUndo.value) return;
+  if (!canUndo.value || busy.value) return;
   await attempt(async () => {
     const job = await history.undo(connectionId, operation.operationId, indexes, conflicts.value);
     await reportJobOutcome(job);
@@ -64,12 +90,16 @@ async function undo(): Promise<void> {
 </script>
 
 <template>
-  <Dialog v-model:open="open" :title="t('history.undoTitle', { path: name })" :width="500">
+  <Dialog v-model:open="open" :title="t('history.undoTitle', { path: name })" :width="600">
     <p class="path">
-      <strong>{{ connection?.name }}</strong> <span class="mono">{{ escapeForDisplay(operation.path) }}</span>
+      <ConnectionBadge :connection-id="connectionId" />
+      <span>{{ formatOperationName(operation) }}</span> <span class="mono">{{ formatOperationPath(operation) }}</span>
     </p>
-    <p>{{ count(`history.${summary}`, nodeCount) }}</p>
+    <p>{{ formatUndoSummary(operation, nodeCount) }}</p>
     <p v-if="mayRecreate" class="limits">{{ t('history.limits') }}</p>
+    <UndoPreviewList v-if="preview" :preview="preview" />
+    <ErrorNote v-else-if="previewFailure" class="field" :failure="previewFailure" :title="t('history.previewFailed')" />
+    <LoadingIndicator v-else class="loading" />
     <p v-if="connection?.readOnly" class="problem">
       {{ t('history.readOnly') }} <AllowWritesButton :connection-id="connectionId" />
     </p>
@@ -79,24 +109,35 @@ async function undo(): Promise<void> {
       :label="t('history.conflicts')"
       :options="(['leave', 'overwrite'] as const).map((value) => ({ value, label: describeChoice(value) }))"
     />
-    <TextField
-      v-if="requiresTypedName"
-      v-model="typedName"
-      class="field"
-      mono
-      :label="t('common.typeName', { name: escapeForDisplay(name), connection: connection?.name ?? '' })"
-      @keydown.enter="undo"
-    />
     <ErrorNote v-if="failure" class="field" :failure="failure" :title="t('history.undoFailed')" />
+    <template #confirm>
+      <TextField
+        v-if="requiresTypedName"
+        v-model="typedName"
+        mono
+        :label="t('common.typeName', { name: escapeForDisplay(name), connection: connection?.name ?? '' })"
+        @keydown.enter="undo"
+      />
+    </template>
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="!canUndo" :busy="busy" @click="undo">{{ t('history.undo') }}</Button>
+      <Button variant="primary" :disabled="!canUndo" :busy="busy" @click="undo">{{
+        count('history.undoCount', changeCount)
+      }}</Button>
     </template>
   </Dialog>
 </template>
 
 <style scoped>
+.loading {
+  height: 64px;
+}
+
 .path {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 0 var(--s-2);
   margin-bottom: var(--s-2);
   color: var(--text-muted);
   overflow-wrap: anywhere;

@@ -22,3 +22,9 @@ export function formatOperationName(operation: HistoryOperation): string {
 
 export const formatOperationPath = ({ path, renamedTo }: HistoryOperation): string =>
   `${escapeForDisplay(path)}${renamedTo === undefined ? '' : ` → ${escapeForDisplay(getZnodeName(renamedTo))}`}`;
+
+/** Explains what undoing `nodes` znodes of an operation does. */
+export function formatUndoSummary({ kind }: HistoryOperation, nodes: number): string {
+  const isMixed = kind === 'transfer' || kind === 'undo';
+  return useText().count(`history.${kind === 'create' ? 'undoCreated' : isMixed ? 'undoMixed' : 'undoText'}`, nodes);
+}

@@ -8,7 +8,11 @@ import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { isJobActive, type TransferJob } from '../../stores/jobs.ts';
 
-const { job } = defineProps<{ job: TransferJob }>();
+const { job } = defineProps<{
+  job: TransferJob;
+  /** Whether to show only the phrase for a status line. */
+  brief?: boolean | undefined;
+}>();
 const { t, any, count } = useText();
 const { number } = useFormat();
 const connections = useConnectionsStore();
@@ -70,8 +74,11 @@ const skippedText = computed(() =>
 </script>
 
 <template>
+  <template v-if="brief"
+    ><span v-if="isConsistent">{{ t('jobs.job.consistentBoth') }}</span></template
+  >
   <div
-    v-if="(hasReadSource && job.changed > 0) || isConsistent || skippedText || job.cautions?.length"
+    v-else-if="(hasReadSource && job.changed > 0) || isConsistent || skippedText || job.cautions?.length"
     class="consistency"
   >
     <p v-if="hasReadSource && job.changed > 0">
@@ -79,7 +86,7 @@ const skippedText = computed(() =>
       <span class="mono">{{ zxidRangeText }}</span>
     </p>
     <p v-else-if="isConsistent">
-      {{ t(job.work.kind === 'compare' ? 'jobs.job.consistentBoth' : 'jobs.job.consistent') }}
+      {{ t('jobs.job.consistent') }}
       <span class="mono">{{ zxidRangeText }}</span>
     </p>
     <p v-if="skippedText">{{ t('jobs.job.leftOut', { list: skippedText }) }}</p>

@@ -8,7 +8,7 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { TransferAction, TransferJob } from '../../stores/jobs.ts';
 
-const { job, words } = defineProps<{ job: TransferJob; words: 'actions' | 'done' | 'exported' | 'sides' }>();
+const { job, words } = defineProps<{ job: TransferJob; words: 'actions' | 'done' | 'exported' }>();
 const filter = defineModel<TransferAction | null>('filter', { required: true });
 const { t } = useText();
 const { number } = useFormat();
@@ -20,12 +20,7 @@ const shownActions = computed(() => ORDER.filter((action) => job.counts[action] 
  * lists only skipped and failed znodes.
  */
 const filterableActions = computed<ReadonlySet<TransferAction>>(
-  () =>
-    new Set(
-      job.dryRun || job.work.kind === 'compare'
-        ? ORDER.filter((action) => action !== 'same')
-        : (['leave', 'fail'] as const),
-    ),
+  () => new Set(job.dryRun ? ORDER.filter((action) => action !== 'same') : (['leave', 'fail'] as const)),
 );
 
 function toggleFilter(action: TransferAction): void {

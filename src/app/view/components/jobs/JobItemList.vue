@@ -29,9 +29,8 @@ const {
    * - `actions`: what a job is going to do.
    * - `done`: what a job has done.
    * - `exported`: the results of an export.
-   * - `sides`: which side of a comparison has the znode.
    */
-  words: 'actions' | 'done' | 'exported' | 'sides';
+  words: 'actions' | 'done' | 'exported';
   /** The list reloads when this value changes. */
   refresh?: number | string | undefined;
   /** Whether to select the first znode automatically, so that the detail pane is not empty. */
@@ -124,7 +123,6 @@ function onEnter(): void {
       v-else-if="total === 0"
       compact
       :title="t(words === 'done' || words === 'exported' ? 'jobs.items.noTrouble' : 'jobs.items.none')"
-      :text="words === 'done' ? t('jobs.items.noneText') : undefined"
     />
     <VirtualList
       v-else

@@ -8,7 +8,7 @@ import { useText } from '../../i18n/use-text.ts';
 import type { TransferZnodeResult } from '../../stores/jobs.ts';
 import { useZnodeJobResultFormatter } from './use-item-description.ts';
 
-const { item, words } = defineProps<{ item: TransferZnodeResult; words: 'actions' | 'done' | 'exported' | 'sides' }>();
+const { item, words } = defineProps<{ item: TransferZnodeResult; words: 'actions' | 'done' | 'exported' }>();
 const { t } = useText();
 const { bytes } = useFormat();
 const describeItem = useZnodeJobResultFormatter();

@@ -1,6 +1,6 @@
 /**
  * Reports the outcome of a job that has just started. A job that finishes quickly and skips nothing only shows a toast,
- * so the user stays in the current view. Any other job opens the jobs page.
+ * so the user stays in the current view. Any other job opens its tab.
  */
 
 import { useText } from '../../i18n/use-text.ts';
@@ -13,7 +13,7 @@ import { useExportDownload } from './use-export-download.ts';
 
 const QUICK_JOB_TIMEOUT_MS = 2_000;
 
-/** Returns a function that waits briefly for a job to end, and then shows either a toast or the jobs page. */
+/** Returns a function that waits briefly for a job to end, and then shows either a toast or the job's tab. */
 export function useJobOutcomeReporter(): (job: TransferJob) => Promise<void> {
   const { t, count } = useText();
   const activity = useActivityStore();
@@ -27,11 +27,12 @@ export function useJobOutcomeReporter(): (job: TransferJob) => Promise<void> {
    */
   const isShown = (connectionId: string): boolean => !activity.shown && workbench.shownId === connectionId;
 
-  return async ({ jobId, nodesPerSecondMax }) => {
+  return async ({ jobId, nodesPerSecondMax, work }) => {
+    if (work.kind === 'compare') return activity.showJob(jobId);
     const timeout = new Promise<null>((resolve) => {
       setTimeout(() => resolve(null), QUICK_JOB_TIMEOUT_MS);
     });
-    // A rate-limited job opens the jobs page immediately, because the user expects it to be slow.
+    // A rate-limited job opens its tab immediately, because the user expects it to be slow.
     const job = nodesPerSecondMax === null ? await Promise.race([jobs.waitForEnd(jobId), timeout]) : null;
     const showJob = (): void => activity.showJob(jobId);
     // An export skips ephemeral znodes as the user requested, so they do not count as a problem.

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A status bar item that shows the number of running jobs across the app. A click opens the jobs page. */
+/** A status bar item that shows the number of running jobs across the app. A click opens Activity. */
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useJobsStore } from '../../stores/jobs.ts';

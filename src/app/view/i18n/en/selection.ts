@@ -32,8 +32,4 @@ export const multipleZnodeActionMessages = {
       'The reply for {n} node was lost, so it may be deleted. Count again when the connection is back. | ' +
       'The replies for {n} nodes were lost, so they may be deleted. Count again when the connection is back.',
   },
-  compare: {
-    apply: 'Apply {n} difference to {side}… | Apply {n} differences to {side}…',
-    applySubtrees: 'Apply {n} subtree to {side}… | Apply {n} subtrees to {side}…',
-  },
 };

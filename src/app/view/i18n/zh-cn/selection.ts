@@ -21,8 +21,4 @@ export const nodeSelectionMessages: TranslationOf<typeof en> = {
     alreadyGone: '{n} 个节点已被其他客户端删除。',
     unconfirmed: '{n} 个节点的响应丢失，它们可能已被删除。请在连接恢复后重新统计。',
   },
-  compare: {
-    apply: '将 {n} 处差异应用到 {side}…',
-    applySubtrees: '将 {n} 个子树应用到 {side}…',
-  },
 };

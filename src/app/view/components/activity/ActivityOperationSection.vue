@@ -1,0 +1,93 @@
+<script setup lang="ts">
+/** The part of the Activity detail pane that lists the first znodes of an operation and explains its undo. */
+import { Undo2 } from '@lucide/vue';
+import { shallowRef } from 'vue';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useActivityStore } from '../../stores/activity.ts';
+import { useHistoryStore, type HistoryEntry, type HistoryOperation } from '../../stores/history.ts';
+import Button from '../base/Button.vue';
+import ErrorNote from '../base/ErrorNote.vue';
+import { useAsyncActionState } from '../base/use-attempt.ts';
+import { formatUndoSummary } from '../history/operation-text.ts';
+import { useUndoPreview } from './use-activity-actions.ts';
+
+const MAX_LISTED_ZNODES = 6;
+
+const { operation } = defineProps<{ operation: HistoryOperation; namesConnection: boolean }>();
+const { t, count } = useText();
+const history = useHistoryStore();
+const activity = useActivityStore();
+const previewUndo = useUndoPreview();
+const { failure, attempt } = useAsyncActionState();
+const entries = shallowRef<readonly HistoryEntry[]>([]);
+
+void attempt(async () => {
+  entries.value = (await history.listEntries(operation.operationId, 0, MAX_LISTED_ZNODES)).entries;
+});
+
+function formatRelativePath(path: string): string {
+  const prefix = operation.path === '/' ? '/' : `${operation.path}/`;
+  return escapeForDisplay(path.startsWith(prefix) && path !== prefix ? path.slice(prefix.length) : path);
+}
+</script>
+
+<template>
+  <section class="section">
+    <div class="heading">
+      <h4>{{ namesConnection ? t('activity.changesOn', { name: operation.ensemble }) : t('history.entries') }}</h4>
+      <button type="button" class="link" @click="activity.showOperation(operation.operationId)">
+        {{ t('activity.showChanges') }}
+      </button>
+    </div>
+    <ErrorNote v-if="failure" :failure="failure" :title="t('history.failed')" />
+    <p v-for="{ index, path, action } in entries" :key="index" class="znode">
+      <span class="mono truncate selectable" :title="escapeForDisplay(path)">{{ formatRelativePath(path) }}</span>
+      <span class="muted">{{ t(`history.actions.${action}`) }}</span>
+    </p>
+    <p v-if="operation.nodes > MAX_LISTED_ZNODES" class="muted">
+      {{ count('activity.more', operation.nodes - MAX_LISTED_ZNODES) }}
+    </p>
+  </section>
+  <section v-if="operation.state !== 'undone'" class="section">
+    <h4>{{ t(operation.kind === 'undo' ? 'activity.redo' : 'history.undo') }}</h4>
+    <p class="muted">{{ formatUndoSummary(operation, operation.nodes) }}</p>
+    <Button class="undo" variant="primary" :icon="Undo2" @click="previewUndo(operation)">{{
+      t(operation.kind === 'undo' ? 'activity.redoAsks' : 'history.undoAsks')
+    }}</Button>
+  </section>
+</template>
+
+<style scoped>
+.section {
+  display: flex;
+  flex-direction: column;
+  gap: var(--s-1);
+  margin-inline: calc(-1 * var(--s-4));
+  padding: var(--s-4) var(--s-4) 0;
+  border-top: 1px solid var(--line);
+}
+
+h4 {
+  font-size: var(--text-md);
+  font-weight: var(--weight-strong);
+}
+
+.heading,
+.znode {
+  display: flex;
+  align-items: baseline;
+  justify-content: space-between;
+  gap: var(--s-2);
+}
+
+.muted {
+  flex: none;
+  color: var(--text-muted);
+}
+
+.undo {
+  align-self: flex-start;
+  margin-top: var(--s-1);
+}
+</style>

@@ -1,0 +1,57 @@
+<script setup lang="ts">
+/** Shows where a job reads and where it writes. An open connection appears as a badge in its environment's colour. */
+import { ArrowRight } from '@lucide/vue';
+import { computed } from 'vue';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useConnectionsStore } from '../../stores/connections.ts';
+import type { TransferJob } from '../../stores/jobs.ts';
+import ConnectionBadge from '../base/ConnectionBadge.vue';
+import { listJobSourceAndTarget } from './job-display.ts';
+
+const { job } = defineProps<{ job: TransferJob }>();
+const { t } = useText();
+const connections = useConnectionsStore();
+
+const ends = computed(() => {
+  const { work, profiles } = job;
+  const sides =
+    work.kind === 'compare'
+      ? [work.a, work.b]
+      : work.kind === 'write' || work.kind === 'move'
+        ? [work.from, work]
+        : [work];
+  return listJobSourceAndTarget(job).map(({ name, place }, at) => {
+    const side = sides[at];
+    const profileId = side !== undefined && 'connectionId' in side ? profiles?.[side.connectionId] : undefined;
+    const connectionId = connections.list.find((each) => each.profileId === profileId)?.connectionId;
+    return { name, connectionId, place: work.kind === 'export' && at === 1 ? work.file : escapeForDisplay(place) };
+  });
+});
+</script>
+
+<template>
+  <p class="route selectable">
+    <span v-for="({ name, connectionId, place }, at) in ends" :key="at" class="end">
+      <ArrowRight v-if="at > 0" :size="14" role="img" :aria-label="t('jobs.form.to')" />
+      <ConnectionBadge v-if="connectionId" :connection-id="connectionId" />
+      <strong v-else-if="name">{{ name }}</strong>
+      <span class="mono">{{ place }}</span>
+    </span>
+  </p>
+</template>
+
+<style scoped>
+.route,
+.end {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 0 var(--s-2);
+  overflow-wrap: anywhere;
+}
+
+strong {
+  font-weight: var(--weight-medium);
+}
+</style>
