@@ -4,6 +4,7 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
+import { getActivityRows, getJobTab, openActivity, waitForJobAndOpenDetail } from './support/activity.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
 import {
   closeAppPages,
@@ -19,7 +20,6 @@ import {
   retryUntilPasses,
   navigateToNode,
   waitUntilConnected,
-  waitForJobAndOpenDetail,
   getZnodeDetailPane,
   selectNodeTab,
   pasteIntoEditor,
@@ -53,8 +53,6 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
   });
 
   const readValue = async (path: string): Promise<string> => (await otherClient.get(path)).data.toString('utf8');
-  const job = (page: Page, kind: string): Locator => page.getByRole('region', { name: kind, exact: true });
-  const backToTree = (page: Page): Promise<void> => page.locator('header .tab').first().click();
   const undoToast = (page: Page): Locator =>
     page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).last();
 
@@ -73,7 +71,6 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
 
   test('skips a znode that another client has changed since, unless the user selects overwrite', async () => {
     const { page } = opened;
-    await backToTree(page);
     await navigateToNode(page, '/kept');
     await waitForEditorText(page, '/kept', 'first');
     await pasteIntoEditor(page, '/kept', 'third');
@@ -83,7 +80,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     await selectNodeTab(page, 'History');
     const history = getZnodeDetailPane(page, '/kept');
     await history
-      .getByRole('button', { name: /^Saved \/kept/ })
+      .getByRole('button', { name: /^Set data \/kept/ })
       .first()
       .waitFor();
     await retryUntilPasses(async () => {
@@ -103,27 +100,17 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     const before = await countReads();
     await page.waitForTimeout(1_500);
     expect((await countReads()) - before).toBeLessThan(2);
-    const undo = async (conflicts: string): Promise<void> => {
-      await history
-        .getByRole('button', { name: /^Saved \/kept/ })
-        .first()
-        .click();
-      await history.getByRole('button', { name: 'Undo', exact: true }).click();
-      const dialog = page.getByRole('dialog', { name: 'Undo: kept' });
-      await selectDropdownOption(dialog, 'A node that somebody has changed since', conflicts);
-      await dialog.getByRole('button', { name: 'Undo', exact: true }).click();
-      await waitForJobAndOpenDetail(page, 'Undo');
-    };
-    await undo('is left alone and reported');
-    await job(page, 'Undo').getByRole('listbox', { name: 'Nodes of this job' }).getByText('changed since').waitFor();
-    await job(page, 'Undo').getByText('incomplete', { exact: true }).waitFor();
-    await captureScreenshotVariants(app, page, 'history-undo-incomplete');
+    await history.getByRole('button', { name: 'Undo…' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Undo: kept' });
+    await dialog.getByRole('list', { name: 'Undo preview' }).getByText('modified by another write').waitFor();
+    expect(await dialog.getByRole('button', { name: 'Undo 0 changes' }).isDisabled()).toBe(true);
     await captureScreenshot(page, 'history-conflict');
     expect(await readValue('/kept')).toBe('theirs');
-    await backToTree(page);
-    await undo('is overwritten');
-    await retryUntilPasses(async () => expect(await readValue('/kept')).toBe('first'));
-    await backToTree(page);
+    await selectDropdownOption(dialog, 'If modified since', 'Overwrite');
+    await dialog.getByRole('button', { name: 'Undo 1 change' }).click();
+    await waitForJobAndOpenDetail(page, 'Undo');
+    expect(await readValue('/kept')).toBe('first');
+    await navigateToNode(page, '/kept');
     await selectNodeTab(page, 'Data');
     await waitForEditorText(page, '/kept', 'first');
     await getValueEditor(page, '/kept').waitFor({ state: 'attached' });
@@ -136,17 +123,16 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     const znode = { path: '/new/a/b', kind: 'persistent', data: null, acl: null, ttlMs: null } as const;
     await api.call('node.create', { connectionId, ...znode, parents: true });
     await otherClient.create('/new/theirs', '');
-    await page.getByRole('button', { name: /^Jobs and history/ }).click();
-    await page.getByRole('tab', { name: 'History' }).click();
-    await page.getByRole('button', { name: /^Created \/new/ }).click();
-    await page.getByRole('button', { name: 'Undo this operation' }).click();
+    await openActivity(page);
+    await getActivityRows(page, 'Create /new').getByRole('button', { name: 'Undo…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Undo: new' });
     await dialog.getByText('Deletes 3 created znodes').waitFor();
     await captureScreenshotVariants(app, page, 'history-undo-create');
-    await dialog.getByRole('button', { name: 'Undo', exact: true }).click();
-    await job(page, 'Undo').getByText('has children').waitFor();
+    await dialog.getByRole('button', { name: /^Undo [\d,]+ change/ }).click();
+    await getJobTab(page, 'Undo').getByRole('listbox', { name: 'Znodes of this job' }).getByText('has children').waitFor();
+    await getJobTab(page, 'Undo').getByText('Incomplete', { exact: true }).waitFor();
+    await captureScreenshotVariants(app, page, 'history-undo-incomplete');
     expect(await otherClient.children('/new')).toEqual(['theirs']);
-    await backToTree(page);
   });
 
   test('History marks a deleted ephemeral znode as one that cannot be undone', async () => {
@@ -158,12 +144,11 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     const target = { connectionId, path: '/lock', jobId: 'lock' };
     const { token } = await api.call('node.deletePreview', { ...target, limit: 10 });
     await api.call('node.delete', { ...target, token });
-    await page.getByRole('button', { name: /^Jobs and history/ }).click();
-    await page.getByRole('tab', { name: 'History' }).click();
-    await page.getByRole('button', { name: /^Deleted \/lock/ }).click();
+    await openActivity(page);
+    await getActivityRows(page, 'Delete /lock').getByText('2 znodes deleted').click();
+    await page.getByRole('button', { name: 'Show changes' }).click();
     await page.getByRole('option', { name: /cannot be undone: ephemeral/ }).waitFor();
     await captureScreenshotVariants(app, page, 'history-obstacle');
-    await backToTree(page);
   });
 
   test('restores one znode of a deletion and then the rest, and requires the typed name on production', async () => {
@@ -176,17 +161,19 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     await deleteDialog.getByRole('button', { name: 'Delete 4 znodes' }).click();
     await deleteDialog.waitFor({ state: 'detached' });
     expect(await otherClient.exists('/branch')).toBeNull();
-    await page.getByRole('button', { name: /^Jobs and history/ }).click();
-    await page.getByRole('tab', { name: 'History' }).click();
+    await openActivity(page);
     await page.getByRole('searchbox', { name: 'Filter by path' }).fill('/branch');
+    await getActivityRows(page, 'Delete /branch').getByText('4 znodes deleted').click();
+    expect(await getActivityRows(page, '').count()).toBe(1);
+    await page.getByRole('button', { name: 'Show changes' }).click();
     const operation = page.getByRole('region', { name: '/branch', exact: true });
-    const entries = operation.getByRole('listbox', { name: 'Nodes as they were' });
+    const entries = operation.getByRole('listbox', { name: 'Changed znodes' });
     await entries.getByRole('option', { name: /^\/branch deleted/ }).click();
     await captureScreenshot(page, 'history-entries');
-    await operation.getByRole('button', { name: 'Put this node back' }).click();
+    await operation.getByRole('button', { name: 'Restore znode…' }).click();
     const undoDialog = page.getByRole('dialog', { name: 'Undo: branch' });
-    await undoDialog.getByText('Puts back 1 node as it was.').waitFor();
-    await undoDialog.getByRole('button', { name: 'Undo', exact: true }).click();
+    await undoDialog.getByText('Restores 1 znode to its previous state.').waitFor();
+    await undoDialog.getByRole('button', { name: /^Undo [\d,]+ change/ }).click();
     await waitForJobAndOpenDetail(page, 'Undo');
     expect(await readValue('/branch')).toBe('top');
     expect(await otherClient.children('/branch')).toEqual([]);
@@ -195,10 +182,11 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     const [profile] = await api.call('profiles.list', {});
     if (profile === undefined) throw new TypeError('no profile');
     await api.call('profiles.save', { ...profile, environment: 'production', auth: [] });
-    await page.getByRole('tab', { name: 'History' }).click();
-    await page.getByText('undone in part').first().waitFor();
-    await operation.getByRole('button', { name: 'Undo this operation' }).click();
-    const undoButton = undoDialog.getByRole('button', { name: 'Undo', exact: true });
+    await openActivity(page);
+    const deletion = getActivityRows(page, 'Delete /branch');
+    await deletion.getByText('Partly undone').waitFor();
+    await deletion.getByRole('button', { name: 'Undo…' }).click();
+    const undoButton = undoDialog.getByRole('button', { name: /^Undo [\d,]+ change/ });
     await undoDialog.getByLabel(/^Type “branch” to confirm/).waitFor();
     expect(await undoButton.isDisabled()).toBe(true);
     await undoDialog.getByLabel(/^Type “branch” to confirm/).fill('branch');
@@ -211,14 +199,15 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
 
   test('clears the history after a confirmation', async () => {
     const { page } = opened;
-    await page.getByRole('tab', { name: 'History' }).click();
+    await openActivity(page);
     await page.getByRole('searchbox', { name: 'Filter by path' }).fill('');
-    await page.getByRole('button', { name: 'Forget all…' }).click();
+    await captureScreenshotVariants(app, page, 'activity');
+    await page.getByRole('button', { name: 'Clear history…' }).click();
     await page
-      .getByRole('alertdialog', { name: 'Forget the history?' })
-      .getByRole('button', { name: 'Forget' })
+      .getByRole('alertdialog', { name: 'Clear history?' })
+      .getByRole('button', { name: 'Clear history' })
       .click();
-    await page.getByText('No changes have been recorded yet').waitFor();
+    await page.getByText('No jobs or changes yet').waitFor();
     await captureScreenshotVariants(app, page, 'history-empty');
     expect(opened.complaints).toEqual([]);
   });

@@ -1,31 +1,33 @@
 /**
- * Tests in the browser, on an Apache server: comparing a subtree with a file, and exporting during concurrent writes.
+ * Tests in the browser, on an Apache server: comparing a subtree with a file or with another connection, and
+ * exporting during concurrent writes.
  */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import type { Locator, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { PROFILE_DEFAULTS } from '../../src/app/contract/connections.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { captureScreenshot } from './support/browser.ts';
+import { getActivityRows, getDifferenceRow, getJobTab, openActivity, setRateLimit, waitForJobAndOpenDetail } from './support/activity.ts';
+import { findAxeViolations } from './support/accessibility.ts';
+import { captureScreenshot, captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
   selectDropdownOption,
   retryUntilPasses,
-  waitForJobAndOpenDetail,
   getTreeRow,
   clickTreeRowMenuItem,
-  getToast,
+  waitForEditorText,
 } from './support/workbench.ts';
 
 const CHILD_COUNT = 700;
 const ANYONE = { perms: 31, scheme: 'world', id: 'anyone' };
 
-describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree and a file', () => {
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'comparisons and exports', () => {
   const suite = setUpBrowserSuite();
   const readValue = async (path: string): Promise<string> => (await suite.other.get(path)).data.toString('utf8');
-  const detail = (page: Page, kind: string): Locator => page.getByRole('region', { name: kind, exact: true });
 
   async function createTree(top: string, childCount: number): Promise<void> {
     await suite.other.create(top, 'top');
@@ -46,7 +48,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree
       expect(await exportDialog.getByLabel('File on this machine').inputValue()).not.toBe(''),
     );
     await exportDialog.getByLabel('File on this machine').fill(file);
-    await exportDialog.getByLabel('Nodes per second at most').fill(rate);
+    await setRateLimit(exportDialog, rate);
     await exportDialog.getByRole('button', { name: 'Export', exact: true }).click();
   }
 
@@ -62,45 +64,92 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree
     await other.delete('/kept/database/n-2');
     await other.setAcl('/kept/limits', [{ perms: 19, scheme: 'world', id: 'anyone' }]);
 
-    await page.locator('header .tab').first().click();
     await clickTreeRowMenuItem(page, '/kept', 'Compare with…');
     const compareDialog = page.getByRole('dialog', { name: 'Compare kept' });
-    await selectDropdownOption(compareDialog, 'Compare with', 'a file');
+    await selectDropdownOption(compareDialog, 'Compare with', 'File');
     await compareDialog.getByLabel('File on this machine').fill(join(app.home, 'nowhere.jsonl'));
     await compareDialog.getByText('This file cannot be imported').waitFor();
     expect(await compareDialog.getByRole('button', { name: 'Compare', exact: true }).isDisabled()).toBe(true);
     await compareDialog.getByLabel('File on this machine').fill(file);
     await compareDialog.getByText(/^Zooscope export, /).waitFor();
     await compareDialog.getByRole('button', { name: 'Compare', exact: true }).click();
-    await detail(page, 'Compare').getByText('done', { exact: true }).waitFor();
-    const differences = page.getByRole('tree', { name: 'Differences' });
-    await differences.getByRole('treeitem', { name: 'limits, ACL' }).waitFor();
-    await differences.getByRole('treeitem', { name: 'n-2, only in B' }).waitFor();
-    await differences.getByRole('treeitem', { name: 'n-1, data' }).click();
-    await retryUntilPasses(async () => {
-      const diffText = (await detail(page, 'Compare').locator('.view-lines').allTextContents())
-        .join('\n')
-        .replaceAll('\u00a0', ' ');
-      expect(diffText).toContain('value 1');
-      expect(diffText).toContain('changed');
-    });
-    expect(await page.getByRole('button', { name: 'Make B like A' }).isDisabled()).toBe(true);
+    await getDifferenceRow(page, 'limits').getByText('ACL', { exact: true }).waitFor();
+    await getDifferenceRow(page, 'database/n-2').getByText('Only in kept.jsonl.gz').waitFor();
+    await getDifferenceRow(page, 'database/n-1').getByText('value 1').waitFor();
+    await getDifferenceRow(page, 'database/n-1').getByText('changed').waitFor();
+    await page.getByRole('checkbox', { name: 'Select all differences' }).click();
+    expect(await page.getByRole('button', { name: 'Copy to kept.jsonl.gz…' }).isDisabled()).toBe(true);
     await captureScreenshot(page, 'transfer-compare-file');
-    await page.getByRole('button', { name: 'Make A like B' }).click();
-    await getToast(page, 'The node is written; the comparison shows how it was').waitFor();
-    expect(await readValue('/kept/database/n-1')).toBe('value 1');
-    expect(await other.exists('/kept/database/n-2')).toBeNull();
-
-    await differences.getByRole('checkbox', { name: 'Choose limits' }).click();
-    await differences.getByRole('checkbox', { name: 'Choose database/n-2' }).click();
-    expect(await page.getByRole('button', { name: 'Make A like B' }).count()).toBe(0);
-    await page.getByRole('button', { name: 'Apply 2 differences to A…' }).click();
-    const applyDialog = page.getByRole('dialog', { name: 'Apply' });
-    await applyDialog.getByRole('button', { name: 'Apply 2 changes' }).click();
+    await page.getByRole('button', { name: 'Copy to orders…' }).click();
+    await page.getByRole('dialog', { name: 'Copy to orders' }).getByRole('button', { name: 'Copy 3 znodes' }).click();
     await waitForJobAndOpenDetail(page, 'Import');
+    expect(await readValue('/kept/database/n-1')).toBe('value 1');
     expect(await readValue('/kept/database/n-2')).toBe('value 2');
     expect((await other.getAcl('/kept/limits')).acl).toEqual([ANYONE]);
     expect(readFileSync(file).equals(before)).toBe(true);
+  });
+
+  test('copies three differences from staging to production while showing both, and undoes that in Activity', async () => {
+    const { other } = suite;
+    const trees = {
+      '/prod': { legacy: 'enabled=false', log: 'log.level=INFO', retry: 'false', db: 'host=db\npassword=one' },
+      '/staging': { checkout: 'true', log: 'log.level=DEBUG', retry: 'true', db: 'host=db\npassword=two', ranking: 'model: bm25' },
+    };
+    for (const [root, znodes] of Object.entries(trees)) {
+      await other.create(root);
+      await other.create(`${root}/config`);
+      for (const [name, value] of Object.entries(znodes)) await other.create(`${root}/config/${name}`, value);
+    }
+    const readProduction = async (): Promise<Record<string, string>> => {
+      const names = await other.children('/prod/config');
+      return Object.fromEntries(await Promise.all(names.map(async (name) => [name, await readValue(`/prod/config/${name}`)] as const)));
+    };
+    const address = `127.0.0.1:${suite.server.clientPort}`;
+    const { page, app } = await suite.open(`${address}/prod`, { name: 'prod', environment: 'production' });
+    const api = await app.api();
+    const staging = { name: 'staging', connectString: `${address}/staging`, environment: 'staging' } as const;
+    const { id: profileId } = await api.call('profiles.save', { ...PROFILE_DEFAULTS, auth: [], id: null, ...staging });
+    await api.call('connections.open', { profileId });
+    await page.getByRole('tab', { name: /^staging/ }).waitFor();
+
+    await clickTreeRowMenuItem(page, '/config', 'Compare with…');
+    await page.getByRole('dialog').getByRole('button', { name: 'Compare', exact: true }).click();
+    const compare = getJobTab(page, 'Compare');
+    await compare.getByText('6 differences').waitFor();
+    await getDifferenceRow(page, 'db').getByText('password=••••••').first().waitFor();
+    for (const path of ['checkout', 'ranking', 'retry']) await getDifferenceRow(page, path).click();
+    await compare.getByRole('button', { name: 'Open znode in staging' }).first().click();
+    await waitForEditorText(page, '/config/checkout', 'true');
+    await captureScreenshotVariants(app, page, 'compare-split');
+    expect(await findAxeViolations(page)).toEqual([]);
+    await compare.getByRole('button', { name: 'Copy to prod…' }).click();
+    const dialog = page.getByRole('dialog');
+    const copy = dialog.getByRole('button', { name: 'Copy 3 znodes' });
+    expect(await copy.isDisabled()).toBe(true);
+    await dialog.getByLabel(/^Type “config” to confirm/).fill('config');
+    await captureScreenshot(page, 'compare-copy');
+    await copy.click();
+    await waitForJobAndOpenDetail(page, 'Copy');
+    expect(await readProduction()).toEqual({ ...trees['/prod'], checkout: 'true', ranking: 'model: bm25', retry: 'true' });
+
+    await openActivity(page);
+    const row = getActivityRows(page, 'Copy from staging /config');
+    await row.getByText('2 created, 1 updated').click();
+    await page.getByRole('complementary', { name: 'Copy from staging' }).getByText('checkout').waitFor();
+    await captureScreenshotVariants(app, page, 'activity-split');
+    expect(await findAxeViolations(page)).toEqual([]);
+    await row.getByRole('button', { name: 'Undo…' }).click();
+    await dialog.getByRole('list', { name: 'Undo preview' }).getByText('/config/retry').waitFor();
+    const undo = dialog.getByRole('button', { name: 'Undo 3 changes' });
+    expect(await undo.isDisabled()).toBe(true);
+    await dialog.getByLabel(/^Type “config” to confirm/).fill('config');
+    await captureScreenshotVariants(app, page, 'activity-undo');
+    await undo.click();
+    await waitForJobAndOpenDetail(page, 'Undo');
+    expect(await readProduction()).toEqual(trees['/prod']);
+    await openActivity(page);
+    await row.getByText(/^Undone at/).waitFor();
+    await getActivityRows(page, 'Undo: Copy /config').getByRole('button', { name: 'Redo…' }).waitFor();
   });
 
   test('counts the znodes that change during an export, and marks them in the file', async () => {
@@ -110,24 +159,24 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree
     await createTree('/moving', CHILD_COUNT);
     const file = join(app.home, 'moving.jsonl.gz');
     await startExport(page, '/moving', file, '5');
-    const job = detail(page, 'Export');
-    await job.getByText('running', { exact: true }).waitFor();
+    const job = getJobTab(page, 'Export');
+    await job.getByText('Running', { exact: true }).waitFor();
     for (const name of ['database', 'limits']) {
       await Promise.all(
         Array.from({ length: CHILD_COUNT }, (_, i) => suite.other.set(`/moving/${name}/n-${i}`, 'moved on')),
       );
     }
-    await job.getByLabel('Nodes/s at most').fill('');
-    await job.getByLabel('Nodes/s at most').press('Enter');
-    await job.getByText('done', { exact: true }).waitFor();
-    const changedMessage = await job.getByText(/^\d+ nodes? changed while (it was|they were) read\.$/).textContent();
-    await job.getByText(/They are marked in the file/).waitFor();
+    await job.getByLabel('Rate limit (znodes/s)').fill('');
+    await job.getByLabel('Rate limit (znodes/s)').press('Enter');
+    await job.getByText('Completed', { exact: true }).waitFor();
+    const changedMessage = await job.getByText(/^\d+ znodes? changed during the scan\.$/).textContent();
+    await job.getByText(/The file marks these znodes/).waitFor();
     await captureScreenshot(page, 'transfer-changed');
     const marked = gunzipSync(readFileSync(file))
       .toString('utf8')
       .split('\n')
       .filter((line) => line.includes('"changed":true'));
     expect(marked.length).toBeGreaterThan(0);
-    expect(changedMessage).toMatch(new RegExp(`^${marked.length} nodes? `));
+    expect(changedMessage).toMatch(new RegExp(`^${marked.length} znodes? `));
   });
 });

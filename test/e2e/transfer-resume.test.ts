@@ -1,15 +1,16 @@
 /**
- * Tests on three real servers that a copy resumes after the app is killed, and that a single difference can be applied.
+ * Tests on three real servers that a copy resumes after the app is killed, and that a single difference can be copied.
  */
 
-import type { Locator, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheEnsemble } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { parsePrintedUrl, spawnCli, type CliProcess } from './cli-process.ts';
+import { getActivityRows, getDifferenceRow, getJobTab, setRateLimit, waitForJobAndOpenDetail } from './support/activity.ts';
+import { startWebApp, type WebAppProcess } from './support/app.ts';
 import {
   closeAppPages,
   openAppPage,
@@ -25,6 +26,10 @@ import {
   getToast,
 } from './support/workbench.ts';
 
+/** At this rate the copy would take longer than the test's timeout, so it cannot end before the test lifts the limit. */
+const CHILD_COUNT = 800;
+const RATE_LIMIT = '3';
+
 describeWithPrerequisites(
   ['chromium', 'java', 'zookeeper', 'kazoo'],
   'an interrupted transfer on three Apache servers',
@@ -33,74 +38,78 @@ describeWithPrerequisites(
     let otherClient: KazooClient;
     let opened: AppPage | undefined;
     const home = createTemporaryDirectory();
-    const runs: CliProcess[] = [];
+    const apps: WebAppProcess[] = [];
 
     captureScreenshotOnFailure(() => opened?.page);
     beforeAll(async () => {
       ensemble = await startApacheEnsemble({ servers: 3 });
       otherClient = await startKazoo(ensemble.connectString);
       await otherClient.create('/from', 'top');
-      for (let i = 0; i < 60; i++) await otherClient.create(`/from/n-${i}`, `value ${i}`);
+      await Promise.all(Array.from({ length: CHILD_COUNT }, (_, i) => otherClient.create(`/from/n-${i}`, `value ${i}`)));
     });
     afterAll(async () => {
       await closeAppPages();
       await otherClient?.close();
-      for (const run of runs) run.child.kill('SIGKILL');
-      await Promise.all(runs.map(({ ended }) => ended));
+      await Promise.all(apps.map((app) => app.kill()));
       await ensemble?.stopAll();
       removeTemporaryDirectory(home);
     });
 
     /** Starts the app, with the same data directory every time. */
-    async function start(): Promise<{ page: Page; run: CliProcess }> {
-      const run = spawnCli(home, ['serve', '--port', '0', '--connect', ensemble.connectString]);
-      runs.push(run);
-      const url = await retryUntilPasses(() => {
-        const address = parsePrintedUrl(run.out());
-        expect(address, run.err()).toBeDefined();
-        return address as string;
-      }, 60_000);
+    async function start(): Promise<{ page: Page; app: WebAppProcess }> {
       await opened?.close();
-      opened = await openAppPage(url);
-      await waitUntilConnected(opened.page);
-      return { page: opened.page, run };
+      const app = await startWebApp(ensemble.connectString, {}, home);
+      apps.push(app);
+      opened = await openAppPage(app.url);
+      return { page: opened.page, app };
     }
-    const job = (page: Page, kind: string): Locator => page.getByRole('region', { name: kind, exact: true });
+    const readValue = async (path: string): Promise<string> => (await otherClient.get(path)).data.toString('utf8');
 
     test('lists a copy as interrupted after the app is killed, and completes it on resume', async () => {
-      const { page, run } = await start();
+      const { page, app } = await start();
+      await waitUntilConnected(page);
       await getTreeRow(page, '/from').waitFor();
       await clickTreeRowMenuItem(page, '/from', 'Copy to…');
       const copyDialog = page.getByRole('dialog', { name: 'Copy from' });
       await copyDialog.getByRole('combobox', { name: 'Path' }).fill('/to');
-      await copyDialog.getByLabel('Nodes per second at most').fill('15');
+      await setRateLimit(copyDialog, RATE_LIMIT);
       await copyDialog.getByRole('button', { name: 'Preview' }).click();
-      await copyDialog.getByRole('button', { name: 'Copy 61 nodes' }).click();
+      await copyDialog.getByRole('button', { name: 'Copy 801 znodes' }).click();
       await retryUntilPasses(async () => expect((await otherClient.children('/to')).length).toBeGreaterThan(3));
       await captureScreenshot(page, 'transfer-running');
-      run.child.kill('SIGKILL');
-      await run.ended;
-      const copiedCount = (await otherClient.children('/to')).length;
-      expect(copiedCount).toBeLessThan(60);
+      await app.kill();
+      expect((await otherClient.children('/to')).length).toBeLessThan(CHILD_COUNT);
 
-      const { page: restartedPage } = await start();
-      await getToast(restartedPage, '1 job was interrupted when Zooscope ended last').waitFor();
-      await restartedPage.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Show' }).click();
-      const interruptedJob = job(restartedPage, 'Copy');
-      await interruptedJob.getByText('interrupted', { exact: true }).waitFor();
-      await interruptedJob.getByText('Zooscope ended while it ran. You can resume it.').waitFor();
+      // The notification expires, so look for it before anything else.
+      const { page: restartedPage, app: restartedApp } = await start();
+      await getToast(restartedPage, '1 job was interrupted when Zooscope exited').waitFor();
+      await waitUntilConnected(restartedPage);
+      // The job must remain reachable with no connection open.
+      const api = await restartedApp.api();
+      for (const { connectionId } of await api.call('connections.list', {})) await api.call('connections.close', { connectionId });
+      await getTreeRow(restartedPage, '/from').waitFor({ state: 'detached' });
+      await restartedPage.getByRole('banner').getByRole('button', { name: 'Activity' }).click();
+      const row = getActivityRows(restartedPage, 'Copy /from → /to');
+      await row.getByText('Interrupted').waitFor();
+      await captureScreenshot(restartedPage, 'activity-no-connection');
+      await row.getByRole('button', { name: 'Open' }).click();
+      const interruptedJob = getJobTab(restartedPage, 'Copy');
+      await interruptedJob.getByText('Zooscope exited while this job was running. You can resume it.').waitFor();
       await captureScreenshot(restartedPage, 'transfer-interrupted');
       await interruptedJob.getByRole('button', { name: 'Resume' }).click();
-      await interruptedJob.getByLabel('Nodes/s at most').fill('');
-      await interruptedJob.getByLabel('Nodes/s at most').press('Enter');
-      await interruptedJob.getByText('done', { exact: true }).waitFor();
-      const names = await otherClient.children('/to');
-      expect(names).toHaveLength(60);
-      for (const name of names)
-        expect((await otherClient.get(`/to/${name}`)).data.toString('utf8')).toBe(`value ${name.slice(2)}`);
+      await interruptedJob.getByLabel('Rate limit (znodes/s)').fill('');
+      await interruptedJob.getByLabel('Rate limit (znodes/s)').press('Enter');
+      await interruptedJob.getByText('Completed', { exact: true }).waitFor();
+      // The other client's server may lag behind the one that the job wrote to.
+      await retryUntilPasses(async () => expect(await otherClient.children('/to')).toHaveLength(CHILD_COUNT));
+      const values = await Promise.all(Array.from({ length: CHILD_COUNT }, (_, i) => readValue(`/to/n-${i}`)));
+      expect(values).toEqual(Array.from({ length: CHILD_COUNT }, (_, i) => `value ${i}`));
+      await restartedPage.getByRole('button', { name: 'Show Activity' }).click();
+      await row.getByRole('button', { name: 'Undo…' }).waitFor();
+      expect(await getActivityRows(restartedPage, '').count()).toBe(1);
     });
 
-    test('applies one difference of a comparison immediately, and leaves the others unchanged', async () => {
+    test('copies one difference that was selected by keyboard, and refreshes the comparison', async () => {
       if (opened === undefined) throw new TypeError('the app was not started');
       const { page } = opened;
       await otherClient.set('/to/n-7', 'ours');
@@ -110,22 +119,19 @@ describeWithPrerequisites(
       const compareDialog = page.getByRole('dialog', { name: 'Compare from' });
       await compareDialog.getByRole('combobox', { name: 'Path' }).fill('/to');
       await compareDialog.getByRole('button', { name: 'Compare', exact: true }).click();
-      const differences = page.getByRole('tree', { name: 'Differences' });
-      await differences.getByText('n-7', { exact: true }).click();
-      await page.getByRole('button', { name: 'Make B like A' }).click();
-      await getToast(page, 'The node is written; the comparison shows how it was').waitFor();
-      await retryUntilPasses(async () =>
-        expect((await otherClient.get('/to/n-7')).data.toString('utf8')).toBe('value 7'),
-      );
-      expect((await otherClient.get('/to/n-8')).data.toString('utf8')).toBe('ours, too');
-      await page.getByRole('button', { name: 'Compare again' }).click();
-      await differences.getByText('n-7', { exact: true }).waitFor({ state: 'detached' });
-      // Move to the znode with the keyboard, and select it with the space bar.
-      await differences.focus();
+      await getJobTab(page, 'Compare').getByText('2 differences').waitFor();
+      const differences = page.getByRole('listbox', { name: 'Differences' });
       await differences.press('End');
       await differences.press(' ');
-      await page.getByRole('button', { name: 'Apply 1 difference to B…' }).waitFor();
       await captureScreenshot(page, 'transfer-compare-ticked');
+      await page.getByRole('button', { name: 'Copy to /to…' }).click();
+      await page.getByRole('dialog').getByRole('button', { name: 'Copy 1 znode' }).click();
+      await waitForJobAndOpenDetail(page, 'Copy');
+      await retryUntilPasses(async () => expect(await readValue('/to/n-8')).toBe('value 8'));
+      expect(await readValue('/to/n-7')).toBe('ours');
+      await page.getByRole('tab', { name: /^Compare/ }).click();
+      await getJobTab(page, 'Compare').getByText('1 difference', { exact: true }).waitFor();
+      await getDifferenceRow(page, 'n-8').waitFor({ state: 'detached' });
       expect(opened.complaints.filter((line) => !/WebSocket|ERR_CONNECTION/.test(line))).toEqual([]);
     });
   },

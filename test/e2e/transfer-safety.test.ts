@@ -8,6 +8,7 @@ import { afterAll, expect, test } from 'vitest';
 import { runCliCommand, parseFinalJsonReport, runCliAndKillAfterZnodeCount } from '../interop/transfer-support.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
+import { getActivityRows, waitForJobAndOpenDetail } from './support/activity.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
@@ -16,7 +17,6 @@ import {
   waitUntilConnected,
   getTreeRow,
   clickTreeRowMenuItem,
-  getToast,
 } from './support/workbench.ts';
 
 const OPEN = { perms: 31, scheme: 'world', id: 'anyone' };
@@ -72,18 +72,18 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
     await clickTreeRowMenuItem(page, '/from', 'Copy to…');
     const dialog = page.getByRole('dialog', { name: 'Copy from' });
     await dialog.getByRole('combobox', { name: 'Path' }).fill('/to');
-    await selectDropdownOption(dialog, 'A node that is there and differs', 'is overwritten');
+    await selectDropdownOption(dialog, 'On conflict', 'Overwrite');
     await dialog.getByRole('button', { name: 'Preview' }).click();
-    await dialog.getByText('The ACL of 1 node locks this session out: /to/frozen.').waitFor();
-    await dialog.getByText('Access widens on 1 existing node: /to.').waitFor();
+    await dialog.getByText('The ACL of 1 znode locks this session out: /to/frozen.').waitFor();
+    await dialog.getByText('Access widens on 1 existing znode: /to.').waitFor();
     await dialog.getByText('undo may fail for the znodes in the warning above').waitFor();
     await captureScreenshotVariants(app, page, 'transfer-warnings');
-    await dialog.getByRole('button', { name: 'Copy 4 nodes' }).click();
-    await getToast(page, 'Copied 4 nodes').waitFor();
-    await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Show' }).click();
+    await dialog.getByRole('button', { name: 'Copy 4 znodes' }).click();
+    const job = await waitForJobAndOpenDetail(page, 'Copy');
+    await job.getByRole('button', { name: '3 created' }).waitFor();
     await captureScreenshotVariants(app, page, 'transfer-warnings-job');
-    await page.getByRole('button', { name: 'Show in History' }).click();
-    await page.getByRole('button', { name: /^Undo/ }).first().click();
+    await job.getByRole('button', { name: 'Show in Activity' }).click();
+    await getActivityRows(page, 'Copy /from → /to').getByRole('button', { name: 'Undo…' }).click();
     await page.getByRole('dialog').getByRole('button', { name: /^Undo/ }).click();
     await retryUntilPasses(async () =>
       expect([await other.children('/to'), await readAcl('/to')]).toEqual([[], [LOOPBACK]]),

@@ -2,16 +2,15 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
+import { getActivityRows, getDifferenceRow, getJobTab, openActivity, setRateLimit, waitForJobAndOpenDetail } from './support/activity.ts';
 import { captureScreenshotVariants, captureScreenshot } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
   selectDropdownOption,
   retryUntilPasses,
   navigateToNode,
-  waitForJobAndOpenDetail,
   getTreeRow,
   clickTreeRowMenuItem,
   getTreeWidget,
@@ -28,10 +27,6 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
       for (let i = 0; i < 20; i++) await suite.other.create(`${top}/${name}/n-${i}`, `value ${i}`);
     }
   }
-
-  /** Locates a job's detail view by its heading. */
-  const jobDetail = (page: Page, kind: string): Locator => page.getByRole('region', { name: kind, exact: true });
-  const backToTree = (page: Page): Promise<void> => page.locator('header .tab').first().click();
 
   test('a subtree is exported, deleted and imported again, and a file with an unknown format version is rejected', async () => {
     const { page, app } = await suite.open();
@@ -55,13 +50,13 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     expect(download.suggestedFilename()).toBe('away.jsonl.gz');
     const downloadPath = await download.path();
     expect(readFileSync(downloadPath).equals(readFileSync(file))).toBe(true);
-    await page.getByRole('button', { name: /^Jobs and history/ }).click();
-    await jobDetail(page, 'Export').getByText('done', { exact: true }).waitFor();
-    await jobDetail(page, 'Export').getByText('64 nodes').waitFor();
-    await jobDetail(page, 'Export').getByText('Nothing in it changed while it was read').waitFor();
+    await openActivity(page);
+    await getActivityRows(page, 'Export /away').getByRole('button', { name: 'Open' }).click();
+    await getJobTab(page, 'Export').getByText('Completed', { exact: true }).waitFor();
+    await getJobTab(page, 'Export').getByText('64 znodes').waitFor();
+    await getJobTab(page, 'Export').getByText('Consistent snapshot').waitFor();
     await captureScreenshot(page, 'transfer-exported');
 
-    await backToTree(page);
     await suite.other.delete('/away', { recursive: true });
     await getTreeRow(page, '/away').waitFor({ state: 'detached' });
     await suite.other.create('/back', '');
@@ -88,16 +83,16 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     // between the two.
     await retryUntilPasses(async () => expect(await target.inputValue()).toBe('/away'));
     await captureScreenshotVariants(app, page, 'transfer-import');
-    await importDialog.getByRole('button', { name: 'Here: /back/away' }).click();
+    await importDialog.getByRole('button', { name: 'Selected parent: /back/away' }).click();
     expect(await target.inputValue()).toBe('/back/away');
-    await importDialog.getByRole('button', { name: 'Back to /away' }).click();
-    await selectDropdownOption(importDialog, 'A node that is there and differs', 'is overwritten');
+    await importDialog.getByRole('button', { name: 'Original path: /away' }).click();
+    await selectDropdownOption(importDialog, 'On conflict', 'Overwrite');
     await importDialog.getByRole('button', { name: 'Preview' }).click();
-    await importDialog.getByText('Preview: nothing is written yet').waitFor();
-    await importDialog.getByRole('button', { name: 'Import 64 nodes' }).waitFor();
+    await importDialog.getByText('Preview: nothing has been written yet').waitFor();
+    await importDialog.getByRole('button', { name: 'Import 64 znodes' }).waitFor();
     expect(await suite.other.exists('/away')).toBeNull();
     await captureScreenshot(page, 'transfer-preview');
-    await importDialog.getByRole('button', { name: 'Import 64 nodes' }).click();
+    await importDialog.getByRole('button', { name: 'Import 64 znodes' }).click();
     await waitForJobAndOpenDetail(page, 'Import');
     expect(await readValue('/away/features/n-7')).toBe('value 7');
     expect(await readValue('/away')).toBe('top');
@@ -118,23 +113,23 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     await copyDialog.getByRole('combobox', { name: 'Path' }).fill('/onto');
     await copyDialog.getByRole('button', { name: 'Preview' }).click();
     await copyDialog.getByText('/onto/features is there already, and its data differs.').waitFor();
-    await copyDialog.getByText('is there already, with other data').waitFor();
-    expect(await copyDialog.getByRole('button', { name: 'Copy 21 nodes' }).isDisabled()).toBe(true);
+    await copyDialog.getByText('already exists with different data').waitFor();
+    expect(await copyDialog.getByRole('button', { name: 'Copy 21 znodes' }).isDisabled()).toBe(true);
     await captureScreenshotVariants(app, page, 'transfer-preview-stops');
 
     // Remove the conflict for the preview, and create it again afterwards. The running job must then stop and ask for
     // another conflict policy.
     await suite.other.delete('/onto/features');
-    await copyDialog.getByRole('button', { name: 'Change the settings' }).click();
+    await copyDialog.getByRole('button', { name: 'Back' }).click();
     await copyDialog.getByRole('button', { name: 'Preview' }).click();
-    await copyDialog.getByRole('button', { name: 'Copy 63 nodes' }).waitFor();
+    await copyDialog.getByRole('button', { name: 'Copy 63 znodes' }).waitFor();
     await suite.other.create('/onto/features', 'theirs');
-    await copyDialog.getByRole('button', { name: 'Copy 63 nodes' }).click();
-    await jobDetail(page, 'Copy').getByText('/onto/features is there already, and its data differs.').waitFor();
+    await copyDialog.getByRole('button', { name: 'Copy 63 znodes' }).click();
+    await getJobTab(page, 'Copy').getByText('/onto/features is there already, and its data differs.').waitFor();
     await captureScreenshotVariants(app, page, 'transfer-stopped');
     expect(await readValue('/onto/features')).toBe('theirs');
-    await jobDetail(page, 'Copy').getByRole('button', { name: 'Leave what differs…' }).click();
-    await copyDialog.getByRole('button', { name: 'Copy 41 nodes' }).click();
+    await getJobTab(page, 'Copy').getByRole('button', { name: 'Skip conflicts…' }).click();
+    await copyDialog.getByRole('button', { name: 'Copy 41 znodes' }).click();
     await waitForJobAndOpenDetail(page, 'Copy');
     expect(await readValue('/onto/features')).toBe('theirs');
     expect(await readValue('/onto/features/n-7')).toBe('value 7');
@@ -154,35 +149,36 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     await clickTreeRowMenuItem(page, '/left', 'Compare with…');
     const compareDialog = page.getByRole('dialog', { name: 'Compare left' });
     await compareDialog.getByRole('combobox', { name: 'Path' }).fill('/right');
-    await compareDialog.getByRole('checkbox', { name: 'With ephemeral nodes' }).click();
+    await compareDialog.getByRole('checkbox', { name: 'Include ephemeral znodes' }).click();
     await compareDialog.getByRole('button', { name: 'Compare', exact: true }).click();
-    await jobDetail(page, 'Compare').getByText('done', { exact: true }).waitFor();
-    const differences = page.getByRole('tree', { name: 'Differences' });
-    await differences.getByText('extra', { exact: true }).click();
-    await differences.getByRole('treeitem', { name: 'limits, ACL' }).click();
-    await jobDetail(page, 'Compare').getByText('world:anyone:crwa', { exact: true }).waitFor();
-    await differences.getByRole('treeitem', { name: 'who, kind' }).click();
-    await jobDetail(page, 'Compare').getByText('A /left: ephemeral, 4 B').waitFor();
-    await jobDetail(page, 'Compare').getByText('B /right: persistent, 4 B').waitFor();
-    await differences.getByText('n-3', { exact: true }).click();
-    await retryUntilPasses(async () => {
-      const diffText = (await jobDetail(page, 'Compare').locator('.view-lines').allTextContents())
-        .join('\n')
-        .replaceAll('\u00a0', ' ');
-      expect(diffText).toContain('value 3');
-      expect(diffText).toContain('changed');
-    });
+    const compare = getJobTab(page, 'Compare');
+    await compare.getByText('5 differences').waitFor();
+    const diffs = compare.getByRole('region', { name: 'Selected differences' });
+    await getDifferenceRow(page, 'limits').click();
+    await diffs.getByText('world:anyone:crwa', { exact: true }).waitFor();
+    await getDifferenceRow(page, 'who').click();
+    await diffs.getByText('ephemeral · version 0 · 4 B').waitFor();
+    await diffs.getByText('persistent · version 0 · 4 B').waitFor();
+    await compare.getByRole('button', { name: 'Clear selection' }).click();
+    await getDifferenceRow(page, 'features/n-3').click();
+    await diffs.locator('del', { hasText: 'value 3' }).waitFor();
+    await diffs.locator('ins', { hasText: 'changed' }).waitFor();
+    await compare.getByRole('button', { name: 'Swap sides' }).click();
+    await diffs.locator('ins', { hasText: 'value 3' }).waitFor();
     await captureScreenshot(page, 'transfer-compare');
 
-    await differences.getByRole('checkbox', { name: 'Choose features/n-3' }).click();
-    await differences.getByRole('checkbox', { name: 'Choose limits/n-4' }).click();
-    await differences.getByRole('checkbox', { name: 'Choose database/extra' }).click();
-    await page.getByRole('button', { name: 'Apply 3 differences to B…' }).click();
-    const applyDialog = page.getByRole('dialog', { name: 'Apply' });
-    await applyDialog.getByRole('button', { name: 'Apply 3 changes' }).waitFor();
+    await getDifferenceRow(page, 'limits/n-4').click();
+    await getDifferenceRow(page, 'database/extra').getByText('Only in /right').click();
+    await compare.getByRole('button', { name: 'Copy to /right…' }).click();
+    const applyDialog = page.getByRole('dialog', { name: 'Copy to /right' });
+    // The znode that only the target has is deleted only on request.
+    await applyDialog.getByRole('button', { name: 'Copy 2 znodes', exact: true }).waitFor();
+    await applyDialog.getByRole('checkbox', { name: 'Delete 1 selected znode that exists only in /right' }).click();
+    const apply = applyDialog.getByRole('button', { name: 'Copy 2 znodes and delete 1' });
+    await apply.waitFor();
     await captureScreenshot(page, 'transfer-apply');
     expect(await readValue('/right/features/n-3')).toBe('changed');
-    await applyDialog.getByRole('button', { name: 'Apply 3 changes' }).click();
+    await apply.click();
     await waitForJobAndOpenDetail(page, 'Copy');
     expect(await readValue('/right/features/n-3')).toBe('value 3');
     expect(await readValue('/right/limits/n-4')).toBe('value 4');
@@ -197,34 +193,34 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     await getTreeRow(page, '/source').waitFor();
     await clickTreeRowMenuItem(page, '/source', 'Copy to…');
     const copyDialog = page.getByRole('dialog', { name: 'Copy source' });
-    await copyDialog.getByLabel('Nodes per second at most').fill('10');
+    await setRateLimit(copyDialog, '10');
     await copyDialog.getByRole('button', { name: 'Preview' }).click();
-    const apply = copyDialog.getByRole('button', { name: 'Copy 64 nodes' });
+    const apply = copyDialog.getByRole('button', { name: 'Copy 64 znodes' });
     await apply.waitFor();
     expect(await apply.isDisabled()).toBe(true);
-    await copyDialog.getByText('Left out: 1 ephemeral node').waitFor();
+    await copyDialog.getByText('Skipped: 1 ephemeral znode').waitFor();
     await copyDialog.getByLabel(/^Type “source-copy” to confirm/).fill('source-copy');
     await captureScreenshot(page, 'transfer-production');
     await apply.click();
-    const job = jobDetail(page, 'Copy');
+    const job = getJobTab(page, 'Copy');
     await job.getByRole('button', { name: 'Pause' }).click();
-    await job.getByText('paused', { exact: true }).waitFor();
+    await job.getByText('Paused', { exact: true }).waitFor();
     await captureScreenshot(page, 'transfer-paused');
     const copiedChildren = await suite.other.children('/source-copy').catch(() => []);
     expect(copiedChildren.length).toBeLessThan(3);
     await job.getByRole('button', { name: 'Resume' }).click();
-    await job.getByText('running', { exact: true }).waitFor();
+    await job.getByText('Running', { exact: true }).waitFor();
     await job.getByRole('button', { name: 'Cancel' }).click();
-    await job.getByText('cancelled', { exact: true }).waitFor();
-    await job.getByLabel('Nodes/s at most').waitFor({ state: 'detached' });
+    await job.getByText('Cancelled', { exact: true }).waitFor();
+    await job.getByLabel('Rate limit (znodes/s)').waitFor({ state: 'detached' });
     await job.getByRole('button', { name: 'Resume' }).click();
-    await job.getByLabel('Nodes/s at most').fill('');
-    await job.getByLabel('Nodes/s at most').press('Enter');
+    await job.getByLabel('Rate limit (znodes/s)').fill('');
+    await job.getByLabel('Rate limit (znodes/s)').press('Enter');
     await waitForJobAndOpenDetail(page, 'Copy');
     expect(await readValue('/source-copy/limits/n-19')).toBe('value 19');
   });
 
-  test('a recursive delete of 1,000 znodes is undone from History', async () => {
+  test('a recursive delete of 1,000 znodes is listed once in Activity, and is undone from its notification', async () => {
     const { page } = await suite.open();
     await suite.other.create('/thousand', 'top');
     await Promise.all(Array.from({ length: 999 }, (_, i) => suite.other.create(`/thousand/n-${i}`, 'value')));
@@ -237,17 +233,17 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     await retryUntilPasses(async () => expect(await suite.other.exists('/thousand')).toBeNull());
     await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).click();
     const undoDialog = page.getByRole('dialog', { name: 'Undo: thousand' });
-    await undoDialog.getByText('Puts back 1,000 nodes').waitFor();
+    await undoDialog.getByText('Restores 1,000 znodes').waitFor();
     await captureScreenshot(page, 'history-undo');
-    await undoDialog.getByRole('button', { name: 'Undo', exact: true }).click();
+    await undoDialog.getByRole('button', { name: /^Undo [\d,]+ change/ }).click();
     await waitForJobAndOpenDetail(page, 'Undo');
-    await jobDetail(page, 'Undo').getByText('created').waitFor();
+    await getJobTab(page, 'Undo').getByText('created').waitFor();
     expect((await suite.other.children('/thousand')).length).toBe(999);
     expect(await readValue('/thousand')).toBe('top');
-    await page.getByRole('tab', { name: 'History' }).click();
-    await page.getByText('undone', { exact: true }).first().waitFor();
+    await openActivity(page);
+    await getActivityRows(page, 'Delete /thousand').getByText(/^Undone at/).waitFor();
+    expect(await getActivityRows(page, '').count()).toBe(2);
     await captureScreenshot(page, 'history');
-    await backToTree(page);
     await getTreeRow(page, '/thousand').waitFor();
     await navigateToNode(page, '/thousand');
     await getTreeWidget(page).waitFor();

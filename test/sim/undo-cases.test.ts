@@ -209,3 +209,19 @@ test('an undo whose create is lost does not claim an identical znode that was al
   // would delete the znode that the other client created.
   expect(await newest()).toBe(operationId);
 });
+
+test('the preview of an undo predicts each outcome and writes nothing', async () => {
+  const { world: simulation, create, newest, undo, paths } = await setUp({ '/t': OPEN_ACL_TEXT });
+  const { connectionId } = simulation;
+  const znode = { path: '/t/a/b/c', kind: 'persistent', data: null, acl: null, ttlMs: null, parents: true } as const;
+  await simulation.call('node.create', { connectionId, ...znode });
+  await create('/t/a/theirs');
+  const request = { connectionId, operationId: await newest(), indexes: null, conflicts: 'leave' } as const;
+  const preview = async (): Promise<string[]> =>
+    (await simulation.call('history.previewUndo', request)).items.map(({ path, action, reason }) => `${path} ${reason ?? action}`);
+  const before = paths();
+  expect(await preview()).toEqual(['/t/a/b/c remove', '/t/a/b remove', '/t/a hasChildren']);
+  expect(paths()).toEqual(before);
+  expect(await undo(request.operationId)).toEqual(['hasChildren']);
+  expect(await preview()).toEqual(['/t/a hasChildren']);
+});

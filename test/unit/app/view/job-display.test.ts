@@ -72,12 +72,12 @@ describe('the description of a job item', () => {
 
   test('lists the differences, followed by the reason', () => {
     expect(describeWith({})).toBe('data, ACL');
-    expect(describeWith({ reason: 'changed' })).toBe('data, ACL, changed since');
+    expect(describeWith({ reason: 'changed' })).toBe('data, ACL, modified by another write');
   });
 
   test('translates skip reasons and server error codes, and falls back to the raw message', () => {
     expect(describeWith({ action: 'leave', differences: ['kind'], reason: 'kindDiffers' })).toBe(
-      'a node cannot change its kind',
+      'the create mode cannot be changed',
     );
     expect(describeWith({ action: 'fail', reason: 'NoAuth' })).toBe('No permission');
     expect(describeWith({ action: 'fail', reason: 'Strange', message: 'a strange thing' })).toBe('a strange thing');

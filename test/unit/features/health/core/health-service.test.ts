@@ -166,3 +166,19 @@ test('the health check finds misconfigurations, and marks checks without data as
     sessions: 'unknown',
   });
 });
+
+test('a job that waits for its session or is paused appears once in the timeline', async () => {
+  const { h, connectionId } = await openMonitoredConnection();
+  await h.call('health.state', { connectionId });
+  const file = { file: '/exports/a.jsonl', compression: 'none', overwriteFile: true } as const;
+  const work = { kind: 'export', connectionId, path: '/', acl: true, ephemerals: false, ...file } as const;
+  const { jobId } = await h.call('jobs.read', { work, dryRun: false, nodesPerSecondMax: 0.01 });
+  for (const action of ['pause', 'resume', 'cancel'] as const) {
+    await h.call('jobs.control', { jobId, action });
+    await h.clock.advance(1_000);
+  }
+  expect(h.emitted('jobs.changed').map(({ state }) => state).join()).toMatch(/running.*paused.*(running|waiting)/);
+  const toMs = h.clock.wallMs();
+  const { events } = await h.call('health.span', { connectionId, fromMs: toMs - MS_PER_MINUTE, toMs, pointsMax: 10 });
+  expect(events.filter(({ kind }) => kind === 'job')).toHaveLength(1);
+});
