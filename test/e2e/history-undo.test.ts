@@ -129,7 +129,10 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     await dialog.getByText('Deletes 3 created znodes').waitFor();
     await captureScreenshotVariants(app, page, 'history-undo-create');
     await dialog.getByRole('button', { name: /^Undo [\d,]+ change/ }).click();
-    await getJobTab(page, 'Undo').getByRole('listbox', { name: 'Znodes of this job' }).getByText('has children').waitFor();
+    await getJobTab(page, 'Undo')
+      .getByRole('listbox', { name: 'Znodes of this job' })
+      .getByText('has children')
+      .waitFor();
     await getJobTab(page, 'Undo').getByText('Incomplete', { exact: true }).waitFor();
     await captureScreenshotVariants(app, page, 'history-undo-incomplete');
     expect(await otherClient.children('/new')).toEqual(['theirs']);

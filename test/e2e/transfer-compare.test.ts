@@ -10,7 +10,14 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '../../src/app/contract/connections.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { getActivityRows, getDifferenceRow, getJobTab, openActivity, setRateLimit, waitForJobAndOpenDetail } from './support/activity.ts';
+import {
+  getActivityRows,
+  getDifferenceRow,
+  getJobTab,
+  openActivity,
+  setRateLimit,
+  waitForJobAndOpenDetail,
+} from './support/activity.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshot, captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
@@ -93,7 +100,13 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
     const { other } = suite;
     const trees = {
       '/prod': { legacy: 'enabled=false', log: 'log.level=INFO', retry: 'false', db: 'host=db\npassword=one' },
-      '/staging': { checkout: 'true', log: 'log.level=DEBUG', retry: 'true', db: 'host=db\npassword=two', ranking: 'model: bm25' },
+      '/staging': {
+        checkout: 'true',
+        log: 'log.level=DEBUG',
+        retry: 'true',
+        db: 'host=db\npassword=two',
+        ranking: 'model: bm25',
+      },
     };
     for (const [root, znodes] of Object.entries(trees)) {
       await other.create(root);
@@ -102,7 +115,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
     }
     const readProduction = async (): Promise<Record<string, string>> => {
       const names = await other.children('/prod/config');
-      return Object.fromEntries(await Promise.all(names.map(async (name) => [name, await readValue(`/prod/config/${name}`)] as const)));
+      return Object.fromEntries(
+        await Promise.all(names.map(async (name) => [name, await readValue(`/prod/config/${name}`)] as const)),
+      );
     };
     const address = `127.0.0.1:${suite.server.clientPort}`;
     const { page, app } = await suite.open(`${address}/prod`, { name: 'prod', environment: 'production' });
@@ -130,7 +145,12 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
     await captureScreenshot(page, 'compare-copy');
     await copy.click();
     await waitForJobAndOpenDetail(page, 'Copy');
-    expect(await readProduction()).toEqual({ ...trees['/prod'], checkout: 'true', ranking: 'model: bm25', retry: 'true' });
+    expect(await readProduction()).toEqual({
+      ...trees['/prod'],
+      checkout: 'true',
+      ranking: 'model: bm25',
+      retry: 'true',
+    });
 
     await openActivity(page);
     const row = getActivityRows(page, 'Copy from staging /config');

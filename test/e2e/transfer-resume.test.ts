@@ -9,7 +9,13 @@ import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { getActivityRows, getDifferenceRow, getJobTab, setRateLimit, waitForJobAndOpenDetail } from './support/activity.ts';
+import {
+  getActivityRows,
+  getDifferenceRow,
+  getJobTab,
+  setRateLimit,
+  waitForJobAndOpenDetail,
+} from './support/activity.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
 import {
   closeAppPages,
@@ -45,7 +51,9 @@ describeWithPrerequisites(
       ensemble = await startApacheEnsemble({ servers: 3 });
       otherClient = await startKazoo(ensemble.connectString);
       await otherClient.create('/from', 'top');
-      await Promise.all(Array.from({ length: CHILD_COUNT }, (_, i) => otherClient.create(`/from/n-${i}`, `value ${i}`)));
+      await Promise.all(
+        Array.from({ length: CHILD_COUNT }, (_, i) => otherClient.create(`/from/n-${i}`, `value ${i}`)),
+      );
     });
     afterAll(async () => {
       await closeAppPages();
@@ -86,7 +94,8 @@ describeWithPrerequisites(
       await waitUntilConnected(restartedPage);
       // The job must remain reachable with no connection open.
       const api = await restartedApp.api();
-      for (const { connectionId } of await api.call('connections.list', {})) await api.call('connections.close', { connectionId });
+      for (const { connectionId } of await api.call('connections.list', {}))
+        await api.call('connections.close', { connectionId });
       await getTreeRow(restartedPage, '/from').waitFor({ state: 'detached' });
       await restartedPage.getByRole('banner').getByRole('button', { name: 'Activity' }).click();
       const row = getActivityRows(restartedPage, 'Copy /from → /to');

@@ -4,7 +4,14 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { getActivityRows, getDifferenceRow, getJobTab, openActivity, setRateLimit, waitForJobAndOpenDetail } from './support/activity.ts';
+import {
+  getActivityRows,
+  getDifferenceRow,
+  getJobTab,
+  openActivity,
+  setRateLimit,
+  waitForJobAndOpenDetail,
+} from './support/activity.ts';
 import { captureScreenshotVariants, captureScreenshot } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
@@ -241,7 +248,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     expect((await suite.other.children('/thousand')).length).toBe(999);
     expect(await readValue('/thousand')).toBe('top');
     await openActivity(page);
-    await getActivityRows(page, 'Delete /thousand').getByText(/^Undone at/).waitFor();
+    await getActivityRows(page, 'Delete /thousand')
+      .getByText(/^Undone at/)
+      .waitFor();
     expect(await getActivityRows(page, '').count()).toBe(2);
     await captureScreenshot(page, 'history');
     await getTreeRow(page, '/thousand').waitFor();

@@ -218,7 +218,9 @@ test('the preview of an undo predicts each outcome and writes nothing', async ()
   await create('/t/a/theirs');
   const request = { connectionId, operationId: await newest(), indexes: null, conflicts: 'leave' } as const;
   const preview = async (): Promise<string[]> =>
-    (await simulation.call('history.previewUndo', request)).items.map(({ path, action, reason }) => `${path} ${reason ?? action}`);
+    (await simulation.call('history.previewUndo', request)).items.map(
+      ({ path, action, reason }) => `${path} ${reason ?? action}`,
+    );
   const before = paths();
   expect(await preview()).toEqual(['/t/a/b/c remove', '/t/a/b remove', '/t/a hasChildren']);
   expect(paths()).toEqual(before);

@@ -6,6 +6,7 @@
 import { connectionAccessMessages } from './access.ts';
 import { aclEditorMessages } from './acl-editor.ts';
 import { clusterMessages } from './cluster.ts';
+import { activityMessages, compareMessages } from './activity.ts';
 import { commandMessages } from './commands.ts';
 import { commonMessages } from './common.ts';
 import { connectionMessages } from './connection.ts';
@@ -39,8 +40,10 @@ export const englishAppMessages = {
   access: connectionAccessMessages,
   aclEditor: aclEditorMessages,
   cluster: clusterMessages,
+  activity: activityMessages,
   command: commandMessages,
   common: commonMessages,
+  compare: compareMessages,
   connection: connectionMessages,
   desktop: desktopMessages,
   editorMenu: editorMenuMessages,

@@ -5,6 +5,7 @@ import type { englishAppMessages } from '../en/index.ts';
 import { connectionAccessMessages } from './access.ts';
 import { aclEditorMessages } from './acl-editor.ts';
 import { clusterMessages } from './cluster.ts';
+import { activityMessages, compareMessages } from './activity.ts';
 import { commandMessages } from './commands.ts';
 import { commonMessages } from './common.ts';
 import { connectionMessages } from './connection.ts';
@@ -38,8 +39,10 @@ export const chineseAppMessages: TranslationOf<typeof englishAppMessages> = {
   access: connectionAccessMessages,
   aclEditor: aclEditorMessages,
   cluster: clusterMessages,
+  activity: activityMessages,
   command: commandMessages,
   common: commonMessages,
+  compare: compareMessages,
   connection: connectionMessages,
   desktop: desktopMessages,
   editorMenu: editorMenuMessages,

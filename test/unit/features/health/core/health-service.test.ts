@@ -177,7 +177,12 @@ test('a job that waits for its session or is paused appears once in the timeline
     await h.call('jobs.control', { jobId, action });
     await h.clock.advance(1_000);
   }
-  expect(h.emitted('jobs.changed').map(({ state }) => state).join()).toMatch(/running.*paused.*(running|waiting)/);
+  expect(
+    h
+      .emitted('jobs.changed')
+      .map(({ state }) => state)
+      .join(),
+  ).toMatch(/running.*paused.*(running|waiting)/);
   const toMs = h.clock.wallMs();
   const { events } = await h.call('health.span', { connectionId, fromMs: toMs - MS_PER_MINUTE, toMs, pointsMax: 10 });
   expect(events.filter(({ kind }) => kind === 'job')).toHaveLength(1);
