@@ -58,7 +58,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'file dialogs in Electron', (
     await clickTreeRowMenuItem(page, '/', 'Export…');
     const dialog = page.getByRole('dialog');
     const field = dialog.getByLabel('File on this machine');
-    const replace = dialog.getByRole('checkbox', { name: 'Replace the file' });
+    const replace = dialog.getByRole('checkbox', { name: 'Overwrite existing file' });
 
     await dialog.getByRole('button', { name: 'Browse…' }).click();
     await saveTo(`${file}.gz`);

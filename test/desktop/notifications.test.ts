@@ -9,6 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { retryUntilPasses, clickTreeRowMenuItem, getToast } from '../e2e/support/workbench.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
+import { setRateLimit } from '../e2e/support/activity.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
 import { createDataDirectoryWithProfile, launchApp, type DesktopApp } from './support/app.ts';
 import { callBackend } from './support/bridge.ts';
@@ -86,7 +87,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop arou
     await retryUntilPasses(async () =>
       expect(await dialog.getByLabel('File on this machine').inputValue()).not.toBe(''),
     );
-    await dialog.getByLabel('Nodes per second at most').fill('1');
+    await setRateLimit(dialog, '1');
     await dialog.getByRole('button', { name: 'Export', exact: true }).click();
     await retryUntilPasses(() => expect(services.eventsOf('PowerManagement.Inhibit')).toHaveLength(1));
     const job = page.getByRole('region', { name: 'Export', exact: true });
@@ -98,7 +99,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop arou
 
     expect(await notifications.click('Job done')).toBe('/slow');
     await expectWindowInFront(session);
-    await job.getByText('done', { exact: true }).waitFor();
+    await job.getByText('Completed', { exact: true }).waitFor();
     await retryUntilPasses(() => expect(services.eventsOf('PowerManagement.UnInhibit')).toHaveLength(1));
   });
 

@@ -7,6 +7,7 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
+import { waitForJobAndOpenDetail } from './support/activity.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
 import {
   closeAppPages,
@@ -19,7 +20,6 @@ import {
 import {
   retryUntilPasses,
   waitUntilConnected,
-  waitForJobAndOpenDetail,
   getTreeRow,
   clickTreeRowMenuItem,
   getStatusLine,
@@ -98,7 +98,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the key/value table on the emb
     await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).last().click();
     await page
       .getByRole('dialog', { name: /^Undo: shop/ })
-      .getByRole('button', { name: 'Undo', exact: true })
+      .getByRole('button', { name: /^Undo [\d,]+ change/ })
       .click();
     await retryUntilPasses(async () =>
       expect([await readValue('db/pool'), await readValue('greeting')]).toEqual(['10', 'good day']),

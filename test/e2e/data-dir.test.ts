@@ -8,6 +8,7 @@ import type { ZooKeeper } from '../../src/core/client/api.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { buildCreateTxnBody, encodeTxnLog, makeZxidInFirstEpoch } from '../support/data-dir-files.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
+import { getActivityRows, openActivity } from './support/activity.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
@@ -82,12 +83,12 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     await page.getByText(/^Before: /).waitFor();
     await captureScreenshotVariants(app, page, 'data-dir-life');
     await clickButton(page, 'Restore all 41…');
-    await page.getByRole('button', { name: 'Put back 41 nodes' }).waitFor();
+    await page.getByRole('button', { name: 'Restore 41 znodes' }).waitFor();
     const warning = await page.getByText('A node that differs when its turn comes').boundingBox();
     const list = await page.getByRole('listbox', { name: 'Nodes of this job' }).boundingBox();
     expect(warning!.y).toBeLessThan(list!.y);
     await captureScreenshotVariants(app, page, 'data-dir-preview');
-    await clickButton(page, 'Put back 41 nodes');
+    await clickButton(page, 'Restore 41 znodes');
     await retryUntilPasses(async () => expect((await owner.getChildren('/catalogue')).children).toHaveLength(40));
     expect(fromUtf8Bytes((await owner.getData('/catalogue/7')).data)).toBe(createItemJson(11));
     const api = await app.api();
@@ -98,12 +99,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
         expect.objectContaining({ kind: 'write', type: 'putBack', path: '/catalogue' }),
       );
     });
-    await page.getByRole('button', { name: /^Jobs and history/ }).click();
-    await page.getByRole('tab', { name: 'History' }).click();
-    await page
-      .getByRole('region', { name: '/catalogue', exact: true })
-      .getByRole('heading', { name: 'Put back' })
-      .waitFor();
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    await openActivity(page);
+    await getActivityRows(page, 'Restore /catalogue').waitFor();
   }, 180_000);
 
   it('warns of logs that contradict each other, and does not suggest undoing a session', async () => {

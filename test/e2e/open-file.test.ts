@@ -6,9 +6,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import type { Locator, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
+import { waitForJobAndOpenDetail } from './support/activity.ts';
 import { findLowContrastTexts, findAxeViolations } from './support/accessibility.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
 import {
@@ -24,7 +25,6 @@ import {
   expandTreeRow,
   navigateToNode,
   waitUntilConnected,
-  waitForJobAndOpenDetail,
   getZnodeDetailPane,
   revealMenuItem,
   selectNodeTab,
@@ -144,7 +144,7 @@ describeWithPrerequisites(['chromium'], 'an opened file', () => {
     await copyDialog.getByRole('combobox', { name: 'Path' }).fill('/from-file');
     await captureScreenshotVariants(app, page, 'file-copy');
     await copyDialog.getByRole('button', { name: 'Preview' }).click();
-    await copyDialog.getByRole('button', { name: 'Copy 2 nodes' }).click();
+    await copyDialog.getByRole('button', { name: 'Copy 2 znodes' }).click();
     // A copy from a file runs as an import job.
     await waitForJobAndOpenDetail(page, 'Import');
     await page.getByRole('tab', { name: 'Local ensemble' }).click();

@@ -106,7 +106,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     expect(await readValues(PATHS)).toEqual(before.map((value) => value.replace('db-7', 'db-8')));
     expect(await suite.other.run('result = len({zk.exists(path).mzxid for path in args})', PATHS)).toBe(1);
     await dialog.getByRole('textbox').fill('config');
-    await dialog.getByRole('button', { name: 'Undo', exact: true }).click();
+    await dialog.getByRole('button', { name: /^Undo [\d,]+ change/ }).click();
     await retryUntilPasses(async () => expect(await readValues(PATHS)).toEqual(before));
   });
 

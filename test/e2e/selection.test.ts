@@ -1,16 +1,16 @@
 /** Tests on an Apache server that UI actions affect exactly the selected znodes, and are applied once. */
 
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
-import type { Locator, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
+import { getDifferenceRow, waitForJobAndOpenDetail } from './support/activity.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
   getViewSummary,
   expandTreeRow,
   waitUntilConnected,
-  waitForJobAndOpenDetail,
   getTreeRow,
   clickTreeRowMenuItem,
   getToast,
@@ -82,7 +82,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions o
     await dialog.getByRole('combobox', { name: 'Path' }).fill('/jobs/archive');
     await captureScreenshotVariants(app, page, 'selection-copy');
     await dialog.getByRole('button', { name: 'Preview' }).click();
-    await dialog.getByRole('button', { name: 'Copy 6 nodes' }).click();
+    await dialog.getByRole('button', { name: 'Copy 6 znodes' }).click();
     await waitForJobAndOpenDetail(page, 'Copy');
     expect(await listChildren('/jobs/archive/done')).toEqual(['1', '2', '3', 'fresh']);
 
@@ -133,12 +133,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions o
     await clickTreeRowMenuItem(page, '/sides/a', 'Compare with…');
     await dialog.getByRole('combobox', { name: 'Path' }).fill('/sides/b');
     await dialog.getByRole('button', { name: 'Compare', exact: true }).click();
-    await page.getByRole('button', { name: 'Make A like B' }).waitFor();
-    await page.getByRole('checkbox', { name: 'Choose y' }).click();
-    expect(await page.getByRole('button', { name: 'Make A like B' }).count()).toBe(0);
+    await getDifferenceRow(page, 'x').waitFor();
+    expect(await page.getByRole('button', { name: 'Copy to /sides/a…' }).isDisabled()).toBe(true);
+    await getDifferenceRow(page, 'y').click();
     await captureScreenshotVariants(app, page, 'selection-compare');
-    await page.getByRole('button', { name: 'Apply 1 difference to A…' }).click();
-    await dialog.getByRole('button', { name: 'Apply 1 change' }).click();
+    await page.getByRole('button', { name: 'Copy to /sides/a…' }).click();
+    await dialog.getByRole('button', { name: 'Copy 1 znode' }).click();
     await waitForJobAndOpenDetail(page, 'Copy');
     expect([await readValue('/sides/a/x'), await readValue('/sides/a/y')]).toEqual(['1', '2']);
   });

@@ -208,28 +208,6 @@ export async function selectDropdownOption(within: Page | Locator, label: string
   await page.getByRole('option', { name: value, exact: true }).click();
 }
 
-/**
- * Waits for a job to finish and opens its detail view. A short job only shows a notification and does not open that
- * view by itself.
- *
- * @param kind The heading of the detail view, such as `Export`.
- */
-export async function waitForJobAndOpenDetail(page: Page, kind: string): Promise<Locator> {
-  const detail = page.getByRole('region', { name: kind, exact: true });
-  const notification = page
-    .getByRole('list', { name: 'Notifications' })
-    .getByRole('listitem')
-    .filter({ hasText: /^\s*(Exported|Imported|Copied|Moved|Deleted|Put back|Undid|Set the ACL of) / });
-  await notification
-    .or(detail.getByText('done', { exact: true }))
-    .first()
-    .waitFor();
-  if ((await notification.count()) > 0) await notification.last().getByRole('button', { name: 'Dismiss' }).click();
-  await page.getByRole('button', { name: /^Jobs and history/ }).click();
-  await detail.getByText('done', { exact: true }).waitFor();
-  return detail;
-}
-
 /** Locates the bold start of a view's status line, such as "2 locks held". */
 export const getViewSummary = (within: Page | Locator, text: string | RegExp): Locator =>
   within.locator('.view-summary').filter({ hasText: text });

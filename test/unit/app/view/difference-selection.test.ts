@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { SECRET_MASK } from '../../../../src/core/values/secrets.ts';
 import type { TransferZnodeDetails } from '../../../../src/app/contract/jobs.ts';
 import {
@@ -80,7 +79,7 @@ test('the sides are named by connection, by path on one connection, and by file 
 
 describe('the summary of a difference', () => {
   const znode = (text: string): TransferZnodeDetails => ({
-    data: encodeUtf8(text),
+    data: new TextEncoder().encode(text),
     acl: [{ perms: 1, id: { scheme: 'digest', id: 'app:hash=' } }],
     aclMasked: false,
     kind: 'persistent',

@@ -1,7 +1,6 @@
 /** Messages for subtree jobs: export, import, copy, move, set ACL and compare. */
 
 export const transferMessages = {
-  openPage: 'Activity',
   running: '{n} job running | {n} jobs running',
   kinds: {
     export: 'Export',

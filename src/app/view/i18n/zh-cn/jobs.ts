@@ -4,7 +4,6 @@ import type { TranslationOf } from '../message-types.ts';
 import type { transferMessages as enTransfer } from '../en/jobs.ts';
 
 export const transferMessages: TranslationOf<typeof enTransfer> = {
-  openPage: '操作记录',
   running: '{n} 个任务正在运行',
   kinds: {
     export: '导出',

@@ -10,7 +10,7 @@ import { onCancel } from '../../../../core/base/signal.ts';
 import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
 import type { JobNodeResult } from '../../../../core/transfer/api.ts';
 import { toAbsolutePath } from '../../../../core/transfer/relative-path.ts';
-import { operationAffectsPath } from '../../../../app/service/history/history-handlers.ts';
+import { operationAffectsPath } from '../../../../app/contract/history.ts';
 import { UNKNOWN_SEQUENCE_SUFFIX } from '../../../../app/service/history/record-creates.ts';
 import { createUndoJob, findCommonRootOfOperation } from '../../../../app/service/history/undo-job.ts';
 import { didUndoRestoreZnode } from '../../../../app/service/history/undo-rules.ts';
