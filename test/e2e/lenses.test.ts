@@ -141,6 +141,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
         .waitFor();
     }
     await view(page, 'Findings').getByText('No member is healthy enough').waitFor();
+    // Dubbo's instances in /services belong to its one entry.
+    const applications = view(page, 'Detected applications');
+    expect(await applications.getByRole('button', { name: /^Dubbo/ }).count()).toBe(1);
+    expect(await applications.getByRole('button', { name: /^Services.* \/services/ }).count()).toBe(0);
     await captureScreenshotVariants(app, page, 'lens-overview');
     await button(page, 'Open Kafka').click();
     await page.getByRole('table', { name: 'Brokers' }).getByRole('button', { name: '1', exact: true }).click();

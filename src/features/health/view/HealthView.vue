@@ -21,6 +21,8 @@ import HealthCheckList from './HealthCheckList.vue';
 import Tabs from '../../../app/view/components/base/Tabs.vue';
 import EnsembleStatusLine from '../../../app/view/components/status/EnsembleStatusLine.vue';
 import { toUiFailure } from '../../../app/view/stores/backend.ts';
+import { useClusterStore } from '../../../app/view/stores/cluster.ts';
+import { runWhileOnScreen } from '../../../app/view/components/base/use-is-on-screen.ts';
 import HealthMetrics from './HealthMetrics.vue';
 import { useHealthStore, type HealthSection } from './store.ts';
 
@@ -30,6 +32,7 @@ const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
 const format = useFormat();
 const app = useAppStore();
+const cluster = useClusterStore();
 const connections = useConnectionsStore();
 const ensembleStatus = useEnsembleStatusStore();
 const healthStore = useHealthStore();
@@ -73,6 +76,12 @@ const quietText = computed(() => {
   const quietMs = atMs - (quietSinceMs ?? atMs);
   return quietMs < 2 * MS_PER_MINUTE ? t('health.quiet') : t('health.quietFor', { time: format.span(quietMs) });
 });
+
+// A subscription makes the backend poll, and so take samples, at the foreground interval.
+runWhileOnScreen(
+  () => cluster.subscribe(connectionId),
+  () => cluster.unsubscribe(connectionId),
+);
 
 function load(): void {
   failure.value = null;

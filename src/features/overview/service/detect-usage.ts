@@ -7,6 +7,7 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { NodeReadResult } from '../../../app/contract/nodes.ts';
 import type { DetectedUsage } from '../contract.ts';
+import { isDubboInstance } from '../core/dubbo-instance.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { joinPath, getZnodeName } from '../../../core/model/znode-path.ts';
@@ -220,7 +221,14 @@ async function areDubboInstances(reader: BoundedReader, paths: readonly string[]
   if (paths.length === 0 || !paths.every((path) => /:\d+$/.test(path))) return false;
   for (const path of paths) {
     const value = (await reader.read(path))?.data ?? null;
-    if (parseServiceInstance({ name: getZnodeName(path), value })?.framework !== 'Dubbo') return false;
+    const instance = parseServiceInstance({ name: getZnodeName(path), value });
+    if (
+      !isDubboInstance(
+        instance?.framework,
+        instance?.says.map(([name]) => name),
+      )
+    )
+      return false;
   }
   return true;
 }

@@ -7,6 +7,7 @@ import { getParentPath, isInSubtree } from '../../../core/model/znode-path.ts';
 import type { DetectedRecipe } from '../../coordination/view/store.ts';
 import type { DetectedProduct } from '../../lenses/contract.ts';
 import type { DetectedUsage } from '../contract.ts';
+import { isDubboInstance } from '../core/dubbo-instance.ts';
 
 type ProductLocation = Pick<DetectedProduct, 'lens' | 'root'>;
 
@@ -26,7 +27,14 @@ export const selectUnownedUsages = (
   );
 
 const isDubboService = ({ madeBy, holders }: DetectedRecipe): boolean =>
-  madeBy === 'Dubbo' || (holders.length > 0 && holders.every(({ instance }) => instance?.framework === 'Dubbo'));
+  madeBy === 'Dubbo' ||
+  (holders.length > 0 &&
+    holders.every(({ instance }) =>
+      isDubboInstance(
+        instance?.framework,
+        instance?.says.map(({ name }) => name),
+      ),
+    ));
 
 export const selectUnownedRecipes = (
   recipes: readonly DetectedRecipe[],

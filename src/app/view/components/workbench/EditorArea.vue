@@ -68,14 +68,14 @@ watch(
       :single="!right"
     >
       <template #first>
-        <div class="group" tabindex="-1" v-bind="getGroupAttributes('left')">
+        <div class="editor-group" tabindex="-1" v-bind="getGroupAttributes('left')">
           <KeepAlive :max="MAX_CACHED_CONNECTIONS">
             <EditorGroup v-if="left" :key="left.connectionId" side="left" :connection="left" />
           </KeepAlive>
         </div>
       </template>
       <template #second>
-        <div class="group" tabindex="-1" v-bind="getGroupAttributes('right')">
+        <div class="editor-group" tabindex="-1" v-bind="getGroupAttributes('right')">
           <EditorGroup v-if="right" side="right" :connection="right" />
         </div>
       </template>
@@ -90,7 +90,7 @@ watch(
   height: 100%;
 }
 
-.group {
+.editor-group {
   height: 100%;
   outline: none;
 }

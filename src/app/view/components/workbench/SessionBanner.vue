@@ -221,7 +221,7 @@ useCommandHandler(
     <strong>{{ banner.title }}{{ outdated || chrootMissing ? t('common.sentences') : '' }}</strong>
     {{ ' ' }}
     <span v-if="!outdated && !chrootMissing" class="aside">{{
-      t('workbench.since', { time: time(connection.sinceMs) })
+      t('workbench.since', { time: time(connection.sinceMs) }) + t('common.sentences')
     }}</span>
     <!-- This text is hidden from screen readers, because another component already announces the ensemble's health. --><strong
       v-if="ensembleHealthText"
