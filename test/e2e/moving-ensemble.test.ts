@@ -121,7 +121,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemb
     await page.getByRole('treeitem', { name: 'zookeeper' }).waitFor();
     await captureScreenshotVariants(app, page, 'ensemble-read-only');
     await server(otherId).start();
-    await getToast(page, 'orders: the ensemble takes writes again.').waitFor({ timeout: 40_000 });
+    await getToast(page, 'orders: the ensemble accepts writes again.').waitFor({ timeout: 40_000 });
     await waitUntilConnected(page);
     await captureScreenshotVariants(app, page, 'ensemble-writes-again');
   }, 90_000);

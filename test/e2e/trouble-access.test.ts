@@ -104,7 +104,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
     const banner = page.getByRole('alert').filter({ hasText: 'The chroot /team/app does not exist' });
     await banner.waitFor();
     await captureScreenshot(page, 'trouble-chroot');
-    await banner.getByRole('button', { name: 'Create it' }).click();
+    await banner.getByRole('button', { name: 'Create chroot' }).click();
     await banner.waitFor({ state: 'detached' });
     await waitUntilConnected(page);
     await suite.other.create('/team/app/first', '');

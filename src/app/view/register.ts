@@ -20,7 +20,7 @@ registerView('overview', {
 registerView('requests', {
   title: 'view.requests.name',
   commandTitle: 'view.requests.show',
-  order: 150,
+  order: 140,
   icon: ScrollText,
   place: 'panel',
   isAvailable: hasLiveServers,

@@ -3,12 +3,13 @@
  * The page for the open connections. The sidebar, the bottom panel and the status bar show the connection of the
  * focused editor group.
  */
-import { computed, useTemplateRef, watch } from 'vue';
+import { computed, provide, ref, useTemplateRef, watch } from 'vue';
 import type { ConnectionState } from '../../contract/connections.ts';
 import Splitter from '../components/base/Splitter.vue';
 import OpenedFileStatusBar from '../components/files/OpenedFileStatusBar.vue';
 import BottomPanel from '../components/workbench/BottomPanel.vue';
 import EditorArea from '../components/workbench/EditorArea.vue';
+import { PANEL_AUTOFOCUS_KEY } from '../components/workbench/panel-actions.ts';
 import StatusBar from '../components/workbench/StatusBar.vue';
 import WorkbenchSidebar from '../components/workbench/WorkbenchSidebar.vue';
 import { useText } from '../i18n/use-text.ts';
@@ -28,6 +29,12 @@ const workspace = computed<ConnectionWorkspace | undefined>(
 );
 /** Only a live ensemble has a session for the bottom panel to show. */
 const isPanelOpen = computed(() => connection.value?.source === undefined && workspace.value?.panelOpen === true);
+
+const panelAutofocus = ref<boolean>(true);
+provide(PANEL_AUTOFOCUS_KEY, panelAutofocus);
+watch([() => workbench.shownId, () => workspace.value?.panel, isPanelOpen], ([id], [previousId]) => {
+  panelAutofocus.value = id === previousId;
+});
 
 // Collapsing or expanding the panel replaces its element, so the keyboard focus must be moved to the new one.
 let hadPanelFocus = false;

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** The console panel. It shows earlier commands and their output, followed by the prompt. */
 import { Square } from '@lucide/vue';
-import { onMounted, useTemplateRef, watch } from 'vue';
+import { inject, onMounted, useTemplateRef, watch } from 'vue';
+import { PANEL_AUTOFOCUS_KEY } from '../../../app/view/components/workbench/panel-actions.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConsoleStore } from './store.ts';
@@ -44,12 +45,15 @@ watch(
   },
 );
 
+const autofocus = inject(PANEL_AUTOFOCUS_KEY, null);
+
 function focus(): void {
   if (getSelection()?.isCollapsed !== false) input.value?.focus({ preventScroll: true });
 }
 
 onMounted(() => {
   scrollToEnd();
+  if (autofocus?.value === false) return;
   // Do not take the focus while the user moves through the panel's tabs with the arrow keys.
   requestAnimationFrame(
     () => document.activeElement?.matches('.panel-area [role=tab]:focus-visible') || input.value?.focus(),

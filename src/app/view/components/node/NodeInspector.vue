@@ -13,12 +13,14 @@ import InspectorAcl from './InspectorAcl.vue';
 import InspectorStat from './InspectorStat.vue';
 import NodeReadInfo from './NodeReadInfo.vue';
 import type { ZnodeEditRestrictions } from './use-node-access.ts';
+import { useRegionLabel } from '../workbench/editor-group-context.ts';
 
 const KEY_STEP_PX = 16;
 
 const { doc } = defineProps<{ doc: NodeEditorState; access: ZnodeEditRestrictions }>();
 const emit = defineEmits<{ editAcl: [] }>();
 const { t } = useText();
+const toRegionLabel = useRegionLabel();
 const copyText = useCopyToClipboard();
 const store = useInspectorPreferencesStore();
 const frame = useTemplateRef<HTMLElement>('frame');
@@ -41,7 +43,7 @@ function onPointerMove(event: PointerEvent): void {
   <section
     ref="frame"
     class="inspector"
-    :aria-label="t('node.inspector.label', { path: doc.path })"
+    :aria-label="toRegionLabel(t('node.inspector.label', { path: doc.path }))"
     :style="{ '--width': `${widthPx}px` }"
   >
     <div

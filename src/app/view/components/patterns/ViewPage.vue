@@ -9,6 +9,7 @@ import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import { useCommandHandler } from '../base/use-command.ts';
 import ViewHeader from './ViewHeader.vue';
+import { useRegionLabel } from '../workbench/editor-group-context.ts';
 
 const HEADER_SLOTS = ['badge', 'tools', 'status', 'about'] as const;
 
@@ -32,6 +33,7 @@ const {
   refresh?: (() => unknown) | undefined;
 }>();
 const { t } = useText();
+const toRegionLabel = useRegionLabel();
 
 useCommandHandler(
   'refresh',
@@ -42,7 +44,7 @@ useCommandHandler(
 
 <template>
   <div class="view">
-    <section class="page" tabindex="0" :aria-label="label">
+    <section class="page" tabindex="0" :aria-label="toRegionLabel(label)">
       <ViewHeader :label="label" :title="waiting && failure ? undefined : title" :waiting="waiting">
         <template v-for="name in HEADER_SLOTS.filter((each) => $slots[each])" #[name]><slot :name="name" /></template>
       </ViewHeader>

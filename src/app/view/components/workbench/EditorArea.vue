@@ -1,11 +1,12 @@
 <script setup lang="ts">
 /** The one or two editor groups. It keeps the focused group and the keyboard focus together. */
-import { computed, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, useTemplateRef, watch } from 'vue';
 import { getOtherSide, type EditorSide } from '../../base/editor-groups.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Splitter from '../base/Splitter.vue';
+import { useCommandHandler } from '../base/use-command.ts';
 import EditorGroup from './EditorGroup.vue';
 import { draggedTab } from './tab-drag.ts';
 
@@ -42,17 +43,28 @@ function onDrop(): void {
   draggedTab.value = null;
 }
 
+function moveKeyboardFocus(): void {
+  const group = area.value?.querySelector<HTMLElement>(`[data-side="${workbench.groups.focus}"]`);
+  if (group && !group.contains(document.activeElement))
+    (group.querySelector<HTMLElement>('[role="tab"][aria-selected="true"]') ?? group).focus({ preventScroll: true });
+}
+
 // Without this, the user could type into one group while Save goes to the other.
 watch(
   () => workbench.groups.focus,
-  (side) => {
-    const group = area.value?.querySelector<HTMLElement>(`[data-side="${side}"]`);
-    const { activeElement } = document;
-    const isInEditorArea = activeElement === document.body || area.value?.contains(activeElement) === true;
-    if (group && isInEditorArea && !group.contains(activeElement))
-      (group.querySelector<HTMLElement>('[role="tab"][aria-selected="true"]') ?? group).focus({ preventScroll: true });
+  () => {
+    if (document.activeElement === document.body || area.value?.contains(document.activeElement)) moveKeyboardFocus();
   },
   { flush: 'post' },
+);
+
+useCommandHandler(
+  'focusOtherGroup',
+  () => {
+    workbench.focusGroup(getOtherSide(workbench.groups.focus));
+    void nextTick(moveKeyboardFocus);
+  },
+  () => right.value !== undefined,
 );
 </script>
 

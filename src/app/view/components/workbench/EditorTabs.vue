@@ -186,9 +186,14 @@ watch(
   color: var(--text);
 }
 
+.tab-bar:not(.focused) .tab.active {
+  color: var(--text-muted);
+}
+
 .focused .tab.active::before {
   position: absolute;
   inset: 0 0 auto;
+  z-index: calc(var(--layer-sticky) + 1);
   height: 2px;
   background: var(--accent);
   content: '';

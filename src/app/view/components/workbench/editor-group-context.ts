@@ -1,6 +1,7 @@
 /** Tells a component about the editor group that contains it. */
 
 import { computed, inject, type InjectionKey, type Ref } from 'vue';
+import { useConnectionsStore } from '../../stores/connections.ts';
 
 export interface EditorGroupContext {
   /** The connection of the group's active tab. It is null outside a group. */
@@ -20,3 +21,11 @@ const OUTSIDE_ANY_GROUP: EditorGroupContext = {
 };
 
 export const useEditorGroup = (): EditorGroupContext => inject(EDITOR_GROUP_KEY, OUTSIDE_ANY_GROUP);
+
+/** Returns a function that adds the connection's name to the label of a region that both groups could show. */
+export function useRegionLabel(): (label: string) => string {
+  const connections = useConnectionsStore();
+  const { connectionId, showsConnection } = useEditorGroup();
+  return (label) =>
+    showsConnection.value ? `${label} (${connections.byId.get(connectionId.value ?? '')?.name ?? ''})` : label;
+}

@@ -4,7 +4,7 @@
  */
 
 import { getParentPath } from '../../../../core/model/znode-path.ts';
-import { getActiveTab, getOtherSide, listGroupTabs } from '../../base/editor-groups.ts';
+import { getActiveTab, listGroupTabs } from '../../base/editor-groups.ts';
 import { listConnectionViews } from '../../base/views.ts';
 import type { CommandId } from '../../stores/commands.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
@@ -88,7 +88,6 @@ function useTabCommands(): void {
     () => workbench.go(1),
   );
   handle('splitEditor', getTab, ({ connectionId, path }) => workbench.openBeside(connectionId, path));
-  handle('focusOtherGroup', getSplitFocus, (side) => workbench.focusGroup(getOtherSide(side)));
   handle('joinGroups', getSplitFocus, workbench.joinGroups);
   handle('closeGroup', getSplitFocus, closing.closeGroup);
   handle('goToParent', getParent, ({ connectionId, path }) => tree.goTo(connectionId, path));

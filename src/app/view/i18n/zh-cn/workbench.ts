@@ -89,7 +89,7 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   noAnswerYet: '尚无响应',
   chrootMissingTitle: 'chroot {chroot} 不存在',
   chrootMissingText:
-    '此连接只显示其下的内容。请修正连接字符串，或创建该 chroot：它将继承最近的现有祖先节点的 ACL，且无法在历史中撤销。',
+    '此连接只显示其下的内容。请修正连接字符串，或创建该 chroot：它将继承最近的现有祖先节点的 ACL，且无法撤销。',
   chrootMissingReadOnly: '此连接只显示其下的内容，并且为只读。请修正连接字符串。',
   makeChroot: '创建',
   chrootFailed: '无法创建 {chroot}',
@@ -107,7 +107,7 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   readOnlyServerTitle: '此服务器已失去多数派',
   readOnlyServerText: '目前只能读取：它显示所知的内容，可能已过时。应用会寻找可写入的服务器，并自动切换过去。',
   writesAgain: '{name}：集群已恢复写入。',
-  hostLostTitle: 'Zooscope 自身的连接已断开',
+  hostLostTitle: '与 Zooscope 后端的连接已断开',
   hostLostRetry: '正在重试…',
   hostClosedText: '请重新打开 Zooscope，或刷新此页面。',
   reconnectNow: '立即重试',
