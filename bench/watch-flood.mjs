@@ -5,13 +5,15 @@
  *
  * npm run build && node bench/watch-flood.mjs [--rate 5000] [--seconds 10] [--znodes 2000]
  *
- * For each half of the run, prints the achieved write rate, the app's requests per second, the frame durations and the
- * memory. The halves should have similar figures. Then prints what the view says it dropped.
+ * For each half of the run, prints the achieved write rate, the app's requests per second, the frame durations, the CPU
+ * time of the page's main thread and of the app, and the memory. The halves should have similar figures. Then prints
+ * what the view says it dropped. On a busy machine, only the CPU times are meaningful.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { cleanUpProcessesAndFiles, sendFourLetterCommand, startApacheServer } from '../scripts/golden/launch.mjs';
 import { startWebHost } from './lib/app.mjs';
+import { readCpuMicros } from './lib/measured-run.mjs';
 import { launchUninstrumentedTab } from './lib/plain-tab.mjs';
 import { computeMedian, printTable } from './lib/table.mjs';
 import { openSession, toConnectString } from './lib/watching.mjs';
@@ -84,18 +86,44 @@ const queryReceivedCount = async () =>
 await writer.create('/flood', null);
 await Promise.all(Array.from({ length: znodes }, (_, n) => writer.create(`/flood/n${n}`, Buffer.from('{"weight":0}'))));
 const [app, page] = await Promise.all([startWebHost(hosts), launchUninstrumentedTab()]);
-const table = [['', 'writes/s', 'app requests/s', 'median frame, ms', 'longest frame, ms', 'page heap, MB', 'app, MB']];
+const table = [
+  [
+    '',
+    'writes/s',
+    'app requests/s',
+    'median frame, ms',
+    'longest frame, ms',
+    'page CPU, ms/s',
+    'app CPU, ms/s',
+    'page heap, MB',
+    'app, MB',
+  ],
+];
+
+/** Returns the CPU time in ms that the page's main thread and the app have used so far. */
+async function readCpuMs() {
+  /** @type {{ metrics: { name: string, value: number }[] }} */
+  const { metrics } = await page.call('Performance.getMetrics', {});
+  return {
+    page: (metrics.find(({ name }) => name === 'ThreadTime')?.value ?? NaN) * 1_000,
+    app: readCpuMicros(app.pid) / 1_000,
+  };
+}
+
 try {
+  await page.call('Performance.enable', {});
   await page.goto(app.url);
   await delay(2_000);
   await page.evaluate(findElement, { selector: '[data-key="/flood"]', text: 'flood', click: true });
   await page.evaluate(findElement, { selector: 'header button', text: 'Watch', click: true });
   await page.evaluate(findElement, { selector: '.watch-table td', text: znodes < 1_000 ? 'znodes' : 'incomplete' });
   for (const name of ['first half', 'second half']) {
+    const cpuBefore = await readCpuMs();
     const [received, startMs] = [await queryReceivedCount(), performance.now()];
     const [multis, frames] = await Promise.all([flood(seconds * 500), page.evaluate(recordFrames, seconds * 500)]);
     const elapsed = (performance.now() - startMs) / 1_000;
     const appRequests = (await queryReceivedCount()) - received - multis;
+    const cpu = await readCpuMs();
     await page.call('HeapProfiler.collectGarbage', {});
     const { usedSize } = await page.call('Runtime.getHeapUsage', {});
     const figures = [
@@ -103,6 +131,8 @@ try {
       appRequests / elapsed,
       computeMedian(frames),
       Math.max(...frames),
+      (cpu.page - cpuBefore.page) / elapsed,
+      (cpu.app - cpuBefore.app) / elapsed,
     ];
     table.push([name, ...[...figures, usedSize / 1e6, app.hostBytes() / 1e6].map((figure) => figure.toFixed(0))]);
   }

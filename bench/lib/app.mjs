@@ -36,6 +36,7 @@ export async function startWebHostWithHomeDirectory(home, args) {
   return {
     url,
     home,
+    pid: child.pid ?? 0,
     hostBytes: () => readProcessRssBytes(child.pid ?? 0),
     async stop() {
       const exit = once(child, 'exit');

@@ -81,10 +81,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
     }
     await captureScreenshot(page, 'zh-dark-watch');
     await page.keyboard.press('ControlOrMeta+j');
-    for (const name of [chineseMessages.panels.feed, chineseMessages.panels.requests]) {
+    for (const name of [chineseMessages.view.feed.name, chineseMessages.panels.requests]) {
       await page.getByRole('tab', { name, exact: true }).click();
       expect(await findVisibleEnglishMessages(page), name).toEqual([]);
-      await captureScreenshot(page, `zh-dark-${name === chineseMessages.panels.feed ? 'feed' : 'requests'}`);
+      await captureScreenshot(page, `zh-dark-${name === chineseMessages.view.feed.name ? 'feed' : 'requests'}`);
     }
     await page.getByRole('navigation').getByRole('button', { name: chineseMessages.view.cluster.name }).click();
     await page.getByText(chineseMessages.cluster.config.title, { exact: true }).waitFor();
@@ -133,7 +133,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
         await checkAccessibility(name);
         await captureScreenshot(page, `${theme}-${name.toLowerCase()}`);
       }
-      for (const name of ['Requests', 'Feed'] as const) {
+      for (const name of ['Requests', 'Watch events'] as const) {
         await openBottomPanel(page, name);
         await checkAccessibility(name);
         await captureScreenshot(page, `${theme}-${name.toLowerCase()}`);

@@ -84,8 +84,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     await waitForEditorText(page, path, 'hours of typing');
     await saveNodeValue(page, path);
     expect((await suite.other.get(path)).data.toString('utf8')).toBe('hours of typing');
-    await openBottomPanel(page, 'Feed');
-    await page.getByText('Events may have been missed here').waitFor();
+    await openBottomPanel(page, 'Watch events');
+    await page.getByText(/^Disconnected for .* Events may have been missed/).waitFor();
     await captureScreenshot(page, 'feed-gap');
   });
 

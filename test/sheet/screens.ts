@@ -86,6 +86,14 @@ const selectAll: Step = ({ page }) => page.getByRole('checkbox', { name: english
 export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<string, readonly Step[]>>>> = {
   views: {
     overview: [runCommand(view.overview.show), waitForVisibleText('held by')],
+    noWatches: [runCommand(view.watches.show), waitForVisibleText(englishMessages.watches.none)],
+    addWatch: [clickButton(englishMessages.watches.add.open)],
+    watches: [
+      clickButton(englishMessages.watches.add.open),
+      clickButton(englishMessages.watches.add.title),
+      waitForVisibleText(/^\d+ znodes$/),
+    ],
+    watchRemoved: [clickButton('Remove watch on /'), waitForVisibleText(englishMessages.watches.none)],
     cluster: [runCommand(view.cluster.show), waitForVisibleText('zk_server_state')],
     health: [runCommand(englishMessages.health.view.health.show), ({ page }) => page.getByRole('slider').waitFor()],
     alerts: [({ page }) => page.getByRole('tab', { name: englishMessages.health.alarms.title }).click()],

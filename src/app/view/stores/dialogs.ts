@@ -115,8 +115,7 @@ export type DialogRequest =
       readonly paths: readonly string[];
       readonly found?: ZnodesSelectedFromSearch | undefined;
     }
-  | { readonly kind: 'renameNode'; readonly connectionId: string; readonly path: string }
-  | { readonly kind: 'watchNode'; readonly connectionId: string; readonly path: string };
+  | { readonly kind: 'renameNode'; readonly connectionId: string; readonly path: string };
 
 type DialogRenderer<Request> = (request: Request) => ComponentWithProps;
 

@@ -117,14 +117,20 @@ watch(
 
   display: flex;
   flex-direction: column;
-  min-width: 600px;
+  min-width: 560px;
   height: 100%;
 }
 
 @container events (max-width: 720px) {
   .table {
-    --event-columns: 100px 104px minmax(0, 1fr) minmax(0, 1fr) 56px;
+    --event-columns: 100px 104px minmax(0, 2fr) minmax(0, 3fr);
     --event-padding: var(--s-3);
+  }
+
+  /* The expanded row still shows the versions. */
+  .head > :last-child,
+  .table :deep(.version) {
+    display: none;
   }
 }
 

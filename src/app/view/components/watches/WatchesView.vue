@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The Watches view: the user's watches on one connection, and their events. */
-import { Download, Eraser, Eye, PanelBottom, Pause, Play, Plus, RotateCcw } from '@lucide/vue';
+import { Download, Ellipsis, Eraser, Eye, PanelBottom, Pause, Play, Plus, RotateCcw } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
@@ -10,7 +10,9 @@ import { useWatchesStore } from '../../stores/watches.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Banner from '../base/Banner.vue';
 import Button from '../base/Button.vue';
+import DropdownMenu from '../base/DropdownMenu.vue';
 import EmptyState from '../base/EmptyState.vue';
+import IconButton from '../base/IconButton.vue';
 import { useAsyncActionState } from '../base/use-attempt.ts';
 import ViewPage from '../patterns/ViewPage.vue';
 import AddWatchDialog from './AddWatchDialog.vue';
@@ -51,6 +53,7 @@ const eventTotal = computed(() =>
   ),
 );
 const resumablePaths = computed(() => store.getResumable(connectionId).map(({ path }) => escapeForDisplay(path)));
+const isEmpty = computed(() => rows.value.length === 0);
 const isFiltered = computed(() => state.value.text !== '' || state.value.type !== 'all');
 
 const load = (): Promise<void> => loading.attempt(() => store.track(connectionId));
@@ -59,6 +62,12 @@ function dock(): void {
   workbench.showPanel(connectionId, 'feed');
   workbench.closeTab(connectionId, 'watches');
 }
+
+const secondaryActions = computed(() => [
+  { id: 'clear', icon: Eraser, label: t('watches.events.clear'), disabled: isEmpty.value, run: list.clear },
+  { id: 'export', icon: Download, label: t('watches.events.export'), disabled: isEmpty.value, run: list.exportCsv },
+  { id: 'dock', icon: PanelBottom, label: t('watches.events.dock'), disabled: false, run: dock },
+]);
 
 void load();
 </script>
@@ -111,13 +120,18 @@ void load();
         <Button :icon="state.pausedLog ? Play : Pause" @click="list.togglePause">{{
           t(state.pausedLog ? 'watches.events.resume' : 'watches.events.pause')
         }}</Button>
-        <Button :icon="Eraser" :disabled="rows.length === 0" @click="list.clear">{{
-          t('watches.events.clear')
-        }}</Button>
-        <Button :icon="Download" :disabled="rows.length === 0" @click="list.exportCsv">{{
-          t('watches.events.export')
-        }}</Button>
-        <Button :icon="PanelBottom" @click="dock">{{ t('watches.events.dock') }}</Button>
+        <Button
+          v-for="{ id, icon, label, disabled, run } in secondaryActions"
+          :key="id"
+          class="secondary-action"
+          :icon="icon"
+          :disabled="disabled"
+          @click="run"
+          >{{ label }}</Button
+        >
+        <DropdownMenu align="end" :items="secondaryActions">
+          <IconButton class="more-actions" :icon="Ellipsis" :label="t('common.more')" />
+        </DropdownMenu>
       </div>
     </div>
     <div class="event-area">
@@ -195,6 +209,29 @@ h3 {
   display: flex;
   flex-wrap: wrap;
   gap: var(--s-2);
+}
+
+.actions :deep(.more-actions) {
+  display: none;
+}
+
+@container group (max-width: 720px) {
+  .toolbar > :deep(.filters) {
+    order: 1;
+    width: 100%;
+  }
+
+  .actions {
+    margin-inline-start: auto;
+  }
+
+  .actions :deep(.secondary-action) {
+    display: none;
+  }
+
+  .actions :deep(.more-actions) {
+    display: inline-flex;
+  }
 }
 
 .event-area {

@@ -9,6 +9,7 @@ import { useConnectionsStore } from '../../stores/connections.ts';
 import { loadSavedWatches } from '../../stores/saved-watches.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
 import { viewListBadgeProviders } from '../workbench/extensions.ts';
 import { resumeWatches, showWatchEvents } from './use-start-watch.ts';
 
@@ -47,7 +48,8 @@ async function offerToResume(connectionId: string): Promise<void> {
   const watches = useWatchesStore();
   await watches.track(connectionId);
   const { length } = watches.getResumable(connectionId);
-  if (length === 0) return;
+  // The Watches view makes the same offer in a banner.
+  if (length === 0 || useWorkbenchStore().activeTab(connectionId) === 'watches') return;
   const run = (): void => void resumeWatches(connectionId).then(() => showWatchEvents(connectionId));
   useToastsStore().show(
     count('watches.resume.offer', length),

@@ -1,11 +1,9 @@
 /** Messages for the Requests panel, and those that the lists of log entries share. */
 
 export const panelMessages = {
-  feed: 'Watch events',
   requests: 'Requests',
   missing: '{n} entry was dropped before it could be shown | {n} entries were dropped before they could be shown',
   newer: '{n} new | {n} new',
-  filterPath: 'Filter by path',
   historyFailed: 'What happened before could not be read',
   requestsPanel: {
     label: 'Requests of {name}',

@@ -4,11 +4,9 @@ import type { TranslationOf } from '../message-types.ts';
 import type { panelMessages as en } from '../en/panels.ts';
 
 export const panelMessages: TranslationOf<typeof en> = {
-  feed: '监听事件',
   requests: '请求',
   missing: '有 {n} 条记录在显示之前已被丢弃',
   newer: '{n} 条新记录',
-  filterPath: '按路径筛选',
   historyFailed: '无法读取之前的记录',
   requestsPanel: {
     label: '{name} 的请求',

@@ -151,8 +151,8 @@ export const watchMessages: TranslationOf<typeof en> = {
   restore: {
     open: '恢复旧值…',
     title: '恢复 {path} 的旧值',
-    text: '当前值将被替换。此操作可在“活动”中撤销。',
-    createText: '该节点将重新创建为持久节点。此操作可在“活动”中撤销。',
+    text: '当前值将被替换。此操作可在“操作记录”中撤销。',
+    createText: '该节点将重新创建为持久节点。此操作可在“操作记录”中撤销。',
     current: '当前',
     restored: '恢复后',
     changedSince: '此事件之后节点可能又有变更。恢复会一并覆盖之后的变更。',
