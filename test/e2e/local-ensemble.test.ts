@@ -169,7 +169,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await retryUntilPasses(async () => expect(await findLeaderPorts()).toEqual([]));
     const last = ports.find((port) => port !== oldLeaderPort && port !== newLeaderPort) ?? 0;
     await getClusterServerRow(page, `127.0.0.1:${last}`).getByText('Not serving: it has no leader').waitFor();
-    await getClusterServerRow(page, `127.0.0.1:${newLeaderPort}`).getByText('Killed from here.').waitFor();
+    await getClusterServerRow(page, `127.0.0.1:${newLeaderPort}`).getByText('You killed this server.').waitFor();
     await area.getByText('No quorum').waitFor();
     await captureScreenshotVariants(app, page, 'lab-cluster-no-quorum');
     await getClusterServerRow(page, `127.0.0.1:${newLeaderPort}`)
@@ -210,7 +210,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await (await openClusterView(page)).locator('.health').getByText('Stopped', { exact: true }).waitFor();
     await page
       .getByRole('table', { name: /^Servers of/ })
-      .getByText('Stopped from here.')
+      .getByText('You stopped this server.')
       .first()
       .waitFor();
     await captureScreenshotVariants(app, page, 'lab-stopped-open');
@@ -218,6 +218,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await waitUntilConnected(page);
     await page.getByText('The local servers are starting.').waitFor({ state: 'detached' });
     expect(findServerPids(app.home)).toHaveLength(3);
+    await page.getByRole('tab', { name: 'readme' }).click();
     await clickTreeRowMenuItem(page, '/readme', 'Refresh');
     await waitForEditorText(page, '/readme', 'written after the second election');
   });

@@ -194,12 +194,6 @@ export async function openBottomPanel(page: Page, name: 'Watch events' | 'Reques
   return panelRegion;
 }
 
-export const getClusterServerRow = (page: Page, server: string): Locator =>
-  page
-    .getByRole('table', { name: /^Servers of/ })
-    .getByRole('row')
-    .filter({ has: page.getByRole('rowheader', { name: server }) });
-
 /** Selects an option of the Select component with the given label. */
 export async function selectDropdownOption(within: Page | Locator, label: string, value: string): Promise<void> {
   const trigger = within.getByRole('combobox', { name: label });

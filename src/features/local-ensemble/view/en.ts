@@ -38,11 +38,11 @@ export const localEnsembleMessages = {
   },
   /** Shown in the cluster panel instead of the usual status when a local server is not serving. */
   endedHere: {
-    starting: 'It is being started.',
-    stopped: 'Stopped from here.',
-    killed: 'Killed from here.',
-    paused: 'Paused from here: it does nothing until it is resumed.',
-    failed: 'It ended by itself. Its log, in its menu, says more.',
+    starting: 'The server process is starting.',
+    stopped: 'You stopped this server.',
+    killed: 'You killed this server.',
+    paused: 'You paused this server. It does not respond until you resume it.',
+    failed: 'The process exited unexpectedly. Open its log from the server’s menu.',
   },
   roles: {
     leader: 'leader',

@@ -81,7 +81,7 @@ const shortcut = computed(() => {
     <LatencySparkline v-else-if="server.latenciesMs.length > 0" :latencies-ms="server.latenciesMs" />
     <div v-if="server.controls" class="controls">
       <button v-if="shortcut" type="button" class="link" @click.stop="shortcut.run()">{{ shortcut.label }}</button>
-      <span class="menu" @click.stop>
+      <span class="more" @click.stop>
         <DropdownMenu :items="server.controls.menu">
           <IconButton size="small" :icon="Ellipsis" :label="server.controls.menuLabel" />
         </DropdownMenu>
@@ -193,7 +193,7 @@ dd {
   padding-top: var(--s-1);
 }
 
-.menu {
+.more {
   display: flex;
   margin-inline-start: auto;
 }

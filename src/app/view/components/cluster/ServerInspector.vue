@@ -159,6 +159,14 @@ dd {
   color: var(--warning);
 }
 
+/* In a wide group, the pane stays next to the table, so it does not reach the window's edge. */
+@container group (min-width: 1640px) {
+  .inspector {
+    flex-basis: 420px;
+    border-inline-end: 1px solid var(--line);
+  }
+}
+
 @container group (max-width: 720px) {
   .inspector {
     flex-basis: 40%;

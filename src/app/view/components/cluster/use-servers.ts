@@ -48,13 +48,14 @@ export function useDisplayedServers(connectionId: () => string): ComputedRef<Dis
     return buildServerRows(status, ensembleStatus.of(connectionId())?.states ?? new Map()).map((row) => {
       const controls = controlFinders.flatMap((find) => find(profileId.value, row.address) ?? [])[0] ?? null;
       const processState = controls?.state ?? 'running';
+      const reason = row.isLive ? null : (controls?.downReason ?? explainFailure(row.state, row.latest));
       return {
         ...row,
         myid: controls === null ? row.myid : BigInt(controls.id),
         controls,
         tone: getTone(row, controls),
         stateLabel: t(processState === 'running' ? `status.state.${row.state}` : `cluster.process.${processState}`),
-        reason: row.isLive ? null : (controls?.downReason ?? explainFailure(row.state, row.latest)),
+        reason: reason?.replace(/^./, (letter) => letter.toUpperCase()) ?? null,
         lastKnownText:
           row.isLive || row.values === null ? null : t('cluster.lastKnown', { time: formatTime(row.values.atMs) }),
         outliers: row.isLive ? findServerOutliers(row.latest, status.servers) : new Set(),
