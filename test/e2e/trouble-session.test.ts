@@ -114,7 +114,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     });
     const session = await expireSession();
     const banner = page.getByRole('alert').filter({ hasText: 'The session expired' });
-    await banner.getByText('Its ephemeral node is gone: /lock').waitFor();
+    await banner.getByText('Its ephemeral znode was deleted: /lock').waitFor();
     await waitForEditorText(page, path, 'hours of typing');
     await captureScreenshot(page, 'trouble-expired');
     await banner.getByRole('button', { name: 'Reopen' }).click();
@@ -190,7 +190,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     await pasteIntoEditor(page, path, 'hours of typing');
     await getEditedBadge(page, path).waitFor();
     await app.end();
-    await page.getByRole('alert').filter({ hasText: 'Zooscope’s own connection was lost' }).waitFor();
+    await page.getByRole('alert').filter({ hasText: 'Lost the connection to the Zooscope backend' }).waitFor();
     await waitForEditorText(page, path, 'hours of typing');
     expect(await getSaveButton(page, path).isDisabled()).toBe(true);
     await captureScreenshot(page, 'trouble-app-ended');

@@ -27,7 +27,13 @@ describe('commands', () => {
   });
 
   test('the commands of features take their positions among those of the app', () => {
-    expect(getMenuGroups('file')[0]).toEqual(['newConnection', 'openFile', 'startLocalEnsemble', 'startLocalServer']);
+    expect(getMenuGroups('file')[0]).toEqual([
+      'newConnection',
+      'openFile',
+      'openDataDirectory',
+      'startLocalEnsemble',
+      'startLocalServer',
+    ]);
     expect(getMenuGroups('node').map((group) => group.join(' '))).toEqual([
       'refreshBranch readNewest searchBelow spaceBelow',
       'createChild renameNode watchNode deleteNode',
@@ -90,7 +96,9 @@ describe('views', () => {
       listConnectionViews(undefined, 'tab')
         .map(({ name }) => name)
         .join(' '),
-    ).toBe('overview search health changes sessions locks services space configuration lab products comparisons');
+    ).toBe(
+      'overview cluster watches search changes health sessions activity compare configuration lab locks services products space',
+    );
   });
 
   test('each have a named command and unique shortcuts', () => {
@@ -104,10 +112,9 @@ describe('views', () => {
       for (const key of keys) expect(allKeys.filter((other) => other === key)).toEqual([key]);
     }
     expect(listConnectionViews(undefined, 'panel').map(({ command }) => command)).toEqual([
-      'showFeed',
-      'showCluster',
-      'showRequests',
       'showConsole',
+      'showRequests',
+      'showFeed',
       'showPractice',
     ]);
   });
