@@ -24,6 +24,8 @@ import {
   getTreeRow,
   clickTreeRowMenuItem,
   getTreeWidget,
+  saveNodeValue,
+  waitForEditorText,
 } from './support/workbench.ts';
 
 const WIDE_CHILD_COUNT = 3_000;
@@ -276,6 +278,34 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).last().click();
     await getZnodeDetailPane(page, '/before').waitFor();
     await getTreeRow(page, '/behind').waitFor({ state: 'detached' });
+  });
+
+  test('creates, edits and deletes a znode with the toolbars, and keeps the escapes of properties', async () => {
+    const { page } = appPage;
+    const path = '/escaped/app.properties';
+    await create('/escaped');
+    await navigateToNode(page, '/escaped');
+    await page.getByRole('button', { name: 'New znode…' }).click();
+    const dialog = page.getByRole('dialog', { name: 'New znode' });
+    await dialog.getByRole('textbox', { name: 'Path' }).fill(path);
+    await dialog.getByRole('button', { name: 'Create', exact: true }).click();
+    await dialog.waitFor({ state: 'detached' });
+    const data = new TextEncoder().encode('level=INFO\ntitle=\\u8BA2');
+    await api.call('node.write', { connectionId, path, data, version: 0 });
+    await navigateToNode(page, path);
+    const editor = getZnodeDetailPane(page, path);
+    await waitForEditorText(page, path, 'title=');
+    await editor.getByRole('radio', { name: 'Decoded' }).click();
+    await waitForEditorText(page, path, 'title=订');
+    await editor.getByRole('textbox', { name: `Data of ${path}, formatted` }).focus();
+    await page.keyboard.press('ControlOrMeta+End');
+    await page.keyboard.insertText('单');
+    await saveNodeValue(page, path);
+    const saved = await api.call('node.read', { connectionId, path, watch: false });
+    expect(new TextDecoder().decode(saved.data ?? undefined)).toBe('level=INFO\ntitle=\\u8BA2\\u5355');
+    await editor.getByRole('button', { name: 'Delete', exact: true }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Delete 1 znode' }).click();
+    await editor.waitFor({ state: 'detached' });
   });
 
   test('escapes misleading characters in names, and accepts the escaped form as input', async () => {

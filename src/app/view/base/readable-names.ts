@@ -8,6 +8,8 @@ export interface ReadableName {
   readonly label: string;
   /** The whole decoded name, with its secrets masked. */
   readonly decoded: string;
+  /** The text that a list shows after the label: the whole URL, or else the stored name. */
+  readonly detail: string;
 }
 
 const URL_PATTERN = /^[\w+.-]+:\/\/(?:[^/?]*@)?([^/?]+)[^?]*\??(.*)$/s;
@@ -22,7 +24,7 @@ export function decodeReadableName(name: string): ReadableName | null {
   if (plain === null) return null;
   const decoded = maskSecretsInText(plain);
   const [, address, query = ''] = URL_PATTERN.exec(plain) ?? [];
-  if (address === undefined) return { label: decoded, decoded };
+  if (address === undefined) return { label: decoded, decoded, detail: name };
   const getParameter = (key: string): string =>
     query
       .split('&')
@@ -30,7 +32,11 @@ export function decodeReadableName(name: string): ReadableName | null {
       ?.slice(key.length + 1) ?? '';
   // A consumer has no port, so only its application and process distinguish it from others on the same host.
   const keys = /:\d+$/.test(address) ? ['group', 'version'] : ['application', 'pid', 'group', 'version'];
-  return { label: [address, ...keys.map(getParameter)].filter((part) => part !== '').join(' '), decoded };
+  return {
+    label: [address, ...keys.map(getParameter)].filter((part) => part !== '').join(' '),
+    decoded,
+    detail: decoded,
+  };
 }
 
 /** Replaces each URL-encoded segment of a path, or of the end of a path, with its short label. */

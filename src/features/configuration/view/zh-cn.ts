@@ -54,7 +54,7 @@ export const configurationViewMessages: TranslationOf<typeof en> = {
   },
   change: {
     title: '更改 {name} 上的 {n} 个值？',
-    text: '所有值一起写入，可在“活动”中一次撤销。',
+    text: '所有值一起写入，可在“操作记录”中一次撤销。',
     before: '之前',
     after: '之后',
     hidden: '值已隐藏',

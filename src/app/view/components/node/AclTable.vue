@@ -32,10 +32,10 @@ const acls = useAclStore();
 const toasts = useToastsStore();
 
 const PERMS = [
-  ['read', Perms.READ],
-  ['write', Perms.WRITE],
   ['create', Perms.CREATE],
   ['delete', Perms.DELETE],
+  ['read', Perms.READ],
+  ['write', Perms.WRITE],
   ['admin', Perms.ADMIN],
 ] as const;
 

@@ -23,9 +23,7 @@ const readable = computed(() => decodeReadableName(name));
 <template>
   <span class="named mono" :title="escapeForDisplay(name)">
     <NodeName :name="readable?.label ?? name" />
-    <span v-if="readable" class="decoded truncate">{{
-      escapeForDisplay(readable.label === readable.decoded ? name : readable.decoded)
-    }}</span>
+    <span v-if="readable" class="decoded truncate">{{ escapeForDisplay(readable.detail) }}</span>
     <Zap
       v-if="(brief?.stat?.ephemeralOwner ?? 0n) !== 0n"
       class="sign"

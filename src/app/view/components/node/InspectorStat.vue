@@ -127,12 +127,21 @@ table {
   width: 100%;
 }
 
+/* Each value may use all the width that its own name leaves. */
+tr {
+  display: flex;
+}
+
+td {
+  flex: 1;
+  padding: 0;
+}
+
 th {
-  width: 1%;
+  padding: 0;
   color: var(--text-muted);
   font-weight: inherit;
   line-height: var(--row);
-  vertical-align: top;
   white-space: nowrap;
 }
 

@@ -37,6 +37,7 @@ const segments = computed(() => {
   }));
 });
 const isAbsent = computed(() => doc.gone || (doc.base === null && doc.failure?.code === 'NoNode'));
+const isEphemeral = computed(() => (doc.base?.stat.ephemeralOwner ?? 0n) !== 0n);
 const menus = computed(() =>
   buildHeader({ connectionId: doc.connectionId, path: doc.path, readOnly: access.readOnly }),
 );
@@ -44,7 +45,10 @@ const actions = computed((): MenuAction[] => [
   // A watch on a znode that does not exist is still useful, because it reports the znode's creation.
   ...menus.value.toolbar.map((action) => ({
     ...action,
-    disabled: action.disabled === true || (isAbsent.value && action.id !== 'watchNode'),
+    disabled:
+      action.disabled === true ||
+      (isAbsent.value && action.id !== 'watchNode') ||
+      (isEphemeral.value && action.id === 'createChild'),
   })),
   ...(access.capabilities.watch
     ? [{ id: 'refresh', label: t('common.refresh'), icon: RefreshCw, run: () => emit('refresh') }]
@@ -123,8 +127,6 @@ h2 {
 }
 
 .ancestors {
-  flex: 0 1000 auto;
-  min-width: 1ch;
   color: var(--text-muted);
 }
 
@@ -135,6 +137,8 @@ h2 {
 }
 
 .name {
+  flex: none;
+  max-width: calc(100% - 2ch);
   font-weight: var(--weight-strong);
 }
 

@@ -55,7 +55,8 @@ const summary = computed((): string[] => {
         {{ t('node.status.showEdits', { tab: t(`node.tabs.${tab}`) }) }}
       </button>
     </template>
-    <p v-if="doc.base" class="summary numeric">
+    <p v-if="doc.gone" class="summary">{{ t('tree.marks.gone') }}</p>
+    <p v-else-if="doc.base" class="summary numeric">
       <span v-if="owner !== 0n"
         ><GlossaryTerm word="ephemeral">{{ t('tree.marks.ephemeral') }}</GlossaryTerm></span
       >
@@ -64,6 +65,8 @@ const summary = computed((): string[] => {
       }}</span>
       <span v-for="part in summary" :key="part">{{ part }}</span>
     </p>
+    <p v-else-if="doc.failure?.code === 'NoNode'" class="summary">{{ t('tree.marks.missing') }}</p>
+    <p v-else-if="doc.failure?.code === 'NoAuth'" class="summary">{{ t('tree.marks.locked') }}</p>
     <template v-if="owner !== 0n && access.capabilities.servers">
       <button
         v-for="link in ephemeralOwnerLinkExtensions.items"

@@ -130,10 +130,12 @@ useCommandHandler(
           @show-tab="activeTab = $event"
         />
       </NodeHeader>
-      <SlotOutlet
-        :of="znodeViewBannerSlot"
-        :props="{ connectionId, path, mzxid: doc.base?.stat.mzxid, inDialog: false }"
-      />
+      <div class="banners">
+        <SlotOutlet
+          :of="znodeViewBannerSlot"
+          :props="{ connectionId, path, mzxid: doc.base?.stat.mzxid, inDialog: false }"
+        />
+      </div>
       <Tabs v-model="activeTab" :label="t('node.tabs.label')" :tabs="tabs">
         <template #end>
           <div class="end">
@@ -234,6 +236,15 @@ useCommandHandler(
 .node-view > :deep(.tabs > .bar > .list > .tab) {
   padding: 0;
   font-size: var(--text-md);
+}
+
+.banners {
+  flex: none;
+}
+
+.node-view > .banners > :deep(*) {
+  padding-inline: var(--s-6);
+  border-bottom: 0;
 }
 
 .end,

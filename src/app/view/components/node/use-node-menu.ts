@@ -1,6 +1,6 @@
 /** Builds the menus of a znode: the context menu in the tree, and the menu in the header of the znode editor. */
 
-import { ArrowLeftRight, ArrowUp, Copy, Ellipsis, Star } from '@lucide/vue';
+import { ArrowLeftRight, ArrowUp, Copy, Ellipsis, Link, Star } from '@lucide/vue';
 import { getParentPath } from '../../../../core/model/znode-path.ts';
 import {
   canRunCommand,
@@ -16,6 +16,7 @@ import { getSourceCapabilities, useConnectionsStore } from '../../stores/connect
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import { joinMenuGroups, type MenuAction, type MenuItem } from '../base/menu-item.ts';
+import { useCopyLink } from '../workbench/use-copy-link.ts';
 import { layOutNodeMenu, NODE_TOOLBAR_COMMANDS } from './node-menu-layout.ts';
 import { getNodeCommandMenuLabel, useNodeCommands } from './use-node-commands.ts';
 
@@ -65,7 +66,15 @@ function createParentItem({ connectionId, path }: ZnodeCommandTarget): MenuActio
 export function useNodeMenu() {
   const { t } = useText();
   const commands = useCommandsStore();
+  const connections = useConnectionsStore();
   const nodeCommands = useNodeCommands();
+  const copyLink = useCopyLink();
+
+  /** An opened file has no servers to link to. */
+  const createLinkItems = ({ connectionId, path }: ZnodeCommandTarget): MenuAction[] =>
+    connections.byId.get(connectionId)?.source === undefined
+      ? [{ id: 'copyLink', icon: Link, label: t('command.copyLink'), run: () => copyLink(connectionId, path) }]
+      : [];
 
   function createAction(id: NodeCommandId, { readOnly, ...node }: NodeMenuTarget, inTree: boolean): MenuAction {
     const { icon, danger, keys, treeKeys } = getCommandDefinition(id) ?? {};
@@ -89,6 +98,7 @@ export function useNodeMenu() {
       label: t(`tree.submenus.${name}`),
       items: [
         ...ids.map((id) => createAction(id, target, inTree)),
+        ...(name === 'copy' ? createLinkItems(target) : []),
         ...(name === 'more' ? [createFavouriteItem(target)] : []),
       ],
     }));

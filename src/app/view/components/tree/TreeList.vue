@@ -63,7 +63,6 @@ function itemOf(row: number): TreeRowViewModel {
 function getAriaLabel(view: TreeRowViewModel): string | undefined {
   if (view.note !== null) return undefined;
   const marks = [
-    view.readable !== null && escapeForDisplay(view.readable.decoded),
     view.ephemeral && t('tree.marks.ephemeral'),
     view.locked && t('tree.marks.locked'),
     watched.has(view.path) && t('tree.marks.watched'),
@@ -71,7 +70,8 @@ function getAriaLabel(view: TreeRowViewModel): string | undefined {
     view.stale && t('tree.marks.stale'),
     view.count !== null && view.count > 0 && count('tree.children', view.count),
   ];
-  return [escapeForDisplay(view.name), ...marks.filter((mark) => mark !== false)].join(', ');
+  const names = view.readable === null ? [view.name] : [view.readable.label, view.readable.detail];
+  return [names.map(escapeForDisplay).join(' '), ...marks.filter((mark) => mark !== false)].join(', ');
 }
 
 const getRowAttributes = (view: TreeRowViewModel): Record<string, unknown> => {

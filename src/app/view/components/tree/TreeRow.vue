@@ -31,10 +31,6 @@ const title = computed(() =>
     .map(escapeForDisplay)
     .join('\n'),
 );
-/** The text after a decoded label: the whole URL, or else the stored name. */
-const secondaryName = computed(() =>
-  view.readable === null || view.readable.label === view.readable.decoded ? view.name : view.readable.decoded,
-);
 const noteText = computed(() => {
   const { note } = view;
   if (note === null) return '';
@@ -72,7 +68,9 @@ const action = computed(() => {
       <span class="name" :title="title">
         <span v-if="view.path === '/' && chroot" class="chroot mono truncate">{{ escapeForDisplay(chroot) }}</span>
         <NodeName :name="view.readable?.label ?? view.name" />
-        <span v-if="view.readable" class="decoded mono truncate">{{ escapeForDisplay(secondaryName) }}</span>
+        <span v-if="view.readable" class="decoded mono truncate">{{
+          ` ${escapeForDisplay(view.readable.detail)}`
+        }}</span>
       </span>
       <span class="marks">
         <RefreshCw v-if="view.stale" class="stale" :size="12" :aria-label="t('tree.marks.stale')" />

@@ -39,7 +39,7 @@ export const commonMessages = {
   requestCount: 'Read with {n} request | Read with {n} requests',
   updatedAt: 'Updated {time}',
   readWith: 'read at {time} with {n} request | read at {time} with {n} requests',
-  openNode: 'Open the node',
+  openNode: 'Open znode',
   noMatch: 'Nothing matches the filter',
   typeName: 'Type “{name}” to confirm: {connection} is a production ensemble',
   notCopied: 'Not copied: the browser does not let this page write to the clipboard.',

@@ -95,7 +95,7 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
   },
   acceptLockout: '我了解自己可能失去访问权限，并且无法撤销此更改',
   keepsAdmin: '对于要更改的 {n} 个节点，您仍保有管理权限。',
-  undoable: '非原子操作。可在“活动”中撤销。',
+  undoable: '非原子操作。可在“操作记录”中撤销。',
   notUndoable: '非原子操作。撤销可能需要其他凭据。',
   apply: '应用到 {n} 个节点…',
   confirmTitle: '要更改 {connection} 上 {n} 个节点的 ACL 吗？',
