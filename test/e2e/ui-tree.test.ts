@@ -256,7 +256,10 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await deleteDialog.getByRole('button', { name: 'Delete 4 znodes' }).click();
     await retryUntilPasses(async () => expect((await list.getByRole('option').allTextContents()).length).toBe(1));
     await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).click();
-    await page.getByRole('dialog', { name: 'Undo: many' }).getByRole('button', { name: 'Undo', exact: true }).click();
+    await page
+      .getByRole('dialog', { name: 'Undo: many' })
+      .getByRole('button', { name: /^Undo [\d,]+ change/ })
+      .click();
     await page.locator('header .tab').first().click();
     await retryUntilPasses(async () => expect((await list.getByRole('option').allTextContents()).length).toBe(4));
   });

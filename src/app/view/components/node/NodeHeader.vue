@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The header of the znode editor: the path as its title, the toolbar, and the status line in the default slot. */
-import { Ellipsis, Plus, RefreshCw, Save } from '@lucide/vue';
+import { Ellipsis, LockOpen, Plus, RefreshCw, Save } from '@lucide/vue';
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { maskSecretsInPath } from '../../../../core/values/secrets.ts';
@@ -92,7 +92,9 @@ const canSave = computed(() => saveAction?.canSave() ?? false);
           <IconButton :icon="Ellipsis" :label="t('node.actions')" />
         </DropdownMenu>
       </div>
-      <AllowWritesButton :connection-id="doc.connectionId" />
+      <AllowWritesButton v-slot="{ ask }" :connection-id="doc.connectionId">
+        <Button :icon="LockOpen" @click="ask">{{ t('connection.permit.offer') }}</Button>
+      </AllowWritesButton>
       <Button
         v-if="!access.readOnly"
         :variant="canSave || saveAction?.isSaving() ? 'primary' : 'secondary'"

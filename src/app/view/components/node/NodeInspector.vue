@@ -6,6 +6,7 @@ import { getZnodeName } from '../../../../core/model/znode-path.ts';
 import { maskSecretsInPath } from '../../../../core/values/secrets.ts';
 import { decodeReadableName } from '../../base/readable-names.ts';
 import { useText } from '../../i18n/use-text.ts';
+import { useAclStore } from '../../stores/acl.ts';
 import { INSPECTOR_WIDTH_LIMITS_PX, useInspectorPreferencesStore } from '../../stores/inspector-preferences.ts';
 import type { NodeEditorState } from '../../stores/node.ts';
 import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
@@ -22,10 +23,18 @@ const emit = defineEmits<{ editAcl: [] }>();
 const { t } = useText();
 const toRegionLabel = useRegionLabel();
 const copyText = useCopyToClipboard();
+const acls = useAclStore();
 const store = useInspectorPreferencesStore();
 const frame = useTemplateRef<HTMLElement>('frame');
 
 const widthPx = computed(() => store.preferences.widthPx);
+/** An ACL change fires no watch, so the ACL that was read can have a newer version than the Stat of the data. */
+const stat = computed(() => {
+  const dataStat = doc.base?.stat;
+  const aclStat = acls.doc(doc.connectionId, doc.path)?.base?.stat;
+  if (dataStat === undefined || aclStat?.czxid !== dataStat.czxid) return dataStat;
+  return { ...dataStat, aversion: Math.max(dataStat.aversion, aclStat.aversion) };
+});
 const name = computed(() => getZnodeName(doc.path));
 const readable = computed(() => decodeReadableName(name.value));
 
@@ -68,9 +77,9 @@ function onPointerMove(event: PointerEvent): void {
         <p class="note">{{ t('file.noStatText') }}</p>
       </section>
       <InspectorStat
-        v-else-if="doc.base"
+        v-else-if="stat"
         :connection-id="doc.connectionId"
-        :stat="doc.base.stat"
+        :stat="stat"
         :path="doc.path"
         :session-id="access.sessionId"
       />

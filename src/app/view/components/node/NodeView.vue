@@ -15,6 +15,7 @@ import SlotOutlet from '../base/SlotOutlet.vue';
 import Tabs from '../base/Tabs.vue';
 import { useCommandHandler } from '../base/use-command.ts';
 import HistoryView from '../history/HistoryView.vue';
+import { useRegionLabel } from '../workbench/editor-group-context.ts';
 import AclTab from './AclTab.vue';
 import { znodeViewBannerSlot } from './extensions.ts';
 import { provideNodeSaveAction } from './node-save-action.ts';
@@ -36,6 +37,7 @@ import { useNodeTabs } from './use-node-tabs.ts';
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 
 const { t } = useText();
+const toRegionLabel = useRegionLabel();
 const nodes = useNodeStore();
 const acls = useAclStore();
 const workbench = useWorkbenchStore();
@@ -119,7 +121,7 @@ useCommandHandler(
 </script>
 
 <template>
-  <section class="node-view" :aria-label="t('node.label', { path })">
+  <section class="node-view" :aria-label="toRegionLabel(t('node.label', { path }))">
     <template v-if="doc">
       <NodeHeader :doc="doc" :access="access" :save-action="saveAction" @refresh="refresh">
         <NodeStatusLine
@@ -239,7 +241,7 @@ useCommandHandler(
 }
 
 .banners {
-  flex: none;
+  display: contents;
 }
 
 .node-view > .banners > :deep(*) {

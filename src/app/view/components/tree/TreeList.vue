@@ -62,13 +62,14 @@ function itemOf(row: number): TreeRowViewModel {
 /** Returns the screen-reader label of a row, including the meaning of its icons. */
 function getAriaLabel(view: TreeRowViewModel): string | undefined {
   if (view.note !== null) return undefined;
+  // The count comes first, because the label must contain the row's visible text in one piece.
   const marks = [
+    view.count !== null && view.count > 0 && count('tree.children', view.count),
     view.ephemeral && t('tree.marks.ephemeral'),
     view.locked && t('tree.marks.locked'),
     watched.has(view.path) && t('tree.marks.watched'),
     view.gone && t(view.ofRoot ? 'tree.marks.missing' : 'tree.marks.gone'),
     view.stale && t('tree.marks.stale'),
-    view.count !== null && view.count > 0 && count('tree.children', view.count),
   ];
   const names = view.readable === null ? [view.name] : [view.readable.label, view.readable.detail];
   return [names.map(escapeForDisplay).join(' '), ...marks.filter((mark) => mark !== false)].join(', ');
