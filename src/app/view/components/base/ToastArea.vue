@@ -63,9 +63,9 @@ const icons = { info: Info, success: CircleCheck, error: CircleX } as const;
 <style scoped>
 .toasts {
   position: fixed;
-  right: var(--s-1);
+  right: 0;
   /* Leaves the status bar and the collapsed panel uncovered. */
-  bottom: 52px;
+  bottom: 36px;
   z-index: var(--layer-toast);
   display: flex;
   flex-direction: column;
@@ -74,10 +74,11 @@ const icons = { info: Info, success: CircleCheck, error: CircleX } as const;
   max-width: calc(100vw - 16px);
   max-height: 60%;
   overflow: auto;
+  pointer-events: none;
 }
 
 .toasts:not(:empty) {
-  padding: var(--s-2);
+  padding: var(--s-4) var(--s-3) var(--s-6) var(--s-5);
 }
 
 .toast {
@@ -89,6 +90,7 @@ const icons = { info: Info, success: CircleCheck, error: CircleX } as const;
   border-radius: var(--radius-m);
   background: var(--bg-raised);
   box-shadow: var(--shadow-raised);
+  pointer-events: auto;
 }
 
 .toast:has(.note) {

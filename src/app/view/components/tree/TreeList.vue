@@ -20,7 +20,7 @@ import { useTreeRowClicks } from './use-tree-row-clicks.ts';
 const ROW_PX = 22;
 const COMFORTABLE_ROW_PX = 26;
 
-const { tree, selected, watched, decorations } = defineProps<{
+const { tree, selected, watched, decorations, chroot } = defineProps<{
   tree: ZnodeTreeController;
   label: string;
   /** The path of the open znode. */
@@ -71,7 +71,8 @@ function getAriaLabel(view: TreeRowViewModel): string | undefined {
     view.gone && t(view.ofRoot ? 'tree.marks.missing' : 'tree.marks.gone'),
     view.stale && t('tree.marks.stale'),
   ];
-  const names = view.readable === null ? [view.name] : [view.readable.label, view.readable.detail];
+  const name = view.path === '/' ? chroot + view.name : view.name;
+  const names = view.readable === null ? [name] : [view.readable.label, view.readable.detail];
   return [names.map(escapeForDisplay).join(' '), ...marks.filter((mark) => mark !== false)].join(', ');
 }
 

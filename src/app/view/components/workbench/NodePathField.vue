@@ -299,13 +299,19 @@ input:focus-visible {
   right: 0;
   left: 0;
   z-index: var(--layer-menu);
+  display: flex;
+  flex-direction: column;
   max-height: 320px;
   padding: 3px;
-  overflow: auto;
   border: 1px solid var(--line-strong);
   border-radius: var(--radius-m);
   background: var(--bg-raised);
   box-shadow: var(--shadow-raised);
+}
+
+ul {
+  min-height: 0;
+  overflow: auto;
 }
 
 .choice {
