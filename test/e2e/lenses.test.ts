@@ -251,7 +251,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     const { page, app } = await suite.open(`${server()}/odd`, {}, VIEWPORT);
     await waitUntilConnected(page);
     await sidebar(page, 'Find applications…').click();
-    await getViewSummary(page, 'No applications detected').waitFor();
+    await view(page, 'Detected applications').getByText('Scanned the usual paths').waitFor();
+    // Only an application with a lens is "Not scanned". The look-alike znodes may count as plain locks or services.
+    expect(await view(page, 'Detected applications').getByText('Not scanned').count()).toBe(0);
     await captureScreenshotVariants(app, page, 'lens-none');
     await navigateToNode(page, '/eu/kafka/controller_epoch');
     await sidebar(page, 'Kafka').click();

@@ -1,9 +1,10 @@
 /** Tests the life cycle of local ensembles in the UI: create, kill the leader, stop, start and delete. */
 
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findLowContrastTexts, findAxeViolations } from './support/accessibility.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
@@ -45,6 +46,21 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
   afterAll(async () => {
     await closeAppPages();
     await app?.stop();
+  });
+
+  test('names the standard port that is in use, and creates nothing', async ({ skip }) => {
+    const { page } = opened;
+    const occupant = createServer();
+    onTestFinished(() => void occupant.close());
+    const isListening = await new Promise<boolean>((resolve) =>
+      occupant.once('error', () => resolve(false)).listen(2181, '127.0.0.1', () => resolve(true)),
+    );
+    skip(!isListening, 'another program uses port 2181');
+    await page.getByRole('button', { name: 'Start on ports 2181–2183' }).click();
+    const alert = localServersSection(page).getByRole('alert');
+    await alert.getByText('Port 2181 is in use by another program').waitFor();
+    await alert.getByRole('button', { name: 'Start on free ports' }).waitFor();
+    expect(await (await app.api()).call('localEnsemble.list', {})).toEqual([]);
   });
 
   test('starts three servers, elects a leader and opens a connection with one click', async () => {

@@ -244,7 +244,7 @@ kept += [lock('/shop/locks/cart', 'worker-2', False), lock('/shop/eu/billing', '
       user: 'ops',
       password: 'nihgt',
     });
-    await page.getByText('This session may not read /bank').waitFor();
+    await page.getByText('No READ permission on /bank').waitFor();
     await page.reload();
     await page.getByText('You are logged in as ops').waitFor();
     await captureScreenshotVariants(app, page, 'overview-denied');
