@@ -157,7 +157,9 @@ describeWithPrerequisites(
       }, 30_000);
       await waitUntilConnected(page);
       expect(await readDisplayedSessionId(page)).toBe(session);
-      expect(await getStatusLine(page).textContent()).not.toContain(leader.connectString);
+      // The status bar names the killed server only as being down, and not as the session's server.
+      const statusText = await getStatusLine(page).textContent();
+      expect(statusText?.replace(`${leader.connectString} is down`, '')).not.toContain(leader.connectString);
       await captureScreenshot(page, 'cluster-leader-killed');
 
       await getTreeRow(page, '/a/b').click();
