@@ -111,7 +111,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the key/value table on the emb
 
   test('copies a value from another environment after comparing them', async () => {
     const { page } = opened;
-    await page.locator('header .tab').first().click();
+    await page.getByRole('tablist', { name: 'Open tabs' }).getByRole('tab', { name: 'shop', exact: true }).click();
     for (const [path, value] of [
       ['/staging', ''],
       ['/staging/greeting', 'hi there'],
