@@ -143,7 +143,7 @@ strong {
 }
 
 .about {
-  flex: 1 1 0;
+  flex: 1 1 auto;
   color: var(--text-muted);
 }
 
