@@ -169,7 +169,7 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     await pressDuringComposition('Escape');
     expect(await path.inputValue()).toBe('/nowhere/配');
     await path.press('Enter');
-    await dialog.getByText('/nowhere does not exist. Tick “Create missing parents”').waitFor();
+    await dialog.getByText('/nowhere does not exist. Select “Create missing parents”').waitFor();
     await path.press('Escape');
     await page.getByRole('button', { name: 'Keep editing' }).click();
     await dialog.locator('.view-line').getByText('配').waitFor();
