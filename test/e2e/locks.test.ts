@@ -246,7 +246,7 @@ kept += [lock('/shop/locks/cart', 'worker-2', False), lock('/shop/eu/billing', '
     });
     await page.getByText('No READ permission on /bank').waitFor();
     await page.reload();
-    await page.getByText('You are logged in as ops').waitFor();
+    await page.getByText('You are authenticated as ops').waitFor();
     await captureScreenshotVariants(app, page, 'overview-denied');
     await page.keyboard.press('Control+Shift+P');
     await page.keyboard.type('Show locks');
