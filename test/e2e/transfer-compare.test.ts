@@ -7,8 +7,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '../../src/app/contract/connections.ts';
+import { startApacheStandalone } from '../support/apache.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import {
   getActivityRows,
@@ -99,8 +100,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
   test('copies three differences from staging to production while showing both, and undoes that in Activity', async () => {
     const { other } = suite;
     const trees = {
-      '/prod': { legacy: 'enabled=false', log: 'log.level=INFO', retry: 'false', db: 'host=db\npassword=one' },
-      '/staging': {
+      prod: { legacy: 'enabled=false', log: 'log.level=INFO', retry: 'false', db: 'host=db\npassword=one' },
+      staging: {
         checkout: 'true',
         log: 'log.level=DEBUG',
         retry: 'true',
@@ -108,23 +109,26 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
         ranking: 'model: bm25',
       },
     };
-    for (const [root, znodes] of Object.entries(trees)) {
-      await other.create(root);
-      await other.create(`${root}/config`);
-      for (const [name, value] of Object.entries(znodes)) await other.create(`${root}/config/${name}`, value);
-    }
+    const stagingServers = await startApacheStandalone();
+    onTestFinished(() => stagingServers.stopAll());
+    await other.create('/config', '');
+    for (const [name, value] of Object.entries(trees.prod)) await other.create(`/config/${name}`, value);
     const readProduction = async (): Promise<Record<string, string>> => {
-      const names = await other.children('/prod/config');
+      const names = await other.children('/config');
       return Object.fromEntries(
-        await Promise.all(names.map(async (name) => [name, await readValue(`/prod/config/${name}`)] as const)),
+        await Promise.all(names.map(async (name) => [name, await readValue(`/config/${name}`)] as const)),
       );
     };
-    const address = `127.0.0.1:${suite.server.clientPort}`;
-    const { page, app } = await suite.open(`${address}/prod`, { name: 'prod', environment: 'production' });
+    const { page, app } = await suite.open(undefined, { name: 'prod', environment: 'production' });
     const api = await app.api();
-    const staging = { name: 'staging', connectString: `${address}/staging`, environment: 'staging' } as const;
+    const staging = { name: 'staging', connectString: stagingServers.connectString, environment: 'staging' } as const;
     const { id: profileId } = await api.call('profiles.save', { ...PROFILE_DEFAULTS, auth: [], id: null, ...staging });
-    await api.call('connections.open', { profileId });
+    const { connectionId } = await api.call('connections.open', { profileId });
+    const znode = { connectionId, kind: 'persistent', acl: null, ttlMs: null, parents: true } as const;
+    await retryUntilPasses(() => api.call('node.stat', { connectionId, path: '/' }));
+    await api.call('node.create', { ...znode, path: '/config', data: new Uint8Array() });
+    for (const [name, value] of Object.entries(trees.staging))
+      await api.call('node.create', { ...znode, path: `/config/${name}`, data: new TextEncoder().encode(value) });
     await page.getByRole('tab', { name: /^staging/ }).waitFor();
 
     await clickTreeRowMenuItem(page, '/config', 'Compare with…');
@@ -146,7 +150,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
     await copy.click();
     await waitForJobAndOpenDetail(page, 'Copy');
     expect(await readProduction()).toEqual({
-      ...trees['/prod'],
+      ...trees.prod,
       checkout: 'true',
       ranking: 'model: bm25',
       retry: 'true',
@@ -166,7 +170,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
     await captureScreenshotVariants(app, page, 'activity-undo');
     await undo.click();
     await waitForJobAndOpenDetail(page, 'Undo');
-    expect(await readProduction()).toEqual(trees['/prod']);
+    expect(await readProduction()).toEqual(trees.prod);
     await openActivity(page);
     await row.getByText(/^Undone at/).waitFor();
     await getActivityRows(page, 'Undo: Copy /config').getByRole('button', { name: 'Redo…' }).waitFor();

@@ -4,12 +4,13 @@ import type { Locator, Page } from 'playwright-core';
 
 const COMPLETION_VERBS = { Export: 'Exported', Import: '(Imported|Copied)', Copy: 'Copied', Undo: 'Undid' } as const;
 
-/** Locates the tab content of a job or a comparison by its heading, such as `Export`. */
-export const getJobTab = (page: Page, kind: string): Locator => page.getByRole('region', { name: kind, exact: true });
+/** Locates the content of a tab by its heading, such as `Export`. A split editor appends the connection's name. */
+export const getJobTab = (page: Page, kind: string): Locator =>
+  page.getByRole('region', { name: new RegExp(`^${kind}( \\(.*\\))?$`) });
 
 export async function openActivity(page: Page): Promise<Locator> {
   await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Activity' }).click();
-  const view = page.getByRole('region', { name: 'Activity', exact: true });
+  const view = getJobTab(page, 'Activity');
   await view.waitFor();
   return view;
 }

@@ -16,6 +16,7 @@ import type { CommandHandlersFor, ServiceEvent, ServiceEventEmitFn } from '../..
 import type { MonitoringCommandSender, PlatformAdapters } from '../../../app/service/ports.ts';
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
 import { createServerQueryDeps, type ServerQueryDeps } from '../../../app/service/server-queries/server-queries.ts';
+import { createJobStartDetector } from './job-starts.ts';
 import { MonitoredConnection } from './monitored-connection.ts';
 import { createAlertReceivers, sendTestAlerts } from './alert-outbox.ts';
 import type { HealthMonitorAdapters } from './ports.ts';
@@ -52,7 +53,7 @@ function parseRulesOrThrow(text: string): AlertRulesConfig {
 export class HealthService {
   readonly #deps: HealthServiceDeps;
   readonly #monitored = new Map<string, MonitoredConnection>();
-  readonly #runningJobs = new Set<string>();
+  readonly #isJobStart = createJobStartDetector();
   /** Resolves when all stopped monitors have finished closing. */
   #closing: Promise<unknown> = Promise.resolve();
   readonly #stopListening: () => void;
@@ -174,12 +175,9 @@ export class HealthService {
   /**
    * Adds an event to the timeline when one of the app's own jobs starts, because the job's load shows in the metrics.
    */
-  #recordJobStart({ jobId, state, endedAtMs, dryRun, work }: TransferJob): void {
-    // A job that is paused or waits for a session has not ended, so its return to `running` is not another start.
-    const hasEnded = endedAtMs !== null || state === 'interrupted';
-    if (hasEnded) this.#runningJobs.delete(jobId);
-    if (hasEnded || dryRun || work.kind === 'compare' || this.#runningJobs.has(jobId)) return;
-    this.#runningJobs.add(jobId);
+  #recordJobStart(job: TransferJob): void {
+    const { dryRun, work } = job;
+    if (dryRun || work.kind === 'compare' || !this.#isJobStart(job)) return;
     this.#monitored
       .get(work.connectionId)
       ?.stored.addEvent({ kind: 'job', atMs: this.#deps.ports.clock.wallMs(), job: getTransferJobKind(work) });

@@ -72,6 +72,18 @@ aside.activity-detail {
   font-size: var(--text-sm);
 }
 
+/* The list has reached its maximum width, so the pane takes the rest. */
+@container group (min-width: 1512px) {
+  aside.activity-detail {
+    flex-basis: calc(100% - var(--content-max) - 2 * var(--s-6));
+    max-width: none;
+  }
+
+  .activity-detail > :deep(*) {
+    max-width: 480px;
+  }
+}
+
 .activity-detail :deep(dl) {
   grid-template-columns: 84px 1fr;
 }

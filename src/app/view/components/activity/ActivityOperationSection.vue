@@ -41,9 +41,10 @@ function formatRelativePath(path: string): string {
       </button>
     </div>
     <ErrorNote v-if="failure" :failure="failure" :title="t('history.failed')" />
-    <p v-for="{ index, path, action } in entries" :key="index" class="znode">
+    <p v-for="{ index, path, action, obstacle } in entries" :key="index" class="znode">
       <span class="mono truncate selectable" :title="escapeForDisplay(path)">{{ formatRelativePath(path) }}</span>
-      <span class="muted">{{ t(`history.actions.${action}`) }}</span>
+      <span v-if="obstacle" class="obstacle">{{ t('jobs.itemWarnings.notUndoable') }}</span>
+      <span v-else class="muted">{{ t(`history.actions.${action}`) }}</span>
     </p>
     <p v-if="operation.nodes > MAX_LISTED_ZNODES" class="muted">
       {{ count('activity.more', operation.nodes - MAX_LISTED_ZNODES) }}
@@ -84,6 +85,11 @@ h4 {
 .muted {
   flex: none;
   color: var(--text-muted);
+}
+
+.obstacle {
+  flex: none;
+  color: var(--danger);
 }
 
 .undo {

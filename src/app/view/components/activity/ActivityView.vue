@@ -127,6 +127,7 @@ function clear(): void {
 
 <template>
   <ViewPage
+    class="activity-view"
     :label="t('view.activity.name')"
     :failure="list.failure"
     :failed="t('history.failed')"
@@ -225,5 +226,18 @@ function clear(): void {
 header ~ .empty {
   height: auto;
   padding-block: var(--s-12);
+}
+
+@container group (max-width: 900px) {
+  .view.activity-view {
+    flex-direction: column;
+  }
+
+  .activity-view > aside.detail.activity-detail {
+    flex: 0 0 40%;
+    max-width: none;
+    border-top: 1px solid var(--line);
+    border-inline-start: 0;
+  }
 }
 </style>

@@ -212,6 +212,11 @@ h3 {
   font-weight: var(--weight-strong);
 }
 
+h3 {
+  display: flex;
+  gap: var(--s-2);
+}
+
 .cards {
   margin-top: var(--s-3);
 }

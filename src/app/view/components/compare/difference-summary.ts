@@ -28,6 +28,18 @@ export function decodePairAsText({ a, b }: ZnodePair): (string | null)[] {
 const formatAclBriefly = (acl: Acl): string =>
   formatAcl(acl.id.scheme === 'digest' ? { ...acl, id: { ...acl.id, id: acl.id.id.split(':')[0] ?? '' } } : acl);
 
+/** Returns the first differing line. If the masked texts are equal, the difference is probably in the first secret. */
+function findLineToShow(a: readonly string[], b: readonly string[]): number {
+  const longer = a.length >= b.length ? a : b;
+  const at = longer.findIndex((_line, index) => a[index] !== b[index]);
+  return at !== -1
+    ? at
+    : Math.max(
+        0,
+        longer.findIndex((line) => line.includes(SECRET_MASK)),
+      );
+}
+
 /**
  * Summarizes what differs: the first differing line of the data, or else the ACL or the create mode.
  *
@@ -43,9 +55,7 @@ export function summarizeDifference(
     isSecret ? SECRET_MASK : secretPaths === null ? text : maskSecretsInText(text);
   // Masking comes first, because a secret can span several lines.
   const [a, b] = decodePairAsText(pair).map((text) => (text === null ? null : mask(text).trimEnd().split('\n')));
-  const firstDifference = (a ?? []).findIndex((line, at) => line !== b?.[at]);
-  const lineAt =
-    firstDifference === -1 && (b?.length ?? 0) > (a?.length ?? 0) ? (a?.length ?? 0) : Math.max(0, firstDifference);
+  const lineAt = findLineToShow(a ?? [], b ?? []);
 
   function summarize(node: TransferZnodeDetails | null, lines: readonly string[] | null | undefined): ZnodeSummary {
     if (node === null) return { kind: 'absent' };

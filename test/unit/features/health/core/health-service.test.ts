@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import type { ProfileDraft } from '../../../../../src/app/contract/connections.ts';
 import { MS_PER_DAY, MS_PER_MINUTE } from '../../../../../src/features/health/core/units.ts';
 import { formatHealthFinding } from '../../../../../src/features/health/core/messages/format-findings.ts';
+import { createJobStartDetector } from '../../../../../src/features/health/service/job-starts.ts';
 import { SimulatedHealthEnsemble } from '../../../../support/health/simulated-servers.ts';
 import { createServiceHarness } from '../../../app/service/service-harness.ts';
 import { createInMemoryLogFolder } from '../../../app/service/memory-logs.ts';
@@ -167,23 +168,8 @@ test('the health check finds misconfigurations, and marks checks without data as
   });
 });
 
-test('a job that waits for its session or is paused appears once in the timeline', async () => {
-  const { h, connectionId } = await openMonitoredConnection();
-  await h.call('health.state', { connectionId });
-  const file = { file: '/exports/a.jsonl', compression: 'none', overwriteFile: true } as const;
-  const work = { kind: 'export', connectionId, path: '/', acl: true, ephemerals: false, ...file } as const;
-  const { jobId } = await h.call('jobs.read', { work, dryRun: false, nodesPerSecondMax: 0.01 });
-  for (const action of ['pause', 'resume', 'cancel'] as const) {
-    await h.call('jobs.control', { jobId, action });
-    await h.clock.advance(1_000);
-  }
-  expect(
-    h
-      .emitted('jobs.changed')
-      .map(({ state }) => state)
-      .join(),
-  ).toMatch(/running.*paused.*(running|waiting)/);
-  const toMs = h.clock.wallMs();
-  const { events } = await h.call('health.span', { connectionId, fromMs: toMs - MS_PER_MINUTE, toMs, pointsMax: 10 });
-  expect(events.filter(({ kind }) => kind === 'job')).toHaveLength(1);
+test('a job that waits for its session or is paused starts once, and starts again only after it has ended', () => {
+  const isStart = createJobStartDetector();
+  const states = ['running', 'waiting', 'running', 'paused', 'running', 'cancelled', 'running', 'done'] as const;
+  expect(states.flatMap((state, at) => (isStart({ jobId: 'export', state }) ? [at] : []))).toEqual([0, 6]);
 });
