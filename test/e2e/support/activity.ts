@@ -28,7 +28,7 @@ export async function waitForJobAndOpenDetail(page: Page, kind: keyof typeof COM
   const notification = page
     .getByRole('list', { name: 'Notifications' })
     .getByRole('listitem')
-    .filter({ hasText: new RegExp(`^\\s*${COMPLETION_VERBS[kind]} `) });
+    .filter({ hasText: new RegExp(`${COMPLETION_VERBS[kind]} \\d`) });
   // The dialog that started the job closes only after it has shown the notification or the tab.
   await page.getByRole('dialog').waitFor({ state: 'detached' });
   await notification.or(completed).first().waitFor();
