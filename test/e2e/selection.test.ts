@@ -1,7 +1,7 @@
 /** Tests on an Apache server that UI actions affect exactly the selected znodes, and are applied once. */
 
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { getDifferenceRow, waitForJobAndOpenDetail } from './support/activity.ts';

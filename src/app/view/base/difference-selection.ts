@@ -1,6 +1,6 @@
 /** Pure functions that turn the checked rows of a comparison into the list of znodes to write. */
 
-import { getRelativeParent, isInRelativeSubtree } from '../../../core/transfer/relative-path.ts';
+import { isInSubtree } from '../../../core/model/znode-path.ts';
 
 export type ComparisonSideKey = 'a' | 'b';
 
@@ -44,7 +44,7 @@ export function setDifferencesChecked(
   let subtree: string | null = null;
   // The items are in tree order, so the descendants of a znode follow it directly.
   for (const item of items) {
-    if (subtree !== null && !isInRelativeSubtree(item.path, subtree)) subtree = null;
+    if (subtree !== null && !isInSubtree(`/${item.path}`, `/${subtree}`)) subtree = null;
     if (!canCheckDifference(item) || (subtree === null && !paths.has(item.path))) continue;
     if (item.action !== 'change') subtree ??= item.path;
     if (isChecked) next.add(item.path);
@@ -70,7 +70,7 @@ export function planDifferenceCopy(
   const missing = new Set(items.filter(({ action }) => action === missingAction).map(({ path }) => path));
   const paths = new Set<string>();
   const add = (path: string): void => {
-    const parent = getRelativeParent(path);
+    const parent = path === '' ? null : path.slice(0, Math.max(0, path.lastIndexOf('/')));
     if (parent !== null && missing.has(parent) && !paths.has(parent)) add(parent);
     paths.add(path);
   };

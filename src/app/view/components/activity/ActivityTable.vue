@@ -30,12 +30,12 @@ const previewUndo = useUndoPreview();
 
 const columns = computed<TableColumn<ActivityTableRow>[]>(() => [
   { key: 'time', label: t('activity.columns.time'), width: '44px' },
-  { key: 'action', label: t('activity.columns.action'), width: 'minmax(120px, 3fr)' },
+  { key: 'action', label: t('activity.columns.action'), width: 'minmax(100px, 4fr)' },
   ...(showsConnections
-    ? [{ key: 'connection', label: t('activity.columns.connection'), width: 'minmax(70px, 2fr)' }]
+    ? [{ key: 'connection', label: t('activity.columns.connection'), width: 'minmax(50px, 2fr)' }]
     : []),
-  { key: 'target', label: t('activity.columns.target'), width: 'minmax(100px, 4fr)', mono: true },
-  { key: 'result', label: t('activity.columns.result'), width: 'minmax(120px, 4fr)' },
+  { key: 'target', label: t('activity.columns.target'), width: 'minmax(60px, 4fr)', mono: true },
+  { key: 'result', label: t('activity.columns.result'), width: 'minmax(90px, 4fr)' },
   { key: 'buttons', label: t('activity.columns.buttons'), width: '88px' },
 ]);
 
@@ -115,7 +115,7 @@ function undo(entry: ActivityEntry): void {
 
 <style scoped>
 .activity-table {
-  min-width: 560px;
+  min-width: 492px;
   font-size: var(--text-sm);
 }
 
