@@ -72,8 +72,7 @@ export function createConnectionLogTracker<T extends ConnectionLogEntry>(
     } else if (findSequenceGapBeforeBatch(log, entries) === null) {
       put(connectionId, appendLogEntries(log, entries, maxEntries));
     } else {
-      // Entries are missing before this batch, so fetch them. If the fetch fails, the UI shows a row that marks the
-      // gap.
+      // Entries are missing before this batch, so fetch them. If that fails, the UI marks the gap with a row.
       const fetching = fetchHistory(connectionId);
       pendingBatches.get(connectionId)?.push(...entries);
       void fetching.catch(() => undefined);
