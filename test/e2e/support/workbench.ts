@@ -112,7 +112,8 @@ export const getPathField = (page: Page): Locator =>
 
 /** Opens a znode by typing its path into the title bar's field. */
 export async function navigateToNode(page: Page, path: string): Promise<void> {
-  const bar = getPathField(page);
+  // The field exists before a connection is shown, but then has another name and accepts only commands.
+  const bar = getPathField(page).and(page.getByRole('combobox', { name: 'Go to path' }));
   await bar.fill(path);
   await bar.press('Enter');
   await getZnodeDetailPane(page, path).waitFor();
