@@ -124,7 +124,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   filter: `${formatNumber(MAX_FILTER_LENGTH)} characters`,
   'hits that the window lists': formatNumber(MAX_SEARCH_HITS),
   'one change of values or ACLs': `${formatNumber(MAX_BULK_EDIT_NODES)} nodes, ${formatMebibytes(MAX_BULK_EDIT_BYTES)}`,
-  'nodes that a sample of Space reads': formatNumber(MAX_ZNODES_IN_SPACE_USAGE_SAMPLE),
+  'nodes that a sample of Size analysis reads': formatNumber(MAX_ZNODES_IN_SPACE_USAGE_SAMPLE),
   'folders of quotas that one look lists': formatNumber(MAX_LISTED_QUOTA_NODES),
   "another program's export, or an edited one that has to be sorted": formatMebibytes(MAX_IN_MEMORY_EXPORT_BYTES),
   'nodes that a path rule reads': formatNumber(MAX_NODES_PER_PATH_RULE),

@@ -10,8 +10,8 @@ interface Merged {
 }
 interface Summary {
   selectFilesToRetry(run: Run): string[];
-  mergeRetry(first: Run, retry: Run): Merged;
-  summarize(results: Merged & { stageMs: Map<string, number>; failedStages: string[] }): {
+  mergeRetryResults(first: Run, retry: Run): Merged;
+  summarizeTestRun(results: Merged & { stageMs: Map<string, number>; failedStages: string[] }): {
     text: string;
     passed: boolean;
   };
@@ -19,7 +19,7 @@ interface Summary {
 
 // The scripts belong to another TypeScript project, so a static import would not compile.
 const script = new URL('../../scripts/testing/summary.mjs', import.meta.url).href;
-const { selectFilesToRetry, mergeRetry, summarize } = (await import(script)) as Summary;
+const { selectFilesToRetry, mergeRetryResults, summarizeTestRun } = (await import(script)) as Summary;
 
 function createFileResult(path: string, states: Record<string, string>, overrides: object = {}): object {
   const tests = Object.entries(states).map(([name, state]) => ({ name, state, errors: [] }));
@@ -29,7 +29,7 @@ function createFileResult(path: string, states: Record<string, string>, override
 const createRun = (...files: object[]): Run => ({ files, errors: [] });
 
 function summarizeRun({ run, flaky = [] }: { run: Run; flaky?: object[] }, failedStages: string[] = []) {
-  const { text, passed } = summarize({ run, flaky, stageMs: new Map([['build', 61_400]]), failedStages });
+  const { text, passed } = summarizeTestRun({ run, flaky, stageMs: new Map([['build', 61_400]]), failedStages });
   const lines = text.split('\n').map((line) => line.trim());
   return { lines, passed, flaky: lines.filter((line) => line.startsWith('flaky')), last: lines.at(-1) };
 }
@@ -58,7 +58,7 @@ describe('retries', () => {
       createFileResult('a', { stable: 'passed', racy: 'passed' }),
       createFileResult('hook', { any: 'passed' }),
     );
-    const { lines, passed } = summarizeRun(mergeRetry(first, retry));
+    const { lines, passed } = summarizeRun(mergeRetryResults(first, retry));
     expect(lines.slice(-3)).toEqual([
       'flaky (passed on retry): a > racy',
       'flaky (passed on retry): hook',
@@ -73,13 +73,13 @@ describe('retries', () => {
     ['is skipped because a hook fails', [createFileResult('a', { one: 'skipped' }, { errors: ['no server'] })]],
     ['is missing from the retry', []],
   ])('a test that %s fails the run and is not called flaky', (_case, retried) => {
-    const merged = mergeRetry(createRun(createFileResult('a', { one: 'failed' })), createRun(...retried));
+    const merged = mergeRetryResults(createRun(createFileResult('a', { one: 'failed' })), createRun(...retried));
     expect(summarizeRun(merged)).toMatchObject({ passed: false, flaky: [] });
   });
 
   test('a successful retry does not hide an error that belongs to no file', () => {
     const first = { files: [createFileResult('a', { one: 'failed' })], errors: ['a worker crashed'] };
-    const merged = mergeRetry(first, createRun(createFileResult('a', { one: 'passed' })));
+    const merged = mergeRetryResults(first, createRun(createFileResult('a', { one: 'passed' })));
     expect(summarizeRun(merged)).toMatchObject({ passed: false, last: 'tests: 1 passed, 1 failed, 0 skipped' });
   });
 });

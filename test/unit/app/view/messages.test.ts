@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { parse as parseVue } from 'vue/compiler-sfc';
+import { createI18n } from 'vue-i18n';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { FAILURE_HINT_KEYS } from '../../../../src/app/contract/hints.ts';
 import { FAILURE_REASON_NAMES } from '../../../../src/app/contract/reasons.ts';
@@ -51,10 +52,12 @@ describe('messages', () => {
 
   test('all compile, so special characters that are meant as text are quoted', () => {
     const captured = vi.spyOn(console, 'error').mockImplementation(() => undefined);
+    // The app's instance writes merged messages into the catalogs, which other test files in this process read.
+    const scratch = createI18n({ legacy: false, locale: 'en', messages: { en: { probe: '' } } }).global;
     const countCompileErrors = (text: string): number => {
       captured.mockClear();
-      i18n.global.mergeLocaleMessage('en', { probe: text });
-      i18n.global.t('probe', {}, { plural: 2, locale: 'en' });
+      scratch.mergeLocaleMessage('en', { probe: text });
+      scratch.t('probe', {}, { plural: 2, locale: 'en' });
       return captured.mock.calls.length;
     };
     try {
