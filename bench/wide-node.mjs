@@ -125,8 +125,11 @@ async function measureFilterAndTable(page, path) {
     text: '00009999',
     until: `[data-key="${path}/child-00009999"]`,
   });
+  // The znode has no data, so its Data tab has a notice whose first button shows the children.
+  const showChildren = '.data-tab .note-bar button';
+  await page.evaluate(measureLongestFrame, { selector: `[data-key="${path}"]`, until: showChildren });
   await page.evaluate(measureLongestFrame, {
-    selector: `[data-key="${path}"]`,
+    selector: showChildren,
     until: '.children .list, .children button',
   });
   await delay(SETTLE_MS / 4);

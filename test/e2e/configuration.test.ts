@@ -146,4 +146,36 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the key/value table on the emb
     expect(await page.getByRole('tab', { name: 'Configuration' }).count()).toBe(0);
     expect(opened.complaints).toEqual([]);
   });
+
+  test('masks secrets below a secret root, in the editor and in the review', async () => {
+    const { page } = opened;
+    const table = configurationView(page);
+    for (const [path, value] of [
+      ['/tokens', 'hunter2'],
+      ['/tokens/mail', 'hunter2'],
+      ['/pools', 'password=hunter2\nsize=1'],
+    ] as const)
+      await otherClient.create(path, value);
+    await clickTreeRowMenuItem(page, '/tokens', 'Show as key/value table');
+    await table.getByRole('row', { name: /mail hidden/ }).waitFor();
+    expect(await page.content()).not.toContain('hunter2');
+
+    await clickTreeRowMenuItem(page, '/pools', 'Show as key/value table');
+    await table
+      .getByRole('row', { name: /password=•+ size=1/ })
+      .getByRole('button')
+      .click();
+    await page.getByText('The value is hidden because it may contain a secret.').waitFor();
+    await page.getByRole('button', { name: 'Show value' }).click();
+    await page.getByRole('textbox', { name: 'Value of /pools', exact: true }).focus();
+    await page.keyboard.press('ControlOrMeta+Home');
+    await page.keyboard.type('db.');
+    await table.getByRole('button', { name: 'Review 1 change…' }).click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByText(/db\.password=•+/).waitFor();
+    expect(await dialog.innerText()).not.toContain('hunter2');
+    await dialog.getByRole('button', { name: 'Show secrets' }).click();
+    await dialog.getByText('db.password=hunter2').waitFor();
+    expect(opened.complaints).toEqual([]);
+  });
 });

@@ -119,7 +119,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
     try {
       const { page } = await suite.open();
       await page.getByText('The root cannot be listed').waitFor();
-      await page.getByText('Nothing that Zooscope knows by name, in what this session may read.').waitFor();
+      await page.getByText('No applications detected in the znodes that this session can read.').waitFor();
       await navigateToNode(page, '/open/door');
       await waitForEditorText(page, '/open/door', 'come in');
       await getTreeRow(page, '/open/door').waitFor();
@@ -144,8 +144,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
     const { page } = await suite.open();
     await expandTreeRow(page, '/mixed');
     for (const name of ['a', 'b', 'c', 'd', 'e']) await getTreeRow(page, `/mixed/${name}`).waitFor();
-    await getTreeRow(page, '/mixed/c').getByLabel('Locked').waitFor();
-    expect(await getTreeRow(page, '/mixed/b').getByLabel('Locked').count()).toBe(0);
+    await getTreeRow(page, '/mixed/c').getByLabel('No READ permission').waitFor();
+    expect(await getTreeRow(page, '/mixed/b').getByLabel('No READ permission').count()).toBe(0);
     await getTreeRow(page, '/mixed/c').click();
     await page.getByText('No permission to read the data').waitFor();
     await page.getByRole('tree').press('ArrowRight');

@@ -33,7 +33,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     await getEditedBadge(page, path).waitFor();
     await suite.other.set(path, '{"who": "them"}');
     await getZnodeDetailPane(page, path)
-      .getByText(/^Changed on the server while you edit: version 1/)
+      .getByText(/^Changed on the server during your edit: version 1/)
       .waitFor();
     await waitForEditorText(page, path, '"me"');
     return page;

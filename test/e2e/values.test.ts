@@ -244,6 +244,7 @@ describeWithPrerequisites(
       await write('/shop/rare', 'GBK', '喆堃');
       const { page, app } = await suite.open();
       await navigateToNode(page, '/shop');
+      await selectNodeTab(page, 'Children');
       await page.getByRole('option', { name: /base64 › gzip ?host=db-7 password=•+ pool=5/ }).waitFor();
       expect(await page.content()).not.toContain('hunter2');
       await captureScreenshotVariants(app, page, 'value-children');

@@ -4,6 +4,7 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { NodeRowSummary } from '../../contract/nodes.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
+import { decodeEscapesIfProperties } from '../../../core/values/properties-escapes.ts';
 import { maskSecretsInText } from '../../../core/values/secrets.ts';
 import { formatLayerChain, decodeValueAsText } from '../../../core/values/value-text.ts';
 import type { ZnodeTreeSource } from '../sources/node-source.ts';
@@ -38,7 +39,7 @@ export async function readZnodeDataSummaries(
 function summarizeText(fullText: string): NodeRowSummary['value'] {
   const collapseToLine = (text: string): string => text.replace(/\s+/g, ' ').trim().slice(0, MAX_SUMMARY_LENGTH);
   // Mask secrets before joining the lines, because the masking treats the rest of a line as the secret's value.
-  const head = fullText.slice(0, MAX_VALUE_BYTES);
+  const head = decodeEscapesIfProperties(fullText).slice(0, MAX_VALUE_BYTES);
   const text = collapseToLine(head);
   const masked = collapseToLine(maskSecretsInText(head));
   return masked === text ? { kind: 'text', text } : { kind: 'text', text, masked };

@@ -1,7 +1,7 @@
 /** Makes URL-encoded znode names, such as those of Dubbo providers, readable. The results are for display only. */
 
 import { decodeUrlEncodedName } from '../../../core/model/znode-path.ts';
-import { maskSecretsInText } from '../../../core/values/secrets.ts';
+import { maskSecretsInPath, maskSecretsInText } from '../../../core/values/secrets.ts';
 
 export interface ReadableName {
   /** The short part that distinguishes the znode from its siblings, such as `10.0.0.7:20880 1.0.0`. */
@@ -24,7 +24,7 @@ export function decodeReadableName(name: string): ReadableName | null {
   if (plain === null) return null;
   const decoded = maskSecretsInText(plain);
   const [, address, query = ''] = URL_PATTERN.exec(plain) ?? [];
-  if (address === undefined) return { label: decoded, decoded, detail: name };
+  if (address === undefined) return { label: decoded, decoded, detail: maskSecretsInPath(name) };
   const getParameter = (key: string): string =>
     query
       .split('&')

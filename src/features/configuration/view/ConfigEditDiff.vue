@@ -4,7 +4,7 @@
  * value is shown too.
  */
 import { X } from '@lucide/vue';
-import { computed, ref } from 'vue';
+import { computed } from 'vue';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { detectValueKind } from '../../../app/view/editor/value/value-kind.ts';
@@ -14,26 +14,34 @@ import type { ConfigZnodeBytes, PendingConfigEdit } from './config-edits.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
 import { findChangedLines } from '../../../core/model/line-diff.ts';
-import { isSecretName } from '../../../core/values/secrets.ts';
+import { isSecretZnode } from '../../../app/view/components/node/extensions.ts';
+import { useSecretMasking } from '../../../app/view/components/value/use-secret-masking.ts';
 
 /** The maximum number of lines shown on each side of the diff. */
 const MAX_LINES_SHOWN = 12;
 
-const { edit, root } = defineProps<{ edit: PendingConfigEdit; root: string }>();
+const { connectionId, edit, root } = defineProps<{ connectionId: string; edit: PendingConfigEdit; root: string }>();
 const emit = defineEmits<{ giveUp: []; keepMine: [] }>();
 const { t, count } = useText();
 const { bytes, time } = useFormat();
-const revealed = ref<boolean>(false);
+const {
+  revealed,
+  hidden: isMasked,
+  mask,
+} = useSecretMasking(
+  () => edit.path,
+  () => [edit.before.data, edit.data, edit.theirs?.data ?? null].map((data) => detectValueKind(data).form?.text ?? ''),
+);
 
 const name = computed(() =>
   isInSubtree(edit.path, root) && edit.path !== root ? edit.path.slice(root === '/' ? 1 : root.length + 1) : edit.path,
 );
-const hidden = computed(() => isSecretName(name.value) && !revealed.value);
+const hidden = computed(() => isSecretZnode(connectionId, edit.path) && !revealed.value);
 
 function toDisplayLines(data: ConfigZnodeBytes): readonly string[] {
   const { kind, form } = detectValueKind(data);
   if (kind === 'binary') return [t('configuration.change.binary', { size: bytes(data?.length ?? 0) })];
-  return form === null ? [] : escapeForDisplay(form.text).split(/\r\n?|\n/);
+  return form === null ? [] : escapeForDisplay(mask(form.text)).split(/\r\n?|\n/);
 }
 const sides = computed(() => {
   const before = toDisplayLines(edit.before.data);
@@ -62,6 +70,10 @@ const sides = computed(() => {
       <button type="button" class="link" @click="revealed = true">{{ t('configuration.detail.show') }}</button>
     </p>
     <template v-else>
+      <p v-if="isMasked" class="muted">
+        {{ t('value.secrets.hidden') }}
+        <button type="button" class="link" @click="revealed = true">{{ t('value.secrets.show') }}</button>
+      </p>
       <div
         v-for="{ side, sign, lines } in sides"
         :key="side"

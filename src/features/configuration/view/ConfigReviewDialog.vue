@@ -80,6 +80,7 @@ void attempt(() => store.checkConflicts(tableId));
       <ConfigEditDiff
         v-for="edit in edits"
         :key="edit.path"
+        :connection-id="connectionId"
         :edit="edit"
         :root="root"
         @give-up="discardEdit(edit.path)"

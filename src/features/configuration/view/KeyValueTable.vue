@@ -7,7 +7,6 @@ import { Pencil } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { escapeForDisplay, escapeValueForDisplay } from '../../../core/model/display-escape.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
-import { isSecretName } from '../../../core/values/secrets.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
 import { toConfigTableId } from './configuration-state.ts';
@@ -18,6 +17,7 @@ import EmptyState from '../../../app/view/components/base/EmptyState.vue';
 import { useCommandHandler } from '../../../app/view/components/base/use-command.ts';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '../../../app/view/components/base/LoadingIndicator.vue';
+import { isSecretZnode } from '../../../app/view/components/node/extensions.ts';
 import { useNodeSaveAction } from '../../../app/view/components/node/node-save-action.ts';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
 import FilterField from '../../../app/view/components/patterns/FilterField.vue';
@@ -30,6 +30,7 @@ import {
   summarizeConfigValue,
   filterConfigRows,
   buildConfigRows,
+  containsInlineSecret,
   summarizeConfigEntry,
   type ConfigValueSummary,
   type ConfigTableRow,
@@ -79,7 +80,11 @@ const localName = computed(() =>
 const allRows = computed(() =>
   report.value === null ? [] : buildConfigRows({ root, settings: report.value.settings }, comparedSubtree.value),
 );
-const isMaskedSecret = ({ name }: ConfigTableRow): boolean => isSecretName(name) && !revealed.value.has(name);
+/** Checks the absolute paths, because the name that marks a secret can be the table's root or one of its ancestors. */
+const isMaskedSecret = ({ name, here, there }: ConfigTableRow): boolean =>
+  !revealed.value.has(name) &&
+  ((here !== null && isSecretZnode(connectionId, here.path)) ||
+    (there !== null && isSecretZnode(state.value.beside?.connectionId ?? connectionId, there.path)));
 const getLocalSummary = (row: ConfigTableRow): ConfigValueSummary =>
   summarizeConfigEntry(row.here, edits.value, isMaskedSecret(row));
 const getComparedSummary = ({ there, ...row }: ConfigTableRow): ConfigValueSummary =>
@@ -95,6 +100,12 @@ const rows = computed(() =>
   ),
 );
 const selectedRow = computed(() => allRows.value.find(({ name }) => name === selected.value));
+/** The editor cannot mask a part of its text, so it is hidden until the user reveals the value. */
+const isDetailHidden = computed(() => {
+  const row = selectedRow.value;
+  if (row === undefined || revealed.value.has(row.name)) return false;
+  return isMaskedSecret(row) || (app.settings.hideSecrets && containsInlineSecret(row));
+});
 
 const title = computed(() => {
   if (comparedSubtree.value !== null)
@@ -234,7 +245,7 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, save: review });
       :connection-id="connectionId"
       :root="root"
       :row="selectedRow"
-      :hidden="isMaskedSecret(selectedRow)"
+      :hidden="isDetailHidden"
       :beside-name="comparedName"
       @reveal="reveal(selectedRow.name)"
       @close="selected = null"

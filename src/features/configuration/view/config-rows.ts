@@ -1,11 +1,11 @@
 /** Builds the rows of the settings table, for one subtree or for two subtrees side by side. */
 
 import { joinPath } from '../../../core/model/znode-path.ts';
-import { maskSecretsInText } from '../../../core/values/secrets.ts';
+import { decodeEscapesIfProperties } from '../../../core/values/properties-escapes.ts';
+import { findSecretSpans, maskSecretsInText } from '../../../core/values/secrets.ts';
 import { formatLayerChain, decodeValueAsText } from '../../../core/values/value-text.ts';
 import { compareNames, NATURAL_NAME_ORDER } from '../../../app/view/base/tree/name-order.ts';
-import { decodePropertiesEscapes } from '../../../app/view/editor/value/properties-escapes.ts';
-import { detectValueKind } from '../../../app/view/editor/value/value-kind.ts';
+import { decodeUtf8Text } from '../../../app/view/editor/value/utf8-text.ts';
 import type { ConfigEntry } from './store.ts';
 import { isSameConfigData, type ConfigZnodeBytes, type PendingConfigEdits } from './config-edits.ts';
 
@@ -27,6 +27,8 @@ export type ConfigValueSummary =
   | { readonly kind: 'none' | 'binary' | 'long' | 'denied' | 'hidden' };
 
 const MAX_SUMMARY_LENGTH = 300;
+/** The length of the text that is used to detect the format. It exceeds the sample that the detection reads. */
+const MAX_INSPECTED_LENGTH = 8_192;
 const MAX_DECODED_BYTES = 256 * 1024;
 
 const toRelativePath = (root: string, path: string): string =>
@@ -83,13 +85,9 @@ export function summarizeConfigValue(data: ConfigZnodeBytes, isHidden: boolean):
   if (isHidden) return { kind: 'hidden' };
   const { text, labels } = decodeValueAsText(data, { bytesMax: MAX_DECODED_BYTES });
   if (text === null) return { kind: 'binary' };
-  const start = text.slice(0, 4 * MAX_SUMMARY_LENGTH);
-  const isProperties = start.includes('\\u') && detectValueKind(data).kind === 'properties';
+  const start = decodeEscapesIfProperties(text.slice(0, MAX_INSPECTED_LENGTH)).slice(0, 4 * MAX_SUMMARY_LENGTH);
   // Mask secrets before joining the lines, because a secret ends at the end of its line.
-  const line = maskSecretsInText(isProperties ? decodePropertiesEscapes(start) : start)
-    .replace(/\s+/g, ' ')
-    .trim()
-    .slice(0, MAX_SUMMARY_LENGTH);
+  const line = maskSecretsInText(start).replace(/\s+/g, ' ').trim().slice(0, MAX_SUMMARY_LENGTH);
   return { kind: 'text', text: formatLayerChain([...labels, line]) };
 }
 
@@ -105,6 +103,13 @@ export function summarizeConfigEntry(
     ? summarizeConfigValue(setting.value.data, isHidden)
     : { kind: setting.value.kind };
 }
+
+/** Whether the stored text on either side of a row contains a secret, such as a `password=` line. */
+export const containsInlineSecret = ({ here, there }: ConfigTableRow): boolean =>
+  [here, there].some((entry) => {
+    const data = entry?.value.kind === 'read' ? entry.value.data : null;
+    return data !== null && findSecretSpans(decodeUtf8Text(data)?.text ?? '').length > 0;
+  });
 
 /** Returns the rows whose name or visible value contains the filter text. Hidden values are not searched. */
 export function filterConfigRows(

@@ -29,7 +29,7 @@ export const configurationViewMessages = {
     value: 'Value',
     label: 'Value of {path}',
     show: 'Show value',
-    hidden: 'The value is hidden because its name suggests a secret.',
+    hidden: 'The value is hidden because it may contain a secret.',
     binary: 'Open the znode to edit binary data.',
     long: 'The value is too large for this table. Open the znode to edit it.',
     denied: 'This session lacks READ on the znode.',

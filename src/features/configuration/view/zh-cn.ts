@@ -32,7 +32,7 @@ export const configurationViewMessages: TranslationOf<typeof en> = {
     value: '值',
     label: '{path} 的值',
     show: '显示值',
-    hidden: '名称表明这是机密。',
+    hidden: '该值可能包含机密，已隐藏。',
     binary: '二进制值请在节点中编辑。',
     long: '值太长，无法在此表中编辑：请在节点中编辑。',
     denied: '此会话无权读取。',

@@ -12,6 +12,8 @@ const signal = { aborted: false, addEventListener: () => undefined, removeEventL
 test('summarizes each value in one line, does not read long values, and marks unreadable ones as denied', async () => {
   const values: Readonly<Record<string, Uint8Array | null>> = {
     '/text': encodeUtf8('{\r\n  "a":\t1\n}\n'),
+    '/properties': encodeUtf8('a=\\u8ba2\nb=1'),
+    '/json': encodeUtf8('["\\u8ba2"]'),
     '/binary': Uint8Array.of(0, 1, 2),
     '/empty': new Uint8Array(0),
     '/null': null,
@@ -46,6 +48,8 @@ test('summarizes each value in one line, does not read long values, and marks un
     ),
   ).toStrictEqual({
     '/text': '{ "a": 1 }',
+    '/properties': 'a=订 b=1',
+    '/json': '["\\u8ba2"]',
     '/binary': 'binary',
     '/empty': 'none',
     '/null': 'none',
@@ -55,5 +59,5 @@ test('summarizes each value in one line, does not read long values, and marks un
     '/refused': 'denied',
     '/gone': 'none',
   });
-  expect(readPaths.toSorted()).toStrictEqual(['/binary', '/cut', '/refused', '/text']);
+  expect(readPaths.toSorted()).toStrictEqual(['/binary', '/cut', '/json', '/properties', '/refused', '/text']);
 });

@@ -7,11 +7,8 @@ import {
   convertLineEndings,
 } from '../../../../src/app/view/editor/value/utf8-text.ts';
 import { resolveViewMode, getAllowedEditorFeatures } from '../../../../src/app/view/editor/value/view-mode.ts';
-import {
-  decodeCounterValue,
-  detectValueKind,
-  detectTextKind,
-} from '../../../../src/app/view/editor/value/value-kind.ts';
+import { decodeCounterValue, detectValueKind } from '../../../../src/app/view/editor/value/value-kind.ts';
+import { detectTextKind } from '../../../../src/core/values/text-kind.ts';
 
 const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 

@@ -6,10 +6,7 @@ import { decodeReadableName, toReadablePath } from '../../../../src/app/view/bas
 import { layOutNodeMenu } from '../../../../src/app/view/components/node/node-menu-layout.ts';
 import { buildStatRows, formatStatRows } from '../../../../src/app/view/components/node/stat-rows.ts';
 import { useTextLayout } from '../../../../src/app/view/components/node/use-text-layout.ts';
-import {
-  decodePropertiesEscapes,
-  encodePropertiesEdit,
-} from '../../../../src/app/view/editor/value/properties-escapes.ts';
+import { decodePropertiesEscapes, encodePropertiesEdit } from '../../../../src/core/values/properties-escapes.ts';
 import { loadInspectorPreferences } from '../../../../src/app/view/stores/inspector-preferences.ts';
 import { createNodeReadResult } from './fake-api.ts';
 
@@ -73,6 +70,7 @@ describe('URL-encoded names', () => {
   test('passwords are masked, and other names are not decoded', () => {
     const readable = decodeReadableName(encodeURIComponent('dubbo://bob:hunter2@h:1/a?token=hunter2'));
     expect([readable?.label, readable?.decoded.includes('hunter2')]).toEqual(['h:1', false]);
+    expect(JSON.stringify(decodeReadableName(encodeURIComponent('login?token=hunter2')))).not.toContain('hunter2');
     expect(['plain', '100%', '%E4%zz'].map(decodeReadableName)).toEqual([null, null, null]);
   });
 });

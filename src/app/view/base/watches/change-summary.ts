@@ -1,7 +1,7 @@
 /** Reduces a change of a text value to one line: the changed key of JSON or properties, or the first changed line. */
 
 import { findJsonSyntaxProblem, minifyJson } from '../../../../core/values/json-text.ts';
-import { detectTextKind } from '../../editor/value/value-kind.ts';
+import { detectTextKind } from '../../../../core/values/text-kind.ts';
 import { sliceMasked, toMaskableText, type MaskableText, type MaskingMode } from './value-text.ts';
 
 const MAX_SUMMARY_LENGTH = 120;

@@ -6,6 +6,7 @@
 import { Lock, Zap } from '@lucide/vue';
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { maskSecretsInPath } from '../../../../core/values/secrets.ts';
 import { decodeReadableName } from '../../base/readable-names.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { NodeRowSummary } from '../../stores/children-table.ts';
@@ -21,7 +22,7 @@ const readable = computed(() => decodeReadableName(name));
 </script>
 
 <template>
-  <span class="named mono" :title="escapeForDisplay(name)">
+  <span class="named mono" :title="escapeForDisplay(maskSecretsInPath(name))">
     <NodeName :name="readable?.label ?? name" />
     <span v-if="readable" class="decoded truncate">{{ escapeForDisplay(readable.detail) }}</span>
     <Zap

@@ -1,6 +1,7 @@
 /** The extension points of the node view and the node dialogs. */
 
 import type { Component } from 'vue';
+import { isSecretName } from '../../../../core/values/secrets.ts';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { defineExtensionPoint } from '../../base/extension-point.ts';
 import { defineLazySlot } from '../../base/lazy-slot.ts';
@@ -56,3 +57,7 @@ export const ephemeralOwnerLinkExtensions = defineExtensionPoint<{
 
 /** Functions that decide whether a znode's entire data is a secret. The znode view masks such data. */
 export const sensitiveZnodeDetectors = defineExtensionPoint<(connectionId: string, path: string) => boolean>();
+
+/** Whether the whole value of a znode is a secret. */
+export const isSecretZnode = (connectionId: string, path: string): boolean =>
+  isSecretName(path) || sensitiveZnodeDetectors.items.some((detect) => detect(connectionId, path));

@@ -12,7 +12,7 @@ import {
   formatSingleLineJson,
   type SingleLineJsonStyle,
 } from '../../../../core/values/json-text.ts';
-import { decodePropertiesEscapes, encodePropertiesEdit } from '../../editor/value/properties-escapes.ts';
+import { decodePropertiesEscapes, encodePropertiesEdit } from '../../../../core/values/properties-escapes.ts';
 import type { ResolvedViewMode } from '../../editor/value/view-mode.ts';
 import { formatXml } from '../../editor/value/xml-layout.ts';
 

@@ -6,6 +6,7 @@
 import { ChevronRight, CircleAlert, Eye, Lock, RefreshCw, Zap } from '@lucide/vue';
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { maskSecretsInPath } from '../../../../core/values/secrets.ts';
 import NodeName from '../base/NodeName.vue';
 import Spinner from '../base/Spinner.vue';
 import { useFormat } from '../../i18n/use-format.ts';
@@ -26,7 +27,7 @@ const { t, any } = useText();
 const { number } = useFormat();
 
 const title = computed(() =>
-  [view.path, view.readable?.decoded ?? null]
+  [maskSecretsInPath(view.path), view.readable?.decoded ?? null]
     .filter((text) => text !== null)
     .map(escapeForDisplay)
     .join('\n'),
@@ -143,7 +144,8 @@ const action = computed(() => {
   min-width: 24px;
 }
 
-span.name {
+/* The text of a status row is not a flex container, because that would cut it off without an ellipsis. */
+.name:not(.truncate) {
   display: flex;
 }
 

@@ -5,12 +5,11 @@
 
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue';
 import { decodeBinaryValueAsJson, type BinaryValueAsJson } from '../../../../core/values/readers.ts';
-import { isSecretName } from '../../../../core/values/secrets.ts';
 import { flushPendingEdits } from '../../base/pending-edits.ts';
 import { hasJsonTable } from '../../editor/value/json-tables.ts';
 import { hasUnsavedData, type NodeEditorState } from '../../stores/node.ts';
 import type { ValueLayout } from '../../stores/value-view-preferences.ts';
-import { sensitiveZnodeDetectors } from '../node/extensions.ts';
+import { isSecretZnode } from '../node/extensions.ts';
 import type { ValueEditorModel } from '../node/use-value-view.ts';
 import type { ValueLayersModel } from './use-value-layers.ts';
 import { useSecretMasking, type SecretMasking } from './use-secret-masking.ts';
@@ -43,8 +42,7 @@ export function useValueDisplayState(
       binaryAsJson.value?.text ??
       (view.detected.value.kind === 'binary' ? null : (view.detected.value.form?.text ?? '')),
   );
-  const isWhollySecret = (): boolean =>
-    isSecretName(doc().path) || sensitiveZnodeDetectors.items.some((detect) => detect(doc().connectionId, doc().path));
+  const isWhollySecret = (): boolean => isSecretZnode(doc().connectionId, doc().path);
   const secrets = useSecretMasking(
     () => doc().path,
     () => [detectedText.value],

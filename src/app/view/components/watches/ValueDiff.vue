@@ -12,7 +12,7 @@ import { decodeUtf8Text } from '../../editor/value/utf8-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import HiddenSecretsNotice from '../value/HiddenSecretsNotice.vue';
 import { useSecretMasking } from '../value/use-secret-masking.ts';
-import { isSecretZnode } from './use-watch-events.ts';
+import { isSecretZnode } from '../node/extensions.ts';
 
 export interface ValueDiffColumn {
   readonly title: string;

@@ -1,7 +1,6 @@
 /** Provides the rows and the actions of a connection's Watch events list. */
 
 import { computed, type ComputedRef } from 'vue';
-import { isSecretName } from '../../../../core/values/secrets.ts';
 import { containsText, isFromSelectedSource } from '../../base/watches/event-filter.ts';
 import { formatWatchEventsAsCsv } from '../../base/watches/export-events.ts';
 import type { MaskingMode } from '../../base/watches/value-text.ts';
@@ -11,12 +10,8 @@ import { useConnectionsStore } from '../../stores/connections.ts';
 import { isSequencedLogGap, useEventFeedStore, type EventFeedEntry, type EventFeedRow } from '../../stores/feed.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWatchEventsStore, type WatchEventListState } from '../../stores/watch-events.ts';
-import { sensitiveZnodeDetectors } from '../node/extensions.ts';
+import { isSecretZnode } from '../node/extensions.ts';
 import { saveLocalFileOrShowError } from '../node/local-files.ts';
-
-/** Whether the whole value of a znode is a secret. */
-export const isSecretZnode = (connectionId: string, path: string): boolean =>
-  isSecretName(path) || sensitiveZnodeDetectors.items.some((detect) => detect(connectionId, path));
 
 export function getMaskingMode(connectionId: string, path: string): MaskingMode {
   if (!useAppStore().settings.hideSecrets) return 'none';

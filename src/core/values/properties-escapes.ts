@@ -3,6 +3,8 @@
  * Text that the user did not edit keeps its stored spelling.
  */
 
+import { detectTextKind } from './text-kind.ts';
+
 /** One character of the decoded text, and how it is spelled in the stored text. */
 interface Token {
   readonly shown: string;
@@ -23,6 +25,10 @@ function decodeEscape(escape: string): string {
 }
 
 export const decodePropertiesEscapes = (text: string): string => text.replace(ESCAPE, decodeEscape);
+
+/** Decodes the escapes if the text is in the properties format. Any other text is returned unchanged. */
+export const decodeEscapesIfProperties = (text: string): string =>
+  text.includes('\\u') && detectTextKind(text) === 'properties' ? decodePropertiesEscapes(text) : text;
 
 const toLiteralTokens = (text: string): Token[] => Array.from(text, (shown) => ({ shown, stored: shown }));
 
