@@ -6,6 +6,7 @@ import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
 import { useAppStore } from '../../stores/app.ts';
 import type { NodeEditorState } from '../../stores/node.ts';
+import { useWatchesStore } from '../../stores/watches.ts';
 import Badge from '../base/Badge.vue';
 import ConnectionBadge from '../base/ConnectionBadge.vue';
 import GlossaryTerm from '../base/GlossaryTerm.vue';
@@ -26,8 +27,10 @@ const { t, count } = useText();
 const { bytes, shortTime } = useFormat();
 const app = useAppStore();
 const acls = useAclStore();
+const watches = useWatchesStore();
 const { showsConnection } = useEditorGroup();
 
+const isWatched = computed(() => watches.getActive(doc.connectionId).some(({ path }) => path === doc.path));
 const owner = computed(() => doc.base?.stat.ephemeralOwner ?? 0n);
 const summary = computed((): string[] => {
   if (doc.base === null) return [];
@@ -67,6 +70,7 @@ const summary = computed((): string[] => {
     </p>
     <p v-else-if="doc.failure?.code === 'NoNode'" class="summary">{{ t('tree.marks.missing') }}</p>
     <p v-else-if="doc.failure?.code === 'NoAuth'" class="summary">{{ t('tree.marks.locked') }}</p>
+    <Badge v-if="isWatched" tone="accent">{{ t('tree.marks.watched') }}</Badge>
     <template v-if="owner !== 0n && access.capabilities.servers">
       <button
         v-for="link in ephemeralOwnerLinkExtensions.items"

@@ -41,7 +41,7 @@ export const commonMessages = {
   readWith: 'read at {time} with {n} request | read at {time} with {n} requests',
   openNode: 'Open znode',
   noMatch: 'Nothing matches the filter',
-  typeName: 'Type “{name}” to confirm: {connection} is a production ensemble',
+  typeName: 'Type “{name}” to confirm on the production connection “{connection}”',
   notCopied: 'Not copied: the browser does not let this page write to the clipboard.',
   andMore: 'and {n} more',
   list: ', ',
