@@ -138,7 +138,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
         await checkAccessibility(name);
         await captureScreenshot(page, `${theme}-${name.toLowerCase()}`);
       }
-      await (await openClusterView(page)).getByText('Dynamic configuration').waitFor();
+      await (await openClusterView(page)).getByRole('heading', { name: 'Dynamic configuration' }).waitFor();
       await checkAccessibility('Cluster');
       await getTreeRow(page, path).click({ button: 'right' });
       await captureScreenshot(page, `${theme}-row-menu`);

@@ -136,7 +136,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unsaved e
     await page.keyboard.type('oh ');
     const session = await readDisplayedSessionId(page);
     await page.keyboard.press('F1');
-    await page.keyboard.type('edit the conn');
+    await page.keyboard.type('edit conn');
     await page.keyboard.press('Enter');
     const dialog = page.getByRole('dialog', { name: 'Edit connection' });
     await dialog.getByRole('button', { name: 'Add credentials' }).click();
@@ -199,5 +199,36 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unsaved e
     expect(await right.getByRole('tablist').first().getByRole('tab').count()).toBe(1);
     await right.getByRole('tab', { name: 'app' }).click({ button: 'middle' });
     await right.waitFor({ state: 'detached' });
+  });
+
+  test('moving tabs between groups keeps Save and live updates working, and region names unique', async () => {
+    await suite.other.create('/moved', 'first');
+    const { page } = await suite.open();
+    const [left, right] = [page.locator('[data-side=left]'), page.locator('[data-side=right]')];
+    const openView = (name: string) =>
+      page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name, exact: true }).click();
+    await navigateToNode(page, '/moved');
+    await waitForEditorText(page, '/moved', 'first');
+    await left.getByRole('button', { name: 'Move to right group' }).click();
+    await right.getByRole('button', { name: 'Move to left group' }).click();
+    await right.waitFor({ state: 'detached' });
+    await suite.other.set('/moved', 'second');
+    await waitForEditorText(page, '/moved', 'second');
+
+    await createAndOpenConnection(page, { name: 'other', connectString: suite.server.connectString });
+    await left.getByRole('button', { name: 'Move to right group' }).click();
+    await page.getByRole('tablist', { name: 'Open connections' }).getByRole('tab', { name: 'orders' }).click();
+    await pasteIntoEditor(page, '/moved', 'third');
+    await page.keyboard.press('Control+s');
+    await getToast(page, 'Saved /moved').waitFor();
+
+    await openView('Overview');
+    await left.getByRole('region', { name: 'Overview (orders)' }).waitFor();
+    expect(await findAxeViolations(page)).toEqual([]);
+    await openView('Cluster');
+    await page.keyboard.press('F6');
+    await openView('Cluster');
+    await right.getByRole('heading', { name: 'Dynamic configuration' }).waitFor();
+    expect(await findAxeViolations(page)).toEqual([]);
   });
 });

@@ -61,7 +61,7 @@ export function createOpenZnodeLoader(nodes: OpenZnodeRegistry): OpenZnodeLoader
       tracking.active++;
       if (nodes.doc(connectionId, path) === null) nodes.put(createNodeEditorState(connectionId, path));
       const doc = nodes.doc(connectionId, path);
-      if (doc?.base === null && doc.busy !== 'reading') void read(connectionId, path);
+      if (tracking.needsReread || (doc?.base === null && doc.busy !== 'reading')) void read(connectionId, path);
     },
     setActive(connectionId, path, active) {
       const tracking = nodes.getTracking(connectionId, path);

@@ -20,6 +20,7 @@ import { useHealthStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
+import { useRegionLabel } from '../../../app/view/components/workbench/editor-group-context.ts';
 import HealthFindingAdvice from './HealthFindingAdvice.vue';
 import { saveTextAsFile } from './save-files.ts';
 
@@ -31,6 +32,7 @@ const { connectionId, name, servers } = defineProps<{
   servers: readonly string[];
 }>();
 const { t, count } = useText();
+const toRegionLabel = useRegionLabel();
 const { time, dateTime } = useFormat();
 const healthStore = useHealthStore();
 const running = shallowRef<AbortController | null>(null);
@@ -85,7 +87,7 @@ function saveReport(completedReport: HealthCheckReport): void {
 </script>
 
 <template>
-  <section class="checkup" :aria-label="t('health.checkup.title')">
+  <section class="checkup" :aria-label="toRegionLabel(t('health.checkup.title'))">
     <div class="toolbar">
       <p role="status" :class="{ muted: running || !report }">
         {{ running ? t('health.checkup.running') : report ? formatSummary(report) : t('health.checkup.about') }}

@@ -10,10 +10,12 @@ import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { openDetectedApplication, useDetectedApplications } from '../../lenses/view/detected-applications.ts';
 import ScanApplicationsButton from '../../lenses/view/ScanApplicationsButton.vue';
+import { useRegionLabel } from '../../../app/view/components/workbench/editor-group-context.ts';
 import { useOverviewStore } from './store.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
+const toRegionLabel = useRegionLabel();
 const { number } = useFormat();
 const connections = useConnectionsStore();
 const overview = useOverviewStore();
@@ -30,7 +32,7 @@ const formatPaths = (paths: readonly string[]): string => paths.map(escapeForDis
 </script>
 
 <template>
-  <section class="detected" :aria-label="t('lenses.view.products.name')">
+  <section class="detected" :aria-label="toRegionLabel(t('lenses.view.products.name'))">
     <div class="heading">
       <h3>{{ t('lenses.view.products.name') }}</h3>
       <span v-if="applications.length > 0" class="muted">{{ number(applications.length) }}</span>

@@ -32,6 +32,7 @@ import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import { formatSnippetForDisplay } from '../../../app/view/components/patterns/highlighted-snippet.ts';
 import ProportionBar from '../../../app/view/components/patterns/ProportionBar.vue';
 import ViewHeader from '../../../app/view/components/patterns/ViewHeader.vue';
+import { useRegionLabel } from '../../../app/view/components/workbench/editor-group-context.ts';
 import { toBulkEditSelection, formatSearchHitsAsCsv } from './hit-rows.ts';
 import SearchHitTable from './SearchHitTable.vue';
 import SearchCostEstimate from './SearchCostEstimate.vue';
@@ -43,6 +44,7 @@ import ScanControls from './ScanControls.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
+const toRegionLabel = useRegionLabel();
 const store = useSearchStore();
 const workbench = useWorkbenchStore();
 const history = useHistoryStore();
@@ -157,7 +159,7 @@ watch(
 </script>
 
 <template>
-  <section class="search" :aria-label="t('search.view.search.name')">
+  <section class="search" :aria-label="toRegionLabel(t('search.view.search.name'))">
     <div class="top">
       <ViewHeader :label="t('search.view.search.name')" :title="summary">
         <template v-if="state.phase !== 'idle' && search.hits.length > 0" #tools>

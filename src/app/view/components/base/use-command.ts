@@ -4,9 +4,19 @@
  * focus.
  */
 
-import { onActivated, onBeforeUnmount, onDeactivated, onMounted } from 'vue';
+import {
+  getCurrentInstance,
+  onActivated,
+  onBeforeUnmount,
+  onDeactivated,
+  onMounted,
+  type ComponentInternalInstance,
+} from 'vue';
 import { useCommandsStore, type UiCommandHandler, type CommandId } from '../../stores/commands.ts';
 import { useEditorGroup } from '../workbench/editor-group-context.ts';
+
+const isInDeactivatedBranch = (instance: ComponentInternalInstance | null): boolean =>
+  instance !== null && (instance.isDeactivated || isInDeactivatedBranch(instance.parent));
 
 export function useCommandHandler(
   id: CommandId,
@@ -17,6 +27,7 @@ export function useCommandHandler(
   const commands = useCommandsStore();
   const { isFocused } = useEditorGroup();
   const handler: UiCommandHandler = { run, enabled: () => isFocused.value && (enabled?.() ?? true), keys };
+  const instance = getCurrentInstance();
   let dispose: (() => void) | null = null;
   const register = (): void => {
     dispose ??= commands.register(id, handler);
@@ -25,7 +36,10 @@ export function useCommandHandler(
     dispose?.();
     dispose = null;
   };
-  onMounted(register);
+  // A hidden tab keeps rendering, so a component can mount in it. Its handler would override that of the visible tab.
+  onMounted(() => {
+    if (!isInDeactivatedBranch(instance)) register();
+  });
   onActivated(register);
   onDeactivated(unregister);
   onBeforeUnmount(unregister);

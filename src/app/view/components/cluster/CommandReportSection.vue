@@ -8,6 +8,7 @@ import { useText } from '../../i18n/use-text.ts';
 import IconButton from '../base/IconButton.vue';
 import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
 import FilterField from '../patterns/FilterField.vue';
+import { useRegionLabel } from '../workbench/editor-group-context.ts';
 import EnableCommandHint from './EnableCommandHint.vue';
 
 const MAIN_KEYS = {
@@ -23,6 +24,7 @@ const { command, report } = defineProps<{
   isStale: boolean;
 }>();
 const { t, count } = useText();
+const toRegionLabel = useRegionLabel();
 const copy = useCopyToClipboard();
 const showsAll = ref<boolean>(false);
 const filter = ref<string>('');
@@ -38,7 +40,7 @@ const copyOutput = (): Promise<boolean> =>
 </script>
 
 <template>
-  <section class="report" :aria-label="t('cluster.report.label', { command, server: serverName })">
+  <section class="report" :aria-label="toRegionLabel(t('cluster.report.label', { command, server: serverName }))">
     <div class="heading">
       <h4>{{ command }}</h4>
       <template v-if="report.state === 'ok'">

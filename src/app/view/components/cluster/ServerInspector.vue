@@ -8,6 +8,7 @@ import Badge from '../base/Badge.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import IconButton from '../base/IconButton.vue';
 import LoadingIndicator from '../base/LoadingIndicator.vue';
+import { useRegionLabel } from '../workbench/editor-group-context.ts';
 import CommandReportSection from './CommandReportSection.vue';
 import ServerRole from './ServerRole.vue';
 import {
@@ -33,6 +34,7 @@ const { connectionId, server, refreshCount } = defineProps<{
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
+const toRegionLabel = useRegionLabel();
 const { time } = useFormat();
 const { reports, isStale, failure } = useServerReports(
   connectionId,
@@ -45,7 +47,7 @@ const readTimeText = computed(() =>
 </script>
 
 <template>
-  <aside class="inspector" tabindex="0" :aria-label="server.address" @keydown.esc.stop="emit('close')">
+  <aside class="inspector" tabindex="0" :aria-label="toRegionLabel(server.address)" @keydown.esc.stop="emit('close')">
     <div class="block">
       <div class="heading">
         <h3 class="truncate selectable">{{ server.name }}</h3>

@@ -17,6 +17,7 @@ import { useToastsStore } from '../../stores/toasts.ts';
 import Button from '../base/Button.vue';
 import StateIllustration from '../base/StateIllustration.vue';
 import { useHealthTextFormatter } from '../status/use-health-text.ts';
+import { useRegionLabel } from '../workbench/editor-group-context.ts';
 import { isConnectionSafeToAutoTest } from './auto-test-rules.ts';
 import ConnectionTestSteps from './ConnectionTestSteps.vue';
 import { useConnectionTest } from './use-connection-test.ts';
@@ -24,6 +25,7 @@ import { useConnectionTest } from './use-connection-test.ts';
 const { connection } = defineProps<{ connection: ConnectionState }>();
 const emit = defineEmits<{ edit: [] }>();
 const { t, cause } = useText();
+const toRegionLabel = useRegionLabel();
 const { time } = useFormat();
 const cluster = useClusterStore();
 const connections = useConnectionsStore();
@@ -90,7 +92,7 @@ onBeforeUnmount(() => cluster.unsubscribe(connection.connectionId));
 </script>
 
 <template>
-  <section class="unreached" tabindex="0" :aria-label="t('workbench.waitingTitle')">
+  <section class="unreached" tabindex="0" :aria-label="toRegionLabel(t('workbench.waitingTitle'))">
     <div class="content">
       <StateIllustration state="lost" />
       <div role="alert">

@@ -106,9 +106,16 @@ watch(
   (dirty) => workbench.setDirty(connectionId, path, dirty),
 );
 nodes.open(connectionId, path);
-onActivated(() => nodes.setActive(connectionId, path, true));
-onDeactivated(() => nodes.setActive(connectionId, path, false));
+// The store counts visible views, and a tab that was moved has a view in each group. So each change is reported once.
+let isVisible = true;
+function setVisible(visible: boolean): void {
+  if (visible !== isVisible) nodes.setActive(connectionId, path, visible);
+  isVisible = visible;
+}
+onActivated(() => setVisible(true));
+onDeactivated(() => setVisible(false));
 onBeforeUnmount(() => {
+  setVisible(false);
   nodes.release(connectionId, path);
   acls.release(connectionId, path);
 });

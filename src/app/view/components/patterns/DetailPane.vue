@@ -5,6 +5,7 @@
 import { X } from '@lucide/vue';
 import { useText } from '../../i18n/use-text.ts';
 import IconButton from '../base/IconButton.vue';
+import { useRegionLabel } from '../workbench/editor-group-context.ts';
 
 const { title, address = undefined } = defineProps<{
   title: string;
@@ -13,10 +14,11 @@ const { title, address = undefined } = defineProps<{
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
+const toRegionLabel = useRegionLabel();
 </script>
 
 <template>
-  <aside class="detail" tabindex="-1" :aria-label="title" @keydown.esc.stop="emit('close')">
+  <aside class="detail" tabindex="-1" :aria-label="toRegionLabel(title)" @keydown.esc.stop="emit('close')">
     <header>
       <h3 class="selectable">{{ title }}</h3>
       <IconButton :icon="X" size="small" :label="t('common.close')" @click="emit('close')" />

@@ -1,5 +1,7 @@
 <script setup lang="ts">
 /** A section of a view: a heading with an optional note and links (the `actions` slot), above a bordered box. */
+import { useRegionLabel } from '../workbench/editor-group-context.ts';
+
 defineProps<{
   title: string;
   note?: string | undefined;
@@ -8,10 +10,11 @@ defineProps<{
   /** A sentence that replaces the content. */
   emptyText?: string | undefined;
 }>();
+const toRegionLabel = useRegionLabel();
 </script>
 
 <template>
-  <section class="view-section" :aria-label="title">
+  <section class="view-section" :aria-label="toRegionLabel(title)">
     <div class="heading">
       <h3>{{ title }}</h3>
       <span v-if="note" class="note">{{ note }}</span>

@@ -3,6 +3,7 @@
 import { Columns2, Ellipsis, File, X } from '@lucide/vue';
 import { computed, nextTick, shallowRef, useTemplateRef, watch } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { maskSecretsInPath } from '../../../../core/values/secrets.ts';
 import { getOtherSide, toTabKey, type EditorSide, type GroupTab, type TabRef } from '../../base/editor-groups.ts';
 import { toReadablePath } from '../../base/readable-names.ts';
 import { getShortestUniquePathSuffix } from '../../base/short-names.ts';
@@ -39,7 +40,7 @@ function describe({ connectionId, path }: GroupTab) {
   if (!isNonZnodeTabPath(path)) {
     const paths = tabs.map((tab) => tab.path).filter((other) => !isNonZnodeTabPath(other));
     const name = toReadablePath(getShortestUniquePathSuffix(path, paths));
-    return { icon: File, name, title: escapeForDisplay(path), badges: ownBadge };
+    return { icon: File, name, title: escapeForDisplay(maskSecretsInPath(path)), badges: ownBadge };
   }
   const { name, subject } = parseViewTabId(path);
   const { icon, title, each } = getView(name);
@@ -118,7 +119,9 @@ watch(
           <span
             class="close"
             aria-hidden="true"
-            :title="t('workbench.closeTab', { path: isNonZnodeTabPath(tab.path) ? title : tab.path })"
+            :title="
+              t('workbench.closeTab', { path: isNonZnodeTabPath(tab.path) ? title : maskSecretsInPath(tab.path) })
+            "
             @click.stop="close(tab)"
             ><X :size="13"
           /></span>
