@@ -77,6 +77,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
     const sentence = `2 of 3 servers online. ${paused.connectString} is not responding.`;
     await page.getByRole('region', { name: 'Overview', exact: true }).getByText(sentence).waitFor();
     expect(await card.innerText()).toMatch(/Not responding.*Follower.*0x[0-9a-f]+.*Last known values, \d/s);
+    // The announcement for screen readers follows after a short delay. The screenshots change the language, which
+    // would cancel it.
+    await page.locator('[data-health-news]').getByText('2 of 3 servers online').waitFor({ state: 'attached' });
     await captureScreenshotVariants(app, page, 'status-paused-overview');
     const cluster = await openClusterView(page);
     await getClusterServerRow(page, paused.connectString)
@@ -85,8 +88,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
     await getStatusLine(page).getByText(sentence).waitFor();
     await cluster.getByText(sentence).waitFor();
     await cluster.getByText('Inferred').waitFor();
-    // The announcement for screen readers follows after a short delay.
-    await page.locator('[data-health-news]').getByText('2 of 3 servers online').waitFor({ state: 'attached' });
     expect(await page.locator('body').innerText()).not.toMatch(/3 of 3|firewall|silent|Healthy/);
     await captureScreenshotVariants(app, page, 'status-paused-cluster');
     await page.getByRole('button', { name: 'Health', exact: true }).first().click();

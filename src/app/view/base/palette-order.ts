@@ -44,8 +44,8 @@ export function filterPaletteEntries<T extends PaletteEntry>(entries: readonly T
 }
 
 /**
- * Sorts the palette's entries. Destructive commands come last. Otherwise, recent commands come first, then common
- * commands, then the rest by title.
+ * Sorts the palette's entries. Destructive commands come last. Otherwise, the command whose title is the query comes
+ * first, then recent commands, then common commands, then the rest by title.
  *
  * @param recent The recently run commands, newest first.
  */
@@ -53,7 +53,9 @@ export function sortPaletteEntries<T extends PaletteEntry>(
   entries: readonly T[],
   recent: readonly string[],
   language: string,
+  query = '',
 ): T[] {
+  const isExact = ({ title }: T): boolean => title.replace(/…$/, '').toLowerCase() === query.trim().toLowerCase();
   const positionIn = (list: readonly string[], command: string): number =>
     list.includes(command) ? list.indexOf(command) : list.length;
   const rank = ({ command }: T): number =>
@@ -61,6 +63,7 @@ export function sortPaletteEntries<T extends PaletteEntry>(
   return entries.toSorted(
     (a, b) =>
       rank(a) - rank(b) ||
+      Number(isExact(b)) - Number(isExact(a)) ||
       positionIn(recent, a.command) - positionIn(recent, b.command) ||
       positionIn(PRIORITY_COMMANDS, a.command) - positionIn(PRIORITY_COMMANDS, b.command) ||
       a.title.localeCompare(b.title, language),

@@ -33,12 +33,21 @@ test.each(['en', 'zh-CN'] as const)(
         entries.filter(({ title }) => title.toLowerCase().includes(typed)),
         ['closeConnection', 'deleteNode'],
         language,
+        typed,
       );
       const selected = found[getInitialPaletteIndex(found)];
       expect([typed, selected !== undefined && isDestructiveCommand(selected.command)]).toEqual([typed, false]);
     }
   },
 );
+
+test('the command whose title is the query comes before recent and common ones', () => {
+  const entries = [
+    { command: 'showFeed', title: 'Show watch events in panel' },
+    { command: 'watchNode', title: 'Watch' },
+  ];
+  expect(sortPaletteEntries(entries, ['showFeed'], 'en', 'watch ')[0]?.command).toBe('watchNode');
+});
 
 test('recent commands come first, then common ones, and saving and closing come last', () => {
   const entries = ['closeConnection', 'save', 'copyName', 'goToPath', 'showCluster'].map((command) => ({

@@ -28,7 +28,7 @@ const available = commands.available.filter((command) => command !== 'showPalett
 
 const matches = computed(() => {
   const entries = available.map((command) => ({ command, title: t(getCommandLabelKey(command)) }));
-  return sortPaletteEntries(filterPaletteEntries(entries, query.value), recent, language.value);
+  return sortPaletteEntries(filterPaletteEntries(entries, query.value), recent, language.value, query.value);
 });
 /**
  * The index of the highlighted command, or -1 for none. A destructive command is never highlighted automatically, so

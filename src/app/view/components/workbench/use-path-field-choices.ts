@@ -58,7 +58,7 @@ export function usePathFieldChoices(): (text: string) => readonly PathFieldChoic
     const entries = commands.available
       .filter((command) => command !== 'goToPath')
       .map((command) => ({ command, title: t(getCommandLabelKey(command)) }));
-    return sortPaletteEntries(filterPaletteEntries(entries, query), loadRecentCommands(), language.value).map(
+    return sortPaletteEntries(filterPaletteEntries(entries, query), loadRecentCommands(), language.value, query).map(
       ({ command, title }) => ({
         id: command,
         label: title,

@@ -59,7 +59,7 @@ export const connectionAccessMessages = {
   login: 'Login',
   logins: { none: 'None', sasl: 'SASL', kerberos: 'Kerberos' },
   loginHint: 'SASL DIGEST-MD5: a user that the servers have in their jaas.conf.',
-  way: 'Way there',
+  way: 'Connect through',
   ways: { direct: 'Direct', ssh: 'SSH', kubernetes: 'Kubernetes' },
   sshDestination: 'SSH host',
   sshDestinationHint: "As you would type it behind ssh: user{'@'}host, or a name of your ~/.ssh/config.",
