@@ -84,8 +84,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     await captureScreenshotVariants(app, page, 'data-dir-life');
     await clickButton(page, 'Restore all 41…');
     await page.getByRole('button', { name: 'Restore 41 znodes' }).waitFor();
-    const warning = await page.getByText('A node that differs when its turn comes').boundingBox();
-    const list = await page.getByRole('listbox', { name: 'Nodes of this job' }).boundingBox();
+    const warning = await page.getByText('Not atomic. On conflict: Skip.').boundingBox();
+    const list = await page.getByRole('listbox', { name: 'Znodes of this job' }).boundingBox();
     expect(warning!.y).toBeLessThan(list!.y);
     await captureScreenshotVariants(app, page, 'data-dir-preview');
     await clickButton(page, 'Restore 41 znodes');

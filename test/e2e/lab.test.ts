@@ -15,7 +15,7 @@ import {
   openAppPage,
   captureScreenshotOnFailure,
 } from './support/browser.ts';
-import { getViewSummary } from './support/workbench.ts';
+import { getStatusLine, getViewSummary } from './support/workbench.ts';
 
 const TEST_MS = 180_000;
 const POLL = { timeout: 15_000 };
@@ -186,10 +186,11 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
       await page.getByRole('button', { name: 'The ensemble is parted' }).click();
       await page.getByText(/Paused at .*the servers keep running/).waitFor();
       expect(await page.locator('.names .role').count()).toBe(3);
+      const selectedEvent = page.getByRole('region', { name: 'Lab', exact: true }).locator('.sentence');
       await clickButton('Previous event');
-      expect(await page.locator('.page .sentence').innerText()).not.toContain('parted');
+      expect(await selectedEvent.innerText()).not.toContain('parted');
       await clickButton('Next event');
-      expect(await page.locator('.page .sentence').innerText()).toContain('parted');
+      expect(await selectedEvent.innerText()).toContain('parted');
       await clickButton('Resume live');
       const [download] = await Promise.all([
         page.waitForEvent('download'),
@@ -236,10 +237,12 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
         .toMatchObject([{ servers: addresses, outdated: false }]);
       expect(await page.locator('.board').evaluate((board) => board.scrollWidth - board.clientWidth)).toBe(0);
       await waitForEvent('Server 5 has no data yet');
-      await page.getByText('plus 1 observer').first().waitFor();
+      await getStatusLine(page).getByText('3 of 3 servers online.').waitFor();
       await captureScreenshotVariants(app, page, 'lab-observer');
       await page.getByRole('tab', { name: 'Overview' }).click();
-      await page.getByText('3 of 3 servers that vote are up, and 1 observer').waitFor();
+      const overview = page.getByRole('region', { name: 'Overview', exact: true });
+      await overview.getByText('3 of 3 servers online.').waitFor();
+      await overview.getByText('1 observer online').waitFor();
       await captureScreenshotVariants(app, page, 'lab-overview');
       const getFontSynthesisStyle = (lang: string) =>
         page.evaluate((to) => {

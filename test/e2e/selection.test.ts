@@ -86,7 +86,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions o
     await waitForJobAndOpenDetail(page, 'Copy');
     expect(await listChildren('/jobs/archive/done')).toEqual(['1', '2', '3', 'fresh']);
 
-    await page.locator('header .tab').first().click();
+    await page.getByRole('tab', { name: 'Search' }).click();
     await suite.other.set('/jobs/done/3', 'running again');
     await page.keyboard.press('ControlOrMeta+Shift+P');
     await dialog.getByRole('combobox').fill('Delete');

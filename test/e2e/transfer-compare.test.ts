@@ -22,13 +22,7 @@ import {
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshot, captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
-import {
-  selectDropdownOption,
-  retryUntilPasses,
-  getTreeRow,
-  clickTreeRowMenuItem,
-  waitForEditorText,
-} from './support/workbench.ts';
+import { selectDropdownOption, retryUntilPasses, getTreeRow, clickTreeRowMenuItem } from './support/workbench.ts';
 
 const CHILD_COUNT = 700;
 const ANYONE = { perms: 31, scheme: 'world', id: 'anyone' };
@@ -138,7 +132,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
     await getDifferenceRow(page, 'db').getByText('password=••••••').first().waitFor();
     for (const path of ['checkout', 'ranking', 'retry']) await getDifferenceRow(page, path).click();
     await compare.getByRole('button', { name: 'Open znode in staging' }).first().click();
-    await waitForEditorText(page, '/config/checkout', 'true');
+    const editor = page.getByRole('region', { name: 'Znode /config/checkout (staging)', exact: true });
+    await editor.locator('.view-lines').getByText('true', { exact: true }).waitFor();
     await captureScreenshotVariants(app, page, 'compare-split');
     expect(await findAxeViolations(page)).toEqual([]);
     await compare.getByRole('button', { name: 'Copy to prod…' }).click();
@@ -147,8 +142,14 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
     expect(await copy.isDisabled()).toBe(true);
     await dialog.getByLabel(/^Type “config” to confirm/).fill('config');
     await captureScreenshot(page, 'compare-copy');
-    await copy.click();
+    // A repeated Enter in the confirmation field must not start a second job.
+    await dialog.getByLabel(/^Type “config” to confirm/).evaluate((field) => {
+      for (const repeat of [false, true])
+        field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', repeat, bubbles: true }));
+    });
     await waitForJobAndOpenDetail(page, 'Copy');
+    const jobs = await api.call('jobs.list', {});
+    expect(jobs.filter(({ work, dryRun }) => work.kind === 'write' && !dryRun)).toHaveLength(1);
     expect(await readProduction()).toEqual({
       ...trees.prod,
       checkout: 'true',
@@ -162,6 +163,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
     await page.getByRole('complementary', { name: 'Copy from staging' }).getByText('checkout').waitFor();
     await captureScreenshotVariants(app, page, 'activity-split');
     expect(await findAxeViolations(page)).toEqual([]);
+    const activity = getJobTab(page, 'Activity');
+    expect(await activity.evaluate((view) => view.scrollWidth - view.clientWidth)).toBe(0);
     await row.getByRole('button', { name: 'Undo…' }).click();
     await dialog.getByRole('list', { name: 'Undo preview' }).getByText('/config/retry').waitFor();
     const undo = dialog.getByRole('button', { name: 'Undo 3 changes' });

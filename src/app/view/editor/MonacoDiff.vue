@@ -85,6 +85,8 @@ function create(): void {
   if (!modified.value.includes('\r\n')) models.modified.setEOL(api.EndOfLineSequence.LF);
   const diffEditor = api.createDiffEditor(host.value, {
     ...getSharedEditorOptions(),
+    // Leaves room for the plus or minus sign, which would otherwise read as part of the line number or the value.
+    lineDecorationsWidth: 20,
     automaticLayout: true,
     readOnly,
     originalEditable: false,

@@ -55,7 +55,7 @@ export const bulkEditMessages = {
   lateText: 'The differences below are made anew, and none of them is written yet.',
   refused:
     '{n} node was refused and is left out; what is ticked below is not written yet | {n} nodes were refused and are left out; what is ticked below is not written yet',
-  failed: 'The change did not come to its end; History has whatever was written',
+  failed: 'The change stopped early. Activity lists the znodes that were written',
   tooMany: 'One change takes at most {n} node: choose fewer. | One change takes at most {n} nodes: choose fewer.',
   apply: 'Change {n} node | Change {n} nodes',
   done: 'Changed {n} node | Changed {n} nodes',

@@ -57,7 +57,7 @@ export const bulkEditMessages: TranslationOf<typeof en.bulkEditMessages> = {
   late: '有 {n} 个节点在显示之后被修改',
   lateText: '下方的差异已重新生成，且均尚未写入。',
   refused: '有 {n} 个节点被拒绝，已排除；下方勾选的节点尚未写入',
-  failed: '修改未能完成；已写入的内容可在历史记录中找到',
+  failed: '修改未能完成；已写入的内容可在操作记录中找到',
   tooMany: '一次最多修改 {n} 个节点：请减少所选数量。',
   apply: '修改 {n} 个节点',
   done: '已修改 {n} 个节点',

@@ -4,7 +4,7 @@ export const playgroundMessages = {
   label: 'Try locks, elections, queues, counters and services',
   what: 'What to try',
   path: 'Path',
-  pathHint: 'New nodes inherit the ACL. History does not record these writes, so they cannot be undone.',
+  pathHint: 'New nodes inherit the ACL. Activity does not record these writes, so they cannot be undone.',
   tryLock: 'Try a lock…',
   tryService: 'Try a service…',
   failed: 'This could not be done',

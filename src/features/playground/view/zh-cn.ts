@@ -7,7 +7,7 @@ export const playgroundMessages: TranslationOf<typeof en> = {
   label: '试用锁、选举、队列、计数器和服务',
   what: '试用内容',
   path: '路径',
-  pathHint: '新节点会继承 ACL。这些写入不会记入历史，因此无法撤销。',
+  pathHint: '新节点会继承 ACL。这些写入不会记入操作记录，因此无法撤销。',
   tryLock: '试用锁…',
   tryService: '试用服务…',
   failed: '无法完成此操作',

@@ -133,8 +133,9 @@ const title = computed(() => {
 const deletesExtra = computed(() => writeSpec.value?.kind === 'write' && writeSpec.value.removeExtra);
 
 /** Starts a read-only job directly, or starts the preview of a job that writes. */
-function submitForm(): Promise<void> {
-  return attempt(async () => {
+async function submitForm(): Promise<void> {
+  if (busy.value) return;
+  await attempt(async () => {
     const requestedSpec = spec.value;
     if (requestedSpec === null || isFileRejected.value) return;
     if (requestedSpec.kind === 'export' || requestedSpec.kind === 'compare') {
@@ -172,8 +173,10 @@ function acceptEditedFile(): Promise<void> {
   return attempt(startPreview);
 }
 
-function write(): Promise<void> {
-  return attempt(async () => {
+async function write(): Promise<void> {
+  // The button is disabled while the job starts, but Enter in the confirmation field still calls this function.
+  if (busy.value) return;
+  await attempt(async () => {
     if (!canWrite.value || writeSpec.value === null) return;
     const job = await transfers.startWriteJob(writeSpec.value, previewId.value, parseJobRateLimit(form.value.rate));
     if (ready === null) otherEndpoint.remember(writeSpec.value);

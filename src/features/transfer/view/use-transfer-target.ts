@@ -38,14 +38,18 @@ export function useDefaultTransferDestination({
   const otherWritableConnections = connections.list.filter(
     (state) => state.connectionId !== connectionId && getSourceCapabilities(state).write,
   );
+  const besideId = workbench.visibleIds.find(
+    (id) => id !== connectionId && connections.byId.get(id)?.source === undefined,
+  );
   /**
    * The connection to suggest as the destination, or undefined to suggest the source connection. If the source is an
-   * opened file, the first writable connection is suggested. For a comparison, another open ensemble is suggested.
+   * opened file, the first writable connection is suggested. For a comparison, the ensemble in the other editor group
+   * is suggested, or else another open one.
    */
   const preferredId = isFile
     ? (connections.list.find((state) => !state.readOnly)?.connectionId ?? '')
     : kind === 'compare'
-      ? otherWritableConnections[0]?.connectionId
+      ? (besideId ?? otherWritableConnections[0]?.connectionId)
       : undefined;
 
   return {

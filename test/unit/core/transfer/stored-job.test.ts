@@ -20,6 +20,11 @@ test('a stored setAcl job keeps its excluded paths', () => {
   });
 });
 
+test('a stored copy job keeps the profile IDs of its connections', () => {
+  const profiles = parseStoredJob(readFixture('job.json', 'c5ef2939'))?.record.profiles;
+  expect(Object.values(profiles ?? {}).sort()).toEqual(['f7669ffed002c36c', 'fc954a6ec6e6270a']);
+});
+
 test('a stored checkpoint keeps its warnings and the final ACL that is still to be set', async () => {
   const lines = readFixture('engine.log').split('\n');
   const { work } = JSON.parse(lines[0] ?? '') as { work: string };

@@ -67,6 +67,7 @@ function undo(entry: ActivityEntry): void {
   <DataTable
     v-model:selected="selected"
     class="activity-table"
+    :class="{ 'with-connections': showsConnections }"
     filtered
     :label="t('activity.table')"
     :columns="columns"
@@ -115,7 +116,6 @@ function undo(entry: ActivityEntry): void {
 
 <style scoped>
 .activity-table {
-  min-width: 492px;
   font-size: var(--text-sm);
 }
 
@@ -169,5 +169,43 @@ function undo(entry: ActivityEntry): void {
 
 .row-button {
   width: 100%;
+}
+
+/* In a narrow group, an entry takes two lines: the action and target, then the result and connection. */
+@container page (max-width: 560px) {
+  .activity-table :deep(.row.head) {
+    display: none;
+  }
+
+  .activity-table :deep(.row.item) {
+    grid-template: 22px 22px / 40px minmax(0, 3fr) minmax(0, 2fr) 88px;
+    gap: 0 var(--s-2);
+    align-content: center;
+    height: 50px;
+  }
+
+  .activity-table :deep(.row.item > .cell:first-child) {
+    grid-area: 1 / 1 / 3 / 2;
+  }
+
+  .activity-table :deep(.row.item > .cell:nth-last-child(3)) {
+    grid-area: 1 / 3;
+  }
+
+  .activity-table :deep(.row.item > .cell:nth-last-child(2)) {
+    grid-area: 2 / 2 / 3 / 4;
+  }
+
+  .with-connections :deep(.row.item > .cell:nth-child(3)) {
+    grid-area: 2 / 3;
+  }
+
+  .activity-table.with-connections :deep(.row.item > .cell:nth-last-child(2)) {
+    grid-area: 2 / 2;
+  }
+
+  .activity-table :deep(.row.item > .cell:last-child) {
+    grid-area: 1 / 4 / 3 / 5;
+  }
 }
 </style>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The result of a comparison: filters, the table of differences, the copy buttons and the selected diffs. */
-import { ArrowLeft, ArrowRight, CircleCheck } from '@lucide/vue';
+import { CircleCheck, Copy } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
 import { ONLY_ON_SIDE_ACTIONS, planDifferenceCopy } from '../../base/difference-selection.ts';
 import { useFormat } from '../../i18n/use-format.ts';
@@ -133,9 +133,9 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
       <span v-else class="muted">{{ t('compare.selectHint') }}</span>
       <div class="copy-buttons">
         <Button
-          v-for="(side, at) in sides"
+          v-for="side in sides"
           :key="side.key"
-          :icon="at === 0 ? ArrowLeft : ArrowRight"
+          :icon="Copy"
           :disabled="isEdited || checkedRows.length === 0 || getCopyObstacle(side) !== undefined"
           :title="getCopyObstacle(side)"
           @click="previewCopy(side)"

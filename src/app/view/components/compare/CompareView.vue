@@ -92,7 +92,13 @@ function exportDifferences(): void {
 </script>
 
 <template>
-  <ViewPage :label="t('view.compare.name')" :failure="failure" :failed="t('jobs.form.failed')" :refresh="run">
+  <ViewPage
+    class="compare-view"
+    :label="t('view.compare.name')"
+    :failure="failure"
+    :failed="t('jobs.form.failed')"
+    :refresh="run"
+  >
     <template #tools>
       <template v-if="isRunning">
         <Button v-if="job?.state === 'paused'" @click="control('resume')">{{ t('jobs.job.resume') }}</Button>
@@ -173,6 +179,11 @@ function exportDifferences(): void {
 </template>
 
 <style scoped>
+/* Checking a row can add a scrollbar. Its space is reserved, so that the header cannot wrap and move the rows. */
+.compare-view > :deep(.page) {
+  scrollbar-gutter: stable;
+}
+
 .summary {
   display: flex;
   align-items: center;

@@ -177,4 +177,12 @@ function onKey(event: KeyboardEvent): void {
 .skipped {
   grid-column: 3 / -1;
 }
+
+@container page (max-width: 560px) {
+  .head,
+  .rows :deep(.row) {
+    grid-template-columns: 14px minmax(0, 8fr) minmax(0, 8fr) minmax(0, 6fr) minmax(0, 6fr);
+    gap: var(--s-2);
+  }
+}
 </style>

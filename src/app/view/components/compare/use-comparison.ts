@@ -6,6 +6,7 @@ import { useActivityStore } from '../../stores/activity.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useHistoryStore } from '../../stores/history.ts';
 import { isJobActive, useJobsStore, type TransferSourceOrTarget } from '../../stores/jobs.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
 import { useAsyncActionState } from '../base/use-attempt.ts';
 import { useIsOnScreen } from '../base/use-is-on-screen.ts';
 import { describeComparisonSides, type CompareJobSpec } from './compare-sides.ts';
@@ -21,7 +22,8 @@ const toSideKey = (side: TransferSourceOrTarget): string =>
   toKey(side.kind === 'live' ? [side.connectionId, side.path] : [side.file, side.below, side.at]);
 
 function createInitialSpec(connectionId: string): CompareJobSpec {
-  const otherId = useConnectionsStore().list.find((each) => each.connectionId !== connectionId)?.connectionId;
+  const openIds = useConnectionsStore().list.map((each) => each.connectionId);
+  const otherId = [...useWorkbenchStore().visibleIds, ...openIds].find((id) => id !== connectionId);
   const side = (id: string): TransferSourceOrTarget => ({ kind: 'live', connectionId: id, path: '/' });
   return { kind: 'compare', a: side(connectionId), b: side(otherId ?? connectionId), acl: true, ephemerals: false };
 }

@@ -48,6 +48,10 @@ export function useJobOutcomeReporter(): (job: TransferJob) => Promise<void> {
     const action = download.isOffered(job)
       ? { label: t('jobs.job.download'), run: () => download.start(job) }
       : { label: t('jobs.job.show'), run: showJob };
-    toasts.show(message, 'success', action, isShown(job.work.connectionId) ? job.work.connectionId : undefined);
+    const { connectionId } = job.work;
+    if (isShown(connectionId)) return toasts.show(message, 'success', action, connectionId);
+    // A global toast has no connection badge, so its text names the connection.
+    const name = job.work.kind === 'export' ? job.fromName : job.toName;
+    toasts.show(name === null ? message : t('activity.onConnection', { name, text: message }), 'success', action);
   };
 }

@@ -42,6 +42,7 @@ export const activityMessages = {
     transfer: '{n} change | {n} changes',
     undo: '{n} change reverted | {n} changes reverted',
   },
+  onConnection: '{name}: {text}',
   separator: ', ',
   noChanges: 'No changes',
   undoneAt: 'Undone at {time}',

@@ -38,6 +38,7 @@ export const activityMessages: TranslationOf<typeof en.activityMessages> = {
     transfer: '{n} 项变更',
     undo: '已撤销 {n} 项变更',
   },
+  onConnection: '{name}：{text}',
   separator: '，',
   noChanges: '无变更',
   undoneAt: '已于 {time} 撤销',

@@ -140,7 +140,7 @@ export function parseLabRecording(bytes: Uint8Array): ParsedLabEventRecording {
   if (events.length === 0)
     throw new UsageError(
       'FileFailed',
-      'no line of it is an event: open what was saved “As events”, or written by --events',
+      'no line of it is an event: open a trace that the Lab saved, or a file written by --events',
     );
   return { events, sessions, passedOver: skippedLines };
 }

@@ -93,8 +93,8 @@ const files: ErrorCauseTranslations = {
   'a file of events has {n} MiB at most: open a part of its lines': '事件文件最大 {n} MiB：请只打开其中一部分行',
   'these events are of version {n}: open them with a newer Zooscope':
     '这些事件的格式版本为 {n}：请用更新的 Zooscope 打开',
-  'no line of it is an event: open what was saved “As events”, or written by --events':
-    '其中没有任何事件：请打开“保存为事件”或 --events 写出的文件',
+  'no line of it is an event: open a trace that the Lab saved, or a file written by --events':
+    '其中没有任何事件：请打开已保存的事件记录，或 --events 写出的文件',
 };
 
 const servers: ErrorCauseTranslations = {

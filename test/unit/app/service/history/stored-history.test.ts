@@ -1,5 +1,5 @@
 /**
- * Tests that the app can still read undo history files in an older format (written by commit a7ec4b5). The files
+ * Tests that the app can still read undo history files that older commits wrote. The files of commit a7ec4b5
  * contain entries for created znodes, checksums, `auth` ACLs, and znodes that an undo recreated.
  */
 
@@ -18,7 +18,11 @@ import { recordCreatesInJournal } from '../../../../../src/app/service/history/r
 import { createFakeClock } from '../fake-clock.ts';
 import { createInMemoryLogFolder } from '../memory-logs.ts';
 
-const SAMPLE = join(import.meta.dirname, '../../../../vectors/stored/a7ec4b5/history');
+function readSample(commit: string): Map<string, string[]> {
+  const folder = join(import.meta.dirname, '../../../../vectors/stored', commit, 'history');
+  const readLines = (name: string): string[] => readFileSync(join(folder, name), 'utf8').trimEnd().split('\n');
+  return new Map(readdirSync(folder).map((name) => [name, readLines(name)]));
+}
 
 const openJournal = (files: Map<string, string[]>): UndoJournal =>
   new UndoJournal({
@@ -32,8 +36,7 @@ const openJournal = (files: Map<string, string[]>): UndoJournal =>
   });
 
 test('the history stored by commit a7ec4b5 opens with all its entries', async () => {
-  const readLines = (name: string): string[] => readFileSync(join(SAMPLE, name), 'utf8').trimEnd().split('\n');
-  const journal = openJournal(new Map(readdirSync(SAMPLE).map((name) => [name, readLines(name)])));
+  const journal = openJournal(readSample('a7ec4b5'));
   const operations = [];
   for (const { operationId, kind, state } of await journal.operations()) {
     const entries = [];
@@ -47,6 +50,13 @@ test('the history stored by commit a7ec4b5 opens with all its entries', async ()
     { kind: 'delete', state: 'undone', entries: [{ path: '/s/a' }] },
     { kind: 'setAcl', entries: [{ after: 'auth:[[31,"auth",""]]' }] },
     { kind: 'transfer', entries: [created, created] },
+  ]);
+});
+
+test('the history stored by commit c5ef2939 links a copy to its job, and an undo to the copy', async () => {
+  expect(await openJournal(readSample('c5ef2939')).operations()).toMatchObject([
+    { kind: 'undo', jobId: 'c4833b83ae900cc3', undoes: '0cefd9fe3a5b6950', nodes: 3 },
+    { operationId: '0cefd9fe3a5b6950', job: 'copy', jobId: '11bf2f459cf987f2', state: 'undone', nodes: 3 },
   ]);
 });
 

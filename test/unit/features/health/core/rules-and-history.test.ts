@@ -167,6 +167,16 @@ describe('the health history', () => {
     ]);
   });
 
+  test.each([
+    ['c689059a', 5],
+    ['bbddf0b', undefined],
+  ])('lists the election stored by commit %s with the epoch %s', async (commit, epoch) => {
+    const folder = createLogFolderOnDisk(join(ROOT, 'test/vectors/stored', commit, 'health'));
+    const stored = new StoredHealthTimeline(folder, 'c1');
+    await stored.load();
+    expect(stored.timeline.listElections().map((election) => election.epoch)).toEqual([epoch]);
+  });
+
   test('is charted with its gaps, and highlighted above the limit', () => {
     const timeline = new HealthTimeline();
     for (const each of [
