@@ -75,7 +75,7 @@ export class WatchEventValues {
     if (input.type === 'NodeDeleted') return void this.#feed.add(entry);
 
     const withoutValue = { ...entry, afterMissing: 'skipped' as const };
-    const isOverloaded = this.reads.queuedEventReads >= MAX_QUEUED_EVENT_READS || client.load.queued > 0;
+    const isOverloaded = this.reads.queuedEventReads >= MAX_QUEUED_EVENT_READS;
     if (isOverloaded && !this.#reading.has(path)) return void this.#feed.add(withoutValue);
     this.#pending.set(path, { entry: this.#feed.addHeld(withoutValue), before, isContinuous });
     this.#scheduleRead(client, path);

@@ -172,6 +172,17 @@ test('an emulated watch combines changes in quick succession, and marks the old 
   expect(await listChanges()).toEqual(['NodeDataChanged /a one* > three']);
 });
 
+test('events that arrive together all get their values, although the first read is not sent yet', async () => {
+  const { client, ensemble, watch, listChanges } = await openServer('3.8');
+  const paths = ['/a/b', '/a/c', '/a/d'];
+  for (const path of paths) ensemble.put(path, 'one');
+  await watch('/a');
+  // The real client queues every request until the end of the tick.
+  Object.defineProperty(client, 'load', { value: { inFlight: 0, queued: 1, watches: 1 } });
+  for (const path of paths) ensemble.put(path, 'two');
+  expect(await listChanges()).toEqual(paths.map((path) => `NodeDataChanged ${path} one > two`));
+});
+
 describe('a flood of events', () => {
   test('at 5,000 per second causes a bounded number of reads and entries, and marks the values that were not read', async () => {
     const { h, client, ensemble, watch, settle, readFeed } = await openServer('3.9');
