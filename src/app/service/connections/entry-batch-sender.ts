@@ -1,7 +1,8 @@
 /**
  * Sends the entries of a ring buffer to the UI in batches. The limits are five batches per second and 500 entries per
- * batch. If more entries arrive, only the newest are sent. The UI then sees a gap in the `seq` numbers, and can request
- * the missing entries.
+ * batch. If more entries arrive, only the newest one is sent. The UI then sees a gap in the `seq` numbers, and requests
+ * everything after its last entry. It makes one such request at a time, so a flood cannot queue up in front of a slow
+ * window, and a window that does not show the entries does not have to decode them.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -38,10 +39,10 @@ export class LogEntryBatchSender<T extends { readonly seq: number }> {
   }
 
   #sendNow(): void {
-    const entries = this.#source.after(this.#sentSeq).slice(-MAX_BATCH_ENTRIES);
+    const entries = this.#source.after(this.#sentSeq);
     const last = entries.at(-1);
     if (last === undefined) return;
     this.#sentSeq = last.seq;
-    this.#send(entries);
+    this.#send(entries.length > MAX_BATCH_ENTRIES ? [last] : [...entries]);
   }
 }

@@ -328,7 +328,7 @@ describe('the command log', () => {
     expect(await h.call('requests.history', { connectionId, afterSeq: 1 })).toEqual(log.slice(1));
   });
 
-  test('sends only the newest entries of a burst in a few batches, and keeps all in its history', async () => {
+  test('sends only the newest entry of a burst, and keeps all in its history', async () => {
     const h = createServiceHarness();
     const connectionId = await h.open();
     await h.clock.advance(1_000);
@@ -340,7 +340,7 @@ describe('the command log', () => {
     const batches = h.emitted('requests.entries');
     expect(batches.length).toBeLessThanOrEqual(3);
     expect(Math.max(...batches.map(({ length }) => length))).toBeLessThanOrEqual(500);
-    expect(batches.at(-1)?.at(-1)?.seq).toBe(3_001);
+    expect(batches.at(-1)?.map(({ seq }) => seq)).toEqual([3_001]);
     expect((await h.call('requests.history', { connectionId, afterSeq: 0 })).length).toBe(3_001);
   });
 });
