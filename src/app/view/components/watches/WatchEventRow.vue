@@ -73,7 +73,7 @@ const timeTitle = computed(
         :title="t('watches.events.openPath', { path })"
         @click.stop="emit('open')"
       >
-        {{ escapeForDisplay(path) }}
+        <bdi dir="ltr">{{ escapeForDisplay(path) }}</bdi>
       </button>
     </span>
     <span v-if="change" class="change">
@@ -138,8 +138,10 @@ svg {
   margin-inline-start: -6px;
 }
 
+/* A long path is truncated at its start, because its end identifies the znode. */
 .path button {
   min-height: 24px;
+  direction: rtl;
   font-size: inherit;
 }
 
