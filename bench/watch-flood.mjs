@@ -5,8 +5,9 @@
  *
  * npm run build && node bench/watch-flood.mjs [--rate 5000] [--seconds 10] [--znodes 2000]
  *
- * For each half of the run, prints the achieved write rate, the app's requests per second, the frame durations, the CPU
- * time of the page's main thread and of the app, and the memory. The halves should have similar figures. Then prints
+ * For each half of the run, prints the achieved write rate, the app's requests per second, the frame durations, the age
+ * of the newest row, the CPU time of the page's main thread and of the app, and the memory. The halves should have
+ * similar figures. Then prints how long Pause takes during the flood, how long the list needs to catch up after it, and
  * what the view says it dropped. On a busy machine, only the CPU times are meaningful.
  */
 import { setTimeout as delay } from 'node:timers/promises';
@@ -44,15 +45,46 @@ async function findElement({ selector, text, click }) {
   throw new Error(`Found no ${selector} with the text "${text}" within a minute.`);
 }
 
-/** Returns the durations of the page's animation frames. @param {number} durationMs */
+/** Returns the duration of each animation frame, and the age of the newest row in it. @param {number} durationMs */
 async function recordFrames(durationMs) {
   const frames = [];
+  const ages = [];
+  const startMs = Date.now();
   for (let last = performance.now(), end = last + durationMs; last < end;) {
     await new Promise(requestAnimationFrame);
     frames.push(performance.now() - last);
     last = performance.now();
+    // A row shows the time at which the app received the event. The seconds are enough to compute a short age.
+    const rowSeconds = document.querySelector('.events [aria-posinset="1"] time')?.textContent?.slice(-6);
+    const age = (Date.now() - Number(rowSeconds) * 1_000) % 60_000;
+    // Until the first event of this run is listed, its age is the time since the start.
+    ages.push(Math.min(Date.now() - startMs, Number.isNaN(age) ? Infinity : age));
   }
-  return frames;
+  return { frames, ages };
+}
+
+/** Waits until the newest row is the event for a path. @param {string} path */
+async function waitForNewestRow(path) {
+  const deadline = performance.now() + 60_000;
+  while (document.querySelector('.events [aria-posinset="1"] .path')?.textContent?.trim() !== path) {
+    if (performance.now() > deadline) throw new Error(`The event for ${path} was not listed within a minute.`);
+    await new Promise(requestAnimationFrame);
+  }
+}
+
+/** Clicks a button of the view, and waits for the frame that shows the result. @param {string} label */
+async function clickAndWaitForFrame(label) {
+  const button = [...document.querySelectorAll('button')].find((each) => each.textContent?.trim() === label);
+  if (button === undefined) throw new Error(`Found no button "${label}".`);
+  button.click();
+  await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+}
+
+/** Returns the duration of an action in ms. @param {() => Promise<unknown>} action */
+async function measureMs(action) {
+  const startMs = performance.now();
+  await action();
+  return (performance.now() - startMs).toFixed(0);
 }
 
 const server = await startApacheServer({ name: 'flood', options: ['-Dzookeeper.forceSync=no'] });
@@ -93,6 +125,8 @@ const table = [
     'app requests/s',
     'median frame, ms',
     'longest frame, ms',
+    'median lag, ms',
+    'longest lag, ms',
     'page CPU, ms/s',
     'app CPU, ms/s',
     'page heap, MB',
@@ -120,7 +154,10 @@ try {
   for (const name of ['first half', 'second half']) {
     const cpuBefore = await readCpuMs();
     const [received, startMs] = [await queryReceivedCount(), performance.now()];
-    const [multis, frames] = await Promise.all([flood(seconds * 500), page.evaluate(recordFrames, seconds * 500)]);
+    const [multis, { frames, ages }] = await Promise.all([
+      flood(seconds * 500),
+      page.evaluate(recordFrames, seconds * 500),
+    ]);
     const elapsed = (performance.now() - startMs) / 1_000;
     const appRequests = (await queryReceivedCount()) - received - multis;
     const cpu = await readCpuMs();
@@ -131,13 +168,24 @@ try {
       appRequests / elapsed,
       computeMedian(frames),
       Math.max(...frames),
+      computeMedian(ages),
+      Math.max(...ages),
       (cpu.page - cpuBefore.page) / elapsed,
       (cpu.app - cpuBefore.app) / elapsed,
     ];
     table.push([name, ...[...figures, usedSize / 1e6, app.hostBytes() / 1e6].map((figure) => figure.toFixed(0))]);
   }
-  await delay(2_000);
   printTable(table);
+  const flooding = flood(4_000);
+  for (const label of ['Pause', 'Resume']) {
+    await delay(1_000);
+    console.log(`${label}: ${await measureMs(() => page.evaluate(clickAndWaitForFrame, label))} ms`);
+  }
+  await flooding;
+  await writer.create('/flood/last', null);
+  written++;
+  console.log(`Last event listed after ${await measureMs(() => page.evaluate(waitForNewestRow, '/flood/last'))} ms`);
+  await delay(1_000);
   console.log(
     `${written} writes.`,
     await page.evaluate(findElement, { selector: '.watches-view .about', text: 'since' }),
