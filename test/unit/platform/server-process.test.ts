@@ -97,8 +97,8 @@ describe('a child process never outlives its parent', () => {
     writeFileSync(
       parent,
       `import { writeFileSync } from 'node:fs';
-       const { startServerProcess } = await import(${JSON.stringify(module)});
-       const server = await startServerProcess(${JSON.stringify(buildCommand(LISTENER_SCRIPT, port))}, () => {});
+       const { startServerAndWaitForPort } = await import(${JSON.stringify(module)});
+       const server = await startServerAndWaitForPort(${JSON.stringify(buildCommand(LISTENER_SCRIPT, port))}, () => {});
        writeFileSync(${JSON.stringify(pidFile)}, String(server.pid));
        setTimeout(() => { ${ending} }, 0);`,
     );
