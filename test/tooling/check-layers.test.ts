@@ -5,10 +5,12 @@ type Files = Readonly<Record<string, string>>;
 
 // The scripts belong to another TypeScript project, so a static import would not compile.
 const script = new URL('../../scripts/check-layers.mjs', import.meta.url).href;
-const { checkLayers } = (await import(script)) as { checkLayers(root: string): { problems: string[] } };
+const { checkImportLayerRules } = (await import(script)) as {
+  checkImportLayerRules(root: string): { problems: string[] };
+};
 
 /** Runs the layer check in this process. A child process for each test would need a second to load TypeScript. */
-const findProblems = (files: Files): string[] => checkLayers(createTempWorkspace(files)).problems;
+const findProblems = (files: Files): string[] => checkImportLayerRules(createTempWorkspace(files)).problems;
 const runScript = (files: Files) => runCheckScript('check-layers.mjs', createTempWorkspace(files));
 
 const empty = 'export {};\n';

@@ -5,10 +5,12 @@ type Files = Readonly<Record<string, string>>;
 
 // The scripts belong to another TypeScript project, so a static import would not compile.
 const script = new URL('../../scripts/check-tidy.mjs', import.meta.url).href;
-const { checkTidy } = (await import(script)) as { checkTidy(root: string): { problems: string[] } };
+const { checkSourceConventions } = (await import(script)) as {
+  checkSourceConventions(root: string): { problems: string[] };
+};
 
 /** Calls the check directly, because each new process needs a second to load TypeScript. */
-const findProblems = (files: Files): string[] => checkTidy(createTempWorkspace(files)).problems;
+const findProblems = (files: Files): string[] => checkSourceConventions(createTempWorkspace(files)).problems;
 const runScript = (files: Files) => runCheckScript('check-tidy.mjs', createTempWorkspace(files));
 
 const generateFunction = (lines: number): string =>

@@ -261,7 +261,7 @@ export const nodeCommands = {
        * of the nearest existing ancestor is masked or unreadable.
        */
       acceptParentFallback: v.optional(v.boolean()),
-      /** The ACLs to restore on missing parents. See `restoreParentAcls`. */
+      /** The ACLs to restore on missing parents. See `chooseAclsForRecreatedParents`. */
       previousParents: v.optional(ParentAclsSchema),
     }),
     v.object({
