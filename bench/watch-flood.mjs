@@ -26,7 +26,9 @@ const { values } = parseArgs({
     znodes: { type: 'string', default: '2000' },
   },
 });
-const [rate, seconds, znodes] = [Number(values.rate), Number(values.seconds), Number(values.znodes)];
+const rate = Number(values.rate);
+const seconds = Number(values.seconds);
+const znodes = Number(values.znodes);
 /** The writes are sent as transactions of this size, so that the writer needs little CPU time. */
 const WRITES_PER_MULTI = 50;
 const SET_DATA = 5;
@@ -153,7 +155,8 @@ try {
   await page.evaluate(findElement, { selector: '.watch-table td', text: znodes < 1_000 ? 'znodes' : 'incomplete' });
   for (const name of ['first half', 'second half']) {
     const cpuBefore = await readCpuMs();
-    const [received, startMs] = [await queryReceivedCount(), performance.now()];
+    const received = await queryReceivedCount();
+    const startMs = performance.now();
     const [multis, { frames, ages }] = await Promise.all([
       flood(seconds * 500),
       page.evaluate(recordFrames, seconds * 500),

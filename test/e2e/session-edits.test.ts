@@ -161,7 +161,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unsaved e
     const readValues = () => suite.other.run('result = [zk.get(path)[0].decode() for path in args]', paths);
     const address = suite.server.connectString;
     const { page, app } = await suite.open(`${address}/split-staging`, { name: 'staging', environment: 'staging' });
-    const [left, right] = [page.locator('[data-side=left]'), page.locator('[data-side=right]')];
+    const left = page.locator('[data-side=left]');
+    const right = page.locator('[data-side=right]');
     const getConnectionTab = (name: string, selected: boolean) =>
       page.getByRole('tablist', { name: 'Open connections' }).getByRole('tab', { name, selected });
     await waitUntilConnected(page);
@@ -204,7 +205,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unsaved e
   test('moving tabs between groups keeps Save and live updates working, and region names unique', async () => {
     await suite.other.create('/moved', 'first');
     const { page } = await suite.open();
-    const [left, right] = [page.locator('[data-side=left]'), page.locator('[data-side=right]')];
+    const left = page.locator('[data-side=left]');
+    const right = page.locator('[data-side=right]');
     const openView = (name: string) =>
       page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name, exact: true }).click();
     await navigateToNode(page, '/moved');

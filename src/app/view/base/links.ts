@@ -90,7 +90,8 @@ export function parseZkLink(link: string): ZkLink | null {
  * no server, or if the link points outside the chroot.
  */
 export function resolveZkLink(link: ZkLink, connectString: string): string | null {
-  const [linked, own] = [tryParseConnectString(link.connectString), tryParseConnectString(connectString)];
+  const linked = tryParseConnectString(link.connectString);
+  const own = tryParseConnectString(connectString);
   if (!linked.ok || !own.ok || link.tab === null) return null;
   const sharesServer = linked.target.servers.some(({ host, port }) =>
     own.target.servers.some((server) => server.port === port && server.host.toLowerCase() === host.toLowerCase()),

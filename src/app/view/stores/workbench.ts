@@ -77,7 +77,8 @@ function createWorkspaces(groups: Ref<EditorGroups>) {
   watch(
     groups,
     (now, before) => {
-      const [from, to] = [getFocusedConnectionId(before), getFocusedConnectionId(now)];
+      const from = getFocusedConnectionId(before);
+      const to = getFocusedConnectionId(now);
       const previous = getWorkspace(from ?? '');
       if (to === null || to === from || now.leftId !== before.leftId || previous === undefined) return;
       const { treePx, panelOpen, panelShare, panel, rightShare } = previous;

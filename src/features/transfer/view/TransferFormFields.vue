@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The form fields for one kind of transfer. */
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, onBeforeMount, ref, shallowRef, watch } from 'vue';
 import type { ExportFileSummary } from '../../../app/contract/jobs.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
@@ -52,7 +52,8 @@ const transfers = useJobsStore();
 const connections = useConnectionsStore();
 
 /** A rate limit must not be hidden when the user returns from the preview. */
-const hasInitialRate = form.value.rate !== '';
+const hasInitialRate = ref(false);
+onBeforeMount(() => (hasInitialRate.value = form.value.rate !== ''));
 const app = useAppStore();
 const compressions = computed(() => EXPORT_COMPRESSIONS.filter((value) => value !== 'zstd' || app.info?.zstd === true));
 watch(

@@ -65,7 +65,8 @@ function summarizeFields(before: MaskableText, after: MaskableText): ChangeSumma
   const isJson = texts.every(isJsonContainer);
   if (!isJson && !texts.every((text) => detectTextKind(text) === 'properties')) return null;
   const listFields = isJson ? listJsonFields : listPropertyFields;
-  const [oldFields, newFields] = [listFields(before), listFields(after)];
+  const oldFields = listFields(before);
+  const newFields = listFields(after);
   const raw = ({ text }: MaskableText, field?: Field): string | undefined =>
     field && text.slice(field.start, field.end);
   const changed = [...new Set([...newFields.keys(), ...oldFields.keys()])].filter(
@@ -104,7 +105,8 @@ function getLineAt(source: MaskableText, offset: number): string {
 }
 
 export function summarizeTextChange(oldText: string, newText: string, mode: MaskingMode): ChangeSummary {
-  const [before, after] = [toMaskableText(oldText, mode), toMaskableText(newText, mode)];
+  const before = toMaskableText(oldText, mode);
+  const after = toMaskableText(newText, mode);
   const byKey = mode === 'all' ? null : summarizeFields(before, after);
   if (byKey !== null) return byKey;
   let offset = oldText === newText ? 0 : findFirstDifference(oldText, newText);

@@ -19,7 +19,8 @@ const splitLines = (text: string | null): string[] => (text === null ? [] : text
 
 /** Pass null for a side that has no text. The other side is then shown completely, without highlighting. */
 export function buildDiffRows(oldText: string | null, newText: string | null): DiffRow[] {
-  const [before, after] = [splitLines(oldText), splitLines(newText)];
+  const before = splitLines(oldText);
+  const after = splitLines(newText);
   const changed = findChangedLines(before, after);
   const isComparison = oldText !== null && newText !== null;
   const rows: Exclude<DiffRow, 'skipped'>[] = [];
@@ -29,7 +30,8 @@ export function buildDiffRows(oldText: string | null, newText: string | null): D
     changed: isChanged && isComparison,
   });
   for (let left = 0, right = 0; left < before.length || right < after.length;) {
-    const [removed, added] = [changed.before.has(left), changed.after.has(right)];
+    const removed = changed.before.has(left);
+    const added = changed.after.has(right);
     rows.push({
       before: removed || !added ? take(before, left++, removed) : null,
       after: added || !removed ? take(after, right++, added) : null,

@@ -5,7 +5,7 @@
  * `single`, the second pane is removed and the first stays mounted.
  */
 import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui';
-import { computed, onBeforeUnmount, onMounted, ref, useId, useTemplateRef, watch } from 'vue';
+import { computed, onBeforeMount, onBeforeUnmount, onMounted, ref, useId, useTemplateRef, watch } from 'vue';
 
 /** The distance that the divider moves on one press of an arrow key. */
 const KEY_STEP_PX = 16;
@@ -46,7 +46,8 @@ function getPaneProps(pane: 'first' | 'second'): Record<string, unknown> {
 
 const firstPane = useTemplateRef<{ resize: (size: number) => void }>('first');
 const secondPane = useTemplateRef<{ resize: (size: number) => void }>('second');
-let renderedSize = size.value;
+let renderedSize = 0;
+onBeforeMount(() => (renderedSize = size.value));
 
 // The size also changes from outside, for example when another connection with its own layout is shown.
 watch(

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The Watch events list in the bottom panel. */
 import { Download, Eraser, ListFilter, Maximize2, Pause, Play } from '@lucide/vue';
-import { computed, ref } from 'vue';
+import { computed, onBeforeMount, ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
@@ -23,7 +23,8 @@ const { state, rows } = list;
 const isOnScreen = useIsOnScreen();
 
 const isFiltered = computed(() => state.value.text !== '' || state.value.type !== 'all');
-const showsFilters = ref<boolean>(isFiltered.value);
+const showsFilters = ref(false);
+onBeforeMount(() => (showsFilters.value = isFiltered.value));
 const emptyTitle = computed(() => {
   if (isFiltered.value) return t('common.noMatch');
   return t(watches.getActive(connectionId).length === 0 ? 'watches.emptyHint' : 'watches.events.empty');

@@ -74,7 +74,7 @@ function useTabCommands(): void {
     return node && path !== null && { ...node, path };
   };
 
-  handle('closeTab', getTab, closing.close);
+  handle('closeTab', getTab, (tab) => closing.close(tab));
   handle('nextTab', hasSeveralTabs, () => workbench.stepTab(1));
   handle('previousTab', hasSeveralTabs, () => workbench.stepTab(-1));
   handle(
