@@ -233,4 +233,24 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unsaved e
     await right.getByRole('heading', { name: 'Dynamic configuration' }).waitFor();
     expect(await findAxeViolations(page)).toEqual([]);
   });
+
+  test('Escape in a path field closes its dialog, and the active tab stays visible in a narrower window', async () => {
+    const { page } = await suite.open();
+    await waitUntilConnected(page);
+    for (const name of ['Cluster', 'Search', 'Health', 'Activity', 'Watches'])
+      await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name }).click();
+    await page.getByRole('button', { name: 'Add watch…' }).first().click();
+    const dialog = page.getByRole('dialog', { name: 'Add watch' });
+    await dialog.getByRole('combobox', { name: 'Path' }).press('Escape');
+    await dialog.waitFor({ state: 'detached' });
+
+    await page.setViewportSize({ width: 800, height: 700 });
+    const tabs = page.locator('[data-side=left]').getByRole('tablist').first();
+    await retryUntilPasses(async () => {
+      const strip = (await tabs.boundingBox())!;
+      const tab = (await tabs.getByRole('tab', { selected: true }).boundingBox())!;
+      expect(strip.width).toBeLessThan(800);
+      expect(tab.x + tab.width).toBeLessThanOrEqual(strip.x + strip.width + 1);
+    });
+  });
 });

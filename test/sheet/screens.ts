@@ -171,6 +171,7 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
     palette: [pressKey('F1')],
     path: [pressKey('ControlOrMeta+k')],
     split: [openNode(SAMPLE_NODE_PATH), runCommand(command.splitEditor)],
+    joined: [runCommand(command.joinGroups)],
   },
   panels: {
     feed: [runCommand(view.feed.show)],
@@ -223,6 +224,8 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
         createAndOpenConnection(page, { name: 'orders', connectString: bare.connectString, environment: 'Production' }),
       waitForVisibleText(englishMessages.detected.none),
     ],
+    cluster: [runCommand(view.cluster.show), waitForVisibleText('4lw.commands.whitelist')],
+    activity: [runCommand(view.activity.show)],
     health: [runCommand(englishMessages.health.view.health.show)],
     sessions: [
       runCommand(englishMessages.sessions.view.sessions.show),
@@ -243,6 +246,8 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
       runCommand(view.overview.show),
       waitForVisibleText(englishMessages.status.verdict.singleDown),
     ],
+    lostCluster: [runCommand(view.cluster.show)],
+    lostWatches: [runCommand(view.watches.show)],
     failing: [
       runCommand(englishMessages.lenses.view.products.show),
       ({ page }) => page.locator('.page .error-note').waitFor(),

@@ -3,7 +3,7 @@
  * out/sheet/index.html. The page is for visual review and is not part of `.ci/run`. A test fails if its screen cannot
  * be reached.
  *
- * `-- -t NAME` selects groups of screens, and `ZOOSCOPE_LOOKS=en.light.1280,zh-CN.dark.2560` selects variants.
+ * `-- -t NAME` selects groups of screens, and `ZOOSCOPE_LOOKS=en.light.1366,zh-CN.dark.2560` selects variants.
  */
 
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
@@ -24,7 +24,7 @@ import { SCREEN_NAVIGATION_STEPS, type ScreenNavigationContext } from './screens
 const FOLDER = join(import.meta.dirname, '../../out/sheet');
 const SIZES = [
   { width: 2560, height: 1440 },
-  { width: 1280, height: 720 },
+  { width: 1366, height: 768 },
 ] as const;
 const VARIANTS = SIZES.flatMap((size) =>
   (['zh-CN', 'en'] as const).flatMap((language) =>

@@ -77,7 +77,6 @@ runWhileOnScreen(
 
 <template>
   <ViewPage
-    class="cluster-view"
     :label="t('view.cluster.name')"
     :failure="state.failure"
     :failed="t('cluster.failed')"
@@ -125,11 +124,5 @@ runWhileOnScreen(
   display: flex;
   flex-direction: column;
   gap: var(--s-4);
-}
-
-@container group (max-width: 720px) {
-  .cluster-view {
-    flex-direction: column;
-  }
 }
 </style>

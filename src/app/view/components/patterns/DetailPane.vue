@@ -70,4 +70,13 @@ h3 {
   color: var(--text-muted);
   overflow-wrap: anywhere;
 }
+
+@container group (max-width: 720px) {
+  .detail {
+    flex-basis: 40%;
+    max-width: none;
+    border-top: 1px solid var(--line);
+    border-inline-start: 0;
+  }
+}
 </style>

@@ -90,4 +90,11 @@ useCommandHandler(
 .failure {
   margin-bottom: var(--s-4);
 }
+
+/* In a narrow editor group, the detail pane moves below the page. */
+@container group (max-width: 720px) {
+  .view {
+    flex-direction: column;
+  }
+}
 </style>

@@ -72,13 +72,16 @@ function onDragStart(event: DragEvent, tab: TabRef): void {
   draggedTab.value = { tab, from: side };
 }
 
-watch(
-  activeKey,
-  () => void nextTick(() => findActiveElement()?.scrollIntoView({ block: 'nearest', inline: 'nearest' })),
-  {
-    immediate: true,
-  },
-);
+const revealActiveTab = (): void => findActiveElement()?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+watch(activeKey, () => void nextTick(revealActiveTab), { immediate: true });
+
+// A split or a smaller window narrows the strip, which can hide the active tab.
+watch(strip, (element, _previous, onCleanup) => {
+  if (element === null) return;
+  const observer = new ResizeObserver(revealActiveTab);
+  observer.observe(element);
+  onCleanup(() => observer.disconnect());
+});
 </script>
 
 <template>

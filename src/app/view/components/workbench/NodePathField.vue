@@ -146,6 +146,8 @@ function onKey(event: KeyboardEvent): void {
       if (activeIndex.value !== -1 || !isQuery.value) go(suggestions.value[activeIndex.value] ?? getTypedPath());
       break;
     case 'Escape':
+      // In a form with no suggestions to dismiss, Escape closes the surrounding dialog.
+      if (keep && !open.value) return;
       inputText.value = escapeForDisplay(path);
       edited.value = false;
       input.value?.blur();
