@@ -194,5 +194,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     await waitForEditorText(page, path, 'hours of typing');
     expect(await getSaveButton(page, path).isDisabled()).toBe(true);
     await captureScreenshot(page, 'trouble-app-ended');
+    await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Overview' }).click();
+    await page.getByText('Unknown, because the servers could not be queried.').waitFor();
   });
 });

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 /** The Overview's list of findings, each with a link to the view that explains it. */
+import { computed } from 'vue';
 import type { DisplayedServer } from '../../../app/view/components/cluster/use-servers.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import ViewSection from '../../../app/view/components/patterns/ViewSection.vue';
@@ -8,18 +9,28 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useHealthStore } from '../../health/view/store.ts';
 import { useOverviewFindings } from './use-findings.ts';
 
-const { connectionId, servers } = defineProps<{ connectionId: string; servers: readonly DisplayedServer[] }>();
+const { connectionId, servers, queryFailed } = defineProps<{
+  connectionId: string;
+  servers: readonly DisplayedServer[];
+  /** Whether the last query of the servers failed. An empty list then does not mean that there are no problems. */
+  queryFailed: boolean;
+}>();
 const { t } = useText();
 const { number } = useFormat();
 const health = useHealthStore();
 const findings = useOverviewFindings(connectionId, () => servers);
+const emptyText = computed(() => {
+  if (findings.value.length > 0) return undefined;
+  if (queryFailed) return t('overview.findingsUnknown');
+  return t(servers.length > 0 ? 'overview.noFindings' : 'common.loading');
+});
 </script>
 
 <template>
   <ViewSection
     :title="t('overview.findings')"
     :note="findings.length > 0 ? number(findings.length) : undefined"
-    :empty-text="findings.length > 0 ? undefined : t(servers.length > 0 ? 'overview.noFindings' : 'common.loading')"
+    :empty-text="emptyText"
   >
     <template #actions>
       <button type="button" class="link" @click="health.show(connectionId, 'checks')">

@@ -116,7 +116,11 @@ watch(isConnected, (connected) => {
       </div>
       <OverviewTotals :servers="servers" @explain="workbench.openView(connectionId, 'cluster')" />
       <div class="columns">
-        <OverviewFindings :connection-id="connectionId" :servers="servers" />
+        <OverviewFindings
+          :connection-id="connectionId"
+          :servers="servers"
+          :query-failed="clusterState.failure !== null"
+        />
         <DetectedApplications :connection-id="connectionId" />
       </div>
       <ViewSection :title="t('overview.activity')" plain>

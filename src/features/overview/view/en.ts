@@ -18,6 +18,7 @@ export const overviewMessages = {
   needsMntr: 'Needs mntr',
   findings: 'Findings',
   noFindings: 'No findings. The checks in Health also cover configuration and security.',
+  findingsUnknown: 'Unknown, because the servers could not be queried.',
   openChecks: 'Open checks',
   openCluster: 'Open Cluster',
   openHealth: 'Open Health',

@@ -21,6 +21,7 @@ export const overviewMessages: TranslationOf<typeof en> = {
   needsMntr: '需要 mntr',
   findings: '发现的问题',
   noFindings: '未发现问题。监控中的检查还涵盖配置和安全。',
+  findingsUnknown: '无法查询服务器，是否存在问题未知。',
   openChecks: '查看检查',
   openCluster: '查看集群',
   openHealth: '查看监控',
