@@ -363,7 +363,10 @@ export class ActiveEnsembleConnection {
       this.#needsUserAction = false;
       this.notes.invalidateServerInfo();
       this.#ensemble.onConnected();
-    } else this.watchValues.interrupt();
+    } else {
+      this.watchValues.interrupt();
+      this.watches.interruptEmulatedWatches();
+    }
     this.#sessionFeed.record(change);
     if (change.state === 'expired') this.#onExpired();
     this.#stateThrottle.request();

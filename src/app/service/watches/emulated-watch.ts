@@ -61,6 +61,11 @@ export class EmulatedPersistentWatch {
     }
   }
 
+  /** Call this when the connection is lost. A znode that is deleted meanwhile may have had a newer value. */
+  interrupt(): void {
+    this.#cache.markInterrupted();
+  }
+
   readonly #watcher: Watcher = (event) => {
     const { type, path } = event;
     if (this.#stopped || path === null || type < EventType.NodeCreated || type > EventType.NodeChildrenChanged) return;
@@ -111,7 +116,10 @@ export class EmulatedPersistentWatch {
     if (isNew) this.#onDeleted(path);
     const value = toWatchedValue(reply);
     if (!isInitial) {
-      const type = isNew ? 'NodeCreated' : 'NodeDataChanged';
+      // If a new znode has already been changed, its value belongs to that change and not to the creation.
+      const type = isNew && stat.version === 0 ? 'NodeCreated' : 'NodeDataChanged';
+      if (isNew && type !== 'NodeCreated')
+        this.#deps.onChange({ type: 'NodeCreated', path, zxid: stat.czxid, afterMissing: 'replaced' });
       this.#deps.onChange({ type, path, zxid: stat.mzxid, ...buildEntryValueFields(this.#cache.get(path), value) });
     }
     this.#stats.set(path, stat);
@@ -135,9 +143,11 @@ export class EmulatedPersistentWatch {
 
   async #readChildren(path: string, isInitial: boolean): Promise<void> {
     const { client, reads, recursive } = this.#deps;
+    // An unknown child of a truncated znode may have been left out earlier, so it must not be reported as created.
+    // Listing such a znode again would be useless, and the list can grow without limit.
+    if (this.#truncatedParents.has(path)) return;
     const { children } = await client.getChildren(path, { watch: this.#watcher });
     reads.countBytes(children.reduce((sum, name) => sum + name.length, 0));
-    // An unknown child of a truncated znode may have been left out earlier, so it must not be reported as created.
     if (!recursive || this.#truncatedParents.has(path)) return;
     for (const child of children.map((name) => joinPath(path, name))) {
       if (this.#stats.has(child)) continue;

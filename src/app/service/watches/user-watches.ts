@@ -202,6 +202,10 @@ export class UserWatchRegistry {
     return (path) => paths.has(path) || roots.some((root) => isInSubtree(path, root.path));
   }
 
+  interruptEmulatedWatches(): void {
+    for (const { emulation } of this.#watches.values()) emulation?.interrupt();
+  }
+
   listUnreadable(): UserWatch[] {
     return [...this.#watches.values()].filter((watch) => watch.unread && isWatchActive(watch));
   }

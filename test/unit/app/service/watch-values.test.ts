@@ -172,6 +172,37 @@ test('an emulated watch combines changes in quick succession, and marks the old 
   expect(await listChanges()).toEqual(['NodeDataChanged /a one* > three']);
 });
 
+test('an emulated watch does not show a later value as the value of a creation', async () => {
+  const { ensemble, watch, listChanges } = await openServer('3.5');
+  ensemble.put('/a', 'root');
+  await watch('/a');
+  ensemble.put('/a/b', 'one');
+  ensemble.put('/a/b', 'two');
+  expect(await listChanges()).toEqual(['NodeCreated /a/b ? > replaced', 'NodeDataChanged /a/b ? > two']);
+});
+
+test('an emulated watch marks an old value from before a disconnect as outdated', async () => {
+  const { client, ensemble, watch, listChanges } = await openServer('3.5');
+  ensemble.put('/a/b', 'one');
+  await watch('/a');
+  client.change('connecting', 'lost');
+  client.connect();
+  ensemble.remove('/a/b');
+  expect(await listChanges()).toEqual(['gap', 'NodeDeleted /a/b one* > ?']);
+});
+
+test('an emulated watch stops listing a znode that has more children than it can watch', async () => {
+  const { client, ensemble, watch, settle } = await openServer('3.5');
+  for (let index = 0; index < MAX_BASELINE_ZNODES; index++) ensemble.put(`/a/n${index}`, 'x');
+  const listChildren = ensemble.children.bind(ensemble);
+  ensemble.children = (path) => (path === '/a' ? listChildren(path) : []);
+  await watch('/a');
+  const listings = client.count('getChildren2');
+  ensemble.put('/a/extra', 'x');
+  await settle();
+  expect(client.count('getChildren2')).toBe(listings);
+});
+
 test('events that arrive together all get their values, although the first read is not sent yet', async () => {
   const { client, ensemble, watch, listChanges } = await openServer('3.8');
   const paths = ['/a/b', '/a/c', '/a/d'];
