@@ -8,6 +8,7 @@ import { createBackendApiClient, type BackendApiClient } from '../../src/app/vie
 import { createWebSocketLink } from '../../src/app/view/api/websocket-link.ts';
 import { parsePrintedUrl } from '../e2e/cli-process.ts';
 import { closeAppPages, openAppPage, captureScreenshot } from '../e2e/support/browser.ts';
+import { getViewSummary } from '../e2e/support/workbench.ts';
 import { createLocalEnsembleOptions } from '../support/local-ensemble-options.ts';
 import { pickFreePort } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
@@ -92,14 +93,14 @@ describeWithPrerequisites(['wine'], 'child processes on Node for Windows', () =>
         await pollUntilValueAvailable('the app prints its address', () => parsePrintedUrl(app.stdout()), TIMEOUT_MS),
       );
       page.setDefaultTimeout(TIMEOUT_MS);
-      for (const name of ['Learn how it works', 'Open the lab'])
+      for (const name of ['Learn how it works', 'Open Lab'])
         await page.getByRole('button', { name, exact: true }).click();
-      await page.getByRole('heading', { name: '3 of 3 servers serve' }).waitFor();
+      await getViewSummary(page, '3 of 3 online').waitFor();
       await captureScreenshot(page, 'windows-lab');
       const card = page.getByRole('group', { name: 'Server 1' });
       expect(await card.getByRole('button', { name: 'Pause' }).count()).toBe(0);
       await card.getByRole('button', { name: 'Kill' }).click();
-      await page.getByRole('heading', { name: '2 of 3 servers serve' }).waitFor();
+      await getViewSummary(page, '2 of 3 online').waitFor();
     });
   });
 
