@@ -107,9 +107,10 @@ const {
   margin-inline-start: -2px;
 }
 
+/* `visibility: hidden` would also remove the button's accessible name. */
 .busy .label,
 .busy .icon {
-  visibility: hidden;
+  opacity: 0;
 }
 
 .spin {
