@@ -76,12 +76,7 @@ runWhileOnScreen(
 </script>
 
 <template>
-  <ViewPage
-    :label="t('view.cluster.name')"
-    :failure="state.failure"
-    :failed="t('cluster.failed')"
-    :refresh="refresh"
-  >
+  <ViewPage :label="t('view.cluster.name')" :failure="state.failure" :failed="t('cluster.failed')" :refresh="refresh">
     <template #tools><RefreshControl :at-ms="state.status?.atMs" :busy="state.busy" @refresh="refresh" /></template>
     <template #status>
       <EnsembleStatusLine :connection-id="connectionId">
