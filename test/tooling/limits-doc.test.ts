@@ -116,7 +116,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'reading all of a product': formatLensLimits(LENS_READ_BUDGETS.all),
   'lenses of your own': `${MAX_LENS_FILES} files of ${MAX_LENS_FILE_BYTES / 1_000} kB`,
   'locks that a search keeps': formatNumber(MAX_FOUND_RECIPES),
-  'nodes that the configuration view looks at unasked': formatNumber(DEFAULT_CONFIG_ZNODE_READ_LIMIT),
+  'znodes that the key/value table reads by default': formatNumber(DEFAULT_CONFIG_ZNODE_READ_LIMIT),
   'nodes of one `deleteall` in the console': formatNumber(MAX_ZNODES_PER_DELETION),
   'children that the console completes': formatNumber(MAX_CHILDREN_FOR_COMPLETION),
   "lines that the console's panel shows": formatNumber(MAX_CONSOLE_LINES),

@@ -32,7 +32,7 @@ export const BASIC_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   }),
   definePortConfigKey('secureClientPort', null, 'TLS; may stand in place of `clientPort`', { named: 'in file' }),
   defineTextConfigKey('secureClientPortAddress', null, 'one address; without it, all', { named: 'in file' }),
-  defineBooleanConfigKey('client.portUnification', 'false', '`clientPort` takes clients over TLS and in the clear'),
+  defineBooleanConfigKey('client.portUnification', 'false', '`clientPort` accepts both TLS and plaintext clients'),
   defineIntegerConfigKey('tickTime', '3000', 'ms', { min: 1, named: 'in file' }),
   defineIntegerConfigKey('minSessionTimeout', '-1', 'ms; -1: two ticks', { min: -1, named: 'in file' }),
   defineIntegerConfigKey('maxSessionTimeout', '-1', 'ms; -1: twenty ticks', { min: -1, named: 'in file' }),
@@ -103,7 +103,7 @@ export const LIMIT_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineHexIntegerConfigKey('connection_throttle_tokens', '0', '0: off', { min: 0 }),
   defineHexIntegerConfigKey('connection_throttle_fill_time', '1', 'ms', { min: 1 }),
   defineHexIntegerConfigKey('connection_throttle_fill_count', '1', '', { min: 0 }),
-  defineHexIntegerConfigKey('connection_throttle_freeze_time', '-1', 'ms; -1: nobody is turned away by chance', {
+  defineHexIntegerConfigKey('connection_throttle_freeze_time', '-1', 'ms; -1: no connection is randomly dropped', {
     min: -1,
   }),
   defineDecimalConfigKey('connection_throttle_drop_increase', '0.02', ''),

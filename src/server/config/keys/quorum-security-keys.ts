@@ -14,12 +14,8 @@ export const QUORUM_SECURITY_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
     'false',
     'members are called over TLS, and must come over TLS unless `portUnification`',
   ),
-  defineBooleanConfigKey('portUnification', 'false', 'members may come over TLS or in the clear'),
-  defineBooleanConfigKey(
-    'sslQuorumReloadCertFiles',
-    'false',
-    'keys and certificates that are put in place of others are read anew',
-  ),
+  defineBooleanConfigKey('portUnification', 'false', 'members may connect with TLS or plaintext'),
+  defineBooleanConfigKey('sslQuorumReloadCertFiles', 'false', 'replaced key and certificate files are reloaded'),
   defineTextConfigKey(
     'ssl.quorum.keyStore.location',
     null,

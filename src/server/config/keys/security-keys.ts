@@ -77,10 +77,6 @@ export const CLIENT_TLS_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineConfigKeyRejectedIfEnabled('ssl.crl', 'false', '`true` is'),
   defineConfigKeyRejectedIfEnabled('ssl.ocsp', 'false', '`true` is'),
   defineConfigKeyRejectedIfEnabled('ssl.clientHostnameVerification', 'false', '`true` is'),
-  defineBooleanConfigKey(
-    'client.certReload',
-    'false',
-    'keys and certificates that are put in place of others are read anew',
-  ),
+  defineBooleanConfigKey('client.certReload', 'false', 'replaced key and certificate files are reloaded'),
   defineIgnoredConfigKey('fips-mode', null, 'that is for the Node that runs the server to say'),
 ];
