@@ -34,7 +34,6 @@ export const commonMessages = {
     inferred: 'The data suggests this, but another explanation is possible. Verify it before you act.',
     unknown: 'The data that would decide this could not be read completely.',
   },
-  readAgain: 'Read again',
   readAt: 'read at {time}',
   requestCount: 'Read with {n} request | Read with {n} requests',
   updatedAt: 'Updated {time}',

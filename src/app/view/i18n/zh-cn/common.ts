@@ -36,7 +36,6 @@ export const commonMessages: TranslationOf<typeof en> = {
     inferred: '此结论由现有数据推断得出，也可能有其他解释。请先核实再操作。',
     unknown: '作出判断所需的数据未能完整读取。',
   },
-  readAgain: '重新读取',
   readAt: '读取于 {time}',
   requestCount: '共 {n} 个请求',
   updatedAt: '更新于 {time}',
