@@ -48,7 +48,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the client library', () => {
 
   test('runs the documented example unchanged', async () => {
     const [, example = ''] =
-      /```js\n([\s\S]*?)```/.exec(readFileSync(join(REPOSITORY, 'docs/client.md'), 'utf8')) ?? [];
+      /```js\n([\s\S]*?)```/.exec(readFileSync(join(REPOSITORY, 'docs/reference/client.md'), 'utf8')) ?? [];
     writeFileSync(join(folder, 'example.mjs'), example);
     const env = { ...process.env, ZK: servers.connectString };
     for (const runs of [1, 2]) {

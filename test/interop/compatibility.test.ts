@@ -1,4 +1,4 @@
-/** Runs the compatibility suite on one Apache release of each minor version. docs/servers.md has the results. */
+/** Runs the compatibility suite on one Apache release of each minor version. docs/reference/supported-servers.md has the results. */
 
 import { expect, test } from 'vitest';
 import type { Feature } from '../../src/core/model/capabilities.ts';

@@ -39,7 +39,7 @@ const NEWER_METRICS: ReadonlySet<string> = new Set([
   'restore_time',
 ]);
 
-/** The Apache metrics that our server does not report. docs/server-configuration.md lists the same groups. */
+/** The Apache metrics that our server does not report. docs/reference/server-configuration.md lists the same groups. */
 const OMITTED_METRICS: readonly RegExp[] = [
   // Metrics of Netty and the JVM.
   /^(netty_queued_buffer_capacity|jvm_pause_time_ms|non_mtls_(local|remote)_conn_count|cnxn_closed_without_zk_server_running|insecure_admin_count|socket_closing_time)$/,

@@ -61,7 +61,7 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble in a script', () => {
       const second = await runLauncherUntilExit(['--detach', '--dir', dir]);
       expect(second).toMatchObject({ code: 2, out: '', err: expect.stringContaining('end that one with --stop') });
       // A server that was started manually is not a child process of the launcher. --stop must end it anyway, as
-      // docs/ensemble.md says.
+      // docs/local-ensembles.md says.
       const manualServer = spawn(process.execPath, [CLI_PATH, 'server', ready.servers[2]?.config ?? ''], {
         stdio: ['ignore', 'pipe', 'inherit'],
       });

@@ -120,7 +120,7 @@ const RUNNERS: Readonly<Record<string, BlockRunner>> = {
   yaml: runCommands,
   console: (sandbox, block) => rememberSession(sandbox).then(() => runCommands(sandbox, block)),
   properties: (sandbox, { text }) => runZooCfg(sandbox, text),
-  'jaas docs/tls.md': (sandbox) =>
+  'jaas docs/reference/server-tls.md': (sandbox) =>
     runZooCfg(sandbox, MANUAL_CODE_BLOCKS.find(({ text }) => text.includes('quorum.auth.serverRequireSasl'))!.text),
   connect: createFileRunner('hosts', 'zooscope sh "$(cat hosts)" ls /', /\[config\]/),
   // The example filter matches only znodes that are a month old, and the test has no such znode. So the second command
@@ -131,8 +131,8 @@ const RUNNERS: Readonly<Record<string, BlockRunner>> = {
     /^\/config\/db\.properties\n$/,
   ),
   lab: createFileRunner('a.lab', 'zooscope lab run a.lab', /steps passed/),
-  'zk docs/coming-from.md': createFileRunner('a.zk', 'zooscope sh zk1 -f a.zk', /^hello\n.*dataVersion = 2/ms),
-  'js docs/client.md': createFileRunner(
+  'zk docs/migrating.md': createFileRunner('a.zk', 'zooscope sh zk1 -f a.zk', /^hello\n.*dataVersion = 2/ms),
+  'js docs/reference/client.md': createFileRunner(
     'a.mjs',
     'zooscope sh zk1 create /own; ZK=zk1/own node a.mjs',
     /is held\nworking on to: anna\nruns so far: 1/,
@@ -192,7 +192,7 @@ describeWithPrerequisites(
     );
 
     test('every filter in the table of examples is accepted', async () => {
-      const filters = listCodeSpansInColumn('docs/filter.md', 'example');
+      const filters = listCodeSpansInColumn('docs/reference/filter.md', 'example');
       expect(filters.length).toBeGreaterThan(30);
       const sandbox = createUserManualTestSandbox(fixtures);
       sandbox.write('filter', filters.map((filter) => `(${filter})`).join(' or '));
@@ -201,7 +201,7 @@ describeWithPrerequisites(
 
     test('every path rule in the table of examples is accepted', async () => {
       const sandbox = createUserManualTestSandbox(fixtures);
-      sandbox.write('a.rules', listCodeSpansInColumn('docs/alarm-rules.md', 'example').join('\n'));
+      sandbox.write('a.rules', listCodeSpansInColumn('docs/reference/alert-rules.md', 'example').join('\n'));
       await sandbox.run('zooscope check zk1 --rules a.rules', { exitCode: 3, says: /\/services\/payment/ });
     });
 

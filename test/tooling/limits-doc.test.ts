@@ -1,4 +1,4 @@
-/** Checks that the limits in docs/limits.md match the constants in the code. */
+/** Checks that the limits in docs/reference/limits.md match the constants in the code. */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -155,7 +155,7 @@ const LIMITS: Readonly<Record<string, string>> = {
 };
 
 test('every documented limit matches its constant in the code', () => {
-  const text = readFileSync(join(import.meta.dirname, '../../docs/limits.md'), 'utf8');
+  const text = readFileSync(join(import.meta.dirname, '../../docs/reference/limits.md'), 'utf8');
   const rows = [...text.matchAll(/^\| (.+?) \| (.+?) \|/gm)].map(([, what = '', limit = '']) => [what, limit] as const);
   expect(Object.fromEntries(rows.filter(([what]) => !['what', '---'].includes(what)))).toEqual(LIMITS);
 });

@@ -55,7 +55,9 @@ test('every relative link points to an existing file and heading', () => {
 test('the table of contents lists every page, and the command reference lists every command', () => {
   const listed = listLinks('docs/README.md').map(({ file }) => file);
   expect(MANUAL_PAGES.filter((page) => !listed.includes(page))).toEqual(['README.md', 'docs/README.md']);
-  const subcommands = listCodeSpans('docs/command-line.md').map((span) => span.replace('zooscope ', '').split(' ')[0]);
+  const subcommands = listCodeSpans('docs/reference/command-line.md').map(
+    (span) => span.replace('zooscope ', '').split(' ')[0],
+  );
   expect(
     getParserOutput(['--help'])
       .out.match(/(?<=^ {2})[a-z]+/gm)

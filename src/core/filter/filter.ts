@@ -1,4 +1,4 @@
-/** Defines the syntax tree of a filter, which selects znodes. docs/filter.md describes the language. */
+/** Defines the syntax tree of a filter, which selects znodes. docs/reference/filter.md describes the language. */
 
 import type { JsonPath } from './json-path.ts';
 import type { TextPattern } from './text-pattern.ts';

@@ -1,4 +1,4 @@
-/** Defines the confidence levels that every finding, view and command uses. docs/findings.md explains them to users. */
+/** Defines the confidence levels that every finding, view and command uses. docs/reference/confidence.md explains them to users. */
 
 /**
  * The confidence levels, from the strongest to the weakest.

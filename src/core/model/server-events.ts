@@ -1,5 +1,5 @@
 /**
- * Defines the events that a server emits, and the events that the Lab adds (docs/server-events.md). All events are
+ * Defines the events that a server emits, and the events that the Lab adds (docs/reference/server-events.md). All events are
  * plain JSON, with zxids and session ids as hex strings. Server events never contain znode values.
  */
 

@@ -60,7 +60,7 @@ export interface SelectedTransferZnode {
 
 /**
  * An export format other than the default. `zkui` is the editable text format of the zkui tool. The default is the
- * lossless format that docs/export-format.md describes.
+ * lossless format that docs/reference/export-format.md describes.
  */
 export type ExportFormat = 'zkui';
 

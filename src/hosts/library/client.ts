@@ -1,5 +1,5 @@
 /**
- * The entry point of `zooscope/client`: a ZooKeeper client for Node, and recipes that build on it. See docs/client.md.
+ * The entry point of `zooscope/client`: a ZooKeeper client for Node, and recipes that build on it. See docs/reference/client.md.
  */
 
 import { inspect } from 'node:util';

@@ -28,7 +28,7 @@ Options:
   --events <file|tcp:port>  tell what the server does, as lines of JSON
   -h, --help                print this help
 
-More in docs/server-configuration.md and docs/server-events.md.`;
+More in docs/reference/server-configuration.md and docs/reference/server-events.md.`;
 
 /**
  * Parses the server's arguments.

@@ -1,15 +1,15 @@
 /** Parses the README and the pages in docs/ into Markdown tokens. */
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { lexer, walkTokens, type MarkedToken } from 'marked';
 
 export const REPOSITORY_ROOT = join(import.meta.dirname, '../../..');
 export const MANUAL_PAGES = [
   'README.md',
-  ...readdirSync(join(REPOSITORY_ROOT, 'docs'))
+  ...readdirSync(join(REPOSITORY_ROOT, 'docs'), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.md'))
-    .map((name) => `docs/${name}`),
+    .map((name) => `docs/${name.replaceAll(sep, '/')}`),
 ];
 
 /** Returns all tokens of one type in a page, including those inside lists and tables. */

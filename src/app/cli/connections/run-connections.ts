@@ -168,7 +168,7 @@ async function importFile(
   if (storesPasswords) stderr('zooscope: their passwords are kept with the other saved ones\n');
   else if (hasPasswordsToImport)
     stderr(
-      'zooscope: there is no keychain and no passphrase here, so passwords were left out and will be asked for (docs/secrets.md)\n',
+      'zooscope: there is no keychain and no passphrase here, so passwords were left out and will be asked for (docs/saved-passwords.md)\n',
     );
   return entries.filter(({ state }) => state === 'unusable').length;
 }

@@ -1,5 +1,5 @@
 /**
- * Defines version 1 of the export format (docs/export-format.md), which is JSON Lines in UTF-8 with LF line endings. A
+ * Defines version 1 of the export format (docs/reference/export-format.md), which is JSON Lines in UTF-8 with LF line endings. A
  * file has a header, one line per znode in traversal order, and a trailer with counts and a checksum of everything
  * before it.
  */

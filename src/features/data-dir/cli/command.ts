@@ -52,7 +52,7 @@ interface LogOptions extends Partial<Omit<LogCommandArguments, 'verb' | 'query'>
 
 const FILES_ARGUMENT_HELP = 'a dataDir, a zoo.cfg, one snapshot or log, or a tar or zip of them';
 const formatHelpFooter = (codes: string): string =>
-  `\nThe files are only read. Exit codes: ${codes}, 2 wrong use or not readable, 130 interrupted. More in docs/looking-back.md.\n`;
+  `\nThe files are only read. Exit codes: ${codes}, 2 wrong use or not readable, 130 interrupted. More in docs/recovery.md.\n`;
 
 /** Registers the `log` and `inspect` commands with the commander program. */
 export function addDataDirCommands(program: Command, onParsed: (command: DataDirCommand) => void): void {

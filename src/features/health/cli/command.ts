@@ -173,6 +173,6 @@ export function addHealthCommands(
     'rules',
     'print the rules for alarms: as a file to edit, for Prometheus or for Grafana',
     createExportOptions(),
-    'More in docs/alarm-rules.md.',
+    'More in docs/reference/alert-rules.md.',
   );
 }

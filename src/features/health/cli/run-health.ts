@@ -31,7 +31,7 @@ import { MonitoredEnsemble } from './monitored-ensemble.ts';
  */
 const MAX_SIGNAL_LISTENERS = 1_000;
 const RULE_EXAMPLES = `
-# "off" in place of a limit ends a rule. What else a line can say (docs/alarm-rules.md):
+# "off" in place of a limit ends a rule. What else a line can say (docs/reference/alert-rules.md):
 # in /brokers/ids at least 3 for 2 min
 # in / only name like {kafka,config,locks}
 # below /config never size > 100 kB

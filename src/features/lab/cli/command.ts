@@ -20,7 +20,7 @@ export interface LabCommand extends LabOptions {
 }
 
 const HELP_FOOTER = `
-The lines of a script (docs/lab-scripts.md):
+The lines of a script (docs/reference/lab-scripts.md):
 ${Object.values(LAB_SCRIPT_GRAMMAR)
   .map((form) => `  ${form}`)
   .join('\n')}

@@ -56,7 +56,7 @@ const MAX_OBSERVERS = 9;
 const HELP_FOOTER = `
 Runs in the foreground and prints the connect string when a write has succeeded; SIGINT and SIGTERM stop every server.
 With --exec "npm test" it lives as long as that command, which finds the connect string in ZOOKEEPER_CONNECT.
-Started again on the same directory it goes on with what is there. docs/ensemble.md has the rest.
+Started again on the same directory it goes on with what is there. docs/local-ensembles.md has the rest.
 `;
 
 /** Adds the command to a program. */

@@ -116,7 +116,7 @@ function addFindCommand(program: Command, positionals: string, finish: FinishCom
     .description('print the path of each node that fits: by name, value, size, age, owner, ACL')
     .addHelpText(
       'after',
-      `\nA filter is one argument, such as 'name *.json value db-7 not kind ephemeral' (docs/filter.md):\n  ${Object.values(FILTER_KEYWORD_EXAMPLES).join('\n  ')}`,
+      `\nA filter is one argument, such as 'name *.json value db-7 not kind ephemeral' (docs/reference/filter.md):\n  ${Object.values(FILTER_KEYWORD_EXAMPLES).join('\n  ')}`,
     );
   for (const [flags, help, filterArgs] of CLI_FILTER_OPTION_DEFINITIONS)
     find.option(flags, help, (text: string) => filters.push(filterArgs(text)));

@@ -143,7 +143,9 @@ describe('the filter language', () => {
 
   test('has every keyword in the manual, and every example there parses', () => {
     const rows = [
-      ...readFileSync(new URL('../../../../docs/filter.md', import.meta.url), 'utf8').matchAll(/^\| (`.*?`) \|/gm),
+      ...readFileSync(new URL('../../../../docs/reference/filter.md', import.meta.url), 'utf8').matchAll(
+        /^\| (`.*?`) \|/gm,
+      ),
     ];
     const examples = rows.flatMap(([, cell = '']) => cell.split('`').filter((_, at) => at % 2 === 1));
     expect(

@@ -50,7 +50,7 @@ describe('the export format', () => {
     }
   });
 
-  test('computes the checksum as docs/export-format.md specifies', () => {
+  test('computes the checksum as docs/reference/export-format.md specifies', () => {
     const bytes = Buffer.from(buildExportText(generateRandomNodeRecords(createSeededRandom(8), 20)).text);
     const sum = createHash('sha256').update(bytes.subarray(0, -67)).digest('hex');
     expect(bytes.subarray(-67).toString()).toBe(`${sum}"}\n`);

@@ -1,5 +1,5 @@
 /**
- * Checks docs/server-configuration.md against the key tables in the code. Run vitest with `-u` to regenerate its
+ * Checks docs/reference/server-configuration.md against the key tables in the code. Run vitest with `-u` to regenerate its
  * tables.
  */
 
@@ -27,7 +27,7 @@ interface DocRow {
   readonly standing: string;
 }
 
-const page = readFileSync(new URL('../../../../docs/server-configuration.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../../docs/reference/server-configuration.md', import.meta.url), 'utf8');
 
 const rows: readonly DocRow[] = page.split('\n').flatMap((line) => {
   const cells = line.split('|').map((cell) => cell.trim());
@@ -138,9 +138,9 @@ function read(key: string, value: string): void {
   readQuorumSaslSettings(properties);
 }
 
-describe('docs/server-configuration.md', () => {
+describe('docs/reference/server-configuration.md', () => {
   test('matches the key tables in the code', async () => {
-    await expect(renderPage()).toMatchFileSnapshot('../../../../docs/server-configuration.md');
+    await expect(renderPage()).toMatchFileSnapshot('../../../../docs/reference/server-configuration.md');
   });
 
   test('lists each key once', () => {

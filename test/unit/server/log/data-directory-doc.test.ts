@@ -1,4 +1,4 @@
-/** Checks docs/data-directory.md against the code: the settings, their defaults and the text of each recovery error. */
+/** Checks docs/reference/data-directory.md against the code: the settings, their defaults and the text of each recovery error. */
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -18,7 +18,7 @@ import {
   type TestDataDir,
 } from './test-data-dir.ts';
 
-const text = readFileSync(new URL('../../../../docs/data-directory.md', import.meta.url), 'utf8');
+const text = readFileSync(new URL('../../../../docs/reference/data-directory.md', import.meta.url), 'utf8');
 
 /** Returns the rows of the table under a heading, without the header row. */
 function rowsBelow(heading: string): string[][] {

@@ -1,5 +1,5 @@
 /**
- * Defines the syntax of Lab scripts (docs/lab-scripts.md). The parser interprets these usage strings directly: a
+ * Defines the syntax of Lab scripts (docs/reference/lab-scripts.md). The parser interprets these usage strings directly: a
  * lowercase word is a keyword, an uppercase word is a placeholder, and brackets mark an optional part.
  */
 

@@ -1,5 +1,5 @@
 /**
- * Reads and writes event files in JSON Lines format, as produced by the Lab or by servers (docs/server-events.md).
+ * Reads and writes event files in JSON Lines format, as produced by the Lab or by servers (docs/reference/server-events.md).
  * Every line is validated, so that each event can be drawn and described. Skipped lines are reported.
  */
 

@@ -85,7 +85,7 @@ describe('alert rules', () => {
   });
 
   test('have their defaults listed in the manual', () => {
-    const manual = readFileSync(join(ROOT, 'docs/alarm-rules.md'), 'utf8');
+    const manual = readFileSync(join(ROOT, 'docs/reference/alert-rules.md'), 'utf8');
     for (const line of formatAlertRules(DEFAULT_ALERT_RULES, true).trim().split('\n').slice(1))
       expect(manual).toContain(`\`${line}\``);
   });
