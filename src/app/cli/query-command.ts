@@ -4,6 +4,7 @@ import { InvalidArgumentError, type Command, type Option } from 'commander';
 import { hasConnectionOption } from './access/access-options.ts';
 import type { EnvironmentVariables } from './access/passwords.ts';
 import { SAVED_CONNECTION_PLACEHOLDER } from './arguments.ts';
+import { addHelpExamples, type HelpExample } from './help-examples.ts';
 import {
   parseEnsembleConnectionArguments,
   createEnsembleConnectionOptions,
@@ -22,6 +23,7 @@ export interface ReadOnlySubcommandDefinition<Options, Task> {
   readonly description: string;
   /** The page in docs/ that the help refers to. */
   readonly page: string;
+  readonly examples?: readonly HelpExample[];
   readonly options: readonly Option[];
   /** Whether the user may pass the path of a server's data directory instead of a connect string. */
   readonly acceptsFiles?: boolean;
@@ -53,6 +55,7 @@ export function addReadOnlySubcommand<Options extends RawEnsembleConnectionOptio
     .description(query.description)
     .allowExcessArguments(false)
     .addHelpText('after', `${HELP_FOOTER}${query.page}.\n`);
+  addHelpExamples(command, query.examples ?? []);
   for (const option of [...query.options, ...createEnsembleConnectionOptions()])
     if (acceptsFiles || option.long !== '--at') command.addOption(option);
   command.action(() => {

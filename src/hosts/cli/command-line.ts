@@ -2,6 +2,7 @@
 
 import { EXIT_USAGE } from '../../app/node/exit-codes.ts';
 import type { EnvironmentVariables } from '../../app/cli/access/passwords.ts';
+import { DEPRECATED_COMMANDS } from '../../app/cli/deprecated-aliases.ts';
 import { formatUnknownCommandError } from '../../app/cli/usage-help.ts';
 import { maskSecretsInUsageError } from '../../app/cli/mask-arguments.ts';
 import type { CliCommandRegistration, CommandSyntax } from '../../app/cli/registration.ts';
@@ -47,6 +48,8 @@ export function parseCliArguments(
   // The server parses its own arguments, because commander does not support Java's -Dname=value syntax.
   if (argv[0] === 'server') return { kind: 'server', argv: argv.slice(1) };
   const [commandName = 'open'] = argv;
+  const replacement = DEPRECATED_COMMANDS.get(commandName);
+  if (replacement !== undefined) return parseCliArguments([replacement, ...argv.slice(1)], version, env);
   if (!commandName.startsWith('-') && !COMMANDS.some(({ names }) => names.includes(commandName))) {
     return {
       kind: 'end',

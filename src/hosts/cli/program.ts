@@ -3,6 +3,7 @@
 import { Command, CommanderError } from 'commander';
 import { EXIT_USAGE } from '../../app/node/exit-codes.ts';
 import type { EnvironmentVariables } from '../../app/cli/access/passwords.ts';
+import { addDeprecatedOptions } from '../../app/cli/deprecated-aliases.ts';
 import { groupCommandsInHelp, formatUsageError } from '../../app/cli/usage-help.ts';
 import { maskSecretsInUsageError } from '../../app/cli/mask-arguments.ts';
 import type { CommandSyntax, ParsedCommand } from '../../app/cli/registration.ts';
@@ -35,6 +36,7 @@ export function parseCommandLineArguments<Parsed extends ParsedCommand>(
   for (const syntax of syntaxes.toSorted((a, b) => a.order - b.order)) syntax.define(program, onParsed, argv, env);
   groupCommandsInHelp(program, syntaxes);
   for (const each of [program, ...program.commands.flatMap((verb) => [verb, ...verb.commands])]) {
+    addDeprecatedOptions(each);
     each.exitOverride().configureOutput({
       writeOut: (text) => {
         printed.out += text;

@@ -2,6 +2,7 @@
 
 import { Command } from 'commander';
 import { vi } from 'vitest';
+import { DEPRECATED_COMMANDS, DEPRECATED_VALUES } from '../../../src/app/cli/deprecated-aliases.ts';
 import { parseCliArguments } from '../../../src/hosts/cli/command-line.ts';
 import * as library from '../../../src/hosts/library/client.ts';
 import { parseCommandUsage } from '../../../src/features/console/service/arguments.ts';
@@ -31,11 +32,13 @@ function listCommandEntries(command: Command, prefix: string): string[] {
     const value = option.required ? ' <value>' : option.optional ? ' [value]' : '';
     for (const flag of [option.short, option.long].filter((name) => name !== undefined)) {
       entries.push(`${prefix} ${flag}${value}`);
-      entries.push(...(option.argChoices ?? []).map((choice) => `${prefix} ${flag} ${choice}`));
+      const choices = [...(option.argChoices ?? []), ...(DEPRECATED_VALUES.get(flag)?.keys() ?? [])];
+      entries.push(...choices.map((choice) => `${prefix} ${flag} ${choice}`));
     }
   }
   for (const subcommand of command.commands) {
-    for (const name of [subcommand.name(), ...subcommand.aliases()]) {
+    const deprecated = [...DEPRECATED_COMMANDS].flatMap(([old, name]) => (name === subcommand.name() ? [old] : []));
+    for (const name of [subcommand.name(), ...subcommand.aliases(), ...deprecated]) {
       entries.push(...listCommandEntries(subcommand, `${prefix} ${name}`));
     }
   }

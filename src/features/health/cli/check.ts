@@ -65,5 +65,6 @@ export async function runCheckCommand(
   );
   if (isUnreachable) return EXIT_CODES.unreachable;
   if (count('wrong') > 0) return EXIT_CODES.wrong;
-  return count('risky') > 0 && failOn !== 'wrong' ? EXIT_CODES.risky : EXIT_CODES.fine;
+  const failures = (failOn === 'error' ? 0 : count('risky')) + (failOn === 'info' ? count('note') : 0);
+  return failures > 0 ? EXIT_CODES.risky : EXIT_CODES.fine;
 }

@@ -1,4 +1,4 @@
-/** Defines the command-line syntax of `zooscope check`, `watch` and `rules` and the result of parsing it. */
+/** Defines the command-line syntax of `zooscope check`, `monitor` and `rules` and the result of parsing it. */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { splitAddress, type HostPort } from '../../../core/model/server-address.ts';
@@ -14,16 +14,16 @@ import {
   type EnsembleConnectionArguments,
 } from '../../../app/cli/one-ensemble-options.ts';
 
-export const HEALTH_COMMAND_NAMES = ['check', 'watch', 'rules'] as const;
+export const HEALTH_COMMAND_NAMES = ['check', 'monitor', 'rules'] as const;
 
-/** The options of `check`, `watch` and `rules`. Each command accepts a subset. */
+/** The options of `check`, `monitor` and `rules`. Each command accepts a subset. */
 export interface HealthCommandOptions {
   readonly rules?: string;
-  readonly requestBytesMax?: number;
+  readonly juteMaxbuffer?: number;
   readonly skip?: readonly string[];
-  readonly failOn?: 'risky' | 'wrong';
+  readonly failOn?: 'error' | 'warning' | 'info';
   /** The polling interval in milliseconds. */
-  readonly every?: number;
+  readonly interval?: number;
   readonly count?: number;
   readonly name?: string;
   readonly probe?: string;
@@ -38,7 +38,7 @@ export interface HealthCommandOptions {
 }
 
 export type HealthCommand = { readonly kind: 'monitoring'; readonly options: HealthCommandOptions } & (
-  { readonly verb: 'rules' } | { readonly verb: 'check' | 'watch'; readonly at: EnsembleConnectionArguments }
+  { readonly verb: 'rules' } | { readonly verb: 'check' | 'monitor'; readonly at: EnsembleConnectionArguments }
 );
 
 function throwInvalidArgument(message: string): never {
@@ -67,16 +67,20 @@ function parseIntervalArgument(text: string): number {
 
 const createRuleOptions = (): Option[] => [
   new Option('--rules <file>', 'other limits, path rules and receivers; "zooscope rules" prints one to begin with'),
-  new Option('--request-bytes-max <bytes>', "the servers' jute.maxbuffer (1048575)").argParser(parseByteLimitArgument),
+  new Option('--jute-maxbuffer <bytes>', "the servers' jute.maxbuffer (1048575)").argParser(parseByteLimitArgument),
 ];
 
 const createCheckOptions = (): Option[] => [
   new Option('--skip <points>', 'leave these out, such as acl,version').argParser(parsePointsArgument),
-  new Option('--fail-on <tone>', 'the least that makes the exit code other than 0 (risky)').choices(['risky', 'wrong']),
+  new Option('--fail-on <severity>', 'lowest severity that causes a non-zero exit code (default: warning)').choices([
+    'error',
+    'warning',
+    'info',
+  ]),
 ];
 
-const createWatchOptions = (): Option[] => [
-  new Option('--every <seconds>', 'between two readings (5)').argParser(parseIntervalArgument),
+const createMonitorOptions = (): Option[] => [
+  new Option('--interval <seconds>', 'between two readings (5)').argParser(parseIntervalArgument),
   new Option('--count <readings>', 'end after so many').argParser((text) =>
     /^[1-9]\d*$/.test(text) ? Number(text) : throwInvalidArgument('It must be a number from 1.'),
   ),
@@ -111,7 +115,7 @@ const createExportOptions = (): Option[] => [
 ];
 
 /**
- * Adds the `check`, `watch` and `rules` commands to the Commander program.
+ * Adds the `check`, `monitor` and `rules` commands to the Commander program.
  *
  * @param argv The command-line arguments. If they select a saved connection, the commands do not expect a connect
  *   string.
@@ -164,9 +168,9 @@ export function addHealthCommands(
     'Nothing is changed. Exit codes: 0 fine, 1 risky, 2 wrong use, 3 wrong, 4 no server answers, 130 interrupted. More in docs/health.md.',
   );
   add(
-    'watch',
+    'monitor',
     "follow an ensemble's health, and raise alarms",
-    createWatchOptions(),
+    createMonitorOptions(),
     'Only the probe writes. Exit codes: 0 ended, 1 a test was not delivered, 2 wrong use. More in docs/health.md.',
   );
   add(

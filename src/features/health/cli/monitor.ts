@@ -75,7 +75,7 @@ export async function sendTestAlert(ensemble: string, deps: HealthMonitorCommand
 export async function runHealthMonitor(ensemble: MonitoredEnsemble, deps: HealthMonitorCommandDeps): Promise<number> {
   const {
     rules,
-    options: { every = DEFAULT_POLL_INTERVAL_MS, count = Infinity, listen },
+    options: { interval = DEFAULT_POLL_INTERVAL_MS, count = Infinity, listen },
     signal,
   } = deps;
   if (rules.probe !== null && ensemble.readOnly)
@@ -110,7 +110,7 @@ export async function runHealthMonitor(ensemble: MonitoredEnsemble, deps: Health
       for (const change of outcome.news) outbox.send(createReceivers(deps), toAlertMessage(ensemble.name, change));
       output.print(outcome, monitor.alarms, count !== Infinity);
       if (sampleNumber >= count || output.isClosed) return 0;
-      await cancellableSleep(nodeJsClock, every, signal);
+      await cancellableSleep(nodeJsClock, interval, signal);
     }
   } finally {
     output.endLine();

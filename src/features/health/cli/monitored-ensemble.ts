@@ -37,7 +37,7 @@ export class MonitoredEnsemble implements HealthMonitorTarget {
   #configReadMs = -Infinity;
   #connectedMs: number;
 
-  constructor(ensemble: CliEnsembleConnection, { name, requestBytesMax }: HealthCommandOptions, signal: CancelSignal) {
+  constructor(ensemble: CliEnsembleConnection, { name, juteMaxbuffer }: HealthCommandOptions, signal: CancelSignal) {
     const { serverQueries, profile, connect } = ensemble;
     const withRequestCount =
       (query: MonitoringCommandSender): MonitoringCommandSender =>
@@ -51,7 +51,7 @@ export class MonitoredEnsemble implements HealthMonitorTarget {
     this.name = name ?? profile?.name ?? connect;
     this.readOnly = profile?.readOnly ?? false;
     this.lacksLogin = ensemble.lacksLogin ?? false;
-    this.packetBytesMax = requestBytesMax ?? ensemble.requestBytesMax;
+    this.packetBytesMax = juteMaxbuffer ?? ensemble.requestBytesMax;
     this.client = this.#countRequests(ensemble.client);
     this.asking = {
       ...serverQueries,

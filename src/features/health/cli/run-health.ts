@@ -76,7 +76,7 @@ export async function runHealthCommand(run: HealthCommandDeps): Promise<number> 
     );
   } catch (error) {
     if (error instanceof CancelledError || (signal.aborted && error instanceof ZooError))
-      return command.verb === 'watch' ? 0 : getExitCodeForSignal('SIGINT');
+      return command.verb === 'monitor' ? 0 : getExitCodeForSignal('SIGINT');
     if (!(error instanceof UsageError)) throw error;
     printMessage(error.message);
     return EXIT_USAGE;
@@ -133,12 +133,12 @@ async function readRulesFile(file: string): Promise<AlertRulesConfig> {
 
 function formatRulesOutput(
   rules: AlertRulesConfig,
-  { for: tool, release = '3.9', job = 'zookeeper', requestBytesMax = DEFAULT_JUTE_MAX_BUFFER }: HealthCommandOptions,
+  { for: tool, release = '3.9', job = 'zookeeper', juteMaxbuffer = DEFAULT_JUTE_MAX_BUFFER }: HealthCommandOptions,
 ): string {
   if (tool === undefined) return formatAlertRules(rules, true) + RULE_EXAMPLES;
   return (tool === 'grafana' ? buildGrafanaDashboard : formatPrometheusRules)(rules, {
     release,
     job,
-    packetBytesMax: requestBytesMax,
+    packetBytesMax: juteMaxbuffer,
   });
 }

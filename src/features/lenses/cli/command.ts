@@ -13,7 +13,7 @@ import {
 interface LensOptions {
   /** An export file to read instead of a live ensemble. */
   readonly file?: string;
-  readonly edited?: true;
+  readonly allowEdited?: true;
   readonly lens?: string;
   readonly table?: string;
   readonly list?: true;
@@ -70,7 +70,7 @@ export function addLensCommand(
     .option('--all', 'read up to 250,000 nodes of a product in place of 5,000')
     .option('--check', 'end with 3 where something is wrong or risky')
     .option('--file <export>', 'read an export; it stands in place of <connect>')
-    .option('--edited', 'the export was changed on purpose');
+    .option('--allow-edited', 'the export was changed on purpose');
   for (const option of createEnsembleConnectionOptions()) command.addOption(option);
   command.action(() => {
     const [connect = '', path = '/'] = hasNamedSource ? [SAVED_CONNECTION_PLACEHOLDER, ...command.args] : command.args;

@@ -99,7 +99,7 @@ async function withSource(
 ): Promise<number> {
   const {
     at,
-    options: { file, edited = false },
+    options: { file, allowEdited: edited = false },
   } = run.command;
   // Wrap the native AbortSignal in our own signal. Dozens of concurrent requests add listeners, and Node would warn
   // about a listener leak on the native one.

@@ -70,17 +70,17 @@ export function addSearchCommands(
       .allowExcessArguments(false)
       .addHelpText('after', HELP_FOOTER)
       .option('--file <export>', 'go through an export; it stands in place of <connect>')
-      .option('--edited', 'the export was changed on purpose')
+      .option('--allow-edited', 'the export was changed on purpose')
       .option('--rate <nodes>', 'nodes a second at most', parseRateArgument)
       .option('-q, --quiet', 'say nothing of cost and progress');
     for (const option of createEnsembleConnectionOptions()) command.addOption(option);
     command.action(() => {
       const {
         file,
-        edited = false,
+        allowEdited: edited = false,
         rate = null,
         quiet = false,
-      } = command.opts<{ file?: string; edited?: boolean; rate?: number; quiet?: boolean }>();
+      } = command.opts<{ file?: string; allowEdited?: boolean; rate?: number; quiet?: boolean }>();
       const [connect = '', path = '/', ...filterArgs] = hasNamedSource
         ? [SAVED_CONNECTION_PLACEHOLDER, ...command.args]
         : command.args;

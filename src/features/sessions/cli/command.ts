@@ -31,8 +31,8 @@ export const SESSIONS_COMMAND_NAMES = ['sessions', 'who'] as const;
 
 interface RawOptions extends RawEnsembleConnectionOptions {
   readonly watches?: true;
-  readonly everything?: true;
-  readonly further?: true;
+  readonly allEphemerals?: true;
+  readonly deep?: true;
 }
 
 /**
@@ -50,11 +50,11 @@ export function addSessionsCommands(
   const chooseTask = (task: SessionsOrWhoArguments, at: EnsembleConnectionArguments): void =>
     onParsed({ kind: 'look', task, at });
   const everything = new Option(
-    '--everything',
+    '--all-ephemerals',
     'ask for all ephemeral nodes although there are very many: the leader feels it',
   );
   const further = new Option(
-    '--further',
+    '--deep',
     'where servers do not tell who owns what: read a few thousand nodes for it, not only well-known paths',
   );
   addReadOnlySubcommand<RawOptions, SessionsOrWhoArguments>(program, chooseTask, argv, env, {
@@ -65,8 +65,8 @@ export function addSessionsCommands(
     readTask: (_argument, options) => ({
       verb: 'sessions',
       watches: options.watches === true,
-      everything: options.everything === true,
-      further: options.further === true,
+      everything: options.allEphemerals === true,
+      further: options.deep === true,
     }),
   });
   addReadOnlySubcommand<RawOptions, SessionsOrWhoArguments>(program, chooseTask, argv, env, {

@@ -161,7 +161,7 @@ function addReadCommands(add: AddCommand): void {
       ],
     },
     (args, options) => {
-      const [a, b] = parseDiffOperands(args, options.part ?? '', options.edited === true);
+      const [a, b] = parseDiffOperands(args, options.subpath ?? '', options.allowEdited === true);
       return { verb: 'diff', a, b };
     },
   );
@@ -192,7 +192,7 @@ function addWriteCommands(add: AddCommand): void {
     },
     ([file = '', connect = '', path = ''], options) => ({
       verb: 'import',
-      from: toExportFileArgument(file, options.part ?? '', options.edited === true),
+      from: toExportFileArgument(file, options.subpath ?? '', options.allowEdited === true),
       to: parseEnsembleSubtreeArguments(connect, path),
       ...parseConflictOptions(options),
     }),
@@ -270,8 +270,9 @@ const createUndoSessionOption = (): Option =>
     'from a data directory: only nodes that this session changed (after --at), each as it was before',
   ).argParser(parseSessionIdArgument);
 const createEditedOption = (): Option =>
-  new Option('--edited', 'take a file that was changed on purpose: its checksum and counts need not fit');
-const createPartOption = (what: string): Option => new Option('--part <path>', what).argParser(parseExportSubtreePath);
+  new Option('--allow-edited', 'take a file that was changed on purpose: its checksum and counts need not fit');
+const createPartOption = (what: string): Option =>
+  new Option('--subpath <path>', what).argParser(parseExportSubtreePath);
 
 function parseConflictOptions({ policy = 'stop', removeExtra }: RawTransferOptions): {
   policy: ConflictPolicy;
@@ -292,7 +293,7 @@ function createSharedOptions({ hasTwoEnsembles, isResumable }: CommandSpec): Opt
       ? [
           new Option('--dry-run', 'write nothing; say what would be done'),
           new Option('--resume', 'go on with an interrupted run of the same command'),
-          new Option('--anew', 'begin again, although an interrupted run could be gone on with').conflicts('resume'),
+          new Option('--restart', 'begin again, although an interrupted run could be gone on with').conflicts('resume'),
         ]
       : []),
     new Option('--rate <nodes>', 'nodes a second at most').argParser(parseRateArgument),
@@ -309,9 +310,7 @@ function createSharedOptions({ hasTwoEnsembles, isResumable }: CommandSpec): Opt
     ...createConnectionCliOptions(hasTwoEnsembles),
     new Option('--no-acl', 'ignore ACLs; new znodes are open to everyone'),
     new Option('--timeout <seconds>', 'session timeout to ask for (30)').argParser(parseSecondsToMs),
-    new Option('--request-bytes-max <bytes>', "the servers' jute.maxbuffer (1048575)").argParser(
-      parseByteLimitArgument,
-    ),
+    new Option('--jute-maxbuffer <bytes>', "the servers' jute.maxbuffer (1048575)").argParser(parseByteLimitArgument),
     new Option('--json', 'print JSON, one object a line'),
     new Option('-q, --quiet', 'no progress and no warnings'),
   ];
@@ -332,13 +331,13 @@ function toTransferSettings(
     ...(options.inheritAcl === true ? { inheritAcl: true } : {}),
     ephemerals: options.ephemerals === true,
     rate: options.rate ?? null,
-    resume: options.resume === true ? 'go-on' : options.anew === true ? 'anew' : 'none',
+    resume: options.resume === true ? 'go-on' : options.restart === true ? 'anew' : 'none',
     auth: readAuth('ZOOSCOPE_AUTH', '--auth', options.auth),
     authFrom: readAuth('ZOOSCOPE_AUTH_FROM', '--auth-from', options.authFrom),
     authTo: readAuth('ZOOSCOPE_AUTH_TO', '--auth-to', options.authTo),
     ...parseAccessSettings(options, isTwoEnsembleCommand),
     sessionTimeoutMs: options.timeout ?? DEFAULT_SESSION_TIMEOUT_MS,
-    requestBytesMax: options.requestBytesMax ?? null,
+    requestBytesMax: options.juteMaxbuffer ?? null,
     dataDir: options.dataDir ?? null,
     json: options.json === true,
     quiet: options.quiet === true,

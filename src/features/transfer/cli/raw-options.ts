@@ -11,8 +11,8 @@ export interface RawTransferOptions extends RawConnectionCliOptions, PointInTime
   readonly format?: ExportFormat;
   readonly policy?: ConflictPolicy;
   readonly removeExtra?: true;
-  readonly part?: string;
-  readonly edited?: true;
+  readonly subpath?: string;
+  readonly allowEdited?: true;
   readonly recursive?: true;
   readonly yes?: true;
   readonly dryRun?: true;
@@ -22,12 +22,12 @@ export interface RawTransferOptions extends RawConnectionCliOptions, PointInTime
   readonly ephemerals?: true;
   readonly rate?: number;
   readonly resume?: true;
-  readonly anew?: true;
+  readonly restart?: true;
   readonly auth?: readonly string[];
   readonly authFrom?: readonly string[];
   readonly authTo?: readonly string[];
   readonly timeout?: number;
-  readonly requestBytesMax?: number;
+  readonly juteMaxbuffer?: number;
   readonly dataDir?: string;
   readonly json?: true;
   readonly quiet?: true;
