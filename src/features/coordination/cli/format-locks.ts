@@ -7,6 +7,7 @@ import type { DetectedRecipe, RecipeReport, RecipeParticipantDetails } from '../
 import type { Finding } from '../../../app/contract/finding.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { SEVERITY_BY_TONE } from '../../../core/model/severity.ts';
 import { getZnodeName } from '../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { formatCount, formatCoarseDuration } from '../../../app/cli/text-format.ts';
@@ -87,7 +88,12 @@ export function toLockJson(item: DetectedRecipe, findings: readonly Finding[]): 
     confidence: item.confidence,
     product: item.product,
     ...(item.dubbo && { applications: item.dubbo.applications, applicationInstances: item.dubbo.instances }),
-    findingDetails: related.map(({ code, tone, confidence }) => ({ code, tone, confidence })),
+    findingDetails: related.map(({ code, tone, confidence }) => ({
+      code,
+      severity: SEVERITY_BY_TONE[tone],
+      tone,
+      confidence,
+    })),
   };
 }
 

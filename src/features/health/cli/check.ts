@@ -12,6 +12,7 @@ import {
   getHealthCheckDocsUrl,
 } from '../core/messages/format-findings.ts';
 import { runHealthCheck } from '../service/run-health-check.ts';
+import { SEVERITY_BY_TONE } from '../../../core/model/severity.ts';
 import { toJsonOutputLine } from '../../../app/cli/json.ts';
 import type { HealthCommandOptions } from './command.ts';
 import type { MonitoredEnsemble } from './monitored-ensemble.ts';
@@ -30,11 +31,16 @@ const formatCheckResultJson = ({ point, state, confidence, reason, needs, findin
   toJsonOutputLine({
     point,
     state,
+    severity: state === 'fine' || state === 'unknown' ? null : SEVERITY_BY_TONE[state],
     confidence,
     checks: HEALTH_CHECK_TITLES[point as HealthCheckName],
     reason: reason === undefined ? null : formatUnknownCheckReason(reason, needs),
     source: findings[0] === undefined ? getHealthCheckDocsUrl(point) : getFindingDocsUrl(point, findings[0]),
-    findings: findings.map((finding) => ({ ...finding, ...formatHealthFinding(finding) })),
+    findings: findings.map((finding) => ({
+      ...finding,
+      severity: SEVERITY_BY_TONE[finding.tone],
+      ...formatHealthFinding(finding),
+    })),
   });
 
 /**

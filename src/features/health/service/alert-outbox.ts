@@ -8,6 +8,7 @@ import { getErrorMessage } from '../../../core/base/error-info.ts';
 import type { AlertTransition } from '../contract.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
 import { toSingleLine } from '../../../core/model/display-escape.ts';
+import { SEVERITY_BY_TONE } from '../../../core/model/severity.ts';
 import { createHealthFinding } from '../core/rules/violations.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
 import { formatMetricValue, MS_PER_MINUTE, MS_PER_SECOND } from '../core/units.ts';
@@ -51,6 +52,7 @@ export function toAlertMessage(ensemble: string, { state, atMs, alarm: alert }: 
     key,
     rule,
     code,
+    severity: SEVERITY_BY_TONE[tone],
     tone,
     confidence,
     servers,
@@ -79,15 +81,16 @@ export function toAlertEnvironmentVariables({
   ensemble,
   state,
   rule,
+  severity,
   tone,
   title,
   text,
 }: AlertMessage): Record<string, string> {
   return Object.fromEntries(
-    Object.entries({ ensemble, state, rule, tone, title, text }).map(([name, value]) => [
-      `ZOOSCOPE_ALARM_${name.toUpperCase()}`,
-      toSingleLine(value),
-    ]),
+    Object.entries({ ensemble, state, rule, severity, tone, title, text }).flatMap(([name, value]) =>
+      // `ZOOSCOPE_ALARM_` is the released prefix.
+      ['ZOOSCOPE_ALERT_', 'ZOOSCOPE_ALARM_'].map((prefix) => [prefix + name.toUpperCase(), toSingleLine(value)]),
+    ),
   );
 }
 

@@ -13,6 +13,7 @@ import type {
 import { formatInLanguage } from '../core/kit/phrases.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
 import { toSingleLine, escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { SEVERITY_BY_TONE } from '../../../core/model/severity.ts';
 import { maskSecretsInPath } from '../../../core/values/secrets.ts';
 import { formatByteSize, formatCount, formatCoarseDuration } from '../../../app/cli/text-format.ts';
 import { formatTextTable } from '../../../app/cli/table.ts';
@@ -148,6 +149,7 @@ export const toLensReportJson = ({ product, headline, findings, answers, tables,
   ...rest,
   findings: findings.map((each) => ({
     ...each,
+    severity: SEVERITY_BY_TONE[each.tone],
     title: toEnglish(each.title),
     text: toEnglish(each.text),
     paths: each.paths.map(maskSecretsInPath),

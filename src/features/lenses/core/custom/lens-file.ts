@@ -9,6 +9,7 @@ import { listFilterConditions } from '../../../../core/filter/filter.ts';
 import { parseJsonPath } from '../../../../core/filter/json-path.ts';
 import { parseFilter } from '../../../../core/filter/parse-filter.ts';
 import { createGlobPattern } from '../../../../core/filter/text-pattern.ts';
+import { TONE_BY_SEVERITY } from '../../../../core/model/severity.ts';
 import { getPatternCaptureName, isLiteralPatternSegment, splitPathSegments } from '../kit/patterns.ts';
 import type { BilingualTemplate } from '../kit/phrases.ts';
 
@@ -132,16 +133,30 @@ const CustomLensDefinition = objectSchema({
   ),
   findings: v.optional(
     listSchema(
-      objectSchema({
-        ...selectorFields,
-        tone: v.picklist(['wrong', 'risky', 'note'], 'must be wrong, risky or note'),
-        title: BilingualTextSchema,
-        text: v.optional(BilingualTextSchema, ''),
-        steps: v.optional(
-          listSchema(objectSchema({ text: BilingualTextSchema, command: v.optional(PlainTextSchema) })),
-          [],
+      v.pipe(
+        objectSchema({
+          ...selectorFields,
+          severity: v.optional(v.picklist(['error', 'warning', 'info'], 'must be error, warning or info')),
+          // `tone` is the released name of `severity`.
+          tone: v.optional(
+            v.picklist(['wrong', 'risky', 'note'], 'is deprecated. Use "severity": "error", "warning" or "info"'),
+          ),
+          title: BilingualTextSchema,
+          text: v.optional(BilingualTextSchema, ''),
+          steps: v.optional(
+            listSchema(objectSchema({ text: BilingualTextSchema, command: v.optional(PlainTextSchema) })),
+            [],
+          ),
+        }),
+        v.check(
+          ({ severity, tone }) => (severity === undefined) !== (tone === undefined),
+          'must have exactly one severity',
         ),
-      }),
+        v.transform(({ severity, tone, ...finding }) => ({
+          ...finding,
+          tone: tone ?? TONE_BY_SEVERITY[severity ?? 'info'],
+        })),
+      ),
     ),
     [],
   ),

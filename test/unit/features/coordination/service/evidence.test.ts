@@ -78,7 +78,7 @@ describe('recognition', () => {
       confidence: 'inferred',
       product: null,
       findings: ['lastingNode'],
-      findingDetails: [{ code: 'lastingNode', tone: 'risky', confidence: 'inferred' }],
+      findingDetails: [{ code: 'lastingNode', severity: 'warning', tone: 'risky', confidence: 'inferred' }],
     });
   });
 
