@@ -3,12 +3,12 @@
 export const addCredentialsMessages = {
   offer: 'Add credentials…',
   title: 'Add credentials',
-  text: 'They join those of the running session of “{name}”.',
-  keep: 'Save them with the connection',
-  replace: 'Replace the saved password',
+  text: 'The credentials are added to the current session of “{name}”.',
+  keep: 'Save credentials with this connection',
+  replace: 'Replace saved password',
   add: 'Add',
-  failed: 'The credentials were not added',
+  failed: 'Failed to add the credentials',
   still:
-    '{path} is still locked. ZooKeeper takes a wrong password without a word: check it, or try another user. A user of SASL or Kerberos is not a digest user, and goes under Login in the connection’s settings.',
-  notKept: 'They work, and were not saved with the connection',
+    'Access to {path} is still denied (NoAuth). ZooKeeper does not report a wrong digest password, so check the password or try another user. For a SASL or Kerberos user, use Authentication in the connection settings instead.',
+  notKept: 'The credentials work, but could not be saved with the connection',
 };

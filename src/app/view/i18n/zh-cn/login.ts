@@ -6,12 +6,12 @@ import type { addCredentialsMessages as en } from '../en/login.ts';
 export const addCredentialsDialogMessages: TranslationOf<typeof en> = {
   offer: '添加凭据…',
   title: '添加凭据',
-  text: '将加入“{name}”当前会话已有的凭据。',
-  keep: '随连接一起保存',
+  text: '凭据将添加到“{name}”的当前会话。',
+  keep: '将凭据保存到此连接',
   replace: '替换已保存的密码',
   add: '添加',
-  failed: '凭据未能添加',
+  failed: '添加凭据失败',
   still:
-    '{path} 仍无权访问。ZooKeeper 不会提示密码错误：请检查密码，或换一个用户。SASL 或 Kerberos 的用户不是 digest 用户，请在连接设置的“登录”中配置。',
-  notKept: '凭据已生效，但未能随连接保存',
+    '仍然无权访问 {path}（NoAuth）。digest 密码错误时 ZooKeeper 不会报错，请检查密码或换一个用户。SASL 或 Kerberos 用户请在连接设置的“认证”中配置。',
+  notKept: '凭据已生效，但未能保存到连接',
 };
