@@ -121,22 +121,22 @@ describeWithPrerequisites(['electron', 'desktop'], 'file dialogs in Electron', (
     await dialog.getByRole('radio', { name: 'TLS' }).click();
 
     const file = createFile('.client');
-    await findButton('Certificate of your own').click();
-    await enterPathInFileDialog(session, /^Certificate of your own$/, file);
-    await pressKeysInNativeDialog(session, /^Certificate of your own$/, 'alt+o');
-    const field = dialog.getByLabel('Certificate of your own');
+    await findButton('Client certificate').click();
+    await enterPathInFileDialog(session, /^Client certificate$/, file);
+    await pressKeysInNativeDialog(session, /^Client certificate$/, 'alt+o');
+    const field = dialog.getByLabel('Client certificate');
     await retryUntilPasses(async () => expect(await field.inputValue()).toBe(file));
 
     await dialog.getByRole('radio', { name: 'Kerberos' }).click();
-    await dialog.getByRole('button', { name: 'Use a keytab…' }).click();
+    await dialog.getByRole('button', { name: 'Use keytab…' }).click();
     await dialog.getByRole('button', { name: 'Change', exact: true }).click();
     await dialog.getByRole('radio', { name: 'Kubernetes' }).click();
-    const labels = ['Trusted authorities', 'Key, if it is in a file of its own', 'Keytab', 'krb5.conf', 'kubeconfig'];
+    const labels = ['CA certificate', 'Private key (if in a separate file)', 'Keytab', 'krb5.conf', 'kubeconfig'];
     for (const label of labels) expect(await findButton(label).count(), label).toBe(1);
     await session.screenshot('path-fields');
 
-    await findButton('Certificate of your own').click();
-    await pressKeysInNativeDialog(session, /^Certificate of your own$/, 'Escape');
+    await findButton('Client certificate').click();
+    await pressKeysInNativeDialog(session, /^Client certificate$/, 'Escape');
     expect(await field.inputValue()).toBe(file);
   });
 });

@@ -283,7 +283,9 @@ function testInstalledDeb(): void {
 
   test('fills in a new connection from a zk:// link', async () => {
     await run('xdg-open', [`zk://${apache.connectString}/linked`]);
-    const servers = page.getByRole('dialog', { name: 'New connection' }).getByLabel('Servers', { exact: true });
+    const servers = page
+      .getByRole('dialog', { name: 'New connection' })
+      .getByLabel('Connection string', { exact: true });
     await retryUntilPasses(
       async () => expect(await servers.inputValue()).toBe(`${apache.connectString}/linked`),
       60_000,

@@ -123,7 +123,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'a restart', () => {
 
     test('logs in with the saved password, which is in no file as plaintext', async () => {
       await app.page.getByRole('button', { name: 'Start page' }).click();
-      await app.page.getByText('Passwords are kept with the system’s keychain.').waitFor();
+      await app.page.getByText('Saved passwords are protected by the system keychain.').waitFor();
       await openSavedConnection(app.page, 'vault');
       await navigateToNode(app.page, '/vault');
       await waitForEditorText(app.page, '/vault', 'gold');
@@ -157,9 +157,9 @@ describeWithPrerequisites(['electron', 'desktop'], 'a restart', () => {
     });
 
     test('says that passwords are not stored, and asks for the password again', async () => {
-      await app.page.getByText('Passwords are kept until Zooscope ends.').waitFor();
+      await app.page.getByText('Passwords are remembered only until Zooscope exits.').waitFor();
       await app.page.getByRole('button', { name: 'vault' }).first().dblclick();
-      await app.page.getByRole('dialog', { name: 'Log in to “vault”' }).getByLabel('Password of ann').waitFor();
+      await app.page.getByRole('dialog', { name: 'Log in to “vault”' }).getByLabel('Password for ann').waitFor();
       expect(listFilesWithPassword()).toBe('');
     });
   });

@@ -29,7 +29,9 @@ describeWithPrerequisites(['electron', 'desktop'], 'links, files and a second la
   const waitForTab = (name: string): Promise<void> => app.page.getByRole('tab', { name, selected: true }).waitFor();
 
   async function expectNewConnection(path: string): Promise<void> {
-    const field = app.page.getByRole('dialog', { name: 'New connection' }).getByLabel('Servers', { exact: true });
+    const field = app.page
+      .getByRole('dialog', { name: 'New connection' })
+      .getByLabel('Connection string', { exact: true });
     await retryUntilPasses(async () => expect(await field.inputValue()).toBe(servers.connectString + path));
     await expectWindowInFront(session);
   }

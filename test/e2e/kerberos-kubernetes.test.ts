@@ -102,16 +102,16 @@ describeWithPrerequisites(
       await clickButton('Start page');
       await clickButton('New connection');
       await dialog().getByRole('radio', { name: 'Kerberos' }).click();
-      await dialog().getByText(`As anna@${KERBEROS_REALM}, ticket valid until`).waitFor();
-      await field('Servers').fill(`localhost:${portOf(clockAheadServer)}`);
+      await dialog().getByText(`Principal: anna@${KERBEROS_REALM} (ticket valid until`).waitFor();
+      await field('Connection string').fill(`localhost:${portOf(clockAheadServer)}`);
       await expectConnectionTestResult('is 20 minutes ahead of this computer');
       await captureScreenshotVariants(app, page, 'kerberos-clock');
-      await field('Servers').fill(`localhost:${portOf(server)}`);
-      await expectConnectionTestResult(`anna@${KERBEROS_REALM}, by Kerberos`);
+      await field('Connection string').fill(`localhost:${portOf(server)}`);
+      await expectConnectionTestResult(`anna@${KERBEROS_REALM} (Kerberos)`);
       await clickButton('Change');
       await field('Server principal').fill('zookeeper/_HOST@WRONG.TEST');
       await expectConnectionTestResult('the realm WRONG.TEST is not known');
-      await clickButton('Use a keytab…');
+      await clickButton('Use keytab…');
       await field('Keytab').fill('~/gone.keytab');
       await expectConnectionTestResult('the keytab ~/gone.keytab cannot be read: there is no such file');
     });
@@ -128,17 +128,17 @@ describeWithPrerequisites(
       await captureScreenshotVariants(app, page, 'kubernetes-refused');
       await field('Namespace').fill('orders');
       await clickButton('Find servers');
-      await clickButton('2 pods of zk:2181');
-      expect(await field('Servers').inputValue()).toBe(
+      await clickButton('zk:2181 (2 pods)');
+      expect(await field('Connection string').inputValue()).toBe(
         'zk-0.zk-hs.orders.svc.cluster.local:2181,zk-1.zk-hs.orders.svc.cluster.local:2181',
       );
       kube.pods.set('zk-1', 'refuses');
       await expectConnectionTestResult('nothing in the pod listens on port 2181');
       kube.pods.set('zk-1', portOf(server));
-      await expectConnectionTestResult('Everything works.');
+      await expectConnectionTestResult('Connection successful.');
       expect(await findAxeViolations(page)).toEqual([]);
       await captureScreenshotVariants(app, page, 'kubernetes-tested');
-      await clickButton('Save and open');
+      await clickButton('Save and connect');
       await waitUntilConnected(page);
       await page.getByRole('treeitem', { name: 'zookeeper' }).waitFor();
     });
@@ -146,7 +146,7 @@ describeWithPrerequisites(
     test('previews PrettyZoo connections, and imports the selected ones with their passwords', async () => {
       await clickButton('Start page');
       await clickButton('Import connections…');
-      await field('Or paste its text').fill('tickTime=2000');
+      await field('Or paste the file’s contents').fill('tickTime=2000');
       await dialog()
         .getByText(/no connections were found/)
         .waitFor();

@@ -64,17 +64,17 @@ describeWithPrerequisites(
       const { page } = opened;
       const dialog = await fillConnectionDialog(page, { name: 'orders', connectString: ensemble.connectString });
       await dialog.getByRole('button', { name: 'Test' }).click();
-      await dialog.getByText('Everything works.').waitFor();
+      await dialog.getByText('Connection successful.').waitFor();
       const steps = await dialog.getByRole('region', { name: 'Test' }).getByRole('listitem').allTextContents();
       // The connection test shows one line for each reachable server, and then runs its remaining steps on one of them.
-      expect(steps.filter((step) => /^127\.0\.0\.1:\d+can be reached/.test(step))).toHaveLength(3);
+      expect(steps.filter((step) => /^127\.0\.0\.1:\d+reachable/.test(step))).toHaveLength(3);
       expect(
         steps
           .slice(3)
-          .map((step) => /^(Open a session|Authenticate|Read the root).*(?:passed|skipped)/.exec(step)?.[1]),
-      ).toEqual(['Open a session', 'Authenticate', 'Read the root']);
+          .map((step) => /^(Create session|Authenticate|Read root znode).*(?:passed|skipped)/.exec(step)?.[1]),
+      ).toEqual(['Create session', 'Authenticate', 'Read root znode']);
       await captureScreenshot(page, 'connection-dialog-tested');
-      await dialog.getByRole('button', { name: 'Save and open' }).click();
+      await dialog.getByRole('button', { name: 'Save and connect' }).click();
       await page.getByRole('tab', { name: 'orders', selected: true }).waitFor();
       await waitUntilConnected(page);
     });

@@ -66,13 +66,13 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemb
     await membershipNotice(page, 'zk-1.invalid').getByRole('button', { name: 'Add host overrides…' }).click();
 
     const dialog = page.getByRole('dialog', { name: 'Edit connection' });
-    const field = dialog.getByLabel('Addresses of servers');
+    const field = dialog.getByLabel('Host overrides');
     await retryUntilPasses(async () =>
       expect(await field.evaluate((element) => element === document.activeElement)).toBe(true),
     );
     expect(await field.inputValue()).toBe([1, 2, 3].map((id) => `${nameOf(id)} = 127.0.0.1`).join('\n'));
     await captureScreenshotVariants(app, page, 'ensemble-addresses');
-    await dialog.getByRole('button', { name: 'Save and open' }).click();
+    await dialog.getByRole('button', { name: 'Save and connect' }).click();
     await dialog.waitFor({ state: 'detached' });
     await waitUntilConnected(page);
     expect((await readSavedProfile()).access.addresses).toEqual(

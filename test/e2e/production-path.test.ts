@@ -128,32 +128,34 @@ describeWithPrerequisites(
       await page.getByRole('button', { name: 'Start page' }).click();
       await page.getByRole('button', { name: 'New connection' }).first().click();
       const dialog = page.getByRole('dialog', { name: 'New connection' });
-      await dialog.getByText('or paste a client’s settings').waitFor();
-      await dialog.getByLabel('Servers', { exact: true }).fill('');
+      await dialog.getByText('or paste a client configuration').waitFor();
+      await dialog.getByLabel('Connection string', { exact: true }).fill('');
       await paste(page, formatClientSettings());
       await dialog
         .getByText(
-          /Taken from what you pasted: 1 server, TLS, trusted authorities, a certificate, the login of ann, 2 passwords/,
+          /Applied from the pasted text: 1 server, TLS, CA certificate, client certificate, SASL user ann, 2 passwords/,
         )
         .waitFor();
-      expect(await dialog.getByLabel('Servers', { exact: true }).inputValue()).toBe(`${SERVER_HOST}:${securePort}`);
+      expect(await dialog.getByLabel('Connection string', { exact: true }).inputValue()).toBe(
+        `${SERVER_HOST}:${securePort}`,
+      );
       await dialog.getByRole('radio', { name: 'Production' }).click();
       expect(await dialog.getByRole('checkbox', { name: 'Read-only' }).isChecked()).toBe(true);
       await dialog.getByRole('radio', { name: 'SSH' }).click();
       await dialog.getByLabel('SSH host').fill('bastion');
       await dialog.getByRole('button', { name: 'Advanced' }).click();
-      await dialog.getByLabel('Addresses of servers').fill(`${SERVER_HOST} = 127.0.0.1`);
+      await dialog.getByLabel('Host overrides').fill(`${SERVER_HOST} = 127.0.0.1`);
       await dialog.getByRole('button', { name: 'Test', exact: true }).click();
 
       await page.getByText(bastion.fingerprint).waitFor();
       await captureScreenshotVariants(app, page, 'production-host-key');
-      await page.getByRole('button', { name: 'Trust it and connect' }).click();
-      await page.getByRole('textbox', { name: /^Passphrase of/ }).fill(BASTION_KEY_PASSPHRASE);
+      await page.getByRole('button', { name: 'Trust and connect' }).click();
+      await page.getByRole('textbox', { name: /^Passphrase for/ }).fill(BASTION_KEY_PASSPHRASE);
       await page.keyboard.press('Enter');
-      await dialog.getByText('Everything works.').waitFor({ timeout: 30_000 });
-      await dialog.getByText('signed by Orders Issuing CA').waitFor();
+      await dialog.getByText('Connection successful.').waitFor({ timeout: 30_000 });
+      await dialog.getByText('issued by Orders Issuing CA').waitFor();
       await captureScreenshotVariants(app, page, 'production-tested');
-      await dialog.getByRole('button', { name: 'Save and open' }).click();
+      await dialog.getByRole('button', { name: 'Save and connect' }).click();
       await waitUntilConnected(page);
       await page.getByRole('treeitem', { name: 'zookeeper' }).waitFor();
     });
@@ -191,32 +193,32 @@ describeWithPrerequisites(
         await testWithBadValue('Password', 'of somebody else', /password/, 'login')
       )();
       await testWithBadValue(
-        'Trusted authorities',
+        'CA certificate',
         new TestCertificateAuthority().own.certificateFile,
-        /Nobody you trust has signed it/,
+        /is not signed by a trusted CA/,
         'authority',
       );
       await dialog.getByRole('button', { name: `Accept for ${SERVER_HOST}:${securePort}` }).click();
       await dialog.getByRole('button', { name: /^Test/ }).click();
-      await steps.getByText('with a certificate that you accepted').waitFor();
-      await steps.getByText('It works, with a warning.').waitFor();
+      await steps.getByText('using a certificate exception').waitFor();
+      await steps.getByText('Connected with a warning.').waitFor();
       await captureScreenshotVariants(app, page, 'mistake-accepted');
       // Remove the exception that was just granted for the server's certificate. Then save the connection while it
       // still trusts the wrong CA.
       await dialog
-        .getByRole('button', { name: `No longer accept the certificate of ${SERVER_HOST}:${securePort}` })
+        .getByRole('button', { name: `Remove certificate exception for ${SERVER_HOST}:${securePort}` })
         .click();
-      await dialog.getByRole('button', { name: 'Save and open' }).click();
+      await dialog.getByRole('button', { name: 'Save and connect' }).click();
       const banner = page
         .getByRole('alert')
-        .filter({ hasText: 'Nobody you trust has signed it' })
+        .filter({ hasText: 'is not signed by a trusted CA' })
         .or(page.getByRole('alert').filter({ hasText: 'is not trusted' }));
       await banner.getByRole('button', { name: 'Reopen' }).waitFor();
       expect(await banner.textContent()).not.toContain('cannot be reached');
       await captureScreenshotVariants(app, page, 'mistake-opened');
       await banner.getByRole('button', { name: 'Edit connection…' }).click();
-      await dialog.getByLabel('Trusted authorities').fill(rootCa.own.certificateFile);
-      await dialog.getByRole('button', { name: 'Save and open' }).click();
+      await dialog.getByLabel('CA certificate').fill(rootCa.own.certificateFile);
+      await dialog.getByRole('button', { name: 'Save and connect' }).click();
       await waitUntilConnected(page);
       await page.getByRole('treeitem', { name: 'zookeeper' }).waitFor();
     });

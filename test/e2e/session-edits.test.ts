@@ -142,7 +142,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unsaved e
     await dialog.getByRole('button', { name: 'Add credentials' }).click();
     await dialog.getByLabel('User').fill('keeper');
     await dialog.getByLabel('Password').fill('of-keys');
-    await dialog.getByRole('button', { name: 'Save and open' }).click();
+    await dialog.getByRole('button', { name: 'Save and connect' }).click();
     const confirmation = confirmDialog(page, /new settings/);
     await confirmation.getByText('/lock-2').waitFor();
     await captureScreenshotVariants(app, page, 'session-renew');

@@ -52,10 +52,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
     await dialog.getByLabel('User').and(page.locator(':focus')).fill('keeper');
     await dialog.getByLabel('Password', { exact: true }).fill('of keys');
     await dialog.getByRole('button', { name: 'Add', exact: true }).click();
-    await dialog.getByText('/secret is still locked.').waitFor();
+    await dialog.getByText('Access to /secret is still denied').waitFor();
     await captureScreenshot(page, 'trouble-add-credentials');
     await dialog.getByLabel('Password', { exact: true }).fill('of-keys');
-    await dialog.getByRole('checkbox', { name: 'Replace the saved password' }).click();
+    await dialog.getByRole('checkbox', { name: 'Replace saved password' }).click();
     await dialog.getByRole('button', { name: 'Add', exact: true }).click();
     await dialog.waitFor({ state: 'detached' });
     await page.getByRole('table', { name: 'ACL of /secret' }).waitFor();
@@ -77,9 +77,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
     await alert.getByRole('button', { name: 'Edit connection…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Edit connection' });
     await dialog.getByRole('button', { name: 'Test' }).click();
-    await dialog.getByText('It fails here: Authenticate.').waitFor();
+    await dialog.getByText('Connection failed at step “Authenticate”.').waitFor();
     await captureScreenshot(page, 'trouble-auth-failed-test');
-    await dialog.getByRole('button', { name: 'Remove these credentials' }).click();
+    await dialog.getByRole('button', { name: 'Remove credentials' }).click();
     await dialog.getByRole('button', { name: 'Save', exact: true }).click();
     await alert.getByRole('button', { name: 'Reopen' }).click();
     await waitUntilConnected(page);
@@ -92,7 +92,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
       connectString: 'no-such-host.invalid:2181,127.0.0.1:1',
     });
     await dialog.getByRole('button', { name: 'Test' }).click();
-    await dialog.getByText(/^It fails here/).waitFor();
+    await dialog.getByText(/^Connection failed at step/).waitFor();
     const region = dialog.getByRole('region', { name: 'Test' });
     expect(await region.getByText('The host name is not known').count()).toBe(1);
     expect(await region.getByText('Nothing answers at this address').count()).toBe(1);

@@ -39,10 +39,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'passwords
   test('are requested before the connection opens, and give access to a protected znode', async () => {
     await suite.other.create('/vault', 'gold', { acl: [CREATOR_ACL_ENTRY] });
     const { page } = opened;
-    await loginDialog(page).getByLabel('Password of keeper').waitFor();
-    expect(await loginDialog(page).getByLabel('Password of reader').count()).toBe(1);
+    await loginDialog(page).getByLabel('Password for keeper').waitFor();
+    expect(await loginDialog(page).getByLabel('Password for reader').count()).toBe(1);
     await captureScreenshotVariants(app, page, 'trouble-secrets-asked');
-    await loginDialog(page).getByLabel('Password of keeper').fill('of-keys');
+    await loginDialog(page).getByLabel('Password for keeper').fill('of-keys');
     await page.keyboard.press('Enter');
     await waitUntilConnected(page);
     await navigateToNode(page, '/vault');
@@ -56,10 +56,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'passwords
     await row.click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Edit…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Edit connection' });
-    await dialog.getByPlaceholder('Not stored; will be asked for').first().waitFor();
+    await dialog.getByPlaceholder('Not saved (you will be prompted)').first().waitFor();
     await captureScreenshotVariants(app, page, 'trouble-secrets-edited');
-    await dialog.getByRole('button', { name: 'Save and open' }).click();
-    await loginDialog(page).getByRole('button', { name: 'Connect without logging in' }).click();
+    await dialog.getByRole('button', { name: 'Save and connect' }).click();
+    await loginDialog(page).getByRole('button', { name: 'Connect without credentials' }).click();
     await waitUntilConnected(page);
   });
 
@@ -76,7 +76,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'passwords
     const lockedPage = await openAppPage(locked.url);
     const { page } = lockedPage;
     await page.getByRole('button', { name: 'Not now' }).click();
-    await loginDialog(page).getByText('The saved passwords are locked.').waitFor();
+    await loginDialog(page).getByText('Your saved passwords are locked.').waitFor();
     await captureScreenshotVariants(locked, page, 'trouble-secrets-locked');
     await loginDialog(page).getByRole('button', { name: 'Unlock…' }).click();
     await page.getByLabel('Passphrase', { exact: true }).fill('opens all');

@@ -166,7 +166,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     const notConnectedView = page.getByRole('region', { name: 'Not connected yet' });
     await notConnectedView.getByText(/connection refused .* has been retrying since/).waitFor();
     // The connection test runs automatically and shows the failing step.
-    await notConnectedView.getByText('It fails here: Connect.').waitFor();
+    await notConnectedView.getByText('Connection failed at step “Connect”.').waitFor();
     await notConnectedView.getByRole('button', { name: 'Test again' }).waitFor();
     await captureScreenshot(page, 'trouble-connecting');
     await notConnectedView.getByRole('button', { name: 'Edit connection…' }).click();

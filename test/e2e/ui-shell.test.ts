@@ -220,14 +220,16 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     await dialog.getByText('The port of “zk2:99999” must be a number from 1 to 65535.').waitFor();
     await retryUntilPasses(async () =>
       expect(
-        await dialog.getByLabel('Servers', { exact: true }).evaluate((input) => input === document.activeElement),
+        await dialog
+          .getByLabel('Connection string', { exact: true })
+          .evaluate((input) => input === document.activeElement),
       ).toBe(true),
     );
-    await dialog.getByLabel('Servers', { exact: true }).fill('zk1,zk2:2182/app');
-    await dialog.getByText('2 servers, below /app').waitFor();
+    await dialog.getByLabel('Connection string', { exact: true }).fill('zk1,zk2:2182/app');
+    await dialog.getByText('2 servers, chroot /app').waitFor();
     await page.keyboard.press('Escape');
     await page
-      .getByRole('alertdialog', { name: 'Discard what you typed?' })
+      .getByRole('alertdialog', { name: 'Discard unsaved changes?' })
       .getByRole('button', { name: 'Keep editing' })
       .click();
     await dialog.getByLabel('Name', { exact: true }).fill('orders');
@@ -239,7 +241,10 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     await dialog.getByRole('radio', { name: 'Pink' }).click();
     await dialog.getByRole('radio', { name: 'Development' }).click();
     await dialog.getByRole('radio', { name: 'Pink', checked: true }).waitFor();
-    await dialog.getByRole('region', { name: 'Login' }).getByRole('button', { name: 'Add credentials' }).click();
+    await dialog
+      .getByRole('region', { name: 'Authentication' })
+      .getByRole('button', { name: 'Add credentials' })
+      .click();
     await selectDropdownOption(dialog, 'Scheme', 'digest');
     await dialog.getByLabel('User').fill('ann');
     await dialog.getByLabel('Password').fill('secret');
@@ -256,7 +261,7 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     const dialog = page.getByRole('dialog', { name: 'Edit connection' });
     expect(await dialog.getByLabel('User').inputValue()).toBe('ann');
     expect(await dialog.getByLabel('Password').inputValue()).toBe('');
-    expect(await dialog.getByLabel('Password').getAttribute('placeholder')).toBe('Saved; type to replace');
+    expect(await dialog.getByLabel('Password').getAttribute('placeholder')).toBe('Saved (type to replace)');
     await page.keyboard.press('Escape');
     await dialog.waitFor({ state: 'detached' });
   });

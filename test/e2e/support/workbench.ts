@@ -26,7 +26,7 @@ export async function fillConnectionDialog(page: Page, values: ConnectionFormVal
   await page.getByRole('button', { name: 'New connection' }).first().click();
   const dialog = page.getByRole('dialog', { name: 'New connection' });
   await dialog.getByLabel('Name', { exact: true }).fill(values.name);
-  await dialog.getByLabel('Servers', { exact: true }).fill(values.connectString);
+  await dialog.getByLabel('Connection string', { exact: true }).fill(values.connectString);
   if (values.environment !== undefined) await dialog.getByRole('radio', { name: values.environment }).click();
   if (values.readOnly === true) await dialog.getByRole('checkbox', { name: 'Read-only' }).click();
   if (values.user !== undefined) {
@@ -36,7 +36,7 @@ export async function fillConnectionDialog(page: Page, values: ConnectionFormVal
   }
   if (values.sessionTimeoutMs !== undefined) {
     await dialog.getByRole('button', { name: 'Advanced' }).click();
-    await dialog.getByLabel('Session timeout, ms').fill(String(values.sessionTimeoutMs));
+    await dialog.getByLabel('Session timeout (ms)').fill(String(values.sessionTimeoutMs));
   }
   return dialog;
 }
@@ -44,7 +44,7 @@ export async function fillConnectionDialog(page: Page, values: ConnectionFormVal
 /** Creates a connection through the dialog and opens it. */
 export async function createAndOpenConnection(page: Page, values: ConnectionFormValues): Promise<void> {
   const dialog = await fillConnectionDialog(page, values);
-  await dialog.getByRole('button', { name: 'Save and open' }).click();
+  await dialog.getByRole('button', { name: 'Save and connect' }).click();
   await dialog.waitFor({ state: 'detached' });
   await page
     .getByRole('tablist', { name: 'Open connections' })

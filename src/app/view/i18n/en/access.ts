@@ -49,9 +49,11 @@ export const connectionAccessMessages = {
   encryption: 'Encryption',
   encryptions: { none: 'None', tls: 'TLS' },
   trustFile: 'CA certificate',
-  trustFileHint: 'A PEM, PKCS#12 or JKS file on the computer that runs Zooscope. Leave empty to use the system’s CA certificates.',
+  trustFileHint:
+    'A PEM, PKCS#12 or JKS file on the computer that runs Zooscope. Leave empty to use the system’s CA certificates.',
   certificateFile: 'Client certificate',
-  certificateFileHint: 'Needed only if the servers require a client certificate. The file can also contain the private key.',
+  certificateFileHint:
+    'Needed only if the servers require a client certificate. The file can also contain the private key.',
   keyFile: 'Private key (if in a separate file)',
   filePassword: 'File password',
   accepted: 'Certificate exception for {server}',
@@ -67,13 +69,15 @@ export const connectionAccessMessages = {
   sshPassword: 'Password or passphrase',
   sshPasswordHint: 'Leave empty to be prompted when you connect.',
   addresses: 'Host overrides',
-  addressesHint: 'Map server host names that this computer cannot resolve, one per line. For example: zk-1 = 10.0.3.11 or zk-1:2181 = localhost:32181.',
+  addressesHint:
+    'Map server host names that this computer cannot resolve, one per line. For example: zk-1 = 10.0.3.11 or zk-1:2181 = localhost:32181.',
   certificate: {
     problem: {
       name: 'The certificate is not valid for {host}. It was issued for {names}.',
       expired: 'The certificate {subject} expired on {until}.',
       notYetValid: 'The certificate {subject} is not valid until {from}.',
-      untrusted: 'The certificate is not signed by a trusted CA. Select the CA’s certificate file in the “CA certificate” field.',
+      untrusted:
+        'The certificate is not signed by a trusted CA. Select the CA’s certificate file in the “CA certificate” field.',
       selfSigned: 'The certificate is self-signed. If you trust it, select its file in the “CA certificate” field.',
       other: 'The certificate failed verification.',
     },
@@ -82,13 +86,15 @@ export const connectionAccessMessages = {
     nobody: 'no host name',
     fingerprint: 'SHA-256',
     accept: 'Accept for {server}',
-    acceptHint: 'The exception applies only to this certificate on this server. Verify the fingerprint with the server’s administrator first.',
+    acceptHint:
+      'The exception applies only to this certificate on this server. Verify the fingerprint with the server’s administrator first.',
     copy: 'Copy certificate',
     title: 'Certificate of {host}',
   },
   problem: {
     sshDestination: "Enter the SSH host, for example user{'@'}host.",
-    serverPrincipal: "Enter a service name such as zookeeper, or a full principal such as zookeeper/_HOST{'@'}EXAMPLE.COM.",
+    serverPrincipal:
+      "Enter a service name such as zookeeper, or a full principal such as zookeeper/_HOST{'@'}EXAMPLE.COM.",
     namespace: 'Use only lowercase letters, digits and hyphens.',
     address: '“{entry}” is invalid. Use the format host = address.',
   },

@@ -25,7 +25,8 @@ export const connectionMessages = {
     development: 'Development',
     local: 'Local',
   },
-  productionHint: 'Production connections are marked in red. To confirm a recursive operation, you must type the znode’s name.',
+  productionHint:
+    'Production connections are marked in red. To confirm a recursive operation, you must type the znode’s name.',
   connectString: 'Connection string',
   connectStringPlaceholder: 'host:2181, or paste a client configuration',
   connectStringHint: '{servers}',
@@ -149,7 +150,8 @@ export const connectionMessages = {
   reached: 'reachable',
   testIdle: 'The test starts automatically after you enter the servers and their ports.',
   testManual: 'Click Test to check this connection.',
-  testAsked: 'Click Test to check this connection. The test does not start automatically because it sends your credentials.',
+  testAsked:
+    'Click Test to check this connection. The test does not start automatically because it sends your credentials.',
   testPassed: 'Connection successful.',
   testWithout: 'Connected, but the test failed for {server}.',
   testWithoutSome: 'Connected, but the test failed for {n} servers.',

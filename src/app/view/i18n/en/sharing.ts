@@ -10,7 +10,8 @@ export const connectionSharingMessages = {
   pasteHint:
     'You can paste prettyZoo.cfg, ZooInspector’s defaultConnectionSettings.cfg, or ZooNavigator’s CONNECTION_ variables from a Compose file, env file, Kubernetes manifest or docker run command.',
   found: '{n} connection from {tool} | {n} connections from {tool}',
-  careful: 'Connections to remote servers are imported as read-only production connections. You can edit them after the import.',
+  careful:
+    'Connections to remote servers are imported as read-only production connections. You can edit them after the import.',
   passwords: 'Include {n} password | Include {n} passwords',
   importNone: 'Import',
   import: 'Import {n} connection | Import {n} connections',

@@ -15,7 +15,8 @@ export const startPageMessages = {
   copyConnectString: 'Copy connection string',
   copyOf: '{name} (copy)',
   removeTitle: 'Remove “{name}”?',
-  removeText: 'The connection and its saved passwords will be deleted from Zooscope. Data on the servers is not affected.',
+  removeText:
+    'The connection and its saved passwords will be deleted from Zooscope. Data on the servers is not affected.',
   never: 'Never opened',
   starting: 'Starting {n} server | Starting {n} servers',
   steps: {
@@ -25,7 +26,8 @@ export const startPageMessages = {
     done: 'Done',
   },
   emptyTitle: 'No connections yet',
-  emptyText: 'Connect to an existing ensemble, or start a local ensemble with sample data. A local ensemble does not need Java.',
+  emptyText:
+    'Connect to an existing ensemble, or start a local ensemble with sample data. A local ensemble does not need Java.',
   emptyTextLocal: 'Connections that you save appear here, next to your local ensembles.',
   openFailed: 'Failed to open the connection',
   saveFailed: 'Failed to save the connection',

@@ -44,7 +44,8 @@ export const connectionAccessMessages: TranslationOf<typeof en> = {
     service: 'Service {name}:{port}',
     pods: '{name}:{port}（{n} 个 Pod）',
     hint: '通过 kubectl port-forward 连接。Service 只会转发到一个 Pod；如需查看所有服务器，请在连接字符串中列出每个 Pod。',
-    noneFound: '该命名空间中没有使用 ZooKeeper 常用端口的 Service 或 Pod。请更换命名空间，或在连接字符串中填写 Service 或 Pod 的名称。',
+    noneFound:
+      '该命名空间中没有使用 ZooKeeper 常用端口的 Service 或 Pod。请更换命名空间，或在连接字符串中填写 Service 或 Pod 的名称。',
   },
   encryption: '加密',
   encryptions: { none: '无', tls: 'TLS' },
@@ -67,7 +68,8 @@ export const connectionAccessMessages: TranslationOf<typeof en> = {
   sshPassword: '密码或私钥口令',
   sshPasswordHint: '留空则在连接时按提示输入。',
   addresses: '主机映射',
-  addressesHint: '为本机无法解析的服务器主机名指定地址，每行一条。例如 zk-1 = 10.0.3.11 或 zk-1:2181 = localhost:32181。',
+  addressesHint:
+    '为本机无法解析的服务器主机名指定地址，每行一条。例如 zk-1 = 10.0.3.11 或 zk-1:2181 = localhost:32181。',
   certificate: {
     problem: {
       name: '证书与主机 {host} 不匹配。证书中的主机名：{names}。',

@@ -21,7 +21,12 @@ export const startPageMessages: TranslationOf<typeof en> = {
   removeText: '将从 Zooscope 中删除该连接及已保存的密码。服务器上的数据不受影响。',
   never: '从未打开',
   starting: '正在启动 {n} 台服务器',
-  steps: { server: '启动服务器 {id}', write: '验证集群可以写入', sample: '加载示例数据并启动示例客户端', done: '已完成' },
+  steps: {
+    server: '启动服务器 {id}',
+    write: '验证集群可以写入',
+    sample: '加载示例数据并启动示例客户端',
+    done: '已完成',
+  },
   emptyTitle: '暂无连接',
   emptyText: '连接已有的集群，或启动一个带示例数据的本地集群（无需 Java）。',
   emptyTextLocal: '保存的连接会显示在这里，本地集群显示在旁边。',
