@@ -166,6 +166,40 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
     },
   );
 
+  test('a closing menu returns the focus, unless a shortcut has already moved it', async () => {
+    const { page } = await suite.open();
+    const row = getTreeRow(page, '/zookeeper');
+    const menuButton = page.locator('button[aria-haspopup=menu]').first();
+    const getFocusedRole = (): Promise<string | undefined> =>
+      page.evaluate(async () => {
+        // Timers run in order, so the menu's own timers have run after this one.
+        await new Promise((resolve) => setTimeout(resolve, 20));
+        return document.activeElement?.getAttribute('role') ?? document.activeElement?.tagName;
+      });
+    await row.click();
+    for (const [openMenu, opener] of [
+      [() => row.click({ button: 'right' }), 'tree'],
+      [() => menuButton.click(), 'BUTTON'],
+    ] as const) {
+      await openMenu();
+      await page.getByRole('menu').press('Escape');
+      await retryUntilPasses(async () => expect(await getFocusedRole()).toBe(opener));
+
+      await openMenu();
+      await page.getByRole('menu').evaluate(async (menu) => {
+        // Press both keys before any timer can run, as happens in a busy browser.
+        const press = (target: Element, init: KeyboardEventInit): boolean =>
+          target.dispatchEvent(new KeyboardEvent('keydown', { ...init, bubbles: true, cancelable: true }));
+        press(menu, { key: 'Escape' });
+        for (let tick = 0; tick < 100; tick++) await Promise.resolve();
+        press(document.body, { key: 'k', code: 'KeyK', ctrlKey: true });
+      });
+      await page.getByRole('menu').waitFor({ state: 'detached' });
+      expect(await getFocusedRole()).toBe('combobox');
+      await page.keyboard.press('Escape');
+    }
+  });
+
   test('the focus is visible at every tab stop', async () => {
     const { page } = await suite.open();
     await getTreeRow(page, '/zookeeper').waitFor();

@@ -21,6 +21,7 @@ const deferredAction = useDeferredMenuAction();
         :align="align"
         :side-offset="4"
         :collision-padding="8"
+        @interact-outside="deferredAction.onInteractOutside"
         @close-auto-focus="deferredAction.onClosed"
       >
         <MenuEntries :items="items" :select="deferredAction.select" />

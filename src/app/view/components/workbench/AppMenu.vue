@@ -33,7 +33,7 @@ function onClosed(event: Event): void {
     previousFocus.focus();
     previousFocus = null;
   }
-  deferredAction.onClosed();
+  deferredAction.onClosed(event);
 }
 
 useCommandHandler('showMenu', toggle);
@@ -50,6 +50,7 @@ useCommandHandler('showMenu', toggle);
         align="start"
         :side-offset="4"
         :collision-padding="8"
+        @interact-outside="deferredAction.onInteractOutside"
         @close-auto-focus="onClosed"
       >
         <AppSubmenu v-for="menu in menus.menus" :key="menu.name" :menu="menu" :select="deferredAction.select" />
