@@ -86,10 +86,10 @@ export const windowCommands = {
     v.object({ name: v.string(), bytes: BytesSchema }),
     v.object({ savedAs: v.nullable(v.string()) }),
   ),
-  /** Reads a page of the manual, named without its extension. `markdown` is null if the host has no manual. */
+  /** Reads a page of the manual, given its path without extension. `markdown` is null if the host has no manual. */
   'window.manualPage': defineCommand(
     'read',
-    v.object({ page: v.pipe(v.string(), v.regex(/^[\w-]+$/)) }),
+    v.object({ page: v.pipe(v.string(), v.regex(/^(?:[\w-]+\/){0,2}[\w-]+(?:\.zh-CN)?$/)) }),
     v.object({ markdown: v.nullable(v.string()) }),
   ),
   /**

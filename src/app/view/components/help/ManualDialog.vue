@@ -8,7 +8,8 @@ import { toUiFailure } from '../../stores/backend.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import { renderMarkdown, type ManualPageLocation } from './render-markdown.ts';
+import type { ManualPageLocation } from './manual-links.ts';
+import { renderMarkdown } from './render-markdown.ts';
 
 const CONTENTS: ManualPageLocation = { page: 'README', anchor: '' };
 
@@ -37,11 +38,12 @@ async function show(next: readonly ManualPageLocation[]): Promise<void> {
   article.value?.querySelector(`[data-anchor="${CSS.escape(anchor)}"]`)?.scrollIntoView();
 }
 
-function navigate({ page, anchor }: ManualPageLocation): void {
-  void show([...trail.value, { page: page || (trail.value.at(-1) ?? CONTENTS).page, anchor }]);
+function navigate(location: ManualPageLocation): void {
+  void show([...trail.value, location]);
 }
 
-const ManualPage = (): VNodeChild => renderMarkdown(markdown.value, navigate);
+const ManualPage = (): VNodeChild =>
+  renderMarkdown(markdown.value, { page: (trail.value.at(-1) ?? CONTENTS).page, navigate });
 
 void show([CONTENTS]);
 </script>

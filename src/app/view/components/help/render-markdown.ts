@@ -2,17 +2,13 @@
 
 import { h, type VNodeChild } from 'vue';
 import { parseMarkdown, type MarkdownTableCell, type MarkdownToken } from '../../editor/markdown.ts';
+import { resolveManualLink, type ManualPageLocation } from './manual-links.ts';
 
-/**
- * A position in the manual. `page` is a file name without its extension, or empty for the current page. `anchor`
- * identifies a heading on that page.
- */
-export interface ManualPageLocation {
+interface LinkContext {
+  /** The page that is being rendered. */
   readonly page: string;
-  readonly anchor: string;
+  readonly navigate: (location: ManualPageLocation) => void;
 }
-
-type Navigate = (location: ManualPageLocation) => void;
 
 const TAGS: Readonly<Record<string, string>> = {
   paragraph: 'p',
@@ -38,13 +34,13 @@ const toAnchor = (heading = ''): string =>
     .replace(/[^\p{L}\p{N} _-]/gu, '')
     .replaceAll(' ', '-');
 
-export function renderMarkdown(markdown: string, navigate: Navigate): VNodeChild[] {
-  return parseMarkdown(markdown).map((token) => renderToken(token, navigate));
+export function renderMarkdown(markdown: string, links: LinkContext): VNodeChild[] {
+  return parseMarkdown(markdown).map((token) => renderToken(token, links));
 }
 
-function renderToken(token: MarkdownToken, navigate: Navigate): VNodeChild {
+function renderToken(token: MarkdownToken, links: LinkContext): VNodeChild {
   const render = (tokens: readonly MarkdownToken[] = []): VNodeChild[] =>
-    tokens.map((child) => renderToken(child, navigate));
+    tokens.map((child) => renderToken(child, links));
   const renderRow = (tag: string, cells: readonly MarkdownTableCell[] = []): VNodeChild =>
     h(
       'tr',
@@ -75,7 +71,10 @@ function renderToken(token: MarkdownToken, navigate: Navigate): VNodeChild {
     case 'codespan':
       return h('code', { class: 'mono' }, unescapeHtml(token.text));
     case 'link':
-      return renderLink(token.href ?? '', render(token.tokens), navigate);
+      return renderLink(token.href ?? '', render(token.tokens), links);
+    case 'image':
+      // The packages omit the screenshots, which show the app that the reader already has open.
+      return null;
     case 'text':
     case 'escape':
       return token.tokens === undefined ? unescapeHtml(token.text) : render(token.tokens);
@@ -87,12 +86,12 @@ function renderToken(token: MarkdownToken, navigate: Navigate): VNodeChild {
 /**
  * Renders a link. Only links within the manual are clickable. A web address is shown as text, so that it can be copied.
  */
-function renderLink(href: string, label: VNodeChild[], navigate: Navigate): VNodeChild {
-  const match = /^(?:([\w-]+)\.md)?(?:#(.+))?$/.exec(href);
-  if (match === null) return href.startsWith('https:') ? [label, ` (${href})`] : label;
+function renderLink(href: string, label: VNodeChild[], { page, navigate }: LinkContext): VNodeChild {
+  const target = resolveManualLink(page, href);
+  if (target === null) return href.startsWith('https:') ? [label, ` (${href})`] : label;
   const onClick = (event: Event): void => {
     event.preventDefault();
-    navigate({ page: match[1] ?? '', anchor: match[2] ?? '' });
+    navigate(target);
   };
   return h('a', { href: '#', onClick }, label);
 }
