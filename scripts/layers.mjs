@@ -37,7 +37,7 @@ export const SOURCE_CODE_LAYERS = [
  */
 // prettier-ignore
 export const FOLDER_ORDER = {
-  core: ['base', 'model', 'tasks', 'values', 'filter', 'wire', 'client', 'recipes', 'transfer'],
+  core: ['base', 'messages', 'model', 'tasks', 'values', 'filter', 'wire', 'client', 'recipes', 'transfer'],
   server: ['txn', 'config', 'replication', 'log', 'tree', 'watches', 'processors', 'admin', 'clients', 'roles', '', 'peer'],
 };
 

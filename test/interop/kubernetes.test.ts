@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { toEnglish } from '../../src/core/base/keyed-message.ts';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import { sendFourLetterCommand } from '../../src/core/client/four-letter.ts';
 import { createPlainTcpAccessSettings, type KubectlTunnelSettings } from '../../src/app/contract/access.ts';
@@ -120,7 +121,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kubectl'], 'connections through
         {
           onOpen: () => connection.write(Buffer.from('ruok')),
           onData: () => undefined,
-          onClose: (reason, failure) => resolve(`${failure?.code}: ${reason}`),
+          onClose: (reason, failure) => resolve(`${failure?.code}: ${reason && toEnglish(reason)}`),
         },
       );
     });

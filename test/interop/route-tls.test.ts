@@ -4,6 +4,7 @@
  */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { toEnglish } from '../../src/core/base/keyed-message.ts';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import { sendFourLetterCommand } from '../../src/core/client/four-letter.ts';
 import { probeHandshake } from '../support/probe.ts';
@@ -114,7 +115,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
             onData: (chunk) => events.onData(chunk),
             onStep: (step) => observed.steps.push(step),
             onClose(reason, failure) {
-              Object.assign(observed, { reason, failure });
+              Object.assign(observed, { reason: reason && toEnglish(reason), failure });
               events.onClose(reason, failure);
             },
           }),

@@ -9,6 +9,7 @@ import { X509Certificate } from 'node:crypto';
 import { connect, getCiphers } from 'node:tls';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { createPlainTcpAccessSettings, type TlsConnectionSettings } from '../../src/app/contract/access.ts';
+import { toEnglish } from '../../src/core/base/keyed-message.ts';
 import { USES_BORINGSSL } from '../../src/platform/runtime/crypto-library.ts';
 import { cryptoRandomGenerator } from '../../src/platform/runtime/node-random.ts';
 import { createNodeJsRouteFactory } from '../../src/platform/routes/node-route.ts';
@@ -71,7 +72,7 @@ function sendRuok(
       {
         onOpen: () => connection.write(new TextEncoder().encode('ruok\n')),
         onData: (chunk) => resolve(new TextDecoder().decode(chunk).trim()),
-        onClose: (reason, failure) => resolve(`${failure?.code}: ${reason}`),
+        onClose: (reason, failure) => resolve(`${failure?.code}: ${reason && toEnglish(reason)}`),
       },
     );
   }).finally(() => route.close());

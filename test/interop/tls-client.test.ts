@@ -6,6 +6,7 @@
 import { connect, createServer as createPlainServer, type Server, type Socket } from 'node:net';
 import { createServer, type TlsOptions } from 'node:tls';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { toEnglish, type MessageText } from '../../src/core/base/keyed-message.ts';
 import type { ConnectAttemptFailure, ConnectProgressStep } from '../../src/core/client/transport.ts';
 import {
   createPlainTcpAccessSettings,
@@ -110,7 +111,7 @@ describeWithPrerequisites(['openssl'], 'the TLS client', () => {
             resolve({
               text,
               steps,
-              reason,
+              reason: reason && toEnglish(reason),
               failure,
               code: failure?.code,
               report: reported?.layer === 'tls' ? reported.report : undefined,
@@ -362,7 +363,7 @@ describeWithPrerequisites(['openssl'], 'the TLS client', () => {
   test('closing a route closes its connections and refuses new ones', async () => {
     const port = await startTlsServer(toServerOptions(server), () => undefined);
     const { transport, close } = route({});
-    const open = (onOpen: () => void): Promise<string | null> =>
+    const open = (onOpen: () => void): Promise<MessageText | null> =>
       new Promise((resolve) => {
         transport.connect({ host: '127.0.0.1', port }, { onOpen, onData: () => undefined, onClose: resolve });
       });

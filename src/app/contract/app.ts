@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import { defineCommand } from './define.ts';
+import { KeyedMessageSchema } from './shapes.ts';
 
 export const AppInfoSchema = v.object({
   version: v.string(),
@@ -54,6 +55,7 @@ export const AppNotice = v.object({
   /** The error code, such as StoredDocumentDamaged, StoredDocumentNewer or StoreFailed. */
   code: v.string(),
   message: v.string(),
+  messageKeyed: v.optional(KeyedMessageSchema),
 });
 export type AppNotice = v.InferOutput<typeof AppNotice>;
 

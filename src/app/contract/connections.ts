@@ -9,7 +9,7 @@ import {
   createPlainTcpAccessSettings,
 } from './access.ts';
 import { defineCommand } from './define.ts';
-import { ConnectionRefSchema, CountSchema, FailureSchema, Int64Schema } from './shapes.ts';
+import { ConnectionRefSchema, CountSchema, FailureSchema, Int64Schema, KeyedMessageSchema } from './shapes.ts';
 import { OfflineSourceMetadata } from './sources.ts';
 
 export const PROFILE_COLOURS = ['grey', 'red', 'orange', 'yellow', 'green', 'teal', 'blue', 'purple', 'pink'] as const;
@@ -153,6 +153,7 @@ export const ConnectionState = v.object({
   lastZxid: Int64Schema,
   /** The cause of the current state. */
   reason: v.nullable(v.string()),
+  reasonKeyed: v.optional(KeyedMessageSchema),
   sinceMs: v.number(),
   juteMaxBuffer: v.number(),
   /** Whether the saved profile has changed since the session opened. The changes apply to the next session. */
@@ -225,8 +226,9 @@ export const ConnectionTestStep = v.object({
   outcome: v.picklist(['running', 'ok', 'warning', 'failed', 'skipped']),
   /** The translatable message of the step. Null while the step is running, or if `detail` is the whole message. */
   said: v.nullable(ConnectionTestMessage),
-  /** Text that is not translated: addresses, a protocol name, or an external program's error message. */
+  /** Addresses, a protocol name or an error message. */
   detail: v.string(),
+  detailKeyed: v.optional(KeyedMessageSchema),
   failure: v.nullable(FailureSchema),
   tookMs: v.nullable(v.number()),
   /** The certificate that the server presented in the `tls` step, even if it was rejected. */

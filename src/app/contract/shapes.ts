@@ -1,6 +1,7 @@
 /** Defines the schemas of the values that many commands and events share. */
 
 import * as v from 'valibot';
+import type { KeyedMessage } from '../../core/base/keyed-message.ts';
 import { describeInvalidCreatePath, describeInvalidPath } from '../../core/model/znode-path.ts';
 
 /**
@@ -81,6 +82,13 @@ export const FailureLayer = v.picklist([
 ]);
 export type FailureLayer = v.InferOutput<typeof FailureLayer>;
 
+/** A message that the UI can translate. A field `NAMEKeyed` of this type accompanies the English text in `NAME`. */
+export const KeyedMessageSchema: v.GenericSchema<KeyedMessage> = v.object({
+  key: v.string(),
+  params: v.record(v.string(), v.union([v.string(), v.number(), v.lazy(() => KeyedMessageSchema)])),
+  text: v.string(),
+});
+
 /** An error, serialized with all its details for the UI. */
 export const FailureSchema = v.object({
   /**
@@ -91,6 +99,7 @@ export const FailureSchema = v.object({
   /** The error code, such as NoNode, BadVersion, ConnectionLoss, ReadOnlyConnection or InvalidParams. */
   code: v.string(),
   message: v.string(),
+  messageKeyed: v.optional(KeyedMessageSchema),
   layer: FailureLayer,
   /** The key of a UI message (`hint.<name>`) that suggests what to try next, or null. */
   hint: v.nullable(v.string()),

@@ -2,7 +2,15 @@
 
 import * as v from 'valibot';
 import { defineCommand } from './define.ts';
-import { ConnectionRefSchema, CountSchema, NodeDataSchema, Int64Schema, NodePathSchema, StatSchema } from './shapes.ts';
+import {
+  ConnectionRefSchema,
+  CountSchema,
+  Int64Schema,
+  KeyedMessageSchema,
+  NodeDataSchema,
+  NodePathSchema,
+  StatSchema,
+} from './shapes.ts';
 
 export const WATCH_KINDS = ['data', 'children', 'exists', 'persistent', 'recursive'] as const;
 
@@ -65,6 +73,7 @@ export const EventFeedEntry = v.object({
   zxid: v.nullable(Int64Schema),
   server: v.nullable(v.string()),
   detail: v.nullable(v.string()),
+  detailKeyed: v.optional(KeyedMessageSchema),
   /** The user's watch that fired. Null for the watches that the app sets on expanded rows and open tabs. */
   watchId: v.nullable(v.string()),
   /** The kind of the watch. It is recorded here because a one-shot watch no longer exists after its event. */

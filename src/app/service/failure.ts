@@ -5,6 +5,7 @@
 
 import { InvariantError } from '../../core/base/invariant.ts';
 import { getErrorMessage } from '../../core/base/error-info.ts';
+import { toTextFields, type MessageText } from '../../core/base/keyed-message.ts';
 import type { FailureAdvice, FailureAdviceByCode } from '../contract/failures.ts';
 import type { FailureHintKey } from '../contract/hints.ts';
 import type { Failure, FailureLayer } from '../contract/shapes.ts';
@@ -231,7 +232,7 @@ export function toFailure(error: unknown, path: string | null = null): Failure {
   return {
     kind: error.kind,
     code: error.code,
-    message: error.message,
+    ...toTextFields('message', error.text),
     layer,
     // If the request certainly had no effect, advise a plain retry. An unsupported request gets no hint, because its
     // message already says what is required.
@@ -251,7 +252,7 @@ export function toFailure(error: unknown, path: string | null = null): Failure {
 export function createFailure(
   kind: Failure['kind'],
   code: FailureCode,
-  message: string,
+  message: MessageText,
   path: string | null = null,
   reason: TranslatableMessage | null = null,
 ): Failure {
@@ -259,7 +260,7 @@ export function createFailure(
   return {
     kind,
     code,
-    message,
+    ...toTextFields('message', message),
     layer,
     hint,
     path,

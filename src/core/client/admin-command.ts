@@ -5,6 +5,7 @@
 
 import { concatBytes } from '../base/bytes.ts';
 import type { Clock } from '../base/clock.ts';
+import { prefixMessage } from '../base/keyed-message.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import { ConnectionLostError, UsageError, WireError } from '../model/errors.ts';
 import { formatServer } from './connect-string.ts';
@@ -46,7 +47,7 @@ export function sendAdminServerCommand(
       ended(reason) {
         const text = reason === null ? decodeUtf8(concatBytes(chunks)) : '';
         const body = text.indexOf('\r\n\r\n');
-        if (reason !== null) fail(new ConnectionLostError(`${server}: ${reason}`, true));
+        if (reason !== null) fail(new ConnectionLostError(prefixMessage(server, reason), true));
         else if (!/^HTTP\/1\.\d 200 /.test(text) || body < 0)
           fail(new WireError(`${server}: no AdminServer, or it refuses ${command}`));
         else succeed(text.slice(body + 4));

@@ -2,6 +2,7 @@
 
 import type { Clock } from '../base/clock.ts';
 import type { Event } from '../base/emitter.ts';
+import type { KeyedMessage } from '../base/keyed-message.ts';
 import type { Logger } from '../base/logger.ts';
 import type { Random } from '../base/random.ts';
 import type { CancelSignal } from '../base/signal.ts';
@@ -77,6 +78,8 @@ export interface StateChange {
   readonly server: ServerAddress | null;
   /** A short, human-readable reason for the state change. */
   readonly reason: string | null;
+  /** `reason` with its message key, if it has one. */
+  readonly reasonKeyed?: KeyedMessage;
   /** The wall-clock time of the state change, in milliseconds. */
   readonly atMs: number;
 }

@@ -4,6 +4,7 @@
  */
 
 import type { Clock } from '../base/clock.ts';
+import { prefixMessage, type MessageText } from '../base/keyed-message.ts';
 import { silentLogger } from '../base/logger.ts';
 import { onCancel } from '../base/signal.ts';
 import {
@@ -76,7 +77,7 @@ export class ClientEngine {
   #connection: FramedConnection | null = null;
   #closing = false;
   #failure: ZooError | null = null;
-  #endReason = '';
+  #endReason: MessageText = '';
 
   constructor(options: ClientOptions, target: ParsedConnectString, requestBytesMax: number) {
     this.#clock = options.clock;
@@ -232,7 +233,7 @@ export class ClientEngine {
   }
 
   /** Discards the current connection and lets the session reconnect. */
-  handleConnectionLoss(reason: string): void {
+  handleConnectionLoss(reason: MessageText): void {
     this.#disconnect();
     this.#step({ kind: 'lost', reason });
   }
@@ -342,17 +343,20 @@ export class ClientEngine {
     this.#connection = null;
   }
 
-  #rejectPending(lost: { readonly reason: string; readonly unsent: boolean }): void {
+  #rejectPending(lost: { readonly reason: MessageText; readonly unsent: boolean }): void {
     if (isFinalPhase(this.session.phase)) this.#endReason = lost.reason;
     this.exchange.rejectAllSent(
-      () => new ConnectionLostError(`the connection was lost before the reply came: ${lost.reason}`, true),
+      () => new ConnectionLostError(prefixMessage('the connection was lost before the reply came', lost.reason), true),
     );
     if (!lost.unsent) return;
     // Like Apache's client, also reject unsent requests. None may take effect after an earlier request was lost.
     this.exchange.rejectAllQueued(() =>
       isFinalPhase(this.session.phase)
         ? this.#endError()
-        : new ConnectionLostError(`the connection was lost before the request was sent: ${lost.reason}`, false),
+        : new ConnectionLostError(
+            prefixMessage('the connection was lost before the request was sent', lost.reason),
+            false,
+          ),
     );
   }
 
@@ -367,8 +371,10 @@ export class ClientEngine {
   }
 
   #endError(): ZooError {
-    if (this.session.phase === 'expired') return new SessionExpiredError(`the session has expired: ${this.#endReason}`);
-    if (this.session.phase === 'authFailed') return new AuthFailedError(`the session has ended: ${this.#endReason}`);
+    if (this.session.phase === 'expired')
+      return new SessionExpiredError(prefixMessage('the session has expired', this.#endReason));
+    if (this.session.phase === 'authFailed')
+      return new AuthFailedError(prefixMessage('the session has ended', this.#endReason));
     return new UsageError('Closed', 'the client is closed');
   }
 

@@ -2,6 +2,7 @@
 
 import { concatBytes } from '../base/bytes.ts';
 import type { Clock } from '../base/clock.ts';
+import { prefixMessage } from '../base/keyed-message.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import { ConnectionLostError, UsageError, WireError } from '../model/errors.ts';
 import { formatServer } from './connect-string.ts';
@@ -52,7 +53,7 @@ export function sendFourLetterCommand(
       },
       ended(reason) {
         if (reason === null) succeed(decodeUtf8(concatBytes(chunks)));
-        else fail(new ConnectionLostError(`${formatServer(address)}: ${reason}`, true));
+        else fail(new ConnectionLostError(prefixMessage(formatServer(address), reason), true));
       },
     };
   });

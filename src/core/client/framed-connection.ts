@@ -4,6 +4,8 @@
  * `close()`.
  */
 
+import { prefixMessage, type MessageText } from '../base/keyed-message.ts';
+import { networkMessages } from '../messages/network.ts';
 import { WireError } from '../model/errors.ts';
 import { FrameDecoder } from '../wire/framing.ts';
 import { formatServer } from './connect-string.ts';
@@ -37,7 +39,7 @@ export interface FramedConnectionEvents {
   /** Called after all frames of a received chunk have been processed. */
   onChunkEnd(): void;
   /** Called when the connection has ended, could not be established, or was closed because of a protocol error. */
-  onClosed(reason: string): void;
+  onClosed(reason: MessageText): void;
 }
 
 export class FramedConnection {
@@ -67,7 +69,7 @@ export class FramedConnection {
       onClose: (reason) => {
         if (this.#closed) return;
         this.#closed = true;
-        events.onClosed(`${formatServer(server)}: ${reason ?? 'the server closed the connection'}`);
+        events.onClosed(prefixMessage(formatServer(server), reason ?? networkMessages.closedByServer()));
       },
     });
   }

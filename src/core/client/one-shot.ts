@@ -1,7 +1,9 @@
 /** Opens a short-lived connection for a single request and its response, with a timeout. */
 
 import type { Clock } from '../base/clock.ts';
+import { prefixMessage, type MessageText } from '../base/keyed-message.ts';
 import { onCancel, type CancelSignal } from '../base/signal.ts';
+import { networkMessages } from '../messages/network.ts';
 import { CancelledError, ConnectionLostError, type ZooError } from '../model/errors.ts';
 import { formatServer } from './connect-string.ts';
 import type { Connection, ServerAddress, Transport } from './transport.ts';
@@ -17,7 +19,7 @@ export interface OneShotRequestHandlers {
   opened?(): void;
   data?(chunk: Uint8Array): void;
   /** Called when the server closes the connection. If this handler is absent, the request fails at that point. */
-  ended?(reason: string | null): void;
+  ended?(reason: MessageText | null): void;
 }
 
 export interface OneShotRequestControls<T> {
@@ -82,7 +84,7 @@ export function runOneShotRequest<T>(
       onClose: (reason) => {
         if (done) return;
         if (opened && handlers.ended !== undefined) handlers.ended(reason);
-        else fail(new ConnectionLostError(`${server}: ${reason ?? 'the server closed the connection'}`, opened));
+        else fail(new ConnectionLostError(prefixMessage(server, reason ?? networkMessages.closedByServer()), opened));
       },
     });
   });

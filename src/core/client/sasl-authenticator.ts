@@ -3,6 +3,7 @@
  * connection closes before the step has finished, the step's result is ignored.
  */
 
+import { prefixMessage } from '../base/keyed-message.ts';
 import { ErrorCode, describeErrorCode } from '../model/error-code.ts';
 import { WireError } from '../model/errors.ts';
 import { encodeFrame, toFramePart } from '../wire/framing.ts';
@@ -121,6 +122,6 @@ export class SaslAuthenticator {
       retry === 'elsewhere' && !this.#refusedBy.has(server) && this.#refusedBy.size + 1 < serverCount;
     if (triesAnother) this.#refusedBy.add(server);
     const retriesLater = retry === 'later' && this.#hasLoggedIn;
-    return { kind: triesAnother || retriesLater ? 'lost' : 'authRefused', reason: `${server}: ${reason}` };
+    return { kind: triesAnother || retriesLater ? 'lost' : 'authRefused', reason: prefixMessage(server, reason) };
   }
 }

@@ -3,6 +3,7 @@
  * request is sent. The mechanism is injected, so the session does not depend on a specific one.
  */
 
+import type { MessageText } from '../base/keyed-message.ts';
 import type { HashFunctionProvider } from '../base/message-digests.ts';
 import type { Random } from '../base/random.ts';
 import { UsageError } from '../model/errors.ts';
@@ -20,7 +21,7 @@ export type SaslStep =
    * @property reason A short, human-readable explanation.
    * @property retry Whether a retry may succeed on another server or at a later time. If absent, no retry will help.
    */
-  | { readonly kind: 'refused'; readonly reason: string; readonly retry?: 'elsewhere' | 'later' };
+  | { readonly kind: 'refused'; readonly reason: MessageText; readonly retry?: 'elsewhere' | 'later' };
 
 /** The exchange of SASL tokens for one login on one connection. The promises that its methods return never reject. */
 export interface SaslExchange {

@@ -7,6 +7,7 @@
  */
 
 import { invariant } from '../base/invariant.ts';
+import type { MessageText } from '../base/keyed-message.ts';
 import type { Random } from '../base/random.ts';
 import { SESSION_PASSWORD_BYTES, type ConnectRequest, type ConnectResponse } from '../wire/records/connect.ts';
 import type { ClientState } from './api.ts';
@@ -52,10 +53,10 @@ export type SessionStateMachineInput =
   | { readonly kind: 'opened' }
   | { readonly kind: 'welcomed'; readonly response: ConnectResponse }
   /** The connection has ended, could not be established, or was dropped. */
-  | { readonly kind: 'lost'; readonly reason: string }
+  | { readonly kind: 'lost'; readonly reason: MessageText }
   /** The SASL login on this connection has succeeded. */
   | { readonly kind: 'loggedIn' }
-  | { readonly kind: 'authRefused'; readonly reason: string }
+  | { readonly kind: 'authRefused'; readonly reason: MessageText }
   /** A writable server was found while the client was connected to a read-only server. */
   | { readonly kind: 'leaveReadOnly'; readonly to: ServerAddress }
   /** The server list has changed. */
@@ -73,8 +74,8 @@ export interface SessionStateMachineActions {
   /** Closes the current connection or connection attempt. */
   readonly drop?: true;
   /** Rejects the outstanding requests. If `unsent` is true, the queued requests are rejected too. */
-  readonly lose?: { readonly reason: string; readonly unsent: boolean };
-  readonly change?: { readonly state: ClientState; readonly reason: string | null };
+  readonly lose?: { readonly reason: MessageText; readonly unsent: boolean };
+  readonly change?: { readonly state: ClientState; readonly reason: MessageText | null };
   readonly connect?: ServerAddress;
   readonly greet?: ConnectRequest;
   /** Starts the SASL login. */
@@ -289,7 +290,7 @@ export class SessionStateMachine {
   }
 
   /** @param drop Whether the connection is still open and must be closed. */
-  #onLoss(reason: string, nowMs: number, drop: boolean): SessionStateMachineActions {
+  #onLoss(reason: MessageText, nowMs: number, drop: boolean): SessionStateMachineActions {
     if (this.#phase === 'closing') return this.#end('closed', 'closed');
     const wasServing = isConnectedPhase(this.#phase);
     // Reset the backoff only after a stable connection. Otherwise a server that keeps dropping us is retried nonstop.
@@ -344,7 +345,7 @@ export class SessionStateMachine {
     return effects;
   }
 
-  #authRefused(reason: string): SessionStateMachineActions {
+  #authRefused(reason: MessageText): SessionStateMachineActions {
     if (this.#phase === 'closing') return NO_EFFECTS;
     return this.#end('authFailed', reason);
   }
@@ -357,7 +358,7 @@ export class SessionStateMachine {
     return { goodbye: true };
   }
 
-  #end(phase: 'expired' | 'authFailed' | 'closed', reason: string): SessionStateMachineActions {
+  #end(phase: 'expired' | 'authFailed' | 'closed', reason: MessageText): SessionStateMachineActions {
     this.#setPhase(phase);
     return { drop: true, lose: { reason, unsent: true }, change: { state: this.#state, reason } };
   }

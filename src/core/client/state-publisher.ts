@@ -5,6 +5,7 @@
 
 import type { Clock } from '../base/clock.ts';
 import { Emitter } from '../base/emitter.ts';
+import { toTextFields, type MessageText } from '../base/keyed-message.ts';
 import type { Logger } from '../base/logger.ts';
 import type { ClientState, StateChange } from './api.ts';
 import type { EventDispatcher } from './event-dispatcher.ts';
@@ -27,13 +28,25 @@ export class ClientStatePublisher {
     this.#dispatcher = dispatcher;
   }
 
-  publish({ state, reason }: Pick<StateChange, 'state' | 'reason'>, server: ServerAddress | null): void {
+  publish(
+    next: { readonly state: ClientState; readonly reason: MessageText | null },
+    server: ServerAddress | null,
+  ): void {
+    const { state } = next;
+    const reasonFields = toTextFields('reason', next.reason);
+    const { reason } = reasonFields;
     if (state !== 'connecting') this.#reasons.clear();
     else if (reason !== null) {
       if (this.#reasons.has(reason) || this.#reasons.size >= MAX_REASONS) return;
       this.#reasons.add(reason);
     }
-    const change: StateChange = { state, previous: this.#previous, server, reason, atMs: this.#clock.wallMs() };
+    const change: StateChange = {
+      state,
+      previous: this.#previous,
+      server,
+      ...reasonFields,
+      atMs: this.#clock.wallMs(),
+    };
     this.#previous = state;
     this.#logger.log('debug', `session ${state}`, { reason, server });
     this.#dispatcher.enqueue(() => this.changes.emit(change));

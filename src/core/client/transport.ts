@@ -3,6 +3,7 @@
  * sockets.
  */
 
+import type { MessageText } from '../base/keyed-message.ts';
 import type { FailureCode } from '../model/failure-codes.ts';
 import type { TlsHandshakeReport } from '../model/certificate.ts';
 
@@ -47,7 +48,7 @@ export interface ConnectionEvents {
    *
    * @param reason A short description of the failure, or null if the connection closed normally.
    */
-  onClose(reason: string | null, failure?: ConnectAttemptFailure): void;
+  onClose(reason: MessageText | null, failure?: ConnectAttemptFailure): void;
 }
 
 export interface Transport {

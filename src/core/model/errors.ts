@@ -9,12 +9,13 @@
  * Bugs throw InvariantError instead.
  */
 
+import { KeyedError, type MessageText } from '../base/keyed-message.ts';
 import { getErrorCodeName, describeErrorCode, type ErrorCode, type ServerErrorName } from './error-code.ts';
 import type { FailureCode, NonUiErrorCode, LibraryCompatibilityErrorCode } from './failure-codes.ts';
 
 export type ZooErrorKind = 'answer' | 'usage' | 'weather' | 'cancelled';
 
-export abstract class ZooError extends Error {
+export abstract class ZooError extends KeyedError {
   abstract readonly kind: ZooErrorKind;
   /**
    * A machine-readable identifier: the name of the ZooKeeper error code for server errors, and a Zooscope code
@@ -66,7 +67,7 @@ export class UsageError extends ZooError {
   /** @param reason The translatable form of `message`. */
   constructor(
     code: FailureCode | NonUiErrorCode | LibraryCompatibilityErrorCode,
-    message: string,
+    message: MessageText,
     reason: TranslatableMessage | null = null,
   ) {
     super(message);
@@ -91,7 +92,7 @@ export class ConnectionLostError extends ZooError {
   readonly retrySafe: boolean;
 
   /** @param sent Whether the request may have reached the server. */
-  constructor(message: string, sent: boolean) {
+  constructor(message: MessageText, sent: boolean) {
     super(message);
     this.retrySafe = !sent;
   }
@@ -121,7 +122,7 @@ export class CancelledError extends ZooError {
   readonly retrySafe: boolean;
 
   /** @param sent Whether the request may have reached the server. */
-  constructor(message = 'cancelled', sent = false) {
+  constructor(message: MessageText = 'cancelled', sent = false) {
     super(message);
     this.retrySafe = !sent;
   }

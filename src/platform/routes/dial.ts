@@ -4,14 +4,15 @@
  */
 
 import type { Duplex } from 'node:stream';
+import { KeyedError, type MessageText } from '../../core/base/keyed-message.ts';
 import type { ServerAddress, ConnectAttemptFailure, ConnectProgressStep } from '../../core/client/transport.ts';
 
 /** A connection failure with more detail than the operating system's error provides. */
-export class DialError extends Error {
+export class DialError extends KeyedError {
   readonly failure: ConnectAttemptFailure;
 
   /** @param message A short description for the user, as a single clause. */
-  constructor(message: string, failure: ConnectAttemptFailure) {
+  constructor(message: MessageText, failure: ConnectAttemptFailure) {
     super(message);
     this.name = 'DialError';
     this.failure = failure;

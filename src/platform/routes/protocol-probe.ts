@@ -5,6 +5,7 @@
  */
 
 import { fromHex } from '../../core/base/bytes.ts';
+import type { MessageText } from '../../core/base/keyed-message.ts';
 import { encodeUtf8 } from '../../core/base/utf8.ts';
 import type { ServerAddress, Transport, ConnectAttemptFailure } from '../../core/client/transport.ts';
 import { nodeJsClock } from '../runtime/node-clock.ts';
@@ -128,7 +129,7 @@ function runProbe(bytes: Uint8Array, dial: StreamDialer, server: ServerAddress):
 }
 
 export interface ConnectionDiagnosis {
-  readonly reason: string;
+  readonly reason: MessageText;
   readonly failure: ConnectAttemptFailure;
 }
 
@@ -164,7 +165,7 @@ export function createFailureDiagnosingTransport(
       let hasReceived = false;
       let isClosed = false;
       let timer: NodeJS.Timeout | undefined;
-      const end = (reason: string | null, failure?: ConnectAttemptFailure): void => {
+      const end = (reason: MessageText | null, failure?: ConnectAttemptFailure): void => {
         if (isClosed) return;
         isClosed = true;
         clearTimeout(timer);

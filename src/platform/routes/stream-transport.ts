@@ -3,6 +3,7 @@
  * `close()`, and `onClose` is called at most once.
  */
 
+import type { MessageText } from '../../core/base/keyed-message.ts';
 import type {
   Connection,
   ConnectionEvents,
@@ -20,7 +21,7 @@ export function createStreamTransport(dial: StreamDialer): Transport {
 
 function openConnection(dial: StreamDialer, address: ServerAddress, events: ConnectionEvents): Connection {
   let closed = false;
-  let reason: string | null = null;
+  let reason: MessageText | null = null;
   let failure: ConnectAttemptFailure | undefined;
   const onChunk = (chunk: Uint8Array): void => {
     if (!closed) events.onData(chunk);
@@ -39,7 +40,7 @@ function openConnection(dial: StreamDialer, address: ServerAddress, events: Conn
   // The peer has finished sending, so close the whole connection instead of leaving it half-open.
   stream.on('end', () => stream.destroy());
   stream.on('error', (error) => {
-    reason ??= error instanceof DialError ? error.message : describeSocketError(error);
+    reason ??= error instanceof DialError ? error.text : describeSocketError(error);
     if (error instanceof DialError) failure ??= error.failure;
   });
   stream.on('close', () => {

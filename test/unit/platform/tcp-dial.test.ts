@@ -8,6 +8,7 @@ import { connect, createServer, type AddressInfo, type Server } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { afterEach, expect, test } from 'vitest';
+import { toEnglish } from '../../../src/core/base/keyed-message.ts';
 import { createSeededRandom } from '../../../src/core/base/random.ts';
 import type { ConnectProgressStep } from '../../../src/core/client/transport.ts';
 import { createNodeTcpTransport } from '../../../src/platform/network/node-transport.ts';
@@ -77,7 +78,7 @@ function createDialer(names: Map<string, LookupAddress[]>, port: number): () => 
             resolve(address);
           },
           onData: () => undefined,
-          onClose: (reason) => resolve(`closed: ${reason}`),
+          onClose: (reason) => resolve(`closed: ${reason && toEnglish(reason)}`),
         },
       );
     });

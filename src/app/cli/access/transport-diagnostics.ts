@@ -3,6 +3,7 @@
  * would fix them.
  */
 
+import { toEnglish } from '../../../core/base/keyed-message.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import type {
   Connection,
@@ -11,6 +12,7 @@ import type {
   Transport,
   ConnectAttemptFailure,
 } from '../../../core/client/transport.ts';
+import { networkMessages } from '../../../core/messages/network.ts';
 import type { FailureCode } from '../../../core/model/failure-codes.ts';
 import { nodeJsClock } from '../../../platform/runtime/node-clock.ts';
 import { watchForPermanentFailures, requiresUserAction } from '../../service/connections/route.ts';
@@ -87,7 +89,7 @@ export function createTransportDiagnostics(
 ): TransportDiagnostics {
   const failures = createConnectionFailureTracker();
   const tracker = watchForPermanentFailures(transport, serverCount, (failure, reason, server) =>
-    describePermanentFailure(failure, reason, server, usesOptions),
+    describePermanentFailure(failure, toEnglish(reason), server, usesOptions),
   );
   let resolvePromptsDone: () => void = () => undefined;
   const promptsDone = new Promise<void>((resolve) => (resolvePromptsDone = resolve));
@@ -167,7 +169,7 @@ function connectAndTrack(
       if (isFailure)
         failures.recordFailure(
           formatServer(server),
-          reason ?? 'the server closed the connection',
+          toEnglish(reason ?? networkMessages.closedByServer()),
           failure?.layer === 'tunnel',
         );
       events.onClose(reason, failure);

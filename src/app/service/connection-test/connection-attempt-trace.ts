@@ -3,6 +3,7 @@
  * layer. The caller must always close the trace.
  */
 
+import { toEnglish } from '../../../core/base/keyed-message.ts';
 import type {
   Connection,
   ServerAddress,
@@ -44,7 +45,7 @@ export class ConnectionAttemptTrace {
       },
       onOpen: () => this.#end('open'),
       onData: () => undefined,
-      onClose: (reason, failure) => this.#end({ reason: reason ?? 'closed at once', failure }),
+      onClose: (reason, failure) => this.#end({ reason: toEnglish(reason ?? 'closed at once'), failure }),
     });
   }
 

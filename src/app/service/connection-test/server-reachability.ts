@@ -3,6 +3,7 @@
  * report, and all test connections are closed afterwards.
  */
 
+import { toEnglish } from '../../../core/base/keyed-message.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import { sendFourLetterCommand } from '../../../core/client/four-letter.ts';
@@ -127,7 +128,7 @@ async function detectPodRefusal(
 ): Promise<NetworkLayerCheckResult | undefined> {
   let refusal: NetworkLayerCheckResult | undefined;
   const observedTransport = observeTransport(transport, (failure, reason) => {
-    if (failure.layer === 'tunnel') refusal = { ok: false, reason, failure };
+    if (failure.layer === 'tunnel') refusal = { ok: false, reason: toEnglish(reason), failure };
   });
   await sendFourLetterCommand(observedTransport, clock, server, 'srvr', { timeoutMs, signal }).catch(() =>
     throwIfCancelled(signal),

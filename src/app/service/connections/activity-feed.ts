@@ -7,6 +7,7 @@
  */
 
 import type { CancelTimerFn, Clock } from '../../../core/base/clock.ts';
+import { toTextFields, type MessageText } from '../../../core/base/keyed-message.ts';
 import type { ReplyInfo } from '../../../core/client/api.ts';
 import {
   getEntryValueBytes,
@@ -54,12 +55,18 @@ export class ConnectionEventFeed {
    *
    * @param command The console command that performs the same write.
    */
-  addWrite(type: string, path: string, reply: ReplyInfo | null, detail: string | null = null, command?: string): void {
+  addWrite(
+    type: string,
+    path: string,
+    reply: ReplyInfo | null,
+    detail: MessageText | null = null,
+    command?: string,
+  ): void {
     this.add({
       kind: 'write',
       type,
       path,
-      detail,
+      ...toTextFields('detail', detail),
       ...(command === undefined ? {} : { command }),
       // Use the current time, not the reply's timestamp. Another entry may have been added since the reply arrived, and
       // the times in the feed must not go backwards.

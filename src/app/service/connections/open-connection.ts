@@ -5,6 +5,7 @@
  */
 
 import type { Unsubscribe } from '../../../core/base/emitter.ts';
+import { toTextFields, type MessageText } from '../../../core/base/keyed-message.ts';
 import type { CompletedRequestRecord, StateChange, WatchedEvent, ZooKeeper } from '../../../core/client/api.ts';
 import type { ConnectionState, ConnectionProfile } from '../../contract/connections.ts';
 import type { EventFeedEntry, RequestLogEntry } from '../../contract/watches.ts';
@@ -81,7 +82,7 @@ export class ActiveEnsembleConnection {
   #client: ZooKeeper;
   #ensemble: EnsembleConfigWatcher;
   #unsubscribes: Unsubscribe[] = [];
-  #reason: string | null = null;
+  #reason: MessageText | null = null;
   #sinceMs: number;
   #closed = false;
   /** Whether the saved settings differ from those of the current session. */
@@ -213,7 +214,7 @@ export class ActiveEnsembleConnection {
       sessionId: client.sessionId,
       sessionTimeoutMs: client.sessionTimeoutMs,
       lastZxid: client.lastZxid,
-      reason: this.#reason,
+      ...toTextFields('reason', this.#reason),
       sinceMs: this.#sinceMs,
       juteMaxBuffer: profile.juteMaxBuffer,
       outdated: this.#outdated,
@@ -356,7 +357,7 @@ export class ActiveEnsembleConnection {
   }
 
   #onStateChange(change: StateChange): void {
-    this.#reason = change.reason;
+    this.#reason = change.reasonKeyed ?? change.reason;
     this.#sinceMs = change.atMs;
     const isConnected = change.state === 'connected' || change.state === 'connectedReadOnly';
     if (isConnected) {

@@ -1,5 +1,6 @@
 /** Opens the route to a profile's servers, sets up its SASL login, and classifies route failures. */
 
+import type { MessageText } from '../../../core/base/keyed-message.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import { createDigestMd5Login, type SaslLogin } from '../../../core/client/sasl.ts';
 import { usesSshOrKubectlTunnel } from '../../contract/access.ts';
@@ -76,7 +77,11 @@ export function createRoutePromptCallbacks(
     : { ask, keepSecret: (secret, value) => void profiles.saveAccessSecret(profileId, secret, value) };
 }
 
-type RouteFailureCallback<Result> = (failure: ConnectAttemptFailure, reason: string, server: ServerAddress) => Result;
+type RouteFailureCallback<Result> = (
+  failure: ConnectAttemptFailure,
+  reason: MessageText,
+  server: ServerAddress,
+) => Result;
 
 /**
  * Wraps a transport to observe its connections. `onFailure` is called when a connection closes with a known cause, such

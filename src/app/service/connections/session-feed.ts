@@ -3,6 +3,7 @@
  * also recorded.
  */
 
+import { toTextFields } from '../../../core/base/keyed-message.ts';
 import type { StateChange } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ConnectionEventFeed } from './activity-feed.ts';
@@ -16,7 +17,7 @@ export class SessionStateFeedRecorder {
     this.#feed = feed;
   }
 
-  record({ state, previous, atMs, server, reason }: StateChange): void {
+  record({ state, previous, atMs, server, reason, reasonKeyed }: StateChange): void {
     if ((state === 'connected' || state === 'connectedReadOnly') && this.#lostAtMs !== null) {
       const outageMs = Math.max(0, atMs - this.#lostAtMs);
       this.#feed.add({
@@ -34,7 +35,7 @@ export class SessionStateFeedRecorder {
       type: state,
       atMs,
       server: server === null ? null : formatServer(server),
-      detail: reason,
+      ...toTextFields('detail', reasonKeyed ?? reason),
     });
   }
 

@@ -4,6 +4,7 @@
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
+import { toTextFields, type MessageText } from '../../../core/base/keyed-message.ts';
 import type { Logger } from '../../../core/base/logger.ts';
 import type { Random } from '../../../core/base/random.ts';
 import type { AppNotice } from '../../contract/app.ts';
@@ -13,8 +14,8 @@ import { createRandomId } from '../util/ids.ts';
 const MAX_NOTICES = 100;
 
 export interface UserNotificationService {
-  /** Adds a notice and emits it to the UI. The message must be one or more complete English sentences. */
-  add(level: AppNotice['level'], code: string, message: string): void;
+  /** Adds a notice and emits it to the UI. The message must be one or more complete sentences. */
+  add(level: AppNotice['level'], code: string, message: MessageText): void;
   list(): AppNotice[];
 }
 
@@ -28,9 +29,15 @@ export function createUserNotificationService(
   let notices: AppNotice[] = [];
   return {
     add(level, code, message) {
-      const notice: AppNotice = { id: createRandomId(random), atMs: clock.wallMs(), level, code, message };
+      const notice: AppNotice = {
+        id: createRandomId(random),
+        atMs: clock.wallMs(),
+        level,
+        code,
+        ...toTextFields('message', message),
+      };
       notices = [...notices, notice].slice(-MAX_NOTICES);
-      logger.log(level === 'warning' ? 'warn' : level, message, { code });
+      logger.log(level === 'warning' ? 'warn' : level, notice.message, { code });
       emit('app.notice', notice);
     },
     list: () => notices,

@@ -7,6 +7,7 @@ import { InvariantError } from '../../../core/base/invariant.ts';
 import { englishAppMessages } from './en/index.ts';
 import type { RequiredFeatureFailureMessages } from './failure-messages.ts';
 import type { TranslationOf } from './message-types.ts';
+import './zh-cn/backend/index.ts';
 import { chineseAppMessages } from './zh-cn/index.ts';
 
 /** Each feature adds its namespace by declaration merging, with the type of its English messages. */

@@ -1,8 +1,9 @@
 /** Gives components access to translated messages: `const { t } = useText()`. */
 
 import { computed, type ComputedRef } from 'vue';
+import type { MessageText } from '../../../core/base/keyed-message.ts';
 import { escapeControlCharacters, escapeForDisplay } from '../../../core/model/display-escape.ts';
-import { translateErrorCause } from './causes.ts';
+import { translateBackendMessage } from './backend-messages.ts';
 import { i18n, type Language, type MessageKey } from './i18n.ts';
 
 export type MessageParams = Readonly<Record<string, string | number>>;
@@ -14,8 +15,8 @@ export interface Translator {
   readonly count: (key: MessageKey, n: number, params?: MessageParams) => string;
   /** Returns the message for a key that is built at run time, or undefined if the key does not exist. */
   readonly any: (key: string, params?: MessageParams) => string | undefined;
-  /** Translates a low-level English error message, as far as a translation exists. */
-  readonly cause: (message: string) => string;
+  /** Translates a keyed message from the backend. Text without a key is shown unchanged. */
+  readonly cause: (message: MessageText) => string;
   readonly language: ComputedRef<Language>;
 }
 
@@ -40,7 +41,7 @@ const translator: Translator = {
   count: (key, n, params = {}) =>
     global.t(key, { ...sanitizeParams(params), n: new Intl.NumberFormat(language.value).format(n) }, n),
   any: (key, params = {}) => (global.te(key, 'en') ? global.t(key, sanitizeParams(params)) : undefined),
-  cause: (message) => translateErrorCause(language.value, escapeControlCharacters(message)),
+  cause: (message) => escapeControlCharacters(translateBackendMessage(language.value, message)),
   language,
 };
 

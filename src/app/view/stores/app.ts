@@ -5,7 +5,7 @@ import { ref, shallowRef } from 'vue';
 import { DEFAULT_APP_SETTINGS, type AppNotice, type AppSettings } from '../../contract/app.ts';
 import type { FilePickerRequest } from '../../contract/window.ts';
 import type { CommandResult } from '../../contract/contract.ts';
-import { translateErrorCause } from '../i18n/causes.ts';
+import { translateBackendMessage } from '../i18n/backend-messages.ts';
 import { applyLanguage, i18n } from '../i18n/i18n.ts';
 import { applyTheme } from '../theme/theme.ts';
 import type { BackendConnectionState } from '../api/api-client.ts';
@@ -68,8 +68,9 @@ async function copyDetails(): Promise<void> {
  */
 const windowActions = { showLogs, readDetails, copyDetails, readManualPage, choosePath, saveFile };
 
-function showNotice({ message, level }: AppNotice): void {
-  if (level !== 'info') useToastsStore().showSticky(translateErrorCause(i18n.global.locale.value, message));
+function showNotice({ message, messageKeyed, level }: AppNotice): void {
+  if (level !== 'info')
+    useToastsStore().showSticky(translateBackendMessage(i18n.global.locale.value, messageKeyed ?? message));
 }
 
 function reconnect(): void {

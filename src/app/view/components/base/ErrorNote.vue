@@ -33,13 +33,17 @@ const reason = computed(() =>
   failure.reason === undefined ? undefined : any(failure.reason.key, failure.reason.params),
 );
 const cause = computed(() => escapeControlCharacters(String(failure.reason?.params['cause'] ?? '')));
-const heading = computed(() => title ?? reason.value ?? codeText.value ?? translateCause(failure.message));
+const heading = computed(
+  () => title ?? reason.value ?? codeText.value ?? translateCause(failure.messageKeyed ?? failure.message),
+);
 /**
  * The translated error message. It is omitted for an error code from the ZooKeeper server. Such a message only repeats
  * the code and the path, and both are already shown.
  */
 const message = computed(() =>
-  failure.kind === 'answer' && codeText.value !== undefined ? undefined : translateCause(failure.message),
+  failure.kind === 'answer' && codeText.value !== undefined
+    ? undefined
+    : translateCause(failure.messageKeyed ?? failure.message),
 );
 const detail = computed(() => {
   if (reason.value !== undefined) return title === undefined ? undefined : reason.value;

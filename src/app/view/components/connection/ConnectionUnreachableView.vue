@@ -46,7 +46,9 @@ const title = computed(() => {
   const view = connection.needsPerson ? null : healthStore.of(connection.connectionId);
   return view?.health.tone === 'bad' ? formatHealthLine(view) : t('workbench.waitingTitle');
 });
-const reason = computed(() => (connection.reason === null ? t('workbench.noAnswerYet') : cause(connection.reason)));
+const reason = computed(() =>
+  connection.reason === null ? t('workbench.noAnswerYet') : cause(connection.reasonKeyed ?? connection.reason),
+);
 
 async function runTest(): Promise<void> {
   if (profile.value !== undefined) await test.run(toProfileDraft(profile.value));

@@ -31,7 +31,9 @@ const skippedCount = computed(() => report.leftCount ?? report.left.length);
       <ul tabindex="0">
         <li v-for="row in report.left" :key="row.path">
           <span class="mono selectable">{{ escapeForDisplay(row.path) }}</span>
-          <span class="why">{{ any(`error.${row.failure.code}`) ?? cause(row.failure.message) }}</span>
+          <span class="why">{{
+            any(`error.${row.failure.code}`) ?? cause(row.failure.messageKeyed ?? row.failure.message)
+          }}</span>
         </li>
       </ul>
       <p v-if="skippedCount > report.left.length">

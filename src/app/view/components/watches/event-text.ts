@@ -60,11 +60,13 @@ export function describeChange(entry: EventFeedEntry, mode: MaskingMode): Change
 }
 
 /** Returns the text for the Change column of an entry that has no values. */
-export function describeEntryDetail({ kind, watchId, detail, server, path }: EventFeedEntry): string {
+export function describeEntryDetail({ kind, watchId, detail, detailKeyed, server, path }: EventFeedEntry): string {
   const { t, cause } = useText();
   if (kind === 'watch') return watchId === null ? t('watches.events.appWatch') : '';
   const showsServer = server !== null && path === null && !detail?.includes(server);
-  return [detail === null ? '' : cause(detail), showsServer ? server : ''].filter((part) => part !== '').join(' · ');
+  return [detail === null ? '' : cause(detailKeyed ?? detail), showsServer ? server : '']
+    .filter((part) => part !== '')
+    .join(' · ');
 }
 
 export function formatVersions({ beforeStat, afterStat, beforeOutdated, type }: EventFeedEntry): string {

@@ -107,7 +107,8 @@ const banner = computed<{ icon: Component; tone: 'note' | 'warning' | 'danger'; 
             text: managed.value.downReason ?? '',
           };
         const wasConnected = getConnectionHealth(connection) === 'lost';
-        const reason = connection.reason === null ? t('workbench.noAnswerYet') : cause(connection.reason);
+        const reason =
+          connection.reason === null ? t('workbench.noAnswerYet') : cause(connection.reasonKeyed ?? connection.reason);
         const explanation = areServersBehind.value
           ? t('workbench.behindText')
           : t(wasConnected ? 'workbench.lostText' : 'workbench.waitingText', { reason });
@@ -131,7 +132,7 @@ const banner = computed<{ icon: Component; tone: 'note' | 'warning' | 'danger'; 
             icon: KeyRound,
             tone: 'danger',
             title: t('error.KerberosFailed'),
-            text: cause(connection.reason ?? ''),
+            text: cause(connection.reasonKeyed ?? connection.reason ?? ''),
           };
         }
         return {

@@ -94,7 +94,14 @@ async function revokeWrites(): Promise<void> {
     <span class="state" role="status">
       <Spinner v-if="health === 'waiting' || health === 'lost'" :size="10" />
       <span v-else class="lamp" :class="health" aria-hidden="true" />
-      <Tooltip :text="connection.reason ? `${stateSinceText}: ${cause(connection.reason)}` : stateSinceText" side="top">
+      <Tooltip
+        :text="
+          connection.reason
+            ? `${stateSinceText}: ${cause(connection.reasonKeyed ?? connection.reason)}`
+            : stateSinceText
+        "
+        side="top"
+      >
         <span>{{ health === 'fine' ? stateLabel : stateSinceText }}</span>
       </Tooltip>
       <span v-if="connection.server && health === 'fine'">{{ t('workbench.toServer') }}</span>

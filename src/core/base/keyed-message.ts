@@ -1,0 +1,130 @@
+/**
+ * Messages that carry a key and parameters beside their English text. Logs and the command line use the text. The UI
+ * translates a message by its key, so the English wording can change freely.
+ */
+
+/** A plain object, so that it can be sent to the UI and stored. */
+export interface KeyedMessage {
+  /** `AREA.NAME`, or the key of a separator for a message from `joinMessages`. */
+  readonly key: string;
+  readonly params: Readonly<Record<string, MessageParam>>;
+  readonly text: string;
+}
+
+/** A keyed message, or text that is never translated, such as a name or the output of another program. */
+export type MessageText = KeyedMessage | string;
+export type MessageParam = MessageText | number;
+
+/** The contents of the placeholders in a template: `name` for a value, or `name|singular|plural` for a counted word. */
+export type Placeholders<Template> = Template extends `${string}{${infer Body}}${infer Rest}`
+  ? Body | Placeholders<Rest>
+  : never;
+type ParamName<Body> = Body extends `${infer Name}|${string}` ? Name : Body;
+
+type MessageFactory<Template> = [Placeholders<Template>] extends [never]
+  ? () => KeyedMessage
+  : (params: Readonly<Record<ParamName<Placeholders<Template>> & string, MessageParam>>) => KeyedMessage;
+
+declare const source: unique symbol;
+
+/** One function for each template. The `source` member exists only in the type, for checking translations. */
+export type MessageCatalog<Area extends string, Templates> = {
+  readonly [Name in keyof Templates]: MessageFactory<Templates[Name]>;
+} & { readonly [source]?: { readonly area: Area; readonly templates: Templates } };
+
+export type CatalogSource<Catalog> = Catalog extends { readonly [source]?: infer Source } ? Source : never;
+
+/** Returns the English text of a message. */
+export const toEnglish = (message: MessageParam): string =>
+  typeof message === 'object' ? message.text : String(message);
+
+/** Replaces the placeholders of a template. `{n|znode|znodes}` selects the first word if `n` is 1. */
+export function fillTemplate(
+  template: string,
+  params: KeyedMessage['params'],
+  format: (param: MessageParam) => string,
+): string {
+  return template.replace(
+    /\{(\w+)(?:\|([^|}]*)\|([^|}]*))?\}/g,
+    (placeholder, name: string, singular: string | undefined, plural: string) => {
+      const param = params[name];
+      if (param === undefined) return placeholder;
+      if (singular === undefined) return format(param);
+      return toEnglish(param) === '1' ? singular : plural;
+    },
+  );
+}
+
+/**
+ * Defines the English messages of one area. Each template must be a single string literal, because its type determines
+ * the parameters.
+ */
+export function defineMessages<const Area extends string, const Templates extends Readonly<Record<string, string>>>(
+  area: Area,
+  templates: Templates,
+): MessageCatalog<Area, Templates> {
+  const factories = Object.entries(templates).map(([name, template]) => [
+    name,
+    (params: KeyedMessage['params'] = {}): KeyedMessage => ({
+      key: `${area}.${name}`,
+      params,
+      text: fillTemplate(template, params, toEnglish),
+    }),
+  ]);
+  return Object.fromEntries(factories) as MessageCatalog<Area, Templates>;
+}
+
+export const MESSAGE_SEPARATORS = { comma: ', ', semicolon: '; ', colon: ': ', sentence: '. ', line: '\n' } as const;
+export type MessageSeparator = keyof typeof MESSAGE_SEPARATORS;
+
+/** Joins messages with the punctuation of the user's language. */
+export function joinMessages(separator: MessageSeparator, parts: readonly MessageText[]): KeyedMessage {
+  return {
+    key: separator,
+    params: Object.fromEntries(parts.entries()),
+    text: parts.map(toEnglish).join(MESSAGE_SEPARATORS[separator]),
+  };
+}
+
+/** Creates the message `subject: message`. The subject is usually a server, a file or a path. */
+export const prefixMessage = (subject: MessageText, message: MessageText): KeyedMessage =>
+  joinMessages('colon', [subject, message]);
+
+type TextFields<Name extends string, Text> = Record<Name, string | Extract<Text, null>> &
+  Partial<Record<`${Name}Keyed`, KeyedMessage>>;
+
+/**
+ * Returns the fields with which a record holds a message: `NAME` has the English text, and `NAMEKeyed` has the keyed
+ * message if there is one.
+ */
+export function toTextFields<Name extends string, Text extends MessageText | null>(
+  name: Name,
+  message: Text,
+): TextFields<Name, Text> {
+  const fields =
+    message === null || typeof message === 'string'
+      ? { [name]: message }
+      : { [name]: message.text, [`${name}Keyed`]: message };
+  return fields as TextFields<Name, Text>;
+}
+
+/** An error that can carry a keyed message. Its `message` is always English. */
+export class KeyedError extends Error {
+  readonly #text: MessageText;
+
+  constructor(message: MessageText, options?: ErrorOptions) {
+    super(toEnglish(message), options);
+    this.#text = message;
+  }
+
+  /** The keyed form of `message`, or `message` itself if it has no key. */
+  get text(): MessageText {
+    return toEnglish(this.#text) === this.message ? this.#text : this.message;
+  }
+}
+
+/** Returns the message of a thrown value, with its key if it has one. Use it to nest an error in another message. */
+export function getErrorText(error: unknown): MessageText {
+  if (error instanceof KeyedError) return error.text;
+  return error instanceof Error ? error.message : String(error);
+}

@@ -1,0 +1,22 @@
+/** Messages about sockets and host name lookups. */
+
+import { defineMessages } from '../base/keyed-message.ts';
+
+export const networkMessages = defineMessages('network', {
+  refused: 'connection refused',
+  reset: 'connection reset',
+  brokenPipe: 'connection closed while sending (broken pipe)',
+  timedOut: 'connection timed out',
+  hostUnreachable: 'host is unreachable',
+  networkUnreachable: 'network is unreachable',
+  networkDown: 'network is down',
+  addressUnavailable: 'address is not available on this machine',
+  forbidden: 'the operating system blocked the connection',
+  hostNotFound: 'host name not found',
+  dnsNoResponse: 'the DNS server did not respond',
+  hostHasNoAddress: 'host name has no IP address',
+  unknownError: 'unknown error',
+  noResponse: 'no response within {ms} ms',
+  connectTimedOut: 'connection timed out after {ms} ms',
+  closedByServer: 'the server closed the connection',
+});
