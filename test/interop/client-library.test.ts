@@ -65,20 +65,18 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the client library', () => {
     writeFileSync(
       join(folder, 'careless.mjs'),
       `
-      import { connect, takeLock } from 'zooscope/client';
+      import { connect, acquireLock } from 'zooscope/client';
       await connect('127.0.0.1:${await pickFreePort()}', { signal: AbortSignal.timeout(500) }).catch((error) => console.log(error.code, error.message));
       const zk = await connect('${servers.connectString}');
-      const lock = await takeLock(zk, '/locks/careless');
-      lock.onChange(() => { throw new Error('of the lock'); });
+      const lock = await acquireLock(zk, '/locks/careless');
+      lock.onStateChange(() => { throw new Error('of the lock'); });
       await zk.exists(lock.path, { watch() { throw new Error('of the watch'); } });
       await lock.release();
       console.log((await zk.exists(lock.path)).stat);
       await zk.close();`,
     );
     const { stdout, stderr } = await run(process.execPath, ['careless.mjs'], { cwd: folder });
-    expect(stdout).toMatch(
-      /^Cancelled cancelled before there was a session with 127\.0\.0\.1:\d+: .*refused.*\nnull\n$/,
-    );
+    expect(stdout).toMatch(/^Cancelled cancelled while connecting to 127\.0\.0\.1:\d+: .*refused.*\nnull\n$/);
     expect(stderr).toMatch(/ZooscopeWarning: a listener threw\nError: of the lock[^]*Error: of the watch/);
   });
 
@@ -105,10 +103,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the client library', () => {
     const second = acquireLock({ client: two, random: cryptoRandomGenerator }, '/locks/shared');
     await one.delete(first.path, -1);
     const heldLock = await second;
-    expect(heldLock.fence > first.fence).toBe(true);
-    await waitForCondition('the first one hears of it', () => first.hold === 'lost');
+    expect(heldLock.fencingToken > first.fencingToken).toBe(true);
+    await waitForCondition('the first one hears of it', () => first.state === 'lost');
     await Promise.all([one.close(), two.close()]);
-    expect(heldLock.hold).toBe('lost');
+    expect(heldLock.state).toBe('lost');
   });
 
   /** Creates the dependencies of a recipe, with a new session. */
@@ -154,16 +152,16 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the client library', () => {
     const deleted = await joinElection(two, '/waiting');
     const last = await joinElection(two, '/waiting');
     const [first, second, ...others] = [
-      withdrawn.leads(),
-      deleted.leads(),
-      last.leads(),
+      withdrawn.awaitLeadership(),
+      deleted.awaitLeadership(),
+      last.awaitLeadership(),
       openQueue(two, '/idle').take(),
     ].map(getErrorCode);
     await waitForCondition('all wait', () => two.client.load.watches === 6);
     await one.client.delete(deleted.path, -1);
-    expect([await second, deleted.hold]).toEqual(['PlaceLost', 'lost']);
+    expect([await second, deleted.state]).toEqual(['PlaceLost', 'lost']);
     await withdrawn.release();
-    expect([await first, withdrawn.hold]).toEqual(['PlaceLost', 'released']);
+    expect([await first, withdrawn.state]).toEqual(['PlaceLost', 'released']);
     await two.client.close();
     expect(await Promise.all(others)).toEqual(['Closed', 'Closed']);
   });
@@ -180,18 +178,18 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the client library', () => {
     for (const name of names) await client.create(name, null, { mode: CreateMode.EPHEMERAL });
     const candidate = await joinElection(deps, '/spent');
     for (const [deletedCount, name] of names.entries()) {
-      expect(await candidate.ahead()).toBe(3 - deletedCount);
+      expect(await candidate.position()).toBe(3 - deletedCount);
       await client.delete(name, -1);
     }
-    await candidate.leads();
+    await candidate.awaitLeadership();
   });
 
   test('creates a missing chroot if its parent exists, and needs no CREATE permission for existing parent znodes', async () => {
     await expect(acquireLock(await createDeps('/team/app'), '/lock')).rejects.toThrow(
-      'the chroot /team/app is not there, nor is its parent',
+      'the chroot /team/app and its parent do not exist',
     );
     const deps = await createDeps('/team');
-    expect((await acquireLock(deps, '/lock')).hold).toBe('held');
+    expect((await acquireLock(deps, '/lock')).state).toBe('held');
     for (const path of ['/jobs', '/jobs/entries', '/jobs/taken']) await deps.client.create(path, null);
     await deps.client.setACL('/jobs', [{ perms: Perms.READ, id: WORLD_ANYONE_ID }], -1);
     const queue = openQueue(deps, '/jobs');
@@ -227,10 +225,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the client library', () => {
     const deps = { client: zk, random: cryptoRandomGenerator };
     const leader = await joinElection(deps, '/election');
     const next = await joinElection(deps, '/election');
-    await leader.leads();
-    expect([await leader.ahead(), await next.ahead()]).toEqual([0, 1]);
+    await leader.awaitLeadership();
+    expect([await leader.position(), await next.position()]).toEqual([0, 1]);
     await leader.release();
-    await next.leads();
+    await next.awaitLeadership();
 
     const { path, close } = await registerService(
       deps,

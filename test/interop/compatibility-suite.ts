@@ -337,16 +337,19 @@ function defineScriptingTests(context: SuiteContext): void {
     const changes: string[] = [];
     client.stateChanges.on(({ state }) => changes.push(state));
     try {
-      const lock = await library.takeLock(client, '/locks/nightly');
-      expect(lock.fence).toBe((await client.exists(lock.path)).stat?.czxid);
-      const second = library.takeLock(client, '/locks/nightly');
+      const lock = await library.acquireLock(client, '/locks/nightly');
+      expect(lock.fencingToken).toBe((await client.exists(lock.path)).stat?.czxid);
+      const second = library.acquireLock(client, '/locks/nightly');
       await lock.release();
       await (await second).release();
       const queue = library.openQueue(client, '/queue');
       await queue.put(toUtf8Bytes('job'));
       await (await queue.take()).done();
-      expect([await library.count(client, '/runs', 2n), await library.count(client, '/runs', 3n)]).toEqual([2n, 5n]);
-      await library.register(client, '/services', 'api', { address: '127.0.0.1', port: 80 });
+      expect([
+        await library.addToCounter(client, '/runs', 2n),
+        await library.addToCounter(client, '/runs', 3n),
+      ]).toEqual([2n, 5n]);
+      await library.registerService(client, '/services', 'api', { address: '127.0.0.1', port: 80 });
       expect((await client.getChildren('/services/api')).children).toHaveLength(1);
       const { features, version } = await client.identifyServer();
       expect(version).toBe(target.version);

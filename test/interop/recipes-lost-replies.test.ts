@@ -113,16 +113,16 @@ describeWithPrerequisites(['java', 'zookeeper'], 'recipes after a lost reply or 
   });
 
   test.each([
-    ['was deleted', true, ['unsure', 'lost']],
-    ['survived', false, ['unsure', 'held']],
+    ['was deleted', true, ['suspended', 'lost']],
+    ['survived', false, ['suspended', 'held']],
   ])('a lock whose znode %s during a disconnect reports only true states', async (_what, deleted, expected) => {
     const lock = await acquireLock(depsFor(proxied), '/lock');
     const states: string[] = [];
-    lock.onChange((state) => states.push(state));
+    lock.onStateChange((state) => states.push(state));
     await disconnect();
     if (deleted) await direct.delete(lock.path, -1);
     await proxy.heal();
-    await waitForCondition('the lock has a definite state', () => lock.hold !== 'unsure');
+    await waitForCondition('the lock has a definite state', () => lock.state !== 'suspended');
     await proxied.sync('/');
     expect(states).toEqual(expected);
   });

@@ -43,7 +43,7 @@ test.each([
     'a leader',
     async (...args: Parameters<typeof acquireLock>) => {
       const candidate = await joinElection(...args);
-      await candidate.leads();
+      await candidate.awaitLeadership();
       return candidate;
     },
   ],
@@ -60,11 +60,11 @@ test.each([
       const actor: SimulatedRecipeClientTask = async (deps) => {
         const lock = await acquire(deps, '/locks/one', {});
         for (const [other, session] of holders) {
-          if (other.hold !== 'released' && simulation.isSessionAlive(session))
+          if (other.state !== 'released' && simulation.isSessionAlive(session))
             throw new TypeError(`two have it: ${other.path} and ${lock.path}`);
         }
-        if (lock.fence <= fence) throw new TypeError('a fence that does not grow');
-        fence = lock.fence;
+        if (lock.fencingToken <= fence) throw new TypeError('a fence that does not grow');
+        fence = lock.fencingToken;
         holders.set(lock, deps.client.sessionId);
         taken++;
         await simulation.pause(randomIntBelow(simulation.random, 400));

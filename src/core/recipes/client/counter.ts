@@ -37,6 +37,7 @@ export async function addToCounter(
 function parseCounterValue(path: string, data: Uint8Array | null): bigint {
   const text = data === null ? '' : decodeUtf8(data).trim();
   if (text === '') return 0n;
-  if (!/^[-+]?\d{1,40}$/.test(text)) throw new UsageError('NotANumber', `${path} does not hold a number`);
+  if (!/^[-+]?\d{1,40}$/.test(text))
+    throw new UsageError('NotANumber', `the data of counter ${path} is not an integer`);
   return BigInt(text);
 }

@@ -35,11 +35,16 @@ import {
 /**
  * The state of a lock.
  * - held: this client's znode exists.
- * - unsure: the client is disconnected, or has reconnected and not yet confirmed that the znode still exists.
+ * - suspended: the client is disconnected, or has reconnected and not yet confirmed that the znode still exists.
  * - lost: the session has ended, or another client deleted the znode.
  * - released: this client has released the lock.
  */
-export type LockState = 'held' | 'unsure' | 'lost' | 'released';
+export type LockState = 'held' | 'suspended' | 'lost' | 'released';
+
+/** The values of the deprecated `hold` and `onChange`, which report `suspended` as `unsure`. */
+export type DeprecatedLockState = 'held' | 'unsure' | 'lost' | 'released';
+
+const toDeprecatedState = (state: LockState): DeprecatedLockState => (state === 'suspended' ? 'unsure' : state);
 
 export interface LockOptions {
   readonly signal?: CancelSignal | undefined;
@@ -55,16 +60,22 @@ export interface Lock {
    * remember the largest token that it has seen, and reject requests with a smaller one. This blocks a client that has
    * lost the lock without noticing.
    */
-  readonly fence: bigint;
-  readonly hold: LockState;
+  readonly fencingToken: bigint;
+  readonly state: LockState;
   /**
-   * Calls the listener whenever `hold` changes.
+   * Calls the listener whenever `state` changes.
    *
    * @returns A function that removes the listener.
    */
-  onChange(listener: (hold: LockState) => void): () => void;
+  onStateChange(listener: (state: LockState) => void): () => void;
   /** Releases the lock. Resolves when the next contender can acquire it. */
   release(): Promise<void>;
+  /** @deprecated Use `fencingToken`. */
+  readonly fence: bigint;
+  /** @deprecated Use `state`, which reports `unsure` as `suspended`. */
+  readonly hold: DeprecatedLockState;
+  /** @deprecated Use `onStateChange`, which reports `unsure` as `suspended`. */
+  onChange(listener: (hold: DeprecatedLockState) => void): () => void;
 }
 
 /**
@@ -74,11 +85,12 @@ export interface Lock {
  */
 export class LockContender implements Lock {
   readonly path: string;
+  readonly fencingToken: bigint;
   readonly fence: bigint;
   readonly #deps: RecipeDeps;
   readonly #parentPath: string;
   readonly #namePrefix: string;
-  readonly #listeners = new Set<(hold: LockState) => void>();
+  readonly #listeners = new Set<(state: LockState) => void>();
   readonly #unsubscribe: () => void;
   #state: LockState = 'held';
   /**
@@ -95,11 +107,12 @@ export class LockContender implements Lock {
     { path, czxid }: CreatedZnodePathAndCzxid,
   ) {
     this.path = path;
+    this.fencingToken = czxid;
     this.fence = czxid;
     this.#deps = deps;
     this.#parentPath = parentPath;
     this.#namePrefix = namePrefix;
-    this.#unsubscribe = deps.client.stateChanges.on((change) => this.#onStateChange(change));
+    this.#unsubscribe = deps.client.stateChanges.on((change) => this.#onConnectionStateChange(change));
   }
 
   /**
@@ -127,13 +140,21 @@ export class LockContender implements Lock {
     }
   }
 
-  get hold(): LockState {
+  get state(): LockState {
     return this.#state;
   }
 
-  onChange(listener: (hold: LockState) => void): () => void {
+  onStateChange(listener: (state: LockState) => void): () => void {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);
+  }
+
+  get hold(): DeprecatedLockState {
+    return toDeprecatedState(this.#state);
+  }
+
+  onChange(listener: (hold: DeprecatedLockState) => void): () => void {
+    return this.onStateChange((state) => listener(toDeprecatedState(state)));
   }
 
   /**
@@ -246,19 +267,19 @@ export class LockContender implements Lock {
 
   #markLost(): UsageError {
     if (this.#state === 'released')
-      return new UsageError('PlaceLost', `${this.path}: this place in the line was given back`);
+      return new UsageError('PlaceLost', `cannot wait for ${this.path}: the lock or candidacy was already released`);
     this.#setState('lost');
     return new UsageError(
       'PlaceLost',
-      `${this.path}: somebody has deleted this node, and with it the place in the line`,
+      `the znode ${this.path} was deleted, so this client lost its position in the wait queue`,
     );
   }
 
-  #onStateChange({ state }: StateChange): void {
+  #onConnectionStateChange({ state }: StateChange): void {
     if (this.#state === 'released' || this.#state === 'lost') return;
     this.#generation++;
     if (state === 'connected') this.#revalidation = this.#revalidate(this.#generation);
-    else this.#setState(state === 'connecting' || state === 'connectedReadOnly' ? 'unsure' : 'lost');
+    else this.#setState(state === 'connecting' || state === 'connectedReadOnly' ? 'suspended' : 'lost');
   }
 
   /**
@@ -270,21 +291,21 @@ export class LockContender implements Lock {
       // Sync first, because the new server may lag behind the leader.
       await this.#deps.client.sync(this.path);
       const exists = await this.#exists(this.path, {});
-      if (generation === this.#generation && this.#state === 'unsure') this.#setState(exists ? 'held' : 'lost');
+      if (generation === this.#generation && this.#state === 'suspended') this.#setState(exists ? 'held' : 'lost');
     } catch (error) {
       // If the connection was lost again, ignore the error. The check is repeated after the next reconnect.
       if (generation !== this.#generation || error instanceof ConnectionLostError) return;
-      this.#deps.logger?.log('warn', `could not check whether ${this.path} still exists`, { error });
+      this.#deps.logger?.log('warn', `cannot check whether ${this.path} still exists`, { error });
     }
   }
 
-  #setState(hold: LockState): void {
-    if (hold === this.#state) return;
-    this.#state = hold;
-    if (hold === 'released' || hold === 'lost') this.#unsubscribe();
+  #setState(state: LockState): void {
+    if (state === this.#state) return;
+    this.#state = state;
+    if (state === 'released' || state === 'lost') this.#unsubscribe();
     for (const listener of this.#listeners) {
       try {
-        listener(hold);
+        listener(state);
       } catch (error) {
         this.#deps.logger?.log('error', 'a listener threw', { error });
       }

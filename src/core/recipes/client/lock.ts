@@ -35,13 +35,17 @@ export interface ElectionCandidate extends Lock {
    * @throws UsageError PlaceLost if the candidate's znode is gone.
    * @throws CancelledError if the signal is cancelled, which also withdraws the candidate.
    */
-  leads(options?: Pick<LockOptions, 'signal'>): Promise<void>;
+  awaitLeadership(options?: Pick<LockOptions, 'signal'>): Promise<void>;
   /** Returns the number of candidates that are ahead of this one. */
+  position(options?: Pick<LockOptions, 'signal'>): Promise<number>;
+  /** @deprecated Use `awaitLeadership`. */
+  leads(options?: Pick<LockOptions, 'signal'>): Promise<void>;
+  /** @deprecated Use `position`. */
   ahead(options?: Pick<LockOptions, 'signal'>): Promise<number>;
 }
 
 /**
- * Joins a leader election and returns the candidate. Its `hold` property shows whether the candidacy is still valid,
+ * Joins a leader election and returns the candidate. Its `state` property shows whether the candidacy is still valid,
  * and `release()` withdraws from the election.
  */
 export async function joinElection(
@@ -50,15 +54,25 @@ export async function joinElection(
   options: LockOptions = {},
 ): Promise<ElectionCandidate> {
   const contender = await joinWaitQueue(deps, path, 'election', options);
+  const awaitLeadership: ElectionCandidate['awaitLeadership'] = ({ signal } = {}) => contender.first(signal);
+  const position: ElectionCandidate['position'] = ({ signal } = {}) => contender.ahead(signal);
   return {
     path: contender.path,
-    fence: contender.fence,
+    fencingToken: contender.fencingToken,
+    get state() {
+      return contender.state;
+    },
+    onStateChange: (listener) => contender.onStateChange(listener),
+    release: () => contender.release(),
+    awaitLeadership,
+    position,
+    // The remaining members are deprecated aliases.
+    fence: contender.fencingToken,
     get hold() {
       return contender.hold;
     },
     onChange: (listener) => contender.onChange(listener),
-    release: () => contender.release(),
-    leads: ({ signal } = {}) => contender.first(signal),
-    ahead: ({ signal } = {}) => contender.ahead(signal),
+    leads: awaitLeadership,
+    ahead: position,
   };
 }

@@ -121,7 +121,7 @@ function buildInstanceNode(
   ) {
     throw new UsageError(
       'BadArguments',
-      "a service has a name without a slash, and an instance is as { address: '10.0.0.1', port: 8080 }, with an id without a slash if you like",
+      "invalid service or instance. The service name and the optional id must be non-empty and must not contain a slash. The instance must look like { address: '10.0.0.1', port: 8080 }",
     );
   }
   const path = joinPath(joinPath(base, service), id);

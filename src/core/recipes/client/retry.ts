@@ -180,7 +180,7 @@ export async function ensureRecipePath(
     if (parent === null)
       throw new UsageError(
         'BadConnectString',
-        `the chroot ${client.chroot} is not there, nor is its parent: create that in a session without the chroot`,
+        `the chroot ${client.chroot} and its parent do not exist (NoNode). Connect without the chroot and create the parent first`,
       );
     await ensureRecipePath(deps, parent, signal, mode);
     await ensureRecipePath(deps, path, signal, mode);

@@ -92,14 +92,14 @@ async function acquireLockOrLeadership(
   let isFirst = false;
   // Call `onDeleted` only if this client already holds the lock. If the znode is deleted while the client still waits,
   // `contender.first()` throws instead.
-  contender.onChange((state) => state === 'lost' && isFirst && onDeleted());
+  contender.onStateChange((state) => state === 'lost' && isFirst && onDeleted());
   void reportQueuePosition(request, contender).catch(() => undefined);
   await contender.first(signal);
   isFirst = true;
   return {
     node: contender.path,
     ephemeralPath: contender.path,
-    fence: contender.fence,
+    fence: contender.fencingToken,
     entry: null,
     release: () => contender.release(),
   };

@@ -4,7 +4,7 @@ import { afterAll, expect, test } from 'vitest';
 import { silentLogger } from '../../../../../src/core/base/logger.ts';
 import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
 import { runSessionsCommand } from '../../../../../src/features/sessions/cli/run-query.ts';
-import { connect, takeLock } from '../../../../../src/hosts/library/client.ts';
+import { connect, acquireLock } from '../../../../../src/hosts/library/client.ts';
 import { formatHexId } from '../../../../../src/core/model/zxid.ts';
 import { startFakeKeeper } from '../../../../support/keeper.ts';
 import { DEFAULT_KEEPER_COMMANDS } from '../../../../support/keeper/four-letter.ts';
@@ -41,7 +41,7 @@ test.each(['old', 'new'] as const)('the %s release shows a lock with its connect
   const client = await connect(keeper.connectString);
   try {
     for (const path of ['/app', '/app/nightly']) await client.create(path, null);
-    await takeLock(client, '/app/nightly');
+    await acquireLock(client, '/app/nightly');
     const holder = { session: formatHexId(client.sessionId), connected: true };
     for (const path of [[], ['/app']])
       expect(await runJson('locks', keeper.connectString, ...path)).toMatchObject([{ path: '/app/nightly', holder }]);
