@@ -3,14 +3,14 @@
  */
 
 export const consolePanelMessages = {
-  welcome: 'The commands of zkCli and zk_shell, in a session of their own. Tab completes. Try',
+  welcome: 'Run zkCli and zk_shell commands in a separate session. Press Tab to complete commands and paths. Examples:',
   input: 'Command',
-  output: 'Output of the console',
+  output: 'Console output',
   running: 'Running…',
   stop: 'Stop',
-  failed: 'The command could not be run',
+  failed: 'Cannot run the command',
   dropped: '{n} earlier line is not shown. | {n} earlier lines are not shown.',
   view: {
-    console: { name: 'Console', show: 'Show the console' },
+    console: { name: 'Console', show: 'Show console' },
   },
 };

@@ -6,7 +6,7 @@ import type * as en from './en.ts';
 import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 
 export const consolePanelMessages: TranslationOf<typeof en.consolePanelMessages> = {
-  welcome: '支持 zkCli 和 zk_shell 的命令，使用独立会话。按 Tab 补全。试试',
+  welcome: '在独立会话中执行 zkCli 和 zk_shell 命令。按 Tab 可补全命令和路径。示例：',
   input: '命令',
   output: '控制台输出',
   running: '正在执行…',

@@ -5,16 +5,14 @@
 
 export const CONSOLE_SAFETY_TEXTS_EN = {
   'help.quoting':
-    'Shows or sets how lines are split into arguments. "zkcli" splits them exactly as zkCli does. "shell" uses ' +
-    'the default rules without warning where zkCli differs. "default" turns the warnings back on.',
-  zkcliValue: 'zkCli would store a different value in {path} ({theirs:byte}; here {ours:byte}).',
+    'Shows or sets how lines are split into arguments.\n  default  use shell rules, and warn when zkCli would differ\n  shell    use shell rules without warnings\n  zkcli    use the same rules as zkCli',
+  zkcliValue: 'zkCli would store different data in {path} ({theirs:byte} instead of {ours:byte}).',
   zkcliLines:
-    'A quote or a final backslash joins {lines} lines into one command. zkCli would run each line separately.',
-  zkcliArguments: 'zkCli would read the arguments of "{command}" differently.',
-  zkcliWarning: 'Warning: {difference} For zkCli\'s rules, use --zkcli or type "quoting zkcli".',
+    'A quote or a trailing backslash joins {lines} lines into one command. zkCli would run each line separately.',
+  zkcliArguments: 'zkCli would parse the arguments of "{command}" differently.',
+  zkcliWarning: 'Warning: {difference} To use zkCli\'s quoting rules, pass --zkcli or type "quoting zkcli".',
   zkcliWarningAtLine:
-    'Warning: line {line}: {difference} For zkCli\'s rules, use --zkcli or begin with "quoting zkcli". "quoting ' +
-    'shell" turns this warning off.',
+    'Warning: line {line}: {difference} To use zkCli\'s quoting rules, pass --zkcli or start the script with "quoting zkcli". To hide this warning, use "quoting shell".',
   zkcliIgnored:
     'Warning: "{command}" ignores {count:extra argument}, as zkCli does. Quote a value that contains spaces.',
   badJsonPath:
@@ -27,51 +25,48 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     'Warning: {keys} creates nested objects, although the key {key} exists. To change that key, write [{key}] in ' +
     'the path and put the path in single quotes.',
   encodingGuessed:
-    'Warning: the value of {path} is not UTF-8. It looks like {encoding}, so the new text is written in ' +
-    '{encoding}.',
+    'Warning: the data of {path} is not UTF-8. The encoding appears to be {encoding}, so the new text is written in {encoding}.',
   encodingNotExact:
-    'The value of {path} looks like {encoding}, but writing it back would change bytes that you did not edit. ' +
-    'Use "get -o FILE" and "set PATH @FILE" instead.',
+    'The data of {path} appears to be {encoding}, but saving it would change bytes that you did not edit. Use "get -o FILE" and "set PATH @FILE" instead.',
   fileFailed: '{message}',
   unknownEncoding:
     'The new text for {path} is not UTF-8 or UTF-16, and its encoding cannot be determined. Convert the file to ' +
     'UTF-8, or omit --encode to store its bytes unchanged.',
   assumedEncoding: 'The new text is not UTF-8 and is read as {encoding}. If that is wrong, convert the file to UTF-8.',
-  editingLayers: 'The value is read as {layers} and will be saved the same way.',
+  editingLayers: 'The data was decoded from {layers} and will be saved with the same encoding.',
   lineEndingsChanged: 'The editor changed the line endings of {path}.',
   openUnderProtected:
     'Warning: {path} gets the default ACL world:anyone:cdrwa, although {parent} is protected. ACLs are not ' +
     'inherited; pass --acl to restrict it.',
-  parentsAcl: 'Missing parents get the ACL {acl}.',
-  parentsStayOpen: 'Warning: the new parents let other clients delete {path}, although its own ACL does not.',
-  parentsDropUsers: 'Warning: these users have access to {parent}, but lose it on the missing parents: {users}',
-  parentsLackAdmin: 'Warning: no client will have ADMIN on the missing parents, so their ACL cannot be changed.',
+  parentsAcl: 'The new parent znodes get the ACL {acl}.',
+  parentsStayOpen:
+    'Warning: the ACL of the new parent znodes allows other clients to delete {path}, even though the ACL of {path} is more restrictive.',
+  parentsDropUsers:
+    'Warning: these users have access to {parent}, but will not have that access to the new parent znodes: {users}',
+  parentsLackAdmin:
+    'Warning: no client will have ADMIN permission on the new parent znodes, so their ACL cannot be changed later.',
   parentsLackDelete:
-    'Warning: no client will have DELETE on the missing parents, so {path} cannot be deleted. To avoid that, create ' +
-    'each parent with --acl.',
+    'Warning: no client will have DELETE permission on the new parent znodes, so {path} cannot be deleted later. To avoid this, create each parent with --acl.',
   parentAclUnknown:
-    'The missing parents of {path} cannot inherit the ACL of {parent}, because this session cannot see all of ' +
-    'it. Log in with ADMIN permission there, or create each parent with --acl.',
+    'The missing parents of {path} cannot inherit the ACL of {parent}, because this session cannot read the full ACL. Authenticate as a user with ADMIN permission on {parent}, or create each parent with --acl.',
   willCreateParents:
-    'Creates {path}. This session cannot see the whole ACL of {parent}, so the missing parents get {acl}, which ' +
-    'may lock out other users.',
+    'This will create {path}. This session cannot read the full ACL of {parent}, so the new parent znodes get the ACL {acl}, which may lock out other users.',
   createRecovered:
-    'The reply was lost, but {path} was created meanwhile with the requested data and ACL. The create was not ' +
-    'repeated.',
+    "The server's reply was lost, but {path} was created with the requested data and ACL. The request was not repeated.",
   sequentialUnknown: 'Repeating this command may create a duplicate. Check the children of {path} first.',
   'warning.lockout': 'The new ACLs lock this session out of {paths} ({nodes} in total).',
   'warning.possibleLockout': 'The new ACLs may lock this session out of {paths} ({nodes} in total).',
-  'warning.widensAccess': 'Access widens on {paths} ({nodes} in total).',
+  'warning.widensAccess': 'The ACL becomes more permissive on {paths} ({nodes} in total).',
   'warning.temporaryAcl':
     'A temporary ACL may remain on {paths} ({nodes} in total). Run the command again to replace it.',
-  'warning.notUndoable': 'Undo cannot restore {paths} ({nodes} in total), which this session may not read in full.',
-  'warning.undoLimit': 'The job is too large for History: undo cannot delete {paths} ({nodes} in total).',
+  'warning.notUndoable':
+    'Undo cannot restore {paths} ({nodes} in total), because this session lacks permission to read them completely.',
+  'warning.undoLimit':
+    'The job is too large to be recorded completely, so undo cannot delete {paths} ({nodes} in total).',
   deleteNotUndoable:
-    'Warning: undo cannot restore {nodes:node}, because this session cannot see the full ACL. The first is ' +
-    '{path}.',
-  deleteUnconfirmed: 'The reply was lost, so {path} may or may not be deleted.',
-  deleteEphemerals: 'Warning: undo cannot restore {ephemerals:ephemeral node}.',
+    'Warning: undo cannot restore {nodes:znode}, starting with {path}, because this session cannot read the full ACL.',
+  deleteUnconfirmed: "The server's reply was lost, so {path} may or may not have been deleted.",
+  deleteEphemerals: 'Warning: undo cannot restore {ephemerals:ephemeral znode}.',
   createsNotRecorded:
-    'History records only the first {count} creates of a script. Later ones cannot be undone after the script ' +
-    'ends.',
+    'Only the first {count} create commands of a script are recorded for undo. Later create commands cannot be undone after the script ends.',
 };

@@ -14,7 +14,7 @@ export type ConsoleTextParams = Readonly<Record<string, string | number>>;
 export const isConsoleTextKey = (key: string): key is ConsoleTextKey => Object.hasOwn(CONSOLE_TEXTS_EN, key);
 
 /**
- * Returns a message with its placeholders filled in. `{name}` inserts a value, and `{name:node}` inserts a count
+ * Returns a message with its placeholders filled in. `{name}` inserts a value, and `{name:znode}` inserts a count
  * followed by the noun, which is plural unless the count is 1.
  */
 export function formatConsoleText(

@@ -6,9 +6,8 @@ import type { CONSOLE_SAFETY_TEXTS_EN } from './en-safety.ts';
 
 export const CONSOLE_SAFETY_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_SAFETY_TEXTS_EN, string>> = {
   'help.quoting':
-    '显示或设置如何将一行拆分为参数。“zkcli”与 zkCli 完全一致；“shell”使用默认规则，且不提示与 zkCli 的差异；' +
-    '“default”恢复这些提示。',
-  zkcliValue: 'zkCli 会在 {path} 中存入不同的值（{theirs} 字节，而不是 {ours} 字节）。',
+    '查看或设置命令行参数的拆分规则。\n  default  使用 Shell 规则，与 zkCli 不一致时给出警告\n  shell    使用 Shell 规则，不给出警告\n  zkcli    使用与 zkCli 完全相同的规则',
+  zkcliValue: 'zkCli 写入 {path} 的数据会有所不同（{theirs} 字节，而非 {ours} 字节）。',
   zkcliLines: '引号或行尾的反斜杠将 {lines} 行合并为一条命令，而 zkCli 会逐行执行。',
   zkcliArguments: 'zkCli 会以不同的方式解析“{command}”的参数。',
   zkcliWarning: '警告：{difference}如需使用 zkCli 的规则，请使用 --zkcli 或输入“quoting zkcli”。',
@@ -22,40 +21,38 @@ export const CONSOLE_SAFETY_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_SA
   jsonPathNotUnique: '{keys} 可能匹配多个字段，而此命令只修改一个。请不要使用 * 或“..”。名为 * 的键请写成 ["*"]。',
   dottedKeyExists:
     '警告：虽然键 {key} 已存在，{keys} 仍会创建嵌套对象。要修改该键，请在路径中写 [{key}]，并给路径加单引号。',
-  encodingGuessed: '警告：{path} 的值不是 UTF-8。它看起来是 {encoding}，因此新文本将以 {encoding} 写入。',
+  encodingGuessed: '警告：{path} 的数据不是 UTF-8，疑似 {encoding} 编码，因此新文本将以 {encoding} 写入。',
   encodingNotExact:
-    '{path} 的值看起来是 {encoding}，但写回时会改变未编辑的字节。请改用“get -o 文件”和“set 路径 @文件”。',
+    '{path} 的数据疑似 {encoding} 编码，写回时会改变未编辑的字节。请改用“get -o 文件”和“set 路径 @文件”。',
   fileFailed: '{message}',
   unknownEncoding:
-    '{path} 的新文本不是 UTF-8 或 UTF-16，且无法确定其编码。请将文件转换为 UTF-8，或去掉 --encode ' +
-    '以原样存储其字节。',
-  assumedEncoding: '新文本不是 UTF-8，将按 {encoding} 读取。如果不对，请将文件转换为 UTF-8。',
-  editingLayers: '该值按 {layers} 读取，并将以相同方式保存。',
+    '要写入 {path} 的文本不是 UTF-8 或 UTF-16，且无法识别编码。请将文件转换为 UTF-8，或去掉 --encode 以写入原始字节。',
+  assumedEncoding: '新文本不是 UTF-8，将按 {encoding} 读取。如果编码有误，请将文件转换为 UTF-8。',
+  editingLayers: '数据已按 {layers} 解码，保存时将使用相同的编码。',
   lineEndingsChanged: '编辑器更改了 {path} 的换行符。',
   openUnderProtected:
     '警告：{parent} 受 ACL 保护，但 {path} 使用默认 ACL world:anyone:cdrwa。ACL 不会继承；如需限制访问，请使用 ' +
     '--acl。',
-  parentsAcl: '缺少的父节点将使用 ACL {acl}。',
-  parentsStayOpen: '警告：新建的父节点允许其他客户端删除 {path}，即使它自身的 ACL 并未授予此权限。',
-  parentsDropUsers: '警告：以下用户可以访问 {parent}，但在缺少的父节点上将失去相应权限：{users}',
-  parentsLackAdmin: '警告：没有任何客户端对缺少的父节点拥有 ADMIN 权限，因此其 ACL 将无法更改。',
+  parentsAcl: '新建的父节点将使用 ACL {acl}。',
+  parentsStayOpen: '警告：虽然 {path} 的 ACL 限制了访问，但新建父节点的 ACL 仍允许其他客户端删除该节点。',
+  parentsDropUsers: '警告：以下用户可以访问 {parent}，但对新建的父节点没有相应权限：{users}',
+  parentsLackAdmin: '警告：所有客户端对新建的父节点都没有 ADMIN 权限，之后将无法修改这些节点的 ACL。',
   parentsLackDelete:
-    '警告：没有任何客户端对缺少的父节点拥有 DELETE 权限，因此 {path} 将无法删除。如需避免，请用 --acl 逐个创建父节点。',
+    '警告：所有客户端对新建的父节点都没有 DELETE 权限，之后将无法删除 {path}。建议使用 --acl 逐个创建父节点。',
   parentAclUnknown:
-    '当前会话无法查看 {parent} 的完整 ACL，因此 {path} 缺少的父节点无法继承它。请使用具有 ADMIN 权限的身份登录，' +
-    '或用 --acl 逐个创建父节点。',
+    '当前会话无法读取 {parent} 的完整 ACL，因此创建 {path} 的父节点时无法继承该 ACL。请使用具有 ADMIN 权限的身份认证，或使用 --acl 逐个创建父节点。',
   willCreateParents:
-    '将创建 {path}。当前会话无法查看 {parent} 的完整 ACL，因此缺少的父节点将使用 {acl}，其他用户可能无法访问。',
-  createRecovered: '响应已丢失，但 {path} 已在此期间按请求的数据和 ACL 创建，因此没有重复创建。',
+    '将创建 {path}。当前会话无法读取 {parent} 的完整 ACL，因此新建的父节点将使用 {acl}，其他用户可能无法访问。',
+  createRecovered: '未收到服务器响应，但 {path} 已按请求的数据和 ACL 创建，因此没有重试。',
   sequentialUnknown: '重复此命令可能会创建重复的节点。请先检查 {path} 的子节点。',
   'warning.lockout': '新的 ACL 会使当前会话无法访问 {paths}（共 {nodes} 个）。',
   'warning.possibleLockout': '新的 ACL 可能使当前会话无法访问 {paths}（共 {nodes} 个）。',
   'warning.widensAccess': '{paths} 的访问权限会扩大（共 {nodes} 个）。',
   'warning.temporaryAcl': '{paths} 上可能留有临时 ACL（共 {nodes} 个）。再次运行该命令即可替换。',
   'warning.notUndoable': '当前会话无法完整读取 {paths}（共 {nodes} 个），撤销时无法恢复。',
-  'warning.undoLimit': '任务过大，撤销时无法删除 {paths}（共 {nodes} 个）。',
-  deleteNotUndoable: '警告：当前会话无法查看完整的 ACL，因此撤销时无法恢复 {nodes} 个节点。第一个是 {path}。',
-  deleteUnconfirmed: '响应已丢失，无法确定 {path} 是否已删除。',
+  'warning.undoLimit': '任务过大，未能完整记录，撤销时无法删除 {paths}（共 {nodes} 个）。',
+  deleteNotUndoable: '警告：当前会话无法读取完整的 ACL，撤销时将有 {nodes} 个节点无法恢复，例如 {path}。',
+  deleteUnconfirmed: '未收到服务器响应，无法确定 {path} 是否已删除。',
   deleteEphemerals: '警告：撤销时无法恢复 {ephemerals} 个临时节点。',
-  createsNotRecorded: '历史只记录脚本中的前 {count} 次创建。之后的创建在脚本结束后无法撤销。',
+  createsNotRecorded: '脚本中只有前 {count} 次创建操作会被记录，其余创建操作在脚本结束后无法撤销。',
 };
