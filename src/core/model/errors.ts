@@ -15,7 +15,11 @@ import type { FailureCode, NonUiErrorCode, LibraryCompatibilityErrorCode } from 
 
 export type ZooErrorKind = 'answer' | 'usage' | 'weather' | 'cancelled';
 
+const CATEGORY_BY_KIND = { answer: 'server', usage: 'usage', weather: 'transient', cancelled: 'cancelled' } as const;
+export type ErrorCategory = (typeof CATEGORY_BY_KIND)[ZooErrorKind];
+
 export abstract class ZooError extends KeyedError {
+  /** The form of `category` that is stored and sent to the UI. Users of `zooscope/client` should read `category`. */
   abstract readonly kind: ZooErrorKind;
   /**
    * A machine-readable identifier: the name of the ZooKeeper error code for server errors, and a Zooscope code
@@ -24,6 +28,10 @@ export abstract class ZooError extends KeyedError {
   abstract readonly code: FailureCode | NonUiErrorCode | LibraryCompatibilityErrorCode | ServerErrorName;
   /** True when the request certainly had no effect, so that sending it again is safe. */
   abstract readonly retrySafe: boolean;
+
+  get category(): ErrorCategory {
+    return CATEGORY_BY_KIND[this.kind];
+  }
 }
 
 /** The server replied with an error code (KeeperException in Apache's client). */

@@ -31,6 +31,7 @@ export type {
 } from '../../core/client/api.ts';
 export * from './deprecated.ts';
 export * from './recipes.ts';
+export type { ErrorCategory } from '../../core/model/errors.ts';
 export type { Acl } from '../../core/model/acl.ts';
 export type { ElectionCandidate as Candidate } from '../../core/recipes/client/lock.ts';
 export type { Lock, LockOptions, LockState } from '../../core/recipes/client/lock-contender.ts';

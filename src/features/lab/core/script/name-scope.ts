@@ -1,6 +1,6 @@
 /** Tracks the names that a script has declared so far, so that a misused name is reported before the script runs. */
 
-import { findSpellingSuggestions } from './suggestions.ts';
+import { findSpellingSuggestions } from '../../../../core/base/spelling.ts';
 import {
   parseConnectedServerReference,
   SERVER_ROLE_KEYWORDS,
