@@ -7,6 +7,7 @@ import { lexer, walkTokens, type MarkedToken } from 'marked';
 export const REPOSITORY_ROOT = join(import.meta.dirname, '../../..');
 export const MANUAL_PAGES = [
   'README.md',
+  'README.zh-CN.md',
   ...readdirSync(join(REPOSITORY_ROOT, 'docs'), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.md'))
     .map((name) => `docs/${name.replaceAll(sep, '/')}`),
