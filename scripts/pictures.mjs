@@ -1,52 +1,62 @@
 /**
- * `npm run pictures` regenerates the README's animation and screenshots in resources/pictures, by running
- * pictures.soak.test.ts. It needs ffmpeg. If the test fails, the old images stay. The raw frames are in out/pictures.
+ * `npm run pictures` regenerates the screenshots in docs/images. It runs the screen sheet (test/sheet) and reduces the
+ * selected screens to 256 colours with ImageMagick. If a screen cannot be reached, the old images stay.
+ * `npm run pictures -- --reuse` takes the screenshots that are already in out/sheet.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildAppIfStale } from './build-where-stale.mjs';
 
 const root = join(import.meta.dirname, '..');
-const framesDirectory = join(root, 'out', 'pictures');
-const outputDirectory = join(root, 'resources', 'pictures');
-/** Reduces an image to a palette of 256 colours that is generated from the image itself. */
-const PALETTE_ARGS = ['-filter_complex', 'split[a][b];[a]palettegen[p];[b][p]paletteuse=dither=none'];
-/**
- * The ffmpeg arguments that set how long the last frame is shown, in hundredths of a second. ffmpeg ignores the last
- * duration in a `concat` input file.
- */
-const LAST_FRAME_ARGS = ['-final_delay', '400'];
+const ENGLISH = 'en.light.1366';
+const CHINESE = 'zh-CN.light.1366';
+/** The screen for each image, as `GROUP-SCREEN` from test/sheet/screens.ts. */
+const SCREENS = {
+  overview: 'views-overview',
+  znode: 'node-data',
+  cluster: 'views-cluster',
+  watches: 'views-watches',
+  connection: 'dialogs-connection',
+  acl: 'acl-subtree',
+  create: 'dialogs-create',
+  value: 'node-packed',
+  'key-value': 'views-configuration',
+  export: 'dialogs-export',
+  activity: 'pages-activity',
+  search: 'search-hits',
+  'size-analysis': 'views-space',
+  sessions: 'views-sessions',
+  locks: 'views-locks',
+  health: 'views-checks',
+  kafka: 'views-product',
+  recovery: 'files-changes',
+  console: 'panels-console',
+  lab: 'lab-open',
+  'protocol-comparison': 'lab-protocols',
+  'local-ensemble': 'pages-ensemble',
+};
+/** The images that the Chinese pages need, as NAME.zh-CN.png. @type {(keyof typeof SCREENS)[]} */
+const TRANSLATED = ['overview', 'znode', 'watches', 'connection'];
 
 /** Runs a command, and exits this script if it fails. @param {string} command @param {string[]} args */
 function run(command, args) {
-  const { status, error } = spawnSync(command, args, {
-    cwd: root,
-    stdio: 'inherit',
-    env: { ...process.env, CI: 'true', ZOOSCOPE_SOAK: '1', ZOOSCOPE_PICTURES: framesDirectory },
-  });
+  const env = { ...process.env, CI: 'true', ZOOSCOPE_LOOKS: `${ENGLISH},${CHINESE}` };
+  const { status, error } = spawnSync(command, args, { cwd: root, stdio: 'inherit', env });
   if (status === 0) return;
   console.error(`pictures: ${command} ${error === undefined ? 'failed' : 'is not installed'}`);
   process.exit(1);
 }
 
-/** @param {string[]} args */
-const ffmpeg = (...args) => run('ffmpeg', ['-y', '-loglevel', 'error', ...args]);
+/** @param {string} source @param {string} name */
+const convert = (source, name) =>
+  run('convert', [`out/sheet/${source}.png`, '-strip', '+dither', '-colors', '256', `PNG8:docs/images/${name}.png`]);
 
-await buildAppIfStale();
-rmSync(framesDirectory, { recursive: true, force: true });
-run('npx', ['vitest', 'run', '--project', 'e2e', '--bail=1', 'test/e2e/pictures.soak.test.ts']);
-mkdirSync(outputDirectory, { recursive: true });
-ffmpeg(
-  '-f',
-  'concat',
-  '-i',
-  join(framesDirectory, 'film.txt'),
-  ...PALETTE_ARGS,
-  '-fps_mode',
-  'vfr',
-  ...LAST_FRAME_ARGS,
-  join(outputDirectory, 'film.gif'),
-);
-for (const name of readdirSync(framesDirectory).filter((file) => file.endsWith('.png')))
-  ffmpeg('-i', join(framesDirectory, name), ...PALETTE_ARGS, join(outputDirectory, name));
+if (!process.argv.includes('--reuse')) {
+  await buildAppIfStale();
+  run('npx', ['vitest', 'run', '--project', 'sheet', '--no-file-parallelism']);
+}
+mkdirSync(join(root, 'docs/images'), { recursive: true });
+convert('desktop', 'desktop');
+for (const [name, screen] of Object.entries(SCREENS)) convert(`${screen}.${ENGLISH}`, name);
+for (const name of TRANSLATED) convert(`${SCREENS[name]}.${CHINESE}`, `${name}.zh-CN`);

@@ -171,6 +171,11 @@ export class DesktopSession {
     await promisify(execFile)('import', ['-window', 'root', join(directory, `desktop-${name}.png`)], { env: this.env });
   }
 
+  /** Saves a screenshot of one window, including its frame. */
+  async saveWindowScreenshot(windowId: string, file: string): Promise<void> {
+    await promisify(execFile)('import', ['-frame', '-window', windowId, file], { env: this.env });
+  }
+
   /** Stops the programs in reverse order, so that the X server is last and can remove its socket. */
   async stop(): Promise<void> {
     for (const [index, child] of [...this.#children.entries()].reverse()) {

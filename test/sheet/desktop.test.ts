@@ -1,0 +1,29 @@
+/** Takes the README's screenshot of the desktop app, with its window frame, as out/sheet/desktop.png. */
+
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { launchApp } from '../desktop/support/app.ts';
+import { DesktopSession } from '../desktop/support/session.ts';
+import { navigateToNode, readEditorText, waitForEditorText } from '../e2e/support/workbench.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+
+const FOLDER = join(import.meta.dirname, '../../out/sheet');
+const PATH = '/config/app/features.json';
+
+describeWithPrerequisites(['electron', 'desktop'], 'the desktop app', () => {
+  test('shows a znode of the sample tree', async () => {
+    const session = await DesktopSession.start();
+    onTestFinished(() => session.stop());
+    const { page } = await launchApp(session, { dataDirectory: session.createDirectory('data') });
+    await page.getByRole('treeitem').nth(2).waitFor({ timeout: 90_000 });
+    await page.getByText('held by').first().waitFor({ timeout: 90_000 });
+    await navigateToNode(page, PATH);
+    await waitForEditorText(page, PATH, '{');
+    // Syntax highlighting is asynchronous.
+    await page.locator('.view-line [class^=mtk]:not(.mtk1)').first().waitFor();
+    expect(await readEditorText(page, PATH)).toContain('"');
+    mkdirSync(FOLDER, { recursive: true });
+    await session.saveWindowScreenshot(await session.waitForWindow(/Zooscope/), join(FOLDER, 'desktop.png'));
+  });
+});
