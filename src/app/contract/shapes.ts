@@ -17,7 +17,7 @@ export const NodeDataSchema = v.nullable(BytesSchema);
 
 export const NodePathSchema = v.pipe(
   v.string(),
-  v.check((path) => describeInvalidPath(path) === null, 'not a valid path'),
+  v.check((path) => describeInvalidPath(path) === null, 'invalid znode path'),
 );
 
 /**
@@ -28,7 +28,7 @@ export const CreatePathSchema = v.pipe(
   v.string(),
   v.check(
     (path) => describeInvalidPath(path) === null || describeInvalidCreatePath(path, true) === null,
-    'not a valid path',
+    'invalid znode path',
   ),
 );
 

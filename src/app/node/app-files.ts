@@ -29,7 +29,7 @@ export function locateAppFiles(from: string): AppFilePaths {
   let root = from;
   while (!existsSync(join(root, 'package.json'))) {
     const parent = dirname(root);
-    invariant(parent !== root, `no package.json above ${from}`);
+    invariant(parent !== root, `cannot find package.json in any parent folder of ${from}`);
     root = parent;
   }
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string };

@@ -117,7 +117,7 @@ export async function composeApp(options: ComposeAppOptions): Promise<ComposedAp
   if (lock === null) {
     throw new UsageError(
       'AlreadyRunning',
-      `Zooscope is already running on ${dataDirectory} (ZOOSCOPE_HOME names another directory)`,
+      `Zooscope is already running with the data folder ${dataDirectory}. To start another instance, set ZOOSCOPE_HOME to a different folder`,
     );
   }
   installNodeUtf8Codec();
@@ -137,7 +137,7 @@ export async function composeApp(options: ComposeAppOptions): Promise<ComposedAp
     selectStartupTarget: (connect, startup = {}) => selectStartupTarget(services, connect, startup, logger),
     close() {
       closing ??= waitAtMost(CLOSE_TIMEOUT_MS, services.close())
-        .catch((error: unknown) => logger.log('warn', `closing did not go well: ${String(error)}`))
+        .catch((error: unknown) => logger.log('warn', `error during shutdown: ${String(error)}`))
         .then(() => lock.release());
       return closing;
     },

@@ -6,6 +6,7 @@
 
 import { setMaxListeners } from 'node:events';
 import * as v from 'valibot';
+import { serviceMessages } from '../../core/messages/service.ts';
 import type { CommandName, CommandParams } from '../contract/contract.ts';
 import type { BackendCommandDefinition } from '../contract/define.ts';
 import type { Failure } from '../contract/shapes.ts';
@@ -47,10 +48,10 @@ export function createCallDispatcher(services: AppServices, options: CallDispatc
   let closed = false;
 
   const checkCanStart = (callId: string): Failure | null => {
-    if (closed) return createFailure('cancelled', 'Cancelled', 'the view has gone');
+    if (closed) return createFailure('cancelled', 'Cancelled', 'the window was closed');
     if (running.has(callId)) return createFailure('usage', 'DuplicateCall', `call ${callId} is already running`);
     if (running.size >= maxConcurrentCalls) {
-      return createFailure('denied', 'TooManyCalls', `${running.size} calls are running already`);
+      return createFailure('denied', 'TooManyCalls', serviceMessages.tooManyCalls({ n: running.size }));
     }
     return null;
   };
@@ -92,21 +93,16 @@ export function createCallDispatcher(services: AppServices, options: CallDispatc
  */
 function authorize(services: AppServices, name: string, params: unknown): Failure | null {
   if (!Object.hasOwn(services.commands, name))
-    return createFailure('usage', 'UnknownCommand', `there is no command ${name}`);
+    return createFailure('usage', 'UnknownCommand', `unknown command ${name}`);
   const { access } = services.commands[name as CommandName];
   if (access !== 'write') return null;
   const connectionId = connectionIdOf(params);
-  if (connectionId === null)
-    return createFailure('usage', 'InvalidParams', 'connectionId: a write names its connection');
+  if (connectionId === null) return createFailure('usage', 'InvalidParams', 'connectionId is required for a write');
   const guard = services.guard(connectionId);
-  if (guard === null) return createFailure('usage', 'UnknownConnection', `there is no open connection ${connectionId}`);
+  if (guard === null)
+    return createFailure('usage', 'UnknownConnection', serviceMessages.connectionNotOpen({ id: connectionId }));
   if (!guard.readOnly) return null;
-  return createFailure(
-    'denied',
-    'ReadOnlyConnection',
-    `the connection is read-only: ${name} is refused`,
-    pathOf(params),
-  );
+  return createFailure('denied', 'ReadOnlyConnection', serviceMessages.readOnly({ command: name }), pathOf(params));
 }
 
 async function invokeHandler(
@@ -131,7 +127,8 @@ async function invokeHandler(
     return { ok: true, value: await handler(checked.output as CommandParams<typeof name>, context) };
   } catch (error) {
     const failure = adjustRetryHint(command, toFailure(error, pathOf(params)));
-    if (failure.kind === 'bug') services.logger.log('error', `${name} failed by a bug: ${failure.message}`, { error });
+    if (failure.kind === 'bug')
+      services.logger.log('error', `${name} failed with an internal error: ${failure.message}`, { error });
     return { ok: false, failure };
   }
 }

@@ -24,7 +24,7 @@ export function readPasswordFileLines(file: string, label: string): readonly str
   // words from which its encoding could be detected.
   if (encoding === 'latin-1') {
     process.stderr.write(
-      `zooscope: warning: ${toSingleLine(file)} is not UTF-8 and is read as Latin-1; save it as UTF-8\n`,
+      `zooscope: warning: ${toSingleLine(file)} is not UTF-8 and is read as Latin-1. Save the file as UTF-8\n`,
     );
   }
   return text.split(/\r?\n/);
@@ -38,6 +38,9 @@ export function readPasswordFileLines(file: string, label: string): readonly str
 export function readPasswordFile(file: string, label: string): string {
   const [line = ''] = readPasswordFileLines(file, label);
   if (line === '')
-    throw new UsageError('FileFailed', `${label}: the first line of ${file} is empty; the password has to stand there`);
+    throw new UsageError(
+      'FileFailed',
+      `${label}: the first line of ${file} is empty. Put the password on the first line`,
+    );
   return line;
 }

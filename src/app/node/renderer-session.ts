@@ -61,7 +61,7 @@ export function serveRendererRpc(
       return copyByteArraysToOwnBuffers(await dispatcher.call(callId, command, params)) as RpcCallOutcome;
     } catch (error) {
       const message = getErrorMessage(error);
-      logger.log('error', `the call ${command} threw: ${message}`);
+      logger.log('error', `call ${command} threw an error: ${message}`);
       return { ok: false, failure: createBugFailure(message) };
     }
   };
@@ -82,8 +82,8 @@ export function serveRendererRpc(
       resolver: (name) => (name === 'call' ? call : name === 'cancel' ? cancel : undefined),
       timeout: -1,
       onGeneralError(error) {
-        logger.log('error', `an answer could not be sent to the view: ${error.message}`);
-        channel.close('an answer could not be sent');
+        logger.log('error', `failed to send a response to the window: ${error.message}`);
+        channel.close('failed to send a response');
         return true;
       },
     },
@@ -91,14 +91,14 @@ export function serveRendererRpc(
 
   const stopEvents = dispatcher.onEvent((name, payload) => {
     void rpc.event.asEvent(name, copyByteArraysToOwnBuffers(payload)).catch((error: unknown) => {
-      logger.log('error', `the event ${name} could not be sent to the view: ${String(error)}`);
+      logger.log('error', `failed to send the event ${name} to the window: ${String(error)}`);
     });
   });
   channel.onFrame((value) => {
     if (!open) return;
     const frame = parseRendererRpcFrame(value);
     if (frame === null) {
-      logger.log('warn', 'a view sent a malformed frame and was cut off');
+      logger.log('warn', 'disconnected a window that sent a malformed frame');
       channel.close('malformed frame');
     } else {
       receive(frame);

@@ -19,7 +19,7 @@ export function copyByteArraysToOwnBuffers(value: unknown): unknown {
 function unshare(value: unknown, depth: number): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (value instanceof Uint8Array) return unshareBytes(value);
-  if (depth >= MAX_DEPTH) throw new RangeError(`nested deeper than ${MAX_DEPTH}`);
+  if (depth >= MAX_DEPTH) throw new RangeError(`the value is nested deeper than ${MAX_DEPTH} levels`);
   return Array.isArray(value) ? unshareItems(value, depth) : unshareMembers(value as Record<string, unknown>, depth);
 }
 

@@ -47,7 +47,7 @@ export function toHex(bytes: Uint8Array): string {
  * @throws RangeError if the text is not an even number of hex digits.
  */
 export function fromHex(text: string): Uint8Array {
-  if (!/^([0-9a-fA-F]{2})*$/.test(text)) throw new RangeError('not pairs of hex digits');
+  if (!/^([0-9a-fA-F]{2})*$/.test(text)) throw new RangeError('expected pairs of hexadecimal digits');
   const out = new Uint8Array(text.length / 2);
   for (let i = 0; i < out.length; i++) out[i] = Number.parseInt(text.slice(i * 2, i * 2 + 2), 16);
   return out;

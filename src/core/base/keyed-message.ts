@@ -90,6 +90,12 @@ export function joinMessages(separator: MessageSeparator, parts: readonly Messag
 export const prefixMessage = (subject: MessageText, message: MessageText): KeyedMessage =>
   joinMessages('colon', [subject, message]);
 
+/** Reverses `prefixMessage`. A message without that subject is returned unchanged. */
+export function removeMessagePrefix(subject: string, message: MessageText): MessageText {
+  if (typeof message === 'string' || message.key !== 'colon' || message.params[0] !== subject) return message;
+  return message.params[1] as MessageText;
+}
+
 type TextFields<Name extends string, Text> = Record<Name, string | Extract<Text, null>> &
   Partial<Record<`${Name}Keyed`, KeyedMessage>>;
 

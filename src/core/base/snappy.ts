@@ -29,7 +29,7 @@ export function decompressSnappyBlock(block: Uint8Array, maxBytes: number): Uint
   let at = 0;
   const next = (): number => {
     const byte = block[at++];
-    if (byte === undefined) throw new SnappyError('a snappy block is cut short');
+    if (byte === undefined) throw new SnappyError('truncated Snappy block');
     return byte;
   };
   const readLittleEndian = (bytes: number): number => {
@@ -38,7 +38,7 @@ export function decompressSnappyBlock(block: Uint8Array, maxBytes: number): Uint
     return value;
   };
   const length = readVarint(next);
-  if (length > maxBytes) throw new SnappyError(`a snappy block of ${length} bytes`);
+  if (length > maxBytes) throw new SnappyError(`Snappy block is too large (${length} bytes)`);
   const out = new Uint8Array(length);
   let end = 0;
   while (at < block.length) {
@@ -46,7 +46,7 @@ export function decompressSnappyBlock(block: Uint8Array, maxBytes: number): Uint
     if ((tag & 3) === LITERAL) {
       const code = tag >>> 2;
       const count = (code < 60 ? code : readLittleEndian(code - 59)) + 1;
-      if (at + count > block.length || end + count > length) throw new SnappyError('a snappy literal is too long');
+      if (at + count > block.length || end + count > length) throw new SnappyError('Snappy literal is too long');
       out.set(block.subarray(at, at + count), end);
       at += count;
       end += count;
@@ -55,11 +55,12 @@ export function decompressSnappyBlock(block: Uint8Array, maxBytes: number): Uint
     const short = (tag & 3) === COPY_1;
     const count = short ? ((tag >>> 2) & 7) + MIN_MATCH_BYTES : (tag >>> 2) + 1;
     const offset = short ? ((tag >>> 5) << 8) + next() : readLittleEndian((tag & 3) === COPY_2 ? 2 : 4);
-    if (offset === 0 || offset > end || end + count > length) throw new SnappyError('a snappy copy from nowhere');
+    if (offset === 0 || offset > end || end + count > length)
+      throw new SnappyError('invalid Snappy copy offset or length');
     // Copy byte by byte, because the source may overlap the destination. Snappy encodes repeated bytes that way.
     for (let i = 0; i < count; i++, end++) out[end] = out[end - offset] as number;
   }
-  if (end !== length) throw new SnappyError('a snappy block is shorter than it says');
+  if (end !== length) throw new SnappyError('Snappy block is shorter than its declared length');
   return out;
 }
 
@@ -70,7 +71,7 @@ function readVarint(next: () => number): number {
     value += (byte & 0x7f) * 2 ** shift;
     if (byte < 0x80) return value;
   }
-  throw new SnappyError('a snappy block without a length');
+  throw new SnappyError('Snappy block has no valid length header');
 }
 
 /**
@@ -79,7 +80,8 @@ function readVarint(next: () => number): number {
  * @throws SnappyError if the input is longer than MAX_SNAPPY_BLOCK_BYTES.
  */
 export function compressSnappyBlock(bytes: Uint8Array): Uint8Array {
-  if (bytes.length > MAX_SNAPPY_BLOCK_BYTES) throw new SnappyError(`${bytes.length} bytes are too many for a block`);
+  if (bytes.length > MAX_SNAPPY_BLOCK_BYTES)
+    throw new SnappyError(`${bytes.length} bytes exceed the size limit of a Snappy block`);
   const out = new BlockWriter(bytes);
   const seen = new Uint16Array(1 << HASH_BITS);
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);

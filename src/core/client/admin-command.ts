@@ -7,6 +7,7 @@ import { concatBytes } from '../base/bytes.ts';
 import type { Clock } from '../base/clock.ts';
 import { prefixMessage } from '../base/keyed-message.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
+import { clientMessages } from '../messages/client.ts';
 import { ConnectionLostError, UsageError, WireError } from '../model/errors.ts';
 import { formatServer } from './connect-string.ts';
 import { DEFAULT_MAX_COMMAND_RESPONSE_BYTES } from './four-letter.ts';
@@ -30,7 +31,7 @@ export function sendAdminServerCommand(
   options: OneShotRequestOptions,
 ): Promise<string> {
   if (!/^[a-z_]+$/.test(command))
-    return Promise.reject(new UsageError('BadWord', `'${command}' is no command of an AdminServer`));
+    return Promise.reject(new UsageError('BadWord', `'${command}' is not a valid AdminServer command`));
   const server = formatServer(address);
   return runOneShotRequest<string>(transport, clock, address, options, ({ write, succeed, fail }) => {
     const chunks: Uint8Array[] = [];
@@ -42,14 +43,14 @@ export function sendAdminServerCommand(
         chunks.push(chunk.slice());
         length += chunk.length;
         if (length > DEFAULT_MAX_COMMAND_RESPONSE_BYTES)
-          fail(new WireError(`the answer to ${command} is longer than ${DEFAULT_MAX_COMMAND_RESPONSE_BYTES} bytes`));
+          fail(new WireError(clientMessages.responseTooLarge({ command, max: DEFAULT_MAX_COMMAND_RESPONSE_BYTES })));
       },
       ended(reason) {
         const text = reason === null ? decodeUtf8(concatBytes(chunks)) : '';
         const body = text.indexOf('\r\n\r\n');
         if (reason !== null) fail(new ConnectionLostError(prefixMessage(server, reason), true));
         else if (!/^HTTP\/1\.\d 200 /.test(text) || body < 0)
-          fail(new WireError(`${server}: no AdminServer, or it refuses ${command}`));
+          fail(new WireError(clientMessages.noAdminServer({ server, command })));
         else succeed(text.slice(body + 4));
       },
     };

@@ -3,20 +3,22 @@
  * wrongly typed values from plain JavaScript that would be encoded incorrectly.
  */
 
+import { joinMessages } from '../base/keyed-message.ts';
+import { clientMessages } from '../messages/client.ts';
 import type { Acl } from '../model/acl.ts';
-import { describeInvalidCreatePath, describeInvalidPath } from '../model/znode-path.ts';
+import { describeInvalidCreatePath, describeInvalidPath, getInvalidPathText } from '../model/znode-path.ts';
 import { isSequentialMode, isTtlMode, MAX_TTL_MS, type CreateMode } from '../model/create-mode.ts';
 import { KeeperError, UsageError } from '../model/errors.ts';
 import { ErrorCode } from '../model/error-code.ts';
 import { OpCode } from '../wire/operations.ts';
 import type { AuthInfo, MultiOp } from './api.ts';
 
-const PATH_NOT_A_STRING = 'a path is a string';
+const PATH_NOT_A_STRING = 'path must be a string';
 
 /** @throws UsageError (BadPath) if the path is invalid. */
 export function checkPath(path: string): void {
-  const problem = typeof path === 'string' ? describeInvalidPath(path) : PATH_NOT_A_STRING;
-  if (problem !== null) throw new UsageError('BadPath', `${problem}: '${path}'`);
+  const problem = typeof path === 'string' ? getInvalidPathText(path) : PATH_NOT_A_STRING;
+  if (problem !== null) throw new UsageError('BadPath', joinMessages('colon', [problem, `'${path}'`]));
 }
 
 /**
@@ -28,23 +30,23 @@ export function checkCreatePath(path: string, mode: CreateMode): void {
   const problem =
     typeof path === 'string' ? describeInvalidCreatePath(path, isSequentialMode(mode)) : PATH_NOT_A_STRING;
   if (problem !== null) throw new UsageError('BadPath', `${problem}: '${path}'`);
-  if (!Number.isInteger(mode)) throw badArgumentError('a mode is one of CreateMode', mode);
+  if (!Number.isInteger(mode)) throw badArgumentError('mode must be a CreateMode value', mode);
 }
 
 /**
- * Checks that znode data is a Uint8Array or null. Without this check, a string would be silently encoded as zeros.
+ * Checks that znode data must be a Uint8Array or null. Without this check, a string would be silently encoded as zeros.
  *
  * @throws UsageError (BadArguments) for any other value.
  */
 export function checkDataArgument(data: Uint8Array | null): void {
   if (data !== null && !isBytes(data))
-    throw badArgumentError('data is a Uint8Array, such as Buffer.from(text), or null', data);
+    throw badArgumentError('data must be a Uint8Array, such as Buffer.from(text), or null', data);
 }
 
 /** @throws UsageError (BadArguments) if the credential is not a byte array. */
 export function checkAuthArgument({ auth }: AuthInfo): void {
   if (!isBytes(auth))
-    throw badArgumentError("credentials are a Uint8Array, such as Buffer.from('user:password')", auth);
+    throw badArgumentError("credentials must be a Uint8Array, such as Buffer.from('user:password')", auth);
 }
 
 /**
@@ -54,12 +56,13 @@ export function checkAuthArgument({ auth }: AuthInfo): void {
  */
 export function checkAclArgument(acl: readonly Acl[]): void {
   for (const { perms } of acl)
-    if (!Number.isInteger(perms)) throw badArgumentError('the perms of an ACL are a sum of Perms', perms);
+    if (!Number.isInteger(perms))
+      throw badArgumentError('the perms of an ACL entry must be a sum of Perms values', perms);
 }
 
 /** @throws UsageError (BadArguments) if the watcher is not a function. */
 export function checkWatcherArgument(watcher: unknown): void {
-  if (typeof watcher !== 'function') throw badArgumentError('a watch is a function', watcher);
+  if (typeof watcher !== 'function') throw badArgumentError('watch must be a function', watcher);
 }
 
 /**
@@ -70,7 +73,7 @@ export function checkWatcherArgument(watcher: unknown): void {
  */
 export function checkOptionsArgument(options: object): void {
   if (typeof options !== 'object' || Array.isArray(options))
-    throw badArgumentError('options are an object, such as { mode }, { acl } or { watch }', options);
+    throw badArgumentError('options must be an object, such as { mode }, { acl } or { watch }', options);
 }
 
 /**
@@ -83,7 +86,7 @@ function isBytes(value: unknown): boolean {
 
 /** Creates a BadArguments error. Its message includes only the type of the value, because the value may be a secret. */
 function badArgumentError(rule: string, value: unknown): UsageError {
-  return new UsageError('BadArguments', `${rule}; given: ${Array.isArray(value) ? 'array' : typeof value}`);
+  return new UsageError('BadArguments', `${rule} (received ${Array.isArray(value) ? 'array' : typeof value})`);
 }
 
 /**
@@ -93,7 +96,10 @@ function badArgumentError(rule: string, value: unknown): UsageError {
  */
 export function checkVersionArgument(version: number): void {
   if (Number.isInteger(version) && version >= -0x8000_0000 && version <= 0x7fff_ffff) return;
-  throw new UsageError('BadArguments', `a version is a whole 32-bit number, or -1 for any: ${version}`);
+  throw new UsageError(
+    'BadArguments',
+    `version must be a 32-bit integer, or -1 to match any version (received ${version})`,
+  );
 }
 
 /**
@@ -103,11 +109,11 @@ export function checkVersionArgument(version: number): void {
  */
 export function checkTtl(mode: CreateMode, ttlMs: bigint | undefined): bigint {
   if (!isTtlMode(mode)) {
-    if (ttlMs !== undefined) throw new UsageError('BadTtl', 'only a node of a TTL mode has a time to live');
+    if (ttlMs !== undefined) throw new UsageError('BadTtl', 'ttlMs is allowed only with a TTL create mode');
     return 0n;
   }
   if (ttlMs === undefined || ttlMs < 1n || ttlMs > MAX_TTL_MS) {
-    throw new UsageError('BadTtl', `a time to live is 1 to ${MAX_TTL_MS} ms`);
+    throw new UsageError('BadTtl', clientMessages.ttlOutOfRange({ max: String(MAX_TTL_MS) }));
   }
   return ttlMs;
 }

@@ -64,7 +64,7 @@ export class SessionCredentialList {
    */
   takeAcknowledged(): OutstandingAuthRequest {
     const sent = this.#sent.shift();
-    if (sent === undefined) throw new WireError('a reply to credentials that were not sent');
+    if (sent === undefined) throw new WireError('unexpected authentication response');
     return sent;
   }
 

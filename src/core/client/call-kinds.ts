@@ -155,7 +155,7 @@ export const GET_CHILDREN_RAW_REQUEST_DEFINITION = defineRawRequest(GET_CHILDREN
   const count = reader.count(4) ?? 0;
   for (let i = 0; i < count; i++) {
     const length = reader.int();
-    if (length < 0) throw new WireError(`a name of ${length} bytes at offset ${reader.offset - 4}`);
+    if (length < 0) throw new WireError(`invalid child name length ${length} at offset ${reader.offset - 4}`);
     reader.skip(length);
   }
   // A null list is encoded with a count of -1. Return it as an empty list.

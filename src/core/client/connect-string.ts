@@ -4,7 +4,7 @@
  */
 
 import {
-  formatConnectStringProblem,
+  getConnectStringProblemText,
   tryParseConnectString,
   type ParsedConnectString,
 } from '../model/connect-string.ts';
@@ -17,7 +17,7 @@ export { formatAddress as formatServer };
 export function parseConnectString(text: string): ParsedConnectString {
   const parsed = tryParseConnectString(text);
   if (parsed.ok) return parsed.target;
-  throw new UsageError('BadConnectString', formatConnectStringProblem(parsed.fault));
+  throw new UsageError('BadConnectString', getConnectStringProblemText(parsed.fault));
 }
 
 /** Builds a connect string from a list of servers and a chroot. */

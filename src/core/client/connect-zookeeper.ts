@@ -31,5 +31,5 @@ export function connectZooKeeper(options: ClientOptions): ZooKeeper {
 
 function checkRange(name: string, value: number | undefined, min: number, max: number): void {
   if (value === undefined || (Number.isInteger(value) && value >= min && value <= max)) return;
-  throw new UsageError('BadOptions', `${name} is a whole number from ${min} to ${max}: ${value}`);
+  throw new UsageError('BadOptions', `${name} must be an integer from ${min} to ${max} (received ${value})`);
 }

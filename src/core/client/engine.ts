@@ -7,6 +7,7 @@ import type { Clock } from '../base/clock.ts';
 import { prefixMessage, type MessageText } from '../base/keyed-message.ts';
 import { silentLogger } from '../base/logger.ts';
 import { onCancel } from '../base/signal.ts';
+import { clientMessages } from '../messages/client.ts';
 import {
   AuthFailedError,
   CancelledError,
@@ -180,7 +181,9 @@ export class ClientEngine {
     const entry = this.exchange.auth.entries.find((each) => each.waiters.has(waiter));
     if (entry === undefined) return;
     entry.waiters.delete(waiter);
-    waiter.reject(new CancelledError('cancelled; the credentials stay', entry.sent));
+    waiter.reject(
+      new CancelledError('cancelled, but the session keeps any credentials that were already sent', entry.sent),
+    );
     if (!entry.sent && entry.waiters.size === 0) this.exchange.auth.remove(entry);
   }
 
@@ -280,7 +283,7 @@ export class ClientEngine {
     if (this.session.phase === 'greeting') {
       const handshake = readHandshake(payload);
       if (handshake.kind === 'refused') {
-        this.handleConnectionLoss(`${formatServer(connection.server)}: ${handshake.reason}`);
+        this.handleConnectionLoss(prefixMessage(formatServer(connection.server), handshake.reason));
         return;
       }
       connection.markHandshakeDone();
@@ -289,13 +292,16 @@ export class ClientEngine {
     } else if (this.session.phase === 'loggingIn') {
       this.#sasl?.receive(payload);
     } else if (this.exchange.receive(payload) === 'authRefused') {
-      this.#step({ kind: 'authRefused', reason: `${formatServer(connection.server)} refused the credentials` });
+      this.#step({
+        kind: 'authRefused',
+        reason: clientMessages.credentialsRejected({ server: formatServer(connection.server) }),
+      });
     }
   }
 
   #logIn(): void {
     if (this.identifier.capabilities.features.sasl === 'no') {
-      this.#step({ kind: 'authRefused', reason: 'ClickHouse Keeper does not support SASL authentication' });
+      this.#step({ kind: 'authRefused', reason: clientMessages.keeperHasNoSasl() });
     } else {
       this.#sasl?.begin((this.#connection as FramedConnection).server, this.session.servers.length);
     }
@@ -346,17 +352,14 @@ export class ClientEngine {
   #rejectPending(lost: { readonly reason: MessageText; readonly unsent: boolean }): void {
     if (isFinalPhase(this.session.phase)) this.#endReason = lost.reason;
     this.exchange.rejectAllSent(
-      () => new ConnectionLostError(prefixMessage('the connection was lost before the reply came', lost.reason), true),
+      () => new ConnectionLostError(clientMessages.lostAfterSend({ cause: lost.reason }), true),
     );
     if (!lost.unsent) return;
     // Like Apache's client, also reject unsent requests. None may take effect after an earlier request was lost.
     this.exchange.rejectAllQueued(() =>
       isFinalPhase(this.session.phase)
         ? this.#endError()
-        : new ConnectionLostError(
-            prefixMessage('the connection was lost before the request was sent', lost.reason),
-            false,
-          ),
+        : new ConnectionLostError(clientMessages.lostBeforeSend({ cause: lost.reason }), false),
     );
   }
 
@@ -372,10 +375,10 @@ export class ClientEngine {
 
   #endError(): ZooError {
     if (this.session.phase === 'expired')
-      return new SessionExpiredError(prefixMessage('the session has expired', this.#endReason));
+      return new SessionExpiredError(clientMessages.expired({ cause: this.#endReason }));
     if (this.session.phase === 'authFailed')
-      return new AuthFailedError(prefixMessage('the session has ended', this.#endReason));
-    return new UsageError('Closed', 'the client is closed');
+      return new AuthFailedError(clientMessages.authEnded({ cause: this.#endReason }));
+    return new UsageError('Closed', clientMessages.clientClosed());
   }
 
   #write(bytes: Uint8Array): void {

@@ -31,7 +31,7 @@ export class EventDispatcher {
     try {
       callback();
     } catch (error) {
-      this.#logger.log('error', 'a listener threw', { error });
+      this.#logger.log('error', 'an event listener threw an error', { error });
     }
   }
 }

@@ -4,6 +4,7 @@ import { concatBytes } from '../base/bytes.ts';
 import type { Clock } from '../base/clock.ts';
 import { prefixMessage } from '../base/keyed-message.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
+import { clientMessages } from '../messages/client.ts';
 import { ConnectionLostError, UsageError, WireError } from '../model/errors.ts';
 import { formatServer } from './connect-string.ts';
 import { runOneShotRequest, type OneShotRequestOptions } from './one-shot.ts';
@@ -38,7 +39,7 @@ export function sendFourLetterCommand(
   options: FourLetterOptions = {},
 ): Promise<string> {
   if (!/^[a-z]{4}$/.test(command))
-    return Promise.reject(new UsageError('BadWord', `'${command}' is no four-letter word`));
+    return Promise.reject(new UsageError('BadWord', clientMessages.notFourLetters({ command })));
   const bytesMax = options.bytesMax ?? DEFAULT_MAX_COMMAND_RESPONSE_BYTES;
   const limits = { timeoutMs: options.timeoutMs ?? DEFAULT_TIMEOUT_MS, signal: options.signal };
   return runOneShotRequest<string>(transport, clock, address, limits, ({ write, succeed, fail }) => {
@@ -49,7 +50,7 @@ export function sendFourLetterCommand(
       data(chunk) {
         chunks.push(chunk.slice());
         length += chunk.length;
-        if (length > bytesMax) fail(new WireError(`the answer to ${command} is longer than ${bytesMax} bytes`));
+        if (length > bytesMax) fail(new WireError(clientMessages.responseTooLarge({ command, max: bytesMax })));
       },
       ended(reason) {
         if (reason === null) succeed(decodeUtf8(concatBytes(chunks)));

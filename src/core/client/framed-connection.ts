@@ -4,7 +4,8 @@
  * `close()`.
  */
 
-import { prefixMessage, type MessageText } from '../base/keyed-message.ts';
+import { prefixMessage, type KeyedMessage, type MessageText } from '../base/keyed-message.ts';
+import { clientMessages } from '../messages/client.ts';
 import { networkMessages } from '../messages/network.ts';
 import { WireError } from '../model/errors.ts';
 import { FrameDecoder } from '../wire/framing.ts';
@@ -104,15 +105,15 @@ export class FramedConnection {
     if (!this.#closed) this.#events.onChunkEnd();
   }
 
-  #describeProtocolError(problem: string, chunk: Uint8Array): string {
+  #describeProtocolError(problem: string, chunk: Uint8Array): KeyedMessage {
     const server = formatServer(this.server);
-    if (this.#isHandshakeDone) return `${server} sent what is not ZooKeeper's protocol: ${problem}`;
+    if (this.#isHandshakeDone) return clientMessages.invalidResponse({ server, cause: problem });
     return describeNonZooKeeperPeer(server, problem, chunk);
   }
 }
 
 /** Returns an error message for a peer whose first bytes are not a valid handshake response. */
-export function describeNonZooKeeperPeer(server: string, problem: string, bytes: Uint8Array): string {
+export function describeNonZooKeeperPeer(server: string, problem: string, bytes: Uint8Array): KeyedMessage {
   const tls = TLS_RECORD_TYPES.includes(bytes[0] ?? 0) && bytes[1] === 3;
-  return `${server} does not speak ZooKeeper (${tls ? 'it seems to expect TLS' : problem})`;
+  return clientMessages.notZooKeeper({ server, cause: tls ? clientMessages.expectsTls() : problem });
 }

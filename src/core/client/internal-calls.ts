@@ -38,7 +38,7 @@ export function createSetWatchesCalls(
     return createInternalCall(kind, encodeRequestFrame(kind.code, kind.request, request, Infinity), {
       resolve: () => undefined,
       reject(error) {
-        logger.log('warn', 'watches could not be registered again', { error: error.message });
+        logger.log('warn', 'failed to re-register watches', { error: error.message });
         if (isKeeperError(error, 'Unimplemented')) pipeline.endPersistentWatches(KeeperState.SyncConnected);
       },
     });

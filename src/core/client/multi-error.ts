@@ -1,6 +1,7 @@
 /** The error of a failed multi. None of its operations were applied. */
 
-import { KeeperError } from '../model/errors.ts';
+import { clientMessages } from '../messages/client.ts';
+import { KeeperError, describeKeeperError } from '../model/errors.ts';
 import type { MultiResult } from './api.ts';
 
 /**
@@ -13,9 +14,9 @@ export class MultiError extends KeeperError {
   readonly failedIndex: number;
 
   constructor(number: number, path: string | null, results: readonly MultiResult[], failedIndex: number) {
-    super(number, path);
+    const cause = describeKeeperError(number, path);
+    super(number, path, clientMessages.multiFailed({ index: failedIndex + 1, count: results.length, cause }));
     this.results = results;
     this.failedIndex = failedIndex;
-    this.message = `part ${failedIndex + 1} of ${results.length} failed: ${this.message}`;
   }
 }

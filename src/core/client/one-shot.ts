@@ -3,8 +3,9 @@
 import type { Clock } from '../base/clock.ts';
 import { prefixMessage, type MessageText } from '../base/keyed-message.ts';
 import { onCancel, type CancelSignal } from '../base/signal.ts';
+import { clientMessages } from '../messages/client.ts';
 import { networkMessages } from '../messages/network.ts';
-import { CancelledError, ConnectionLostError, type ZooError } from '../model/errors.ts';
+import { CancelledError, ConnectionLostError, ResponseTimeoutError, type ZooError } from '../model/errors.ts';
 import { formatServer } from './connect-string.ts';
 import type { Connection, ServerAddress, Transport } from './transport.ts';
 
@@ -63,11 +64,14 @@ export function runOneShotRequest<T>(
     });
     const startTimer = (): (() => void) =>
       clock.after(options.timeoutMs, () => {
-        const what = opened ? 'no answer' : 'no connection';
-        fail(new ConnectionLostError(`${server}: ${what} within ${options.timeoutMs} ms`, opened));
+        const ms = options.timeoutMs;
+        if (opened) fail(new ResponseTimeoutError(server, ms));
+        else fail(new ConnectionLostError(prefixMessage(server, networkMessages.connectTimedOut({ ms })), false));
       });
     let cancelTimer = startTimer();
-    const removeAbortListener = onCancel(options.signal, () => fail(new CancelledError('cancelled', opened)));
+    const removeAbortListener = onCancel(options.signal, () =>
+      fail(new CancelledError(clientMessages.cancelled(), opened)),
+    );
     connection = transport.connect(address, {
       onStep: (step) => {
         if (done || step.layer !== 'tunnel') return;

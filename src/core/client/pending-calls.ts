@@ -4,6 +4,7 @@
  */
 
 import { invariant } from '../base/invariant.ts';
+import { clientMessages } from '../messages/client.ts';
 import { UsageError, WireError } from '../model/errors.ts';
 import type { ClientCall } from './call.ts';
 import { FifoQueue } from './fifo.ts';
@@ -48,7 +49,7 @@ export class PendingCalls {
   /** @throws UsageError (QueueFull) if the queue is at its limit. */
   add(call: ClientCall): void {
     if (this.queued >= this.#limits.queuedMax) {
-      throw new UsageError('QueueFull', `${this.queued} requests wait to be sent already`);
+      throw new UsageError('QueueFull', clientMessages.queueFull({ n: this.queued }));
     }
     this.#queued.push(call);
   }
@@ -91,8 +92,8 @@ export class PendingCalls {
    */
   takeForReply(xid: number): ClientCall {
     const call = this.#sent.peek();
-    if (call === undefined) throw new WireError(`a reply with xid ${xid} where none is due`);
-    if (call.xid !== xid) throw new WireError(`a reply with xid ${xid} where ${call.xid} is due`);
+    if (call === undefined) throw new WireError(`received a response with xid ${xid}, but no request is outstanding`);
+    if (call.xid !== xid) throw new WireError(`xid out of order: received ${xid}, expected ${call.xid}`);
     return this.#sent.shift() as ClientCall;
   }
 

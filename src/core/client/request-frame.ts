@@ -1,5 +1,6 @@
 /** Encodes a request frame: the length, a header with a placeholder for the xid, and the body. */
 
+import { clientMessages } from '../messages/client.ts';
 import { UsageError } from '../model/errors.ts';
 import type { JuteCodec } from '../wire/jute/codec.ts';
 import { JuteWriter } from '../wire/jute/jute-writer.ts';
@@ -33,10 +34,7 @@ export function encodeRequestFrame<T>(
     body?.write(page, value);
     const length = page.length - start - 4;
     if (length > maxBytes) {
-      throw new UsageError(
-        'RequestTooLarge',
-        `the request has ${length} bytes; the server takes at most ${maxBytes} (jute.maxbuffer)`,
-      );
+      throw new UsageError('RequestTooLarge', clientMessages.requestTooLarge({ bytes: length, max: maxBytes }));
     }
     page.intAt(start, length);
     // If the shared buffer had to grow for this frame, it may now be twice as large as its contents. Return a copy in

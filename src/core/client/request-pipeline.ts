@@ -10,6 +10,7 @@ import { joinBytesAvoidingCopy } from '../base/bytes.ts';
 import type { Clock } from '../base/clock.ts';
 import { Emitter } from '../base/emitter.ts';
 import type { Logger } from '../base/logger.ts';
+import { clientMessages } from '../messages/client.ts';
 import { ErrorCode } from '../model/error-code.ts';
 import { AuthFailedError, CancelledError, KeeperError, WireError, ZooError } from '../model/errors.ts';
 import { EventType, type KeeperState } from '../model/watch.ts';
@@ -154,7 +155,7 @@ export class RequestPipeline {
   cancel(call: ClientCall): void {
     if (call.settled) return;
     const sent = call.xid !== 0;
-    call.reject(new CancelledError(sent ? 'cancelled; the request was already sent' : 'cancelled', sent));
+    call.reject(new CancelledError(sent ? clientMessages.cancelledAfterSend() : clientMessages.cancelled(), sent));
     if (sent) return;
     call.frame = null;
     this.pending.noteCancelled();
@@ -265,7 +266,7 @@ export class RequestPipeline {
       for (const waiter of waiters) waiter.resolve(undefined);
       return 'nothing';
     }
-    const message = `the server refused the credentials of scheme ${entry.info.scheme}`;
+    const message = clientMessages.schemeRejected({ scheme: entry.info.scheme });
     for (const waiter of waiters) waiter.reject(new AuthFailedError(message));
     return 'authRefused';
   }

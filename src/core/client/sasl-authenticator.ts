@@ -4,7 +4,8 @@
  */
 
 import { prefixMessage } from '../base/keyed-message.ts';
-import { ErrorCode, describeErrorCode } from '../model/error-code.ts';
+import { clientMessages } from '../messages/client.ts';
+import { ErrorCode, getServerErrorText } from '../model/error-code.ts';
 import { WireError } from '../model/errors.ts';
 import { encodeFrame, toFramePart } from '../wire/framing.ts';
 import { JuteReader } from '../wire/jute/jute-reader.ts';
@@ -65,7 +66,7 @@ export class SaslAuthenticator {
     const reader = new JuteReader(payload);
     const { xid, err } = ReplyHeader.read(reader);
     if (attempt?.awaitsReply !== true || xid !== attempt.xid)
-      throw new WireError(`a reply to request ${xid} during the login`);
+      throw new WireError(`unexpected response with xid ${xid} during SASL authentication`);
     attempt.awaitsReply = false;
     // Copy the token, because the payload points into the socket's buffer and the login step may be asynchronous.
     if (err === ErrorCode.Ok)
@@ -75,7 +76,7 @@ export class SaslAuthenticator {
     else
       this.#handleStep(attempt, {
         kind: 'refused',
-        reason: `the login of ${this.#login.user} was refused: ${describeErrorCode(err)}`,
+        reason: clientMessages.saslFailed({ user: this.#login.user, cause: getServerErrorText(err) }),
       });
   }
 

@@ -6,6 +6,7 @@
 import type { MessageText } from '../base/keyed-message.ts';
 import type { HashFunctionProvider } from '../base/message-digests.ts';
 import type { Random } from '../base/random.ts';
+import { clientMessages } from '../messages/client.ts';
 import { UsageError } from '../model/errors.ts';
 import { DigestMd5ClientExchange } from '../wire/sasl/digest-md5-client.ts';
 import { CLIENT_SASL_SERVICE } from '../wire/sasl/digest-proof.ts';
@@ -69,12 +70,12 @@ export interface DigestMd5Options {
  */
 export function createDigestMd5Login({ digests, random, user, password }: DigestMd5Options): SaslLogin {
   if (digests.digest('MD5', new Uint8Array(0)) === null) {
-    throw new UsageError('NoMd5', 'this machine does not allow MD5 (FIPS mode), which a login by DIGEST-MD5 needs');
+    throw new UsageError('NoMd5', clientMessages.md5Disabled());
   }
   const mechanism = 'DIGEST-MD5';
   const badCredentials: SaslStep = {
     kind: 'refused',
-    reason: `the login of ${user} was refused (${mechanism}): the user is not known there, or the password is another`,
+    reason: clientMessages.saslBadCredentials({ user, mechanism }),
   };
   return {
     mechanism,
@@ -86,29 +87,18 @@ export function createDigestMd5Login({ digests, random, user, password }: Digest
         first: () => ({ kind: 'response', token: new Uint8Array(0) }),
         next(token) {
           // A server with allowSaslFailedClients does not reject a wrong password. It sends a null token and leaves the
-          // session unauthenticated.
+          // session unauthenticated. Its first token is null if its JAAS file has no section for the mechanism, or if
+          // FIPS mode disables DIGEST-MD5.
           if (token === null)
-            return challenged ? badCredentials : { kind: 'refused', reason: describeMissingMechanism(mechanism) };
+            return challenged ? badCredentials : { kind: 'refused', reason: clientMessages.digestMd5Unavailable() };
           challenged = true;
           const step = exchange.next(token);
           return step.kind === 'refused'
-            ? { kind: 'refused', reason: `the login of ${user} failed: ${step.reason}` }
+            ? { kind: 'refused', reason: clientMessages.saslFailed({ user, cause: step.reason }) }
             : step;
         },
         denied: () => badCredentials,
       };
     },
   };
-}
-
-/**
- * Returns the error message for a server whose first SASL token is null. Apache's server sends a null token if its JAAS
- * file has no section for the mechanism, or if FIPS mode disables DIGEST-MD5.
- */
-function describeMissingMechanism(mechanism: string): string {
-  const fips =
-    mechanism === 'DIGEST-MD5'
-      ? ', or it runs in FIPS mode, as newer ones do by default, which rules out DIGEST-MD5 (zookeeper.fips-mode=false allows it)'
-      : '';
-  return `the server takes no logins by ${mechanism}: it has no Server section in its jaas.conf${fips}`;
 }

@@ -9,6 +9,8 @@
 import { invariant } from '../base/invariant.ts';
 import type { MessageText } from '../base/keyed-message.ts';
 import type { Random } from '../base/random.ts';
+import { clientMessages } from '../messages/client.ts';
+import { networkMessages } from '../messages/network.ts';
 import { SESSION_PASSWORD_BYTES, type ConnectRequest, type ConnectResponse } from '../wire/records/connect.ts';
 import type { ClientState } from './api.ts';
 import { HostProvider } from './host-provider.ts';
@@ -197,15 +199,15 @@ export class SessionStateMachine {
       case 'servers':
         return this.#updateServers(input.servers);
       case 'idle':
-        return this.#mustSwitch ? this.#onLoss('the ensemble has other servers', nowMs, true) : NO_EFFECTS;
+        return this.#mustSwitch ? this.#onLoss(clientMessages.serversChanged(), nowMs, true) : NO_EFFECTS;
       case 'authRefused':
         return this.#authRefused(input.reason);
       case 'close':
         return this.#close(nowMs);
       case 'closeAnswered':
-        return this.#end('closed', 'closed');
+        return this.#end('closed', clientMessages.closed());
       case 'abandon':
-        return this.#end('closed', 'abandoned');
+        return this.#end('closed', clientMessages.abandoned());
       case 'tick':
         return this.#tick(nowMs);
     }
@@ -214,25 +216,24 @@ export class SessionStateMachine {
   #tick(nowMs: number): SessionStateMachineActions {
     if (isConnectedPhase(this.#phase)) {
       if (nowMs >= this.#readUntilMs()) {
-        return this.#onLoss(`nothing was heard for ${Math.round(nowMs - this.#receivedAtMs)} ms`, nowMs, true);
+        return this.#onLoss(clientMessages.readTimedOut({ ms: Math.round(nowMs - this.#receivedAtMs) }), nowMs, true);
       }
       return nowMs >= this.#pingAtMs() ? { ping: true } : NO_EFFECTS;
     }
     if (this.#phase === 'closing') {
-      return nowMs >= this.#phaseUntilMs ? this.#end('closed', 'closed without an answer') : NO_EFFECTS;
+      return nowMs >= this.#phaseUntilMs ? this.#end('closed', clientMessages.closeUnconfirmed()) : NO_EFFECTS;
     }
     const answering = this.#phase === 'greeting' || this.#phase === 'loggingIn';
     if (!answering && nowMs >= this.#queueDeadlineMs()) {
-      const reason = `no server could be reached for ${Math.round(nowMs - this.#waitsSinceMs)} ms`;
+      const reason = clientMessages.noServerReachable({ ms: Math.round(nowMs - this.#waitsSinceMs) });
       this.#waitsSinceMs = nowMs;
       return { lose: { reason, unsent: true } };
     }
     if (nowMs < this.#phaseUntilMs) return NO_EFFECTS;
     if (this.#phase === 'resting') return this.#open(nowMs);
-    const what =
-      { opening: 'no connection', greeting: 'no answer to the handshake' }[this.#phase as string] ??
-      'no answer to the login';
-    return this.#onLoss(`${what} within ${this.#attemptMs()} ms`, nowMs, true);
+    const describeTimeout = this.#phase === 'greeting' ? clientMessages.handshakeTimedOut : clientMessages.authTimedOut;
+    const ms = this.#attemptMs();
+    return this.#onLoss(answering ? describeTimeout({ ms }) : networkMessages.connectTimedOut({ ms }), nowMs, true);
   }
 
   #open(nowMs: number): SessionStateMachineActions {
@@ -260,14 +261,14 @@ export class SessionStateMachine {
 
   #onHandshake(response: ConnectResponse, nowMs: number): SessionStateMachineActions {
     invariant(this.#phase === 'greeting', `a handshake was answered while ${this.#phase}`);
-    if (response.timeoutMs <= 0) return this.#end('expired', 'the server does not know the session any more');
+    if (response.timeoutMs <= 0) return this.#end('expired', clientMessages.sessionUnknown());
     // ClickHouse Keeper cannot resume a session. It silently creates a new one instead.
     if (this.#confirmed && response.sessionId !== this.#sessionId)
-      return this.#end('expired', 'the server has given another session in its place');
+      return this.#end('expired', clientMessages.sessionReplaced());
     if (this.#isProbing) {
       // Checking the session has also renewed it. Wait until it could have expired before checking again.
       this.#nextProbeAtMs = nowMs + getGuaranteedSessionExpiryMs(this.#timeoutMs);
-      return this.#onLoss('a server that has the session may be behind what this client has seen', nowMs, true);
+      return this.#onLoss(clientMessages.serverMayBeBehind(), nowMs, true);
     }
     this.#readOnly = response.readOnly === true;
     this.#sessionId = response.sessionId;
@@ -291,7 +292,7 @@ export class SessionStateMachine {
 
   /** @param drop Whether the connection is still open and must be closed. */
   #onLoss(reason: MessageText, nowMs: number, drop: boolean): SessionStateMachineActions {
-    if (this.#phase === 'closing') return this.#end('closed', 'closed');
+    if (this.#phase === 'closing') return this.#end('closed', clientMessages.closed());
     const wasServing = isConnectedPhase(this.#phase);
     // Reset the backoff only after a stable connection. Otherwise a server that keeps dropping us is retried nonstop.
     if (wasServing && nowMs - this.#connectedAtMs >= STABLE_CONNECTION_MS) this.#hosts.resetBackoff();
@@ -338,7 +339,7 @@ export class SessionStateMachine {
 
   #leaveReadOnly(to: ServerAddress, nowMs: number): SessionStateMachineActions {
     invariant(this.#phase === 'connectedReadOnly', `a read-only server is left while ${this.#phase}`);
-    const effects = this.#onLoss('a server that takes writes was found', nowMs, true);
+    const effects = this.#onLoss(clientMessages.writableServerFound(), nowMs, true);
     this.#hosts.skipTo(to);
     this.#next = to;
     this.#phaseUntilMs = nowMs;
@@ -352,7 +353,7 @@ export class SessionStateMachine {
 
   #close(nowMs: number): SessionStateMachineActions {
     if (this.#phase === 'closing') return NO_EFFECTS;
-    if (!isConnectedPhase(this.#phase)) return this.#end('closed', 'closed');
+    if (!isConnectedPhase(this.#phase)) return this.#end('closed', clientMessages.closed());
     this.#setPhase('closing');
     this.#phaseUntilMs = nowMs + getCloseTimeoutMs(this.#timeoutMs);
     return { goodbye: true };

@@ -4,6 +4,7 @@
  */
 
 import type { Event } from '../base/emitter.ts';
+import { clientMessages } from '../messages/client.ts';
 import { OPEN_ACL, type Acl } from '../model/acl.ts';
 import { listFeaturesRequiredByAcl, type Feature, type ServerCapabilities } from '../model/capabilities.ts';
 import { CreateMode, isContainerMode, isTtlMode } from '../model/create-mode.ts';
@@ -275,7 +276,7 @@ export class ZooKeeperClient implements ZooKeeper {
   }
 
   updateServerList(servers: readonly ServerAddress[]): void {
-    if (servers.length === 0) throw new UsageError('NoServers', 'a list of servers names at least one');
+    if (servers.length === 0) throw new UsageError('NoServers', 'the server list must not be empty');
     this.#engine.updateServers(servers);
   }
 
@@ -303,7 +304,7 @@ export class ZooKeeperClient implements ZooKeeper {
   }
 
   reconnect(): void {
-    if (this.#engine.connected) this.#engine.handleConnectionLoss('the connection was dropped on request');
+    if (this.#engine.connected) this.#engine.handleConnectionLoss(clientMessages.droppedByCaller());
   }
 
   abandon(): void {

@@ -231,7 +231,8 @@ export class UnsupportedError extends KeeperError {
 
 function describeRemedy(feature: Feature, { product }: ProbedServerProperties): string {
   const { since, keeperSince, keeperFlag, replicated } = FEATURE_SUPPORT_RULES[feature];
-  if (product === 'zookeeper') return ` (${replicated === true ? 'every server needs' : 'needs'} ${since} or later)`;
-  if (keeperSince !== undefined) return ` (needs ${keeperSince} or later)`;
-  return keeperFlag === undefined ? '' : ' (its feature flag is off)';
+  if (product === 'zookeeper')
+    return ` (${replicated === true ? 'every server must run' : 'requires'} ${since} or later)`;
+  if (keeperSince !== undefined) return ` (requires ${keeperSince} or later)`;
+  return keeperFlag === undefined ? '' : ' (the feature flag is disabled)';
 }

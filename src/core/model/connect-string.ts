@@ -6,9 +6,11 @@
  * as in `a:2181/app,b:2181/app`, this parser never treats them as part of the chroot.
  */
 
+import type { KeyedMessage } from '../base/keyed-message.ts';
+import { syntaxMessages } from '../messages/syntax.ts';
 import { parseIpAddress } from './ip-address.ts';
 import { splitAddress, type HostPort } from './server-address.ts';
-import { findPathViolation, describeInvalidPath } from './znode-path.ts';
+import { describeInvalidPath, findPathViolation, getInvalidPathText } from './znode-path.ts';
 
 export const DEFAULT_CLIENT_PORT = 2181;
 /**
@@ -135,30 +137,34 @@ export function normalizeConnectString(input: string): string {
   return result.ok ? result.text : input.trim();
 }
 
-/** Returns an English clause that describes the problem and how to fix it. */
-export function formatConnectStringProblem({ what, entry }: ConnectStringProblem): string {
+/** Describes the problem and how to fix it, in English. */
+export const formatConnectStringProblem = (problem: ConnectStringProblem): string =>
+  getConnectStringProblemText(problem).text;
+
+/** Like `formatConnectStringProblem`, but returns a message that the UI can translate. */
+export function getConnectStringProblemText({ what, entry }: ConnectStringProblem): KeyedMessage {
   switch (what) {
     case 'required':
     case 'noServer':
-      return 'a connect string needs at least one server, as in host:port';
+      return syntaxMessages.noServer();
     case 'tooLong':
-      return `a connect string has at most ${MAX_CONNECT_STRING_LENGTH} characters, and this has ${entry}`;
+      return syntaxMessages.tooLong({ length: entry, max: MAX_CONNECT_STRING_LENGTH });
     case 'url':
-      return `this is a URL; a connect string is host:port,host:port/chroot, as in '${entry}'`;
+      return syntaxMessages.url({ suggestion: entry });
     case 'login':
-      return 'a connect string cannot contain a user or password: remove the part up to the @, and give them separately';
+      return syntaxMessages.credentials();
     case 'space':
-      return `'${entry}' is no host name: put a comma between servers, and a colon before a port`;
+      return syntaxMessages.hostWithSpace({ entry });
     case 'host':
-      return `'${entry}' is no host name`;
+      return syntaxMessages.host({ entry });
     case 'port':
-      return `'${entry}': a port is a number from 1 to 65535`;
+      return syntaxMessages.port({ entry });
     case 'bracket':
-      return `'${entry}': an IPv6 address stands in brackets, as in [::1]:2181`;
+      return syntaxMessages.brackets({ entry });
     case 'chroot':
-      return `the chroot '${entry}' is not a path: ${describeInvalidPath(entry) ?? ''}`;
+      return syntaxMessages.chroot({ entry, cause: getInvalidPathText(entry) ?? '' });
     case 'chrootInside':
-      return `'${entry}' stands behind the chroot: name all servers first, and the chroot once, at the end`;
+      return syntaxMessages.serverAfterChroot({ entry });
   }
 }
 

@@ -9,8 +9,10 @@
  * Bugs throw InvariantError instead.
  */
 
-import { KeyedError, type MessageText } from '../base/keyed-message.ts';
-import { getErrorCodeName, describeErrorCode, type ErrorCode, type ServerErrorName } from './error-code.ts';
+import { KeyedError, joinMessages, prefixMessage, type MessageText } from '../base/keyed-message.ts';
+import { clientMessages } from '../messages/client.ts';
+import { networkMessages } from '../messages/network.ts';
+import { getErrorCodeName, getServerErrorText, type ErrorCode, type ServerErrorName } from './error-code.ts';
 import type { FailureCode, NonUiErrorCode, LibraryCompatibilityErrorCode } from './failure-codes.ts';
 
 export type ZooErrorKind = 'answer' | 'usage' | 'weather' | 'cancelled';
@@ -34,6 +36,11 @@ export abstract class ZooError extends KeyedError {
   }
 }
 
+/** Returns the description of an error code, followed by the affected path if there is one. */
+export function describeKeeperError(number: number, path: string | null): MessageText {
+  return path === null ? getServerErrorText(number) : joinMessages('colon', [getServerErrorText(number), path]);
+}
+
 /** The server replied with an error code (KeeperException in Apache's client). */
 export class KeeperError extends ZooError {
   override readonly name = 'KeeperError';
@@ -43,8 +50,12 @@ export class KeeperError extends ZooError {
   readonly number: number;
   readonly path: string | null;
 
-  constructor(number: ErrorCode | number, path: string | null = null) {
-    super(`${describeErrorCode(number)}${path === null ? '' : `: ${path}`}`);
+  constructor(
+    number: ErrorCode | number,
+    path: string | null = null,
+    message: MessageText = describeKeeperError(number, path),
+  ) {
+    super(message);
     this.number = number;
     this.code = getErrorCodeName(number);
     this.path = path;
@@ -106,6 +117,13 @@ export class ConnectionLostError extends ZooError {
   }
 }
 
+/** A server accepted the connection for a one-shot request, but did not respond in time. */
+export class ResponseTimeoutError extends ConnectionLostError {
+  constructor(server: string, ms: number) {
+    super(prefixMessage(server, networkMessages.noResponse({ ms })), true);
+  }
+}
+
 /** The session has expired. Its ephemeral znodes and watches are gone, and a new session is needed. */
 export class SessionExpiredError extends ZooError {
   override readonly name = 'SessionExpiredError';
@@ -130,7 +148,7 @@ export class CancelledError extends ZooError {
   readonly retrySafe: boolean;
 
   /** @param sent Whether the request may have reached the server. */
-  constructor(message: MessageText = 'cancelled', sent = false) {
+  constructor(message: MessageText = clientMessages.cancelled(), sent = false) {
     super(message);
     this.retrySafe = !sent;
   }

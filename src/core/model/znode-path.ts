@@ -1,5 +1,8 @@
 /** Validates and manipulates znode paths. Validation follows PathUtils.validatePath. */
 
+import type { KeyedMessage } from '../base/keyed-message.ts';
+import { syntaxMessages } from '../messages/syntax.ts';
+
 /** The znode that holds the ensemble's configuration (ZooDefs.CONFIG_NODE). */
 export const CONFIG_NODE_PATH = '/zookeeper/config';
 
@@ -47,24 +50,27 @@ function isSimpleAsciiPath(path: string): boolean {
   return true;
 }
 
-/** Returns an English clause that explains why a path is invalid, or null if the path is valid. */
-export function describeInvalidPath(path: string): string | null {
+/** Explains in English why a path is invalid. Returns null if the path is valid. */
+export const describeInvalidPath = (path: string): string | null => getInvalidPathText(path)?.text ?? null;
+
+/** Like `describeInvalidPath`, but returns a message that the UI can translate. */
+export function getInvalidPathText(path: string): KeyedMessage | null {
   const violation = findPathViolation(path);
   switch (violation?.kind) {
     case undefined:
       return null;
     case 'empty':
-      return 'a path cannot be empty';
+      return syntaxMessages.pathEmpty();
     case 'noSlash':
-      return 'a path must begin with /';
+      return syntaxMessages.pathNoSlash();
     case 'slashAtEnd':
-      return 'a path must not end with /';
+      return syntaxMessages.pathSlashAtEnd();
     case 'emptyName':
-      return 'a path must not hold an empty name (//)';
+      return syntaxMessages.pathEmptyName();
     case 'dots':
-      return `a path must not hold the name ${violation.name}`;
+      return syntaxMessages.pathDots({ name: violation.name });
     case 'character':
-      return `a path must not hold the character ${violation.unit} (at ${violation.at})`;
+      return syntaxMessages.pathCharacter({ character: violation.unit, index: violation.at });
   }
 }
 

@@ -4,13 +4,14 @@ export type ValueErrorKind =
   'malformed' | 'tooLarge' | 'tooDeep' | 'dictionary' | 'character' | 'notText' | 'unknownLayer';
 
 const MESSAGES: Readonly<Record<ValueErrorKind, (form: string, detail: string) => string>> = {
-  malformed: (form) => `The value is no ${form}, or it is damaged or cut short.`,
-  tooLarge: (form, detail) => `Taking off ${form} gives more than ${detail} bytes, which is the limit.`,
-  tooDeep: (form, detail) => `${form} lies below ${detail} other layers, which is the limit.`,
-  dictionary: (form) => `The value is ${form} that needs the dictionary of the program that wrote it.`,
-  character: (form, detail) => `${form} has no character "${detail}". Remove it, or use another encoding.`,
-  notText: (form) => `Only UTF-8 text can be written as ${form}. An encoding is the last of the layers.`,
-  unknownLayer: (form, detail) => `There is no layer "${form}". There are: ${detail}.`,
+  malformed: (form) => `The value is not valid ${form}. The data may be corrupt or truncated.`,
+  tooLarge: (form, detail) => `The decoded ${form} data exceeds the limit of ${detail} bytes.`,
+  tooDeep: (form, detail) => `Cannot decode ${form} because the value exceeds the limit of ${detail} nested layers.`,
+  dictionary: (form) => `Cannot decompress this ${form} value without the dictionary that was used to compress it.`,
+  character: (form, detail) =>
+    `${form} cannot encode the character "${detail}". Remove the character, or use another encoding.`,
+  notText: (form) => `Only UTF-8 text can be written as ${form}. The character encoding must be the last layer.`,
+  unknownLayer: (form, detail) => `Unknown layer "${form}". Valid layers: ${detail}.`,
 };
 
 /** The only error that value codecs and readers throw. */

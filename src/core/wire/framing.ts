@@ -84,10 +84,10 @@ export class FrameDecoder {
       this.#headLength++;
     }
     if (this.#head < 0 || this.#head > this.#limit) {
-      throw new WireError(`a frame of ${this.#head} bytes; the limit is ${this.#limit}`);
+      throw new WireError(`packet length ${this.#head} is out of range (0 to ${this.#limit} bytes)`);
     }
     if (this.#canAccept?.(this.#head) === false)
-      throw new WireError(`a frame of ${this.#head} bytes, and no room for it now`);
+      throw new WireError(`not enough buffer space for a packet of ${this.#head} bytes`);
     this.#payloadLength = this.#head;
     return at;
   }

@@ -31,7 +31,7 @@ export function createAppSchemeHandler(files: StaticFilesByUrlPath): (request: R
   return async ({ url, method }) => {
     const file =
       isAppPageUrl(url) && (method === 'GET' || method === 'HEAD') ? files.get(new URL(url).pathname) : undefined;
-    if (file === undefined) return new Response('Nothing here.', { status: 404, headers: { ...SECURITY_HEADERS } });
+    if (file === undefined) return new Response('Not found.', { status: 404, headers: { ...SECURITY_HEADERS } });
     const headers = { ...SECURITY_HEADERS, 'Content-Type': file.type, 'Cache-Control': 'no-store' };
     return new Response(method === 'HEAD' ? null : Uint8Array.from(await readFile(file.file)), { headers });
   };

@@ -77,7 +77,7 @@ export async function startDesktopApp(options: StartDesktopOptions): Promise<voi
 
 async function launch(options: StartDesktopOptions): Promise<void> {
   const { files, dataDirectory, logger } = options;
-  logger.log('info', `Zooscope ${files.version} starts`);
+  logger.log('info', `starting Zooscope ${files.version}`);
   lockDownPages(app, shell, logger);
   lockDownElectronSession(session.defaultSession);
   protocol.handle(APP_SCHEME_NAME, createAppSchemeHandler(await listStaticFiles(files.view)));
@@ -157,7 +157,7 @@ function attachWindowHandlers(
     logger,
     activate,
     onNeverShown(reason) {
-      logger.log('error', `the window could not be shown: ${reason}`);
+      logger.log('error', `cannot open the window: ${reason}`);
       void composed.close().finally(() => app.exit(EXIT_DESKTOP_FAILED));
     },
     onCrashed() {

@@ -46,7 +46,7 @@ export function startIpcServer(options: IpcServerOptions): () => void {
   const isTrustedSender = (event: IpcMainEvent): boolean => {
     const frame = event.senderFrame;
     const isTrusted = frame !== null && frame === event.sender.mainFrame && isAppPage(frame.url);
-    if (!isTrusted) logger.log('warn', `a message was refused: it came from ${frame?.url ?? 'a frame that is gone'}`);
+    if (!isTrusted) logger.log('warn', `rejected an IPC message from ${frame?.url ?? 'a destroyed frame'}`);
     return isTrusted;
   };
   const onOpen = (event: IpcMainEvent): void => {
@@ -102,7 +102,7 @@ function createWindowChannel(
   // has finished. Also tell the current page that the channel is closed, because that page keeps running if the
   // navigation is aborted.
   const onNavigation = ({ url, isMainFrame, isSameDocument }: NavigationStart): void => {
-    if (isMainFrame && !isSameDocument && isOurPage(url)) close('the page is being left');
+    if (isMainFrame && !isSameDocument && isOurPage(url)) close('the page is unloading');
   };
   // A navigation to a URL outside the app is normally blocked just after it starts. So close the channel only if such a
   // navigation completes.

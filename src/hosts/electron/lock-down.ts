@@ -29,7 +29,7 @@ function lockDownPage(contents: WebContents, shell: Shell, logger: Logger): void
     // Allow navigation to the app's own page, because a reload counts as such a navigation.
     if (isAppPageUrl(url)) return;
     event.preventDefault();
-    logger.log('warn', `a page was not let go to ${url}`);
+    logger.log('warn', `blocked navigation to ${url}`);
   };
   contents.on('will-navigate', (event) => blockNavigation(event, event.url));
   contents.on('will-redirect', (event) => blockNavigation(event, event.url));
@@ -37,7 +37,7 @@ function lockDownPage(contents: WebContents, shell: Shell, logger: Logger): void
   contents.on('will-attach-webview', (event) => event.preventDefault());
   contents.setWindowOpenHandler(({ url }) => {
     if (isAllowedExternalUrl(url)) void shell.openExternal(url).catch(() => undefined);
-    else logger.log('warn', `a link was not opened: ${url}`);
+    else logger.log('warn', `blocked the link ${url}`);
     return { action: 'deny' };
   });
 }

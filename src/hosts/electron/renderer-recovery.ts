@@ -40,7 +40,7 @@ export function installRendererCrashRecovery(window: BrowserWindow, options: Ren
     if (!window.isDestroyed()) webContents.reload();
   };
   const recover = async (reason: string): Promise<void> => {
-    logger.log('error', `the page failed: ${reason}`);
+    logger.log('error', `the window failed: ${reason}`);
     const now = performance.now();
     failures = [...failures.filter((at) => now - at < RELOAD_WINDOW_MS), now];
     // Wait until the crash event has been handled, because Chromium is still cleaning up the old renderer. A reload
@@ -66,9 +66,9 @@ export function installRendererCrashRecovery(window: BrowserWindow, options: Ren
   });
   webContents.on('render-process-gone', (_event, { reason }) => {
     if (window.isDestroyed()) return;
-    if (!wasShown) return onNeverShown(`its process ended: ${reason}`);
+    if (!wasShown) return onNeverShown(`the renderer process exited: ${reason}`);
     options.onCrashed();
-    void recover(`its process ended: ${reason}`);
+    void recover(`the renderer process exited: ${reason}`);
   });
   let isPrompting = false;
   window.on('unresponsive', () => {

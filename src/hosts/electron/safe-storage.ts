@@ -59,7 +59,7 @@ export function openLegacyDesktopSecrets(options: LegacySecretsOptions): LegacyS
     if (stored.kind === 'none') return [];
     const document = stored.kind === 'document' ? v.safeParse(LegacySecretsSchema, stored.value) : null;
     if (document?.success) return Object.entries(document.output.secrets);
-    logger.log('error', `the stored secrets could not be read; they are kept as ${await store.setAside()}`);
+    logger.log('error', `cannot read the saved passwords. The file was moved to ${await store.setAside()}`);
     return [];
   };
   return {
@@ -70,7 +70,10 @@ export function openLegacyDesktopSecrets(options: LegacySecretsOptions): LegacyS
           const secret = tryDecrypt(safeStorage, encrypted);
           // Decryption fails if the keychain's key has changed, for example on a new machine or for a new user.
           if (secret === null)
-            logger.log('warn', 'a password of an earlier release can no longer be decrypted; it stays in secrets.json');
+            logger.log(
+              'warn',
+              'cannot decrypt a password that an earlier release saved. The password remains in secrets.json',
+            );
           return secret === null ? [] : [[name, secret]];
         }),
       );

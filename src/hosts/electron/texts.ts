@@ -98,7 +98,7 @@ const en: MainProcessTexts = {
       ...(edits === 0 ? [] : [edits === 1 ? '1 unsaved edit will be lost.' : `${edits} unsaved edits will be lost.`]),
       ...(jobs === 0 ? [] : [jobs === 1 ? '1 job will be stopped.' : `${jobs} jobs will be stopped.`]),
     ].join(' '),
-  jobDone: 'Job done',
+  jobDone: 'Job completed',
   jobStopped: 'Job stopped early',
   file: 'File',
   about: 'About Zooscope',
@@ -108,7 +108,7 @@ const en: MainProcessTexts = {
   showAll: 'Show All',
   update: (version) => `Zooscope ${version} is available`,
   updateText: 'If you choose Install, the update will be downloaded now and installed when you quit Zooscope.',
-  updateEndsServers: 'Installing it will stop any local servers that are running in the background.',
+  updateEndsServers: 'Installing the update will stop any local servers that are running in the background.',
   install: 'Install',
   later: 'Not Now',
   openFile: 'Open File',
@@ -175,7 +175,7 @@ const zhCn: MainProcessTexts = {
   replace: '替换',
   replaceTitle: '替换文件',
   replaceQuestion: (name) => `“${name}”已存在。是否替换？`,
-  replaceDetail: (directory) => `该文件位于 ${directory}。其现有内容将会丢失。`,
+  replaceDetail: (directory) => `该文件位于 ${directory}。文件的现有内容将会丢失。`,
 };
 
 /**

@@ -58,7 +58,7 @@ export async function offerUpdate(window: BrowserWindow, options: UpdatePromptOp
     });
     if (response === 0) await updater.downloadUpdate();
   } catch (error) {
-    logger.log('warn', `no update: ${getErrorMessage(error)}`);
+    logger.log('warn', `update failed: ${getErrorMessage(error)}`);
   }
 }
 

@@ -50,7 +50,7 @@ export async function createMainWindow({ preload, icon, store, logger }: MainWin
   });
   window.on('close', () => {
     void saveWindowPlacement(store, window.getNormalBounds(), window.isMaximized()).catch((error: unknown) => {
-      logger.log('warn', `the place of the window could not be saved: ${String(error)}`);
+      logger.log('warn', `failed to save the window position: ${String(error)}`);
     });
   });
   return window;

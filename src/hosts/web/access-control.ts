@@ -40,11 +40,11 @@ export interface WebAccessOptions {
 }
 
 const ALLOWED: WebAccessDecision = { kind: 'allowed' };
-const NOT_AUTHENTICATED_MESSAGE = 'This browser has not been let in yet.';
+const NOT_AUTHENTICATED_MESSAGE = 'This browser is not authorised to access Zooscope.';
 const WRONG_HOST_MESSAGE =
-  'The host name of this address is not one that Zooscope answers to. It does not work behind a reverse proxy: forward its port instead, as ssh -L does.';
+  'Zooscope does not accept the host name in this URL. Reverse proxies are not supported. Use port forwarding instead, for example with ssh -L.';
 const WRONG_PORT_MESSAGE =
-  'The port of this address is not the one that Zooscope listens on. Give a tunnel or a container the same port at both ends; --port chooses it.';
+  'The port in this URL differs from the port that Zooscope listens on. Use the same port at both ends of a tunnel or container port mapping. To change the port, start Zooscope with --port.';
 
 const refused = (status: 401 | 403, reason: string): WebAccessDecision => ({ kind: 'refused', status, reason });
 
@@ -92,7 +92,7 @@ export class WebAccessControl {
     if (url.pathname === '/' && tokens.length > 0) {
       const [token = ''] = tokens;
       const isValid = tokens.length === 1 && (secretsEqual(token, this.token) || this.#tickets.redeem(token) === true);
-      return isValid ? this.#enter() : refused(401, 'This address has expired.');
+      return isValid ? this.#enter() : refused(401, 'This URL has expired.');
     }
     const cookieRefusal = this.#checkCookie(message);
     if (cookieRefusal !== null) return cookieRefusal;
@@ -152,7 +152,7 @@ export class WebAccessControl {
     const { origin, host } = message.headers;
     if (origin === undefined && !isRequired) return null;
     if (origin === `http://${host ?? ''}`) return null;
-    return refused(403, 'This request came from another site.');
+    return refused(403, 'Cross-site requests are not allowed.');
   }
 
   /**

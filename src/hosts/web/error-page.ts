@@ -11,8 +11,8 @@ export interface ErrorPageContent {
 }
 
 const SIGN_IN_HELP = [
-  'Open the address that Zooscope printed where it was started. It holds a new key each time.',
-  '请打开 Zooscope 启动时打印的地址；每次启动都会换一把新的密钥。',
+  'Open the URL that Zooscope printed in the terminal. The access token in the URL changes each time Zooscope starts.',
+  '请打开 Zooscope 在终端中输出的地址。地址中的访问令牌每次启动都会更换。',
 ] as const;
 
 /** Returns a complete HTML page that has no scripts and loads no resources. */

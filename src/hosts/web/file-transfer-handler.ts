@@ -11,6 +11,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { basename, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { getSystemErrorCode } from '../../core/base/error-info.ts';
+import { serviceMessages } from '../../core/messages/service.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { toFileError } from '../../platform/files/file-error.ts';
 import { renameWithRetry } from '../../platform/files/rename.ts';
@@ -64,7 +65,7 @@ export class BrowserFileTransferHandler {
     try {
       const [folder, real] = await Promise.all([realpath(this.#folder), realpath(file)]);
       if (!isInsideFolder(folder, real) || !(await stat(real)).isFile()) {
-        throw new UsageError('FileFailed', `${file}: only exports in ${this.#folder} can be downloaded`);
+        throw new UsageError('FileFailed', serviceMessages.downloadOutsideFolder({ file, folder: this.#folder }));
       }
       return this.#downloadTickets.issue(real);
     } catch (error) {
@@ -96,7 +97,8 @@ export class BrowserFileTransferHandler {
 
   async #checkFreeSpace(bytes: number): Promise<void> {
     const { bavail, bsize } = await statfs(this.#folder);
-    if (bytes > bavail * bsize) throw new UsageError('FileFailed', `${this.#folder} has no room for it`);
+    if (bytes > bavail * bsize)
+      throw new UsageError('FileFailed', `not enough free space in ${this.#folder} for the upload`);
   }
 
   /** Gives an uploaded file the requested name, with a number appended if that name is in use. */
@@ -122,7 +124,10 @@ export class BrowserFileTransferHandler {
         return file;
       }
     }
-    throw new UsageError('FileExists', `${wanted}: a thousand files of this name are there already`);
+    throw new UsageError(
+      'FileExists',
+      `1,000 files named ${wanted} already exist. Rename the file and upload it again`,
+    );
   }
 }
 

@@ -7,6 +7,7 @@
 import { WebSocket, type RawData } from 'ws';
 import { decodeMessagePackFrame, encodeMessagePackFrame } from '../../app/node/message-pack.ts';
 import type { RendererChannel } from '../../app/node/renderer-session.ts';
+import { serviceMessages } from '../../core/messages/service.ts';
 
 export interface SocketChannelLimits {
   /** Reading pauses while more than this many bytes are unsent. */
@@ -50,7 +51,7 @@ export function createWebSocketChannel(
       const bytes = encodeMessagePackFrame(frame);
       const eventBytes = kind === 'event' ? bytes.length : 0;
       if (unsentEvents + eventBytes > limits.eventBytesMax) {
-        close(TRY_AGAIN_LATER, 'this page did not read its events in time');
+        close(TRY_AGAIN_LATER, serviceMessages.pageTooSlow().text);
         return;
       }
       unsent += bytes.length;

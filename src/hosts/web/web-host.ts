@@ -21,6 +21,7 @@ import {
 import { SECURITY_HEADERS } from '../../app/node/security-headers.ts';
 import { listStaticFiles, type StaticFile, type StaticFilesByUrlPath } from '../../app/node/static-files.ts';
 import { serveRendererRpc, type RendererDispatcherFactory } from '../../app/node/renderer-session.ts';
+import { serviceMessages } from '../../core/messages/service.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { listenExclusively } from '../../platform/network/listen-exclusively.ts';
 import { WebAccessControl } from './access-control.ts';
@@ -108,7 +109,7 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
   });
 
   server.on('clientError', (_error, stream) => {
-    if (stream.writable) refuseUpgrade(stream, { status: '400 Bad Request', reason: 'This request cannot be read.' });
+    if (stream.writable) refuseUpgrade(stream, { status: '400 Bad Request', reason: 'The request is malformed.' });
     else stream.destroy();
   });
 
@@ -139,7 +140,7 @@ async function closeSockets(clients: readonly WebSocket[]): Promise<void> {
   const ends = clients.map((socket) => new Promise<void>((resolve) => socket.once('close', () => resolve())));
   for (const socket of clients) {
     socket.resume();
-    socket.close(GOING_AWAY, 'Zooscope has ended');
+    socket.close(GOING_AWAY, serviceMessages.backendStopped().text);
   }
   const timer = setTimeout(() => {
     for (const socket of clients) socket.terminate();
@@ -165,9 +166,9 @@ async function handleRequest(
   try {
     await route(message, response, site);
   } catch (error) {
-    logger.log('warn', `an answer to ${message.method ?? ''} failed: ${String(error)}`);
+    logger.log('warn', `failed to respond to a ${message.method ?? ''} request: ${String(error)}`);
     if (response.headersSent) response.destroy();
-    else sendPage(message, response, 500, 'Something went wrong', 'The file could not be read.');
+    else sendPage(message, response, 500, 'Internal server error', 'The file could not be read.');
   }
 }
 
@@ -177,10 +178,10 @@ async function route(
   { access, files, fileTransfers }: Site,
 ): Promise<void> {
   const url = parseRequestTarget(message.url ?? '/');
-  if (url === null) return sendPage(message, response, 400, 'Bad address', 'This address cannot be read.');
+  if (url === null) return sendPage(message, response, 400, 'Bad request', 'The URL is invalid.');
   const decision = access.checkRequest(message, url);
   if (decision.kind === 'refused') {
-    const title = decision.status === 401 ? 'Not let in' : 'Refused';
+    const title = decision.status === 401 ? 'Authorisation required' : 'Access denied';
     return sendPage(message, response, decision.status, title, decision.reason);
   }
   if (
@@ -192,7 +193,7 @@ async function route(
   }
   if (message.method !== 'GET' && message.method !== 'HEAD') {
     response.setHeader('Allow', 'GET, HEAD');
-    return sendPage(message, response, 405, 'Not possible', 'Only reading is possible here.');
+    return sendPage(message, response, 405, 'Method not allowed', 'This URL accepts only GET and HEAD requests.');
   }
   if (decision.kind === 'enter') {
     response.writeHead(303, { 'Set-Cookie': decision.cookie, Location: decision.location }).end();
@@ -209,7 +210,7 @@ async function route(
     return undefined;
   }
   const file = files.get(url.pathname);
-  if (file === undefined) return sendPage(message, response, 404, 'Nothing here', 'There is no such page.');
+  if (file === undefined) return sendPage(message, response, 404, 'Not found', 'This page does not exist.');
   return sendFile(message, response, file);
 }
 
@@ -226,8 +227,8 @@ async function handleFileTransfer(
       message,
       response,
       404,
-      'Nothing here',
-      'This download was taken already, or its file is gone. Start it again in Zooscope.',
+      'Not found',
+      'This download link was already used, or the file no longer exists. Start the download again in Zooscope.',
     );
   }
   const fileToDownload = query.get('take');
@@ -291,9 +292,12 @@ function checkUpgrade(message: IncomingMessage, access: WebAccessControl, client
     return { status: decision.status === 401 ? '401 Unauthorized' : '403 Forbidden', reason: decision.reason };
   }
   if (parseRequestTarget(message.url ?? '')?.pathname !== WEBSOCKET_URL_PATH)
-    return { status: '404 Not Found', reason: 'Nothing here.' };
+    return { status: '404 Not Found', reason: 'Not found.' };
   if (clientCount >= MAX_BROWSER_CLIENTS)
-    return { status: '503 Service Unavailable', reason: `${MAX_BROWSER_CLIENTS} windows are open already.` };
+    return {
+      status: '503 Service Unavailable',
+      reason: `The limit of ${MAX_BROWSER_CLIENTS} open windows has been reached.`,
+    };
   return null;
 }
 

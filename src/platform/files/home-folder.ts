@@ -3,13 +3,15 @@
 import { readFile, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, sep } from 'node:path';
+import type { KeyedMessage } from '../../core/base/keyed-message.ts';
+import { fileMessages } from '../../core/messages/files.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import type { HomeFolderFiles } from '../../app/service/access-ports.ts';
 
-const MESSAGES_BY_CODE: Readonly<Record<string, string>> = {
-  ENOENT: 'there is no such file',
-  EACCES: 'this user may not read it',
-  EPERM: 'this user may not read it',
+const MESSAGES_BY_CODE: Readonly<Record<string, () => KeyedMessage>> = {
+  ENOENT: fileMessages.notFound,
+  EACCES: fileMessages.denied,
+  EPERM: fileMessages.denied,
 };
 
 /**
@@ -23,13 +25,13 @@ export const localHomeDirectoryAccess: HomeFolderFiles = {
   async read(path, maxBytes) {
     const file = localHomeDirectoryAccess.expand(path);
     const stats = await stat(file).catch(throwFileError);
-    if (!stats.isFile()) throw new UsageError('FileFailed', 'it is a folder, a pipe or a device');
-    if (stats.size > maxBytes) throw new UsageError('FileFailed', `it is larger than ${maxBytes} bytes`);
+    if (!stats.isFile()) throw new UsageError('FileFailed', fileMessages.notRegular());
+    if (stats.size > maxBytes) throw new UsageError('FileFailed', fileMessages.exceedsLimit({ max: maxBytes }));
     return readFile(file).catch(throwFileError);
   },
 };
 
 function throwFileError(error: unknown): never {
   const { code = '', message } = error as NodeJS.ErrnoException;
-  throw new UsageError('FileFailed', MESSAGES_BY_CODE[code] ?? message);
+  throw new UsageError('FileFailed', MESSAGES_BY_CODE[code]?.() ?? message);
 }

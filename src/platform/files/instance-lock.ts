@@ -60,7 +60,7 @@ async function ensurePrivateDirectory(directory: string): Promise<void> {
   if (!isOwn)
     throw new UsageError(
       'BadDataDirectory',
-      `${directory} belongs to somebody else, or is open to others: remove it, or set TMPDIR`,
+      `the folder ${directory} is owned by another user or is accessible to other users. Remove the folder, or set TMPDIR to another location`,
     );
 }
 

@@ -1,36 +1,48 @@
 /** Converts socket errors to short messages for the user. */
 
-const MESSAGES_BY_CODE: Readonly<Record<string, string>> = {
-  ECONNREFUSED: 'connection refused (nothing listens there)',
-  ECONNRESET: 'the connection was reset',
-  EPIPE: 'the connection was closed while sending',
-  ETIMEDOUT: 'the connection timed out',
-  EHOSTUNREACH: 'the host cannot be reached',
-  ENETUNREACH: 'the network cannot be reached',
-  ENETDOWN: 'the network is down',
-  EADDRNOTAVAIL: 'the address cannot be used on this machine',
-  EACCES: 'the system forbids the connection',
-  EPERM: 'the system forbids the connection',
-  ENOTFOUND: 'the name is not known',
-  EAI_AGAIN: 'the name server did not answer',
-  EAI_NODATA: 'the name has no address',
+import {
+  getErrorText,
+  joinMessages,
+  toEnglish,
+  type KeyedMessage,
+  type MessageText,
+} from '../../core/base/keyed-message.ts';
+import { networkMessages } from '../../core/messages/network.ts';
+
+const MESSAGES_BY_CODE: Readonly<Record<string, () => KeyedMessage>> = {
+  ECONNREFUSED: networkMessages.refused,
+  ECONNRESET: networkMessages.reset,
+  EPIPE: networkMessages.brokenPipe,
+  ETIMEDOUT: networkMessages.timedOut,
+  EHOSTUNREACH: networkMessages.hostUnreachable,
+  ENETUNREACH: networkMessages.networkUnreachable,
+  ENETDOWN: networkMessages.networkDown,
+  EADDRNOTAVAIL: networkMessages.addressUnavailable,
+  EACCES: networkMessages.forbidden,
+  EPERM: networkMessages.forbidden,
+  ENOTFOUND: networkMessages.hostNotFound,
+  EAI_AGAIN: networkMessages.dnsNoResponse,
+  EAI_NODATA: networkMessages.hostHasNoAddress,
 };
 
 /**
- * Describes a socket error in one clause.
+ * Describes a socket error in one clause that the UI can translate.
  *
  * @param error Node's error, which may be an AggregateError for several addresses.
  */
-export function describeSocketError(error: Error): string {
+export function getSocketErrorText(error: Error): MessageText {
   const { code } = error as Error & { readonly code?: unknown };
   const causes = error instanceof AggregateError ? (error.errors as readonly unknown[]) : [];
   if (causes.length > 0) {
-    const reasons = new Set(
-      causes.map((cause) => (cause instanceof Error ? describeSocketError(cause) : String(cause))),
-    );
-    return [...reasons].join('; ');
+    const texts = causes.map((cause) => (cause instanceof Error ? getSocketErrorText(cause) : String(cause)));
+    return joinMessages('semicolon', [...new Map(texts.map((text) => [toEnglish(text), text])).values()]);
   }
-  if (typeof code === 'string' && Object.hasOwn(MESSAGES_BY_CODE, code)) return MESSAGES_BY_CODE[code] as string;
-  if (error.message !== '') return error.message;
-  return typeof code === 'string' ? code : 'unknown error';
+  const describe =
+    typeof code === 'string' && Object.hasOwn(MESSAGES_BY_CODE, code) ? MESSAGES_BY_CODE[code] : undefined;
+  if (describe !== undefined) return describe();
+  if (error.message !== '') return getErrorText(error);
+  return typeof code === 'string' ? code : networkMessages.unknownError();
 }
+
+/** Describes a socket error in English, for logs. */
+export const describeSocketError = (error: Error): string => toEnglish(getSocketErrorText(error));

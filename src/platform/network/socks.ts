@@ -29,7 +29,7 @@ function readExactly(socket: Socket, count: number): Promise<Buffer> {
       if (bytes === null && !socket.destroyed) return;
       socket.off('readable', tryRead).off('close', tryRead);
       if (bytes?.length === count) resolve(bytes);
-      else reject(new ConnectionLostError('the proxy connection ended', false));
+      else reject(new ConnectionLostError('the SOCKS proxy closed the connection', false));
     };
     socket.on('readable', tryRead).on('close', tryRead);
     tryRead();
@@ -58,11 +58,11 @@ export async function connectThroughSocks(socket: Socket, host: string, port: nu
  */
 export async function readSocksRequest(socket: Socket): Promise<number> {
   const [version, methods = 0] = await readExactly(socket, 2);
-  if (version !== VERSION || methods === 0) throw new WireError('no SOCKS 5');
+  if (version !== VERSION || methods === 0) throw new WireError('not a SOCKS 5 request');
   await readExactly(socket, methods);
   socket.write(Uint8Array.of(VERSION, NO_AUTHENTICATION));
   const [, command, , type] = await readExactly(socket, 4);
-  if (command !== CONNECT) throw new WireError('no CONNECT');
+  if (command !== CONNECT) throw new WireError('not a SOCKS CONNECT request');
   const hostBytes = type === IPV4 ? 4 : type === IPV6 ? 16 : (await readExactly(socket, 1)).readUInt8();
   return (await readExactly(socket, hostBytes + 2)).readUInt16BE(hostBytes);
 }

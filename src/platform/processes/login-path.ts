@@ -45,7 +45,7 @@ export function startImportingLoginShellPath({
       env['PATH'] = mergePaths(result.path, env['PATH']);
     } else {
       env['PATH'] = mergePaths(env['PATH'], FALLBACK_PATH);
-      logger.log('warn', `cannot read PATH from the login shell ${shell}: ${result.problem}; using ${env['PATH']}`);
+      logger.log('warn', `cannot read PATH from the login shell ${shell}: ${result.problem}. Using ${env['PATH']}`);
     }
   });
 }
@@ -75,7 +75,7 @@ function readLoginPath(shell: string, env: LoginShellPathOptions['env'], timeout
       detached: true,
     });
     const timer = setTimeout(() => {
-      resolve({ problem: `no reply within ${timeoutMs} ms` });
+      resolve({ problem: `no response within ${timeoutMs} ms` });
       child.stdout.destroy();
       killProcessGroup(child.pid);
     }, timeoutMs);
@@ -92,7 +92,7 @@ function readLoginPath(shell: string, env: LoginShellPathOptions['env'], timeout
     child.once('error', (error) => resolve({ problem: error.message }));
     child.once('close', (code) => {
       clearTimeout(timer);
-      resolve({ problem: `it exited with code ${code}` });
+      resolve({ problem: `the shell exited with code ${code}` });
     });
   }).catch((error: unknown) => ({ problem: getErrorMessage(error) }));
 }

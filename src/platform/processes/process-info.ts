@@ -115,7 +115,7 @@ async function queryPowerShell(pid: number): Promise<ProcessInfo | null> {
 }
 
 function confirmEnded(pid: number, program: string): null {
-  if (processExists(pid)) throw new ProcessQueryError(`${program} gave no information about process ${pid}`);
+  if (processExists(pid)) throw new ProcessQueryError(`${program} returned no information about process ${pid}`);
   return null;
 }
 

@@ -43,7 +43,7 @@ export function prepareSpawnArguments(
   if (args.some((arg) => /[%\r\n\0]/.test(arg))) {
     throw new UsageError(
       'BadArguments',
-      `${file} is a batch file, which cannot safely receive a line break or % in an argument. Remove it, or name an .exe file.`,
+      `${file} is a batch file, which cannot safely receive a line break or % in an argument. Remove that character, or use an .exe file`,
     );
   }
   // Pass the command line in an environment variable. Otherwise cmd.exe would expand any % in the path of the batch

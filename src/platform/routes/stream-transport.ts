@@ -11,7 +11,7 @@ import type {
   Transport,
   ConnectAttemptFailure,
 } from '../../core/client/transport.ts';
-import { describeSocketError } from '../network/socket-error.ts';
+import { getSocketErrorText } from '../network/socket-error.ts';
 import { DialError, type StreamDialer } from './dial.ts';
 
 /** Creates a transport whose connections are the streams that `dial` opens. */
@@ -40,7 +40,7 @@ function openConnection(dial: StreamDialer, address: ServerAddress, events: Conn
   // The peer has finished sending, so close the whole connection instead of leaving it half-open.
   stream.on('end', () => stream.destroy());
   stream.on('error', (error) => {
-    reason ??= error instanceof DialError ? error.text : describeSocketError(error);
+    reason ??= error instanceof DialError ? error.text : getSocketErrorText(error);
     if (error instanceof DialError) failure ??= error.failure;
   });
   stream.on('close', () => {

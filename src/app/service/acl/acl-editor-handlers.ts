@@ -1,5 +1,6 @@
 /** Handlers for the calls that the ACL editor uses to preview a change. */
 
+import { serviceMessages } from '../../../core/messages/service.ts';
 import type { AclScanResult } from '../../contract/acl-editor.ts';
 import type { CommandParams } from '../../contract/contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
@@ -62,10 +63,7 @@ export function createAclEditorHandlers(deps: AclEditorDeps): CommandHandlersFor
     async 'acl.scan'(params, { signal }) {
       const running = [...connectionIdByScan.keys()].filter((scan) => !scan.signal.aborted);
       if (running.length >= MAX_CONCURRENT_ACL_SCANS) {
-        throw new UsageError(
-          'TooManyJobs',
-          `${MAX_CONCURRENT_ACL_SCANS} ACL scans are already running; cancel one first`,
-        );
+        throw new UsageError('TooManyJobs', serviceMessages.tooManyAclScans({ max: MAX_CONCURRENT_ACL_SCANS }));
       }
       const scan = createCancelSource(signal);
       connectionIdByScan.set(scan, params.connectionId);

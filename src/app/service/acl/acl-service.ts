@@ -2,6 +2,8 @@
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
+import { feedMessages } from '../../../core/messages/feed.ts';
+import { serviceMessages } from '../../../core/messages/service.ts';
 import type { CommandParams, CommandResult } from '../../contract/contract.ts';
 import { expandAuthSchemeAclEntries } from '../../../core/model/acl-change.ts';
 import { getEffectivePermissions } from '../../../core/model/acl-rights.ts';
@@ -74,7 +76,7 @@ async function writeAcl(
   signal: CancelSignal,
 ): Promise<CommandResult<'acl.write'>> {
   if (hasMaskedDigest(acl)) {
-    throw new UsageError('MaskedAcl', 'the ACL holds masked digest ids (user:x): saving it would lock those users out');
+    throw new UsageError('MaskedAcl', serviceMessages.maskedDigests());
   }
   const { client } = connection;
   try {
@@ -93,7 +95,7 @@ async function writeAcl(
       'setACL',
       path,
       reply,
-      `aversion ${stat.aversion}`,
+      feedMessages.aclWritten({ version: stat.aversion }),
       consoleCommandFormatters.setAcl(path, acl),
     );
     connection.notes.locks.delete(path);

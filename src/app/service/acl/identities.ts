@@ -50,7 +50,7 @@ async function lookUpIdentities(
     const reported = support === 'yes' ? await whoAmI(connection) : null;
     return { identities: { own, reported }, settled: support !== 'unknown' };
   } catch (error) {
-    deps.logger.log('debug', 'the server did not tell who this session is', { reason: String(error) });
+    deps.logger.log('debug', 'the server did not report the identities of this session', { reason: String(error) });
     return { identities: { own, reported: null }, settled: false };
   }
 }

@@ -59,7 +59,7 @@ export async function setAclAtMostOnce(
       if (czxid !== undefined && observed.stat.czxid !== czxid) throw new KeeperError(ErrorCode.BadVersion, path);
       const changes = observed.stat.aversion - aversion;
       if (changes === 0 && attempt < MAX_ATTEMPTS) continue;
-      if (changes === 0) throw new ConnectionLostError(error.message, false);
+      if (changes === 0) throw new ConnectionLostError(error.text, false);
       const isOwnWrite = !error.retrySafe && (changes === 1 ? matchesRequest(observed.acl, request) : null);
       if (isOwnWrite === null) throw error;
       if (!isOwnWrite) throw new KeeperError(ErrorCode.BadVersion, path);

@@ -7,6 +7,7 @@
 import type { CancelTimerFn } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
+import { serviceMessages } from '../../../core/messages/service.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { ClusterStatus, ServerReports } from '../../contract/cluster.ts';
 import type { ConnectionState } from '../../contract/connections.ts';
@@ -192,7 +193,7 @@ class ClusterPoller implements ClusterService {
     const { connections, askServer, ports } = this.#deps;
     const connection = connections.get(connectionId);
     const address = connection.servers.find((each) => formatServer(each) === server);
-    if (address === undefined) throw new UsageError('InvalidParams', `${server} is not a server of this connection`);
+    if (address === undefined) throw new UsageError('InvalidParams', serviceMessages.notOwnServer({ server }));
     const sendCommand = withRequestLogging(askServer, connection, ports.clock);
     const reports = await readServerReports(
       sendCommand,
@@ -286,7 +287,7 @@ class ClusterPoller implements ClusterService {
     try {
       emit('cluster.changed', await this.#joinOrStartPoll(connection, needsMetrics || getPollRate(entry) === 'often'));
     } catch (error) {
-      ports.logger.log('debug', 'a round of questions to the servers ended early', {
+      ports.logger.log('debug', 'a status poll of the servers ended early', {
         connectionId,
         reason: String(error),
       });

@@ -4,12 +4,14 @@
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
+import type { MessageText } from '../../../core/base/keyed-message.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
+import { serviceMessages } from '../../../core/messages/service.ts';
 import type { ServerStatus } from '../../contract/cluster.ts';
 import type { Failure } from '../../contract/shapes.ts';
-import { WireError, ZooError } from '../../../core/model/errors.ts';
+import { ResponseTimeoutError, WireError, ZooError } from '../../../core/model/errors.ts';
 import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
 import { pickHealthMetrics } from '../../core/cluster/mntr-metrics.ts';
 import { createFailure, toFailure } from '../failure.ts';
@@ -127,7 +129,8 @@ async function queryKeeperDetails(
 function describeError(error: unknown): Partial<ServerStatus> {
   const failure = toFailure(error);
   if (!(error instanceof ZooError) || error.retrySafe) return { reach: 'down', failure };
-  const silence = error instanceof WireError ? 'unparsed' : /: no answer/.test(error.message) ? 'timeout' : 'closed';
+  const silence =
+    error instanceof WireError ? 'unparsed' : error instanceof ResponseTimeoutError ? 'timeout' : 'closed';
   return { reach: 'silent', silence, failure: { ...failure, hint: 'hint.checkServer' } };
 }
 
@@ -181,15 +184,15 @@ async function sendCommand(server: ServerAddress, command: string, deps: ServerQ
  * @param text The reply, or null if the command is not allowed.
  */
 function describeUnusableReply(text: string | null): Partial<ServerStatus> {
-  const silent = (message: string): Failure => createFailure('answer', 'ServerSilent', message);
-  if (text === null) return { failure: silent('the server does not allow the four-letter word srvr') };
+  const silent = (message: MessageText): Failure => createFailure('answer', 'ServerSilent', message);
+  if (text === null) return { failure: silent(serviceMessages.srvrNotAllowed()) };
   // A ZooKeeper or Keeper server without a leader sends this text in reply to every command.
   if (/not currently serving requests/.test(text))
-    return { failure: createFailure('answer', 'NotServing', 'the server is not serving requests: it has no leader') };
+    return { failure: createFailure('answer', 'NotServing', serviceMessages.notServing()) };
   const reply = text.trim().slice(0, 200);
   return reply === ''
-    ? { silence: 'closed', failure: silent('the server gave no answer') }
-    : { silence: 'unparsed', failure: silent(`the server says: ${reply}`) };
+    ? { silence: 'closed', failure: silent(serviceMessages.emptyResponse()) }
+    : { silence: 'unparsed', failure: silent(serviceMessages.unexpectedResponse({ response: reply })) };
 }
 
 function toServerStatus(report: SrvrReport, mntr: ReadonlyMap<string, string>): Partial<ServerStatus> {

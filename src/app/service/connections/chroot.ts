@@ -6,6 +6,7 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { CompletedRequestRecord, ZooKeeper } from '../../../core/client/api.ts';
 import { formatConnectString } from '../../../core/client/connect-string.ts';
+import { networkMessages } from '../../../core/messages/network.ts';
 import type { ParsedConnectString } from '../../../core/model/connect-string.ts';
 import { CreateMode } from '../../../core/model/create-mode.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
@@ -57,7 +58,7 @@ export async function createChrootZnode(
     const create = (timeoutSignal: CancelSignal) =>
       createPath({ client, clock, identities, signal: timeoutSignal }, target.chroot);
     const done = await withTimeout(clock, TIMEOUT_MS, signal, create, false);
-    if (!done) throw new ConnectionLostError(`no answer within ${TIMEOUT_MS} ms`, true);
+    if (!done) throw new ConnectionLostError(networkMessages.noResponse({ ms: TIMEOUT_MS }), true);
   } finally {
     await client.close();
     stopLogging();

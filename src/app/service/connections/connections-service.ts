@@ -1,9 +1,12 @@
 /** Manages the open connections: opens a session for a profile, and emits its state until it is closed. */
 
+import { toTextFields } from '../../../core/base/keyed-message.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
 import { formatConnectString } from '../../../core/client/connect-string.ts';
 import type { ConnectAttemptFailure } from '../../../core/client/transport.ts';
+import { feedMessages } from '../../../core/messages/feed.ts';
+import { serviceMessages } from '../../../core/messages/service.ts';
 import type { ConnectionState, ConnectionProfile, SessionCloseImpact } from '../../contract/connections.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { CommandHandlersFor, ServiceEventEmitFn } from '../context.ts';
@@ -111,13 +114,17 @@ class Connections implements ConnectionsService {
     deps.profiles.changed.on(({ before, now }) => {
       if (before !== null) deps.needs.onProfileChanged(before, now);
       this.#matchProduction().catch((error: unknown) => {
-        deps.ports.logger.log('warn', 'production connections could not be matched', { reason: String(error) });
+        deps.ports.logger.log('warn', 'failed to check which connections lead to a production ensemble', {
+          reason: String(error),
+        });
       });
       for (const connection of this.#open.values()) {
         if (connection.profile.id !== now?.id) continue;
         connection.applyProfileChange(now);
         void this.#updateOutdated(connection).catch((error: unknown) =>
-          deps.ports.logger.log('warn', 'settings could not be compared', { reason: String(error) }),
+          deps.ports.logger.log('warn', 'failed to check whether the connection settings have changed', {
+            reason: String(error),
+          }),
         );
       }
     });
@@ -131,7 +138,7 @@ class Connections implements ConnectionsService {
   get(connectionId: string): ActiveEnsembleConnection {
     const connection = this.#open.get(connectionId);
     if (connection === undefined)
-      throw new UsageError('UnknownConnection', `there is no open connection ${connectionId}`);
+      throw new UsageError('UnknownConnection', serviceMessages.connectionNotOpen({ id: connectionId }));
     return connection;
   }
 
@@ -253,7 +260,7 @@ class Connections implements ConnectionsService {
     const openCount = new Set([...this.#opening.keys(), ...[...this.#open.values()].map(({ profile }) => profile.id)])
       .size;
     if (openCount >= MAX_OPEN_CONNECTIONS) {
-      throw new UsageError('TooManyConnections', `${MAX_OPEN_CONNECTIONS} connections are open: close one of them`, {
+      throw new UsageError('TooManyConnections', serviceMessages.tooManyConnections({ max: MAX_OPEN_CONNECTIONS }), {
         key: 'reason.limit.connections',
         params: { most: MAX_OPEN_CONNECTIONS },
       });
@@ -285,7 +292,9 @@ class Connections implements ConnectionsService {
     reportSkippedCredentials(connection, skippedCredentials);
     emit('connections.changed', connection.state());
     await profiles.touch(profileId, ports.clock.wallMs()).catch((error: unknown) => {
-      ports.logger.log('warn', 'the time of opening could not be saved', { reason: String(error) });
+      ports.logger.log('warn', 'failed to save the time when the connection was last opened', {
+        reason: String(error),
+      });
     });
     return connection.state();
   }
@@ -333,7 +342,7 @@ class Connections implements ConnectionsService {
     await this.#matchProduction();
     reportSkippedCredentials(connection, skippedCredentials);
     void this.#deps.afterReopen(connection).catch((error: unknown) => {
-      this.#deps.ports.logger.log('error', 'the watches could not be set again', { error });
+      this.#deps.ports.logger.log('error', 'failed to restore the watches', { error });
     });
     return connection.state();
   }
@@ -366,7 +375,7 @@ function reportSkippedCredentials(connection: ActiveEnsembleConnection, skippedC
     connection.feed.add({
       kind: 'session',
       type: 'secretMissing',
-      detail: `no secret for ${entry}: opened without it`,
+      ...toTextFields('detail', feedMessages.secretMissing({ entry })),
     });
   }
 }

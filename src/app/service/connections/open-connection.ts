@@ -7,6 +7,8 @@
 import type { Unsubscribe } from '../../../core/base/emitter.ts';
 import { toTextFields, type MessageText } from '../../../core/base/keyed-message.ts';
 import type { CompletedRequestRecord, StateChange, WatchedEvent, ZooKeeper } from '../../../core/client/api.ts';
+import { feedMessages } from '../../../core/messages/feed.ts';
+import { serviceMessages } from '../../../core/messages/service.ts';
 import type { ConnectionState, ConnectionProfile } from '../../contract/connections.ts';
 import type { EventFeedEntry, RequestLogEntry } from '../../contract/watches.ts';
 import { UsageError } from '../../../core/model/errors.ts';
@@ -272,7 +274,7 @@ export class ActiveEnsembleConnection {
    */
   async reopen({ profile, credentials, way: route }: SessionSettings): Promise<void> {
     await this.#endSession();
-    if (this.#closed) throw new UsageError('UnknownConnection', `the connection ${this.id} was closed`);
+    if (this.#closed) throw new UsageError('UnknownConnection', serviceMessages.connectionClosed({ id: this.id }));
     this.#profile = profile;
     this.#saved = profile;
     this.#credentials = credentials;
@@ -288,7 +290,7 @@ export class ActiveEnsembleConnection {
     this.#sinceMs = this.#deps.ports.clock.wallMs();
     this.#client = this.#openSession();
     this.#ensemble = this.#createConfigWatcher();
-    this.feed.add({ kind: 'gap', type: 'newSession', detail: 'a new session: the watches of the last one are gone' });
+    this.feed.add({ kind: 'gap', type: 'newSession', ...toTextFields('detail', feedMessages.newSession()) });
     this.#stateThrottle.request();
   }
 

@@ -6,6 +6,7 @@
 import { toTextFields } from '../../../core/base/keyed-message.ts';
 import type { StateChange } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
+import { feedMessages } from '../../../core/messages/feed.ts';
 import type { ConnectionEventFeed } from './activity-feed.ts';
 
 export class SessionStateFeedRecorder {
@@ -25,7 +26,7 @@ export class SessionStateFeedRecorder {
         type: 'disconnected',
         atMs,
         outageMs,
-        detail: `${outageMs} ms without a connection`,
+        ...toTextFields('detail', feedMessages.outage({ ms: outageMs })),
       });
       this.#lostAtMs = null;
     }

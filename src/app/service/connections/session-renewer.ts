@@ -60,7 +60,7 @@ export class SessionRenewer {
     try {
       await renew();
     } catch (error) {
-      logger.log('info', 'an expired session was not replaced', { reason: String(error) });
+      logger.log('info', 'failed to replace an expired session', { reason: String(error) });
     } finally {
       this.#running = false;
       ended();

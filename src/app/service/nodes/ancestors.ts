@@ -43,7 +43,7 @@ export async function readNearestAncestor(
       return { path, ...(await readAclAndStat(client, path, signal)), missing: missing.reverse() };
     } catch (error) {
       // Nothing has been written yet, so rethrow the connection loss as an error that is safe to retry.
-      if (error instanceof ConnectionLostError) throw new ConnectionLostError(error.message, false);
+      if (error instanceof ConnectionLostError) throw new ConnectionLostError(error.text, false);
       const nextPath = getParentPath(path);
       if (nextPath === null || !isKeeperError(error, 'NoNode')) throw error;
       missing.push(path);
@@ -72,7 +72,7 @@ export async function readInheritedAcl(
 
 /** Creates the error for an ACL that cannot be inherited because it is masked or unreadable. */
 export function createUnknownAclError(path: string): UsageError {
-  const message = `this session cannot see the whole ACL of ${path}, so new znodes cannot inherit it`;
+  const message = `this session cannot read the complete ACL of ${path}, so new znodes cannot inherit that ACL`;
   return new UsageError('MaskedAcl', message, createFailureReason('ancestorAclUnknown', { path }));
 }
 

@@ -1,6 +1,10 @@
 /** Creates znodes for the UI. They inherit their parent's ACL by default, and History can undo them. */
 
+import { prefixMessage } from '../../../core/base/keyed-message.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
+import { clientMessages } from '../../../core/messages/client.ts';
+import { feedMessages } from '../../../core/messages/feed.ts';
+import { serviceMessages } from '../../../core/messages/service.ts';
 import type { CommandParams, CommandResult } from '../../contract/contract.ts';
 import type { NodeCreatePlan } from '../../contract/nodes.ts';
 import { hasMaskedDigest, type Id } from '../../../core/model/acl.ts';
@@ -87,11 +91,11 @@ async function createNode(
 ): Promise<CommandResult<'node.create'>> {
   const { path, kind, data } = params;
   const mode = CREATE_MODES[kind];
-  const problem = path === '/' ? 'the root is always there' : describeInvalidCreatePath(path, isSequentialMode(mode));
-  if (problem !== null) throw new UsageError('BadPath', `${path}: ${problem}`);
+  const problem = path === '/' ? serviceMessages.rootExists() : describeInvalidCreatePath(path, isSequentialMode(mode));
+  if (problem !== null) throw new UsageError('BadPath', prefixMessage(path, problem));
   const options = { mode, ...toTtlOption(mode, params.ttlMs) };
   if (params.acl !== null && hasMaskedDigest(params.acl)) {
-    throw new UsageError('MaskedAcl', 'the ACL holds masked digest ids (user:x): saving it would lock those users out');
+    throw new UsageError('MaskedAcl', serviceMessages.maskedDigests());
   }
 
   const connection = deps.connections.get(params.connectionId);
@@ -113,7 +117,7 @@ async function createNode(
     chooseAcls: (nearer) => chooseAcls(params, nearer, identities),
     previousParents: params.previousParents,
     onParentCreated(parent) {
-      feed.addWrite('create', parent.path, parent.reply, 'missing parent');
+      feed.addWrite('create', parent.path, parent.reply, feedMessages.missingParent());
       createdParents.push(parent.path);
     },
   };
@@ -127,7 +131,7 @@ async function createNode(
     acl: created.acl,
     parents: createdParents.length > 0,
   });
-  feed.addWrite('create', created.path, created.reply, kind, command);
+  feed.addWrite('create', created.path, created.reply, feedMessages[kind](), command);
   if (isEphemeralMode(mode)) connection.notes.ephemerals.set(created.path, true);
   const { stat, reply, recovered } = created;
   return {
@@ -161,7 +165,7 @@ function chooseAcls(params: CreateParams, ancestor: NearestAncestor, identities:
 function toTtlOption(mode: CreateMode, ttlMs: bigint | null): { ttlMs?: bigint } {
   if (!isTtlMode(mode)) return {};
   if (ttlMs === null || ttlMs < 1n || ttlMs > MAX_TTL_MS) {
-    throw new UsageError('BadTtl', `a time to live is 1 to ${MAX_TTL_MS} ms`);
+    throw new UsageError('BadTtl', clientMessages.ttlOutOfRange({ max: String(MAX_TTL_MS) }));
   }
   return { ttlMs };
 }

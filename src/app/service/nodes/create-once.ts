@@ -78,7 +78,7 @@ export async function createZnodeWithoutRetry(
     const verdict = await withTimeout(clock, CHECK_TIMEOUT_MS, signal, check, 'unknown' as const).catch(toUnknown);
     if (verdict === 'unknown') throw error;
     if (verdict === 'existed') throw new KeeperError(ErrorCode.NodeExists, path);
-    if (verdict === 'notApplied') throw new ConnectionLostError(error.message, false);
+    if (verdict === 'notApplied') throw new ConnectionLostError(error.text, false);
     return verdict;
   }
 }

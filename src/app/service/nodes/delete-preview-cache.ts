@@ -4,6 +4,7 @@
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
+import { serviceMessages } from '../../../core/messages/service.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { DeletePlan } from './delete-plan.ts';
 
@@ -44,7 +45,7 @@ export class DeletePreviewCache {
     this.#previews = this.#previews.filter((preview) => preview.expiresMs > nowMs);
     const found = this.#previews.find((preview) => preview.token === token);
     if (found === undefined || found.connectionId !== connectionId || found.path !== path) {
-      throw new UsageError('PreviewUnknown', `there is no preview of deleting ${path} any more: make a new one`);
+      throw new UsageError('PreviewUnknown', serviceMessages.previewExpired({ path }));
     }
     this.#previews = this.#previews.filter((preview) => preview !== found);
     return found;

@@ -11,6 +11,7 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { Op } from '../../../core/client/op.ts';
 import { getStatIfReadable } from '../../../core/client/znode-existence.ts';
+import { serviceMessages } from '../../../core/messages/service.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import type { DeleteOutcome } from '../../contract/deletion.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
@@ -107,7 +108,7 @@ class DeleteRun {
   }
 
   skipUndeletable(path: string): void {
-    this.#reportNotDeleted(path, createFailure('answer', 'NotEmpty', 'it has children that cannot be listed', path));
+    this.#reportNotDeleted(path, createFailure('answer', 'NotEmpty', serviceMessages.childrenUnlistable(), path));
   }
 
   async run(preferAtomic: boolean): Promise<DeleteOutcome> {
@@ -228,7 +229,7 @@ class DeleteRun {
     if (this.#blocked.has(path)) {
       return this.#reportNotDeleted(
         path,
-        createFailure('answer', 'NotEmpty', 'something below it was left alone', path),
+        createFailure('answer', 'NotEmpty', serviceMessages.descendantSkipped(), path),
       );
     }
     try {
@@ -319,7 +320,7 @@ function findSkipReason(node: NodeToDelete, image: ZnodeBeforeImage | null): Ski
 
 function toSkipFailure(path: string, reason: Exclude<SkipReason, 'gone'>): Failure {
   if (reason === 'recreated') {
-    return createFailure('answer', 'BadVersion', 'it was deleted and made anew since the preview', path);
+    return createFailure('answer', 'BadVersion', serviceMessages.recreated(), path);
   }
   return toFailure(new KeeperError(reason === 'modified' ? ErrorCode.BadVersion : ErrorCode.NoAuth, path), path);
 }

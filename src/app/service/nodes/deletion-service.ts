@@ -3,12 +3,15 @@
  * that token, so it removes exactly what the user saw.
  */
 
+import { prefixMessage } from '../../../core/base/keyed-message.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
+import { feedMessages } from '../../../core/messages/feed.ts';
+import { serviceMessages } from '../../../core/messages/service.ts';
 import type { CommandParams, CommandResult } from '../../contract/contract.ts';
 import { consoleCommandFormatters } from '../../../core/model/console-equivalent.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { joinPath, listPathsFromRoot, describeInvalidPath } from '../../../core/model/znode-path.ts';
+import { joinPath, listPathsFromRoot, getInvalidPathText } from '../../../core/model/znode-path.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { ServiceEventEmitFn } from '../context.ts';
 import type { UndoJournal } from '../history/journal.ts';
@@ -94,7 +97,9 @@ export function createDeletionService(
       await operation.end();
       const { deleted, leftCount = 0 } = outcome;
       const detail =
-        deleted === 1 && leftCount === 0 && only === null ? null : `${deleted} nodes deleted, ${leftCount} left alone`;
+        deleted === 1 && leftCount === 0 && only === null
+          ? null
+          : feedMessages.deleted({ deleted, skipped: leftCount });
       // Record the equivalent console command only if every znode was deleted. Otherwise, that command would also
       // delete the znodes that were skipped.
       const command = deleted === total ? toEquivalentCommand(plan) : undefined;
@@ -134,10 +139,10 @@ function resolveSelectedPaths(client: ZooKeeper, path: string, only: readonly st
   const paths = new Set(only === null ? [path] : only.map((relative) => joinPath(path, relative)));
   for (const selected of paths) {
     if (isUndeletableSystemPath(client, selected)) {
-      throw new UsageError('BadPath', `${selected} belongs to ZooKeeper and cannot be deleted`);
+      throw new UsageError('BadPath', serviceMessages.deleteSystemZnode({ path: selected }));
     }
-    const problem = only === null ? null : describeInvalidPath(selected);
-    if (problem !== null) throw new UsageError('BadPath', `${selected}: ${problem}`);
+    const problem = only === null ? null : getInvalidPathText(selected);
+    if (problem !== null) throw new UsageError('BadPath', prefixMessage(selected, problem));
   }
   return paths;
 }

@@ -5,6 +5,7 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { getStatWithAclFallback } from '../../../core/client/znode-existence.ts';
+import { feedMessages } from '../../../core/messages/feed.ts';
 import type { CommandParams } from '../../contract/contract.ts';
 import type { NodeReadResult, NodeWriteOutcome } from '../../contract/nodes.ts';
 import { consoleCommandFormatters } from '../../../core/model/console-equivalent.ts';
@@ -84,7 +85,7 @@ export async function writeNodeValue(
       'setData',
       path,
       reply,
-      `version ${stat.version}, ${stat.dataLength} bytes`,
+      feedMessages.dataWritten({ version: stat.version, bytes: stat.dataLength }),
       consoleCommandFormatters.set(path, data),
     );
     return { kind: 'written', stat, read: getServerZxidAndTimeOfReply(reply) };

@@ -5,13 +5,15 @@
  * Each znode is first saved in the undo journal. Its delete expects the version that was copied.
  */
 
+import { prefixMessage } from '../../../core/base/keyed-message.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { MultiOp } from '../../../core/client/api.ts';
 import { Op } from '../../../core/client/op.ts';
+import { serviceMessages } from '../../../core/messages/service.ts';
 import type { CommandParams, CommandResult } from '../../contract/contract.ts';
 import { consoleCommandFormatters } from '../../../core/model/console-equivalent.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { isInSubtree, getParentPath, describeInvalidPath } from '../../../core/model/znode-path.ts';
+import { isInSubtree, getParentPath, getInvalidPathText } from '../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { ZnodeBeforeImage } from '../../../core/transfer/api.ts';
 import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
@@ -61,12 +63,11 @@ export async function renameNode(
   signal: CancelSignal,
   tools: UndoableMultiDeps['tools'],
 ): Promise<CommandResult<'node.rename'>> {
-  const problem = describeInvalidPath(to);
+  const problem = getInvalidPathText(to);
   if (problem !== null || getParentPath(to) !== getParentPath(path) || isInSubtree(to, path))
-    throw new UsageError('BadPath', `${to}: ${problem ?? 'it is no other name below the same node'}`);
+    throw new UsageError('BadPath', prefixMessage(to, problem ?? serviceMessages.renameTarget()));
   const scan = await scanSubtree(connection, path, signal);
-  if (!fitsInOneTransaction(scan))
-    throw new UsageError('TooLargeAtOnce', `${path} is too large to be renamed in one transaction: move it`);
+  if (!fitsInOneTransaction(scan)) throw new UsageError('TooLargeAtOnce', serviceMessages.renameTooLarge({ path }));
   const images = await mapWithConcurrency(scan.planned, MAX_CONCURRENT_READS, signal, (node) =>
     readBeforeImage(connection.client, node.path, 'delete', signal),
   );
@@ -74,7 +75,7 @@ export async function renameNode(
     (image) => image !== null && image.acl !== null && !image.aclMasked,
   ) as ZnodeBeforeImage[];
   if (completeImages.length < scan.found || completeImages[0]?.kind === 'ephemeral')
-    throw new UsageError('NotCopied', `${path}: this session cannot copy all of it`);
+    throw new UsageError('NotCopied', serviceMessages.renameIncomplete({ path }));
   const { profile, client, feed, notes } = connection;
   const info = { ensemble: profile.name, profileId: profile.id, kind: 'transfer', path, renamedTo: to } as const;
   const transaction = { ops: buildRenameOps(completeImages, path, to), images: completeImages };
@@ -90,7 +91,7 @@ function scanSubtree(
   signal: CancelSignal,
 ): Promise<DeleteScanResult> {
   if (isUndeletableSystemPath(connection.client, path))
-    throw new UsageError('BadPath', `${path} belongs to ZooKeeper and has its name for good`);
+    throw new UsageError('BadPath', serviceMessages.renameSystemZnode({ path }));
   return scanForDeletion(connection, [path], MAX_RENAME_NODES, signal, () => undefined);
 }
 

@@ -3,6 +3,7 @@
  * can limit the scan rate.
  */
 
+import { serviceMessages } from '../../../core/messages/service.ts';
 import type { SubtreeScanCounters } from '../../contract/scan.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError, UsageError } from '../../../core/model/errors.ts';
@@ -79,10 +80,7 @@ export async function openFileScanSource(
       } catch (error) {
         if (!(error instanceof UsageError) || error.code !== 'NotInFile' || (checked.facts.root ?? '/') === '/')
           throw error;
-        throw new UsageError(
-          'NotInFile',
-          `${root}: the file has no such node; what was ${checked.facts.root} is its /`,
-        );
+        throw new UsageError('NotInFile', serviceMessages.notInExport({ path: root, root: checked.facts.root ?? '/' }));
       }
     },
   };

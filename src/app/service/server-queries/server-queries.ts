@@ -72,7 +72,7 @@ function getRefusals(connection: ActiveEnsembleConnection, nowMs: number): Serve
 }
 
 const rejectAdminQuery: MonitoringCommandSender = ({ host }) =>
-  Promise.reject(new ConnectionLostError(`${host}: its AdminServer is not asked`, false));
+  Promise.reject(new ConnectionLostError(`AdminServer queries are disabled for ${host}`, false));
 
 /**
  * Creates the functions that query the servers of an open connection. Every query appears in the connection's request

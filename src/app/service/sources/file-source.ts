@@ -2,6 +2,7 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { encodeUtf8 } from '../../../core/base/utf8.ts';
+import { serviceMessages } from '../../../core/messages/service.ts';
 import type { NodeReadResult } from '../../contract/nodes.ts';
 import type { ReadServerZxidAndTime } from '../../contract/shapes.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
@@ -79,7 +80,7 @@ export function createExportFileSource(
     },
     async acl(path, signal) {
       const { node, record } = await readRecord(path, signal);
-      if (record.acl === null) throw new UsageError('NotInFile', `${path}: the file does not have its ACL`);
+      if (record.acl === null) throw new UsageError('NotInFile', serviceMessages.aclNotInExport({ path }));
       const acl = record.acl.map(({ perms, id }) => ({ perms, id: { ...id } }));
       return {
         path,

@@ -5,6 +5,7 @@
 
 import { invariant } from '../../../core/base/invariant.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
+import { serviceMessages } from '../../../core/messages/service.ts';
 import { PROFILE_DEFAULTS, type ConnectionState } from '../../contract/connections.ts';
 import type { OfflineSourceMetadata } from '../../contract/sources.ts';
 import type { SessionChangeSelector } from '../../contract/jobs.ts';
@@ -82,14 +83,13 @@ export class OpenFileRegistry {
    */
   async open(file: string, edited: boolean, signal: CancelSignal): Promise<ConnectionState> {
     const { files, tools } = this.#ports.transfer;
-    if (!files.isAbsolute(file))
-      throw new UsageError('BadFileName', `${file} is no absolute path: it has to begin at the root of the disk`);
+    if (!files.isAbsolute(file)) throw new UsageError('BadFileName', serviceMessages.notAbsolute({ file }));
     const provider = (await this.#provider?.canOpen(file)) === true ? this.#provider : undefined;
     const bytes = provider === undefined ? await files.bytes(file) : 0;
     const existing = provider === undefined ? this.#findOpenExport(file, bytes) : undefined;
     if (existing !== undefined) return existing.state;
     if (this.#open.size + this.#loadingCount >= MAX_OPEN_FILES && this.#provider?.isOpen(file) !== true) {
-      throw new UsageError('TooManyConnections', `${MAX_OPEN_FILES} files are open: close one of them`, {
+      throw new UsageError('TooManyConnections', serviceMessages.tooManyFiles({ max: MAX_OPEN_FILES }), {
         key: 'reason.limit.files',
         params: { most: MAX_OPEN_FILES },
       });
@@ -138,7 +138,8 @@ export class OpenFileRegistry {
     at: bigint | SessionChangeSelector,
     signal = createCancelSource().signal,
   ): Promise<HistoricalTree> {
-    if (this.#provider === undefined) throw new UsageError('BadDataDirectory', 'data directories cannot be read here');
+    if (this.#provider === undefined)
+      throw new UsageError('BadDataDirectory', 'this build cannot read data directories');
     return await this.#provider.readTreeAt(file, at, signal);
   }
 

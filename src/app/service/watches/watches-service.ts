@@ -2,6 +2,7 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
+import { serviceMessages } from '../../../core/messages/service.ts';
 import type { UserWatchStatus } from '../../contract/watches.ts';
 import { UsageError, ZooError, isKeeperError } from '../../../core/model/errors.ts';
 import { WatcherType } from '../../../core/model/watch.ts';
@@ -33,7 +34,7 @@ async function addWatch(
   const { watches, client } = connection;
   await rejectConflictingWatch(connection, path, kind);
   if (watches.size + watches.pendingCount >= MAX_USER_WATCHES) {
-    throw new UsageError('TooManyWatches', `${MAX_USER_WATCHES} watches are set already: stop one of them`, {
+    throw new UsageError('TooManyWatches', serviceMessages.tooManyWatches({ max: MAX_USER_WATCHES }), {
       key: 'reason.limit.watches',
       params: { most: MAX_USER_WATCHES },
     });
@@ -93,7 +94,7 @@ async function rejectConflictingWatch(
     return;
   throw new UsageError(
     'WatchConflict',
-    `a ${conflictingKind} watch stands at ${path}, and servers before 3.9 keep only one of it and a ${kind} one`,
+    serviceMessages.watchConflict({ path, existing: conflictingKind, added: kind }),
   );
 }
 
@@ -124,7 +125,7 @@ const WATCHER_TYPES: Readonly<Record<UserWatchStatus['kind'], WatcherType>> = {
 
 async function removeWatch(connection: ActiveEnsembleConnection, watchId: string, signal: CancelSignal): Promise<void> {
   const watch = connection.watches.find(watchId);
-  if (watch === undefined) throw new UsageError('UnknownWatch', `there is no watch ${watchId}`);
+  if (watch === undefined) throw new UsageError('UnknownWatch', serviceMessages.watchNotFound({ id: watchId }));
   watch.isRemoving = true;
   try {
     if (watch.emulation !== null) watch.emulation.stop();

@@ -4,6 +4,9 @@
  */
 
 import { createBirpc } from 'birpc';
+import { joinMessages, toTextFields } from '../../../core/base/keyed-message.ts';
+import { clientMessages } from '../../../core/messages/client.ts';
+import { serviceMessages } from '../../../core/messages/service.ts';
 import type { CommandName, EventName, EventPayload, CommandParams, CommandResult } from '../../contract/contract.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import type { RpcCallOutcome, BackendRpcFunctions, RendererRpcFunctions } from '../../contract/wire-api.ts';
@@ -160,7 +163,13 @@ function toApiError(error: unknown, state: BackendConnectionState): ApiError {
     return error.code === 'NotOpen'
       ? new ApiError(createConnectionLostFailure(state, true))
       : new ApiError(
-          createFailure({ kind: 'usage', code: 'TooLarge', message: error.message, layer: 'request', retrySafe: true }),
+          createFailure({
+            kind: 'usage',
+            code: 'TooLarge',
+            ...toTextFields('message', error.text),
+            layer: 'request',
+            retrySafe: true,
+          }),
         );
   }
   const message = error instanceof Error ? error.message : String(error);
@@ -173,21 +182,24 @@ function toApiError(error: unknown, state: BackendConnectionState): ApiError {
  * @param unsent True if the call was definitely never sent, which makes a retry safe.
  */
 function createConnectionLostFailure(state: BackendConnectionState, unsent: boolean): Failure {
-  const reasonSuffix = state.reason === null ? '' : ` (${state.reason})`;
-  const message = unsent
-    ? `there is no connection to Zooscope${reasonSuffix}`
-    : `the connection to Zooscope was lost before its answer came${reasonSuffix}`;
+  const problem = unsent ? serviceMessages.backendNotConnected() : serviceMessages.backendLost();
+  const message = state.reason === null ? problem : joinMessages('colon', [problem, state.reason]);
   return createFailure({
     kind: 'weather',
     code: CONNECTION_LOST_CODE,
-    message,
+    ...toTextFields('message', message),
     hint: 'hint.appLost',
     retrySafe: unsent,
   });
 }
 
 function createCancelledFailure(): Failure {
-  return createFailure({ kind: 'cancelled', code: 'Cancelled', message: 'cancelled', retrySafe: true });
+  return createFailure({
+    kind: 'cancelled',
+    code: 'Cancelled',
+    ...toTextFields('message', clientMessages.cancelled()),
+    retrySafe: true,
+  });
 }
 
 function createFailure(fields: Pick<Failure, 'kind' | 'code' | 'message' | 'retrySafe'> & Partial<Failure>): Failure {

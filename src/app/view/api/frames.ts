@@ -31,7 +31,7 @@ export function decodeRpcFrame(bytes: Uint8Array): unknown {
 function copyByteArrays(value: unknown, depth: number): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (value instanceof Uint8Array) return Uint8Array.from(value);
-  if (depth >= MAX_DEPTH) throw new RangeError(`nested deeper than ${MAX_DEPTH}`);
+  if (depth >= MAX_DEPTH) throw new RangeError(`the value is nested deeper than ${MAX_DEPTH} levels`);
   const holder = value as Record<string, unknown>;
   for (const key of Object.keys(holder)) {
     const member = holder[key];

@@ -3,6 +3,8 @@
  * this, because its UI and its files are on the same machine.
  */
 
+import { toTextFields } from '../../../core/base/keyed-message.ts';
+import { serviceMessages } from '../../../core/messages/service.ts';
 import { FILE_TRANSFER_URL_PATH, formatBearerHeader } from '../../contract/wire-api.ts';
 import { ApiError } from './api-client.ts';
 import { PageAccessKey } from './page-access-key.ts';
@@ -20,14 +22,14 @@ function createFileError(status: number, text: string): ApiError {
     hint: null,
     path: null,
     retrySafe: true,
-    message: lost ? 'Zooscope did not answer' : text,
+    ...toTextFields('message', lost ? serviceMessages.backendUnreachable() : text),
   });
 }
 
 const UPLOAD_CANCELLED = {
   kind: 'cancelled',
   code: 'Cancelled',
-  message: 'the upload was stopped',
+  ...toTextFields('message', serviceMessages.uploadCancelled()),
   layer: 'app',
   hint: null,
   path: null,

@@ -3,6 +3,8 @@
  * the birpc library, and contains only plain values.
  */
 
+import { KeyedError, type MessageText } from '../../../core/base/keyed-message.ts';
+
 /**
  * The state of the link to the host. `kind` is one of:
  * - connecting: The link has not opened yet.
@@ -12,8 +14,8 @@
  */
 export interface BackendConnectionState {
   readonly kind: 'connecting' | 'open' | 'lost' | 'closed';
-  /** A short English explanation for the user, or null if there is no problem. */
-  readonly reason: string | null;
+  /** A short explanation for the user, or null if there is no problem. */
+  readonly reason: MessageText | null;
   /**
    * The number of times that the connection to the backend has been opened. A value above 1 means that it was
    * interrupted, so the UI may have missed events.
@@ -42,11 +44,11 @@ export interface BackendConnection {
 }
 
 /** Thrown when a frame cannot be sent, because it is too large or the link is not open. */
-export class LinkSendError extends Error {
+export class LinkSendError extends KeyedError {
   override readonly name = 'LinkSendError';
   readonly code: 'TooLarge' | 'NotOpen';
 
-  constructor(code: 'TooLarge' | 'NotOpen', message: string) {
+  constructor(code: 'TooLarge' | 'NotOpen', message: MessageText) {
     super(message);
     this.code = code;
   }

@@ -16,10 +16,11 @@ export function deepCopyWithoutVueProxies(value: unknown): unknown {
 }
 
 function copyPlainData(value: unknown, depth: number): unknown {
-  if (typeof value === 'function' || typeof value === 'symbol') throw new TypeError(`a ${typeof value} cannot be sent`);
+  if (typeof value === 'function' || typeof value === 'symbol')
+    throw new TypeError(`cannot send a value of type ${typeof value}`);
   if (typeof value !== 'object' || value === null) return value;
   if (value instanceof Uint8Array) return value;
-  if (depth >= MAX_DEPTH) throw new TypeError(`nested deeper than ${MAX_DEPTH}`);
+  if (depth >= MAX_DEPTH) throw new TypeError(`the value is nested deeper than ${MAX_DEPTH} levels`);
   if (Array.isArray(value)) return value.map((item) => copyPlainData(item, depth + 1));
   const copy: Record<string, unknown> = {};
   for (const [key, member] of Object.entries(value)) copy[key] = copyPlainData(member, depth + 1);

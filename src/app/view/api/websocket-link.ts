@@ -3,6 +3,8 @@
  * limited number of attempts, only `reconnect()` tries again.
  */
 
+import type { KeyedMessage, MessageText } from '../../../core/base/keyed-message.ts';
+import { serviceMessages } from '../../../core/messages/service.ts';
 import { MAX_RENDERER_FRAME_BYTES, buildWebSocketProtocols } from '../../contract/wire-api.ts';
 import { decodeRpcFrame, encodeRpcFrame } from './frames.ts';
 import { LinkSendError, ListenerSet, type BackendConnection, type BackendConnectionState } from './link.ts';
@@ -17,7 +19,12 @@ const OPEN = 1;
  * Shown when the backend rejects this page. The page either has no access key, or has a key from before the backend was
  * restarted.
  */
-const UNAUTHORIZED_MESSAGE = 'Zooscope was started anew: open the address that it printed';
+const UNAUTHORIZED_MESSAGE = serviceMessages.backendRestarted();
+/** The messages for the WebSocket close codes "going away" and "try again later", which the web host uses. */
+const MESSAGES_BY_CLOSE_CODE: Readonly<Record<number, KeyedMessage>> = {
+  1001: serviceMessages.backendStopped(),
+  1013: serviceMessages.pageTooSlow(),
+};
 
 /** The members of the browser's WebSocket that this module uses. */
 export interface WebSocketLike {
@@ -89,7 +96,7 @@ class WebSocketLink implements BackendConnection {
     if (bytes.length > MAX_RENDERER_FRAME_BYTES) {
       throw new LinkSendError(
         'TooLarge',
-        `${bytes.length} bytes are too many for one request (at most ${MAX_RENDERER_FRAME_BYTES})`,
+        serviceMessages.callTooLarge({ bytes: bytes.length, max: MAX_RENDERER_FRAME_BYTES }),
       );
     }
     this.#socket.send(bytes);
@@ -135,7 +142,10 @@ class WebSocketLink implements BackendConnection {
       this.#setState({ kind: 'open', opened: this.#state.opened + 1 });
     };
     socket.onmessage = ({ data }) => this.#receive(data);
-    socket.onclose = ({ reason }) => this.#handleConnectionLoss(reason === '' ? 'no connection to its host' : reason);
+    socket.onclose = ({ code, reason }) =>
+      this.#handleConnectionLoss(
+        reason === '' ? serviceMessages.backendUnreachable() : (MESSAGES_BY_CLOSE_CODE[code] ?? reason),
+      );
     socket.onerror = () => undefined;
   }
 
@@ -146,10 +156,10 @@ class WebSocketLink implements BackendConnection {
       return;
     }
     this.#socket?.close();
-    this.#handleConnectionLoss('a message from the host could not be read');
+    this.#handleConnectionLoss(serviceMessages.backendSentInvalid());
   }
 
-  #handleConnectionLoss(reason: string): void {
+  #handleConnectionLoss(reason: MessageText): void {
     this.#detach();
     if (this.#attempts >= MAX_ATTEMPTS) {
       this.#setState({ kind: 'lost', reason });
@@ -161,7 +171,7 @@ class WebSocketLink implements BackendConnection {
     this.#setState({ kind: 'lost', reason, retryAtMs: Date.now() + delayMs });
   }
 
-  #end(reason: string | null): void {
+  #end(reason: MessageText | null): void {
     this.#stopTimer();
     this.#detach()?.close();
     if (this.#state.kind !== 'closed') this.#setState({ kind: 'closed', reason });

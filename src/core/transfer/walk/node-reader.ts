@@ -9,7 +9,7 @@
 import { getStatWithAclFallback } from '../../client/znode-existence.ts';
 import type { MultiReadOp, MultiResult, ZooKeeper } from '../../client/api.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
-import { ErrorCode, describeErrorCode } from '../../model/error-code.ts';
+import { ErrorCode, getServerErrorText } from '../../model/error-code.ts';
 import { KeeperError } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
 import { isConnectionFailure, type TransferEnsembleConnection } from '../endpoint.ts';
@@ -153,7 +153,9 @@ function toReadResult(
     return { absent: null, names: sortChildNames(result.children), bytes };
   }
   const err = result?.type === -1 ? result.err : ErrorCode.MarshallingError;
-  return err === ErrorCode.NoNode ? VANISHED : { absent: 'unreadable', message: `${describeErrorCode(err)}: ${path}` };
+  return err === ErrorCode.NoNode
+    ? VANISHED
+    : { absent: 'unreadable', message: `${getServerErrorText(err).text}: ${path}` };
 }
 
 /**

@@ -60,7 +60,7 @@ export const ustringCodec: JuteCodec<string> = {
   bytesMin: 4,
   read(r) {
     const text = r.ustring();
-    if (text === null) throw new WireError(`null where text is needed, at offset ${r.offset - 4}`);
+    if (text === null) throw new WireError(`unexpected null string at offset ${r.offset - 4}`);
     return text;
   },
   write: (w, v) => w.ustring(v),

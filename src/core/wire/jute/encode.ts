@@ -19,6 +19,6 @@ export function encodeJute<T>(codec: JuteCodec<T>, value: T): Uint8Array {
 export function decodeJute<T>(codec: JuteCodec<T>, bytes: Uint8Array): T {
   const reader = new JuteReader(bytes);
   const value = codec.read(reader);
-  if (reader.remaining > 0) throw new WireError(`${reader.remaining} bytes left after ${codec.name}`);
+  if (reader.remaining > 0) throw new WireError(`${reader.remaining} unexpected bytes after ${codec.name}`);
   return value;
 }

@@ -80,7 +80,7 @@ export class JuteReader {
   buffer(): Uint8Array | null {
     const length = this.int();
     if (length === -1) return null;
-    if (length < 0) throw new WireError(`a buffer of ${length} bytes at offset ${this.#at - 4}`);
+    if (length < 0) throw new WireError(`invalid buffer length ${length} at offset ${this.#at - 4}`);
     const start = this.#advance(length, 'buffer');
     return this.#bytes.subarray(start, start + length);
   }
@@ -88,7 +88,7 @@ export class JuteReader {
   ustring(): string | null {
     const length = this.int();
     if (length === -1) return null;
-    if (length < 0) throw new WireError(`a string of ${length} bytes at offset ${this.#at - 4}`);
+    if (length < 0) throw new WireError(`invalid string length ${length} at offset ${this.#at - 4}`);
     const start = this.#advance(length, 'string');
     return decodeUtf8(this.#bytes, start, start + length);
   }
@@ -135,9 +135,12 @@ export class JuteReader {
     const count = this.int();
     if (count === -1) return null;
     const missing = count * minElementBytes - this.remaining;
-    if (count < 0) throw new WireError(`a vector of ${count} elements`);
+    if (count < 0) throw new WireError(`invalid vector length ${count}`);
     if (missing > 0)
-      throw new TruncatedError(`a vector of ${count} elements with ${this.remaining} bytes left`, missing);
+      throw new TruncatedError(
+        `a vector of ${count} elements does not fit in the remaining ${this.remaining} bytes`,
+        missing,
+      );
     return count;
   }
 
@@ -166,7 +169,7 @@ export class JuteReader {
     const missing = start + length - this.#bytes.length;
     if (missing > 0)
       throw new TruncatedError(
-        `truncated: ${typeName} of ${length} bytes at offset ${start} of ${this.#bytes.length}`,
+        `truncated record: cannot read ${typeName} of ${length} bytes at offset ${start} of ${this.#bytes.length}`,
         missing,
       );
     this.#at = start + length;

@@ -71,7 +71,7 @@ function requestCodec<Op extends { readonly type: number; readonly request: unkn
         const header = MultiHeader.read(r);
         if (header.done) return ops;
         const codec = parts.get(header.type) as JuteCodec<unknown> | undefined;
-        if (codec === undefined) throw new WireError(`operation ${header.type} within a ${name}`);
+        if (codec === undefined) throw new WireError(`operation ${header.type} is not allowed in a ${name}`);
         ops.push({ type: header.type, request: codec.read(r) } as Op);
       }
     },
@@ -79,7 +79,7 @@ function requestCodec<Op extends { readonly type: number; readonly request: unkn
       for (const op of ops) {
         MultiHeader.write(w, { type: op.type, done: false, err: -1 });
         const codec = parts.get(op.type) as JuteCodec<unknown> | undefined;
-        if (codec === undefined) throw new WireError(`operation ${op.type} within a ${name}`);
+        if (codec === undefined) throw new WireError(`operation ${op.type} is not allowed in a ${name}`);
         codec.write(w, op.request);
       }
       MultiHeader.write(w, END_HEADER);
@@ -123,7 +123,7 @@ function readResult(type: number, r: Parameters<JuteCodec<unknown>['read']>[0]):
   if (type === -1) return { type, err: ErrorResponse.read(r).err };
   if (type === DELETE_OPERATION.code || type === CHECK_OPERATION.code) return { type: type as 2 | 13 };
   const codec = RESULT_CODECS.get(type);
-  if (codec === undefined) throw new WireError(`a result of type ${type} within a multi`);
+  if (codec === undefined) throw new WireError(`unexpected result type ${type} in a multi response`);
   return { type, ...(codec.read(r) as object) } as MultiResult;
 }
 

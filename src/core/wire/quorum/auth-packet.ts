@@ -62,13 +62,12 @@ export class QuorumAuthPacketReader {
   next(): QuorumAuthPacket | null {
     if (this.#bytes.length < HEAD_BYTES) return null;
     const reader = new JuteReader(this.#bytes);
-    if (reader.long() !== MAGIC)
-      throw new QuorumWireError('AuthPacket', 'it answers with something else than a proof of who it is');
+    if (reader.long() !== MAGIC) throw new QuorumWireError('AuthPacket', 'the peer did not send a quorum SASL packet');
     const status = reader.int();
     const length = reader.int();
-    if (!isStatus(status)) throw new QuorumWireError('AuthPacket', `a SASL packet with the status ${status}`);
+    if (!isStatus(status)) throw new QuorumWireError('AuthPacket', `invalid SASL packet status ${status}`);
     if (length < -1 || length > MAX_TOKEN_BYTES)
-      throw new QuorumWireError('AuthPacket', `a SASL token of ${length} bytes`);
+      throw new QuorumWireError('AuthPacket', `invalid SASL token length ${length}`);
     if (reader.remaining < length) return null;
     const token = length <= 0 ? EMPTY_BYTES : reader.raw(length);
     this.#bytes = this.#bytes.subarray(HEAD_BYTES + Math.max(0, length));

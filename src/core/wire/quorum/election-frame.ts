@@ -37,7 +37,7 @@ export class ElectionFrameDecoder {
       throw error instanceof WireError ? new QuorumWireError('ElectionFrameLength', error.message) : error;
     }
     if (payloads.some((payload) => payload.length === 0)) {
-      throw new QuorumWireError('ElectionFrameLength', 'an election message of 0 bytes');
+      throw new QuorumWireError('ElectionFrameLength', 'empty election message');
     }
     return payloads;
   }

@@ -65,12 +65,16 @@ export class ElectionInitialMessageReader {
     if (first >> 48n === BigInt(TLS_HANDSHAKE_RECORD_PREFIX)) throw createUnexpectedTlsError('GreetingVersion');
     if (first >= 0n) return { greeting: { version: 0, sid: first, addresses: [] }, rest: bytes.subarray(8) };
     const version = VERSIONS.get(first);
-    if (version === undefined) throw new QuorumWireError('GreetingVersion', `a greeting of version ${first}`);
+    if (version === undefined)
+      throw new QuorumWireError('GreetingVersion', `unknown protocol version ${first} in the initial message`);
     if (bytes.length < 20) return null;
     const sid = reader.long();
     const length = reader.int();
     if (length <= 0 || length > MAX_ADDRESS_BYTES) {
-      throw new QuorumWireError('GreetingLength', `a greeting of server ${sid} with ${length} bytes of address`);
+      throw new QuorumWireError(
+        'GreetingLength',
+        `invalid address length ${length} in the initial message of server ${sid}`,
+      );
     }
     if (reader.remaining < length) return null;
     const addresses = parseAddresses(decodeUtf8(reader.raw(length)));
@@ -85,7 +89,7 @@ export class ElectionInitialMessageReader {
   end(): void {
     throw new QuorumWireError(
       'GreetingTruncated',
-      `the connection ended ${this.#bytes.length} bytes into its greeting`,
+      `connection closed after ${this.#bytes.length} bytes of the initial message`,
     );
   }
 }
@@ -103,7 +107,10 @@ function parseHostPort(text: string): HostPort {
   const parsed = splitAddress(text);
   const port = /^[+-]?\d{1,10}$/.test(parsed?.port ?? '') ? Number(parsed?.port) : -1;
   if (parsed === null || port < 0 || port > MAX_PORT) {
-    throw new QuorumWireError('GreetingAddress', `${JSON.stringify(text)} in a greeting is no host:port`);
+    throw new QuorumWireError(
+      'GreetingAddress',
+      `invalid address ${JSON.stringify(text)} in the initial message (expected host:port)`,
+    );
   }
   return { host: parsed.host, port };
 }

@@ -154,11 +154,14 @@ function readInfo(packet: QuorumPacket): LearnerPacket {
 
 function readPing(packet: QuorumPacket): LearnerPacket {
   const sessions: TouchedSessionWithTimeout[] = [];
-  if (packet.data === null) throw new QuorumWireError('PayloadMissing', 'PING without data');
+  if (packet.data === null) throw new QuorumWireError('PayloadMissing', 'PING packet has no data');
   const reader = createPacketDataReader(packet, 'PING', 0);
   while (reader.remaining > 0) {
     if (reader.remaining < SESSION_BYTES) {
-      throw new QuorumWireError('PayloadTruncated', `PING ends ${reader.remaining} bytes into a session`);
+      throw new QuorumWireError(
+        'PayloadTruncated',
+        `PING packet ends with an incomplete session entry of ${reader.remaining} bytes`,
+      );
     }
     sessions.push({ id: reader.long(), timeoutMs: reader.int() });
   }

@@ -94,7 +94,8 @@ function writeVote(
  */
 export function decodeElectionNotification(bytes: Uint8Array): ElectionNotification {
   const { length } = bytes;
-  if (length < OLDEST_BYTES) throw new QuorumWireError('NotificationTooShort', `a notification of ${length} bytes`);
+  if (length < OLDEST_BYTES)
+    throw new QuorumWireError('NotificationTooShort', `election notification is too short (${length} bytes)`);
   const reader = new JuteReader(bytes);
   const vote = { state: reader.int(), leader: reader.long(), zxid: reader.long(), round: reader.long() };
   if (length === OLDEST_BYTES) return { ...vote, peerEpoch: BigInt(getZxidEpoch(vote.zxid)), version: 0, config: null };
@@ -108,7 +109,7 @@ export function decodeElectionNotification(bytes: Uint8Array): ElectionNotificat
   if (configBytes < 0 || configBytes > length) {
     throw new QuorumWireError(
       'NotificationConfigLength',
-      `${configBytes} bytes of configuration in a notification of ${length}`,
+      `invalid configuration length ${configBytes} in an election notification of ${length} bytes`,
     );
   }
   assertLength(length, WITH_CONFIG_BYTES + configBytes);
@@ -119,6 +120,6 @@ function assertLength(actualBytes: number, bytes: number): void {
   if (actualBytes >= bytes) return;
   throw new QuorumWireError(
     'NotificationTruncated',
-    `a notification of ${actualBytes} bytes, where ${bytes} are needed`,
+    `election notification has ${actualBytes} bytes, expected at least ${bytes}`,
   );
 }

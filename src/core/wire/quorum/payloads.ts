@@ -13,9 +13,12 @@ import { QuorumWireError } from './quorum-wire-error.ts';
  */
 export function createPacketDataReader(packet: QuorumPacket, name: string, minBytes: number): JuteReader {
   const { data } = packet;
-  if (data === null) throw new QuorumWireError('PayloadMissing', `${name} without data`);
+  if (data === null) throw new QuorumWireError('PayloadMissing', `${name} packet has no data`);
   if (data.length < minBytes) {
-    throw new QuorumWireError('PayloadTruncated', `${name} with ${data.length} bytes of data; ${minBytes} are needed`);
+    throw new QuorumWireError(
+      'PayloadTruncated',
+      `${name} packet has ${data.length} bytes of data, expected at least ${minBytes}`,
+    );
   }
   return new JuteReader(data);
 }

@@ -113,7 +113,10 @@ export class QuorumPacketDecoder {
    */
   end(): void {
     if (this.#bufferedBytes === 0 && this.#sink === null) return;
-    throw new QuorumWireError('PacketTruncated', `the connection ended ${this.#bufferedBytes} bytes into a packet`);
+    throw new QuorumWireError(
+      'PacketTruncated',
+      `connection closed after ${this.#bufferedBytes} bytes of an incomplete packet`,
+    );
   }
 
   #feed(sink: SnapshotByteSink, bytes: Uint8Array): Uint8Array {
@@ -175,7 +178,7 @@ class PacketCursor {
     this.at += 4;
     if (count === -1) return null;
     if (count < 0 || count > MAX_IDENTITIES)
-      throw new QuorumWireError('PacketLength', `a packet with ${count} identities`);
+      throw new QuorumWireError('PacketLength', `invalid number of identities in a packet: ${count}`);
     const ids: Id[] = [];
     for (let i = 0; i < count; i++) {
       const scheme = this.#buffer('identity');
@@ -193,7 +196,7 @@ class PacketCursor {
     if (length < -1 || length > this.#maxBufferBytes) {
       throw new QuorumWireError(
         'PacketLength',
-        `${fieldName} of ${length} bytes in a packet; the limit is ${this.#maxBufferBytes}`,
+        `packet field length ${length} is out of range (${fieldName}, limit ${this.#maxBufferBytes} bytes)`,
       );
     }
     if (!this.#has(4 + Math.max(0, length))) return undefined;

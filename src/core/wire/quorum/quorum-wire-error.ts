@@ -44,7 +44,7 @@ export const TLS_HANDSHAKE_RECORD_PREFIX = 0x1603;
 export function createUnexpectedTlsError(problem: 'GreetingVersion' | 'PacketType'): QuorumWireError {
   return new QuorumWireError(
     problem,
-    'it begins a TLS handshake, and this server speaks in the clear (neither sslQuorum nor portUnification)',
+    'the peer started a TLS handshake, but this server accepts only plaintext (sslQuorum and portUnification are disabled)',
   );
 }
 

@@ -64,7 +64,7 @@ export const ConnectResponse: JuteCodec<ConnectResponse> = {
       readOnly: r.remaining > 0 ? r.bool() : null,
     };
     if (response.password !== null && response.password.length > 64) {
-      throw new WireError(`a session password of ${response.password.length} bytes`);
+      throw new WireError(`invalid session password length ${response.password.length}`);
     }
     return response;
   },

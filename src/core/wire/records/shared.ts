@@ -61,7 +61,7 @@ export const RequestAclEntryCodec: JuteCodec<Acl> = {
     const scheme = r.ustring();
     const id = r.ustring();
     if (id === null && scheme !== null && scheme !== 'auth')
-      throw new WireError(`an ACL entry of the scheme ${scheme} without an id`);
+      throw new WireError(`ACL entry with the scheme ${scheme} has no ID`);
     return { perms, id: { scheme: scheme ?? '', id: id ?? '' } };
   },
 };

@@ -50,7 +50,7 @@ export class DigestMd5ClientExchange {
     if (directives === null) return refused('the challenge is malformed');
     if (this.#login !== null) return this.#verifyServerProof(this.#login, directives);
     const nonce = directives.get('nonce') ?? '';
-    if (nonce === '') return refused('there is no nonce in the challenge');
+    if (nonce === '') return refused('the challenge has no nonce');
     if ((directives.get('algorithm') ?? '').toLowerCase() !== 'md5-sess')
       return refused('the algorithm is not md5-sess');
     const qop = directives.get('qop') ?? 'auth';
@@ -90,7 +90,11 @@ export class DigestMd5ClientExchange {
   #verifyServerProof(login: DigestMd5ProofInput, directives: ReadonlyMap<string, string>): DigestMd5ClientStep {
     const proof = directives.get('rspauth');
     if (proof === computeDigestMd5Proof(this.#options.digests, login, '')) return { kind: 'done' };
-    return refused(proof === undefined ? 'the server proves nothing' : 'the server does not know the password');
+    return refused(
+      proof === undefined
+        ? 'the response of the server has no rspauth value'
+        : 'the server failed to prove that it knows the password',
+    );
   }
 }
 

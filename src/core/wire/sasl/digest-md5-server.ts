@@ -63,7 +63,7 @@ export class DigestMd5ServerExchange {
       const text = `realm="${this.#service.realm}",nonce="${this.#nonce}",charset=utf-8,algorithm=md5-sess`;
       return { kind: 'challenge', token: encodeUtf8(text) };
     }
-    if (this.#step === 'over') return refused('the exchange is over');
+    if (this.#step === 'over') return refused('the SASL exchange is already complete');
     this.#step = 'over';
     return this.#verifyResponse(token);
   }
@@ -90,7 +90,7 @@ export class DigestMd5ServerExchange {
       uri: directives.get('digest-uri') ?? '',
     };
     if (directives.get('response') !== computeDigestMd5Proof(digests, login, 'AUTHENTICATE'))
-      return refused('the password does not fit');
+      return refused('incorrect password');
     return { kind: 'done', token: encodeUtf8(`rspauth=${computeDigestMd5Proof(digests, login, '')}`), user };
   }
 
@@ -98,21 +98,21 @@ export class DigestMd5ServerExchange {
   #validateDirectives(directives: ReadonlyMap<string, string>, user: string): string | null {
     const charset = directives.get('charset');
     if (charset !== undefined && charset.toLowerCase() !== 'utf-8') return 'the charset is not utf-8';
-    if ((directives.get('qop') ?? 'auth') !== 'auth') return 'only qop=auth is offered';
-    if (directives.get('nonce') !== this.#nonce) return 'the nonce is not the one that was given';
-    if ((directives.get('cnonce') ?? '') === '') return 'there is no cnonce';
+    if ((directives.get('qop') ?? 'auth') !== 'auth') return 'only qop=auth is supported';
+    if (directives.get('nonce') !== this.#nonce) return 'the nonce does not match the challenge';
+    if ((directives.get('cnonce') ?? '') === '') return 'the response has no cnonce';
     const realm = directives.get('realm');
-    if (realm !== undefined && realm !== this.#service.realm) return 'the realm is not the one that was offered';
+    if (realm !== undefined && realm !== this.#service.realm) return 'the realm does not match the challenge';
     if ((directives.get('digest-uri') ?? '').toLowerCase() !== this.#service.uri)
-      return 'the digest-uri is not that of this service';
+      return 'the digest-uri does not match this service';
     const { forOneself } = this.#service;
     if (
       forOneself &&
       directives.has('authzid') &&
       decodeCharset(directives.get('authzid') ?? '', directives.has('charset')) !== user
     )
-      return 'it would act for somebody else';
-    return this.#options.users.has(user) ? null : 'there is no such user';
+      return 'the authorization ID (authzid) differs from the user name';
+    return this.#options.users.has(user) ? null : 'unknown user';
   }
 }
 

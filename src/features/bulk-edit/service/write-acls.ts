@@ -6,6 +6,7 @@
 import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { CommandParams, CommandResult } from '../../../app/contract/contract.ts';
+import { feedMessages } from '../../../core/messages/feed.ts';
 import { expandAuthSchemeAclEntries } from '../../../core/model/acl-change.ts';
 import type { SessionIdentities } from '../../../core/model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
@@ -133,7 +134,13 @@ async function writeBatch(context: WriteContext, targets: readonly AclTarget[]):
       if (image === null) throw new KeeperError(ErrorCode.NoAuth, path);
       if (image.stat.czxid !== target.czxid) throw new KeeperError(ErrorCode.BadVersion, path);
       const { stat, reply } = await setAclAtMostOnce(client, clock, { ...target, acl, identities }, signal);
-      feed.addWrite('setACL', path, reply, `aversion ${stat.aversion}`, consoleCommandFormatters.setAcl(path, acl));
+      feed.addWrite(
+        'setACL',
+        path,
+        reply,
+        feedMessages.aclWritten({ version: stat.aversion }),
+        consoleCommandFormatters.setAcl(path, acl),
+      );
       notes.locks.delete(path);
       outcome.written++;
     } catch (error) {

@@ -150,7 +150,7 @@ class BatchWriter {
       if (isKeeperError(error, 'BadVersion', 'NoNode')) return false;
       // Reading the znodes showed that the transaction was not applied. Throw an error that says so.
       if (applied === false && error instanceof ConnectionLostError) {
-        throw new ConnectionLostError(error.message, false);
+        throw new ConnectionLostError(error.text, false);
       }
       throw error;
     }

@@ -1,5 +1,6 @@
 /** Formats an ensemble's status for tabs, view headers, the status bar and tooltips. */
 
+import { removeMessagePrefix } from '../../../../core/base/keyed-message.ts';
 import type { ServerStatus } from '../../../contract/cluster.ts';
 import { getShortServerName } from '../../../core/cluster/server-names.ts';
 import type { MessageParams } from '../../i18n/use-text.ts';
@@ -125,10 +126,11 @@ function useFailureExplainer(): HealthTextFormatter['explainFailure'] {
     if (state === 'unknown') return t(refused.includes('srvr') ? 'status.silence.refused' : 'status.silence.unparsed');
     if (state === 'unresponsive' || state === 'closing') return t(`status.silence.${state}`);
     if (failure === null) return null;
+    const text = failure.messageKeyed ?? failure.message;
     // For ConnectionLoss, show the low-level error message. The UI's usual text and hint for this error describe a
     // failed request of the user, which would be misleading for a background status poll.
-    if (failure.code === 'ConnectionLoss') return cause(failure.message.replace(`${server}: `, ''));
-    const message = any(`error.${failure.code}`) ?? cause(failure.message);
+    if (failure.code === 'ConnectionLoss') return cause(removeMessagePrefix(server, text));
+    const message = any(`error.${failure.code}`) ?? cause(text);
     const hint = failure.hint === null || RETRY_HINTS.has(failure.hint) ? undefined : any(failure.hint);
     return hint === undefined ? message : t('status.failureHint', { message, hint });
   };

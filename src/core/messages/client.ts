@@ -1,0 +1,47 @@
+/** The client's messages about sessions, authentication and requests. */
+
+import { defineMessages } from '../base/keyed-message.ts';
+
+export const clientMessages = defineMessages('client', {
+  lostAfterSend: 'connection lost before the server responded (ConnectionLoss): {cause}',
+  lostBeforeSend: 'connection lost before the request was sent (ConnectionLoss): {cause}',
+  expired: 'the session has expired (SessionExpired): {cause}',
+  authEnded: 'authentication failed (AuthFailed): {cause}',
+  clientClosed: 'the client is closed',
+  closed: 'closed',
+  abandoned: 'disconnected without closing the session',
+  closeUnconfirmed: 'closed without confirmation from the server',
+  droppedByCaller: 'the client closed the connection on request',
+  serversChanged: 'the server list has changed',
+  writableServerFound: 'switching to a server that accepts writes',
+  readTimedOut: 'no data received from the server for {ms} ms',
+  noServerReachable: 'could not reach any server for {ms} ms',
+  handshakeTimedOut: 'no response to the session handshake within {ms} ms',
+  authTimedOut: 'no response to the authentication request within {ms} ms',
+  sessionUnknown: 'the server no longer recognises the session',
+  sessionReplaced: 'the server created a new session instead of resuming the old session',
+  serverMayBeBehind:
+    "the session is still valid, but the server's data may be older than the last zxid that this client saw",
+  sessionRejected: 'the server refused to create a session: {cause}',
+  keeperHasNoLeader: 'ClickHouse Keeper refused the session because it has no leader',
+  keeperHasNoSasl: 'ClickHouse Keeper does not support SASL authentication',
+  credentialsRejected: '{server} rejected the credentials',
+  schemeRejected: 'the server rejected the credentials for the scheme {scheme} (AuthFailed)',
+  saslFailed: 'SASL authentication as {user} failed: {cause}',
+  saslBadCredentials: 'the server rejected the SASL user {user} ({mechanism}). Check the user name and password',
+  digestMd5Unavailable:
+    'the server does not accept DIGEST-MD5 authentication. Either its jaas.conf has no Server section, or it runs in FIPS mode, which is the default in newer releases. To turn off FIPS mode, set zookeeper.fips-mode=false',
+  md5Disabled: 'DIGEST-MD5 authentication requires MD5, which is disabled on this machine (FIPS mode)',
+  invalidResponse: '{server} sent an invalid ZooKeeper response: {cause}',
+  notZooKeeper: '{server} did not respond with the ZooKeeper protocol ({cause})',
+  expectsTls: 'the port seems to require TLS',
+  responseTooLarge: 'the response to {command} exceeds the limit of {max} bytes',
+  noAdminServer: '{server} is not an AdminServer, or it rejected the command {command}',
+  notFourLetters: "'{command}' is not a four-letter command",
+  queueFull: 'the request queue is full ({n} {n|request|requests}). Retry later',
+  requestTooLarge: 'the request size of {bytes} bytes exceeds the limit of {max} bytes (jute.maxbuffer)',
+  ttlOutOfRange: 'the TTL must be between 1 and {max} ms',
+  multiFailed: 'operation {index} of {count} failed: {cause}',
+  cancelled: 'cancelled',
+  cancelledAfterSend: 'cancelled after the request was sent',
+});

@@ -1,0 +1,19 @@
+/** Messages about file system errors. They omit the file name, which the caller adds. */
+
+import { defineMessages } from '../base/keyed-message.ts';
+
+export const fileMessages = defineMessages('file', {
+  withCode: '{cause} ({code})',
+  diskFull: 'no space left on the disk',
+  quotaExceeded: 'disk quota exceeded',
+  tooLargeForSystem: 'file too large',
+  denied: 'permission denied',
+  readOnly: 'the file system is read-only',
+  notFound: 'no such file or folder',
+  parentNotFolder: 'part of the path is not a folder',
+  isFolder: 'expected a file, but found a folder',
+  notRegular: 'not a regular file',
+  ioError: 'disk I/O error',
+  tooManyOpen: 'too many open files',
+  exceedsLimit: 'the file exceeds the limit of {max} bytes',
+});
