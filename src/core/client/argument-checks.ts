@@ -6,7 +6,7 @@
 import { joinMessages } from '../base/keyed-message.ts';
 import { clientMessages } from '../messages/client.ts';
 import type { Acl } from '../model/acl.ts';
-import { describeInvalidCreatePath, describeInvalidPath, getInvalidPathText } from '../model/znode-path.ts';
+import { describeInvalidCreatePath, getInvalidPathText } from '../model/znode-path.ts';
 import { isSequentialMode, isTtlMode, MAX_TTL_MS, type CreateMode } from '../model/create-mode.ts';
 import { KeeperError, UsageError } from '../model/errors.ts';
 import { ErrorCode } from '../model/error-code.ts';

@@ -10,7 +10,7 @@ import type { KeyedMessage } from '../base/keyed-message.ts';
 import { syntaxMessages } from '../messages/syntax.ts';
 import { parseIpAddress } from './ip-address.ts';
 import { splitAddress, type HostPort } from './server-address.ts';
-import { describeInvalidPath, findPathViolation, getInvalidPathText } from './znode-path.ts';
+import { findPathViolation, getInvalidPathText } from './znode-path.ts';
 
 export const DEFAULT_CLIENT_PORT = 2181;
 /**

@@ -8,7 +8,7 @@ import {
   type Placeholders,
 } from '../../../core/base/keyed-message.ts';
 import { translateErrorCause } from './causes.ts';
-import type { Language } from './i18n.ts';
+import type { Language } from './message-types.ts';
 
 /** A string that contains each of the placeholders. A translation need not repeat the English plural forms. */
 type TextWith<Names> = (

@@ -4,8 +4,7 @@
  * Unknown text is left unchanged.
  */
 
-import type { Language } from './i18n.ts';
-import type { ErrorCauseTranslations } from './message-types.ts';
+import type { ErrorCauseTranslations, Language } from './message-types.ts';
 import { zhCnErrorTranslations } from './zh-cn/causes.ts';
 
 interface TranslationRule {

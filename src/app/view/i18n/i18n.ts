@@ -8,10 +8,10 @@
 import { ref } from 'vue';
 import { createI18n } from 'vue-i18n';
 import { messageCatalogs, type Messages } from './messages.ts';
-import type { MessageKeyPaths } from './message-types.ts';
+import type { Language, MessageKeyPaths } from './message-types.ts';
 
-export const SUPPORTED_LANGUAGES = ['en', 'zh-CN'] as const;
-export type Language = (typeof SUPPORTED_LANGUAGES)[number];
+export const SUPPORTED_LANGUAGES = ['en', 'zh-CN'] as const satisfies readonly Language[];
+export type { Language };
 export type LanguageChoice = Language | 'system';
 
 /** The union of all message keys, which makes a wrong key a compile error. */

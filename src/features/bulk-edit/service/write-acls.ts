@@ -7,6 +7,7 @@ import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { CommandParams, CommandResult } from '../../../app/contract/contract.ts';
 import { feedMessages } from '../../../core/messages/feed.ts';
+import { serviceMessages } from '../../../core/messages/service.ts';
 import { expandAuthSchemeAclEntries } from '../../../core/model/acl-change.ts';
 import type { SessionIdentities } from '../../../core/model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
@@ -69,7 +70,7 @@ export async function writeAcls(
   { identityParts: identityDeps, tools, clock }: WriteAclsDeps,
 ): Promise<WriteAclsResult> {
   if (hasMaskedDigest(acl)) {
-    throw new UsageError('MaskedAcl', 'the ACL holds masked digest ids (user:x): saving it would lock those users out');
+    throw new UsageError('MaskedAcl', serviceMessages.maskedDigests());
   }
   const commonAncestor = findCommonAncestor(nodes.map(({ path }) => path));
   const changed = await findChanged(connection, nodes, signal);

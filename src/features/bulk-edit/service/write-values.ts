@@ -7,6 +7,7 @@ import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ReplyInfo } from '../../../core/client/api.ts';
 import { Op } from '../../../core/client/op.ts';
+import { feedMessages } from '../../../core/messages/feed.ts';
 import type { BulkValueChange, BulkWriteOutcome } from '../contract.ts';
 import { consoleCommandFormatters } from '../../../core/model/console-equivalent.ts';
 import { ConnectionLostError, ZooError, isKeeperError } from '../../../core/model/errors.ts';
@@ -160,7 +161,7 @@ class BatchWriter {
   #countWritten(changes: readonly BulkValueChange[], reply: ReplyInfo | null): void {
     this.written += changes.length;
     for (const { path, data, version } of changes) {
-      const detail = `version ${version + 1}, ${data?.length ?? 0} bytes`;
+      const detail = feedMessages.dataWritten({ version: version + 1, bytes: data?.length ?? 0 });
       this.#connection.feed.addWrite('setData', path, reply, detail, consoleCommandFormatters.set(path, data));
     }
   }

@@ -18,7 +18,9 @@ import {
   type KeyedMessage,
 } from '../../../../src/core/base/keyed-message.ts';
 import { networkMessages } from '../../../../src/core/messages/network.ts';
-import { ConnectionLostError } from '../../../../src/core/model/errors.ts';
+import { ErrorCode } from '../../../../src/core/model/error-code.ts';
+import { ConnectionLostError, KeeperError } from '../../../../src/core/model/errors.ts';
+import { getSocketErrorText } from '../../../../src/platform/network/socket-error.ts';
 import '../../../support/messages.ts';
 
 const SRC = fileURLToPath(new URL('../../../../src', import.meta.url));
@@ -48,6 +50,22 @@ test('an error stays English, and its nested messages reach the UI with their ke
   expect(translateBackendMessage('en', messageKeyed ?? '')).toBe(message);
   expect(translateBackendMessage('zh-CN', messageKeyed ?? '')).toBe(
     'zk1:2181：20 毫秒内未收到响应；EPROTO from the system',
+  );
+});
+
+test('every server error names its code in both languages', () => {
+  for (const [name, code] of Object.entries(ErrorCode).filter(([, code]) => code !== ErrorCode.Ok)) {
+    const { text } = new KeeperError(code, '/a');
+    expect(translateBackendMessage('en', text)).toMatch(new RegExp(`\\(${name}\\): /a$`, 'i'));
+    expect(translateBackendMessage('zh-CN', text)).toMatch(new RegExp(`\\p{Script=Han}.*（${name}）：/a$`, 'iu'));
+  }
+});
+
+test('socket errors are translated, and unknown text from the system stays unchanged', () => {
+  const failWith = (code: string): Error => Object.assign(new Error(`${code} from the system`), { code });
+  const error = new AggregateError(['ECONNREFUSED', 'ENETUNREACH', 'ECONNREFUSED', 'EPROTO'].map(failWith));
+  expect(translateBackendMessage('zh-CN', getSocketErrorText(error))).toBe(
+    '连接被拒绝；网络不可达；EPROTO from the system',
   );
 });
 

@@ -7,9 +7,6 @@ import { createI18n } from 'vue-i18n';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { FAILURE_HINT_KEYS } from '../../../../src/app/contract/hints.ts';
 import { FAILURE_REASON_NAMES } from '../../../../src/app/contract/reasons.ts';
-import { ErrorCode, describeErrorCode } from '../../../../src/core/model/error-code.ts';
-import { describeSocketError } from '../../../../src/platform/network/socket-error.ts';
-import { translateErrorCause, listTranslatedErrorPatterns } from '../../../../src/app/view/i18n/causes.ts';
 import { i18n, pickSupportedLanguage } from '../../../../src/app/view/i18n/i18n.ts';
 import { registerMessages } from '../../../../src/app/view/i18n/messages.ts';
 import { englishMessages, chineseMessages } from '../../../support/messages.ts';
@@ -132,57 +129,6 @@ function readSources(paths: RegExp): string[] {
     .filter((file) => file.endsWith('.ts') && paths.test(file) && !MESSAGE_FILE.test(file))
     .map((file) => readFileSync(join(SRC, file), 'utf8'));
 }
-
-describe('the translation of error causes', () => {
-  const inChinese = (cause: string): string => translateErrorCause('zh-CN', cause);
-  const codes = [
-    'ECONNREFUSED',
-    'ECONNRESET',
-    'EPIPE',
-    'ETIMEDOUT',
-    'EHOSTUNREACH',
-    'ENETUNREACH',
-    'ENETDOWN',
-    'EACCES',
-    'ENOTFOUND',
-    'EAI_AGAIN',
-  ];
-
-  test('covers socket errors and server error codes', () => {
-    for (const code of codes)
-      expect(inChinese(describeSocketError(Object.assign(new Error(code), { code }))), code).toMatch(/\p{Script=Han}/u);
-    for (const code of Object.values(ErrorCode))
-      expect(inChinese(describeErrorCode(code)), describeErrorCode(code)).toMatch(/\p{Script=Han}/u);
-  });
-
-  test('handles nested causes, and leaves names and unknown text unchanged', () => {
-    expect(inChinese('zk1:2181: connection refused (nothing listens there)')).toBe(
-      'zk1:2181: 连接被拒绝（该端口没有程序在监听）',
-    );
-    expect(inChinese('the connection was lost before the reply came: [::1]:2181: nothing was heard for 20 ms')).toBe(
-      '收到响应前连接中断：[::1]:2181: 20 毫秒内没有收到任何数据',
-    );
-    expect(inChinese('zk1: the name is not known (ENOTFOUND)')).toBe('zk1: 名称未知 (ENOTFOUND)');
-    expect(inChinese('ENOENT: no such file, open /a')).toBe('ENOENT: no such file, open /a');
-    expect(translateErrorCause('en', 'the connection was reset')).toBe('the connection was reset');
-  });
-
-  test('error patterns are matched in this order: the Lab, the app, then the other features', () => {
-    const patterns = listTranslatedErrorPatterns('zh-CN');
-    expect(patterns[0]).toBe('line {n}: “{text}”: {cause}');
-    expect(patterns.indexOf('its servers run: stop them first')).toBeGreaterThan(patterns.indexOf('interrupted'));
-  });
-
-  test('has no entry for a message that the code no longer produces', () => {
-    // The UI shows errors from the backend and from the renderer's API layer, so those sources are searched. The
-    // embedded server is excluded, because its errors go only to its log.
-    const sources = readSources(/^(?!server\/|.*\/view\/(?!api\/))/).join('\n');
-    const fragments = listTranslatedErrorPatterns('zh-CN')
-      .flatMap((english) => english.split(/\{\w+\}/))
-      .map((part) => part.trim());
-    expect(fragments.filter((part) => part !== '' && !sources.includes(part))).toEqual([]);
-  });
-});
 
 interface TemplateNode {
   readonly type: number;

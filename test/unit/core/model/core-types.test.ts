@@ -21,7 +21,7 @@ import {
   decodeTtlFromOwner,
   encodeTtlOwner,
 } from '../../../../src/core/model/create-mode.ts';
-import { ErrorCode, getErrorCodeName, describeErrorCode } from '../../../../src/core/model/error-code.ts';
+import { ErrorCode, getErrorCodeName, getServerErrorText } from '../../../../src/core/model/error-code.ts';
 import {
   CancelledError,
   ConnectionLostError,
@@ -141,8 +141,8 @@ describe('errors', () => {
     });
     expect(getErrorCodeName(-101)).toBe('NoNode');
     expect(getErrorCodeName(-999)).toBe('Error-999');
-    expect(describeErrorCode(-999)).toContain('-999');
-    expect(Object.values(ErrorCode).every((code) => describeErrorCode(code).length > 5)).toBe(true);
+    expect(getServerErrorText(-999).text).toContain('-999');
+    expect(Object.values(ErrorCode).every((code) => getServerErrorText(code).text.length > 5)).toBe(true);
   });
 
   test('report their kind and whether a retry is safe', () => {
