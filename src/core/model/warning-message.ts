@@ -22,9 +22,9 @@ export function getJobWarningMessageParams({ kind, path, others = [], more }: Jo
 
 /** The English warning messages, which the console and the CLI share. */
 export const ENGLISH_JOB_WARNING_MESSAGES = {
-  'caution.secrets': 'The file appears to contain secrets in {paths}. The file is not encrypted, so store it securely.',
+  'caution.secrets': 'The file holds what looks like secrets, in {paths}. It is not encrypted: mind who gets it.',
   'caution.moreSecrets':
-    'The file appears to contain secrets in {paths} and in other znodes. The file is not encrypted, so store it securely.',
+    'The file holds what looks like secrets, in {paths} and in more nodes. It is not encrypted: mind who gets it.',
   'caution.sequence':
-    'Sequence counters cannot be copied. New sequential znodes under {paths} and similar parents will sort before the copied znodes or conflict with their names.',
+    'Sequence counters cannot be copied: new sequential nodes below {paths}, and parents like it, will sort before the copied ones or clash with them.',
 };
