@@ -129,9 +129,9 @@ describe('access checks and validation', () => {
   );
 
   test.each([
-    ['node.read', { connectionId: 'c', path: 'a', watch: true }, 'path: not a valid path'],
+    ['node.read', { connectionId: 'c', path: 'a', watch: true }, 'path: invalid znode path'],
     ['node.read', { connectionId: 'c', path: '/a' }, 'watch: '],
-    ['tree.stats', { connectionId: 'c', paths: ['/a', '/b/'] }, 'paths.1: not a valid path'],
+    ['tree.stats', { connectionId: 'c', paths: ['/a', '/b/'] }, 'paths.1: invalid znode path'],
     ['profiles.save', { ...createProfileDraft(), colour: 'mauve' }, 'colour: '],
     ['node.read', 'text', 'params: '],
   ] as const)('names the invalid field in the params of %s', async (name, params, message) => {

@@ -103,7 +103,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'the page in Electron', () =>
 
   test('cannot open a window', async () => {
     expect(await page.evaluate((url) => window.open(url) === null, listenerUrl)).toBe(true);
-    await waitForLog(`a link was not opened: ${listenerUrl}`);
+    await waitForLog(`blocked the link ${listenerUrl}`);
     expect(await page.evaluate((url) => window.open(url) === null, RENDERER_START_URL)).toBe(true);
     expect(await session.listWindows()).toHaveLength(1);
     expect(connectionCount).toBe(0);
@@ -153,7 +153,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'the page in Electron', () =>
   // later tests.
   test('cannot navigate away, and is still served after the attempt', async () => {
     await page.evaluate((url) => location.assign(url), listenerUrl);
-    await waitForLog(`a page was not let go to ${listenerUrl}`);
+    await waitForLog(`blocked navigation to ${listenerUrl}`);
     expect(await page.evaluate(() => location.href)).toBe(RENDERER_START_URL);
     expect(connectionCount).toBe(0);
     const served = callBackend(page, 'connections.list', {});

@@ -60,7 +60,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop arou
     await retryUntilPasses(() =>
       expect(services.eventsOf('FileManager1.ShowItems')[0]?.[0]).toEqual([pathToFileURL(log).href]),
     );
-    expect(readFileSync(log, 'utf8')).toMatch(/Zooscope \S+ starts/);
+    expect(readFileSync(log, 'utf8')).toMatch(/starting Zooscope \S+/);
   });
 
   test('"Copy details for bug report" puts three lines of versions on the system clipboard', async () => {
@@ -97,7 +97,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop arou
     await minimizeWindow(session);
     expect(services.eventsOf('PowerManagement.UnInhibit')).toEqual([]);
 
-    expect(await notifications.click('Job done')).toBe('/slow');
+    expect(await notifications.click('Job completed')).toBe('/slow');
     await expectWindowInFront(session);
     await job.getByText('Completed', { exact: true }).waitFor();
     await retryUntilPasses(() => expect(services.eventsOf('PowerManagement.UnInhibit')).toHaveLength(1));

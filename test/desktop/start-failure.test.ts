@@ -59,7 +59,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'a start that fails', () => {
     const dataDirectory = createDataDirectoryWithProfile(session, servers.connectString);
     expect(await runApp({ dataDirectory, command: [electron, damaged] })).toEqual({
       code: EXIT_DESKTOP_FAILED,
-      stderr: expect.stringContaining('the window could not be shown'),
+      stderr: expect.stringContaining('cannot open the window'),
     });
   });
 });

@@ -93,13 +93,13 @@ describeWithPrerequisites(['chromium'], 'the web host in Chromium', () => {
     await page.evaluate(() => localStorage.clear());
     await page.goto(`${origin()}/`);
     await page.waitForURL(`${origin()}/session`);
-    expect(await page.textContent('body')).toContain('Open the address that Zooscope printed');
+    expect(await page.textContent('body')).toContain('Open the URL that Zooscope printed');
   });
 
   test('explains how to log in when a request has no credentials', async () => {
     const response = await page.goto(`${origin()}/`);
     expect(response?.status()).toBe(401);
-    expect(await page.textContent('body')).toContain('Open the address that Zooscope printed');
+    expect(await page.textContent('body')).toContain('Open the URL that Zooscope printed');
   });
 
   test('delivers a call and its reply over the WebSocket', async () => {

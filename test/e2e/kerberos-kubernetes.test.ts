@@ -124,7 +124,7 @@ describeWithPrerequisites(
       await dialog().getByRole('combobox', { name: 'Context' }).getByText('shop').waitFor();
       await field('Namespace').fill('vault');
       await clickButton('Find servers');
-      await dialog().getByText('The cluster refused').waitFor();
+      await dialog().getByText('The Kubernetes cluster denied access').waitFor();
       await captureScreenshotVariants(app, page, 'kubernetes-refused');
       await field('Namespace').fill('orders');
       await clickButton('Find servers');

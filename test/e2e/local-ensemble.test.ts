@@ -184,7 +184,9 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await page.getByRole('menuitem', { name: 'Kill (kill -9)' }).click();
     await retryUntilPasses(async () => expect(await findLeaderPorts()).toEqual([]));
     const last = ports.find((port) => port !== oldLeaderPort && port !== newLeaderPort) ?? 0;
-    await getClusterServerRow(page, `127.0.0.1:${last}`).getByText('Not serving: it has no leader').waitFor();
+    await getClusterServerRow(page, `127.0.0.1:${last}`)
+      .getByText('The server has no leader and is not serving requests')
+      .waitFor();
     await getClusterServerRow(page, `127.0.0.1:${newLeaderPort}`).getByText('You killed this server.').waitFor();
     await area.getByText('No quorum').waitFor();
     await captureScreenshotVariants(app, page, 'lab-cluster-no-quorum');

@@ -187,7 +187,7 @@ describeWithPrerequisites(
       };
       const changed = bastion.addHost('changed', { known: 'other' });
       await (
-        await testWithBadValue('SSH host', changed, /The key of the SSH host has changed/, 'host-key')
+        await testWithBadValue('SSH host', changed, /The SSH host key has changed/, 'host-key')
       )();
       await (
         await testWithBadValue('Password', 'of somebody else', /password/, 'login')

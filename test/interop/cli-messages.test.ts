@@ -95,7 +95,7 @@ describe.runIf(existsSync('/dev/full'))('when output cannot be written', () => {
 
 test.each([
   ['sh bob:hunter2@$ZK ls /', 'ZOOSCOPE_AUTH=digest:USER:PASSWORD'],
-  ['serve --connect=zk://bob:hunter2@$ZK', 'cannot contain a user or password'],
+  ['serve --connect=zk://bob:hunter2@$ZK', 'cannot contain a user name or password'],
   ['diff bob:hunter2@$ZK $ZK / --json >&2', 'bob:***@'],
 ])('%s does not print the password', async (command, message) => {
   const { err } = await runShell(`zooscope ${command}`);

@@ -161,7 +161,7 @@ for (const topology of SERVER_TOPOLOGIES.filter((each) => each.serverCount === 1
       const tookMs = Date.now() - start;
       expect(tookMs).toBeGreaterThan(900);
       expect(tookMs).toBeLessThan(3_000);
-      expect(changes[0]?.reason).toContain('nothing was heard for');
+      expect(changes[0]?.reason).toContain('no data received from the server for');
       await zk.ready();
       expect(zk.sessionId).toBe(id);
     });
@@ -173,7 +173,7 @@ for (const topology of SERVER_TOPOLOGIES.filter((each) => each.serverCount === 1
       const changes: StateChange[] = [];
       zk.stateChanges.on((change) => changes.push(change));
       await proxy.whenAccepted(2);
-      expect(changes[0]?.reason).toBe('no answer to the handshake within 300 ms');
+      expect(changes[0]?.reason).toBe('no response to the session handshake within 300 ms');
       await proxy.heal();
       await zk.ready();
       expect((await zk.exists('/f')).stat).not.toBeNull();
@@ -203,7 +203,7 @@ for (const topology of SERVER_TOPOLOGIES.filter((each) => each.serverCount === 1
       await proxy.refuse();
       proxy.cut();
       await waitForCondition('lost', () => zk.state === 'connecting');
-      await expect(zk.getData('/f')).rejects.toThrow(/no server could be reached/);
+      await expect(zk.getData('/f')).rejects.toThrow(/could not reach any server/);
       expect(zk.state).toBe('connecting');
       await waitForCondition(
         'the server has closed the session',
@@ -226,7 +226,9 @@ for (const topology of SERVER_TOPOLOGIES.filter((each) => each.serverCount === 1
       await proxy.heal();
       const error = await zk.getData('/f').catch((caught: unknown) => caught);
       expect(error).toBeInstanceOf(SessionExpiredError);
-      expect((error as Error).message).toBe('the session has expired: the server does not know the session any more');
+      expect((error as Error).message).toBe(
+        'the session has expired (SessionExpired): the server no longer recognises the session',
+      );
       expect(zk.state).toBe('expired');
     });
 
@@ -306,9 +308,17 @@ for (const topology of SERVER_TOPOLOGIES.filter((each) => each.serverCount === 1
 }
 
 test.each([
-  ['HTTP', 'HTTP/1.1 400 Bad Request\r\n\r\n', /127\.0\.0\.1:\d+ does not speak ZooKeeper \(a frame of \d+ bytes/],
-  ['TLS', '\u0015\u0003\u0003\u0000\u0002\u0002\u0046', /does not speak ZooKeeper \(it seems to expect TLS\)/],
-  ['a short frame', '\u0000\u0000\u0000\u0004abcd', /does not speak ZooKeeper \(truncated/],
+  [
+    'HTTP',
+    'HTTP/1.1 400 Bad Request\r\n\r\n',
+    /127\.0\.0\.1:\d+ did not respond with the ZooKeeper protocol \(packet length \d+ is out of range/,
+  ],
+  [
+    'TLS',
+    '\u0015\u0003\u0003\u0000\u0002\u0002\u0046',
+    /did not respond with the ZooKeeper protocol \(the port seems to require TLS\)/,
+  ],
+  ['a short frame', '\u0000\u0000\u0000\u0004abcd', /did not respond with the ZooKeeper protocol \(truncated/],
 ])('immediately reports that a peer that sends %s is not ZooKeeper', async (_name, response, message) => {
   const server = createServer((socket) => {
     socket.on('error', () => {});
@@ -347,14 +357,14 @@ test('reports the reason when a server refuses a session with a reply header', a
   const { port } = server.address() as AddressInfo;
   const zk = openTestClient(`127.0.0.1:${port}`, { canBeReadOnly: true });
   const reason = await new Promise<string | null>((resolve) => zk.stateChanges.on((change) => resolve(change.reason)));
-  expect(reason).toContain('the server refused a session: this server is read-only');
+  expect(reason).toContain('the server refused to create a session: the server is in read-only mode');
   const probe = probeHandshake(
     testTransport,
     nodeJsClock,
     { host: '127.0.0.1', port },
     { timeoutMs: 2_000, sessionTimeoutMs: 4_000 },
   );
-  await expect(probe).rejects.toThrow('the server refused a session');
+  await expect(probe).rejects.toThrow('the server refused to create a session');
   await zk.close();
   server.close();
 });

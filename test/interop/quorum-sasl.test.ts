@@ -119,9 +119,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'SASL between member
       async () => (await servers.server(1).mode()) !== undefined && (await servers.server(2).mode()) !== undefined,
     );
     await pollUntil('they say it', () =>
-      /an election connection is closed: the password does not fit/.test(
-        servers.server(1).log() + servers.server(2).log(),
-      ),
+      /an election connection is closed: incorrect password/.test(servers.server(1).log() + servers.server(2).log()),
     );
     await pollUntil('it says so itself', () =>
       (kind === 'apache' ? /Authentication failed against server/ : /it does not believe this server/).test(

@@ -101,7 +101,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
     );
     // Members that have a leader open no election connections, so restart one to make it connect to all others.
     await second!.restart();
-    await pollUntil('the one in the clear says it', () => /begins a TLS handshake/.test(plain!.log()));
+    await pollUntil('the one in the clear says it', () => /started a TLS handshake/.test(plain!.log()));
     expect(await plain!.mode()).toBeUndefined();
     for (const server of servers.servers) {
       expect(server.running).toBe(true);
@@ -138,7 +138,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
       'Apache serves',
       async () => (await theirs.server(1).mode()) !== undefined && (await theirs.server(2).mode()) !== undefined,
     );
-    await pollUntil('ours says it', () => /begins a TLS handshake/.test(theirs.server(3).log()));
+    await pollUntil('ours says it', () => /started a TLS handshake/.test(theirs.server(3).log()));
     expect(theirs.server(3).running).toBe(true);
   });
 

@@ -350,9 +350,12 @@ describeWithPrerequisites(['java', 'zookeeper'], 'SASL with Apache ZooKeeper and
         );
         for (const { user, password } of logins) {
           const result = await loginWithOurClient(server, user, password);
-          if (!offersDigest) expect(result).toMatch(/takes no logins by DIGEST-MD5: it has no Server section/);
+          if (!offersDigest)
+            expect(result).toMatch(
+              /does not accept DIGEST-MD5 authentication\. Either its jaas\.conf has no Server section/,
+            );
           else if (password === 'wrong')
-            expect(result).toMatch(/the login of bob was refused .* the password is another/);
+            expect(result).toMatch(/rejected the SASL user bob .* Check the user name and password/);
           // Without the SASL provider, a server accepts the user but does not report the name.
           else expect(result).toContain(config === provider ? `sasl:${user}` : 'sasl:');
         }

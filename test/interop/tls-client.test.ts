@@ -385,7 +385,7 @@ describeWithPrerequisites(['openssl'], 'the TLS client', () => {
         { onOpen: () => undefined, onData: () => reset(), onClose: resolve },
       );
     });
-    expect(reason).toBe('the connection was reset');
+    expect(reason).toBe('connection reset');
   });
 
   test('uses a changed trust file for the next connection', async () => {

@@ -65,7 +65,7 @@ describe.skipIf(process.platform === 'win32')('the PATH of the login shell', () 
   test('falls back to the directories of Homebrew if a startup file hangs', async () => {
     await start('sleep 600', { timeoutMs: 200 });
     expect(env['PATH']).toBe(FALLBACK_PATH);
-    expect(warnings).toEqual([expect.stringContaining('/bin/bash: no reply within 200 ms')]);
+    expect(warnings).toEqual([expect.stringContaining('/bin/bash: no response within 200 ms')]);
   });
 
   test.each([

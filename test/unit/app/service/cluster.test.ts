@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { ServerStatus } from '../../../../src/app/contract/cluster.ts';
 import { parseEnsembleConfig } from '../../../../src/app/service/cluster/parse-config.ts';
 import { parseMntr, parseSrvr } from '../../../../src/app/service/cluster/parse-srvr.ts';
-import { ConnectionLostError } from '../../../../src/core/model/errors.ts';
+import { ResponseTimeoutError, ConnectionLostError } from '../../../../src/core/model/errors.ts';
 import { flushAsyncWork } from './fake-clock.ts';
 import { createServiceHarness, type ServiceHarness } from './service-harness.ts';
 
@@ -206,7 +206,7 @@ describe('cluster.status', () => {
     stubServers(h, [['zk1:2181', 'follower', '0x1']]);
     h.commandReplies.set('zk2:2181 srvr', 'This ZooKeeper instance is not currently serving requests\n');
     h.commandReplies.set('zk4:2181 srvr', async () => {
-      throw new ConnectionLostError('zk4:2181: no answer within 3000 ms', true);
+      throw new ResponseTimeoutError('zk4:2181', 3000);
     });
     const connectionId = await h.open({ connectString: `${THREE_SERVERS},zk4:2181` });
     const { servers } = await h.call('cluster.status', { connectionId });
@@ -220,7 +220,7 @@ describe('cluster.status', () => {
     const h = createServiceHarness();
     stubServers(h, [['zk1:2181', 'leader', '0x1']]);
     h.commandReplies.set('zk2:2181 srvr', async () => {
-      throw new ConnectionLostError('zk2:2181: no answer within 3000 ms', true);
+      throw new ResponseTimeoutError('zk2:2181', 3000);
     });
     const connectionId = await h.open({ connectString: 'zk1:2181,zk2:2181' });
     const before = (await h.call('requests.history', { connectionId, afterSeq: 0 })).at(-1)?.seq ?? 0;

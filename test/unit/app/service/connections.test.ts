@@ -149,7 +149,7 @@ describe('connection state', () => {
       'session connected',
     ]);
     expect(feed[1]?.detail).toBe('the server closed the connection');
-    expect(feed[2]?.detail).toBe('1500 ms without a connection');
+    expect(feed[2]?.detail).toBe('disconnected for 1500 ms');
     expect(feed.map(({ seq }) => seq)).toEqual([1, 2, 3, 4]);
   });
 

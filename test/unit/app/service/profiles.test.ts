@@ -84,7 +84,7 @@ describe('profiles', () => {
   });
 
   test.each([
-    ['host:port', 'a port is a number'],
+    ['host:port', 'The port must be a number'],
     [' , ,', 'at least one server'],
     ['zk:2181/a//b', 'empty name'],
     ['::1:2181', 'brackets'],

@@ -53,7 +53,7 @@ describe('secrets that are not stored', () => {
     expect(sentCredentials(h)).toEqual(['ann:new']);
     expect((await h.call('feed.history', { connectionId, afterSeq: 0 }))[0]).toMatchObject({
       type: 'secretMissing',
-      detail: 'no secret for digest:bob: opened without it',
+      detail: 'connected without the credentials digest:bob because their password is missing',
     });
     h.client.expire();
     await h.call('connections.reopen', { connectionId });

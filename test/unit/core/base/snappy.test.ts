@@ -64,6 +64,6 @@ test('the Snappy decoder returns bounded output or throws SnappyError for corrup
   }
   expect(errors).toBeGreaterThan(500);
   expect(() => decompressSnappyBlock(Uint8Array.of(0xff, 0xff, 0xff, 0xff, 0x0f), 1000)).toThrow(
-    'a snappy block of 4294967295 bytes',
+    'Snappy block is too large (4294967295 bytes)',
   );
 });

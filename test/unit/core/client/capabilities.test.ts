@@ -153,7 +153,7 @@ describe('server identification', () => {
     await answerSrvr();
     expect(await container).toMatchObject({
       code: 'Unimplemented',
-      message: 'ZooKeeper 3.4.14 does not support container znodes (every server needs 3.5 or later): /a',
+      message: 'ZooKeeper 3.4.14 does not support container znodes (every server must run 3.5 or later): /a',
     });
     expect(listSent(link)).toEqual(['getData', 'sync']);
   });

@@ -58,8 +58,8 @@ test.each([
   ['[]:1', 'in brackets'],
   ['a b:1', 'no host name'],
   [':2181', 'no host name'],
-  ['a@b', 'cannot contain a user or password'],
-  ['http://a', 'is a URL'],
+  ['a@b', 'cannot contain a user name or password'],
+  ['http://a', 'not a URL'],
   ['a/x//y', 'empty name'],
   ['a/../y', 'name ..'],
 ])('parseConnectString rejects %j with "%s"', (text, reason) => {

@@ -170,10 +170,10 @@ describe('PendingCalls', () => {
     pending.add(call());
     const first = pending.takeNext()!;
     pending.takeNext();
-    expect(() => pending.takeForReply(2)).toThrow(new WireError('a reply with xid 2 where 1 is due'));
+    expect(() => pending.takeForReply(2)).toThrow(new WireError('xid out of order: received 2, expected 1'));
     expect(pending.takeForReply(1)).toBe(first.call);
     pending.takeForReply(2);
-    expect(() => pending.takeForReply(3)).toThrow('a reply with xid 3 where none is due');
+    expect(() => pending.takeForReply(3)).toThrow('xid 3, but no request is outstanding');
   });
 
   test('bounds both queues, and frees the slots of cancelled calls immediately', () => {
@@ -214,7 +214,7 @@ test("encodeRequestFrame rejects a frame above the server's limit without affect
   const room = 100 - 8 - 4;
   expect(encodeRequestFrame(2, nullableUstringCodec, 'x'.repeat(room), 100)).toHaveLength(104);
   expect(() => encodeRequestFrame(2, nullableUstringCodec, 'x'.repeat(room + 1), 100)).toThrow(
-    '101 bytes; the server takes at most 100',
+    '101 bytes exceeds the limit of 100',
   );
   expect(Buffer.from(encodeRequestFrame(11, null, null, 100)).toString('hex')).toBe('00000008000000000000000b');
 });

@@ -123,7 +123,7 @@ describe('a SASL login', () => {
     expect(zk.state).toBe('authFailed');
     const error = await ready;
     expect(error).toBeInstanceOf(AuthFailedError);
-    expect((error as Error).message).toMatch(/a:1: the login of bob was refused/);
+    expect((error as Error).message).toMatch(/a:1: the server rejected the SASL user bob/);
     expect((error as Error).message).not.toContain('secret');
   });
 
@@ -132,7 +132,7 @@ describe('a SASL login', () => {
     await accept();
     await clock.advance(500);
     expect(net.links).toHaveLength(2);
-    expect(changes.at(-1)?.reason).toBe('no answer to the login within 500 ms');
+    expect(changes.at(-1)?.reason).toBe('no response to the authentication request within 500 ms');
   });
 
   test('fails with a hint about FIPS mode when the server does not support it', async () => {
@@ -140,6 +140,6 @@ describe('a SASL login', () => {
     const link = await accept();
     link.reply(1, 0n, 0, toFramePart(SaslToken, { token: null }));
     await flushPromises();
-    await expect(zk.ready()).rejects.toThrow(/takes no logins by DIGEST-MD5.*FIPS/);
+    await expect(zk.ready()).rejects.toThrow(/does not accept DIGEST-MD5.*FIPS/);
   });
 });

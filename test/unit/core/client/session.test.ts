@@ -100,8 +100,8 @@ describe('connecting', () => {
     await clock.advance(402);
     expect(net.last.address.host).toBe('a');
     expect(changes.map((change) => change.reason)).toEqual([
-      'no connection within 500 ms',
-      'no answer to the handshake within 500 ms',
+      'connection timed out after 500 ms',
+      'no response to the session handshake within 500 ms',
     ]);
   });
 
@@ -151,7 +151,7 @@ describe('connecting', () => {
 
   test('throws immediately for invalid options', () => {
     expect(() => createClientFixture({ connectString: '' })).toThrow(UsageError);
-    expect(() => createClientFixture({ inFlightMax: 0 })).toThrow('inFlightMax is a whole number from 1');
+    expect(() => createClientFixture({ inFlightMax: 0 })).toThrow('inFlightMax must be an integer from 1');
     expect(() => createClientFixture({ sessionTimeoutMs: 1.5 })).toThrow('sessionTimeoutMs');
     expect(() => createClientFixture({ requestBytesMax: 10 })).toThrow('requestBytesMax');
   });
@@ -171,7 +171,10 @@ describe('a connection', () => {
     await clock.advance(2_999);
     expect(zk.state).toBe('connected');
     await clock.advance(1);
-    expect(changes.at(-1)).toMatchObject({ state: 'connecting', reason: 'nothing was heard for 6000 ms' });
+    expect(changes.at(-1)).toMatchObject({
+      state: 'connecting',
+      reason: 'no data received from the server for 6000 ms',
+    });
     expect(link.state).toBe('closedByClient');
     expect(net.links).toHaveLength(2);
   });
@@ -280,7 +283,9 @@ describe('a connection', () => {
     const errors = await Promise.all(calls);
     expect(errors.every((error) => error instanceof ConnectionLostError)).toBe(true);
     expect(errors.map((error) => (error as ConnectionLostError).retrySafe)).toEqual([false, false, true]);
-    expect((errors[0] as Error).message).toBe('the connection was lost before the reply came: a:1: reset');
+    expect((errors[0] as Error).message).toBe(
+      'connection lost before the server responded (ConnectionLoss): a:1: reset',
+    );
     await clock.advance(0);
     const next = await accept();
     expect(next.requests()).toHaveLength(1);
@@ -294,7 +299,7 @@ describe('a connection', () => {
       'a reply out of turn',
       (link: ReturnType<FakeClientTransport['links']['at']>) => link!.reply(2, 1n, 0, dataReply),
       ConnectionLostError,
-      /xid 2 where 1 is due/,
+      /received 2, expected 1/,
     ],
     [
       'a body cut short',
@@ -307,13 +312,13 @@ describe('a connection', () => {
       'a negative length',
       (link: ReturnType<FakeClientTransport['links']['at']>) => link!.send(new Uint8Array([255, 0, 0, 0])),
       ConnectionLostError,
-      /not ZooKeeper's protocol/,
+      /invalid ZooKeeper response/,
     ],
     [
       'a reply above the limit',
       (link: ReturnType<FakeClientTransport['links']['at']>) => link!.send(new Uint8Array([16, 0, 0, 1])),
       ConnectionLostError,
-      /268435457 bytes; the limit is 268435456/,
+      /268435457 is out of range \(0 to 268435456/,
     ],
     [
       'an unasked reply to credentials',
@@ -419,7 +424,7 @@ describe('watches and credentials after a reconnect', () => {
     expect(SetWatches2Request.read(request!.reader).persistentRecursiveWatches).toEqual(['/p']);
     link.reply(request!.xid, 4n, -6);
     await flushPromises();
-    expect(logs).toContain('warn watches could not be registered again');
+    expect(logs).toContain('warn failed to re-register watches');
     expect(zk.state).toBe('connected');
   });
 
@@ -446,7 +451,7 @@ describe('watches and credentials after a reconnect', () => {
     expect(await refused).toBeInstanceOf(AuthFailedError);
     expect(await pending).toBeInstanceOf(ConnectionLostError);
     expect(await catchError(zk.getData('/a'))).toBeInstanceOf(AuthFailedError);
-    expect(changes.at(-1)).toMatchObject({ state: 'authFailed', reason: 'b:2 refused the credentials' });
+    expect(changes.at(-1)).toMatchObject({ state: 'authFailed', reason: 'b:2 rejected the credentials' });
     expect(seen).toEqual([-1, 4]);
     expect(clock.timers).toBe(0);
   });
@@ -546,7 +551,7 @@ describe('session termination', () => {
     expect(lost).toMatchObject({
       code: 'ConnectionLoss',
       retrySafe: true,
-      message: expect.stringMatching(/no server could be reached for 12\d{3} ms/) as string,
+      message: expect.stringMatching(/could not reach any server for 12\d{3} ms/) as string,
     });
     await clock.advance(3_600_000);
     expect(zk.state).toBe('connecting');
@@ -686,7 +691,7 @@ describe('updateServerList', () => {
     link.reply(1, 1n, 0, dataReply);
     await read;
     await clock.advance(0);
-    expect(changes.at(-1)).toMatchObject({ state: 'connecting', reason: 'the ensemble has other servers' });
+    expect(changes.at(-1)).toMatchObject({ state: 'connecting', reason: 'the server list has changed' });
     expect(['b', 'c']).toContain(net.last.address.host);
     expect((await accept({ sessionId: 5n })).readConnectRequest()).toMatchObject({ sessionId: 5n });
     expect(zk.state).toBe('connected');
@@ -703,6 +708,6 @@ describe('updateServerList', () => {
     zk.updateServerList(servers('c'));
     await clock.advance(7_000);
     expect(new Set(net.links.slice(2).map(({ address }) => address.host))).toEqual(new Set(['c']));
-    expect(() => zk.updateServerList([])).toThrow('names at least one');
+    expect(() => zk.updateServerList([])).toThrow('must not be empty');
   });
 });

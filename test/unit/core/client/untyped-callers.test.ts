@@ -46,7 +46,7 @@ test.each<[string, (zk: ZooKeeper) => Promise<unknown>]>([
 
 test('the client rejects a string as initial credentials, and an undefined path', async () => {
   expect(() => createClientFixture({ auth: [{ scheme: 'digest', auth: untyped('user:password') }] })).toThrow(
-    /credentials are a Uint8Array/,
+    /credentials must be a Uint8Array/,
   );
   await expect(createClientFixture().zk.getData(untyped(undefined))).rejects.toMatchObject({ code: 'BadPath' });
 });

@@ -165,7 +165,7 @@ describe('errors', () => {
       ['cancelled', 'Cancelled', true],
     ]);
     expect(errors.every((error) => error instanceof ZooError && error instanceof Error)).toBe(true);
-    expect(errors[0]?.message).toBe('no such node: /a');
+    expect(errors[0]?.message).toBe('znode does not exist (NoNode): /a');
   });
 });
 

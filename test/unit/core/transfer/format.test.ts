@@ -286,7 +286,7 @@ describe('a damaged export is rejected', () => {
       'a root that is no path',
       [formatExportHeaderLine({ ...SAMPLE_EXPORT_HEADER, root: '/a//b' })],
       1,
-      /root: a path must not hold an empty name/,
+      /root: a path must not contain an empty name/,
     ],
     [
       'no root node',
@@ -325,7 +325,7 @@ describe('a damaged export is rejected', () => {
       'a path with an empty name',
       [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"a//b","data":null}\n'],
       2,
-      /path: a path must not hold an empty name/,
+      /path: a path must not contain an empty name/,
     ],
     [
       'no data',

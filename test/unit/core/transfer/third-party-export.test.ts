@@ -164,7 +164,7 @@ describe('the zkui format', () => {
     ['/a=b=c\n-/a/b', /^line 2: a deletion/],
     ['#x\n/a=b', /^line 2: not path=name=value$/],
     ['/a=b=c\n/a=b=d', /^line 2: \/a\/b is there twice$/],
-    ['/a/../b=c=d', /^line 1: \/a\/..\/b\/c: a path must not hold the name \.\.$/],
+    ['/a/../b=c=d', /^line 1: \/a\/..\/b\/c: a path must not contain the relative name '\.\.'$/],
     ['# nothing\n', /^no node in it$/],
   ])('rejects %j', async (text, message) => {
     await expect(open(text)).rejects.toMatchObject({ code: 'BadExport', message: expect.stringMatching(message) });

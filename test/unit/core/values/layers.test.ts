@@ -50,7 +50,7 @@ test.each(COMPRESSIONS)('%s is detected, also inside base64, and decompression s
   });
   const large = encodeValueLayers([name], 'a'.repeat(50_001));
   expect(decodeValueLayers(large, { layers: [name], bytesMax: 50_000 }).stopped?.message).toBe(
-    `Taking off ${name} gives more than 50000 bytes, which is the limit.`,
+    `The decoded ${name} data exceeds the limit of 50000 bytes.`,
   );
   expect(decodeValueLayers(large, { layers: [name], bytesMax: 50_001 }).stopped).toBeNull();
 });
@@ -68,7 +68,7 @@ test.each(VALUE_LAYER_NAMES)('damaged %s still opens, and saves back unchanged',
 
 test('truncated data, too many layers and a missing dictionary are reported', () => {
   expect(decodeValueLayers(gzipSync(JSON_TEXT).subarray(0, -3)).stopped?.message).toBe(
-    'The value is no gzip, or it is damaged or cut short.',
+    'The value is not valid gzip. The data may be corrupt or truncated.',
   );
   expect(decodeValueLayers(encodeValueLayers(new Array<ValueLayerName>(7).fill('gzip'), 'x')).stopped?.fault).toBe(
     'tooDeep',
@@ -145,7 +145,9 @@ test.each<[ValueLayerName, string[]]>([
 
 test('a character that an encoding lacks is named in the error, and a character with two codes keeps its original one', () => {
   for (const name of ['gbk', 'big5', 'shift-jis', 'latin-1'] as const)
-    expect(() => encodeValueLayers([name], 'a😀')).toThrow(`${VALUE_LAYER_CODECS[name].label} has no character "😀"`);
+    expect(() => encodeValueLayers([name], 'a😀')).toThrow(
+      `${VALUE_LAYER_CODECS[name].label} cannot encode the character "😀"`,
+    );
   for (const code of ['81e0', '8790'])
     expect(toHex(reencodeValueLayers(decodeValueLayers(fromHex(code), { layers: ['shift-jis'] }), '≒1'))).toBe(
       `${code}31`,
@@ -155,5 +157,5 @@ test('a character that an encoding lacks is named in the error, and a character 
 
 test('layer names are parsed in any case and by their common aliases', () => {
   expect(parseValueLayerNames(' Base64, zlib › Shift_JIS')).toEqual(['base64', 'deflate', 'shift-jis']);
-  expect(() => parseValueLayerNames('gzip,rar')).toThrow('There is no layer "rar". There are: gzip, ');
+  expect(() => parseValueLayerNames('gzip,rar')).toThrow('Unknown layer "rar". Valid layers: gzip, ');
 });

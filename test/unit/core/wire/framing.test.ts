@@ -94,7 +94,7 @@ describe('framing', () => {
     expect(decodeAll([frame(new Uint8Array(limit))], limit)[0]).toHaveLength(limit);
     const push = (header: number[]) => () => new FrameDecoder(limit).push(new Uint8Array(header), () => undefined);
     expect(push([0x00, 0x10, 0x00, 0x00])).toThrow(WireError);
-    expect(push([0xff, 0xff, 0xff, 0xff])).toThrow('a frame of -1 bytes');
+    expect(push([0xff, 0xff, 0xff, 0xff])).toThrow('packet length -1 is out of range');
     expect(push([0x80, 0, 0, 0])).toThrow(WireError);
     expect(push([0x00, 0x0f, 0xff, 0xff])).not.toThrow();
   });

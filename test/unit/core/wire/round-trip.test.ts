@@ -196,11 +196,11 @@ describe('Jute', () => {
     expect(() =>
       decodeJute(defineNullableVectorCodec(StatRecord), new Uint8Array([0, 0, 0, 2, ...new Uint8Array(STAT_BYTES)])),
     ).toThrow(WireError);
-    expect(() => decodeJute(bufferCodec, new Uint8Array([0xff, 0xff, 0xff, 0xfe]))).toThrow('a buffer of -2 bytes');
+    expect(() => decodeJute(bufferCodec, new Uint8Array([0xff, 0xff, 0xff, 0xfe]))).toThrow('invalid buffer length -2');
   });
 
   test('rejects trailing bytes after a complete value', () => {
-    expect(() => decodeJute(intCodec, new Uint8Array(5))).toThrow('1 bytes left after int');
+    expect(() => decodeJute(intCodec, new Uint8Array(5))).toThrow('1 unexpected bytes after int');
   });
 
   test('rejects null where a string is required', () => {

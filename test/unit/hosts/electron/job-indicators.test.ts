@@ -93,7 +93,7 @@ describe('the job indicators', () => {
       0.9,
       'may sleep',
       -1,
-      { title: 'Job done', body: '/orders' },
+      { title: 'Job completed', body: '/orders' },
     ]);
     (system.shown[0] as EventEmitter).emit('click');
     expect(chosen).toStrictEqual(['j']);

@@ -115,7 +115,7 @@ describe('logging in to the web host', () => {
     const token = host.url.split('?')[1] ?? '';
     const response = await sendHttpRequest({ port: host.port, path: path.replace('TOKEN', token), headers: named });
     expect(response.status).toBe(401);
-    expect(response.body).toContain('Open the address that Zooscope printed');
+    expect(response.body).toContain('Open the URL that Zooscope printed');
     expect(response.body).not.toContain('the view');
     expect(response.headers['set-cookie']).toBeUndefined();
   });
@@ -163,7 +163,7 @@ describe('cross-site protection', () => {
   });
 
   test('explains a wrong host name as a proxy, and a wrong port as a tunnel', async () => {
-    expect((await get('/', { host: 'tools.example' })).body).toContain('does not work behind a reverse proxy');
+    expect((await get('/', { host: 'tools.example' })).body).toContain('Reverse proxies are not supported');
     expect((await get('/', { host: 'localhost:1' })).body).toContain('the same port at both ends');
   });
 
@@ -217,7 +217,7 @@ describe('cross-site protection', () => {
         const response = await get(path, headers);
         expect(response).toMatchObject({
           status: 401,
-          body: expect.stringContaining('Open the address that Zooscope printed'),
+          body: expect.stringContaining('Open the URL that Zooscope printed'),
         });
         expect(response.body).not.toContain(key);
       }

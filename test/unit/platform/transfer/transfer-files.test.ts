@@ -144,7 +144,7 @@ describe.each(compressions)('an export file with compression %s', (compression) 
     const below = createFileExportOutput({ file: join(folder, 'plain', 'x'), compression, overwrite: false });
     await expect(below.begin(0)).rejects.toMatchObject({
       code: 'FileFailed',
-      message: expect.stringContaining('a folder in its path is none'),
+      message: expect.stringContaining('part of the path is not a folder'),
     });
     await expect(output().begin(5)).rejects.toMatchObject({ code: 'FileFailed' });
   });

@@ -93,8 +93,8 @@ describe('the quorum SASL exchange', () => {
   });
 
   test.each([
-    ['ann', 'guess', 'the password does not fit'],
-    ['eve', 'secret', 'there is no such user'],
+    ['ann', 'guess', 'incorrect password'],
+    ['eve', 'secret', 'unknown user'],
   ])('rejects the user %s with the password %s', (user, password, reason) => {
     const fixture = createAuth(user, password);
     expect(runExchange(createCallerExchange(fixture), fixture.auth.createIncomingExchange())).toEqual({
@@ -134,7 +134,7 @@ describe('the quorum SASL exchange', () => {
       caller.push(encodeQuorumAuthPacket({ status: QUORUM_AUTH_STATUS.success, token: encodeUtf8('rspauth=00') })).end,
     ).toEqual({
       passed: false,
-      reason: 'the server does not know the password',
+      reason: 'the server failed to prove that it knows the password',
     });
   });
 

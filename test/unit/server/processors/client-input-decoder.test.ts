@@ -55,15 +55,15 @@ describe.each([1, 3, 7, 10_000])('input in chunks of %i bytes', (chunkBytes) => 
 
   test('closes the connection if it starts with four letters that are not a command', () => {
     expect(decodeInChunks(Buffer.from('GET / HTTP/1.1\r\n\r\n'), chunkBytes)).toEqual([
-      { kind: 'close', reason: expect.stringContaining('a frame of 1195725856 bytes') as unknown },
+      { kind: 'close', reason: expect.stringContaining('packet length 1195725856 is out of range') as unknown },
     ]);
   });
 });
 
 describe('the client input decoder', () => {
   test.each([
-    ['a frame above the limit', Buffer.concat([connect, juteEncoders.int(1001)]), 'the limit is 1000'],
-    ['a negative length', Buffer.concat([connect, juteEncoders.int(-5)]), 'a frame of -5 bytes'],
+    ['a frame above the limit', Buffer.concat([connect, juteEncoders.int(1001)]), '(0 to 1000 bytes)'],
+    ['a negative length', Buffer.concat([connect, juteEncoders.int(-5)]), 'packet length -5 is out of range'],
     ['a short connect request', frame(Buffer.alloc(10)), 'truncated'],
     ['a request without a header', Buffer.concat([connect, frame(Buffer.alloc(7))]), 'truncated'],
     [

@@ -43,7 +43,7 @@ describe('a DIGEST-MD5 server exchange', () => {
     });
     expect(exchange.next(encodeUtf8('username="bob"'))).toMatchObject({
       kind: 'refused',
-      reason: 'the exchange is over',
+      reason: 'the SASL exchange is already complete',
     });
   });
 });

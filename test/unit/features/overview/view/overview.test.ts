@@ -2,6 +2,8 @@
 
 import { expect, test } from 'vitest';
 import type { ServerStatus } from '../../../../../src/app/contract/cluster.ts';
+import { prefixMessage, toTextFields } from '../../../../../src/core/base/keyed-message.ts';
+import { networkMessages } from '../../../../../src/core/messages/network.ts';
 import type { DetectedRecipe } from '../../../../../src/features/coordination/contract.ts';
 import type { DetectedUsage } from '../../../../../src/features/overview/contract.ts';
 import { useHealthTextFormatter } from '../../../../../src/app/view/components/status/use-health-text.ts';
@@ -53,9 +55,13 @@ test('the status sentence names a missing server, and the details give the fault
 });
 
 test('a server that accepts no connection is explained by the cause, without advice to retry', () => {
-  const failure = { code: 'ConnectionLoss', message: 'zk:2181: no connection within 3000 ms', hint: 'hint.retry' };
+  const failure = {
+    code: 'ConnectionLoss',
+    ...toTextFields('message', prefixMessage('zk:2181', networkMessages.connectTimedOut({ ms: 3000 }))),
+    hint: 'hint.retry',
+  };
   const server = { server: 'zk:2181', refused: [], failure } as unknown as ServerStatus;
-  expect(useHealthTextFormatter().explainFailure('unreachable', server)).toBe('no connection within 3000 ms');
+  expect(useHealthTextFormatter().explainFailure('unreachable', server)).toBe('connection timed out after 3000 ms');
 });
 
 test('the connection that queries a server is not counted as a session', () => {

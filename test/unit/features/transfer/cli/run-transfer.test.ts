@@ -462,7 +462,7 @@ describe('an unreachable ensemble', () => {
   test('is reported with its reason once while waiting, and again at the end', async () => {
     installNodeUtf8Codec();
     const server = `127.0.0.1:${await pickFreePort()}`;
-    const refused = `${server}: connection refused (nothing listens there)`;
+    const refused = `${server}: connection refused`;
     const { code, err, out } = await run(['export', server, '/x', '-o', join(home, 'f')], unusedJob, shortTimeout);
     expect(code).toBe(3);
     expect(err).toBe(
