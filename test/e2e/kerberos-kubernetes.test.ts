@@ -88,7 +88,7 @@ describeWithPrerequisites(
 
     test('reports an expired ticket, and connects after kinit', async () => {
       await page
-        .getByText(/the Kerberos ticket has expired: run kinit/)
+        .getByText(/the Kerberos ticket has expired\. Run kinit/)
         .first()
         .waitFor();
       await captureScreenshotVariants(app, page, 'kerberos-expired');
@@ -110,10 +110,10 @@ describeWithPrerequisites(
       await expectConnectionTestResult(`anna@${KERBEROS_REALM} (Kerberos)`);
       await clickButton('Change');
       await field('Server principal').fill('zookeeper/_HOST@WRONG.TEST');
-      await expectConnectionTestResult('the realm WRONG.TEST is not known');
+      await expectConnectionTestResult('the realm WRONG.TEST is unknown');
       await clickButton('Use keytab…');
       await field('Keytab').fill('~/gone.keytab');
-      await expectConnectionTestResult('the keytab ~/gone.keytab cannot be read: there is no such file');
+      await expectConnectionTestResult('cannot read the keytab ~/gone.keytab: no such file or folder');
     });
 
     test('discovers pods and connects to them with a keytab', async () => {
@@ -133,7 +133,7 @@ describeWithPrerequisites(
         'zk-0.zk-hs.orders.svc.cluster.local:2181,zk-1.zk-hs.orders.svc.cluster.local:2181',
       );
       kube.pods.set('zk-1', 'refuses');
-      await expectConnectionTestResult('nothing in the pod listens on port 2181');
+      await expectConnectionTestResult('nothing in the pod is listening on localhost:2181');
       kube.pods.set('zk-1', portOf(server));
       await expectConnectionTestResult('Connection successful.');
       expect(await findAxeViolations(page)).toEqual([]);
@@ -193,7 +193,7 @@ describeWithPrerequisites(
       const concurrentImport = spawnCli(app.home, ['connections', 'import', file]);
       expect([await concurrentImport.ended, concurrentImport.err()]).toEqual([
         1,
-        expect.stringContaining('Zooscope is running'),
+        expect.stringContaining('the Zooscope app is running'),
       ]);
     });
   },

@@ -195,26 +195,26 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'CL
   test('reports each TLS, SASL and SSH problem immediately, with the next step', async () => {
     const argv = ['export', secureAddress, '/zookeeper', '-o', join(home, 'none.jsonl')];
     const [ca = '', trust = ''] = options;
-    expect(await runExpectingFailure(argv)).toMatch(/^3 .*takes TLS alone.*say --tls/);
-    expect(await runExpectingFailure([...argv, '--tls'])).toMatch(/^3 .*not trusted.*--ca FILE/);
+    expect(await runExpectingFailure(argv)).toMatch(/^3 .*accepts only TLS.*use --tls/);
+    expect(await runExpectingFailure([...argv, '--tls'])).toMatch(/^3 .*not a trusted CA.*--ca FILE/);
     expect(await runExpectingFailure([...argv, ca, new TestCertificateAuthority().own.certificateFile])).toMatch(
-      /^3 .*not trusted.*--ca FILE/,
+      /^3 .*not a trusted CA.*--ca FILE/,
     );
-    expect(await runExpectingFailure([...argv, ca, trust])).toMatch(/^3 .*asks for a client certificate.*--cert FILE/);
+    expect(await runExpectingFailure([...argv, ca, trust])).toMatch(/^3 .*requires a client certificate.*--cert FILE/);
     expect(await runExpectingFailure([...argv, ...options], { ...passwords, ZOOSCOPE_CERT_PASSWORD: '' })).toMatch(
-      /^2 .*password of .*\.pem is needed: set ZOOSCOPE_CERT_PASSWORD/,
+      /^2 .*password for .*\.pem is required\. Set ZOOSCOPE_CERT_PASSWORD/,
     );
     expect(await runExpectingFailure([...argv, ...options], { ...passwords, ZOOSCOPE_CERT_PASSWORD: 'other' })).toMatch(
-      /^2 .*the password is wrong.*ZOOSCOPE_CERT_PASSWORD/,
+      /^2 .*the password is incorrect.*ZOOSCOPE_CERT_PASSWORD/,
     );
     expect(await runExpectingFailure([...argv, ...options], { ...passwords, ZOOSCOPE_SASL_PASSWORD: 'other' })).toMatch(
       /^3 .*ann.*password/,
     );
     expect(await runExpectingFailure([...argv, ...options], { ...passwords, ZOOSCOPE_SSH_PASSWORD: 'other' })).toMatch(
-      /^3 .*SSH to bastion: the passphrase that was given is not that of the key/,
+      /^3 .*SSH to bastion: the passphrase for the key .* is incorrect/,
     );
     expect(await runExpectingFailure([...argv, ...options], { ...passwords, ZOOSCOPE_SSH_PASSWORD: '' })).toMatch(
-      /^3 .*has a passphrase.*set ZOOSCOPE_SSH_PASSWORD/,
+      /^3 .*requires a passphrase.*Set ZOOSCOPE_SSH_PASSWORD/,
     );
   }, 90_000);
 
@@ -241,13 +241,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'CL
   test('explains the failure when a saved connection is unknown, read-only or has locked passwords', async () => {
     const file = join(home, 'options.jsonl');
     expect(await runExpectingFailure(['export', '/x', '-o', file, '--connection', 'ordres'])).toMatch(
-      /^2 .*did you mean 'orders'/,
+      /^2 .*Did you mean 'orders'/,
     );
     expect(await runExpectingFailure(['export', secureAddress, '/x', '-o', file, '--connection', 'orders'])).toMatch(
       /^2 .*leave one of them out/,
     );
     expect(await runExpectingFailure(['serve', '--connection', 'paymnets'])).toMatch(
-      /^1 .*did you mean 'shop\/payments'/,
+      /^1 .*Did you mean 'shop\/payments'/,
     );
     expect(
       await runExpectingFailure(['import', file, '/copy', '--connection', 'orders'], {
@@ -275,7 +275,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'CL
     const typed = runAtTerminal(
       [
         ['SASL user ann', SASL_PASSWORD],
-        ['password of .*pem', KEY_PASSWORD],
+        ['password for .*pem', KEY_PASSWORD],
         ['Enter passphrase for key', 'wrong'],
         ['not accepted', BASTION_KEY_PASSPHRASE],
       ],
@@ -283,8 +283,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'CL
     );
     const saved = runAtTerminal(
       [
-        ['The passphrase of the saved', 'wrong'],
-        ['The passphrase of the saved', VAULT_PASSPHRASE],
+        ['Passphrase for the saved', 'wrong'],
+        ['Passphrase for the saved', VAULT_PASSPHRASE],
       ],
       ['diff', '/zookeeper', '/zookeeper', '--connection', 'payments'],
     );

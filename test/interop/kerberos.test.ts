@@ -84,7 +84,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 
       'read',
     );
     expect(existsSync(env.KRB5CCNAME)).toBe(false);
-    expect(await tryRead(['--keytab', realm.file('anna.keytab')], env)).toContain('the KDC does not answer');
+    expect(await tryRead(['--keytab', realm.file('anna.keytab')], env)).toContain('the KDC did not respond');
   });
 
   test('logs in through SSH and TLS', async ({ onTestFinished }) => {
@@ -96,7 +96,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 
 
   test("needs --server-principal when the host name differs from the server's principal", async () => {
     expect(await tryRead(['--kerberos'], {}, server.connectString)).toContain(
-      `the KDC does not know the server zookeeper/127.0.0.1@${KERBEROS_REALM}`,
+      `server zookeeper/127.0.0.1@${KERBEROS_REALM} not found in the Kerberos database`,
     );
     expect(
       await tryRead(['--server-principal', `zookeeper/localhost@${KERBEROS_REALM}`], {}, server.connectString),
@@ -105,30 +105,30 @@ describeWithPrerequisites(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 
 
   test('reports a wrong realm', async () => {
     expect(await tryRead(['--server-principal', 'zookeeper/_HOST@WRONG.TEST'])).toContain(
-      'the realm WRONG.TEST is not known or not trusted',
+      'the realm WRONG.TEST is unknown or not trusted',
     );
     expect(await tryRead(['--keytab', realm.file('anna.keytab'), '--principal', 'anna@WRONG.TEST'])).toContain(
-      `no key for anna@WRONG.TEST, only for anna@${KERBEROS_REALM}`,
+      `no key for anna@WRONG.TEST. The keytab contains anna@${KERBEROS_REALM}`,
     );
   });
 
   test("reports a missing ticket, another user's ticket and an expired ticket", async () => {
     expect(await tryRead(['--kerberos'], { KRB5CCNAME: realm.file('empty') })).toContain(
-      'there is no Kerberos ticket: run kinit',
+      'no Kerberos ticket was found. Run kinit',
     );
-    expect(await tryRead(['--principal', 'bob'])).toContain('there is no Kerberos ticket for bob');
+    expect(await tryRead(['--principal', 'bob'])).toContain('no Kerberos ticket was found for bob');
     await expect
       .poll(() => tryRead(['--kerberos'], { KRB5CCNAME: realm.file('short') }), { timeout: 20_000 })
-      .toContain('the Kerberos ticket has expired: run kinit');
+      .toContain('the Kerberos ticket has expired. Run kinit');
   });
 
   test('reports an unreadable, invalid or outdated keytab, and does not fall back to the ticket', async () => {
-    expect(await tryRead(['--keytab', realm.file('gone')])).toContain('gone cannot be read: there is no such file');
-    expect(await tryRead(['--keytab', realm.env.KRB5_CONFIG])).toContain('is no keytab, or is damaged');
+    expect(await tryRead(['--keytab', realm.file('gone')])).toContain('gone: no such file or folder');
+    expect(await tryRead(['--keytab', realm.env.KRB5_CONFIG])).toContain('is not a valid keytab');
     for (const query of ['addprinc -randkey old', `ktadd -k ${realm.file('old.keytab')} old`, 'cpw -randkey old'])
       realm.admin(query);
     expect(await tryRead(['--keytab', realm.file('old.keytab')])).toContain(
-      `the KDC does not take the key of old@${KERBEROS_REALM}`,
+      `the KDC rejected the key for old@${KERBEROS_REALM}`,
     );
   });
 
@@ -166,7 +166,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 
     await once(silent.listen(0, '127.0.0.1'), 'listening');
     writeFileSync(realm.file('silent.conf'), formatKrb5Conf((silent.address() as AddressInfo).port));
     expect(await tryRead(['--keytab', realm.file('anna.keytab'), '--krb5-conf', realm.file('silent.conf')])).toContain(
-      'the KDC does not answer',
+      'the KDC did not respond',
     );
   });
 

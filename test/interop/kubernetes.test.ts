@@ -106,14 +106,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'kubectl'], 'connections through
   });
 
   test.each([
-    ['zk-cs', { context: 'shpo' }, 'KubeConfig: kubectl has no context shpo; name one of down, expired, shop'],
-    ['zk-cs', { context: 'down' }, 'KubeUnreachable: the cluster cannot be reached'],
-    ['zk-cs', { context: 'expired' }, 'KubeDenied: the cluster does not take your login'],
-    ['zk-cs', { namespace: 'vault' }, 'KubeDenied: the cluster does not allow it'],
-    ['zoo', {}, 'KubeNotFound: not found in the context shop: service orders/zoo, pod orders/zoo'],
-    ['127.0.0.1', {}, 'KubeNotFound: 127.0.0.1 is no name of a service or a pod'],
-    ['zk-1', {}, 'PodUnreachable: nothing in the pod listens on port 2181'],
-    ['zk-2', {}, 'PodUnreachable: the pod cannot be reached; unable to forward port because pod is not running'],
+    ['zk-cs', { context: 'shpo' }, 'KubeConfig: kubectl has no context named shpo. Specify one of these contexts: down, expired, shop'],
+    ['zk-cs', { context: 'down' }, 'KubeUnreachable: cannot reach the Kubernetes cluster'],
+    ['zk-cs', { context: 'expired' }, 'KubeDenied: the cluster rejected your credentials'],
+    ['zk-cs', { namespace: 'vault' }, 'KubeDenied: the cluster denied access'],
+    ['zoo', {}, 'KubeNotFound: no matching service or pod was found in context shop (tried: service orders/zoo, pod orders/zoo'],
+    ['127.0.0.1', {}, 'KubeNotFound: 127.0.0.1 is not a valid service or pod name'],
+    ['zk-1', {}, 'PodUnreachable: nothing in the pod is listening on localhost:2181'],
+    ['zk-2', {}, 'PodUnreachable: cannot reach the pod: unable to forward port because pod is not running'],
   ])('connecting to %s with %j fails with the reason', async (host, access, expected) => {
     const closeReason = await new Promise<string>((resolve) => {
       const connection = openRoute(access).transport.connect(
@@ -133,7 +133,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kubectl'], 'connections through
       ZOOSCOPE_KUBECTL: join(home, 'kubectl'),
     });
     expect(await run.ended).not.toBe(0);
-    expect(run.err()).toContain('was not found: install kubectl');
+    expect(run.err()).toContain('was not found. Install kubectl');
   });
 
   test('kubectl exits when the app is killed', async () => {

@@ -78,7 +78,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
       updateZooCfg(first!, { sslQuorum: 'false', portUnification: 'false' });
       await first!.restart({ waitServing: false });
       await pollUntil('it says what is wrong', () =>
-        servers.servers.some(({ log }) => /speaks in the clear/.test(log())),
+        servers.servers.some(({ log }) => /connected in plaintext/.test(log())),
       );
       expect(await first!.mode()).toBeUndefined();
       await createZnodesOnServer(await servers.leader(), '/after', 20);
@@ -97,7 +97,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
       async () => (await first!.mode()) !== undefined && (await second!.mode()) !== undefined,
     );
     await pollUntil('those with TLS say it', () =>
-      /a server is not let in.*speaks in the clear/.test(first!.log() + second!.log()),
+      /rejected a connection from another server.*connected in plaintext/.test(first!.log() + second!.log()),
     );
     // Members that have a leader open no election connections, so restart one to make it connect to all others.
     await second!.restart();
@@ -110,7 +110,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
           .log()
           .split('\n')
           .filter((expectedMessage) =>
-            /not let in|cannot be called|election connection is closed/.test(expectedMessage),
+            /rejected a connection from another server|cannot connect to another server over TLS|election connection is closed/.test(expectedMessage),
           ).length,
       ).toBeLessThan(20);
     }
@@ -127,7 +127,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
       async () => (await ours.server(1).mode()) !== undefined && (await ours.server(2).mode()) !== undefined,
     );
     await pollUntil('ours say it', () =>
-      /a server is not let in.*speaks in the clear/.test(ours.server(1).log() + ours.server(2).log()),
+      /rejected a connection from another server.*connected in plaintext/.test(ours.server(1).log() + ours.server(2).log()),
     );
     await ours.stopAll();
     await using theirs = await startQuorumMembers(
@@ -154,7 +154,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
         },
         /not trusted/,
       ],
-      ['another host', { ...good, ...createQuorumTlsConfig(ca, 'DNS:elsewhere.example') }, /not that of 127\.0\.0\.1/],
+      ['another host', { ...good, ...createQuorumTlsConfig(ca, 'DNS:elsewhere.example') }, /not valid for 127\.0\.0\.1/],
       [
         'run out',
         {
@@ -217,7 +217,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
       ['embedded', 'embedded', 'embedded'].map(() => ({ kind: 'embedded', config })),
     );
     copyFileSync(ca.issue({ subject: '/CN=member', names: 'IP:127.0.0.1' }).pemFile, file);
-    await pollUntil('all have read it', () => servers.servers.every(({ log }) => log().includes('read anew')));
+    await pollUntil('all have read it', () => servers.servers.every(({ log }) => log().includes('reloaded the quorum TLS keys')));
     const leader = await servers.leader();
     await leader.restart();
     await createZnodesOnServer(leader, '/after', 20);

@@ -187,7 +187,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
     const { transport } = openRoute({ tls: null });
     await expect(
       sendFourLetterCommand(transport, nodeJsClock, { host: '127.0.0.1', port: securePort }, 'ruok', LIMITS),
-    ).rejects.toThrow(/takes TLS alone/);
+    ).rejects.toThrow(/accepts only TLS/);
   });
 
   test('a saved connection can be opened, read and tested, and logs no secret', async () => {
@@ -221,7 +221,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
     });
     const failed = wrong.find(({ outcome }) => outcome === 'failed');
     expect(failed).toMatchObject({ step: 'tls', failure: { code: 'TlsFilePassword', layer: 'tls' } });
-    expect(failed?.detail).toMatch(/the file with the client certificate, .*: the password is wrong/);
+    expect(failed?.detail).toMatch(/cannot use the client certificate file .*: the password is incorrect/);
   });
 
   test('the connection test stops at a permanent failure and names it', async () => {

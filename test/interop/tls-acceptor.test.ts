@@ -190,9 +190,9 @@ describeWithPrerequisites(['openssl'], 'the TLS acceptor', () => {
       .poll(() => acceptor.handshakeResults)
       .toEqual([
         null,
-        expect.stringContaining('none of the trusted authorities'),
+        expect.stringContaining('does not match any trusted CA'),
         expect.stringContaining('DEPTH_ZERO_SELF_SIGNED_CERT'),
-        expect.stringContaining('give it a name of its own'),
+        expect.stringContaining('with a different subject'),
       ]);
   });
 
@@ -253,7 +253,7 @@ describeWithPrerequisites(['openssl'], 'the TLS acceptor', () => {
     const drip = setInterval(() => slow.write('\x01'), 20);
     await waitForClose(slow);
     clearInterval(drip);
-    await expect.poll(() => handshakeResults).toEqual(['it took too long']);
+    await expect.poll(() => handshakeResults).toEqual(['the TLS handshake timed out']);
     server.close();
   });
 
@@ -274,7 +274,7 @@ describeWithPrerequisites(['openssl'], 'the TLS acceptor', () => {
     expect(await readServerSubject()).toBe('CN=renewed');
     ca.file('renewed.pem', 'nothing');
     await expect.poll(() => acceptor.reloads, { timeout: 5_000 }).toHaveLength(2);
-    expect(acceptor.reloads[1]).toMatch(/it is neither PEM nor PKCS#12 nor JKS$/);
+    expect(acceptor.reloads[1]).toMatch(/the file is not in PEM, PKCS#12 or JKS format$/);
     expect(await readServerSubject()).toBe('CN=renewed');
     expect(await echo(early, 'still here')).toBe('still here');
   });
@@ -341,7 +341,7 @@ describeWithPrerequisites(['openssl'], 'the TLS acceptor', () => {
     expect(await echo(connectClient(acceptor.port, {}), 'nameless')).toBe('nameless');
     expect(acceptor.acceptedClients).toEqual(['in the clear', 'CN=alice', 'anonymous']);
     await waitForClose(connectClient(acceptor.port, null));
-    await expect.poll(() => acceptor.handshakeResults).toEqual([null, null, null, 'nothing came in time']);
+    await expect.poll(() => acceptor.handshakeResults).toEqual([null, null, null, 'timed out waiting for data from the client']);
   });
 
   test('on a unified port, accepts plaintext that arrives one byte at a time', async () => {

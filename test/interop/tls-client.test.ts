@@ -157,7 +157,7 @@ describeWithPrerequisites(['openssl'], 'the TLS client', () => {
     expect((await sendRuok(port, {}, { host: 'zk1.zoo.example', addresses })).text).toBe('imok');
     const { code, reason, report } = await sendRuok(2281, {}, { host: 'zk9.example', addresses });
     expect([code, report?.problem]).toEqual(['CertificateName', 'name']);
-    expect(reason).toMatch(/is for \*\.zoo\.example and not for zk9\.example/);
+    expect(reason).toMatch(/is valid for \*\.zoo\.example, not for zk9\.example/);
     expect((await sendRuok(port)).code).toBe('CertificateName');
     expect(sniNames).toEqual(['zk1.zoo.example', 'zk9.example']);
   });
@@ -167,13 +167,13 @@ describeWithPrerequisites(['openssl'], 'the TLS client', () => {
       'expired',
       () => ca.issue({ subject: '/CN=server', names: NAMES, days: -1 }),
       'CertificateExpired',
-      /ended on \d{4}-\d\d-\d\d: it has to be renewed/,
+      /expired on \d{4}-\d\d-\d\d\. Renew the certificate/,
     ],
     [
       'notYetValid',
       () => ca.issue({ subject: '/CN=server', names: NAMES, from: '20600101' }),
       'CertificateNotYetValid',
-      /begins on 2060-01-01: look at the clocks/,
+      /not valid until 2060-01-01\. Check the clocks/,
     ],
     [
       'untrusted',
@@ -191,7 +191,7 @@ describeWithPrerequisites(['openssl'], 'the TLS client', () => {
       'selfSigned',
       () => new TestCertificateAuthority('/CN=127.0.0.1').own,
       'CertificateSelfSigned',
-      /compare its fingerprint/,
+      /Verify its fingerprint/,
     ],
   ])(
     'reports and rejects a certificate that is %s, unless the user accepted it for that server',
@@ -225,7 +225,7 @@ describeWithPrerequisites(['openssl'], 'the TLS client', () => {
     const withoutIntermediate = await sendRuok(await startTlsServer(toServerOptions(leaf)));
     expect(withoutIntermediate.code).toBe('CertificateUntrusted');
     expect(withoutIntermediate.reason).toMatch(
-      /does not send the certificate of Between.*the server has to send it too/,
+      /issued by Between.*did not send the issuer's certificate.*intermediate CA/,
     );
     const withFullChain = await sendRuok(
       await startTlsServer({ key: leaf.key, cert: leaf.certificate + intermediary.own.certificate }),
@@ -368,7 +368,7 @@ describeWithPrerequisites(['openssl'], 'the TLS client', () => {
         transport.connect({ host: '127.0.0.1', port }, { onOpen, onData: () => undefined, onClose: resolve });
       });
     await open(close);
-    expect(await open(() => undefined)).toBe('the connection was closed here');
+    expect(await open(() => undefined)).toBe('Zooscope closed the connection');
   });
 
   test('reports a connection reset immediately', async () => {

@@ -48,7 +48,7 @@ describeWithPrerequisites(['openssl'], 'encrypted private keys', () => {
 
   function expectReadable(file: Uint8Array, owner = alice): void {
     expect(read(file, PASSWORD, owner)).toBe(owner.key);
-    expect(read(file, 'wrong', owner)).toBe('password: the password is wrong');
+    expect(read(file, 'wrong', owner)).toBe('password: the password is incorrect');
     expect(read(file, null, owner)).toMatch(/^password: .* needs (a|its) password$/);
   }
 
@@ -90,12 +90,12 @@ describeWithPrerequisites(['openssl'], 'encrypted private keys', () => {
   ])('%s (`openssl %s`) is read if the runtime has it, and named if not', (algorithm, command) => {
     const file = encrypt(command);
     const isAvailable = [...getCiphers(), ...getHashes()].includes(algorithm);
-    const expected = isAvailable ? alice.key : `file: it is encrypted with ${algorithm.toUpperCase()}, which`;
+    const expected = isAvailable ? alice.key : `file: the file is encrypted with ${algorithm.toUpperCase()}, which`;
     expect(read(file, PASSWORD)).toContain(expected);
   });
 
   test('a cipher that only OpenSSL knows is read on Node, and is not a wrong password in Electron', () => {
-    const expected = USES_BORINGSSL ? 'file: it is encrypted with DES-EDE3-CFB, which the desktop app' : alice.key;
+    const expected = USES_BORINGSSL ? 'file: the file is encrypted with DES-EDE3-CFB, which the desktop app' : alice.key;
     expect(read(encrypt('ec -des-ede3-cfb'), PASSWORD)).toContain(expected);
   });
 
@@ -106,7 +106,7 @@ describeWithPrerequisites(['openssl'], 'encrypted private keys', () => {
   ] as const)('a key of the type %s is read on Node, and its type is named in Electron', (keyType, name) => {
     const owner = ca.issue({ subject: '/CN=bob', keyType });
     const store = ca.pkcs12(owner, PASSWORD, 'key');
-    const expected = USES_BORINGSSL ? `file: its key is of the type ${name}, which the desktop app` : 'PRIVATE KEY';
+    const expected = USES_BORINGSSL ? `file: the desktop app does not support keys of type ${name}.` : 'PRIVATE KEY';
     for (const file of [readFileSync(owner.keyFile), encrypt(PKCS8, owner), readFileSync(store)])
       expect(read(file, PASSWORD, owner)).toContain(expected);
   });

@@ -72,8 +72,8 @@ describeWithPrerequisites(['openssl'], 'readKeyFile', () => {
     const old = ca.openssl(['ec', '-in', alice.keyFile, '-aes128', '-passout', `pass:${PASSWORD}`]);
     expect(old).toContain('DEK-Info');
     expect(summarize(text(alice.certificate + old.replaceAll('\n', '\r\n')), PASSWORD).own).toBe('CN=alice');
-    expect(() => summarize(text(alice.certificate + old), 'wrong')).toThrow('the password is wrong');
-    expect(() => summarize(text(alice.certificate + old))).toThrow('needs a password');
+    expect(() => summarize(text(alice.certificate + old), 'wrong')).toThrow('the password is incorrect');
+    expect(() => summarize(text(alice.certificate + old))).toThrow('the private key requires a password');
   });
 
   test('reads DER files, as Windows exports them', () => {
@@ -93,13 +93,13 @@ describeWithPrerequisites(['openssl'], 'readKeyFile', () => {
     const file = ca.pkcs12(alice, PASSWORD, 'key', ['-certfile', ca.own.certificateFile, ...extraArgs]);
     expect(summarize(readBytes(file), PASSWORD)).toEqual(full);
     if (extraArgs[1] === 'NONE') return;
-    expect(() => summarize(readBytes(file), 'wrong')).toThrow('the password is wrong');
-    expect(() => summarize(readBytes(file))).toThrow('it needs its password');
+    expect(() => summarize(readBytes(file), 'wrong')).toThrow('the password is incorrect');
+    expect(() => summarize(readBytes(file))).toThrow('the file requires a password');
   });
 
   test.each(['keys.jks', 'keys-pkcs12.jks', 'keys-java8.p12'])("reads keytool's %s", (name) => {
     expect(summarize(readVector(name), PASSWORD)).toEqual(full);
-    expect(() => summarize(readVector(name), 'wrong')).toThrow('the password is wrong');
+    expect(() => summarize(readVector(name), 'wrong')).toThrow('the password is incorrect');
   });
 
   test("reads keytool's trust stores, and a JKS trust store even without its password", () => {
@@ -110,7 +110,7 @@ describeWithPrerequisites(['openssl'], 'readKeyFile', () => {
 
   test('distinguishes a JKS key with its own password from a wrong store password', () => {
     expect(() => summarize(readVector('keys-own-password.jks'), PASSWORD)).toThrow(
-      'the key has another password than the file',
+      "the private key's password differs from the key store's password",
     );
   });
 

@@ -66,7 +66,7 @@ describeWithPrerequisites(['openssl'], 'key stores and trust stores', () => {
     });
     expect(options.ca).toEqual([ca.own.certificate]);
     if (extraArgs[1] !== 'NONE')
-      expect(() => readPkcs12(readFileSync(trust), 'wrong')).toThrow('the password is wrong');
+      expect(() => readPkcs12(readFileSync(trust), 'wrong')).toThrow('the password is incorrect');
   });
 
   test('load a PKCS#12 file that is named and declared as JKS, as keytool writes it', async () => {
@@ -122,7 +122,7 @@ describeWithPrerequisites(['openssl'], 'key stores and trust stores', () => {
     [
       'no such key store',
       () => ({ 'ssl.keyStore.location': '/nowhere/a.pem' }),
-      /^ssl\.keyStore\.location=\/nowhere\/a\.pem: the file cannot be read \(ENOENT\)$/,
+      /^ssl\.keyStore\.location=\/nowhere\/a\.pem: cannot read the file \(ENOENT\)$/,
     ],
     [
       'no such trust store',
@@ -137,32 +137,32 @@ describeWithPrerequisites(['openssl'], 'key stores and trust stores', () => {
     [
       'a key store without a key',
       () => ({ 'ssl.keyStore.location': serverCertificate.certificateFile, 'ssl.keyStore.type': 'pem' }),
-      /a private key and its certificates are needed in it$/,
+      /must contain a private key and its certificate chain$/,
     ],
     [
       'a key store without a certificate',
       () => ({ 'ssl.keyStore.location': serverCertificate.keyFile, 'ssl.keyStore.type': 'PEM' }),
-      /a private key and its certificates are needed in it$/,
+      /must contain a private key and its certificate chain$/,
     ],
     [
       'a key of another',
       () => ({ 'ssl.keyStore.location': ca.file('mixed.pem', encrypted.certificate + serverCertificate.key) }),
-      /the key does not belong to any of the certificates$/,
+      /the private key does not match any of the certificates$/,
     ],
     [
       'a wrong password of a key',
       () => ({ 'ssl.keyStore.location': encrypted.pemFile, 'ssl.keyStore.password': 'wrong' }),
-      /the password is wrong$/,
+      /the password is incorrect$/,
     ],
     [
       'a missing password of a key',
       () => ({ 'ssl.keyStore.location': encrypted.pemFile }),
-      /its key needs a password$/,
+      /the private key requires a password$/,
     ],
     [
       'a wrong password of a PKCS#12 key store',
       () => ({ 'ssl.keyStore.location': p12(serverCertificate, 'secret', 'key'), 'ssl.keyStore.password': 'wrong' }),
-      /the password is wrong$/,
+      /the password is incorrect$/,
     ],
     [
       'a PKCS#12 key store without a key',
@@ -170,24 +170,24 @@ describeWithPrerequisites(['openssl'], 'key stores and trust stores', () => {
         'ssl.keyStore.location': p12(serverCertificate, 'secret', 'certificates'),
         'ssl.keyStore.password': 'secret',
       }),
-      /a private key and its certificates are needed in it$/,
+      /must contain a private key and its certificate chain$/,
     ],
     [
       'no store at all',
       () => ({ 'ssl.keyStore.location': ca.file('x.p12', 'hello') }),
-      /it is neither PEM nor PKCS#12 nor JKS$/,
+      /the file is not in PEM, PKCS#12 or JKS format$/,
     ],
     [
       'a trust store with nothing in it',
       () => ({ 'ssl.trustStore.location': ca.file('empty.pem', '') }),
-      /it is empty$/,
+      /the file is empty$/,
     ],
     [
       'a trust store with a damaged certificate',
       () => ({
         'ssl.trustStore.location': ca.file('bad.pem', '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n'),
       }),
-      /a certificate in it is damaged$/,
+      /a certificate in the file is corrupt$/,
     ],
   ])('report %s in one line', async (_name, keys, message) => {
     const failure = await load(keys()).catch((error: unknown) => error);

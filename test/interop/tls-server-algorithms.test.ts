@@ -131,7 +131,7 @@ describeWithPrerequisites(['openssl'], 'the algorithms of the embedded server', 
     test('a list without a usable suite stops the server at startup', async () => {
       const port = await pickFreePort();
       expect(startRejected({ ...createConfig(port, ECDHE), 'ssl.enabledProtocols': 'TLSv1.3' })).toContain(
-        '2 zooscope: ssl.ciphersuites: no listed suite belongs to TLSv1.3. Add a TLS 1.3 suite.',
+        '2 zooscope: ssl.ciphersuites: none of the listed cipher suites can be used with TLSv1.3. Add a TLS 1.3 suite.',
       );
     });
 

@@ -5,6 +5,7 @@
  */
 
 import { join } from 'node:path';
+import { toEnglish } from '../../core/base/keyed-message.ts';
 import { decodeUtf8 } from '../../core/base/utf8.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { onCancel, type CancelSignal } from '../../core/base/signal.ts';
@@ -157,11 +158,11 @@ export async function connectEnsembleWithoutLoginCheck(
     });
     const loginFailure =
       client.state === 'authFailed'
-        ? await explainLoginFailure(
+        ? toEnglish(await explainLoginFailure(
             { transport: way.transport, clock: nodeJsClock, random: cryptoRandomGenerator },
             client,
             signal,
-          )
+          ))
         : null;
     return {
       connect,

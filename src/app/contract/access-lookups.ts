@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import { KerberosLoginSettings, KubectlTunnelSettings } from './access.ts';
 import { defineCommand } from './define.ts';
+import { KeyedMessageSchema } from './shapes.ts';
 
 /** The Kerberos identity that a login would use. The fields are empty if it cannot be determined without logging in. */
 export const KerberosIdentity = v.object({
@@ -12,6 +13,7 @@ export const KerberosIdentity = v.object({
   untilMs: v.nullable(v.number()),
   /** A short description of the problem and how to fix it, or null if there is no problem. */
   problem: v.nullable(v.string()),
+  problemKeyed: v.optional(KeyedMessageSchema),
 });
 export type KerberosIdentity = v.InferOutput<typeof KerberosIdentity>;
 

@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { ConnectionProfile, ProfileDraft } from './connections.ts';
 import { defineCommand } from './define.ts';
-import { BytesSchema, CountSchema } from './shapes.ts';
+import { BytesSchema, CountSchema, KeyedMessageSchema } from './shapes.ts';
 
 export const MAX_CONNECTION_FILE_BYTES = 2 * 1024 * 1024;
 export const MAX_CONNECTIONS_PER_FILE = 1_000;
@@ -24,7 +24,7 @@ export const ConnectionImportEntry = v.object({
   draft: v.nullable(ProfileDraft),
   passwords: CountSchema,
   /** Short notes that say which settings are not imported, or why the entry is unusable. */
-  notes: v.array(v.string()),
+  notes: v.array(KeyedMessageSchema),
 });
 export type ConnectionImportEntry = v.InferOutput<typeof ConnectionImportEntry>;
 

@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import { defineCommand } from './define.ts';
+import { KeyedMessageSchema } from './shapes.ts';
 
 /**
  * The ways to store passwords.
@@ -38,6 +39,7 @@ export const SecretStorageState = v.object({
   asked: v.boolean(),
   /** Why the system keychain is unavailable, or null if it is available. */
   keychainProblem: v.nullable(v.string()),
+  keychainProblemKeyed: v.optional(KeyedMessageSchema),
 });
 export type SecretStorageState = v.InferOutput<typeof SecretStorageState>;
 

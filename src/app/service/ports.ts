@@ -4,6 +4,7 @@
  * only through these interfaces.
  */
 
+import type { MessageText } from '../../core/base/keyed-message.ts';
 import type { ClientOptions, ZooKeeper } from '../../core/client/api.ts';
 import type { ServerAddress, Transport } from '../../core/client/transport.ts';
 import type { Clock } from '../../core/base/clock.ts';
@@ -32,7 +33,7 @@ export type DocumentLoadResult =
   | { readonly kind: 'none' }
   | { readonly kind: 'document'; readonly value: unknown }
   /** The file exists but is not valid JSON. */
-  | { readonly kind: 'damaged'; readonly reason: string };
+  | { readonly kind: 'damaged'; readonly reason: MessageText };
 
 /** Stores one JSON document. Values must be plain JSON, without bigints or byte arrays. */
 export interface DocumentStore {
@@ -89,7 +90,7 @@ export interface SecretStorageControl {
 export type DnsLookupResult =
   | { readonly ok: true; readonly addresses: readonly string[] }
   /** The lookup failed. `code` is the system's error code, such as ENOTFOUND. */
-  | { readonly ok: false; readonly code: string; readonly reason: string };
+  | { readonly ok: false; readonly code: string; readonly reason: MessageText };
 
 /** Resolves host names to addresses through the operating system. A lookup never rejects. */
 export interface DnsResolver {

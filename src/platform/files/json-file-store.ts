@@ -5,6 +5,8 @@
 
 import { open, readFile, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import type { MessageText } from '../../core/base/keyed-message.ts';
+import { storedFileMessages } from '../../core/messages/stored-files.ts';
 import { decodeTextFile } from '../../core/base/text-file.ts';
 import { getErrorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
 import type { DocumentStore, DocumentLoadResult } from '../../app/service/ports.ts';
@@ -47,7 +49,7 @@ async function load(file: string): Promise<DocumentLoadResult> {
   const { text, encoding } = decodeTextFile(bytes);
   // The decoder falls back to Latin-1 if the file is not valid UTF-8. Do not load such a file, because the next save
   // would corrupt its non-ASCII text.
-  if (encoding === 'latin-1') return { kind: 'damaged', reason: 'it is cut off or is not UTF-8' };
+  if (encoding === 'latin-1') return { kind: 'damaged', reason: storedFileMessages.notUtf8() };
   try {
     return { kind: 'document', value: JSON.parse(text) as unknown };
   } catch (error) {
@@ -59,13 +61,13 @@ async function load(file: string): Promise<DocumentLoadResult> {
  * Describes a JSON syntax error. The parser's own message is not used, because it quotes the file's content and gives
  * no line number.
  */
-function describeJsonError(text: string, message: string): string {
-  if (text.trim() === '') return 'it is empty';
+function describeJsonError(text: string, message: string): MessageText {
+  if (text.trim() === '') return storedFileMessages.empty();
   const position = /at position (\d+)/.exec(message)?.[1];
   const isAtEnd = position === undefined ? message.includes('end of JSON') : Number(position) >= text.trimEnd().length;
-  if (isAtEnd) return 'its JSON is cut off';
-  if (position === undefined) return 'it is not valid JSON';
-  return `its JSON is invalid in line ${text.slice(0, Number(position)).split('\n').length}`;
+  if (isAtEnd) return storedFileMessages.truncatedJson();
+  if (position === undefined) return storedFileMessages.invalidJson();
+  return storedFileMessages.invalidJsonAtLine({ line: text.slice(0, Number(position)).split('\n').length });
 }
 
 /**

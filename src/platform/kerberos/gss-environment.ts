@@ -6,6 +6,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { getErrorText, type MessageText } from '../../core/base/keyed-message.ts';
+import { kerberosMessages } from '../../core/messages/kerberos.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import type { KerberosLoginSettings } from '../../app/service/access-ports.ts';
 import { localHomeDirectoryAccess } from '../files/home-folder.ts';
@@ -23,7 +25,7 @@ export interface KerberosLoginEnvironment {
   readonly principals: string[];
 }
 
-const createKerberosError = (message: string): UsageError => new UsageError('KerberosFailed', message);
+const createKerberosError = (message: MessageText): UsageError => new UsageError('KerberosFailed', message);
 
 /**
  * Builds the environment for a login. The keytab and krb5.conf are read here first, because the Kerberos library
@@ -38,26 +40,26 @@ export async function prepareKerberosEnvironment({
 }: KerberosLoginSettings): Promise<KerberosLoginEnvironment> {
   if (process.platform === 'win32' && (principal ?? keytab ?? configFile) !== null) {
     throw createKerberosError(
-      'on Windows the login is that of the Windows user: leave principal, keytab and krb5.conf empty',
+      kerberosMessages.windowsSettings(),
     );
   }
   const env: NodeJS.ProcessEnv = { ...process.env, LC_ALL: 'C' };
   if (configFile !== null) {
-    await readKerberosFile(configFile, (cause) => `the Kerberos configuration ${configFile} cannot be read: ${cause}`);
+    await readKerberosFile(configFile, (cause) => kerberosMessages.unreadableConfig({ file: configFile, cause }));
     env['KRB5_CONFIG'] = localHomeDirectoryAccess.expand(configFile);
   }
   if (keytab === null) return { env, principals: principal === null ? [] : [principal] };
   const availablePrincipals =
-    listKeytabPrincipals(await readKerberosFile(keytab, (cause) => `the keytab ${keytab} cannot be read: ${cause}`)) ??
+    listKeytabPrincipals(await readKerberosFile(keytab, (cause) => kerberosMessages.unreadableKeytab({ file: keytab, cause }))) ??
     [];
   if (availablePrincipals.length === 0)
-    throw createKerberosError(`${keytab} is no keytab, or is damaged: copy it again, as a binary file`);
+    throw createKerberosError(kerberosMessages.invalidKeytab({ file: keytab }));
   const selected = availablePrincipals.find(
     (each) => principal === null || each === principal || each.startsWith(`${principal}@`),
   );
   if (selected === undefined)
     throw createKerberosError(
-      `the keytab has no key for ${principal ?? ''}, only for ${availablePrincipals.slice(0, MAX_PRINCIPALS_IN_MESSAGE).join(', ')}`,
+      kerberosMessages.principalNotInKeytab({ principal: principal ?? '', others: availablePrincipals.slice(0, MAX_PRINCIPALS_IN_MESSAGE).join(', ') }),
     );
   return {
     env: {
@@ -69,9 +71,9 @@ export async function prepareKerberosEnvironment({
   };
 }
 
-function readKerberosFile(file: string, formatMessage: (cause: string) => string): Promise<Uint8Array> {
+function readKerberosFile(file: string, formatMessage: (cause: MessageText) => MessageText): Promise<Uint8Array> {
   return localHomeDirectoryAccess.read(file, MAX_FILE_BYTES).catch((error: unknown) => {
-    throw createKerberosError(formatMessage((error as Error).message));
+    throw createKerberosError(formatMessage(getErrorText(error)));
   });
 }
 

@@ -1,12 +1,14 @@
 /** Performs one SASL GSSAPI login (RFC 4752). The login succeeds only after the server has proved its identity. */
 
+import { getErrorText } from '../../core/base/keyed-message.ts';
+import { kerberosMessages } from '../../core/messages/kerberos.ts';
 import { toBase64 } from '../../core/base/base64.ts';
 import { decodeLatin1 } from '../../core/base/text-file.ts';
 import type { SaslExchange, SaslStep } from '../../core/client/sasl.ts';
 import { parseServerPrincipal } from '../../core/model/kerberos-principal.ts';
 import type { KerberosLoginSettings } from '../../app/service/access-ports.ts';
 import { prepareKerberosEnvironment, pinKerberosHostName } from './gss-environment.ts';
-import { explainGssError, KDC_UNREACHABLE_MESSAGE, describeMissingKerberosLibrary } from './gss-failures.ts';
+import { explainGssError, describeMissingKerberosLibrary } from './gss-failures.ts';
 import { GssHelperProcess } from './gss-process.ts';
 
 export interface KerberosHelperPaths {
@@ -64,7 +66,7 @@ export class GssExchange implements SaslExchange {
         this.#process = new GssHelperProcess(this.#options.entry, pinned?.env ?? env);
       }
     } catch (error) {
-      return { kind: 'refused', reason: (error as Error).message };
+      return { kind: 'refused', reason: getErrorText(error) };
     }
     return this.#step('');
   }
@@ -73,20 +75,18 @@ export class GssExchange implements SaslExchange {
     if (this.#sentLast) return { kind: 'done' };
     if (token === null) {
       const reason =
-        'the server ignored the Kerberos ticket: it has no Server section in its jaas.conf, or it refused the ticket and has allowSaslFailedClients';
+        kerberosMessages.ticketIgnored();
       return { kind: 'refused', reason, retry: 'elsewhere' };
     }
     if (decodeLatin1(token).includes('algorithm=md5-sess'))
-      return { kind: 'refused', reason: 'the server takes a user and a password (SASL DIGEST-MD5), not Kerberos' };
+      return { kind: 'refused', reason: kerberosMessages.serverUsesDigest() };
     return this.#step(toBase64(token));
   }
 
   denied(): SaslStep {
-    const causes =
-      'its clock is more than 5 minutes off, it runs as another principal, or its keytab is out of date, as its log will say';
     return {
       kind: 'refused',
-      reason: `the server refused a valid ticket for ${this.#server.name}: ${causes}`,
+      reason: kerberosMessages.ticketRejected({ server: this.#server.name }),
       retry: 'elsewhere',
     };
   }
@@ -103,7 +103,7 @@ export class GssExchange implements SaslExchange {
       return { kind: 'refused', reason: describeMissingKerberosLibrary(reply.message, this.#options.root) };
     if (reply?.kind === 'failed')
       return { kind: 'refused', ...explainGssError(reply.message, this.#principal, this.#server.name) };
-    if (reply?.kind !== 'token') return { kind: 'refused', reason: KDC_UNREACHABLE_MESSAGE, retry: 'later' };
+    if (reply?.kind !== 'token') return { kind: 'refused', reason: kerberosMessages.kdcUnreachable(), retry: 'later' };
     if (reply.user !== null) {
       this.#sentLast = true;
       this.#options.onUser(reply.user);

@@ -26,7 +26,7 @@ async function handleRequest(library: KerberosLibrary, { target, principal, toke
   const offer = await context.unwrap(token);
   const layers = atob(offer);
   if (layers.length !== OFFER_BYTES || (layers.charCodeAt(0) & NO_SECURITY_LAYER) === 0)
-    return { kind: 'failed', message: 'the server demands a SASL security layer' };
+    return { kind: 'failed', message: 'the server requires a SASL security layer, which Zooscope does not support' };
   const user = context.username ?? '';
   return { kind: 'token', token: await context.wrap(offer, { user }), user };
 }

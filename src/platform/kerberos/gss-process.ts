@@ -42,7 +42,7 @@ export class GssHelperProcess {
     this.#exited = new Promise((resolve) => {
       this.#child.on('error', ({ message }) => resolve({ kind: 'failed', message }));
       this.#child.once('close', (code, signal) =>
-        resolve({ kind: 'failed', message: `its process ended (${signal ?? code})` }),
+        resolve({ kind: 'failed', message: `the Kerberos helper process exited unexpectedly (${signal ?? code})` }),
       );
     });
     this.started = this.#nextReply();

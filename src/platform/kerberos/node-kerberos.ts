@@ -1,15 +1,13 @@
 /** Implements Kerberos logins with the system's GSSAPI or SSPI, through the optional `kerberos` package. */
 
 import { join } from 'node:path';
+import { toTextFields } from '../../core/base/keyed-message.ts';
+import { kerberosMessages } from '../../core/messages/kerberos.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import type { KerberosLoginProvider, KerberosLoginSettings, KerberosIdentity } from '../../app/service/access-ports.ts';
 import { prepareKerberosEnvironment } from './gss-environment.ts';
 import { GssExchange, type KerberosHelperPaths } from './gss-exchange.ts';
-import {
-  describeMissingKerberosLibrary,
-  NO_KERBEROS_TICKET_MESSAGE,
-  KERBEROS_TICKET_EXPIRED_MESSAGE,
-} from './gss-failures.ts';
+import { describeMissingKerberosLibrary } from './gss-failures.ts';
 import { GssHelperProcess, KDC_TIMEOUT_MS } from './gss-process.ts';
 import { readDefaultKerberosTicket } from './ticket-cache.ts';
 
@@ -38,7 +36,7 @@ export function createNodeJsKerberosAdapter(root: string): KerberosLoginProvider
     },
     identity: (access) =>
       readIdentity(access, files).catch((error: unknown) => {
-        if (error instanceof UsageError) return { ...NO_IDENTITY, problem: error.message };
+        if (error instanceof UsageError) return { ...NO_IDENTITY, ...toTextFields('problem', error.text) };
         throw error;
       }),
   };
@@ -51,11 +49,11 @@ async function readIdentity(
   const { env, principals } = await prepareKerberosEnvironment(access);
   const helper = new GssHelperProcess(entry, env);
   const start = await helper.started.finally(() => helper.close());
-  if (start.kind === 'missing') return { ...NO_IDENTITY, problem: describeMissingKerberosLibrary(start.message, root) };
+  if (start.kind === 'missing') return { ...NO_IDENTITY, ...toTextFields('problem', describeMissingKerberosLibrary(start.message, root)) };
   if (access.keytab !== null) return { ...NO_IDENTITY, principals };
   const ticket = await readDefaultKerberosTicket(env);
   if (ticket === 'unknown') return NO_IDENTITY;
-  if (ticket === 'none') return { ...NO_IDENTITY, problem: NO_KERBEROS_TICKET_MESSAGE };
+  if (ticket === 'none') return { ...NO_IDENTITY, ...toTextFields('problem', kerberosMessages.noTicket()) };
   const { principal, untilMs } = ticket;
   // If the default ticket belongs to a different principal, report neither a ticket nor a problem. The requested
   // principal may have a ticket in another cache.
@@ -63,6 +61,6 @@ async function readIdentity(
   return {
     principals: [principal],
     untilMs,
-    problem: untilMs !== null && untilMs < Date.now() ? KERBEROS_TICKET_EXPIRED_MESSAGE : null,
+    ...toTextFields('problem', untilMs !== null && untilMs < Date.now() ? kerberosMessages.ticketExpired() : null),
   };
 }

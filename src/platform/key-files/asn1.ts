@@ -2,10 +2,11 @@
  * Accessors for the DER structures in key files. They throw an `Unreadable` error if the expected element is missing.
  */
 
+import { keyFileMessages } from '../../core/messages/key-files.ts';
 import { readDerElements, decodeDerOid, DerTag, type DerElement } from '../../core/base/der.ts';
 import { Unreadable } from './contents.ts';
 
-export const createDamagedKeyFileError = (): Unreadable => new Unreadable('it is cut off or damaged');
+export const createDamagedKeyFileError = (): Unreadable => new Unreadable(keyFileMessages.corrupt());
 
 export function getDerChildren(
   element: DerElement | null | undefined,

@@ -1,25 +1,25 @@
 /** The types and errors that the readers of key and certificate files share. */
 
 import { createPrivateKey, type KeyObject } from 'node:crypto';
+import { KeyedError, type MessageText } from '../../core/base/keyed-message.ts';
+import { keyFileMessages } from '../../core/messages/key-files.ts';
 
 /**
  * Thrown if a key or certificate file cannot be read. The message is one clause for the user and never includes the
  * file's content.
  */
-export class Unreadable extends Error {
+export class Unreadable extends KeyedError {
   override readonly name = 'Unreadable';
   /** True if the file might be readable with the correct password. */
   readonly password: boolean;
 
-  constructor(message: string, { password = false } = {}) {
+  constructor(message: MessageText, { password = false } = {}) {
     super(message);
     this.password = password;
   }
 }
 
-export const WRONG_PASSWORD_MESSAGE = 'the password is wrong';
-
-export const createWrongPasswordError = (): Unreadable => new Unreadable(WRONG_PASSWORD_MESSAGE, { password: true });
+export const createWrongPasswordError = (): Unreadable => new Unreadable(keyFileMessages.wrongPassword(), { password: true });
 
 /**
  * The certificates and private keys in a file. The certificates are PEM strings in file order. Each key is decrypted

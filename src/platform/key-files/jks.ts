@@ -4,9 +4,10 @@
  */
 
 import { createHash, X509Certificate, type KeyObject } from 'node:crypto';
+import { keyFileMessages } from '../../core/messages/key-files.ts';
 import { areBytesEqual } from '../../core/base/bytes.ts';
 import { readDerElement, readDerElements, decodeDerOid } from '../../core/base/der.ts';
-import { encodePasswordUtf16Be, Unreadable, WRONG_PASSWORD_MESSAGE, type KeyFileContents } from './contents.ts';
+import { createWrongPasswordError, encodePasswordUtf16Be, Unreadable, type KeyFileContents } from './contents.ts';
 import { parsePrivateKey } from './private-key.ts';
 
 export const JKS_MAGIC = 0xfeedfeed;
@@ -18,7 +19,7 @@ const DIGEST_BYTES = 20;
 /** Identifies the algorithm with which JKS encrypts keys. JCEKS uses a different one. */
 const KEY_PROTECTOR_OID = '1.3.6.1.4.1.42.2.17.1.1';
 
-const createTruncatedError = (): Unreadable => new Unreadable('it is cut off or damaged');
+const createTruncatedError = (): Unreadable => new Unreadable(keyFileMessages.corrupt());
 
 /**
  * Reads a JKS key store.
@@ -32,7 +33,7 @@ export function readJks(file: Uint8Array, password: string | null): KeyFileConte
     password !== null &&
     !areBytesEqual(computeDigest(password, INTEGRITY_SALT, contents), file.subarray(contents.length))
   ) {
-    throw new Unreadable(WRONG_PASSWORD_MESSAGE, { password: true });
+    throw createWrongPasswordError();
   }
   const reader = new DataInputReader(contents);
   reader.readInt();
@@ -75,7 +76,7 @@ function decryptKey(encryptedKey: Uint8Array, password: string | null): KeyObjec
     key[offset] = (text[offset] as number) ^ (mask[offset % DIGEST_BYTES] as number);
   }
   if (!areBytesEqual(computeDigest(password ?? '', '', key), octets.contents.subarray(-DIGEST_BYTES))) {
-    throw new Unreadable('the key has another password than the file', { password: true });
+    throw new Unreadable(keyFileMessages.keyPasswordDiffers(), { password: true });
   }
   return parsePrivateKey(key);
 }
@@ -121,7 +122,7 @@ class DataInputReader {
     try {
       return new X509Certificate(bytes).toString();
     } catch {
-      throw new Unreadable('a certificate in it is damaged');
+      throw new Unreadable(keyFileMessages.corruptCertificate());
     }
   }
 

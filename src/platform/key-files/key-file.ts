@@ -4,6 +4,7 @@
  */
 
 import { createPublicKey, X509Certificate, type KeyObject } from 'node:crypto';
+import { keyFileMessages } from '../../core/messages/key-files.ts';
 import { readDerElement, readDerElements, DerTag } from '../../core/base/der.ts';
 import { createPrivateKeyFromDer, Unreadable, type KeyFileContents } from './contents.ts';
 import { JKS_MAGIC, readJks } from './jks.ts';
@@ -12,8 +13,6 @@ import { readPkcs12 } from './pkcs12.ts';
 import { checkKeyTypeSupported, decryptPkcs8, requireKeyPassword } from './private-key.ts';
 
 const JCEKS_MAGIC = 0xcececece;
-const CONVERT_ADVICE =
-  'convert it with: keytool -importkeystore -srckeystore FILE -destkeystore FILE.p12 -deststoretype PKCS12';
 
 /**
  * Reads a file in PEM, DER, PKCS#12 or JKS format.
@@ -22,14 +21,14 @@ const CONVERT_ADVICE =
  * @throws Unreadable if the format is unsupported, the file is damaged or the password is wrong.
  */
 export function readKeyFile(bytes: Uint8Array, password: string | null): KeyFileContents {
-  if (bytes.length === 0) throw new Unreadable('it is empty');
+  if (bytes.length === 0) throw new Unreadable(keyFileMessages.empty());
   const magic = bytes.length < 4 ? 0 : new DataView(bytes.buffer, bytes.byteOffset).getUint32(0);
   if (magic === JKS_MAGIC) return readJks(bytes, password);
-  if (magic === JCEKS_MAGIC) throw new Unreadable(`it is a JCEKS key store; ${CONVERT_ADVICE}`);
+  if (magic === JCEKS_MAGIC) throw new Unreadable(keyFileMessages.jceks());
   if (bytes[0] === DerTag.sequence) return readDer(bytes, password);
   const text = decodePemText(bytes);
   if (isPem(text)) return readPem(text, password);
-  throw new Unreadable('it is neither PEM nor PKCS#12 nor JKS');
+  throw new Unreadable(keyFileMessages.unknownFormat());
 }
 
 /**
@@ -38,7 +37,7 @@ export function readKeyFile(bytes: Uint8Array, password: string | null): KeyFile
  */
 function readDer(bytes: Uint8Array, password: string | null): KeyFileContents {
   const [first, second] = readDerElements(readDerElement(bytes)?.contents ?? new Uint8Array([0])) ?? [];
-  if (first === undefined) throw new Unreadable('it is cut off or damaged');
+  if (first === undefined) throw new Unreadable(keyFileMessages.corrupt());
   // An encrypted PKCS#8 key consists of an algorithm identifier and the ciphertext.
   if (first.tag === DerTag.sequence && second?.tag === DerTag.octetString)
     return { certificates: [], keys: [() => decryptPkcs8(bytes, requireKeyPassword(password))] };
@@ -53,7 +52,7 @@ function readPkcs12WithOptionalPassword(bytes: Uint8Array, password: string | nu
     return readPkcs12(bytes, password ?? '');
   } catch (error) {
     if (password === null && error instanceof Unreadable && error.password)
-      throw new Unreadable('it needs its password', { password: true });
+      throw new Unreadable(keyFileMessages.passwordRequired(), { password: true });
     throw error;
   }
 }
@@ -62,7 +61,7 @@ function readDerCertificate(bytes: Uint8Array): string {
   try {
     return new X509Certificate(bytes).toString();
   } catch {
-    throw new Unreadable('it is neither a certificate nor PKCS#12');
+    throw new Unreadable(keyFileMessages.notCertificateOrPkcs12());
   }
 }
 
@@ -75,7 +74,7 @@ function readDerKey(bytes: Uint8Array): KeyObject {
     }
   }
   checkKeyTypeSupported(bytes);
-  throw new Unreadable('it is neither a key nor PKCS#12');
+  throw new Unreadable(keyFileMessages.notKeyOrPkcs12());
 }
 
 /** A private key and its certificate chain, in PEM. */
@@ -91,7 +90,7 @@ export interface PemKeyWithChain {
  * @throws Unreadable if no key matches a certificate.
  */
 export function findKeyWithChain(keys: KeyFileContents['keys'], certificates: readonly string[]): PemKeyWithChain {
-  if (keys.length === 0) throw new Unreadable('it holds no private key');
+  if (keys.length === 0) throw new Unreadable(keyFileMessages.noKey());
   const parsed = certificates.map((pem) => new X509Certificate(pem));
   for (const decryptKey of keys) {
     const key = decryptKey();
@@ -102,7 +101,7 @@ export function findKeyWithChain(keys: KeyFileContents['keys'], certificates: re
       certificates: buildChain(leaf, parsed).map(String),
     };
   }
-  throw new Unreadable('the key does not belong to any of the certificates');
+  throw new Unreadable(keyFileMessages.keyMismatch());
 }
 
 function matchesKey(certificate: X509Certificate, key: KeyObject): boolean {

@@ -5,8 +5,9 @@
  */
 
 import { getHashes, pbkdf2Sync, scryptSync } from 'node:crypto';
+import { keyFileMessages } from '../../core/messages/key-files.ts';
 import { DerTag, type DerElement } from '../../core/base/der.ts';
-import { CRYPTO_RUNTIME_LABEL } from '../runtime/crypto-library.ts';
+import { CRYPTO_RUNTIME_TEXT } from '../runtime/crypto-library.ts';
 import { createDamagedKeyFileError, getDerChildren, getDerContents, getDerOid, getDerPositiveInteger } from './asn1.ts';
 import { decryptWithCipher, findCipher, type KeyEncryptionCipher } from './ciphers.ts';
 import { createWrongPasswordError, Unreadable } from './contents.ts';
@@ -74,7 +75,7 @@ const MAX_SCRYPT_BYTES = 256 * 1024 ** 2;
 export class UnsupportedEncryptionError extends Unreadable {
   constructor(algorithm: string) {
     super(
-      `it is encrypted with ${algorithm.toUpperCase()}, which ${CRYPTO_RUNTIME_LABEL} does not support. Encrypt it with AES-256-CBC instead; for a PEM key, run: openssl pkcs8 -topk8 -v2 aes-256-cbc -in OLD -out NEW`,
+      keyFileMessages.unsupportedEncryption({ algorithm: algorithm.toUpperCase(), runtime: CRYPTO_RUNTIME_TEXT }),
     );
   }
 }
@@ -131,7 +132,7 @@ function readPbes2(parameters: DerElement | undefined, password: string): Cipher
   let iv = cipherParameters;
   if (name === 'rc2-cbc') {
     const [version, rc2Iv] = getDerChildren(cipherParameters);
-    name = RC2_VERSIONS[getDerPositiveInteger(version, 1024)] ?? 'RC2 of an unusual key length';
+    name = RC2_VERSIONS[getDerPositiveInteger(version, 1024)] ?? 'RC2 (non-standard key length)';
     iv = rc2Iv;
   }
   const cipher = getSupportedCipherOrThrow(name);

@@ -5,8 +5,9 @@
 
 import { Buffer } from 'node:buffer';
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
+import { keyFileMessages } from '../../core/messages/key-files.ts';
 import { toBase64 } from '../../core/base/base64.ts';
-import { CRYPTO_RUNTIME_LABEL } from '../runtime/crypto-library.ts';
+import { CRYPTO_RUNTIME_TEXT } from '../runtime/crypto-library.ts';
 import { createDamagedKeyFileError } from './asn1.ts';
 import { decryptWithCipher } from './ciphers.ts';
 import { createWrongPasswordError, Unreadable, type KeyFileContents } from './contents.ts';
@@ -47,7 +48,7 @@ export const isPem = (text: string): boolean => /-----BEGIN [A-Z0-9 ]+-----/.tes
  */
 export function readPem(text: string, password: string | null): KeyFileContents {
   const blocks = [...text.matchAll(PEM_BLOCK_PATTERN)].map(([, label = '', inner = '']) => readBlock(label, inner));
-  if (blocks.length === 0) throw new Unreadable('a block in it has no end: it is cut off');
+  if (blocks.length === 0) throw new Unreadable(keyFileMessages.truncatedPem());
   return {
     certificates: blocks.filter(({ label }) => CERTIFICATE_LABELS.includes(label)).map(parseCertificate),
     keys: blocks.filter(({ label }) => label.endsWith('PRIVATE KEY')).map((block) => () => parseKey(block, password)),
@@ -73,13 +74,13 @@ function parseCertificate({ body }: PemBlock): string {
   try {
     return new X509Certificate(formatPemBlock('CERTIFICATE', body)).toString();
   } catch {
-    throw new Unreadable('a certificate in it is damaged');
+    throw new Unreadable(keyFileMessages.corruptCertificate());
   }
 }
 
 function parseKey({ label, headers, body }: PemBlock, password: string | null): KeyObject {
   if (label.startsWith('OPENSSH'))
-    throw new Unreadable('its key is one for SSH; TLS needs the key that belongs to the certificate');
+    throw new Unreadable(keyFileMessages.sshKey());
   const bytes = new Uint8Array(Buffer.from(body, 'base64'));
   if (label.startsWith('ENCRYPTED')) return decryptPkcs8(bytes, requireKeyPassword(password));
   const pem = formatPemBlock(label, body, headers);
@@ -94,7 +95,7 @@ function parseKey({ label, headers, body }: PemBlock, password: string | null): 
     return createPrivateKey(pem);
   } catch {
     checkKeyTypeSupported(bytes);
-    throw new Unreadable('the key in it is damaged');
+    throw new Unreadable(keyFileMessages.corruptKey());
   }
 }
 
@@ -117,7 +118,7 @@ function decryptTraditionalKey(
   try {
     return createPrivateKey(formatPemBlock(label, toBase64(plain)));
   } catch {
-    throw new Unreadable(`its key is damaged, or of a type that ${CRYPTO_RUNTIME_LABEL} does not support`);
+    throw new Unreadable(keyFileMessages.corruptOrUnsupportedKey({ runtime: CRYPTO_RUNTIME_TEXT }));
   }
 }
 

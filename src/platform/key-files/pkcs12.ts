@@ -4,6 +4,7 @@
  */
 
 import { X509Certificate, type KeyObject } from 'node:crypto';
+import { keyFileMessages } from '../../core/messages/key-files.ts';
 import { concatBytes } from '../../core/base/bytes.ts';
 import { readDerElement, DerTag, type DerElement } from '../../core/base/der.ts';
 import { getDerChildren, getDerContents, getDerOid } from './asn1.ts';
@@ -19,7 +20,7 @@ const OID = {
   certBag: '1.2.840.113549.1.12.10.1.3',
 } as const;
 
-const createMalformedError = (): Unreadable => new Unreadable('it is no PKCS#12 file');
+const createMalformedError = (): Unreadable => new Unreadable(keyFileMessages.notPkcs12());
 
 /**
  * Reads all certificates and private keys in a PKCS#12 file.
@@ -87,6 +88,6 @@ function readCertificateBag(bag: DerElement | undefined): string {
   try {
     return new X509Certificate(getDerContents(octets)).toString();
   } catch {
-    throw new Unreadable('a certificate in it is damaged');
+    throw new Unreadable(keyFileMessages.corruptCertificate());
   }
 }

@@ -1,8 +1,9 @@
 /** Reads PKCS#8 private keys. It distinguishes a wrong password, a damaged key and an unsupported algorithm. */
 
 import { createPrivateKey, type KeyObject, type PrivateKeyInput } from 'node:crypto';
+import { keyFileMessages } from '../../core/messages/key-files.ts';
 import { readDerElement, readDerElements, DerTag, type DerElement } from '../../core/base/der.ts';
-import { CRYPTO_RUNTIME_LABEL, USES_BORINGSSL } from '../runtime/crypto-library.ts';
+import { CRYPTO_RUNTIME_TEXT, USES_BORINGSSL } from '../runtime/crypto-library.ts';
 import { getDerChildren, getDerContents, getDerOid } from './asn1.ts';
 import { createWrongPasswordError, createPrivateKeyFromDer, Unreadable } from './contents.ts';
 import { decryptWithPassword, UnsupportedEncryptionError } from './password-encryption.ts';
@@ -39,7 +40,7 @@ export function checkKeyTypeSupported(bytes: Uint8Array): void {
   const type = findUnsupportedKeyType(algorithm);
   if (type === null) return;
   throw new Unreadable(
-    `its key is of the type ${type}, which ${CRYPTO_RUNTIME_LABEL} does not support. Use an RSA, ECDSA (P-256, P-384, P-521) or Ed25519 key, or run Zooscope on Node`,
+    keyFileMessages.unsupportedKeyType({ type, runtime: CRYPTO_RUNTIME_TEXT }),
   );
 }
 
@@ -63,12 +64,12 @@ export function parsePrivateKey(bytes: Uint8Array): KeyObject {
     return createPrivateKeyFromDer(bytes);
   } catch {
     checkKeyTypeSupported(bytes);
-    throw new Unreadable('the key in it is damaged');
+    throw new Unreadable(keyFileMessages.corruptKey());
   }
 }
 
 export function requireKeyPassword(password: string | null): string {
-  if (password === null || password === '') throw new Unreadable('its key needs a password', { password: true });
+  if (password === null || password === '') throw new Unreadable(keyFileMessages.keyPasswordRequired(), { password: true });
   return password;
 }
 

@@ -1,6 +1,8 @@
 /** Resolves host names to addresses with the operating system's resolver. */
 
 import { lookup } from 'node:dns/promises';
+import type { MessageText } from '../../core/base/keyed-message.ts';
+import { networkMessages } from '../../core/messages/network.ts';
 import { getErrorMessage } from '../../core/base/error-info.ts';
 import type { DnsLookupResult, DnsResolver } from '../../app/service/ports.ts';
 
@@ -8,10 +10,10 @@ import type { DnsLookupResult, DnsResolver } from '../../app/service/ports.ts';
 const LOOKUP_TIMEOUT_MS = 10_000;
 
 /** Messages for the common error codes. Any other error is shown with its original message. */
-const MESSAGES_BY_CODE: Readonly<Record<string, string>> = {
-  ENOTFOUND: 'the name is not known',
-  EAI_AGAIN: 'the name server did not answer',
-  ENODATA: 'the name has no address',
+const MESSAGES_BY_CODE: Readonly<Record<string, MessageText>> = {
+  ENOTFOUND: networkMessages.hostNotFound(),
+  EAI_AGAIN: networkMessages.dnsNoResponse(),
+  ENODATA: networkMessages.hostHasNoAddress(),
 };
 
 export interface DnsResolverOptions {
@@ -27,7 +29,7 @@ export function createSystemDnsResolver(options: DnsResolverOptions = {}): DnsRe
     async lookup(host): Promise<DnsLookupResult> {
       let timer: NodeJS.Timeout | undefined;
       const timeout = new Promise<DnsLookupResult>((done) => {
-        const reason = `no answer within ${giveUpMs} ms`;
+        const reason = networkMessages.noResponse({ ms: giveUpMs });
         timer = setTimeout(() => done({ ok: false, code: 'ETIMEOUT', reason }), giveUpMs);
       });
       try {

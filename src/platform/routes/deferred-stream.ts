@@ -45,7 +45,7 @@ export class DeferredStream extends Duplex {
 
   override _write(chunk: Uint8Array, _encoding: BufferEncoding, callback: (error?: Error | null) => void): void {
     const inner = this.#inner;
-    invariant(inner !== null, 'written to a stream before it was open');
+    invariant(inner !== null, 'cannot write to a stream that is not open yet');
     if (inner.write(chunk)) callback();
     else inner.once('drain', callback);
   }

@@ -5,6 +5,8 @@
  */
 
 import type { Duplex } from 'node:stream';
+import { sshMessages } from '../../core/messages/ssh.ts';
+import { connectionTestMessages } from '../../core/messages/connection-test.ts';
 import type { Random } from '../../core/base/random.ts';
 import type { Transport } from '../../core/client/transport.ts';
 import type { ConnectionRoute, RouteSettings } from '../../app/service/ports.ts';
@@ -66,7 +68,7 @@ function withStreamTracking(route: ClosableDialer): ClosableDialer {
   return {
     dial(server, onStep, onChunk) {
       if (closed)
-        return createFailedStream(new DialError('the connection was closed here', { layer: 'socket', code: 'Closed' }));
+        return createFailedStream(new DialError(connectionTestMessages.routeClosed(), { layer: 'socket', code: 'Closed' }));
       const stream = route.dial(server, onStep, onChunk);
       streams.add(stream);
       stream.once('close', () => streams.delete(stream));
@@ -84,7 +86,7 @@ const createFailedStream = (error: DialError): Duplex => new DeferredStream().de
 
 /** Fails every connection. If the user asked for a tunnel, the app must never fall back to a direct connection. */
 const rejectingDialer: StreamDialer = () =>
-  createFailedStream(new DialError('this app cannot open SSH tunnels', { layer: 'tunnel', code: 'NoTunnel' }));
+  createFailedStream(new DialError(sshMessages.unavailable(), { layer: 'tunnel', code: 'NoTunnel' }));
 
 const detectHttp = (chunk: Uint8Array): ConnectionDiagnosis | null =>
   isHttpResponse(chunk) ? HTTP_PORT_DIAGNOSIS : null;

@@ -4,8 +4,9 @@
  * Results are cached, so that repeated failures do not cause repeated probes.
  */
 
-import { fromHex } from '../../core/base/bytes.ts';
 import type { MessageText } from '../../core/base/keyed-message.ts';
+import { tlsMessages } from '../../core/messages/tls.ts';
+import { fromHex } from '../../core/base/bytes.ts';
 import { encodeUtf8 } from '../../core/base/utf8.ts';
 import type { ServerAddress, Transport, ConnectAttemptFailure } from '../../core/client/transport.ts';
 import { nodeJsClock } from '../runtime/node-clock.ts';
@@ -134,7 +135,7 @@ export interface ConnectionDiagnosis {
 }
 
 export const HTTP_PORT_DIAGNOSIS: ConnectionDiagnosis = {
-  reason: 'this port speaks HTTP, not ZooKeeper',
+  reason: tlsMessages.httpPort(),
   failure: { layer: 'socket', code: 'SpeaksHttp' },
 };
 

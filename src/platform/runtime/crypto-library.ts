@@ -1,6 +1,7 @@
 /** Handles the differences between Node's OpenSSL and Electron's BoringSSL. */
 
 import type { SecureContextOptions } from 'node:tls';
+import { keyFileMessages } from '../../core/messages/key-files.ts';
 
 /**
  * Whether this runtime uses BoringSSL. That is the case in Electron, including child processes that run Electron as
@@ -10,7 +11,9 @@ export const USES_BORINGSSL =
   (process.features as { readonly openssl_is_boringssl?: boolean }).openssl_is_boringssl === true;
 
 /** The name of this runtime in error messages about unsupported algorithms. */
-export const CRYPTO_RUNTIME_LABEL = USES_BORINGSSL ? 'the desktop app' : 'this version of Node';
+export const CRYPTO_RUNTIME_TEXT = USES_BORINGSSL ? keyFileMessages.desktopRuntime() : keyFileMessages.nodeRuntime();
+/** The same name in English, for messages that are not translated. */
+export const CRYPTO_RUNTIME_LABEL = CRYPTO_RUNTIME_TEXT.text;
 
 /**
  * The TLS algorithms to enable under BoringSSL, which disables P-521 and Ed25519 by default. The lists start from

@@ -4,13 +4,14 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { getErrorMessage } from '../../core/base/error-info.ts';
+import { getErrorText, type MessageText } from '../../core/base/keyed-message.ts';
+import { secretMessages } from '../../core/messages/secrets.ts';
 import { UsageError } from '../../core/model/errors.ts';
 
 export interface Keychain {
   readonly by: 'keychain' | 'desktop';
   /** Returns why the keychain cannot be used, or null if it is available. */
-  findProblem(): Promise<string | null>;
+  findProblem(): Promise<MessageText | null>;
   /**
    * Stores a key and returns a reference for loading it. The reference is not secret. Throws the keychain's own error
    * if access is denied.
@@ -46,7 +47,7 @@ export function createSystemKeychain(
     });
     return new AsyncEntry(SERVICE, id, { linux: { store: 'secret-service' } });
   };
-  let problem: Promise<string | null> | null = null;
+  let problem: Promise<MessageText | null> | null = null;
   return {
     by: 'keychain',
     findProblem: () =>
@@ -64,11 +65,11 @@ export function createSystemKeychain(
   };
 }
 
-function describeError(error: unknown): string {
+function describeError(error: unknown): MessageText {
   const missing =
     error instanceof Error &&
     'code' in error &&
     ['ERR_MODULE_NOT_FOUND', 'MODULE_NOT_FOUND'].includes(String(error.code));
-  if (missing) return 'the optional package @napi-rs/keyring is not installed';
-  return getErrorMessage(error);
+  if (missing) return secretMessages.keyringMissing();
+  return getErrorText(error);
 }

@@ -7,8 +7,9 @@
  */
 
 import { Buffer } from 'node:buffer';
+import { getErrorText, type MessageText } from '../../core/base/keyed-message.ts';
+import { secretMessages } from '../../core/messages/secrets.ts';
 import type { Logger } from '../../core/base/logger.ts';
-import { getErrorMessage } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import type { Keychain } from './keychain.ts';
 import {
@@ -89,7 +90,7 @@ export class MasterKeyProvider {
     let key: Buffer | null = null;
     if (passphrase !== null && location?.by === 'passphrase') {
       key = await decryptKeyWithPassphrase(location.lock, passphrase);
-      if (key === null) throw new UsageError('WrongPassphrase', 'this is not the passphrase of the saved passwords');
+      if (key === null) throw new UsageError('WrongPassphrase', secretMessages.wrongPassphrase());
       this.cacheKey(location, key);
     }
     this.#declined = key === null;
@@ -120,14 +121,14 @@ export class MasterKeyProvider {
    * Returns the first usable keychain, or null if there is none. `problem` says why the first unusable keychain could
    * not be used.
    */
-  async findUsableKeychain(): Promise<{ readonly keychain: Keychain | null; readonly problem: string | null }> {
-    let problem: string | null = null;
+  async findUsableKeychain(): Promise<{ readonly keychain: Keychain | null; readonly problem: MessageText | null }> {
+    let problem: MessageText | null = null;
     for (const keychain of this.#options.keychains) {
       const keychainProblem = await keychain.findProblem();
       if (keychainProblem === null) return { keychain, problem };
       problem ??= keychainProblem;
     }
-    return { keychain: null, problem: problem ?? 'there is none' };
+    return { keychain: null, problem: problem ?? secretMessages.noKeychain() };
   }
 
   cacheKey(location: MasterKeyLocation, key: Buffer): void {
@@ -141,7 +142,7 @@ export class MasterKeyProvider {
     await keychain
       .deleteKey(location.held)
       .catch((error: unknown) =>
-        this.#options.logger.log('warn', `a key that is no longer used stayed in the keychain: ${String(error)}`),
+        this.#options.logger.log('warn', `failed to delete an unused key from the keychain: ${String(error)}`),
       );
   }
 
@@ -150,7 +151,7 @@ export class MasterKeyProvider {
     if (keychain === undefined)
       throw new UsageError(
         'KeychainFailed',
-        'the saved passwords can be opened by the desktop app only: its key is not in a keychain that other programs reach',
+        secretMessages.desktopOnly(),
       );
     const text = await withKeychainErrors(keychain, () => keychain.loadKey(held));
     return text === null ? null : Buffer.from(text, 'base64');
@@ -163,7 +164,7 @@ export class MasterKeyProvider {
       const key = await decryptKeyWithPassphrase(lock, configuredPassphrase);
       if (key !== null) return key;
       this.#mismatchedLock = lock.sealed;
-      logger.log('warn', 'the passphrase of the environment is not that of the saved passwords');
+      logger.log('warn', 'the passphrase in ZOOSCOPE_PASSPHRASE or ZOOSCOPE_PASSPHRASE_FILE does not unlock the saved passwords');
     }
     if (this.#prompt !== null) return this.#prompt.answer;
     if (!canPrompt() || (this.#declined && !forcePrompt)) return null;
@@ -189,7 +190,7 @@ async function withKeychainErrors<T>({ by }: Keychain, work: () => Promise<T>): 
   try {
     return await work();
   } catch (error) {
-    const keychainLabel = by === 'desktop' ? "Electron's keychain" : "the system's keychain";
-    throw new UsageError('KeychainFailed', `${keychainLabel} refused: ${getErrorMessage(error)}`);
+    const describe = by === 'desktop' ? secretMessages.desktopKeychainFailed : secretMessages.systemKeychainFailed;
+    throw new UsageError('KeychainFailed', describe({ cause: getErrorText(error) }));
   }
 }

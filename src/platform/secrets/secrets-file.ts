@@ -9,7 +9,9 @@
 import { randomBytes } from 'node:crypto';
 import { copyFile, link, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { getErrorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
+import { getErrorText } from '../../core/base/keyed-message.ts';
+import { secretMessages } from '../../core/messages/secrets.ts';
+import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { replaceFileAtomically } from '../files/json-file-store.ts';
 import { renameWithRetry } from '../files/rename.ts';
@@ -76,7 +78,7 @@ export function openSecretsFile(folder: string): SecretsFile {
         if (next === null) return current.document;
         if (await withStoreErrors(() => writeNextVersion(folder, current, next))) return next;
       }
-      throw new UsageError('StoreFailed', 'the passwords could not be saved: other processes change them all the time');
+      throw new UsageError('StoreFailed', secretMessages.fileBusy());
     },
     async createBackup() {
       const { number } = await withStoreErrors(() => readLatestVersion(folder));
@@ -92,7 +94,7 @@ async function withStoreErrors<T>(work: () => Promise<T>): Promise<T> {
     return await work();
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    throw new UsageError('StoreFailed', `the file of the passwords: ${getErrorMessage(error)}`);
+    throw new UsageError('StoreFailed', secretMessages.fileFailed({ cause: getErrorText(error) }));
   }
 }
 
@@ -113,7 +115,7 @@ async function readLatestVersion(folder: string): Promise<FileVersion> {
     if (parsed !== null) return { number, ...parsed };
     throw new UsageError(
       'StoreFailed',
-      `${file} is damaged, or of a newer Zooscope: the passwords in it cannot be read (move it away to begin anew)`,
+      secretMessages.fileUnreadable({ file }),
     );
   }
 }

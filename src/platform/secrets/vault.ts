@@ -4,6 +4,8 @@
  * secrets are kept in memory only.
  */
 
+import { toTextFields } from '../../core/base/keyed-message.ts';
+import { secretMessages } from '../../core/messages/secrets.ts';
 import { Emitter } from '../../core/base/emitter.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { UsageError } from '../../core/model/errors.ts';
@@ -91,7 +93,7 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
     const key = await this.#keys.getKey(document.key, false).catch((error: unknown) => this.#warn(error));
     const secret = key === null ? null : decryptSecret(key, name, sealed);
     if (key !== null && secret === null)
-      this.#options.logger.log('warn', 'a stored password is damaged: it is asked for again');
+      this.#options.logger.log('warn', 'a saved password is corrupt and must be entered again');
     return secret?.toString('utf8') ?? null;
   }
 
@@ -131,7 +133,7 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
       chosen: document !== null || by !== 'memory',
       locked: document?.key.by === 'passphrase' && !this.#keys.isCached(document.key),
       asked: this.#keys.isPromptOpen,
-      keychainProblem: keychain === null ? problem : null,
+      ...toTextFields('keychainProblem', keychain === null ? problem : null),
     };
   }
 
@@ -188,7 +190,7 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
    */
   async #decryptAll(document: SecretsDocument, current: string | undefined): Promise<[string, string][]> {
     if (document.key.by === 'passphrase') {
-      if (current === undefined) throw new UsageError('SecretsLocked', 'the passphrase until now is needed as well');
+      if (current === undefined) throw new UsageError('SecretsLocked', secretMessages.currentPassphraseRequired());
       await this.#keys.unlock(document.key, current);
     }
     const names = Object.entries(document.secrets);
@@ -204,14 +206,14 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
   async #createMasterKey({ kind, passphrase }: SecretStorageRequest): Promise<CreatedMasterKey | null> {
     if (kind === 'memory') return null;
     if (kind === 'passphrase') {
-      if (passphrase === undefined) throw new UsageError('SecretsLocked', 'a passphrase is needed');
+      if (passphrase === undefined) throw new UsageError('SecretsLocked', secretMessages.passphraseRequired());
       return this.#keys.createWithPassphrase(passphrase);
     }
     const created = await this.#keys.createInKeychain();
     if (created === null)
       throw new UsageError(
         'KeychainFailed',
-        `there is no keychain that can be used: ${(await this.#keys.findUsableKeychain()).problem ?? ''}`,
+        secretMessages.keychainUnavailable({ cause: (await this.#keys.findUsableKeychain()).problem ?? '' }),
       );
     return created;
   }
@@ -232,7 +234,7 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
       if (place.by === 'passphrase' && forcePrompt)
         throw new UsageError(
           'SecretsLocked',
-          'the saved passwords are locked: without their passphrase no password can be saved',
+          secretMessages.locked(),
         );
       if (place.by === 'passphrase' || place.by === 'memory') return null;
       // The keychain has lost the master key, so the stored secrets cannot be decrypted. Back up the file and start
@@ -296,7 +298,7 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
   async #backUpUnreadableFile(): Promise<void> {
     this.#options.logger.log(
       'error',
-      `the stored passwords cannot be opened any more; they are kept as ${await this.#file.createBackup()}`,
+      `cannot decrypt the saved passwords because their key is missing. The file was backed up to ${await this.#file.createBackup()}`,
     );
   }
 

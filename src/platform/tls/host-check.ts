@@ -28,7 +28,7 @@ export async function verifyPeerHostname(
   if (certificate.checkIP(ip) !== undefined || certificate.checkHost(ip) !== undefined) return null;
   const name = host !== null && isIP(host) === 0 ? host : reverseLookup ? await lookUpConfirmedHostname(ip) : null;
   if (name !== null && certificate.checkHost(name) !== undefined) return null;
-  return `the certificate is not that of ${name === null ? ip : `${ip} or ${name}`}`;
+  return `the certificate is not valid for ${name === null ? ip : `${ip} or ${name}`}`;
 }
 
 /**

@@ -21,7 +21,7 @@ import { createTlsAcceptor, type TlsAcceptor } from './tls-acceptor.ts';
 import { findPeerTrustProblem } from './trust.ts';
 
 const PLAINTEXT_REJECTED_MESSAGE =
-  'it speaks in the clear, and this server takes TLS alone (sslQuorum without portUnification)';
+  'the peer connected in plaintext, but this server accepts only TLS (sslQuorum without portUnification)';
 
 /** The callbacks for an outgoing TLS connection. Exactly one of them is called, once. */
 export interface TlsConnectCallbacks {
@@ -70,12 +70,12 @@ export class QuorumTls {
     const { tls, plainToo, checksCallers, reverseLookup } = this.settings;
     let pendingHandshakes = 0;
     const logRejection = (remote: string, reason: string): void => {
-      this.#throttledLog.warn(`${port} ${remote}`, 'a server is not let in', { port, remote, reason });
+      this.#throttledLog.warn(`${port} ${remote}`, 'rejected a connection from another server', { port, remote, reason });
     };
     const handshakes = {
       begin: (remote: string): boolean => {
         if (pendingHandshakes >= tls.handshakesMax) {
-          logRejection(remote, 'too many others are waiting');
+          logRejection(remote, 'too many TLS handshakes are in progress');
           return false;
         }
         pendingHandshakes++;
@@ -157,7 +157,7 @@ export class QuorumTls {
 
   /** Logs a failed outgoing connection. Repeats are throttled, because the connection is retried continuously. */
   reportConnectFailure(peerAddress: string, reason: string): void {
-    this.#throttledLog.warn(`call ${peerAddress}`, 'a server cannot be called over TLS', {
+    this.#throttledLog.warn(`call ${peerAddress}`, 'cannot connect to another server over TLS', {
       server: peerAddress,
       reason,
     });
@@ -183,10 +183,10 @@ export class QuorumTls {
     try {
       this.#options = await loadSecureContextOptions(this.settings.tls);
       for (const acceptor of this.#acceptors) acceptor.updateCredentials(this.#options);
-      this.#logger.log('info', 'keys and certificates for the ensemble were read anew', {});
+      this.#logger.log('info', 'reloaded the quorum TLS keys and certificates', {});
     } catch (error) {
       const reason = getErrorMessage(error);
-      this.#logger.log('error', 'new keys or certificates for the ensemble cannot be used; those from before stay', {
+      this.#logger.log('error', 'cannot load the new quorum TLS keys or certificates. The previous ones remain in use', {
         reason,
       });
     }
@@ -197,6 +197,6 @@ export class QuorumTls {
 function describeHandshakeError(error: Error & { readonly reason?: string }): string {
   const reason = getTlsErrorReason(error) ?? describeSocketError(error);
   return /wrong version number|packet length too long|unknown protocol/i.test(reason)
-    ? 'it does not answer in TLS'
+    ? 'the peer did not respond with TLS'
     : `the TLS handshake failed: ${reason}`;
 }

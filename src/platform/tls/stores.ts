@@ -6,6 +6,8 @@
 import { readFile } from 'node:fs/promises';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import { constants } from 'node:crypto';
+import { prefixMessage, type MessageText } from '../../core/base/keyed-message.ts';
+import { keyFileMessages } from '../../core/messages/key-files.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import type { KeyStoreSettings, TlsSettings } from '../../server/config/tls-settings.ts';
 import { readTextFile } from '../files/text-files.ts';
@@ -39,7 +41,7 @@ export async function loadSecureContextOptions(settings: TlsSettings): Promise<S
     createSecureContext(options);
     return options;
   } catch (error) {
-    throw createStoreError(keyStore, `TLS cannot use it (${getErrorCode(error)})`);
+    throw createStoreError(keyStore, keyFileMessages.rejectedByLibrary({ code: getErrorCode(error) }));
   }
 }
 
@@ -52,7 +54,7 @@ async function readKeyStore(store: KeyStoreSettings): Promise<SecureContextOptio
   const { keys, certificates } = await readStore(store);
   return withStoreErrors(store, () => {
     if (keys.length === 0 || certificates.length === 0)
-      throw new Unreadable('a private key and its certificates are needed in it');
+      throw new Unreadable(keyFileMessages.keyOrCertificateMissing());
     const identity = findKeyWithChain(keys, certificates);
     return { key: identity.key, cert: identity.certificates.join('') };
   });
@@ -60,7 +62,7 @@ async function readKeyStore(store: KeyStoreSettings): Promise<SecureContextOptio
 
 async function readTrustStore(store: KeyStoreSettings): Promise<string[]> {
   const { certificates } = await readStore(store);
-  if (certificates.length === 0) throw createStoreError(store, 'no certificate is in it');
+  if (certificates.length === 0) throw createStoreError(store, keyFileMessages.noCertificate());
   return [...certificates];
 }
 
@@ -75,19 +77,19 @@ function withStoreErrors<T>(store: KeyStoreSettings, work: () => T): T {
   try {
     return work();
   } catch (error) {
-    if (error instanceof Unreadable) throw createStoreError(store, error.message);
+    if (error instanceof Unreadable) throw createStoreError(store, error.text);
     throw error;
   }
 }
 
-const createStoreError = ({ key, location }: KeyStoreSettings, reason: string): UsageError =>
-  new UsageError('Tls', `${key}=${location}: ${reason}`);
+const createStoreError = ({ key, location }: KeyStoreSettings, reason: MessageText): UsageError =>
+  new UsageError('Tls', prefixMessage(`${key}=${location}`, reason));
 
 async function readStoreFile({ key, location }: KeyStoreSettings): Promise<Buffer> {
   try {
     return await readFile(location);
   } catch (error) {
-    throw new UsageError('Tls', `${key}=${location}: the file cannot be read (${getErrorCode(error)})`);
+    throw new UsageError('Tls', `${key}=${location}: cannot read the file (${getErrorCode(error)})`);
   }
 }
 
@@ -102,7 +104,7 @@ async function readPassword({ key, password, passwordPath }: KeyStoreSettings): 
   } catch (error) {
     throw new UsageError(
       'Tls',
-      `${key.replace('location', 'passwordPath')}=${passwordPath}: the file cannot be read (${getErrorCode(error)})`,
+      `${key.replace('location', 'passwordPath')}=${passwordPath}: cannot read the file (${getErrorCode(error)})`,
     );
   }
 }

@@ -126,7 +126,7 @@ function peekFirstByte(
 ): void {
   const { socket } = pending;
   const timer = setTimeout(() => {
-    pending.reason ??= 'nothing came in time';
+    pending.reason ??= 'timed out waiting for data from the client';
     socket.destroy();
   }, timeoutMs);
   socket.once('close', () => clearTimeout(timer));
@@ -174,7 +174,7 @@ function trackPendingConnection(
     },
   };
   const timer = setTimeout(() => {
-    pending.reason ??= 'it took too long';
+    pending.reason ??= 'the TLS handshake timed out';
     socket.destroy();
   }, handshakeMs);
   socket.on('error', (error) => {
@@ -199,7 +199,7 @@ function identifyPeer(
   if (clientAuth === 'none') return { peer: { certificate: null }, refusal: null };
   const peerCertificate = socket.getPeerX509Certificate();
   if (peerCertificate === undefined) {
-    return { peer: { certificate: null }, refusal: clientAuth === 'need' ? 'the client shows no certificate' : null };
+    return { peer: { certificate: null }, refusal: clientAuth === 'need' ? 'the client did not present a certificate' : null };
   }
   const certificate = new Uint8Array(peerCertificate.raw);
   const problem = findPeerTrustProblem(socket, context);

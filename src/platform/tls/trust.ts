@@ -30,13 +30,13 @@ export function findPeerTrustProblem(socket: TLSSocket, { ca }: Pick<SecureConte
   const authorities = [ca ?? []].flat().map((text) => new X509Certificate(text));
   const now = Date.now();
   if (!authorities.some((authority) => hasSigned(authority, peerCertificate, now)))
-    return 'none of the trusted authorities of its issuer’s name has signed it';
+    return 'the signature does not match any trusted CA with the issuer’s name';
   if (!isValidAt(peerCertificate, now)) return 'CERT_HAS_EXPIRED';
   // Accept only version 1 certificates, which have no extensions. Extensions can restrict the use of a certificate, and
   // this code does not evaluate them as OpenSSL would.
   return isVersion1(peerCertificate)
     ? null
-    : 'it has the same name as the authority that signed it, which OpenSSL takes for signed by itself; give it a name of its own';
+    : 'the certificate has the same subject as its CA, so OpenSSL treats it as self-signed. Reissue the certificate with a different subject';
 }
 
 function hasSigned(authority: X509Certificate, peerCertificate: X509Certificate, now: number): boolean {

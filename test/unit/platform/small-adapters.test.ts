@@ -7,6 +7,7 @@ import { once } from 'node:events';
 import { readdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { networkMessages } from '../../../src/core/messages/network.ts';
 import { toHex } from '../../../src/core/base/bytes.ts';
 import { resolveAppDataDirectory } from '../../../src/platform/files/data-directory.ts';
 import { askLockHolderToStop, acquireInstanceLock } from '../../../src/platform/files/instance-lock.ts';
@@ -105,7 +106,7 @@ describe('the resolver', () => {
     expect(await createSystemDnsResolver({ resolve }).lookup('x')).toStrictEqual({
       ok: false,
       code: 'ENOTFOUND',
-      reason: 'the name is not known',
+      reason: networkMessages.hostNotFound(),
     });
   });
 

@@ -46,28 +46,28 @@ export type RawConnectionCliOptions = Readonly<
 type SideOptions = Readonly<Partial<Record<OptionName, string | true>>>;
 
 const OPTION_DEFINITIONS: readonly (readonly [flags: string, what: string])[] = [
-  ['--tls', 'speak TLS with the servers (the options for files mean it, too)'],
-  ['--ca <file>', 'authorities to trust: PEM, PKCS#12 or JKS; otherwise those of the system'],
-  ['--cert <file>', 'your certificate, and its key unless --key names another file'],
-  ['--key <file>', 'the key of your certificate'],
-  ['--sasl <user>', 'log in by SASL DIGEST-MD5'],
-  ['--kerberos', 'log in by Kerberos, with the ticket of kinit (the next four mean it, too)'],
-  ['--keytab <file>', 'log in with this keytab, in place of the ticket'],
-  ['--principal <name>', 'who logs in; otherwise whose ticket it is, or the first of the keytab'],
-  ['--server-principal <name>', 'of the servers, SERVICE[/HOST][@REALM]; otherwise zookeeper/_HOST'],
-  ['--krb5-conf <file>', 'in place of the krb5.conf of the system'],
-  ['--ssh <[user@]host>', 'go through this SSH host'],
-  ['--kubernetes', 'the servers are services or pods: go by kubectl port-forward (the next three mean it, too)'],
-  ['--kube-context <name>', 'otherwise the current context'],
-  ['--kube-namespace <name>', 'otherwise that of the context'],
-  ['--kubeconfig <file>', 'otherwise the one that kubectl takes'],
-  ['--connection <name>', 'a connection saved in the app, in place of all these and of the connect string'],
+  ['--tls', 'connect with TLS (implied by --ca, --cert and --key)'],
+  ['--ca <file>', "trust the CA certificates in this PEM, PKCS#12 or JKS file (default: the system's CA certificates)"],
+  ['--cert <file>', 'use this client certificate; the file must contain the private key unless --key is given'],
+  ['--key <file>', 'read the private key of the client certificate from this file'],
+  ['--sasl <user>', 'authenticate as this user with SASL DIGEST-MD5'],
+  ['--kerberos', 'authenticate with Kerberos, using the ticket from kinit'],
+  ['--keytab <file>', 'authenticate with this keytab instead of a ticket (implies --kerberos)'],
+  ['--principal <name>', "authenticate as this principal (default: the ticket's principal, or the first one in the keytab; implies --kerberos)"],
+  ['--server-principal <name>', "set the servers' principal, as SERVICE[/HOST][@REALM] (default: zookeeper/_HOST; implies --kerberos)"],
+  ['--krb5-conf <file>', "use this file instead of the system's krb5.conf (implies --kerberos)"],
+  ['--ssh <[user@]host>', 'connect through an SSH tunnel to this host'],
+  ['--kubernetes', 'connect with kubectl port-forward, treating the server names as Kubernetes services or pods'],
+  ['--kube-context <name>', 'use this kubectl context (default: the current context; implies --kubernetes)'],
+  ['--kube-namespace <name>', "use this namespace (default: the context's namespace; implies --kubernetes)"],
+  ['--kubeconfig <file>', "use this kubeconfig file instead of kubectl's default (implies --kubernetes)"],
+  ['--connection <name>', 'use a saved connection instead of a connection string and the other connection options'],
 ];
 
 /** Explains why passwords cannot be passed as options, and how to provide them instead. */
 export const PASSWORD_INPUT_HELP_TEXT =
-  'Passwords are no options, since every process can read those: they are asked for at the terminal, ' +
-  'or come from the environment (ZOOSCOPE_SASL_PASSWORD, or ZOOSCOPE_SASL_PASSWORD_FILE with the name of a file; docs/connections.md has all).';
+  'Passwords are not accepted as options, because other processes can read the command line. Enter a password at the prompt, ' +
+  'or set an environment variable such as ZOOSCOPE_SASL_PASSWORD or ZOOSCOPE_SASL_PASSWORD_FILE (see docs/connections.md).';
 
 /**
  * Creates the commander options for reaching an ensemble.
@@ -76,7 +76,7 @@ export const PASSWORD_INPUT_HELP_TEXT =
  */
 export function createConnectionCliOptions(hasTwoEnsembles: boolean): Option[] {
   const all = OPTION_DEFINITIONS.map(([flags, description]) =>
-    new Option(flags, description).helpGroup('How the ensemble is reached:'),
+    new Option(flags, description).helpGroup('Connection options:'),
   );
   if (!hasTwoEnsembles) return all;
   const sideOptions = ['from', 'to'].flatMap((side) =>
@@ -116,13 +116,13 @@ export function parseConnectionCliOptions(
   if (typeof connection === 'string') {
     if (Object.keys(mergedOptions).length > 1)
       throw new InvalidArgumentError(
-        '--connection stands in place of --tls, --ca, --cert, --key, --sasl and --ssh, and of the options for Kerberos and Kubernetes.',
+        '--connection cannot be combined with --tls, --ca, --cert, --key, --sasl, --ssh, or the Kerberos and Kubernetes options.',
       );
     return { connection };
   }
   if (Object.keys(mergedOptions).length === 0) return null;
   if (key !== undefined && cert === undefined)
-    throw new InvalidArgumentError('--key goes with --cert, which names the certificate.');
+    throw new InvalidArgumentError('--key requires --cert.');
   if (typeof sasl === 'string') checkSaslUser(sasl);
   if (typeof ssh === 'string') checkSshDestination(ssh);
   return {
@@ -152,7 +152,7 @@ function isAnyGiven(mergedOptions: SideOptions, names: readonly OptionName[]): b
   const invalid = names.find((name) => /^$|\p{Cc}/u.test(String(mergedOptions[name])));
   if (invalid !== undefined)
     throw new InvalidArgumentError(
-      `--${invalid.replace(/[A-Z]/g, '-$&').toLowerCase()} is empty, or holds a control character.`,
+      `--${invalid.replace(/[A-Z]/g, '-$&').toLowerCase()} must not be empty or contain control characters.`,
     );
   return names.some((name) => mergedOptions[name] !== undefined);
 }
@@ -161,11 +161,11 @@ function isAnyGiven(mergedOptions: SideOptions, names: readonly OptionName[]): b
 function parseKerberosOptions(mergedOptions: SideOptions): Pick<AccessSettings, 'kerberos'> {
   if (!isAnyGiven(mergedOptions, KERBEROS_OPTION_NAMES)) return {};
   if (mergedOptions.sasl !== undefined)
-    throw new InvalidArgumentError('A session logs in by --sasl or by Kerberos, not by both.');
+    throw new InvalidArgumentError('--sasl cannot be combined with the Kerberos options.');
   const serverPrincipal = toStringOrNull(mergedOptions.serverPrincipal);
   if (serverPrincipal !== null && !SERVER_PRINCIPAL_PATTERN.test(serverPrincipal)) {
     throw new InvalidArgumentError(
-      '--server-principal must be SERVICE[/HOST][@REALM], as in zookeeper/_HOST@EXAMPLE.COM.',
+      '--server-principal must be SERVICE[/HOST][@REALM], for example zookeeper/_HOST@EXAMPLE.COM.',
     );
   }
   return {
@@ -182,10 +182,10 @@ function parseKerberosOptions(mergedOptions: SideOptions): Pick<AccessSettings, 
 function parseKubernetesOptions(mergedOptions: SideOptions): Pick<AccessSettings, 'kubernetes'> {
   if (!isAnyGiven(mergedOptions, KUBERNETES_OPTION_NAMES)) return {};
   if (mergedOptions.ssh !== undefined)
-    throw new InvalidArgumentError('The way goes through --ssh or through Kubernetes, not through both.');
+    throw new InvalidArgumentError('--ssh cannot be combined with the Kubernetes options.');
   const namespace = toStringOrNull(mergedOptions.kubeNamespace);
   if (namespace !== null && !DNS_LABEL_PATTERN.test(namespace))
-    throw new InvalidArgumentError('--kube-namespace has small letters, digits and hyphens only.');
+    throw new InvalidArgumentError('--kube-namespace must contain only lowercase letters, digits and hyphens.');
   return {
     kubernetes: {
       context: toStringOrNull(mergedOptions.kubeContext),
@@ -200,8 +200,8 @@ function parseKubernetesOptions(mergedOptions: SideOptions): Pick<AccessSettings
  *   contain a password.
  */
 function checkSaslUser(user: string): void {
-  if (user === '') throw new InvalidArgumentError('--sasl needs the name of a user.');
-  if (user.includes(':')) throw new InvalidArgumentError(`--sasl takes the user alone. ${PASSWORD_INPUT_HELP_TEXT}`);
+  if (user === '') throw new InvalidArgumentError('--sasl requires a user name.');
+  if (user.includes(':')) throw new InvalidArgumentError(`--sasl takes only a user name. ${PASSWORD_INPUT_HELP_TEXT}`);
 }
 
 /** @throws InvalidArgumentError if the destination is not `[USER@]HOST` or contains a password. */
@@ -214,7 +214,7 @@ function checkSshDestination(destination: string): void {
   if (user.includes(':'))
     throw new InvalidArgumentError(`--ssh takes [USER@]HOST, without a password. ${PASSWORD_INPUT_HELP_TEXT}`);
   const problem = validateSshDestination(destination);
-  if (problem !== null) throw new InvalidArgumentError(`--ssh must be [USER@]HOST: ${problem}.`);
+  if (problem !== null) throw new InvalidArgumentError(`--ssh must be [USER@]HOST, but ${problem.text}.`);
 }
 
 function pickSideOptions(options: RawConnectionCliOptions, suffix: SourceOrTargetOptionSuffix): SideOptions {

@@ -20,7 +20,7 @@ export function withPassphrasePrompt(terminal: Terminal, vault: SecretVault): Se
 
 async function promptForPassphrase(terminal: Terminal, vault: SecretVault): Promise<void> {
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-    const passphrase = await terminal.askHidden('The passphrase of the saved passwords: ');
+    const passphrase = await terminal.askHidden('Passphrase for the saved passwords: ');
     if (passphrase === null || passphrase === '') break;
     try {
       await vault.keeping.unlock(passphrase);

@@ -61,13 +61,13 @@ export function createMissingPasswordsError(missing: readonly MissingPassword[])
   if (only !== undefined && second === undefined) {
     return new UsageError(
       'SecretsMissing',
-      `${only.what} is needed: set ${variableFor(only.name)}, or ${variableFor(only.name)}_FILE to a file with it`,
+      `${only.what} is required. Set ${variableFor(only.name)}, or set ${variableFor(only.name)}_FILE to a file that contains the password`,
     );
   }
   const each = missing.map(({ name, what }) => `${variableFor(name)} to ${what}`).join('; ');
   return new UsageError(
     'SecretsMissing',
-    `${missing.length} passwords are needed: set ${each}. With _FILE appended, a variable names a file with the password`,
+    `${missing.length} passwords are required. Set ${each}. To read a password from a file, append _FILE to the variable name`,
   );
 }
 

@@ -43,7 +43,7 @@ export async function checkIfEnsembleIsProduction(
     if (match !== undefined) warning = describeMatch(profile ? `'${profile.name}'` : connect, match);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    warning = `cannot check whether ${connect} is production, because ${error.message}`;
+    warning = `cannot check whether ${connect} is a production ensemble: ${error.message}`;
   }
   return {
     isProduction: match !== undefined,
@@ -56,5 +56,5 @@ export async function checkIfEnsembleIsProduction(
 
 function describeMatch(target: string, { name, readOnly }: ConnectionProfile): string {
   const saved = `the ${readOnly ? 'read-only ' : ''}production connection '${name}'`;
-  return `${target} uses the servers of ${saved}; use --connection '${name}' to apply its safeguards`;
+  return `${target} uses the servers of ${saved}. Use --connection '${name}' to apply its safeguards`;
 }

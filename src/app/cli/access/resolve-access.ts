@@ -165,7 +165,7 @@ async function obtainSecret(
   if (!passwords.canAsk && (await isSecretStoreLocked(secrets, [need]))) {
     throw new UsageError(
       'SecretsLocked',
-      `the saved passwords are locked, that of '${profile.name}' with them: set ZOOSCOPE_PASSPHRASE_FILE to a file with their passphrase`,
+      `cannot read the password for '${profile.name}' because the saved passwords are locked. Set ZOOSCOPE_PASSPHRASE_FILE to a file that contains the passphrase`,
     );
   }
   const { name, what } = toMissingPassword(need, profile);
@@ -177,14 +177,14 @@ const isSecretStoreLocked = async (secrets: SecretStore, missing: readonly Requi
   missing.length > 0 && (await secrets.keeping?.state())?.locked === true;
 
 function toMissingPassword({ kind, scheme, user }: RequiredSecret, { name }: ConnectionProfile): MissingPassword {
-  const what = kind === 'auth' ? scheme : kind === 'sasl' ? 'the SASL user' : `the ${SECRET_LABELS[kind]}`;
+  const what = kind === 'auth' ? scheme : kind === 'sasl' ? 'SASL user' : `the ${SECRET_LABELS[kind]}`;
   return {
     name: kind === 'auth' ? null : kind,
-    what: `the password of ${what}${user === '' ? '' : ` ${user}`} for '${name}'`,
+    what: `the password for ${what}${user === '' ? '' : ` ${user}`} of connection '${name}'`,
   };
 }
 
-const describeSaslPassword = (user: string): string => `the password of the SASL user ${user}`;
+const describeSaslPassword = (user: string): string => `the password for SASL user ${user}`;
 
 /**
  * If several passwords are missing, throws one error that lists them all. Without a terminal to prompt on, each run
@@ -219,15 +219,15 @@ async function findMissingFilePasswords(
         () => false,
         (error: unknown) => error instanceof Unreadable && error.password,
       );
-    if (locked) missingPasswords.push({ name, what: `the password of ${file}` });
+    if (locked) missingPasswords.push({ name, what: `the password for ${file}` });
   }
   return missingPasswords;
 }
 
 const SECRET_LABELS = {
-  trustFile: 'file of trusted authorities',
-  certificateFile: 'certificate',
-  keyFile: 'key',
+  trustFile: 'CA certificate file',
+  certificateFile: 'client certificate',
+  keyFile: 'private key',
   ssh: 'SSH host',
 } as const;
 
@@ -263,11 +263,11 @@ async function completeSecrets(
     if (secrets[lockedError.file] !== undefined)
       throw new UsageError(
         'TlsFilePassword',
-        `${lockedError.message} (it came from ${known[lockedError.file] === undefined ? getPasswordVariableName(lockedError.file) : 'the saved connection'})`,
+        `${lockedError.message} (the password came from ${known[lockedError.file] === undefined ? getPasswordVariableName(lockedError.file) : 'the saved connection'})`,
       );
     secrets[lockedError.file] = await passwords.prompt(
       lockedError.file,
-      `the password of ${tls[lockedError.file] ?? ''}`,
+      `the password for ${tls[lockedError.file] ?? ''}`,
     );
   }
   return secrets;

@@ -24,19 +24,19 @@ import { createConnectionFailureTracker, type ConnectionFailureTracker } from '.
  */
 const NO_RESPONSE_AFTER_MS = 1_000;
 
-const TLS_FILE_ADVICE = 'look at --ca, --cert and --key';
+const TLS_FILE_ADVICE = 'check --ca, --cert and --key';
 const ADVICE_BY_FAILURE_CODE: Readonly<Partial<Record<FailureCode, string>>> = {
-  SpeaksTls: 'say --tls',
-  SpeaksPlain: 'leave --tls, --ca, --cert and --key out, or name the port for TLS',
-  SpeaksHttp: 'name the port for clients, which is often 2181',
-  CertificateUntrusted: '--ca FILE names the authority that signed it',
-  CertificateSelfSigned: '--ca FILE takes the certificate itself',
-  CertificateName: 'use a name of the certificate in the connect string',
+  SpeaksTls: 'use --tls',
+  SpeaksPlain: 'omit --tls, --ca, --cert and --key to disable TLS',
+  SpeaksHttp: 'use the client port, which is usually 2181',
+  CertificateUntrusted: 'use --ca FILE to trust the CA',
+  CertificateSelfSigned: 'use --ca FILE to trust the certificate',
+  CertificateName: 'use a host name from the certificate in the connection string',
   CertificateExpired: 'the server needs a new certificate',
-  CertificateNotYetValid: 'look at the clocks',
-  CertificateRefused: '--ca FILE says whom to trust',
-  ClientCertificateNeeded: '--cert FILE names yours',
-  ClientCertificateRefused: '--cert FILE names another one',
+  CertificateNotYetValid: 'check the clocks',
+  CertificateRefused: 'use --ca FILE to specify the trusted CAs',
+  ClientCertificateNeeded: 'use --cert FILE',
+  ClientCertificateRefused: 'use --cert FILE to specify another certificate',
   TlsFile: TLS_FILE_ADVICE,
   TlsFilePassword: TLS_FILE_ADVICE,
 };
@@ -131,7 +131,7 @@ function connectAndTrack(
     nodeJsClock.after(NO_RESPONSE_AFTER_MS, () =>
       failures.recordFailure(
         formatServer(server),
-        opened ? 'connected, and no answer yet' : 'no connection yet',
+        opened ? 'connected, but no response yet' : 'not connected yet',
         false,
       ),
     );

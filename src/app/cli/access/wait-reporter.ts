@@ -38,14 +38,14 @@ export function startPrintingWaitStatus(
       print(`waiting: ${reason}`);
     }
     const isConnected = client.state === 'connected' || client.state === 'connectedReadOnly';
-    if (isConnected && wasConnected && reportedReasons.size > 0) print('connected again, with the same session');
+    if (isConnected && wasConnected && reportedReasons.size > 0) print('reconnected with the same session');
     if (client.state === 'expired' && wasConnected)
-      print('the session has expired, and its ephemerals and watches with it');
+      print('the session has expired, so its ephemeral znodes and watches were removed');
     if (isConnected) reportedReasons.clear();
     if (client.state !== 'connecting') wasConnected = isConnected;
     silentPolls = client.load.inFlight > 0 ? silentPolls + 1 : 0;
     if (silentPolls > 0 && silentPolls % SILENT_POLLS_PER_REPORT === 0)
-      print(`waiting: connected, and no answer for ${formatElapsedTime(silentPolls * POLL_INTERVAL_MS)}`);
+      print(`waiting: connected, but the server has not responded for ${formatElapsedTime(silentPolls * POLL_INTERVAL_MS)}`);
     cancelPoll = clock.after(POLL_INTERVAL_MS, poll);
   };
   let cancelPoll = clock.after(POLL_INTERVAL_MS, poll);

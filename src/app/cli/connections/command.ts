@@ -1,6 +1,7 @@
 /** Defines the subcommands and options of `zooscope connections`. */
 
 import type { Command } from 'commander';
+import { addHelpExamples } from '../help-examples.ts';
 
 export interface ConnectionImportArguments {
   readonly verb: 'import';
@@ -34,32 +35,36 @@ export function addConnectionsCommand(
   const run = (task: ParsedConnectionsCliCommand['task']): void => onParsed({ kind: 'connections', task });
   const connections = program
     .command('connections')
-    .description('list, import and export the saved connections')
+    .description('list, import and export saved connections')
     .helpCommand(false);
-  connections.addHelpText('afterAll', '\nMore in docs/sharing-connections.md.');
-  connections
+  connections.addHelpText('afterAll', '\nDocumentation: docs/sharing-connections.md');
+  const list = connections
     .command('list')
-    .description('the saved connections, one a line')
-    .option('--json', 'print JSON, one object a line')
+    .description('list the saved connections')
+    .option('--json', 'print one JSON object per line')
     .action(({ json = false }: { json?: boolean }) => run({ verb: 'list', json }));
-  connections
+  const importCommand = connections
     .command('import')
-    .description('add those of ZooInspector, PrettyZoo, ZooNavigator, or of an export')
-    .argument('[file]', '- for standard input; otherwise what PrettyZoo and ZooInspector keep in your home directory')
-    .option('--dry-run', 'show what would be added, and save nothing')
-    .option('--no-passwords', 'leave the passwords of the file out')
+    .description('import connections from ZooInspector, PrettyZoo, ZooNavigator or a Zooscope export')
+    .argument('[file]', 'the file to import, or - for standard input (default: the PrettyZoo and ZooInspector files in your home directory)')
+    .option('--dry-run', 'show which connections would be imported, without saving them')
+    .option('--no-passwords', 'do not import passwords')
     .action((file: string | undefined, { dryRun = false, passwords }: { dryRun?: boolean; passwords: boolean }) => {
       run({ verb: 'import', file: file ?? null, dryRun, passwords });
     });
-  connections
+  const exportCommand = connections
     .command('export')
-    .description('write them for a team, without secrets')
-    .argument('[names...]', 'connections or groups; otherwise all')
-    .option('-o, --output <file>', 'otherwise standard output')
-    .option('--overwrite-file', 'replace the file if it is there')
+    .description('export connections to share with a team, without passwords or keys')
+    .argument('[names...]', 'the connections or groups to export (default: all)')
+    .option('-o, --output <file>', 'write to this file (default: standard output)')
+    .option('--overwrite-file', 'overwrite the output file if it exists')
     .action(
       (names: string[], { output = '-', overwriteFile = false }: { output?: string; overwriteFile?: boolean }) => {
         run({ verb: 'export', names, output: output === '-' ? null : output, overwriteFile });
       },
     );
+addHelpExamples(connections, [['List the saved connections', 'zooscope connections list']]);
+addHelpExamples(list, [['List the saved connections as JSON', 'zooscope connections list --json']]);
+addHelpExamples(importCommand, [['Preview an import from PrettyZoo and ZooInspector', 'zooscope connections import --dry-run'], ["Import a colleague's export", 'zooscope connections import team.json']]);
+addHelpExamples(exportCommand, [['Export all connections to a file', 'zooscope connections export -o team.json']]);
 }

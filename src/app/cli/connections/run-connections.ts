@@ -61,7 +61,7 @@ export async function runConnectionsCommand(options: ConnectionsCommandOptions):
   } = options;
   const vault = withPassphrasePrompt(terminal, openAppSecrets({ dataDirectory, logger }));
   const file = join(dataDirectory, 'profiles.json');
-  const setAside = (): Promise<never> => Promise.reject(new UsageError('StoreFailed', `${file} is damaged`));
+  const setAside = (): Promise<never> => Promise.reject(new UsageError('StoreFailed', `${file} is corrupt`));
   const store = { ...createJsonFileStore(file), setAside };
   const saved = await readProfiles(store);
   const profiles = createProfilesService(
@@ -78,7 +78,7 @@ export async function runConnectionsCommand(options: ConnectionsCommandOptions):
       saved.filter(({ labId }) => labId === null),
       options,
     );
-  else if (saved.length === 0) stderr('zooscope: no connection is saved here\n');
+  else if (saved.length === 0) stderr('zooscope: there are no saved connections\n');
   else
     stdout(
       task.json
@@ -118,24 +118,24 @@ async function runExport(
   );
   const selected = names.length === 0 ? saved : [...new Set(named)];
   if (selected.length === 0)
-    throw new UsageError('UnknownProfile', 'no connection is saved here, apart from local ensembles');
+    throw new UsageError('UnknownProfile', 'there are no saved connections to export. Local ensembles cannot be exported');
   const text = formatTeamConnectionFile(selected, localHomeDirectoryAccess);
   if (output === null) return stdout(text);
   if (!overwriteFile && existsSync(output))
-    throw new UsageError('FileExists', `${output} exists: --overwrite-file replaces it`);
+    throw new UsageError('FileExists', `${output} already exists. Use --overwrite-file to replace it`);
   await writeOutputFile(output, text, overwriteFile);
-  stderr(`zooscope: ${selected.length} exported to ${toSingleLine(output)}, without passwords\n`);
+  stderr(`zooscope: exported ${selected.length} ${selected.length === 1 ? 'connection' : 'connections'} to ${toSingleLine(output)}, without passwords\n`);
 }
 
 async function runImport(task: ConnectionImportArguments, deps: ImportDeps): Promise<number> {
   const files = await readInputFiles(task.file);
   if (task.file === null)
-    deps.stderr('zooscope: only the usual places of PrettyZoo and ZooInspector were looked at: name any other file\n');
+    deps.stderr('zooscope: only the default locations of PrettyZoo and ZooInspector were searched. To import another file, specify its path\n');
   const lock = task.dryRun ? undefined : await acquireInstanceLock(deps.dataDirectory);
   if (lock === null)
     throw new UsageError(
       'AlreadyRunning',
-      'Zooscope is running: choose "Import connections…" on its start page, or end it first',
+      'cannot import while the Zooscope app is running. Use "Import connections…" on its start page, or quit the app first',
     );
   try {
     let unusable = 0;
@@ -157,18 +157,18 @@ async function importFile(
     !dryRun && passwords && entries.some((entry) => entry.state === 'new' && entry.passwords > 0);
   const storesPasswords = hasPasswordsToImport && (await vault.keeping.state()).kind !== 'memory';
   if (!dryRun) await profiles.addAll(selectDraftsToSave(entries, storesPasswords));
-  const stateLabels = { new: dryRun ? 'would add' : 'added', saved: 'skipped', unusable: 'unusable' };
+  const stateLabels = { new: dryRun ? 'would add' : 'added', saved: 'skipped', unusable: 'invalid' };
   stdout(`${toSingleLine(file)} (${tool})\n`);
   for (const { state, name, draft, notes } of entries) {
     stdout(
       `${stateLabels[state].padEnd(10)}${draft === null ? toSingleLine(name) : toTableCells(draft).join('  ').trimEnd()}\n`,
     );
-    for (const note of notes) stdout(`${' '.repeat(12)}${toSingleLine(note)}\n`);
+    for (const note of notes) stdout(`${' '.repeat(12)}${toSingleLine(note.text)}\n`);
   }
-  if (storesPasswords) stderr('zooscope: their passwords are kept with the other saved ones\n');
+  if (storesPasswords) stderr('zooscope: the imported passwords were added to your saved passwords\n');
   else if (hasPasswordsToImport)
     stderr(
-      'zooscope: there is no keychain and no passphrase here, so passwords were left out and will be asked for (docs/saved-passwords.md)\n',
+      'zooscope: passwords were not imported because no keychain or passphrase is available. You will be prompted for them when you connect (see docs/saved-passwords.md)\n',
     );
   return entries.filter(({ state }) => state === 'unusable').length;
 }
@@ -183,7 +183,7 @@ async function readInputFiles(file: string | null): Promise<InputFile[]> {
   }
   const found = await findConnectionFilesOfOtherTools(localHomeDirectoryAccess);
   if (found.length === 0)
-    throw new UsageError('FileFailed', 'there are no connections in ~/.prettyZoo or ~/.zooinspector: name a file');
+    throw new UsageError('FileFailed', 'no connection files were found in ~/.prettyZoo or ~/.zooinspector. Specify the file to import');
   return found;
 }
 

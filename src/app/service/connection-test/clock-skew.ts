@@ -4,6 +4,8 @@
  * connection was opened.
  */
 
+import { getErrorText, type KeyedMessage, type MessageParam, type MessageText } from '../../../core/base/keyed-message.ts';
+import { kerberosMessages } from '../../../core/messages/kerberos.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { connectZooKeeper } from '../../../core/client/connect-zookeeper.ts';
@@ -30,11 +32,19 @@ export async function explainLoginFailure(
   deps: ClockSkewDeps,
   { failure, server }: ZooKeeper,
   signal: CancelSignal,
-): Promise<string> {
-  const reason = (failure?.message ?? '').replace(/^the session has ended: /, '');
-  const measured =
-    server !== null && reason.includes('its clock') ? await describeClockSkew(deps, server, signal) : null;
-  return measured ?? reason;
+): Promise<MessageText> {
+  const text = failure === null ? '' : getErrorText(failure);
+  const reason = findMessage(text, 'client.authEnded')?.params['cause'] ?? text;
+  const mayBeClockSkew = server !== null && findMessage(text, 'kerberos.ticketRejected') !== undefined;
+  const measured = mayBeClockSkew ? await describeClockSkew(deps, server, signal) : null;
+  return measured ?? (typeof reason === 'number' ? text : reason);
+}
+
+/** Finds the message with this key, which may be nested in another message. */
+function findMessage(message: MessageParam, key: string): KeyedMessage | undefined {
+  if (typeof message !== 'object') return undefined;
+  if (message.key === key) return message;
+  return Object.values(message.params).map((param) => findMessage(param, key)).find((found) => found !== undefined);
 }
 
 /**
@@ -47,10 +57,10 @@ async function describeClockSkew(
   { transport, clock, random }: ClockSkewDeps,
   server: ServerAddress,
   signal: CancelSignal,
-): Promise<string | null> {
+): Promise<MessageText | null> {
   const name = formatServer(server);
   const client = connectZooKeeper({ connectString: name, transport, clock, random });
-  const measure = async (timeoutSignal: CancelSignal): Promise<string | null> => {
+  const measure = async (timeoutSignal: CancelSignal): Promise<MessageText | null> => {
     await client.ready({ signal: timeoutSignal });
     const localMs = clock.wallMs();
     const text = await sendFourLetterCommand(transport, clock, server, 'cons', {
@@ -62,11 +72,8 @@ async function describeClockSkew(
     )?.[1];
     const minutes = serverMs === undefined ? 0 : Math.round((Number(serverMs) - localMs) / 60_000);
     if (Math.abs(minutes) < MAX_SKEW_MINUTES) return null;
-    const description =
-      minutes > 0
-        ? `the clock of ${name} is ${minutes} minutes ahead of this computer`
-        : `the clock of ${name} is ${-minutes} minutes behind this computer`;
-    return `${description}; Kerberos allows 5: set the clocks (NTP)`;
+    const describe = minutes > 0 ? kerberosMessages.clockAhead : kerberosMessages.clockBehind;
+return describe({ server: name, minutes: Math.abs(minutes) });
   };
   try {
     return await withTimeout(clock, TIMEOUT_MS, signal, measure, null);

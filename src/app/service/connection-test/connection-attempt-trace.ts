@@ -3,7 +3,8 @@
  * layer. The caller must always close the trace.
  */
 
-import { toEnglish } from '../../../core/base/keyed-message.ts';
+import type { MessageText } from '../../../core/base/keyed-message.ts';
+import { connectionTestMessages } from '../../../core/messages/connection-test.ts';
 import type {
   Connection,
   ServerAddress,
@@ -24,9 +25,9 @@ export type NetworkLayerCheckResult =
    * layer.
    */
   | { readonly ok: true; readonly step: ConnectProgressStep | null }
-  | { readonly ok: false; readonly reason: string; readonly failure: ConnectAttemptFailure | undefined };
+  | { readonly ok: false; readonly reason: MessageText; readonly failure: ConnectAttemptFailure | undefined };
 
-type AttemptOutcome = 'open' | { readonly reason: string; readonly failure: ConnectAttemptFailure | undefined };
+type AttemptOutcome = 'open' | { readonly reason: MessageText; readonly failure: ConnectAttemptFailure | undefined };
 
 const LAYER_ORDER: readonly ConnectionNetworkLayer[] = ['tunnel', 'name', 'socket', 'tls'];
 
@@ -45,7 +46,7 @@ export class ConnectionAttemptTrace {
       },
       onOpen: () => this.#end('open'),
       onData: () => undefined,
-      onClose: (reason, failure) => this.#end({ reason: toEnglish(reason ?? 'closed at once'), failure }),
+      onClose: (reason, failure) => this.#end({ reason: reason ?? connectionTestMessages.closedImmediately(), failure }),
     });
   }
 

@@ -1,5 +1,6 @@
 /** Collects the steps of a running connection test, and emits each step when it starts and when it ends. */
 
+import { toTextFields, type MessageText } from '../../../core/base/keyed-message.ts';
 import type { Clock } from '../../../core/base/clock.ts';
 import type { ConnectionTestMessage, ConnectionTestStep } from '../../contract/connections.ts';
 import type { Failure } from '../../contract/shapes.ts';
@@ -10,7 +11,7 @@ type StepName = ConnectionTestStep['step'];
 export interface ConnectionTestStepResult {
   readonly outcome: 'ok' | 'warning' | 'failed' | 'skipped';
   readonly said?: ConnectionTestMessage;
-  readonly detail?: string;
+  readonly detail?: MessageText;
   readonly failure?: Failure;
   readonly certificate?: TlsHandshakeReport;
 }
@@ -82,7 +83,7 @@ function toTestStep(
     server,
     outcome,
     said: said ?? null,
-    detail: detail ?? '',
+    ...toTextFields('detail', detail ?? ''),
     failure: failure ?? null,
     ...certificateField,
   };

@@ -3,6 +3,8 @@
  * function throws only on cancellation or because of a bug.
  */
 
+import { joinMessages, toTextFields, type MessageText } from '../../../core/base/keyed-message.ts';
+import { connectionTestMessages } from '../../../core/messages/connection-test.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
@@ -19,7 +21,7 @@ import type { ConnectionTestStepResult } from './connection-test-report.ts';
 
 const TIMED_OUT = Symbol('late');
 
-function failed(code: FailureCode, message: string): ConnectionTestStepResult {
+function failed(code: FailureCode, message: MessageText): ConnectionTestStepResult {
   return { outcome: 'failed', detail: message, failure: createFailure('weather', code, message) };
 }
 
@@ -32,16 +34,16 @@ export async function checkNameResolution(
 ): Promise<ConnectionTestStepResult> {
   if (parseIpAddress(host) !== null) return { outcome: 'ok', said: { key: 'address', values: {} } };
   const found = await withTimeout(clock, timeoutMs, signal, () => resolver.lookup(host), TIMED_OUT);
-  if (found === TIMED_OUT) return failed('NameNotFound', `no answer for ${host} in ${timeoutMs} ms`);
-  if (!found.ok) return failed('NameNotFound', `${host}: ${found.reason} (${found.code})`);
-  if (found.addresses.length === 0) return failed('NameNotFound', `${host} has no address`);
+  if (found === TIMED_OUT) return failed('NameNotFound', connectionTestMessages.dnsTimedOut({ host, ms: timeoutMs }));
+  if (!found.ok) return failed('NameNotFound', connectionTestMessages.dnsFailed({ host, cause: found.reason, code: found.code }));
+  if (found.addresses.length === 0) return failed('NameNotFound', connectionTestMessages.noAddress({ host }));
   return { outcome: 'ok', detail: found.addresses.join(', ') };
 }
 
 /** A connection failure that retrying cannot fix, such as a TLS mismatch on the port or a rejected certificate. */
 export interface PermanentConnectFailure {
   readonly code: FailureCode;
-  readonly reason: string;
+  readonly reason: MessageText;
 }
 
 /**
@@ -57,9 +59,9 @@ export async function checkSessionEstablished(
   }: { readonly timeoutMs: number; readonly misfit: Promise<PermanentConnectFailure> },
   signal: CancelSignal,
 ): Promise<ConnectionTestStepResult> {
-  const reasons: string[] = [];
-  const stopListening = client.stateChanges.on(({ reason }) => {
-    if (reason !== null) reasons.push(reason);
+  const reasons: MessageText[] = [];
+  const stopListening = client.stateChanges.on(({ reason, reasonKeyed }) => {
+    if (reason !== null) reasons.push(reasonKeyed ?? reason);
   });
   try {
     const ready = (timeoutSignal: CancelSignal): Promise<PermanentConnectFailure | null> =>
@@ -67,7 +69,7 @@ export async function checkSessionEstablished(
     const end = await withTimeout(clock, timeoutMs, signal, ready, TIMED_OUT);
     if (end !== null && end !== TIMED_OUT) return failed(end.code, end.reason);
     if (end === TIMED_OUT)
-      return failed('NoSession', [`no session in ${timeoutMs} ms`, ...reasons.slice(-1)].join(': '));
+      return failed('NoSession', joinMessages('colon', [connectionTestMessages.sessionTimedOut({ ms: timeoutMs }), ...reasons.slice(-1)]));
   } catch (error) {
     return toFailedResult(error);
   } finally {
@@ -80,7 +82,7 @@ export async function checkSessionEstablished(
     seconds: sessionTimeoutMs / 1_000,
   };
   if (state !== 'connectedReadOnly') return { outcome: 'ok', said: { key: 'session', values } };
-  const problem = 'the server has lost its quorum: it answers reads only';
+  const problem = connectionTestMessages.readOnlyServer();
   return { outcome: 'warning', detail: problem, failure: createFailure('weather', 'NotReadOnly', problem) };
 }
 
@@ -108,13 +110,13 @@ export async function checkCredentialsAccepted(
         TIMED_OUT,
       );
       if (outcome === TIMED_OUT)
-        return failed('RequestTimeout', `no answer to the credentials of ${scheme} in ${timeoutMs} ms`);
+        return failed('RequestTimeout', connectionTestMessages.authTimedOut({ scheme, ms: timeoutMs }));
     } catch (error) {
       return toFailedResult(error);
     }
   }
   if (unknown.length > 0) {
-    const detail = `no password is known for ${unknown.join(', ')}: the test went on without`;
+    const detail = connectionTestMessages.passwordsMissing({ names: unknown.join(', ') });
     return { outcome: 'warning', detail, failure: createFailure('usage', 'SecretsMissing', detail) };
   }
   const names = credentials.map(({ scheme, user }) => (user === '' ? scheme : `${scheme}:${user}`)).join(', ');
@@ -140,17 +142,17 @@ export async function checkRootReadable(
       (timeoutSignal) => client.getData('/', { signal: timeoutSignal }),
       TIMED_OUT,
     );
-    if (found === TIMED_OUT) return failed('OperationTimeout', `no answer from the root in ${timeoutMs} ms`);
+    if (found === TIMED_OUT) return failed('OperationTimeout', connectionTestMessages.rootTimedOut({ ms: timeoutMs }));
     return { outcome: 'ok', said: { key: 'children', values: { n: found.stat.numChildren } } };
   } catch (error) {
     if (!(error instanceof KeeperError)) return toFailedResult(error);
     if (error.code === 'NoAuth') {
-      const detail = 'the root cannot be read with these credentials; other paths may be';
+      const detail = connectionTestMessages.rootDenied();
       return { outcome: 'warning', detail, failure: { ...toFailure(error, '/'), hint: 'hint.openPath' } };
     }
     if (error.code === 'NoNode' && client.chroot !== '') {
-      const detail = `the chroot ${client.chroot} does not exist`;
-      return { outcome: 'failed', detail, failure: { ...toFailure(error, '/'), message: detail, hint: 'hint.chroot' } };
+      const detail = connectionTestMessages.chrootMissing({ path: client.chroot });
+      return { outcome: 'failed', detail, failure: { ...toFailure(error, '/'), ...toTextFields('message', detail), hint: 'hint.chroot' } };
     }
     return toFailedResult(error);
   }
@@ -158,5 +160,5 @@ export async function checkRootReadable(
 
 function toFailedResult(error: unknown): ConnectionTestStepResult {
   if (error instanceof CancelledError || !(error instanceof ZooError)) throw error;
-  return { outcome: 'failed', detail: error.message, failure: toFailure(error) };
+  return { outcome: 'failed', detail: error.text, failure: toFailure(error) };
 }

@@ -5,7 +5,6 @@
  * The progress of each step is reported as it runs. No session is left open afterwards.
  */
 
-import { toEnglish } from '../../../core/base/keyed-message.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
 import { formatConnectString, parseConnectString } from '../../../core/client/connect-string.ts';
@@ -107,7 +106,7 @@ async function runTestSteps(
   // Connect without auth credentials first, to distinguish a rejected password from a failure to get a session.
   const connectString = formatConnectString({ ...target, servers: reached });
   const { transport, refusals } = watchForPermanentFailures(ports.transport, reached.length, (failure, reason) =>
-    requiresUserAction(failure) ? { code: failure.code, reason: toEnglish(reason) } : null,
+    requiresUserAction(failure) ? { code: failure.code, reason } : null,
   );
   const permanentFailure = new Promise<PermanentConnectFailure>((resolve) => {
     void refusals.then((all) => all?.slice(-1).forEach(resolve));

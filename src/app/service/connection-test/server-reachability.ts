@@ -3,7 +3,7 @@
  * report, and all test connections are closed afterwards.
  */
 
-import { toEnglish } from '../../../core/base/keyed-message.ts';
+import { connectionTestMessages } from '../../../core/messages/connection-test.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import { sendFourLetterCommand } from '../../../core/client/four-letter.ts';
@@ -128,7 +128,7 @@ async function detectPodRefusal(
 ): Promise<NetworkLayerCheckResult | undefined> {
   let refusal: NetworkLayerCheckResult | undefined;
   const observedTransport = observeTransport(transport, (failure, reason) => {
-    if (failure.layer === 'tunnel') refusal = { ok: false, reason: toEnglish(reason), failure };
+    if (failure.layer === 'tunnel') refusal = { ok: false, reason, failure };
   });
   await sendFourLetterCommand(observedTransport, clock, server, 'srvr', { timeoutMs, signal }).catch(() =>
     throwIfCancelled(signal),
@@ -139,8 +139,8 @@ async function detectPodRefusal(
 function toTimeoutResult(layer: ConnectionNetworkLayer, address: string, limitMs: number): ConnectionTestStepResult {
   const detail =
     layer === 'tls'
-      ? `no TLS handshake with ${address} in ${limitMs} ms`
-      : `no connection to ${address} in ${limitMs} ms`;
+      ? connectionTestMessages.tlsTimedOut({ server: address, ms: limitMs })
+      : connectionTestMessages.connectTimedOut({ server: address, ms: limitMs });
   return { outcome: 'failed', detail, failure: createFailure('weather', 'SocketTimeout', detail) };
 }
 

@@ -1,6 +1,7 @@
 /** Opens the route to a profile's servers, sets up its SASL login, and classifies route failures. */
 
 import type { MessageText } from '../../../core/base/keyed-message.ts';
+import { kerberosMessages } from '../../../core/messages/kerberos.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import { createDigestMd5Login, type SaslLogin } from '../../../core/client/sasl.ts';
 import { usesSshOrKubectlTunnel } from '../../contract/access.ts';
@@ -23,7 +24,7 @@ export function createSaslLogin(
   { access, secrets }: RouteSettings,
 ): SaslLogin | undefined {
   if (access.kerberos !== undefined) {
-    if (kerberos === undefined) throw new UsageError('KerberosFailed', 'this app cannot log in by Kerberos');
+    if (kerberos === undefined) throw new UsageError('KerberosFailed', kerberosMessages.unavailable());
     return kerberos.login(access.kerberos, usesSshOrKubectlTunnel(access) || access.addresses.length > 0);
   }
   return access.sasl === null

@@ -25,12 +25,12 @@ export function getProfileByName(profiles: readonly ConnectionProfile[], name: s
   if (first !== undefined) {
     throw new UsageError(
       'AmbiguousProfile',
-      `several connections are called '${wanted}': ${formatProfileList(found ?? [])}; say GROUP/NAME, or rename one`,
+      `several connections are named '${wanted}': ${formatProfileList(found ?? [])}. Use GROUP/NAME, or rename one of them`,
     );
   }
   throw new UsageError(
     'UnknownProfile',
-    `no saved connection is called '${wanted}': ${suggestAlternatives(profiles, wanted)}`,
+    `saved connection '${wanted}' not found. ${suggestAlternatives(profiles, wanted)}`,
   );
 }
 
@@ -67,13 +67,13 @@ const namesOf = (profile: ConnectionProfile): readonly string[] => [profile.name
 
 /** Suggests connections with similar names, or lists all connections if none is similar. */
 function suggestAlternatives(profiles: readonly ConnectionProfile[], wanted: string): string {
-  if (profiles.length === 0) return 'none is saved here';
+  if (profiles.length === 0) return 'There are no saved connections';
   const near = profiles.filter((profile) =>
     namesOf(profile).some((name) => isSimilarName(name.toLowerCase(), wanted.toLowerCase())),
   );
   return near.length > 0
-    ? `did you mean ${formatProfileList(near, ' or ')}?`
-    : `there are ${formatProfileList(profiles)}`;
+    ? `Did you mean ${formatProfileList(near, ' or ')}?`
+    : `Saved connections: ${formatProfileList(profiles)}`;
 }
 
 function formatProfileList(profiles: readonly ConnectionProfile[], separator = ', '): string {

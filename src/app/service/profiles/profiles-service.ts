@@ -4,9 +4,12 @@
  */
 
 import * as v from 'valibot';
+import { getErrorText } from '../../../core/base/keyed-message.ts';
+import { secretMessages } from '../../../core/messages/secrets.ts';
+import { connectionFileMessages } from '../../../core/messages/connection-files.ts';
+import { storedFileMessages } from '../../../core/messages/stored-files.ts';
 import { Emitter, type Event } from '../../../core/base/emitter.ts';
 import type { Random } from '../../../core/base/random.ts';
-import { getErrorMessage } from '../../../core/base/error-info.ts';
 import { CONNECTION_PASSWORD_NAMES, type ConnectionPasswordName } from '../../contract/access.ts';
 import { ConnectionProfile, type ProfileDraft } from '../../contract/connections.ts';
 import { normalizeConnectString } from '../../../core/model/connect-string.ts';
@@ -27,7 +30,7 @@ import type { ConnectionSecretsProvider } from './required-secrets.ts';
  */
 const PROFILES_VERSION = 3;
 const PROFILES_DOCUMENT: StoredDocumentSpec<{ profiles: ConnectionProfile[] }> = {
-  title: 'connections',
+  title: storedFileMessages.connections(),
   version: PROFILES_VERSION,
   schema: v.object({ profiles: v.array(ConnectionProfile) }),
   empty: { profiles: [] },
@@ -95,7 +98,7 @@ export function createProfilesService(
     (await document.get()).profiles.find((profile) => profile.id === id);
   const get = async (id: string): Promise<ConnectionProfile> => {
     const found = await find(id);
-    if (found === undefined) throw new UsageError('UnknownProfile', `there is no saved connection ${id}`);
+    if (found === undefined) throw new UsageError('UnknownProfile', connectionFileMessages.unknownConnection({ id }));
     return found;
   };
 
@@ -138,7 +141,7 @@ export function createProfilesService(
         });
         await change((profiles) => profiles.map((entry) => (entry.id === id ? storedIds(entry) : entry)));
       } catch (error) {
-        notices.add('warning', 'SecretNotKept', `The password could not be kept: ${getErrorMessage(error)}`);
+        notices.add('warning', 'SecretNotKept', secretMessages.notSaved({ cause: getErrorText(error) }));
       }
     },
     touch: (id, atMs) =>

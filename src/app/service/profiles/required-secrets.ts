@@ -207,7 +207,7 @@ function createSecretsMissingError({ id, name }: ConnectionProfile, needs: reado
   const what = needs.map(formatSecretName).join(', ');
   return new UsageError(
     'SecretsMissing',
-    `${name} cannot be opened before its secrets are known: ${what}`,
+    `cannot open ${name} because these passwords are missing: ${what}`,
     createFailureReason('secretsMissing', { profileId: id, name, what }),
   );
 }

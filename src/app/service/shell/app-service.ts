@@ -1,6 +1,7 @@
 /** Provides information about the app, its settings and its notices. */
 
 import * as v from 'valibot';
+import { storedFileMessages } from '../../../core/messages/stored-files.ts';
 import { Emitter, type Event } from '../../../core/base/emitter.ts';
 import { DEFAULT_APP_SETTINGS, AppSettings } from '../../contract/app.ts';
 import type { CommandParams } from '../../contract/contract.ts';
@@ -29,7 +30,7 @@ export function createSettingsService(
   emit: ServiceEventEmitFn,
 ): SettingsService {
   const document = openStoredDocument(store, notices, {
-    title: 'settings',
+    title: storedFileMessages.settings(),
     version: SETTINGS_VERSION,
     schema: StoredSettingsSchema,
     empty: { settings: {} },

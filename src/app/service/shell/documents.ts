@@ -4,7 +4,8 @@
  */
 
 import * as v from 'valibot';
-import { getErrorMessage } from '../../../core/base/error-info.ts';
+import { getErrorText, joinMessages, type MessageText } from '../../../core/base/keyed-message.ts';
+import { storedFileMessages } from '../../../core/messages/stored-files.ts';
 import type { BackendApiSchema } from '../../contract/define.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { DocumentStore, DocumentLoadResult } from '../ports.ts';
@@ -12,7 +13,7 @@ import type { UserNotificationService } from './notices.ts';
 
 export interface StoredDocumentSpec<T> {
   /** The name used in messages to the user, such as "connections" or "settings". */
-  readonly title: string;
+  readonly title: MessageText;
   /** The format version, saved in the field `schema`. A document with a higher version is not loaded. */
   readonly version: number;
   readonly schema: BackendApiSchema<T>;
@@ -42,7 +43,7 @@ export function openStoredDocument<T>(
 ): StoredDocument<T> {
   let loaded: Promise<T> | null = null;
   let lastUpdate: Promise<unknown> = Promise.resolve();
-  const title = store.name === undefined ? spec.title : `${spec.title} in ${store.name}`;
+  const title = describeDocument(spec, store);
 
   const load = async (): Promise<T> => {
     try {
@@ -50,7 +51,7 @@ export function openStoredDocument<T>(
     } catch (error) {
       // The next call retries the load. Nothing is saved until a load succeeds, so existing data cannot be overwritten.
       loaded = null;
-      throw new UsageError('StoreFailed', `the ${title} could not be read: ${getErrorMessage(error)}`);
+      throw new UsageError('StoreFailed', storedFileMessages.readFailed({ title, cause: getErrorText(error) }));
     }
   };
   const get = (): Promise<T> => (loaded ??= load());
@@ -59,7 +60,7 @@ export function openStoredDocument<T>(
     try {
       await store.save({ schema: spec.version, ...(next as object) });
     } catch (error) {
-      throw new UsageError('StoreFailed', `the ${title} could not be saved: ${getErrorMessage(error)}`);
+      throw new UsageError('StoreFailed', storedFileMessages.saveFailed({ title, cause: getErrorText(error) }));
     }
     loaded = Promise.resolve(next);
     return next;
@@ -86,27 +87,31 @@ export async function readStoredDocument<T>(
 ): Promise<T> {
   const parsed = parseDocument(await store.load(), spec);
   if (parsed.ok) return parsed.value;
-  const problem = `the saved ${spec.title} in ${store.name ?? 'the store'} could not be read: ${parsed.reason}`;
-  const next = parsed.code === 'StoredDocumentNewer' ? 'Update Zooscope' : 'Repair it, or move it away to start over';
-  throw new UsageError('StoreFailed', `${problem}. The file was not changed. ${next}`);
+  const problem = storedFileMessages.readFailed({ title: describeDocument(spec, store), cause: parsed.reason });
+  const next = parsed.code === 'StoredDocumentNewer' ? storedFileMessages.updateAdvice() : storedFileMessages.repairAdvice();
+  throw new UsageError('StoreFailed', joinMessages('sentence', [problem, next]));
+}
+
+function describeDocument<T>({ title }: StoredDocumentSpec<T>, { name }: Pick<DocumentStore, 'name'>): MessageText {
+  return name === undefined ? title : storedFileMessages.titleInFile({ title, file: name });
 }
 
 type ParseResult<T> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly code: 'StoredDocumentDamaged' | 'StoredDocumentNewer'; readonly reason: string };
+  | { readonly ok: false; readonly code: 'StoredDocumentDamaged' | 'StoredDocumentNewer'; readonly reason: MessageText };
 
 function parseDocument<T>(stored: DocumentLoadResult, spec: StoredDocumentSpec<T>): ParseResult<T> {
   if (stored.kind === 'none') return { ok: true, value: spec.empty };
   if (stored.kind === 'damaged') return { ok: false, code: 'StoredDocumentDamaged', reason: stored.reason };
   const version = versionOf(stored.value);
   if (version !== null && version > spec.version) {
-    const reason = `it was written by a newer release (schema ${version}, this one knows ${spec.version})`;
+    const reason = storedFileMessages.newerRelease({ found: version, known: spec.version });
     return { ok: false, code: 'StoredDocumentNewer', reason };
   }
   const result = v.safeParse(spec.schema, stored.value);
   if (result.success) return { ok: true, value: result.output };
   const field = v.getDotPath(result.issues[0]);
-  const reason = field === null ? 'it is not a JSON object' : `the field ${field} is missing or invalid`;
+  const reason = field === null ? storedFileMessages.notAnObject() : storedFileMessages.invalidField({ name: field });
   return { ok: false, code: 'StoredDocumentDamaged', reason };
 }
 
@@ -117,10 +122,9 @@ async function loadOrSetAside<T>(
 ): Promise<T> {
   const parsed = parseDocument(await store.load(), spec);
   if (parsed.ok) return parsed.value;
-  const backupPath = await store.setAside();
-  const problem = `The saved ${spec.title} could not be read: ${parsed.reason}. They are kept as ${backupPath}`;
-  const next = `. To restore them, quit Zooscope, repair that file and rename it to ${store.name ?? 'its old name'}`;
-  notices.add('error', parsed.code, `${problem}${parsed.code === 'StoredDocumentNewer' ? '' : next}.`);
+  const params = { title: spec.title, cause: parsed.reason, copy: await store.setAside() };
+const notice = parsed.code === 'StoredDocumentNewer' ? storedFileMessages.setAside(params) : storedFileMessages.setAsideForRepair({ ...params, file: store.name ?? storedFileMessages.originalName() });
+notices.add('error', parsed.code, notice);
   return spec.empty;
 }
 

@@ -1,5 +1,7 @@
 /** Handles the calls with which the UI reads and changes where passwords are stored. */
 
+import { toTextFields } from '../../../core/base/keyed-message.ts';
+import { secretMessages } from '../../../core/messages/secrets.ts';
 import type { SecretStorageState } from '../../contract/secrets.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { CommandHandlersFor, ServiceEventEmitFn } from '../context.ts';
@@ -11,7 +13,7 @@ const IN_MEMORY_STATE: SecretStorageState = {
   chosen: true,
   locked: false,
   asked: false,
-  keychainProblem: 'not looked for',
+  ...toTextFields('keychainProblem', secretMessages.memoryOnly()),
 };
 
 /**
@@ -24,7 +26,7 @@ export function createSecretsHandlers(
 ): CommandHandlersFor<'secrets.state' | 'secrets.unlock' | 'secrets.keep'> {
   keeping?.changed.on((state) => emit('secrets.changed', state));
   const requireStorage = (): SecretStorageControl => {
-    if (keeping === undefined) throw new UsageError('SecretsLocked', 'passwords stay in memory here');
+    if (keeping === undefined) throw new UsageError('SecretsLocked', secretMessages.memoryOnly());
     return keeping;
   };
   return {

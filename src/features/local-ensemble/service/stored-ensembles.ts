@@ -4,6 +4,7 @@
  */
 
 import * as v from 'valibot';
+import { storedFileMessages } from '../../../core/messages/stored-files.ts';
 import { LOCAL_SERVER_ENGINES } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { openStoredDocument, type StoredDocument } from '../../../app/service/shell/documents.ts';
@@ -41,7 +42,7 @@ export function openLocalEnsembleListDocument(
   notices: UserNotificationService,
 ): LocalEnsembleListDocument {
   return openStoredDocument(ports.openStore('lab'), notices, {
-    title: 'local servers',
+    title: storedFileMessages.localEnsembles(),
     version: DOCUMENT_VERSION,
     schema: DocumentSchema,
     empty: { servers: [] },

@@ -3,13 +3,15 @@
  * adds detail.
  */
 
+import type { MessageText } from '../../../core/base/keyed-message.ts';
+import { kubernetesMessages } from '../../../core/messages/kubernetes.ts';
 import type { KubernetesErrorCode } from '../../../core/model/failure-codes.ts';
 import { DialError } from '../dial.ts';
 
 const MAX_DETAIL_LENGTH = 400;
 
 /** Creates the error for a failure to reach a server through Kubernetes. */
-export const createKubernetesError = (code: KubernetesErrorCode, message: string): DialError =>
+export const createKubernetesError = (code: KubernetesErrorCode, message: MessageText): DialError =>
   new DialError(message, { layer: 'tunnel', code });
 
 /**
@@ -33,7 +35,7 @@ export function detectConnectionRefusedByPod(stderr: string): DialError | null {
     ? null
     : createKubernetesError(
         'PodUnreachable',
-        `nothing in the pod listens on port ${port} of localhost: check the port, and clientPortAddress`,
+        kubernetesMessages.portClosed({ port }),
       );
 }
 
@@ -48,26 +50,26 @@ export function parseKubectlError(stderr: string): DialError {
   if (/forbidden/i.test(detail))
     return createKubernetesError(
       'KubeDenied',
-      `the cluster does not allow it: ask for the rights to get pods and services, and to create pods/portforward; ${detail}`,
+      kubernetesMessages.forbidden({ detail }),
     );
   if (/Unauthorized|must be logged in|provide credentials|getting credentials/.test(detail)) {
     return createKubernetesError(
       'KubeDenied',
-      `the cluster does not take your login: log in again, so that kubectl works in a terminal; ${detail}`,
+      kubernetesMessages.unauthorized({ detail }),
     );
   }
   if (detail.includes('(NotFound)')) return createKubernetesError('KubeNotFound', detail);
   if (/loading config file|no such file|invalid configuration|x509/.test(detail))
-    return createKubernetesError('KubeConfig', `the kubeconfig cannot be used; ${detail}`);
+    return createKubernetesError('KubeConfig', kubernetesMessages.invalidKubeconfig({ detail }));
   if (/Unable to connect to the server|connection to the server|dial tcp|ServiceUnavailable/.test(detail))
-    return createKubernetesError('KubeUnreachable', `the cluster cannot be reached; ${detail}`);
+    return createKubernetesError('KubeUnreachable', kubernetesMessages.clusterUnreachable({ detail }));
   if (/pod is not running|lost connection to pod|error upgrading connection|timed out waiting/.test(detail)) {
     return (
       detectConnectionRefusedByPod(stderr) ??
-      createKubernetesError('PodUnreachable', `the pod cannot be reached; ${detail}`)
+      createKubernetesError('PodUnreachable', kubernetesMessages.podUnreachable({ detail }))
     );
   }
   return detail === ''
-    ? createKubernetesError('PodUnreachable', 'kubectl has ended')
+    ? createKubernetesError('PodUnreachable', kubernetesMessages.exited())
     : createKubernetesError('KubectlFailed', `kubectl: ${detail}`);
 }

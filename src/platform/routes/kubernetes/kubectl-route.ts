@@ -6,6 +6,8 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { Duplex, PassThrough } from 'node:stream';
+import { getErrorText } from '../../../core/base/keyed-message.ts';
+import { kubernetesMessages } from '../../../core/messages/kubernetes.ts';
 import type { ServerAddress, ConnectProgressStep } from '../../../core/client/transport.ts';
 import type { KubectlTunnelSettings } from '../../../app/service/access-ports.ts';
 import { DialError, type ClosableDialer } from '../dial.ts';
@@ -82,12 +84,12 @@ export function createKubectlRoute(access: KubectlTunnelSettings): ClosableDiale
 
 function recordFailure(destination: ServerForwardState, cause: Error): Error {
   if (!(cause instanceof DialError))
-    return createKubernetesError('PodUnreachable', `the pod cannot be reached; ${cause.message}`);
+    return createKubernetesError('PodUnreachable', kubernetesMessages.podUnreachable({ detail: getErrorText(cause) }));
   // If the pod was reachable before, treat "not found" as a transient error. A pod is missing for a short time while
   // Kubernetes replaces it.
   const error =
     destination.wasReached && cause.failure.code === 'KubeNotFound'
-      ? createKubernetesError('PodUnreachable', cause.message)
+      ? createKubernetesError('PodUnreachable', cause.text)
       : cause;
   destination.failure = { error, untilMs: performance.now() + FAILURE_BACKOFF_MS };
   return error;

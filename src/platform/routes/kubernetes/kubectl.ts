@@ -5,6 +5,7 @@
 
 import { spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
+import { kubernetesMessages } from '../../../core/messages/kubernetes.ts';
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import { CancelledError } from '../../../core/model/errors.ts';
 import type { KubectlTunnelSettings } from '../../../app/service/access-ports.ts';
@@ -72,7 +73,7 @@ export function startKubectl(
     .on('data', (text: string) => (stderrTail = (stderrTail + text).slice(-MAX_STDERR_LENGTH)));
   const notFoundError = createKubernetesError(
     'NoKubectl',
-    `${program} was not found: install kubectl, or name it in ZOOSCOPE_KUBECTL`,
+    kubernetesMessages.kubectlNotFound({ program }),
   );
   return {
     stdout: child.stdout.setEncoding('utf8'),
@@ -98,7 +99,7 @@ export function startKubectl(
 export const createKubectlTimeoutError = (): DialError =>
   createKubernetesError(
     'KubeUnreachable',
-    `kubectl got no answer from the cluster in ${KUBECTL_TIMEOUT_MS / 1_000} seconds`,
+    kubernetesMessages.timedOut({ seconds: KUBECTL_TIMEOUT_MS / 1_000 }),
   );
 
 /**
@@ -119,7 +120,7 @@ export async function runKubectlJson(
     if (output.length < MAX_STDOUT_LENGTH) output += text;
     else
       kubectl.stop(
-        createKubernetesError('KubectlFailed', 'the namespace has too much to list: type the names of the servers'),
+        createKubernetesError('KubectlFailed', kubernetesMessages.tooManyObjects()),
       );
   });
   const timer = setTimeout(() => kubectl.stop(createKubectlTimeoutError()), KUBECTL_TIMEOUT_MS);
@@ -132,6 +133,6 @@ export async function runKubectlJson(
   try {
     return JSON.parse(output);
   } catch {
-    throw createKubernetesError('KubectlFailed', 'kubectl answered with something that is no JSON');
+    throw createKubernetesError('KubectlFailed', kubernetesMessages.invalidJson());
   }
 }

@@ -2,6 +2,7 @@
  * Uses kubectl to list the contexts of a kubeconfig, and the pods and services in a namespace that look like ZooKeeper.
  */
 
+import { kubernetesMessages } from '../../../core/messages/kubernetes.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type {
@@ -52,7 +53,7 @@ async function listContexts({ kubeconfig }: KubectlTunnelSettings, signal: Cance
     signal,
   )) as KubeConfig;
   const contexts = config.contexts ?? [];
-  if (contexts.length === 0) throw createKubernetesError('KubeConfig', 'kubectl knows no cluster: name a kubeconfig');
+  if (contexts.length === 0) throw createKubernetesError('KubeConfig', kubernetesMessages.noContexts());
   return contexts.map(({ name, context }) => ({
     name,
     namespace: context?.namespace ?? 'default',
@@ -79,8 +80,8 @@ export async function resolveKubernetesContext(
     .map(({ name }) => name)
     .join(', ');
   if (access.context === null)
-    throw createKubernetesError('KubeConfig', `kubectl has no current context; name one of ${contextNames}`);
-  throw createKubernetesError('KubeConfig', `kubectl has no context ${access.context}; name one of ${contextNames}`);
+    throw createKubernetesError('KubeConfig', kubernetesMessages.noCurrentContext({ contexts: contextNames }));
+  throw createKubernetesError('KubeConfig', kubernetesMessages.unknownContext({ context: access.context, contexts: contextNames }));
 }
 
 async function discoverServers(access: KubectlTunnelSettings, signal: CancelSignal): Promise<KubeServerGroup[]> {

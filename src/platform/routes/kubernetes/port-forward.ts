@@ -4,6 +4,7 @@
  */
 
 import { createInterface } from 'node:readline';
+import { kubernetesMessages } from '../../../core/messages/kubernetes.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import { guessKubernetesTargets } from '../../../core/model/kubernetes-names.ts';
 import { DialError } from '../dial.ts';
@@ -92,11 +93,11 @@ export class KubectlPortForward {
     if (tried.length === 0)
       throw createKubernetesError(
         'KubeNotFound',
-        `${host} is no name of a service or a pod: name the servers as the cluster does, such as zookeeper:2181`,
+        kubernetesMessages.invalidName({ host }),
       );
     throw createKubernetesError(
       'KubeNotFound',
-      `not found in the context ${access.context}: ${tried.join(', ')}; check the name and the namespace`,
+      kubernetesMessages.notFound({ context: access.context, tried: tried.join(', ') }),
     );
   }
 

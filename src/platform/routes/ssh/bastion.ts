@@ -4,6 +4,7 @@
  * a backoff delay.
  */
 
+import { sshMessages } from '../../../core/messages/ssh.ts';
 import type { ServerAddress, ConnectProgressStep } from '../../../core/client/transport.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { waitForLoginShellPath } from '../../processes/login-path.ts';
@@ -70,7 +71,7 @@ export class SshBastion {
   ): Promise<SshStreamProcessSpec> {
     await waitForLoginShellPath();
     if (this.#consumerCount === 0)
-      throw createSshTunnelError(this.#destination.destination, 'TunnelClosed', 'the connection was closed');
+      throw createSshTunnelError(this.#destination.destination, 'TunnelClosed', sshMessages.connectionClosed());
     if (this.#refusal !== null && performance.now() < this.#refusal.untilMs) throw this.#refusal.error;
     this.#tunnel ??= this.#open();
     const onStepAndResetBackoff = (step: ConnectProgressStep): void => {
@@ -100,7 +101,7 @@ export class SshBastion {
       return createSshTemporaryFolder(ASKPASS_FILES, fallbackFolders);
     } catch (error) {
       throw error instanceof UsageError
-        ? createSshTunnelError(this.#destination.destination, 'NoPrivateFolder', error.message)
+        ? createSshTunnelError(this.#destination.destination, 'NoPrivateFolder', error.text)
         : error;
     }
   }

@@ -1,6 +1,7 @@
 /** Tracks one SSH login: its prompts, its debug output and its result. */
 
 import { spawn, type ChildProcess } from 'node:child_process';
+import { sshMessages } from '../../../core/messages/ssh.ts';
 import { openAskpassListener, type AskpassListener } from './askpass-listener.ts';
 import type { SshLoginResponder } from './prompt-responder.ts';
 import { detectSshVariant } from './askpass-command.ts';
@@ -121,11 +122,11 @@ export class SshLogin {
 
 export function createSshStartError(destination: string, error: Error): DialError {
   if ((error as NodeJS.ErrnoException).code !== 'ENOENT')
-    return createSshTunnelError(destination, 'SshFailed', `ssh could not be started (${error.message})`);
+    return createSshTunnelError(destination, 'SshFailed', sshMessages.startFailed({ cause: error.message }));
   return createSshTunnelError(
     destination,
     'NoSsh',
-    `there is no ssh on this machine: ${getSshInstallAdvice(process.platform)}`,
+    sshMessages.notInstalled({ advice: getSshInstallAdvice(process.platform) }),
   );
 }
 

@@ -7,6 +7,8 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { accessSync, constants, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { MessageText } from '../../../core/base/keyed-message.ts';
+import { sshMessages } from '../../../core/messages/ssh.ts';
 import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import { getErrorMessage } from '../../../core/base/error-info.ts';
 import { UsageError } from '../../../core/model/errors.ts';
@@ -50,7 +52,7 @@ export function createSshTemporaryFolder(
   fallbackParents: readonly string[],
 ): SshTemporaryFolder {
   const isWindows = process.platform === 'win32';
-  let failure = 'the paths are too long for a socket';
+  let failure: MessageText = sshMessages.socketPathTooLong();
   for (const parent of [tmpdir(), ...(isWindows ? [] : ['/tmp']), ...fallbackParents]) {
     if (!isWindows && encodeUtf8(parent).length > MAX_SOCKET_PATH_BYTES - 'zooscope-123456/a12345678'.length) continue;
     try {
@@ -71,7 +73,7 @@ export function createSshTemporaryFolder(
   }
   throw new UsageError(
     'NoPrivateFolder',
-    `no folder could be made in which the sockets and the questions of ssh are safe: ${failure}`,
+    sshMessages.noPrivateFolder({ cause: failure }),
   );
 }
 

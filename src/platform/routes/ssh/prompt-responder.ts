@@ -8,6 +8,8 @@
  * host.
  */
 
+import type { MessageText } from '../../../core/base/keyed-message.ts';
+import { sshMessages } from '../../../core/messages/ssh.ts';
 import type {
   RoutePrompter,
   RoutePromptAnswer,
@@ -81,8 +83,6 @@ const allowsSavedSecret = ({ kind, isDestination }: LocatedPrompt): boolean =>
  */
 const REUSABLE_PROMPT_KINDS: readonly RoutePromptRequest['kind'][] = ['password', 'passphrase'];
 
-const PASSPHRASE_WITHHELD_MESSAGE =
-  'the host asks for a password, but the given secret is the passphrase of a key and was not sent: authorize the key on the host, or set PubkeyAuthentication no for the host if the secret is also its password';
 
 export class SshPromptResponder {
   readonly #destination: string;
@@ -263,7 +263,7 @@ export class SshLoginResponder {
   #explainMissingAnswer(prompt: LocatedPrompt, refused: boolean): DialError {
     const isWithheld = prompt.kind === 'password' && prompt.isDestination && this.#responder.hasSavedPassphrase;
     const why = isWithheld
-      ? PASSPHRASE_WITHHELD_MESSAGE
+      ? sshMessages.passphraseWithheld()
       : explainNonInteractiveFailure(prompt, this.#destination, refused);
     return createSshTunnelError(this.#destination, 'NobodyToAsk', why);
   }
@@ -296,12 +296,12 @@ function createCancelledLoginError({ kind, about }: SshPrompt, destination: stri
     return createSshTunnelError(
       destination,
       'HostKeyRefused',
-      `the host key of ${about ?? 'the host'} was not accepted`,
+      sshMessages.hostKeyRejected({ host: about ?? destination }),
     );
   return createSshTunnelError(
     destination,
     'LoginCancelled',
-    'the login was cancelled; open the connection again to be asked again',
+    sshMessages.loginCancelled(),
   );
 }
 
@@ -314,16 +314,14 @@ function explainNonInteractiveFailure(
   { kind, about, text, isDestination }: LocatedPrompt,
   destination: string,
   refused: boolean,
-): string {
-  const cannotPrompt = 'nobody can be asked here';
-  const setVariableAdvice = 'set ZOOSCOPE_SSH_PASSWORD';
+): MessageText {
   if (kind === 'hostKey')
-    return `the host key of ${about ?? 'the host'} is not known, and ${cannotPrompt}: run "ssh ${destination}" once in a terminal, and compare the fingerprint`;
-  if (kind === 'passphrase' && refused) return `the passphrase that was given is not that of the key ${about ?? ''}`;
+    return sshMessages.cannotPromptForHostKey({ host: about ?? destination, destination });
+  if (kind === 'passphrase' && refused) return sshMessages.wrongPassphrase({ key: about ?? '' });
   if (kind === 'passphrase')
-    return `the key ${about ?? ''} has a passphrase, and ${cannotPrompt}: ${setVariableAdvice}, or add the key to the agent with ssh-add`;
+    return sshMessages.cannotPromptForPassphrase({ key: about ?? '' });
   if (kind === 'password' && !isDestination)
-    return `the jump host ${about ?? ''} asks for a password, and a saved password or ZOOSCOPE_SSH_PASSWORD is only sent to ${destination}: use a key for the jump host, or run the command in a terminal`;
-  if (kind === 'password' && refused) return `the password that was given for ${about ?? 'it'} was refused`;
-  return `it asks "${text}", and ${cannotPrompt}: ${kind === 'password' ? `${setVariableAdvice}, or ` : ''}use a key of the agent, or a terminal`;
+    return sshMessages.jumpHostNeedsPassword({ jumpHost: about ?? '', destination });
+  if (kind === 'password' && refused) return sshMessages.wrongPassword({ user: about ?? destination });
+  return kind === 'password' ? sshMessages.cannotPromptForPassword({ prompt: text }) : sshMessages.cannotPrompt({ prompt: text });
 }

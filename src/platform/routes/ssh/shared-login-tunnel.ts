@@ -11,6 +11,7 @@ import type { ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { sshMessages } from '../../../core/messages/ssh.ts';
 import type { ServerAddress, ConnectProgressStep } from '../../../core/client/transport.ts';
 import { SshLogin, createSshStartError, spawnDetachedSsh } from './login.ts';
 import { buildSshControlMasterArgs, ENGLISH_LOCALE_ENV, buildSshMultiplexedStreamArgs } from './ssh-command.ts';
@@ -58,7 +59,7 @@ export class MultiplexedSshTunnel implements SshTunnel {
       onSpawnError: (error) => createSshStartError(to.destination, error),
       onExit: async (opened) => {
         const isMasterGone = await Promise.race([master.gone.then(() => true), delay(MASTER_EXIT_GRACE_MS, false)]);
-        if (isMasterGone) return createSshTunnelError(to.destination, 'TunnelCut', 'the connection was cut');
+        if (isMasterGone) return createSshTunnelError(to.destination, 'TunnelCut', sshMessages.connectionLost());
         if (opened) return null;
         const reason = master.refusals.getReason(server);
         return reason === null
@@ -81,7 +82,7 @@ export class MultiplexedSshTunnel implements SshTunnel {
       const login = await SshLogin.open(this.#deps, () => this.#child?.kill());
       if (this.#closed) {
         login.close();
-        throw createSshTunnelError(to.destination, 'TunnelClosed', 'the connection was closed');
+        throw createSshTunnelError(to.destination, 'TunnelClosed', sshMessages.connectionClosed());
       }
       const child = spawnDetachedSsh(
         ssh.program,

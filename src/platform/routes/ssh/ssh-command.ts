@@ -6,6 +6,8 @@
  * - No port is opened that other users could connect to.
  */
 
+import type { KeyedMessage } from '../../../core/base/keyed-message.ts';
+import { sshMessages } from '../../../core/messages/ssh.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import { formatAddress } from '../../../core/model/server-address.ts';
 
@@ -52,11 +54,11 @@ export function resolveSshProgram(env: Readonly<Record<string, string | undefine
  * because ssh may pass the destination to a shell through a ProxyCommand or `Match exec` in the user's configuration.
  * OpenSSH 9.6 and later reject these characters too.
  */
-export function validateSshDestination(destination: string): string | null {
-  if (destination === '' || destination.startsWith('-')) return 'it is not a host';
-  if (/[\s\p{Cc}'`";&<>|(){}]/u.test(destination)) return 'it has characters that no host and no user has';
+export function validateSshDestination(destination: string): KeyedMessage | null {
+  if (destination === '' || destination.startsWith('-')) return sshMessages.notAHost();
+  if (/[\s\p{Cc}'`";&<>|(){}]/u.test(destination)) return sshMessages.invalidCharacters();
   const host = destination.slice(destination.lastIndexOf('@') + 1);
-  return host === '' || host.startsWith('-') || /[$\\]/.test(host) ? 'it has characters that no host has' : null;
+  return host === '' || host.startsWith('-') || /[$\\]/.test(host) ? sshMessages.invalidHost() : null;
 }
 
 /**
@@ -146,10 +148,10 @@ export const ENGLISH_LOCALE_ENV = { LC_ALL: 'C', LANGUAGE: '' } as const;
  *
  * @param platform The value of `process.platform`.
  */
-export function getSshInstallAdvice(platform: string): string {
-  if (platform === 'win32') return 'Windows has it under Settings, System, Optional features: "OpenSSH Client"';
-  if (platform === 'darwin') return 'macOS brings it as /usr/bin/ssh: look at PATH';
-  return 'install the package openssh-client (Debian, Ubuntu), openssh-clients (Fedora, Red Hat, SUSE) or openssh (Arch, Alpine)';
+export function getSshInstallAdvice(platform: string): KeyedMessage {
+  if (platform === 'win32') return sshMessages.installOnWindows();
+  if (platform === 'darwin') return sshMessages.installOnMac();
+  return sshMessages.installOnLinux();
 }
 
 const timeoutOptions = (): string[] => [

@@ -3,6 +3,8 @@
  * no I/O.
  */
 
+import { joinMessages, prefixMessage, type MessageText } from '../../../core/base/keyed-message.ts';
+import { sshMessages } from '../../../core/messages/ssh.ts';
 import type { SshTunnelErrorCode } from '../../../core/model/failure-codes.ts';
 import { DialError } from '../dial.ts';
 
@@ -16,7 +18,7 @@ export const SSH_LOGIN_REFUSED_CODES: readonly string[] = ['LoginRefused', 'TooM
 type FailureRule = readonly [
   pattern: RegExp,
   code: SshTunnelErrorCode,
-  say: (match: RegExpExecArray, report: SshOutputParser) => string,
+  say: (match: RegExpExecArray, report: SshOutputParser) => MessageText,
 ];
 
 /**
@@ -27,74 +29,77 @@ const FAILURE_RULES: readonly FailureRule[] = [
   [
     /^Offending (\S+) key in (.+)$/m,
     'HostKeyChanged',
-    ([, type, location], report) =>
-      `the host key has changed: it is not the ${type} key of ${location}. Either the host was set up anew, or somebody stands between. ` +
-      `When you are sure that it was set up anew, remove the old key${report.keyRemovalCommand === null ? ' there' : `: ${report.keyRemovalCommand}`}`,
+    ([, type = '', location = ''], { keyRemovalCommand }) => {
+const warning = sshMessages.hostKeyMismatch({ type, location });
+return keyRemovalCommand === null ? warning : joinMessages('colon', [warning, keyRemovalCommand]);
+},
   ],
   [
     /^Host key for (\S+) has changed/m,
     'HostKeyChanged',
-    ([, host]) => `the host key of ${host} has changed since it was last seen`,
+    ([, host = '']) => sshMessages.hostKeyChanged({ host }),
   ],
   [
     /^No (\S+) host key is known for (\S+) and you have requested strict/m,
     'HostKeyUnknown',
-    ([, type, host]) =>
-      `no ${type} key of ${host} is known, and your ssh configuration (StrictHostKeyChecking) lets no unknown host pass: add its key to known_hosts`,
+    ([, type = '', host = '']) =>
+      sshMessages.hostKeyUnknown({ type, host }),
   ],
-  [/^Host key verification failed/m, 'HostKeyRefused', () => 'the host key was not accepted'],
+  [/^Host key verification failed/m, 'HostKeyRefused', () => sshMessages.hostKeyVerificationFailed()],
   [
     /Could not resolve hostname (\S+): (.+)$/m,
     'BastionUnknown',
-    ([, host, why]) => `the host ${host} has no address here (${why})`,
+    ([, host = '', cause = '']) => sshMessages.hostNotFound({ host, cause }),
   ],
   [
     /connect to host (\S+) port (\d+): (?:Connection|Operation) timed out/m,
     'BastionSilent',
-    ([, host, port]) => `${host} port ${port} does not answer`,
+    ([, host = '', port = '']) => sshMessages.connectTimedOut({ host, port }),
   ],
   [
     /connect to host (\S+) port (\d+): Connection refused/m,
     'BastionRefused',
-    ([, host, port]) => `${host} refused the connection: no SSH server listens on port ${port}`,
+    ([, host = '', port = '']) => sshMessages.connectionRefused({ host, port }),
   ],
   [
     /connect to host (\S+) port (\d+): (.+)$/m,
     'BastionUnreachable',
-    ([, host, port, why]) => `${host} port ${port} cannot be reached (${why})`,
+    ([, host = '', port = '', cause = '']) => sshMessages.unreachable({ host, port, cause }),
   ],
   [
     /timed out during banner exchange|^Connection to \S+ (?:port \d+ )?timed out/m,
     'BastionSilent',
-    () => 'the host took the connection and then kept silent',
+    () => sshMessages.noResponse(),
   ],
   [
     /Too many authentication failures/m,
     'TooManyKeys',
     () =>
-      'the host gave up after too many keys: name the right one in ~/.ssh/config (IdentityFile, and IdentitiesOnly yes)',
+      sshMessages.tooManyKeys(),
   ],
   [
     /^(?:(\S+): )?Permission denied(?: \((.+)\))?/m,
     'LoginRefused',
-    ([, who, methods], report) =>
-      `the login${who === undefined ? '' : ` of ${who}`} was refused (tried: ${report.triedMethods}${methods === undefined ? '' : `; the host takes: ${methods}`})`,
+    ([, user, methods], { triedMethods: tried }) => {
+const failure = methods === undefined ? sshMessages.authenticationFailed({ tried }) : sshMessages.authenticationFailedWithMethods({ tried, methods });
+return user === undefined ? failure : prefixMessage(user, failure);
+},
   ],
   [
     /no matching (.+) found\. Their offer: (.+)$/m,
     'NoCommonAlgorithm',
-    ([, what, offer]) => `there is no ${what} that both sides take; the host offers ${offer}`,
+    ([, kind = '', offer = '']) => sshMessages.noCommonAlgorithm({ kind, offer }),
   ],
   [
     /^(.+: line \d+: .+|Bad owner or permissions on .+|Can't open user config file .+)$/m,
     'BadConfiguration',
-    ([, what]) => `the ssh configuration is not accepted: ${what}`,
+    ([, detail = '']) => sshMessages.invalidConfiguration({ detail }),
   ],
-  [/(?:Timeout, server \S+ not responding|Broken pipe)/m, 'TunnelCut', () => 'the connection was cut'],
+  [/(?:Timeout, server \S+ not responding|Broken pipe)/m, 'TunnelCut', () => sshMessages.connectionLost()],
   [
     /Connection (?:closed|reset)|closed by remote host/m,
     'BastionClosed',
-    () => 'the host closed the connection before the login was done',
+    () => sshMessages.closedDuringLogin(),
   ],
 ];
 
@@ -150,7 +155,7 @@ export class SshOutputParser {
     return createSshTunnelError(
       destination,
       'SshFailed',
-      last === undefined ? 'ssh ended without a word' : last.trim(),
+      last === undefined ? sshMessages.exitedSilently() : last.trim(),
     );
   }
 
@@ -185,8 +190,8 @@ export class SshOutputParser {
  *
  * @param why The cause, as a single clause.
  */
-export function createSshTunnelError(destination: string, code: SshTunnelErrorCode, why: string): DialError {
-  return new DialError(`SSH to ${destination}: ${why}`, { layer: 'tunnel', code });
+export function createSshTunnelError(destination: string, code: SshTunnelErrorCode, why: MessageText): DialError {
+  return new DialError(sshMessages.tunnelFailed({ destination, cause: why }), { layer: 'tunnel', code });
 }
 
 /**
@@ -199,13 +204,13 @@ export function createSshForwardError(destination: string, server: string, reaso
     return createSshTunnelError(
       destination,
       'ForwardingForbidden',
-      `the host does not allow to go on to ${server} (AllowTcpForwarding or PermitOpen of its sshd, or of your key)`,
+      sshMessages.forwardingForbidden({ server }),
     );
   }
   const why = /connect failed: (.+)$/.exec(reason)?.[1] ?? reason;
   if (/refused/i.test(why))
-    return createSshTunnelError(destination, 'ServerRefused', `seen from there, ${server} refused the connection`);
+    return createSshTunnelError(destination, 'ServerRefused', sshMessages.serverRefused({ server }));
   if (/not known|no address|name resolution|nodename/i.test(why))
-    return createSshTunnelError(destination, 'ServerUnknown', `the name of ${server} is not known there (${why})`);
-  return createSshTunnelError(destination, 'ServerUnreachable', `${server} cannot be reached from there (${why})`);
+    return createSshTunnelError(destination, 'ServerUnknown', sshMessages.serverNotFound({ server, cause: why }));
+  return createSshTunnelError(destination, 'ServerUnreachable', sshMessages.serverUnreachable({ server, cause: why }));
 }

@@ -3,6 +3,8 @@
  * known hosts apply.
  */
 
+import type { MessageText } from '../../../core/base/keyed-message.ts';
+import { sshMessages } from '../../../core/messages/ssh.ts';
 import { invariant } from '../../../core/base/invariant.ts';
 import type { RouteSettings } from '../../../app/service/ports.ts';
 import { getRunAsNodeEnv } from '../../processes/run-as-node.ts';
@@ -46,7 +48,7 @@ export function createLocalSshEnvironment(
 export function createSshTunnelOpener(sshEnvironment: LocalSshEnvironment): SshTunnelOpener {
   const bastions = new Map<string, SshBastion>();
   return ({ access: { ssh }, secrets, ask: promptUser, keepSecret }) => {
-    invariant(ssh !== null, 'a tunnel is asked for where there is none');
+    invariant(ssh !== null, 'the route has no SSH settings');
     const problem = validateSshDestination(ssh.destination);
     if (problem !== null) return createRejectingRoute(ssh, problem);
     const key = `${ssh.port ?? ''} ${ssh.destination}`;
@@ -84,7 +86,7 @@ function createRoute(bastion: SshBastion, consumer: SshTunnelConsumer, onUnused:
   };
 }
 
-function createRejectingRoute(to: SshDestination, problem: string): ClosableDialer {
-  const error = createSshTunnelError(to.destination, 'BadDestination', `this is no destination for ssh: ${problem}`);
+function createRejectingRoute(to: SshDestination, problem: MessageText): ClosableDialer {
+  const error = createSshTunnelError(to.destination, 'BadDestination', sshMessages.invalidDestination({ problem }));
   return { dial: () => new SshStream(() => Promise.reject(error)), close: () => undefined };
 }

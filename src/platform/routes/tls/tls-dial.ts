@@ -7,6 +7,7 @@ import type { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
+import { tlsMessages } from '../../../core/messages/tls.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { TlsHandshakeReport } from '../../../core/model/certificate.ts';
 import { DialError, type StreamDialer } from '../dial.ts';
@@ -68,7 +69,7 @@ function waitForConnect(stream: Duplex): Promise<void> {
   return new Promise((resolve, reject) => {
     stream.once('connect', resolve);
     stream.on('error', reject);
-    stream.once('close', () => reject(new DialError('the connection was closed', { layer: 'socket', code: 'Closed' })));
+    stream.once('close', () => reject(new DialError(tlsMessages.closedBeforeHandshake(), { layer: 'socket', code: 'Closed' })));
   });
 }
 

@@ -1,5 +1,7 @@
 /** Converts TLS failures to short messages that tell the user what to do. */
 
+import { joinMessages, type MessageText } from '../../../core/base/keyed-message.ts';
+import { tlsMessages } from '../../../core/messages/tls.ts';
 import type { CertificateSummary, CertificateProblem, TlsHandshakeReport } from '../../../core/model/certificate.ts';
 import type { TlsErrorCode } from '../../../core/model/failure-codes.ts';
 import { describeSocketError } from '../../network/socket-error.ts';
@@ -16,32 +18,31 @@ const ERROR_CODES_BY_PROBLEM: Readonly<Record<CertificateProblem, TlsErrorCode>>
   other: 'CertificateRefused',
 };
 
-const createDiagnosis = (code: TlsErrorCode, reason: string): ConnectionDiagnosis => ({
+const createDiagnosis = (code: TlsErrorCode, reason: MessageText): ConnectionDiagnosis => ({
   reason,
   failure: { layer: 'tls', code },
 });
 
 export const TLS_ONLY_PORT_DIAGNOSIS = createDiagnosis(
   'SpeaksTls',
-  'this port takes TLS alone: turn TLS on for the connection, or use the port in the clear',
+  tlsMessages.tlsOnlyPort(),
 );
 export const PLAINTEXT_PORT_DIAGNOSIS = createDiagnosis(
   'SpeaksPlain',
-  'this port does not speak TLS: turn TLS off for the connection, or use the port for TLS',
+  tlsMessages.plaintextPort(),
 );
 export const CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS = createDiagnosis(
   'ClientCertificateNeeded',
-  'the server asks for a client certificate: choose the file with yours',
+  tlsMessages.clientCertificateRequired(),
 );
-const CERTIFICATE_REFUSED_PREFIX = 'the server refuses the client certificate';
 export const CLIENT_CERTIFICATE_REFUSED_DIAGNOSIS = createDiagnosis(
   'ClientCertificateRefused',
-  `${CERTIFICATE_REFUSED_PREFIX}: take one that an authority has signed which the server trusts`,
+  tlsMessages.clientCertificateRejected(),
 );
 
 const TLS_VERSION_DIAGNOSIS = createDiagnosis(
   'TlsVersion',
-  'the server speaks neither TLS 1.2 nor 1.3: allow one of them on the server (ssl.enabledProtocols)',
+  tlsMessages.noCommonVersion(),
 );
 /**
  * The error for a handshake_failure alert from the server. The alert does not say which algorithm was missing, so the
@@ -50,12 +51,12 @@ const TLS_VERSION_DIAGNOSIS = createDiagnosis(
 const NO_COMMON_CIPHER_DIAGNOSIS = createDiagnosis(
   'TlsCiphers',
   USES_BORINGSSL
-    ? 'the server and the desktop app have no cipher suite or certificate type in common. The desktop app does not support DHE suites, most CBC suites with SHA-2, or RSA-PSS, Ed448 and DSA keys. Enable an ECDHE suite with GCM (ssl.ciphersuites) and use an RSA, ECDSA or Ed25519 certificate, or run Zooscope on Node'
-    : 'the server and Zooscope have no cipher suite or certificate type in common. Enable an ECDHE suite with GCM (ssl.ciphersuites) and use an RSA, ECDSA or Ed25519 certificate',
+    ? tlsMessages.noCommonCipherOnDesktop()
+    : tlsMessages.noCommonCipher(),
 );
 export const TLS_HANDSHAKE_TIMEOUT_DIAGNOSIS = createDiagnosis(
   'TlsTimeout',
-  'the server did not end the TLS handshake in time: try again, and look at the load of the server',
+  tlsMessages.handshakeTimedOut(),
 );
 /**
  * The error for a connection that the server closes during the TLS handshake. Apache's server may do this, without
@@ -64,23 +65,23 @@ export const TLS_HANDSHAKE_TIMEOUT_DIAGNOSIS = createDiagnosis(
 export const TLS_HANDSHAKE_CLOSED_DIAGNOSIS = createDiagnosis(
   'TlsEnded',
   USES_BORINGSSL
-    ? 'the server closed the connection during the TLS handshake. Check its log; it may need an algorithm that the desktop app does not support: DHE suites, most CBC suites with SHA-2, or RSA-PSS, Ed448 and DSA keys'
-    : 'the server closed the connection during the TLS handshake. Check its log; it may have no cipher suite or certificate type in common with Zooscope',
+    ? tlsMessages.handshakeClosedOnDesktop()
+    : tlsMessages.handshakeClosed(),
 );
 
 /**
  * Explains the alerts with which a server rejects a client certificate (RFC 8446, 6.2). The keys are suffixes of
  * OpenSSL's error codes.
  */
-const MESSAGES_BY_ALERT: Readonly<Record<string, string>> = {
-  ALERT_BAD_CERTIFICATE: 'it is not valid for it',
-  ALERT_UNSUPPORTED_CERTIFICATE: 'it is of a kind that it does not take',
-  ALERT_CERTIFICATE_REVOKED: 'it was revoked',
-  ALERT_CERTIFICATE_EXPIRED: 'it has expired',
-  ALERT_CERTIFICATE_UNKNOWN: 'the server does not trust who signed it',
-  ALERT_UNKNOWN_CA: 'the server does not know who signed it',
-  ALERT_ACCESS_DENIED: 'it gives no access',
-  ALERT_CERTIFICATE_REQUIRED: 'it does not count as one',
+const MESSAGES_BY_ALERT: Readonly<Record<string, MessageText>> = {
+  ALERT_BAD_CERTIFICATE: tlsMessages.alertBadCertificate(),
+  ALERT_UNSUPPORTED_CERTIFICATE: tlsMessages.alertUnsupportedCertificate(),
+  ALERT_CERTIFICATE_REVOKED: tlsMessages.alertCertificateRevoked(),
+  ALERT_CERTIFICATE_EXPIRED: tlsMessages.alertCertificateExpired(),
+  ALERT_CERTIFICATE_UNKNOWN: tlsMessages.alertCertificateUnknown(),
+  ALERT_UNKNOWN_CA: tlsMessages.alertUnknownCa(),
+  ALERT_ACCESS_DENIED: tlsMessages.alertAccessDenied(),
+  ALERT_CERTIFICATE_REQUIRED: tlsMessages.alertCertificateRequired(),
 };
 
 export interface TlsHandshakeDetails {
@@ -126,7 +127,7 @@ function diagnoseTlsError(
   const refusal = Object.entries(MESSAGES_BY_ALERT).find(([suffix]) => code.endsWith(suffix))?.[1];
   if (refusal !== undefined) {
     if (!hasClientCertificate) return CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS;
-    return createDiagnosis('ClientCertificateRefused', `${CERTIFICATE_REFUSED_PREFIX}: ${refusal}`);
+    return createDiagnosis('ClientCertificateRefused', refusal);
   }
   if (/HANDSHAKE_FAILURE|ALERT_INSUFFICIENT_SECURITY|NO_SHARED_CIPHER/.test(code))
     return report !== null && !hasClientCertificate
@@ -134,7 +135,7 @@ function diagnoseTlsError(
       : NO_COMMON_CIPHER_DIAGNOSIS;
   return createDiagnosis(
     'TlsFailed',
-    `the TLS handshake failed: ${getTlsErrorReason(error) ?? describeSocketError(error)}`,
+    tlsMessages.handshakeFailed({ cause: getTlsErrorReason(error) ?? describeSocketError(error) }),
   );
 }
 
@@ -155,41 +156,44 @@ export function createServerCertificateError(report: TlsHandshakeReport, usesTru
 /** Creates the error for a chain that may be valid, but has a signature that the desktop app cannot check. */
 export function createUnverifiableCertificateError(report: TlsHandshakeReport, algorithm: string): DialError {
   return new DialError(
-    `the desktop app cannot verify the server's certificate, because its chain uses ${algorithm}. Compare the fingerprint and accept the certificate, or run Zooscope on Node`,
+    tlsMessages.unverifiableChain({ algorithm }),
     { layer: 'tls', code: 'CertificateRefused', report },
   );
 }
 
 const formatDay = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
-const CA_CERTIFICATE_LABEL = 'the certificate of the authority';
 
 function describeCertificateProblem(
   { host, chain }: TlsHandshakeReport,
   problem: CertificateProblem,
   nowMs: number,
   usesTrustFile: boolean,
-): string {
+): MessageText {
   const [leaf] = chain;
-  if (leaf === undefined) return 'the server shows no certificate';
-  const describeOwner = (one: CertificateSummary): string =>
-    one === leaf ? 'the certificate of the server' : `${CA_CERTIFICATE_LABEL} ${one.subject}`;
+  if (leaf === undefined) return tlsMessages.noServerCertificate();
   switch (problem) {
     case 'name':
-      return `the certificate is for ${formatNameList(leaf.names)} and not for ${host}: connect by such a name, or accept this certificate for this server`;
+      return leaf.names.length === 0
+        ? tlsMessages.noHostNames({ host })
+        : tlsMessages.wrongHost({ names: formatNameList(leaf.names), host });
     case 'expired': {
       const expired = chain.find(({ untilMs }) => untilMs < nowMs) ?? leaf;
-      return `${describeOwner(expired)} ended on ${formatDay(expired.untilMs)}: it has to be renewed on the server`;
+      const day = formatDay(expired.untilMs);
+      return expired === leaf ? tlsMessages.expired({ day }) : tlsMessages.caExpired({ subject: expired.subject, day });
     }
     case 'notYetValid': {
       const notYetValid = chain.find(({ fromMs }) => fromMs > nowMs) ?? leaf;
-      return `${describeOwner(notYetValid)} begins on ${formatDay(notYetValid.fromMs)}: look at the clocks of this machine and of the server`;
+      const day = formatDay(notYetValid.fromMs);
+      return notYetValid === leaf
+        ? tlsMessages.notYetValid({ day })
+        : tlsMessages.caNotYetValid({ subject: notYetValid.subject, day });
     }
     case 'selfSigned':
-      return 'the certificate of the server is signed by nobody but itself: compare its fingerprint, then accept it or add it to the trusted ones';
+      return tlsMessages.selfSigned();
     case 'untrusted':
       return describeUntrustedChain(chain, usesTrustFile);
     case 'other':
-      return 'the certificate of the server cannot be used for this: it has to be made anew';
+      return tlsMessages.invalidCertificate();
   }
 }
 
@@ -197,24 +201,19 @@ function describeCertificateProblem(
  * Explains why the server's certificate chain is not trusted. If the server sends only its own certificate, a common
  * cause is that its key store lacks the intermediate CA certificate.
  */
-function describeUntrustedChain(chain: readonly CertificateSummary[], usesTrustFile: boolean): string {
-  const last = chain.at(-1) as CertificateSummary;
-  const advice = usesTrustFile
-    ? 'add its certificate to the file of trusted authorities'
-    : 'choose a file with its certificate as the trusted authorities';
-  if (last.subject === last.issuer)
-    return `the certificate of the server comes from ${last.issuer}, which is not trusted: ${advice}`;
-  return (
-    `the server does not send the certificate of ${last.issuer}, which has signed ${chain.length === 1 ? 'its own' : last.subject}, and it is not trusted here: ` +
-    `if that is an intermediate authority, the server has to send it too; else ${advice}`
-  );
+function describeUntrustedChain(chain: readonly CertificateSummary[], usesTrustFile: boolean): MessageText {
+  const { subject, issuer } = chain.at(-1) as CertificateSummary;
+  return joinMessages('sentence', [
+    subject === issuer ? tlsMessages.untrustedCa({ issuer }) : tlsMessages.incompleteChain({ subject, issuer }),
+    usesTrustFile ? tlsMessages.addToCaFile() : tlsMessages.specifyCaFile(),
+  ]);
 }
 
 const MAX_NAMES_SHOWN = 3;
 
-function formatNameList(names: readonly string[]): string {
-  if (names.length === 0) return 'no name at all';
+function formatNameList(names: readonly string[]): MessageText {
+  const shown = names.slice(0, MAX_NAMES_SHOWN).join(', ');
   return names.length <= MAX_NAMES_SHOWN
-    ? names.join(', ')
-    : `${names.slice(0, MAX_NAMES_SHOWN).join(', ')} and ${names.length - MAX_NAMES_SHOWN} more`;
+    ? shown
+    : tlsMessages.moreNames({ names: shown, n: names.length - MAX_NAMES_SHOWN });
 }

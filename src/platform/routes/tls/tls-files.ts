@@ -4,6 +4,9 @@
  */
 
 import { createSecureContext, type SecureContext, type SecureContextOptions } from 'node:tls';
+import type { MessageText } from '../../../core/base/keyed-message.ts';
+import { keyFileMessages } from '../../../core/messages/key-files.ts';
+import { networkMessages } from '../../../core/messages/network.ts';
 import type { RouteSettings } from '../../../app/service/ports.ts';
 import { Unreadable, type KeyFileContents } from '../../key-files/contents.ts';
 import { findKeyWithChain, readKeyFile, type PemKeyWithChain } from '../../key-files/key-file.ts';
@@ -20,7 +23,7 @@ export type TlsFileSetting = 'trustFile' | 'certificateFile' | 'keyFile';
 export class TlsFileError extends DialError {
   readonly file: TlsFileSetting;
 
-  constructor(file: TlsFileSetting, message: string, code: 'TlsFile' | 'TlsFilePassword') {
+  constructor(file: TlsFileSetting, message: MessageText, code: 'TlsFile' | 'TlsFilePassword') {
     super(message, { layer: 'tls', code });
     this.file = file;
   }
@@ -34,15 +37,9 @@ export interface TlsClientCredentials {
   readonly hasClientCertificate: boolean;
 }
 
-const FILE_LABELS: Readonly<Record<TlsFileSetting, string>> = {
-  trustFile: 'the file of trusted authorities',
-  certificateFile: 'the file with the client certificate',
-  keyFile: 'the file with the key of the client certificate',
-};
-
-const READ_ERROR_MESSAGES: Readonly<Record<string, string>> = {
-  ENOENT: 'it is not there',
-  FileFailed: 'it is a folder, a pipe or a device, not a file',
+const READ_ERROR_MESSAGES: Readonly<Record<string, MessageText>> = {
+  ENOENT: keyFileMessages.notFound(),
+  FileFailed: keyFileMessages.notRegularFile(),
 };
 
 export class TlsCredentialsLoader {
@@ -93,14 +90,14 @@ export class TlsCredentialsLoader {
       throw createFileError(
         identity === null ? 'trustFile' : 'certificateFile',
         identity === null ? trustFile : this.#settings.certificateFile,
-        new Unreadable(`TLS cannot use it (${code ?? 'unknown error'})`),
+        new Unreadable(keyFileMessages.rejectedByLibrary({ code: code ?? networkMessages.unknownError() })),
       );
     }
   }
 
   async #readTrustedCertificates(): Promise<readonly string[]> {
     return this.#withKeyFile('trustFile', ({ certificates }) => {
-      if (certificates.length === 0) throw new Unreadable('no certificate is in it');
+      if (certificates.length === 0) throw new Unreadable(keyFileMessages.noCertificate());
       return certificates;
     });
   }
@@ -112,17 +109,17 @@ export class TlsCredentialsLoader {
       throw createFileError(
         'keyFile',
         keyFile,
-        new Unreadable('the certificate that belongs to it is missing: choose its file as well'),
+        new Unreadable(keyFileMessages.certificateMissing()),
       );
     if (keyFile === null) {
       return this.#withKeyFile('certificateFile', ({ keys, certificates }) => {
-        if (certificates.length === 0) throw new Unreadable('no certificate is in it');
-        if (keys.length === 0) throw new Unreadable('its key is not in it: choose the file with the key as well');
+        if (certificates.length === 0) throw new Unreadable(keyFileMessages.noCertificate());
+        if (keys.length === 0) throw new Unreadable(keyFileMessages.keyMissing());
         return findKeyWithChain(keys, certificates);
       });
     }
     const certificates = await this.#withKeyFile('certificateFile', (contents) => {
-      if (contents.certificates.length === 0) throw new Unreadable('no certificate is in it');
+      if (contents.certificates.length === 0) throw new Unreadable(keyFileMessages.noCertificate());
       return contents.certificates;
     });
     return this.#withKeyFile('keyFile', ({ keys }) => findKeyWithChain(keys, certificates));
@@ -145,12 +142,12 @@ export class TlsCredentialsLoader {
 function createFileError(name: TlsFileSetting, file: string | null, error: unknown): TlsFileError {
   const isContentError = error instanceof Unreadable;
   const { code } = error as { readonly code?: string };
-  const reason = isContentError
-    ? error.message
-    : (READ_ERROR_MESSAGES[code ?? ''] ?? `it cannot be read (${code ?? 'unknown error'})`);
+  const cause = isContentError
+    ? error.text
+    : (READ_ERROR_MESSAGES[code ?? ''] ?? keyFileMessages.readFailed({ code: code ?? networkMessages.unknownError() }));
   return new TlsFileError(
     name,
-    `${FILE_LABELS[name]}, ${file ?? ''}: ${reason}`,
+    keyFileMessages[name]({ file: file ?? '', cause }),
     isContentError && error.password ? 'TlsFilePassword' : 'TlsFile',
   );
 }

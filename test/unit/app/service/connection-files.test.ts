@@ -63,7 +63,7 @@ test('a PrettyZoo import reads tunnel targets and older entries, and an invalid 
         },
       },
       { name: 'zk.billing.test:2181', state: 'new' },
-      { name: 'typo', state: 'unusable', notes: [expect.stringContaining('218100')] },
+      { name: 'typo', state: 'unusable', notes: [{ text: expect.stringContaining('218100') }] },
     ],
   });
 });
@@ -148,7 +148,7 @@ describe('a ZooNavigator import', () => {
     const text = `CONNECTION_A_CONN=\${ZK}\nCONNECTION_B_CONN=b:2281\nCONNECTION_B_AUTH_1_SCHEME=digest\nCONNECTION_B_AUTH_1_ID=ann:\${PASS}\nZK_CLIENT_SECURE=true`;
     expect(plan(text).entries).toMatchObject([
       { name: 'A', state: 'unusable' },
-      { passwords: 0, notes: [expect.stringContaining('left out')], draft: { access: { tls: { trustFile: null } } } },
+      { passwords: 0, notes: [{ key: 'connectionFile.incompleteCredentials' }], draft: { access: { tls: { trustFile: null } } } },
     ]);
   });
 });
@@ -227,9 +227,9 @@ test.each(
   [
     ['tickTime=2000', 'no connections were found'],
     ['{"servers":[]}', 'this file of PrettyZoo has no connections'],
-    ['{"format":"zooscope-connections","version":2}', 'update Zooscope'],
-    [`hosts=${'a:1 '.repeat(1_001)}`, 'at most 1000 connections'],
-    [' '.repeat(2 ** 21 + 1), 'at most 2097152 bytes'],
+    ['{"format":"zooscope-connections","version":2}', 'Update Zooscope'],
+    [`hosts=${'a:1 '.repeat(1_001)}`, 'limit of 1000 connections'],
+    [' '.repeat(2 ** 21 + 1), 'limit of 2097152 bytes'],
   ].map(([text = '', message]) => ({ text, message })),
 )('an invalid file is rejected with: $message', ({ text, message }) => {
   expect(() => plan(text)).toThrow(message);

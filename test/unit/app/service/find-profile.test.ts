@@ -37,15 +37,15 @@ describe('finding a profile by name', () => {
   test.each([
     ['payments', /several.*'shop\/payments'.*'bank\/payments'.*GROUP\/NAME/],
     ['ORDERS', /several/],
-    ['paymnets', /did you mean 'shop\/payments' \(127\.0\.0\.1:2181\) or 'bank\/payments'/],
-    ['order', /did you mean 'Orders'/],
+    ['paymnets', /Did you mean 'shop\/payments' \(127\.0\.0\.1:2181\) or 'bank\/payments'/],
+    ['order', /Did you mean 'Orders'/],
     ['something else', /there are 'Orders'/],
   ])('rejects %j and lists the candidates', (name, message) => {
     expect(() => getProfileByName(saved, name)).toThrow(message);
   });
 
   test('says so if no connection is saved', () => {
-    expect(() => getProfileByName([], 'orders')).toThrow("no saved connection is called 'orders': none is saved here");
+    expect(() => getProfileByName([], 'orders')).toThrow("saved connection 'orders' not found. There are no saved connections");
   });
 });
 

@@ -13,11 +13,11 @@ test.each([
   `"An error occurred forwarding" err="${CAUSE} connection refused" ${PORTS}`,
   `"An error occurred forwarding" err=<\n\texit status 1: socat[7] E connect(5, AF=2 127.0.0.1:2181, 16): Connection refused\n > ${PORTS}`,
 ])('a refused port is named when kubectl logs %j', (log) => {
-  expect(toFailureMessage(log)).toContain('nothing in the pod listens on port 2181 ');
+  expect(toFailureMessage(log)).toContain('nothing in the pod is listening on localhost:2181.');
 });
 
 test('another forwarding error is not blamed on the port', () => {
   expect(toFailureMessage(`"An error occurred forwarding" err="${CAUSE} connection timed out" ${PORTS}`)).toBe(
-    'the pod cannot be reached; lost connection to pod',
+    'cannot reach the pod: lost connection to pod',
   );
 });

@@ -3,6 +3,7 @@
  * the UI.
  */
 
+import { connectionFileMessages } from '../../../../core/messages/connection-files.ts';
 import type {
   connectionFileCommands,
   ConnectionImportPreview,
@@ -29,7 +30,7 @@ export function createProfileImportExportHandlers(
       'bytes' in source
         ? source.bytes
         : (await findConnectionFilesOfOtherTools(home)).find(({ file }) => file === source.installed)?.bytes;
-    if (bytes === undefined) throw createBadConnectionFileError('there is no such file');
+    if (bytes === undefined) throw createBadConnectionFileError(connectionFileMessages.fileNotFound());
     return planConnectionImport(bytes, await profiles.list(), home);
   }
   return {

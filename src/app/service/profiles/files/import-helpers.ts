@@ -5,6 +5,8 @@
 
 import type { BaseIssue } from 'valibot';
 import { getDotPath } from 'valibot';
+import type { KeyedMessage, MessageText } from '../../../../core/base/keyed-message.ts';
+import { connectionFileMessages } from '../../../../core/messages/connection-files.ts';
 import type { ProfileDraft } from '../../../contract/connections.ts';
 import { isSchemeRejectedByAddAuth } from '../../../../core/model/acl.ts';
 import { UsageError } from '../../../../core/model/errors.ts';
@@ -15,20 +17,21 @@ export interface ImportedConnection {
   readonly name: string;
   /** The connection's settings, or null if the entry cannot be read. `notes` then gives the reason. */
   readonly settings: (Partial<ProfileDraft> & Pick<ProfileDraft, 'connectString'>) | null;
-  readonly notes: readonly string[];
+  readonly notes: readonly KeyedMessage[];
 }
 
 /** Creates the error for a connection file that cannot be used at all. */
-export const createBadConnectionFileError = (message: string): UsageError =>
+export const createBadConnectionFileError = (message: MessageText): UsageError =>
   new UsageError('BadConnectionFile', message);
 
 /** Describes a validation issue. The text names the field and its allowed values, but never the actual value. */
-export function describeSettingIssue(issue: BaseIssue<unknown>): string {
-  const name = getDotPath(issue) ?? 'as a whole';
-  if (issue.type !== 'picklist') return `the setting ${name} is missing or cannot be used`;
+export function describeSettingIssue(issue: BaseIssue<unknown>): KeyedMessage {
+  const name = getDotPath(issue);
+  if (name === null) return connectionFileMessages.invalidEntry();
+  if (issue.type !== 'picklist') return connectionFileMessages.invalidSetting({ name });
   // Valibot formats the choices as ("a" | "b").
   const choices = (issue.expected ?? '').replace(/[()"]/g, '').replaceAll(' | ', ', ');
-  return `the setting ${name} must be one of: ${choices}`;
+  return connectionFileMessages.invalidChoice({ name, choices });
 }
 
 /** Returns a property of a value, or undefined if the value is not an object. */
@@ -45,17 +48,17 @@ export function getStringProperty(value: unknown, name: string): string {
  * Converts the arguments of `addauth` to credentials. Incomplete credentials and schemes that servers reject are
  * skipped, and a note is added to `notes`.
  */
-export function parseImportedAuth(rawScheme: string, data: string, notes: string[]): ProfileDraft['auth'] {
+export function parseImportedAuth(rawScheme: string, data: string, notes: KeyedMessage[]): ProfileDraft['auth'] {
   const scheme = /^\W*digest\W*$/i.test(rawScheme) ? 'digest' : rawScheme;
   const colon = data.indexOf(':');
   if (scheme === 'digest' && colon > 0)
     return [{ id: null, scheme, user: data.slice(0, colon), secret: data.slice(colon + 1) }];
   if (isSchemeRejectedByAddAuth(scheme)) {
-    notes.push(`credentials of the scheme ${scheme}, which no server takes, were left out`);
+    notes.push(connectionFileMessages.unsupportedScheme({ scheme }));
     return [];
   }
   if (scheme !== 'digest' && scheme !== '' && data !== '') return [{ id: null, scheme, user: '', secret: data }];
-  notes.push('credentials that are not written out as digest:user:password were left out');
+  notes.push(connectionFileMessages.incompleteCredentials());
   return [];
 }
 

@@ -4,6 +4,8 @@
  */
 
 import * as v from 'valibot';
+import type { KeyedMessage } from '../../../../core/base/keyed-message.ts';
+import { connectionFileMessages } from '../../../../core/messages/connection-files.ts';
 import { decodeTextFile, isPlausibleLatin1 } from '../../../../core/base/text-file.ts';
 import { summarizeConnectionAccess } from '../../../contract/access-summary.ts';
 import { usesSshOrKubectlTunnel } from '../../../contract/access.ts';
@@ -16,7 +18,7 @@ import {
 } from '../../../contract/connection-files.ts';
 import { PROFILE_DEFAULTS, ProfileDraft, type ConnectionProfile } from '../../../contract/connections.ts';
 import {
-  formatConnectStringProblem,
+  getConnectStringProblemText,
   maskEmbeddedPasswords,
   tryParseConnectString,
 } from '../../../../core/model/connect-string.ts';
@@ -49,12 +51,12 @@ export function planConnectionImport(
   home: HomeFolderFiles | undefined,
 ): ConnectionImportPreview {
   if (bytes.length > MAX_CONNECTION_FILE_BYTES)
-    throw createBadConnectionFileError(`a file of connections has at most ${MAX_CONNECTION_FILE_BYTES} bytes`);
+    throw createBadConnectionFileError(connectionFileMessages.tooLarge({ max: MAX_CONNECTION_FILE_BYTES }));
   const { text, encodingNotes } = decodeConnectionFile(bytes);
   const { tool, found: connections } = readAnyFormat(text, home);
-  if (connections.length === 0) throw createBadConnectionFileError(`this file of ${tool} has no connections`);
+  if (connections.length === 0) throw createBadConnectionFileError(connectionFileMessages.noConnections({ tool }));
   if (connections.length > MAX_CONNECTIONS_PER_FILE)
-    throw createBadConnectionFileError(`a file has at most ${MAX_CONNECTIONS_PER_FILE} connections: split it`);
+    throw createBadConnectionFileError(connectionFileMessages.tooManyConnections({ max: MAX_CONNECTIONS_PER_FILE }));
   const known = new Map(
     saved.filter(({ labId }) => labId === null).map((profile) => [toIdentityKey(profile, home), profile]),
   );
@@ -74,12 +76,12 @@ export function planConnectionImport(
  * encoding may have to be guessed. In that case, the result includes a note that tells the user which encoding was
  * used.
  */
-function decodeConnectionFile(bytes: Uint8Array): { text: string; encodingNotes: string[] } {
+function decodeConnectionFile(bytes: Uint8Array): { text: string; encodingNotes: KeyedMessage[] } {
   const file = decodeTextFile(bytes);
   if (file.encoding !== 'latin-1') return { text: file.text, encodingNotes: [] };
   const guess = isPlausibleLatin1(file.text) ? null : decodeValueForTextEditing(bytes);
   const encoding = guess?.layers ?? 'Latin-1';
-  const note = `the file is not UTF-8 and was read as ${encoding}: check names and passwords`;
+  const note = connectionFileMessages.guessedEncoding({ encoding });
   return { text: guess?.text ?? file.text, encodingNotes: [note] };
 }
 
@@ -87,10 +89,10 @@ function decodeConnectionFile(bytes: Uint8Array): { text: string; encodingNotes:
  * Returns the notes for an imported connection that is already saved. An import never changes a saved connection. So if
  * the file marks the connection as production and the saved one is not marked, a note warns the user.
  */
-function describeAlreadySaved(saved: ConnectionProfile, draft: ProfileDraft, tool: ConnectionFileSourceApp): string[] {
+function describeAlreadySaved(saved: ConnectionProfile, draft: ProfileDraft, tool: ConnectionFileSourceApp): KeyedMessage[] {
   const losesMark = tool === 'Zooscope' && draft.environment === 'production' && saved.environment !== 'production';
-  const warning = 'the saved connection is not marked as production: edit it to change that';
-  return [`already saved as ${saved.name}`, ...(losesMark ? [warning] : [])];
+  const warning = connectionFileMessages.notMarkedAsProduction();
+  return [connectionFileMessages.alreadySaved({ name: saved.name }), ...(losesMark ? [warning] : [])];
 }
 
 /**
@@ -131,7 +133,7 @@ function readAnyFormat(
     if (connections !== null) return { tool, found: connections };
   }
   throw createBadConnectionFileError(
-    'no connections were found: expected prettyZoo.cfg, defaultConnectionSettings.cfg of ZooInspector, the CONNECTION_ variables of ZooNavigator, or connections exported by Zooscope',
+    connectionFileMessages.unknownFormat(),
   );
 }
 
@@ -141,15 +143,16 @@ function parseJson(text: string): unknown {
   } catch (error) {
     // Do not pass on the parser's message, because it quotes the file and may include passwords.
     const position = /at position (\d+)/.exec(String(error))?.[1];
-    if (position === undefined) throw createBadConnectionFileError('the JSON of the file is damaged or cut off');
+    if (position === undefined) throw createBadConnectionFileError(connectionFileMessages.invalidJson());
+    const line = text.slice(0, text.length - text.trimStart().length + Number(position)).split('\n').length;
     throw createBadConnectionFileError(
-      `the JSON of the file is damaged in line ${text.slice(0, text.length - text.trimStart().length + Number(position)).split('\n').length}`,
+      connectionFileMessages.invalidJsonAtLine({ line }),
     );
   }
 }
 
 function toImportEntry({ name, settings, notes }: ImportedConnection, index: number): ConnectionImportEntry {
-  const unusable = (...reasons: readonly string[]): ConnectionImportEntry => ({
+  const unusable = (...reasons: readonly KeyedMessage[]): ConnectionImportEntry => ({
     name: name === '' ? `#${index + 1}` : maskEmbeddedPasswords(name),
     state: 'unusable',
     draft: null,
@@ -158,10 +161,10 @@ function toImportEntry({ name, settings, notes }: ImportedConnection, index: num
   });
   if (settings === null) return unusable(...notes);
   const read = tryParseConnectString(settings.connectString);
-  if (!read.ok) return unusable(formatConnectStringProblem(read.fault));
+  if (!read.ok) return unusable(getConnectStringProblemText(read.fault));
   const { access = PROFILE_DEFAULTS.access } = settings;
   if ((access.sasl && access.kerberos) ?? (access.ssh && access.kubernetes))
-    return unusable('it has both SASL and Kerberos, or both SSH and Kubernetes');
+    return unusable(connectionFileMessages.conflictingSettings());
   const isLocal = !usesSshOrKubectlTunnel(access) && read.target.servers.every(({ host }) => isLoopback(host));
   const title = (name.trim() === '' ? read.text : name).slice(0, MAX_NAME_LENGTH);
   const parsed = v.safeParse(ProfileDraft, {
@@ -180,7 +183,7 @@ function toImportEntry({ name, settings, notes }: ImportedConnection, index: num
     state: 'new',
     draft,
     passwords: secrets.filter((secret) => typeof secret === 'string').length,
-    notes: [...new Set(notes)],
+    notes: [...new Map(notes.map((note) => [note.text, note])).values()],
   };
 }
 

@@ -4,6 +4,8 @@
  */
 
 import * as v from 'valibot';
+import type { KeyedMessage } from '../../../../core/base/keyed-message.ts';
+import { connectionFileMessages } from '../../../../core/messages/connection-files.ts';
 import { createPlainTcpAccessSettings } from '../../../contract/access.ts';
 import {
   parseImportedAuth,
@@ -63,7 +65,7 @@ function readServer(entry: unknown): ImportedConnection {
     enableConnectionAdvanceConfiguration,
     connectionConfig,
   } = parsed.output;
-  const notes: string[] = [];
+  const notes: KeyedMessage[] = [];
   const common = {
     auth: aclList
       .filter((line) => line.trim() !== '')
@@ -74,9 +76,9 @@ function readServer(entry: unknown): ImportedConnection {
   };
   if (!sshTunnelEnabled)
     return { name, settings: { ...common, connectString: url === '' ? formatAddress(host, port) : url }, notes };
-  if (tunnel.sshHost === '') return { name, settings: null, notes: ['its SSH tunnel has no host'] };
+  if (tunnel.sshHost === '') return { name, settings: null, notes: [connectionFileMessages.noSshHost()] };
   if (tunnel.sshKeyFilePath !== '')
-    notes.push(`name its SSH key ${tunnel.sshKeyFilePath} as IdentityFile in ~/.ssh/config, or add it to your agent`);
+    notes.push(connectionFileMessages.sshKeyNotImported({ file: tunnel.sshKeyFilePath }));
   const ssh = {
     destination: tunnel.sshUsername === '' ? tunnel.sshHost : `${tunnel.sshUsername}@${tunnel.sshHost}`,
     port: tunnel.sshPort,

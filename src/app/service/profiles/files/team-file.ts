@@ -4,6 +4,7 @@
  */
 
 import * as v from 'valibot';
+import { connectionFileMessages } from '../../../../core/messages/connection-files.ts';
 import { createPlainTcpAccessSettings, type AccessSettings } from '../../../contract/access.ts';
 import { ConnectionProfile, PROFILE_DEFAULTS } from '../../../contract/connections.ts';
 import type { HomeFolderFiles } from '../../access-ports.ts';
@@ -66,7 +67,7 @@ export function readTeamConnectionFile(json: unknown, home: HomeFolderFiles | un
   if (getProperty(json, 'format') !== FORMAT) return null;
   if (Number(getProperty(json, 'version')) !== VERSION)
     throw createBadConnectionFileError(
-      `this release reads files of connections in version ${VERSION} only: update Zooscope`,
+      connectionFileMessages.unsupportedVersion({ version: VERSION }),
     );
   const connections = getProperty(json, 'connections');
   return (Array.isArray(connections) ? connections : []).map((raw: unknown) => {
@@ -78,7 +79,7 @@ export function readTeamConnectionFile(json: unknown, home: HomeFolderFiles | un
     const auth = parsed.output.auth.map((each) => ({ ...each, id: null }));
     const notes = Object.keys(entry)
       .filter((key) => !Object.hasOwn(SharedProfileSchema.entries, key))
-      .map((key) => `the setting ${key} is not known, and was left out`);
+      .map((key) => connectionFileMessages.unknownSetting({ name: key }));
     const group = parsed.output.group?.trim() ?? '';
     return {
       name,

@@ -3,6 +3,8 @@
  * version and in zzhang5's fork).
  */
 
+import type { KeyedMessage } from '../../../../core/base/keyed-message.ts';
+import { connectionFileMessages } from '../../../../core/messages/connection-files.ts';
 import { parseJavaProperties } from '../../../../server/config/java-properties.ts';
 import {
   parseImportedAuth,
@@ -19,11 +21,11 @@ export function readZooInspectorConnections(text: string): ImportedConnection[] 
   if (!/^[ \t]*hosts[ \t]*[=:]/m.test(text)) return null;
   const properties = parsePropertiesSafely(text);
   const value = (name: string): string => properties.get(name)?.trim() ?? '';
-  const notes: string[] = [];
+  const notes: KeyedMessage[] = [];
   const auth =
     value('authData') === '' ? [] : parseImportedAuth(value('authScheme'), properties.get('authData') ?? '', notes);
   if (!/^$|\.BasicDataEncryptionManager$/.test(value('encryptionManager')))
-    notes.push('its encryption manager is Java code: values are shown as they are stored');
+    notes.push(connectionFileMessages.encryptionManager());
   // zzhang5's fork of ZooInspector stores its last ten connect strings, separated by spaces.
   const ensembles = value('hosts')
     .replace(/\s#.*|["']/g, '')
@@ -44,6 +46,6 @@ function parsePropertiesSafely(text: string): Map<string, string> {
     return parseJavaProperties(text);
   } catch {
     // Do not pass on the parser's message, because it quotes the line, which may contain a password.
-    throw createBadConnectionFileError('a Unicode escape in the file lacks its four digits');
+    throw createBadConnectionFileError(connectionFileMessages.invalidUnicodeEscape());
   }
 }

@@ -3,6 +3,8 @@
  * (zoonavigator.conf.sh), or from the options of its Snap package.
  */
 
+import type { KeyedMessage } from '../../../../core/base/keyed-message.ts';
+import { connectionFileMessages } from '../../../../core/messages/connection-files.ts';
 import { createPlainTcpAccessSettings } from '../../../contract/access.ts';
 import type { ProfileDraft } from '../../../contract/connections.ts';
 import {
@@ -33,7 +35,7 @@ export function readZooNavigatorConnections(variables: ContainerEnvVariables): I
       return {
         name,
         settings: null,
-        notes: ['its servers are not written out: import what env prints in the container'],
+        notes: [connectionFileMessages.unresolvedServers()],
       };
     const notes = [...common.notes];
     const auth = loginPrefixes.flatMap((login) =>
@@ -46,13 +48,13 @@ export function readZooNavigatorConnections(variables: ContainerEnvVariables): I
 /** Reads the settings that apply to all of ZooNavigator's connections. */
 function readCommonSettings(value: (name: string) => string): {
   readonly settings: Partial<ProfileDraft>;
-  readonly notes: readonly string[];
+  readonly notes: readonly KeyedMessage[];
 } {
   const settings = clampImportedTimeouts(null, value('ZK_CONNECT_TIMEOUT_MILLIS'));
   const notes =
     value('JAVA_JAAS_LOGIN_CONFIG') === ''
       ? []
-      : ['its login is in a jaas.conf: edit the connection, and paste that file over its servers'];
+      : [connectionFileMessages.jaasNotImported()];
   if (value('ZK_CLIENT_SECURE').toLowerCase() !== 'true') return { settings, notes };
   const valueOrNull = (name: string): string | null => (value(name) === '' ? null : value(name));
   const tls = {
@@ -62,7 +64,7 @@ function readCommonSettings(value: (name: string) => string): {
     accepted: [],
   };
   if ((tls.trustFile ?? tls.certificateFile) !== null)
-    notes.push('its files for TLS are named as ZooNavigator sees them: check the paths');
+    notes.push(connectionFileMessages.checkTlsPaths());
   const accessSecrets = {
     trustFile: valueOrNull('ZK_SSL_TRUSTSTORE_PASSWORD'),
     certificateFile: valueOrNull('ZK_SSL_KEYSTORE_PASSWORD'),

@@ -48,7 +48,7 @@ function setChecked(index: number, checked: boolean): void {
           </template>
         </div>
         <p v-if="draft" class="mono selectable">{{ toSingleLine(summarizeProfileDraft(draft)) }}</p>
-        <p v-for="note in notes" :key="note" class="selectable" :class="state">{{ cause(toSingleLine(note)) }}</p>
+        <p v-for="note in notes" :key="note.text" class="selectable" :class="state">{{ toSingleLine(cause(note)) }}</p>
       </li>
     </ul>
   </div>

@@ -53,8 +53,8 @@ const verdict = computed(() => {
 });
 
 /** Returns the translated text of what the step found. */
-function formatStepDetail({ said, detail }: ConnectionTestStep): string {
-  if (said === null) return cause(detail);
+function formatStepDetail({ said, detail, detailKeyed }: ConnectionTestStep): string {
+  if (said === null) return cause(detailKeyed ?? detail);
   const { key, values } = said;
   return key === 'children'
     ? count('connection.said.children', Number(values['n']))

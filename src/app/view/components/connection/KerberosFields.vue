@@ -55,7 +55,7 @@ onBeforeUnmount(() => window.removeEventListener('focus', run));
 
 const status = computed(() => {
   const { principals: [principal] = [], untilMs = null, problem: identityProblem = null } = identity.value ?? {};
-  if (identityProblem !== null) return cause(identityProblem);
+  if (identityProblem !== null) return cause(identity.value?.problemKeyed ?? identityProblem);
   if (principal === undefined)
     return t(form.value.keytab.trim() === '' ? 'access.kerberos.byTicket' : 'access.kerberos.byKeytab');
   return untilMs === null

@@ -17,7 +17,7 @@ import { useAsyncActionState } from '../base/use-attempt.ts';
 
 const { state } = defineProps<{ state: SecretStorageState }>();
 const emit = defineEmits<{ close: [] }>();
-const { t } = useText();
+const { t, cause } = useText();
 const passwordStorage = usePasswordStorageStore();
 const kinds = ['keychain', 'passphrase', 'memory'] as const;
 const kind = ref<SecretStorageState['kind']>(state.chosen ? state.kind : 'passphrase');
@@ -71,7 +71,7 @@ async function save(): Promise<void> {
           <span class="name">{{ t(`passwords.kinds.${each}`) }}</span>
           <span class="what">{{
             each === 'keychain' && state.keychainProblem
-              ? t('passwords.noKeychain', { why: state.keychainProblem })
+              ? t('passwords.noKeychain', { why: cause(state.keychainProblemKeyed ?? state.keychainProblem) })
               : t(`passwords.hints.${each}`)
           }}</span>
         </RadioGroupItem>

@@ -203,14 +203,14 @@ test.each([
   expect(command).toMatchObject({
     kind: 'end',
     exitCode: 2,
-    err: expect.stringMatching(/^zooscope: .*Passwords are no options.*ZOOSCOPE_SASL_PASSWORD_FILE.*\n$/),
+    err: expect.stringMatching(/^zooscope: .*Passwords are not accepted as options.*ZOOSCOPE_SASL_PASSWORD_FILE.*\n$/),
   });
   expect(JSON.stringify(command)).not.toContain('geheim');
 });
 
 test.each([
-  [['export', 'a', '/x', '-o', 'f', '--connection', 'o', '--tls'], /--connection stands in place of/],
-  [['export', 'a', '/x', '-o', 'f', '--key', 'k'], /--key goes with --cert/],
+  [['export', 'a', '/x', '-o', 'f', '--connection', 'o', '--tls'], /--connection cannot be combined with/],
+  [['export', 'a', '/x', '-o', 'f', '--key', 'k'], /--key requires --cert/],
   [['export', 'a', '/x', '-o', 'f', '--ssh', '-oProxyCommand=x'], /--ssh must be \[USER@\]HOST/],
   [['export', '-o', 'f', '--connection', 'o'], /missing required argument 'connect'/],
   [['copy', '/x', '--connection', 'o'], /missing required argument 'to-connect'/],

@@ -24,10 +24,10 @@ test('the source and the target can have separate Kerberos and Kubernetes option
 });
 
 test.each([
-  [['--kerberos', '--sasl', 'ann'], 'not by both'],
-  [['--kubernetes', '--ssh', 'bastion'], 'not through both'],
+  [['--kerberos', '--sasl', 'ann'], '--sasl cannot be combined with'],
+  [['--kubernetes', '--ssh', 'bastion'], '--ssh cannot be combined with'],
   [['--kube-context', ''], '--kube-context is empty'],
-  [['--kube-namespace', 'Orders'], 'small letters'],
+  [['--kube-namespace', 'Orders'], 'lowercase letters'],
   [['--server-principal', 'zk/a b'], 'SERVICE[/HOST][@REALM]'],
 ])('the options %j are rejected with a usage error', (options, message) => {
   expect(parseCopyCommand(...options)).toMatchObject({ exitCode: 2, err: expect.stringContaining(message) });

@@ -92,7 +92,7 @@ test('the user is prompted once for both sides, and without a terminal the error
   expect(prompts).toStrictEqual(['the password of ann: ']);
   await expect(
     createPasswordProviders({}, nonInteractiveTerminal)('TO').prompt('sasl', 'the password of ann'),
-  ).rejects.toThrow('the password of ann is needed: set ZOOSCOPE_SASL_PASSWORD, or ZOOSCOPE_SASL_PASSWORD_FILE');
+  ).rejects.toThrow('the password of ann is required. Set ZOOSCOPE_SASL_PASSWORD, or set ZOOSCOPE_SASL_PASSWORD_FILE');
 });
 
 test('without a terminal, one error lists all missing passwords, for typed and saved connections', async () => {
@@ -125,7 +125,7 @@ test('without a terminal, one error lists all missing passwords, for typed and s
     /^3 passwords .*SASL_PASSWORD to .* ann; ZOOSCOPE_CA_PASSWORD to .*\.jks; ZOOSCOPE_CERT_PASSWORD to .*\.p12/,
   );
   await expect(resolveEnsembleAccess(typed, 'zk:2181', createDeps({ ZOOSCOPE_SASL_PASSWORD: 'x' }))).rejects.toThrow(
-    /^2 passwords are needed: set ZOOSCOPE_CA_PASSWORD/,
+    /^2 passwords are required\. Set ZOOSCOPE_CA_PASSWORD/,
   );
   await expect(resolveEnsembleAccess({ connection: 'orders' }, '', createDeps({}))).rejects.toThrow(
     /^2 passwords .*ZOOSCOPE_CA_PASSWORD to .*'orders'; ZOOSCOPE_CERT_PASSWORD to /,

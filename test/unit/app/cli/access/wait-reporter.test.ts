@@ -105,16 +105,16 @@ test('the wait reporter prints a failure reason once after a second, and reports
   await clock.advance(9_000);
   expect(said).toEqual([]);
   await clock.advance(1_000);
-  expect(said).toEqual(['waiting: connected, and no answer for 0:10']);
+  expect(said).toEqual(['waiting: connected, but the server has not responded for 0:10']);
   stop();
   expect(clock.timers).toBe(0);
 });
 
-test('the error reports that the port speaks HTTP when the server sends an HTTP response', async () => {
+test('the error reports that the port serves HTTP when the server sends an HTTP response', async () => {
   const server = await listen((socket) => socket.once('data', () => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n')));
   expect(await runQuery(['locks', server])).toEqual({
     exitCode: 1,
-    said: expect.stringContaining('this port speaks HTTP'),
+    said: expect.stringContaining('this port serves HTTP'),
   });
 });
 
@@ -170,9 +170,9 @@ test('the wait reporter prints each connection loss and its outcome', async () =
   }
   expect(said).toEqual([
     'waiting: refused',
-    'connected again, with the same session',
+    'reconnected with the same session',
     'waiting: refused',
-    'the session has expired, and its ephemerals and watches with it',
+    'the session has expired, so its ephemeral znodes and watches were removed',
   ]);
 });
 

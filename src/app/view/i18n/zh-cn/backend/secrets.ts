@@ -1,0 +1,23 @@
+import type { secretMessages } from '../../../../../core/messages/secrets.ts';
+import type { BackendTranslations } from '../../backend-messages.ts';
+
+export const secret: BackendTranslations<typeof secretMessages> = {
+  area: 'secret',
+  messages: {
+    wrongPassphrase: '口令不正确，无法解锁已保存的密码',
+    passphraseRequired: '需要设置口令才能加密保存密码',
+    currentPassphraseRequired: '已保存的密码处于锁定状态。请输入当前口令后再更改存储方式',
+    locked: '密码存储处于锁定状态，无法保存密码。请先输入口令解锁',
+    keychainUnavailable: '系统钥匙串不可用：{cause}',
+    noKeychain: '未找到钥匙串',
+    keyringMissing: '未安装可选依赖 @napi-rs/keyring',
+    desktopOnly: '已保存的密码只能由桌面应用读取，其他程序无法获取加密密钥',
+    systemKeychainFailed: '无法访问系统钥匙串：{cause}',
+    desktopKeychainFailed: '无法访问 Electron 的钥匙串：{cause}',
+    fileFailed: '无法访问密码文件：{cause}',
+    fileBusy: '其他进程正在反复修改密码文件，无法保存。请重试',
+    fileUnreadable: '无法读取已保存的密码：{file} 已损坏，或由更新版本的 Zooscope 写入。如需放弃这些密码并重新开始，请移走该文件',
+    memoryOnly: '此应用不支持保存密码',
+    notSaved: '保存密码失败：{cause}',
+  },
+};

@@ -1,0 +1,20 @@
+/** Messages about connection attempts and the steps of a connection test. */
+
+import { defineMessages } from '../base/keyed-message.ts';
+
+export const connectionTestMessages = defineMessages('connectionTest', {
+  dnsTimedOut: 'the DNS lookup for {host} timed out after {ms} ms',
+  dnsFailed: 'cannot resolve {host}: {cause} ({code})',
+  noAddress: 'the host name {host} has no IP address',
+  connectTimedOut: 'the connection to {server} timed out after {ms} ms',
+  tlsTimedOut: 'the TLS handshake with {server} timed out after {ms} ms',
+  routeClosed: 'Zooscope closed the connection',
+  closedImmediately: 'the server closed the connection immediately',
+  sessionTimedOut: 'no session was established within {ms} ms',
+  readOnlyServer: 'the server has lost quorum and serves only reads',
+  authTimedOut: 'authentication with the {scheme} scheme timed out after {ms} ms',
+  passwordsMissing: 'the test skipped these credentials because no password is saved for them: {names}',
+  rootTimedOut: 'reading the root znode timed out after {ms} ms',
+  rootDenied: 'these credentials cannot read the root znode (NoAuth). Other paths may be readable',
+  chrootMissing: 'the chroot {path} does not exist',
+});

@@ -1,0 +1,25 @@
+/** Messages about the app's own JSON files. `title` says what a file contains. */
+
+import { defineMessages } from '../base/keyed-message.ts';
+
+export const storedFileMessages = defineMessages('storedFile', {
+  connections: 'connections',
+  settings: 'settings',
+  localEnsembles: 'local ensembles',
+  titleInFile: '{title} in {file}',
+  readFailed: 'cannot read the saved {title}: {cause}',
+  saveFailed: 'cannot save the {title}: {cause}',
+  updateAdvice: 'The file was not changed. Update Zooscope',
+  repairAdvice: 'The file was not changed. Repair the file, or move it elsewhere to start over',
+  setAside: 'Cannot read the saved {title}: {cause}. The file was renamed to {copy}.',
+  setAsideForRepair: 'Cannot read the saved {title}: {cause}. The file was renamed to {copy}. To restore the {title}, quit Zooscope, repair that file and rename it to {file}.',
+  originalName: 'its original name',
+  newerRelease: 'the file was written by a newer release (schema {found}; this release supports schema {known})',
+  empty: 'the file is empty',
+  notUtf8: 'the file is truncated or is not UTF-8',
+  truncatedJson: 'the JSON is truncated',
+  invalidJson: 'the file is not valid JSON',
+  invalidJsonAtLine: 'the JSON is invalid at line {line}',
+  notAnObject: 'the file does not contain a JSON object',
+  invalidField: 'the field {name} is missing or invalid',
+});
