@@ -106,11 +106,19 @@ describeWithPrerequisites(['java', 'zookeeper', 'kubectl'], 'connections through
   });
 
   test.each([
-    ['zk-cs', { context: 'shpo' }, 'KubeConfig: kubectl has no context named shpo. Specify one of these contexts: down, expired, shop'],
+    [
+      'zk-cs',
+      { context: 'shpo' },
+      'KubeConfig: kubectl has no context named shpo. Specify one of these contexts: down, expired, shop',
+    ],
     ['zk-cs', { context: 'down' }, 'KubeUnreachable: cannot reach the Kubernetes cluster'],
     ['zk-cs', { context: 'expired' }, 'KubeDenied: the cluster rejected your credentials'],
     ['zk-cs', { namespace: 'vault' }, 'KubeDenied: the cluster denied access'],
-    ['zoo', {}, 'KubeNotFound: no matching service or pod was found in context shop (tried: service orders/zoo, pod orders/zoo'],
+    [
+      'zoo',
+      {},
+      'KubeNotFound: no matching service or pod was found in context shop (tried: service orders/zoo, pod orders/zoo',
+    ],
     ['127.0.0.1', {}, 'KubeNotFound: 127.0.0.1 is not a valid service or pod name'],
     ['zk-1', {}, 'PodUnreachable: nothing in the pod is listening on localhost:2181'],
     ['zk-2', {}, 'PodUnreachable: cannot reach the pod: unable to forward port because pod is not running'],

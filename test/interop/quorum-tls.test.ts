@@ -110,7 +110,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
           .log()
           .split('\n')
           .filter((expectedMessage) =>
-            /rejected a connection from another server|cannot connect to another server over TLS|election connection is closed/.test(expectedMessage),
+            /rejected a connection from another server|cannot connect to another server over TLS|election connection is closed/.test(
+              expectedMessage,
+            ),
           ).length,
       ).toBeLessThan(20);
     }
@@ -127,7 +129,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
       async () => (await ours.server(1).mode()) !== undefined && (await ours.server(2).mode()) !== undefined,
     );
     await pollUntil('ours say it', () =>
-      /rejected a connection from another server.*connected in plaintext/.test(ours.server(1).log() + ours.server(2).log()),
+      /rejected a connection from another server.*connected in plaintext/.test(
+        ours.server(1).log() + ours.server(2).log(),
+      ),
     );
     await ours.stopAll();
     await using theirs = await startQuorumMembers(
@@ -154,7 +158,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
         },
         /not trusted/,
       ],
-      ['another host', { ...good, ...createQuorumTlsConfig(ca, 'DNS:elsewhere.example') }, /not valid for 127\.0\.0\.1/],
+      [
+        'another host',
+        { ...good, ...createQuorumTlsConfig(ca, 'DNS:elsewhere.example') },
+        /not valid for 127\.0\.0\.1/,
+      ],
       [
         'run out',
         {
@@ -217,7 +225,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
       ['embedded', 'embedded', 'embedded'].map(() => ({ kind: 'embedded', config })),
     );
     copyFileSync(ca.issue({ subject: '/CN=member', names: 'IP:127.0.0.1' }).pemFile, file);
-    await pollUntil('all have read it', () => servers.servers.every(({ log }) => log().includes('reloaded the quorum TLS keys')));
+    await pollUntil('all have read it', () =>
+      servers.servers.every(({ log }) => log().includes('reloaded the quorum TLS keys')),
+    );
     const leader = await servers.leader();
     await leader.restart();
     await createZnodesOnServer(leader, '/after', 20);

@@ -386,7 +386,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
 
   test.each<[string, SshHostEntry, RegExp]>([
     ['changed', { known: 'other' }, /host key has changed.*known-changed:1.*ssh-keygen .*-R/],
-    ['stranger', { key: 'stranger' }, /@.*: authentication failed \(tried: key .*stranger; the host accepts: publickey\)/],
+    [
+      'stranger',
+      { key: 'stranger' },
+      /@.*: authentication failed \(tried: key .*stranger; the host accepts: publickey\)/,
+    ],
     ['fenced', { key: 'fenced' }, /does not allow port forwarding to 127\.0\.0\.1:\d+/],
     ['nobody', { port: 1 }, /refused the connection\. Check that an SSH server is listening on port 1/],
   ])(

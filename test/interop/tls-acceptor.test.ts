@@ -341,7 +341,9 @@ describeWithPrerequisites(['openssl'], 'the TLS acceptor', () => {
     expect(await echo(connectClient(acceptor.port, {}), 'nameless')).toBe('nameless');
     expect(acceptor.acceptedClients).toEqual(['in the clear', 'CN=alice', 'anonymous']);
     await waitForClose(connectClient(acceptor.port, null));
-    await expect.poll(() => acceptor.handshakeResults).toEqual([null, null, null, 'timed out waiting for data from the client']);
+    await expect
+      .poll(() => acceptor.handshakeResults)
+      .toEqual([null, null, null, 'timed out waiting for data from the client']);
   });
 
   test('on a unified port, accepts plaintext that arrives one byte at a time', async () => {

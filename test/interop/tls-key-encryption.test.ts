@@ -95,7 +95,9 @@ describeWithPrerequisites(['openssl'], 'encrypted private keys', () => {
   });
 
   test('a cipher that only OpenSSL knows is read on Node, and is not a wrong password in Electron', () => {
-    const expected = USES_BORINGSSL ? 'file: the file is encrypted with DES-EDE3-CFB, which the desktop app' : alice.key;
+    const expected = USES_BORINGSSL
+      ? 'file: the file is encrypted with DES-EDE3-CFB, which the desktop app'
+      : alice.key;
     expect(read(encrypt('ec -des-ede3-cfb'), PASSWORD)).toContain(expected);
   });
 

@@ -158,11 +158,13 @@ export async function connectEnsembleWithoutLoginCheck(
     });
     const loginFailure =
       client.state === 'authFailed'
-        ? toEnglish(await explainLoginFailure(
-            { transport: way.transport, clock: nodeJsClock, random: cryptoRandomGenerator },
-            client,
-            signal,
-          ))
+        ? toEnglish(
+            await explainLoginFailure(
+              { transport: way.transport, clock: nodeJsClock, random: cryptoRandomGenerator },
+              client,
+              signal,
+            ),
+          )
         : null;
     return {
       connect,

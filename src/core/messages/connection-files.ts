@@ -8,25 +8,31 @@ export const connectionFileMessages = defineMessages('connectionFile', {
   tooLarge: 'the connection file exceeds the limit of {max} bytes',
   tooManyConnections: 'the file exceeds the limit of {max} connections. Split it into smaller files',
   noConnections: 'the {tool} file contains no connections',
-  unknownFormat: "no connections were found. The supported formats are prettyZoo.cfg, ZooInspector's defaultConnectionSettings.cfg, ZooNavigator's CONNECTION_ variables and Zooscope's connection export",
+  unknownFormat:
+    "no connections were found. The supported formats are prettyZoo.cfg, ZooInspector's defaultConnectionSettings.cfg, ZooNavigator's CONNECTION_ variables and Zooscope's connection export",
   unsupportedVersion: 'this release can read only version {version} of the connection file format. Update Zooscope',
   invalidJson: 'the file contains invalid or truncated JSON',
   invalidJsonAtLine: 'the file contains invalid JSON at line {line}',
   invalidUnicodeEscape: 'the file contains an invalid Unicode escape. An escape must have four hexadecimal digits',
   guessedEncoding: 'the file is not UTF-8 and was read as {encoding}. Check the names and passwords',
   alreadySaved: 'already saved as {name}',
-  notMarkedAsProduction: 'the saved connection is not marked as production. Edit the connection to change its environment',
+  notMarkedAsProduction:
+    'the saved connection is not marked as production. Edit the connection to change its environment',
   invalidEntry: 'the connection entry is invalid',
   invalidSetting: 'the setting {name} is missing or invalid',
   invalidChoice: 'the setting {name} must be one of: {choices}',
   unknownSetting: 'the unknown setting {name} was ignored',
   conflictingSettings: 'a connection cannot use both SASL and Kerberos, or both SSH and Kubernetes',
-  unsupportedScheme: 'the {scheme} credentials were skipped because servers do not accept this scheme for authentication',
+  unsupportedScheme:
+    'the {scheme} credentials were skipped because servers do not accept this scheme for authentication',
   incompleteCredentials: 'credentials that are not in the format digest:user:password were skipped',
   noSshHost: 'the SSH tunnel has no host',
-  sshKeyNotImported: 'the SSH key {file} was not imported. Add it to ~/.ssh/config as IdentityFile, or to your SSH agent',
+  sshKeyNotImported:
+    'the SSH key {file} was not imported. Add it to ~/.ssh/config as IdentityFile, or to your SSH agent',
   encryptionManager: "Zooscope cannot run ZooInspector's encryption manager, so znode data is shown without decryption",
-  unresolvedServers: 'the connection string is not a literal value in this file. Run env in the container and import its output',
-  jaasNotImported: 'the credentials are in a jaas.conf file and were not imported. Edit the connection and paste that file into the connection string field',
+  unresolvedServers:
+    'the connection string is not a literal value in this file. Run env in the container and import its output',
+  jaasNotImported:
+    'the credentials are in a jaas.conf file and were not imported. Edit the connection and paste that file into the connection string field',
   checkTlsPaths: "the TLS file paths come from ZooNavigator's environment. Check that they are valid on this computer",
 });

@@ -6,14 +6,13 @@ export const keyFileMessages = defineMessages('keyFile', {
   trustFile: 'cannot use the CA certificate file {file}: {cause}',
   certificateFile: 'cannot use the client certificate file {file}: {cause}',
   keyFile: 'cannot use the private key file {file}: {cause}',
-  notFound: 'file not found',
-  notRegularFile: 'the path is a directory, a pipe or a device, not a regular file',
   readFailed: 'failed to read the file ({code})',
   rejectedByLibrary: 'the TLS library rejected the file ({code})',
   empty: 'the file is empty',
   corrupt: 'the file is truncated or corrupt',
   unknownFormat: 'the file is not in PEM, PKCS#12 or JKS format',
-  jceks: 'JCEKS key stores are not supported. Convert the file with: keytool -importkeystore -srckeystore FILE -destkeystore FILE.p12 -deststoretype PKCS12',
+  jceks:
+    'JCEKS key stores are not supported. Convert the file with: keytool -importkeystore -srckeystore FILE -destkeystore FILE.p12 -deststoretype PKCS12',
   notPkcs12: 'the file is not a valid PKCS#12 file',
   notCertificateOrPkcs12: 'the file is not a certificate or a PKCS#12 key store',
   notKeyOrPkcs12: 'the file is not a private key or a PKCS#12 key store',
@@ -32,8 +31,10 @@ export const keyFileMessages = defineMessages('keyFile', {
   corruptKey: 'the private key is corrupt',
   sshKey: 'the file contains an SSH key. TLS requires the private key that matches the certificate',
   corruptOrUnsupportedKey: 'the private key is corrupt, or {runtime} does not support its type',
-  unsupportedKeyType: '{runtime} does not support keys of type {type}. Use an RSA, ECDSA (P-256, P-384, P-521) or Ed25519 key, or run Zooscope on Node',
-  unsupportedEncryption: 'the file is encrypted with {algorithm}, which {runtime} does not support. Encrypt the file with AES-256-CBC instead. For a PEM key, run: openssl pkcs8 -topk8 -v2 aes-256-cbc -in OLD -out NEW',
+  unsupportedKeyType:
+    '{runtime} does not support keys of type {type}. Use an RSA, ECDSA (P-256, P-384, P-521) or Ed25519 key, or run Zooscope on Node',
+  unsupportedEncryption:
+    'the file is encrypted with {algorithm}, which {runtime} does not support. Encrypt the file with AES-256-CBC instead. For a PEM key, run: openssl pkcs8 -topk8 -v2 aes-256-cbc -in OLD -out NEW',
   desktopRuntime: 'the desktop app',
   nodeRuntime: 'this version of Node',
 });

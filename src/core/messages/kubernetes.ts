@@ -8,15 +8,20 @@ export const kubernetesMessages = defineMessages('kubernetes', {
   tooManyObjects: 'the namespace has too many objects to list. Enter the server names manually',
   invalidJson: 'the output of kubectl is not valid JSON',
   exited: 'kubectl exited unexpectedly',
-  portClosed: "nothing in the pod is listening on localhost:{port}. Check the port and the server's clientPortAddress setting",
-  forbidden: 'the cluster denied access ({detail}). Request permission to get pods and services and to create pods/portforward',
-  unauthorized: 'the cluster rejected your credentials ({detail}). Log in again, and check that kubectl works in a terminal',
+  portClosed:
+    "nothing in the pod is listening on localhost:{port}. Check the port and the server's clientPortAddress setting",
+  forbidden:
+    'the cluster denied access ({detail}). Request permission to get pods and services and to create pods/portforward',
+  unauthorized:
+    'the cluster rejected your credentials ({detail}). Log in again, and check that kubectl works in a terminal',
   invalidKubeconfig: 'cannot use the kubeconfig: {detail}',
   clusterUnreachable: 'cannot reach the Kubernetes cluster: {detail}',
   podUnreachable: 'cannot reach the pod: {detail}',
   noContexts: 'kubectl has no contexts configured. Specify a kubeconfig file',
   noCurrentContext: 'kubectl has no current context. Specify one of these contexts: {contexts}',
   unknownContext: 'kubectl has no context named {context}. Specify one of these contexts: {contexts}',
-  invalidName: "{host} is not a valid service or pod name. Use the server's name inside the cluster, such as zookeeper:2181",
-  notFound: 'no matching service or pod was found in context {context} (tried: {tried}). Check the name and the namespace',
+  invalidName:
+    "{host} is not a valid service or pod name. Use the server's name inside the cluster, such as zookeeper:2181",
+  notFound:
+    'no matching service or pod was found in context {context} (tried: {tried}). Check the name and the namespace',
 });

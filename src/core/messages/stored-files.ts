@@ -12,7 +12,8 @@ export const storedFileMessages = defineMessages('storedFile', {
   updateAdvice: 'The file was not changed. Update Zooscope',
   repairAdvice: 'The file was not changed. Repair the file, or move it elsewhere to start over',
   setAside: 'Cannot read the saved {title}: {cause}. The file was renamed to {copy}.',
-  setAsideForRepair: 'Cannot read the saved {title}: {cause}. The file was renamed to {copy}. To restore the {title}, quit Zooscope, repair that file and rename it to {file}.',
+  setAsideForRepair:
+    'Cannot read the saved {title}: {cause}. The file was renamed to {copy}. To restore the {title}, quit Zooscope, repair that file and rename it to {file}.',
   originalName: 'its original name',
   newerRelease: 'the file was written by a newer release (schema {found}; this release supports schema {known})',
   empty: 'the file is empty',

@@ -1,6 +1,6 @@
 /**
- * Parses a typed or pasted connect string (`host:port,host:port/chroot`) into servers and a chroot. docs/connections.md
- * lists the rules. Ambiguous input is rejected, and parsing takes linear time.
+ * Parses a typed or pasted connect string (`host:port,host:port/chroot`) into servers and a chroot.
+ * docs/reference/connections.md lists the rules. Ambiguous input is rejected, and parsing takes linear time.
  *
  * The result is the same as with Apache's ConnectStringParser, with one exception. If more servers follow the chroot,
  * as in `a:2181/app,b:2181/app`, this parser never treats them as part of the chroot.

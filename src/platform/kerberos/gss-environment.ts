@@ -39,9 +39,7 @@ export async function prepareKerberosEnvironment({
   configFile,
 }: KerberosLoginSettings): Promise<KerberosLoginEnvironment> {
   if (process.platform === 'win32' && (principal ?? keytab ?? configFile) !== null) {
-    throw createKerberosError(
-      kerberosMessages.windowsSettings(),
-    );
+    throw createKerberosError(kerberosMessages.windowsSettings());
   }
   const env: NodeJS.ProcessEnv = { ...process.env, LC_ALL: 'C' };
   if (configFile !== null) {
@@ -50,16 +48,19 @@ export async function prepareKerberosEnvironment({
   }
   if (keytab === null) return { env, principals: principal === null ? [] : [principal] };
   const availablePrincipals =
-    listKeytabPrincipals(await readKerberosFile(keytab, (cause) => kerberosMessages.unreadableKeytab({ file: keytab, cause }))) ??
-    [];
-  if (availablePrincipals.length === 0)
-    throw createKerberosError(kerberosMessages.invalidKeytab({ file: keytab }));
+    listKeytabPrincipals(
+      await readKerberosFile(keytab, (cause) => kerberosMessages.unreadableKeytab({ file: keytab, cause })),
+    ) ?? [];
+  if (availablePrincipals.length === 0) throw createKerberosError(kerberosMessages.invalidKeytab({ file: keytab }));
   const selected = availablePrincipals.find(
     (each) => principal === null || each === principal || each.startsWith(`${principal}@`),
   );
   if (selected === undefined)
     throw createKerberosError(
-      kerberosMessages.principalNotInKeytab({ principal: principal ?? '', others: availablePrincipals.slice(0, MAX_PRINCIPALS_IN_MESSAGE).join(', ') }),
+      kerberosMessages.principalNotInKeytab({
+        principal: principal ?? '',
+        others: availablePrincipals.slice(0, MAX_PRINCIPALS_IN_MESSAGE).join(', '),
+      }),
     );
   return {
     env: {

@@ -74,8 +74,7 @@ export class GssExchange implements SaslExchange {
   next(token: Uint8Array | null): SaslStep | Promise<SaslStep> {
     if (this.#sentLast) return { kind: 'done' };
     if (token === null) {
-      const reason =
-        kerberosMessages.ticketIgnored();
+      const reason = kerberosMessages.ticketIgnored();
       return { kind: 'refused', reason, retry: 'elsewhere' };
     }
     if (decodeLatin1(token).includes('algorithm=md5-sess'))

@@ -9,17 +9,14 @@ import type { SaslStep } from '../../core/client/sasl.ts';
 
 export type SaslRefusalDetails = Omit<Extract<SaslStep, { kind: 'refused' }>, 'kind'>;
 
-
 /**
  * Explains why the Kerberos library could not be loaded and how to install it.
  *
  * @param folder The directory in which the app's npm packages are installed.
  */
 export function describeMissingKerberosLibrary(message: string, folder: string): MessageText {
-  if (message.includes('Opening library'))
-    return kerberosMessages.libraryMissing();
-  if (folder.endsWith('.asar'))
-    return kerberosMessages.packageNotBundled();
+  if (message.includes('Opening library')) return kerberosMessages.libraryMissing();
+  if (folder.endsWith('.asar')) return kerberosMessages.packageNotBundled();
   const install = folder.includes('node_modules') ? 'npm install --omit=dev' : 'npm ci';
   const command = message.includes("Cannot find package 'kerberos'") ? install : 'npm rebuild kerberos';
   return kerberosMessages.packageMissing({ command, folder });
@@ -41,8 +38,7 @@ export function explainGssError(message: string, user: string, server: string): 
   if (/Cannot contact any KDC|unable to reach any KDC|Cannot resolve network address/.test(detail))
     return { reason: kerberosMessages.kdcUnreachable(), retry: 'later' };
   if (/(Ticket|credentials?( has| have)?) expired/i.test(detail)) return { reason: kerberosMessages.ticketExpired() };
-  if (/Clock skew|not yet valid/i.test(detail))
-    return { reason: kerberosMessages.kdcClockSkew() };
+  if (/Clock skew|not yet valid/i.test(detail)) return { reason: kerberosMessages.kdcClockSkew() };
   const unknownServer = /Server (?:(\S+) )?not found in Kerberos database/.exec(detail);
   if (unknownServer !== null) {
     const reason = kerberosMessages.unknownServer({ server: unknownServer[1] ?? server });
@@ -55,8 +51,7 @@ export function explainGssError(message: string, user: string, server: string): 
       reason: kerberosMessages.outdatedKeytab({ user }),
     };
   }
-  if (detail.includes("Can't find client principal"))
-    return { reason: kerberosMessages.noTicketForUser({ user }) };
+  if (detail.includes("Can't find client principal")) return { reason: kerberosMessages.noTicketForUser({ user }) };
   if (/No Kerberos credentials available|No credentials cache found|No credentials are available/.test(detail))
     return { reason: kerberosMessages.noTicket() };
   return { reason: kerberosMessages.failed({ detail }) };

@@ -49,7 +49,8 @@ async function readIdentity(
   const { env, principals } = await prepareKerberosEnvironment(access);
   const helper = new GssHelperProcess(entry, env);
   const start = await helper.started.finally(() => helper.close());
-  if (start.kind === 'missing') return { ...NO_IDENTITY, ...toTextFields('problem', describeMissingKerberosLibrary(start.message, root)) };
+  if (start.kind === 'missing')
+    return { ...NO_IDENTITY, ...toTextFields('problem', describeMissingKerberosLibrary(start.message, root)) };
   if (access.keytab !== null) return { ...NO_IDENTITY, principals };
   const ticket = await readDefaultKerberosTicket(env);
   if (ticket === 'unknown') return NO_IDENTITY;

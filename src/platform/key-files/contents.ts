@@ -19,7 +19,8 @@ export class Unreadable extends KeyedError {
   }
 }
 
-export const createWrongPasswordError = (): Unreadable => new Unreadable(keyFileMessages.wrongPassword(), { password: true });
+export const createWrongPasswordError = (): Unreadable =>
+  new Unreadable(keyFileMessages.wrongPassword(), { password: true });
 
 /**
  * The certificates and private keys in a file. The certificates are PEM strings in file order. Each key is decrypted

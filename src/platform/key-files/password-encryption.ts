@@ -74,9 +74,7 @@ const MAX_SCRYPT_BYTES = 256 * 1024 ** 2;
 
 export class UnsupportedEncryptionError extends Unreadable {
   constructor(algorithm: string) {
-    super(
-      keyFileMessages.unsupportedEncryption({ algorithm: algorithm.toUpperCase(), runtime: CRYPTO_RUNTIME_TEXT }),
-    );
+    super(keyFileMessages.unsupportedEncryption({ algorithm: algorithm.toUpperCase(), runtime: CRYPTO_RUNTIME_TEXT }));
   }
 }
 

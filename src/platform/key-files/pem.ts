@@ -79,8 +79,7 @@ function parseCertificate({ body }: PemBlock): string {
 }
 
 function parseKey({ label, headers, body }: PemBlock, password: string | null): KeyObject {
-  if (label.startsWith('OPENSSH'))
-    throw new Unreadable(keyFileMessages.sshKey());
+  if (label.startsWith('OPENSSH')) throw new Unreadable(keyFileMessages.sshKey());
   const bytes = new Uint8Array(Buffer.from(body, 'base64'));
   if (label.startsWith('ENCRYPTED')) return decryptPkcs8(bytes, requireKeyPassword(password));
   const pem = formatPemBlock(label, body, headers);

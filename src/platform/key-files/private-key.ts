@@ -39,9 +39,7 @@ export function checkKeyTypeSupported(bytes: Uint8Array): void {
   const [, algorithm] = readDerElements(readDerElement(bytes)?.contents ?? bytes) ?? [];
   const type = findUnsupportedKeyType(algorithm);
   if (type === null) return;
-  throw new Unreadable(
-    keyFileMessages.unsupportedKeyType({ type, runtime: CRYPTO_RUNTIME_TEXT }),
-  );
+  throw new Unreadable(keyFileMessages.unsupportedKeyType({ type, runtime: CRYPTO_RUNTIME_TEXT }));
 }
 
 /**
@@ -69,7 +67,8 @@ export function parsePrivateKey(bytes: Uint8Array): KeyObject {
 }
 
 export function requireKeyPassword(password: string | null): string {
-  if (password === null || password === '') throw new Unreadable(keyFileMessages.keyPasswordRequired(), { password: true });
+  if (password === null || password === '')
+    throw new Unreadable(keyFileMessages.keyPasswordRequired(), { password: true });
   return password;
 }
 

@@ -68,7 +68,9 @@ function withStreamTracking(route: ClosableDialer): ClosableDialer {
   return {
     dial(server, onStep, onChunk) {
       if (closed)
-        return createFailedStream(new DialError(connectionTestMessages.routeClosed(), { layer: 'socket', code: 'Closed' }));
+        return createFailedStream(
+          new DialError(connectionTestMessages.routeClosed(), { layer: 'socket', code: 'Closed' }),
+        );
       const stream = route.dial(server, onStep, onChunk);
       streams.add(stream);
       stream.once('close', () => streams.delete(stream));

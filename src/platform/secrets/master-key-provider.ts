@@ -148,11 +148,7 @@ export class MasterKeyProvider {
 
   async #loadFromKeychain(by: Keychain['by'], held: string): Promise<Buffer | null> {
     const keychain = this.#options.keychains.find((each) => each.by === by);
-    if (keychain === undefined)
-      throw new UsageError(
-        'KeychainFailed',
-        secretMessages.desktopOnly(),
-      );
+    if (keychain === undefined) throw new UsageError('KeychainFailed', secretMessages.desktopOnly());
     const text = await withKeychainErrors(keychain, () => keychain.loadKey(held));
     return text === null ? null : Buffer.from(text, 'base64');
   }
@@ -164,7 +160,10 @@ export class MasterKeyProvider {
       const key = await decryptKeyWithPassphrase(lock, configuredPassphrase);
       if (key !== null) return key;
       this.#mismatchedLock = lock.sealed;
-      logger.log('warn', 'the passphrase in ZOOSCOPE_PASSPHRASE or ZOOSCOPE_PASSPHRASE_FILE does not unlock the saved passwords');
+      logger.log(
+        'warn',
+        'the passphrase in ZOOSCOPE_PASSPHRASE or ZOOSCOPE_PASSPHRASE_FILE does not unlock the saved passwords',
+      );
     }
     if (this.#prompt !== null) return this.#prompt.answer;
     if (!canPrompt() || (this.#declined && !forcePrompt)) return null;

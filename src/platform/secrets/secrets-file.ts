@@ -113,10 +113,7 @@ async function readLatestVersion(folder: string): Promise<FileVersion> {
     if (text === null) continue;
     const parsed = parse(text);
     if (parsed !== null) return { number, ...parsed };
-    throw new UsageError(
-      'StoreFailed',
-      secretMessages.fileUnreadable({ file }),
-    );
+    throw new UsageError('StoreFailed', secretMessages.fileUnreadable({ file }));
   }
 }
 

@@ -231,11 +231,7 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
       const key = await this.#keys.getKey(place, forcePrompt);
       stored = key !== null;
       if (key !== null) return { key: place, secrets: { ...document?.secrets, ...encryptAll(key, entries) } };
-      if (place.by === 'passphrase' && forcePrompt)
-        throw new UsageError(
-          'SecretsLocked',
-          secretMessages.locked(),
-        );
+      if (place.by === 'passphrase' && forcePrompt) throw new UsageError('SecretsLocked', secretMessages.locked());
       if (place.by === 'passphrase' || place.by === 'memory') return null;
       // The keychain has lost the master key, so the stored secrets cannot be decrypted. Back up the file and start
       // with a new key.

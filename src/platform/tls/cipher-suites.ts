@@ -48,7 +48,10 @@ export function planCipherSuites({ ciphers, javaSuiteNames, versions, keyStore }
   const missingNames = missing.map((suite) => javaSuiteNames?.[listed.indexOf(suite)] ?? suite);
   const unsupportedMessage = `${CRYPTO_RUNTIME_LABEL} does not support ${missingNames.join(', ')}`;
   if (usable.length === 0) {
-    const problem = missing.length > 0 ? unsupportedMessage : `none of the listed cipher suites can be used with ${versions.join(' or ')}`;
+    const problem =
+      missing.length > 0
+        ? unsupportedMessage
+        : `none of the listed cipher suites can be used with ${versions.join(' or ')}`;
     const example = versions.includes('TLSv1.2') ? 'an ECDHE suite with GCM' : 'a TLS 1.3 suite';
     throw new UsageError('Tls', `${key}: ${problem}. Add ${example}.`);
   }

@@ -70,7 +70,11 @@ export class QuorumTls {
     const { tls, plainToo, checksCallers, reverseLookup } = this.settings;
     let pendingHandshakes = 0;
     const logRejection = (remote: string, reason: string): void => {
-      this.#throttledLog.warn(`${port} ${remote}`, 'rejected a connection from another server', { port, remote, reason });
+      this.#throttledLog.warn(`${port} ${remote}`, 'rejected a connection from another server', {
+        port,
+        remote,
+        reason,
+      });
     };
     const handshakes = {
       begin: (remote: string): boolean => {
@@ -186,9 +190,13 @@ export class QuorumTls {
       this.#logger.log('info', 'reloaded the quorum TLS keys and certificates', {});
     } catch (error) {
       const reason = getErrorMessage(error);
-      this.#logger.log('error', 'cannot load the new quorum TLS keys or certificates. The previous ones remain in use', {
-        reason,
-      });
+      this.#logger.log(
+        'error',
+        'cannot load the new quorum TLS keys or certificates. The previous ones remain in use',
+        {
+          reason,
+        },
+      );
     }
   }
 }

@@ -53,8 +53,7 @@ export async function loadSecureContextOptions(settings: TlsSettings): Promise<S
 async function readKeyStore(store: KeyStoreSettings): Promise<SecureContextOptions> {
   const { keys, certificates } = await readStore(store);
   return withStoreErrors(store, () => {
-    if (keys.length === 0 || certificates.length === 0)
-      throw new Unreadable(keyFileMessages.keyOrCertificateMissing());
+    if (keys.length === 0 || certificates.length === 0) throw new Unreadable(keyFileMessages.keyOrCertificateMissing());
     const identity = findKeyWithChain(keys, certificates);
     return { key: identity.key, cert: identity.certificates.join('') };
   });

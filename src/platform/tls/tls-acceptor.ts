@@ -199,7 +199,10 @@ function identifyPeer(
   if (clientAuth === 'none') return { peer: { certificate: null }, refusal: null };
   const peerCertificate = socket.getPeerX509Certificate();
   if (peerCertificate === undefined) {
-    return { peer: { certificate: null }, refusal: clientAuth === 'need' ? 'the client did not present a certificate' : null };
+    return {
+      peer: { certificate: null },
+      refusal: clientAuth === 'need' ? 'the client did not present a certificate' : null,
+    };
   }
   const certificate = new Uint8Array(peerCertificate.raw);
   const problem = findPeerTrustProblem(socket, context);

@@ -53,8 +53,14 @@ const OPTION_DEFINITIONS: readonly (readonly [flags: string, what: string])[] = 
   ['--sasl <user>', 'authenticate as this user with SASL DIGEST-MD5'],
   ['--kerberos', 'authenticate with Kerberos, using the ticket from kinit'],
   ['--keytab <file>', 'authenticate with this keytab instead of a ticket (implies --kerberos)'],
-  ['--principal <name>', "authenticate as this principal (default: the ticket's principal, or the first one in the keytab; implies --kerberos)"],
-  ['--server-principal <name>', "set the servers' principal, as SERVICE[/HOST][@REALM] (default: zookeeper/_HOST; implies --kerberos)"],
+  [
+    '--principal <name>',
+    "authenticate as this principal (default: the ticket's principal, or the first one in the keytab; implies --kerberos)",
+  ],
+  [
+    '--server-principal <name>',
+    "set the servers' principal, as SERVICE[/HOST][@REALM] (default: zookeeper/_HOST; implies --kerberos)",
+  ],
   ['--krb5-conf <file>', "use this file instead of the system's krb5.conf (implies --kerberos)"],
   ['--ssh <[user@]host>', 'connect through an SSH tunnel to this host'],
   ['--kubernetes', 'connect with kubectl port-forward, treating the server names as Kubernetes services or pods'],
@@ -121,8 +127,7 @@ export function parseConnectionCliOptions(
     return { connection };
   }
   if (Object.keys(mergedOptions).length === 0) return null;
-  if (key !== undefined && cert === undefined)
-    throw new InvalidArgumentError('--key requires --cert.');
+  if (key !== undefined && cert === undefined) throw new InvalidArgumentError('--key requires --cert.');
   if (typeof sasl === 'string') checkSaslUser(sasl);
   if (typeof ssh === 'string') checkSshDestination(ssh);
   return {

@@ -45,7 +45,9 @@ export function startPrintingWaitStatus(
     if (client.state !== 'connecting') wasConnected = isConnected;
     silentPolls = client.load.inFlight > 0 ? silentPolls + 1 : 0;
     if (silentPolls > 0 && silentPolls % SILENT_POLLS_PER_REPORT === 0)
-      print(`waiting: connected, but the server has not responded for ${formatElapsedTime(silentPolls * POLL_INTERVAL_MS)}`);
+      print(
+        `waiting: connected, but the server has not responded for ${formatElapsedTime(silentPolls * POLL_INTERVAL_MS)}`,
+      );
     cancelPoll = clock.after(POLL_INTERVAL_MS, poll);
   };
   let cancelPoll = clock.after(POLL_INTERVAL_MS, poll);

@@ -46,7 +46,10 @@ export function addConnectionsCommand(
   const importCommand = connections
     .command('import')
     .description('import connections from ZooInspector, PrettyZoo, ZooNavigator or a Zooscope export')
-    .argument('[file]', 'the file to import, or - for standard input (default: the PrettyZoo and ZooInspector files in your home directory)')
+    .argument(
+      '[file]',
+      'the file to import, or - for standard input (default: the PrettyZoo and ZooInspector files in your home directory)',
+    )
     .option('--dry-run', 'show which connections would be imported, without saving them')
     .option('--no-passwords', 'do not import passwords')
     .action((file: string | undefined, { dryRun = false, passwords }: { dryRun?: boolean; passwords: boolean }) => {
@@ -63,8 +66,11 @@ export function addConnectionsCommand(
         run({ verb: 'export', names, output: output === '-' ? null : output, overwriteFile });
       },
     );
-addHelpExamples(connections, [['List the saved connections', 'zooscope connections list']]);
-addHelpExamples(list, [['List the saved connections as JSON', 'zooscope connections list --json']]);
-addHelpExamples(importCommand, [['Preview an import from PrettyZoo and ZooInspector', 'zooscope connections import --dry-run'], ["Import a colleague's export", 'zooscope connections import team.json']]);
-addHelpExamples(exportCommand, [['Export all connections to a file', 'zooscope connections export -o team.json']]);
+  addHelpExamples(connections, [['List the saved connections', 'zooscope connections list']]);
+  addHelpExamples(list, [['List the saved connections as JSON', 'zooscope connections list --json']]);
+  addHelpExamples(importCommand, [
+    ['Preview an import from PrettyZoo and ZooInspector', 'zooscope connections import --dry-run'],
+    ["Import a colleague's export", 'zooscope connections import team.json'],
+  ]);
+  addHelpExamples(exportCommand, [['Export all connections to a file', 'zooscope connections export -o team.json']]);
 }

@@ -118,19 +118,26 @@ async function runExport(
   );
   const selected = names.length === 0 ? saved : [...new Set(named)];
   if (selected.length === 0)
-    throw new UsageError('UnknownProfile', 'there are no saved connections to export. Local ensembles cannot be exported');
+    throw new UsageError(
+      'UnknownProfile',
+      'there are no saved connections to export. Local ensembles cannot be exported',
+    );
   const text = formatTeamConnectionFile(selected, localHomeDirectoryAccess);
   if (output === null) return stdout(text);
   if (!overwriteFile && existsSync(output))
     throw new UsageError('FileExists', `${output} already exists. Use --overwrite-file to replace it`);
   await writeOutputFile(output, text, overwriteFile);
-  stderr(`zooscope: exported ${selected.length} ${selected.length === 1 ? 'connection' : 'connections'} to ${toSingleLine(output)}, without passwords\n`);
+  stderr(
+    `zooscope: exported ${selected.length} ${selected.length === 1 ? 'connection' : 'connections'} to ${toSingleLine(output)}, without passwords\n`,
+  );
 }
 
 async function runImport(task: ConnectionImportArguments, deps: ImportDeps): Promise<number> {
   const files = await readInputFiles(task.file);
   if (task.file === null)
-    deps.stderr('zooscope: only the default locations of PrettyZoo and ZooInspector were searched. To import another file, specify its path\n');
+    deps.stderr(
+      'zooscope: only the default locations of PrettyZoo and ZooInspector were searched. To import another file, specify its path\n',
+    );
   const lock = task.dryRun ? undefined : await acquireInstanceLock(deps.dataDirectory);
   if (lock === null)
     throw new UsageError(
@@ -183,7 +190,10 @@ async function readInputFiles(file: string | null): Promise<InputFile[]> {
   }
   const found = await findConnectionFilesOfOtherTools(localHomeDirectoryAccess);
   if (found.length === 0)
-    throw new UsageError('FileFailed', 'no connection files were found in ~/.prettyZoo or ~/.zooinspector. Specify the file to import');
+    throw new UsageError(
+      'FileFailed',
+      'no connection files were found in ~/.prettyZoo or ~/.zooinspector. Specify the file to import',
+    );
   return found;
 }
 

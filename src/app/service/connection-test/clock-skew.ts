@@ -4,7 +4,12 @@
  * connection was opened.
  */
 
-import { getErrorText, type KeyedMessage, type MessageParam, type MessageText } from '../../../core/base/keyed-message.ts';
+import {
+  getErrorText,
+  type KeyedMessage,
+  type MessageParam,
+  type MessageText,
+} from '../../../core/base/keyed-message.ts';
 import { kerberosMessages } from '../../../core/messages/kerberos.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
@@ -44,7 +49,9 @@ export async function explainLoginFailure(
 function findMessage(message: MessageParam, key: string): KeyedMessage | undefined {
   if (typeof message !== 'object') return undefined;
   if (message.key === key) return message;
-  return Object.values(message.params).map((param) => findMessage(param, key)).find((found) => found !== undefined);
+  return Object.values(message.params)
+    .map((param) => findMessage(param, key))
+    .find((found) => found !== undefined);
 }
 
 /**
@@ -73,7 +80,7 @@ async function describeClockSkew(
     const minutes = serverMs === undefined ? 0 : Math.round((Number(serverMs) - localMs) / 60_000);
     if (Math.abs(minutes) < MAX_SKEW_MINUTES) return null;
     const describe = minutes > 0 ? kerberosMessages.clockAhead : kerberosMessages.clockBehind;
-return describe({ server: name, minutes: Math.abs(minutes) });
+    return describe({ server: name, minutes: Math.abs(minutes) });
   };
   try {
     return await withTimeout(clock, TIMEOUT_MS, signal, measure, null);

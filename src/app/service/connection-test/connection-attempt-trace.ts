@@ -46,7 +46,8 @@ export class ConnectionAttemptTrace {
       },
       onOpen: () => this.#end('open'),
       onData: () => undefined,
-      onClose: (reason, failure) => this.#end({ reason: reason ?? connectionTestMessages.closedImmediately(), failure }),
+      onClose: (reason, failure) =>
+        this.#end({ reason: reason ?? connectionTestMessages.closedImmediately(), failure }),
     });
   }
 

@@ -35,7 +35,8 @@ export async function checkNameResolution(
   if (parseIpAddress(host) !== null) return { outcome: 'ok', said: { key: 'address', values: {} } };
   const found = await withTimeout(clock, timeoutMs, signal, () => resolver.lookup(host), TIMED_OUT);
   if (found === TIMED_OUT) return failed('NameNotFound', connectionTestMessages.dnsTimedOut({ host, ms: timeoutMs }));
-  if (!found.ok) return failed('NameNotFound', connectionTestMessages.dnsFailed({ host, cause: found.reason, code: found.code }));
+  if (!found.ok)
+    return failed('NameNotFound', connectionTestMessages.dnsFailed({ host, cause: found.reason, code: found.code }));
   if (found.addresses.length === 0) return failed('NameNotFound', connectionTestMessages.noAddress({ host }));
   return { outcome: 'ok', detail: found.addresses.join(', ') };
 }
@@ -69,7 +70,10 @@ export async function checkSessionEstablished(
     const end = await withTimeout(clock, timeoutMs, signal, ready, TIMED_OUT);
     if (end !== null && end !== TIMED_OUT) return failed(end.code, end.reason);
     if (end === TIMED_OUT)
-      return failed('NoSession', joinMessages('colon', [connectionTestMessages.sessionTimedOut({ ms: timeoutMs }), ...reasons.slice(-1)]));
+      return failed(
+        'NoSession',
+        joinMessages('colon', [connectionTestMessages.sessionTimedOut({ ms: timeoutMs }), ...reasons.slice(-1)]),
+      );
   } catch (error) {
     return toFailedResult(error);
   } finally {
@@ -152,7 +156,11 @@ export async function checkRootReadable(
     }
     if (error.code === 'NoNode' && client.chroot !== '') {
       const detail = connectionTestMessages.chrootMissing({ path: client.chroot });
-      return { outcome: 'failed', detail, failure: { ...toFailure(error, '/'), ...toTextFields('message', detail), hint: 'hint.chroot' } };
+      return {
+        outcome: 'failed',
+        detail,
+        failure: { ...toFailure(error, '/'), ...toTextFields('message', detail), hint: 'hint.chroot' },
+      };
     }
     return toFailedResult(error);
   }

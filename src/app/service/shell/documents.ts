@@ -88,7 +88,8 @@ export async function readStoredDocument<T>(
   const parsed = parseDocument(await store.load(), spec);
   if (parsed.ok) return parsed.value;
   const problem = storedFileMessages.readFailed({ title: describeDocument(spec, store), cause: parsed.reason });
-  const next = parsed.code === 'StoredDocumentNewer' ? storedFileMessages.updateAdvice() : storedFileMessages.repairAdvice();
+  const next =
+    parsed.code === 'StoredDocumentNewer' ? storedFileMessages.updateAdvice() : storedFileMessages.repairAdvice();
   throw new UsageError('StoreFailed', joinMessages('sentence', [problem, next]));
 }
 
@@ -98,7 +99,11 @@ function describeDocument<T>({ title }: StoredDocumentSpec<T>, { name }: Pick<Do
 
 type ParseResult<T> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly code: 'StoredDocumentDamaged' | 'StoredDocumentNewer'; readonly reason: MessageText };
+  | {
+      readonly ok: false;
+      readonly code: 'StoredDocumentDamaged' | 'StoredDocumentNewer';
+      readonly reason: MessageText;
+    };
 
 function parseDocument<T>(stored: DocumentLoadResult, spec: StoredDocumentSpec<T>): ParseResult<T> {
   if (stored.kind === 'none') return { ok: true, value: spec.empty };
@@ -123,8 +128,11 @@ async function loadOrSetAside<T>(
   const parsed = parseDocument(await store.load(), spec);
   if (parsed.ok) return parsed.value;
   const params = { title: spec.title, cause: parsed.reason, copy: await store.setAside() };
-const notice = parsed.code === 'StoredDocumentNewer' ? storedFileMessages.setAside(params) : storedFileMessages.setAsideForRepair({ ...params, file: store.name ?? storedFileMessages.originalName() });
-notices.add('error', parsed.code, notice);
+  const notice =
+    parsed.code === 'StoredDocumentNewer'
+      ? storedFileMessages.setAside(params)
+      : storedFileMessages.setAsideForRepair({ ...params, file: store.name ?? storedFileMessages.originalName() });
+  notices.add('error', parsed.code, notice);
   return spec.empty;
 }
 

@@ -31,12 +31,7 @@ const joinLogBlocks = (stderr: string): string => stderr.replace(/\r?\n(?=\t| >)
 export function detectConnectionRefusedByPod(stderr: string): DialError | null {
   const ports = REFUSED_PORT.exec(joinLogBlocks(stderr))?.groups;
   const port = ports?.['before'] ?? ports?.['after'];
-  return port === undefined
-    ? null
-    : createKubernetesError(
-        'PodUnreachable',
-        kubernetesMessages.portClosed({ port }),
-      );
+  return port === undefined ? null : createKubernetesError('PodUnreachable', kubernetesMessages.portClosed({ port }));
 }
 
 /** Converts the standard error of an exited kubectl process to a DialError. */
@@ -47,16 +42,9 @@ export function parseKubectlError(stderr: string): DialError {
     .filter((line) => line !== '');
   const line = lines.findLast((each) => /^(error|unable|the connection)/i.test(each)) ?? lines.at(-1) ?? '';
   const detail = line.replace(/^error: /, '').slice(0, MAX_DETAIL_LENGTH);
-  if (/forbidden/i.test(detail))
-    return createKubernetesError(
-      'KubeDenied',
-      kubernetesMessages.forbidden({ detail }),
-    );
+  if (/forbidden/i.test(detail)) return createKubernetesError('KubeDenied', kubernetesMessages.forbidden({ detail }));
   if (/Unauthorized|must be logged in|provide credentials|getting credentials/.test(detail)) {
-    return createKubernetesError(
-      'KubeDenied',
-      kubernetesMessages.unauthorized({ detail }),
-    );
+    return createKubernetesError('KubeDenied', kubernetesMessages.unauthorized({ detail }));
   }
   if (detail.includes('(NotFound)')) return createKubernetesError('KubeNotFound', detail);
   if (/loading config file|no such file|invalid configuration|x509/.test(detail))

@@ -71,10 +71,7 @@ export function startKubectl(
   child.stderr
     .setEncoding('utf8')
     .on('data', (text: string) => (stderrTail = (stderrTail + text).slice(-MAX_STDERR_LENGTH)));
-  const notFoundError = createKubernetesError(
-    'NoKubectl',
-    kubernetesMessages.kubectlNotFound({ program }),
-  );
+  const notFoundError = createKubernetesError('NoKubectl', kubernetesMessages.kubectlNotFound({ program }));
   return {
     stdout: child.stdout.setEncoding('utf8'),
     ended: new Promise((resolve) => {
@@ -97,10 +94,7 @@ export function startKubectl(
 
 /** Creates the error that is reported when kubectl times out. */
 export const createKubectlTimeoutError = (): DialError =>
-  createKubernetesError(
-    'KubeUnreachable',
-    kubernetesMessages.timedOut({ seconds: KUBECTL_TIMEOUT_MS / 1_000 }),
-  );
+  createKubernetesError('KubeUnreachable', kubernetesMessages.timedOut({ seconds: KUBECTL_TIMEOUT_MS / 1_000 }));
 
 /**
  * Runs kubectl with `--output=json` and returns the parsed output.
@@ -118,10 +112,7 @@ export async function runKubectlJson(
   let output = '';
   kubectl.stdout.on('data', (text: string) => {
     if (output.length < MAX_STDOUT_LENGTH) output += text;
-    else
-      kubectl.stop(
-        createKubernetesError('KubectlFailed', kubernetesMessages.tooManyObjects()),
-      );
+    else kubectl.stop(createKubernetesError('KubectlFailed', kubernetesMessages.tooManyObjects()));
   });
   const timer = setTimeout(() => kubectl.stop(createKubectlTimeoutError()), KUBECTL_TIMEOUT_MS);
   const removeCancelListener = onCancel(signal, () => kubectl.stop());

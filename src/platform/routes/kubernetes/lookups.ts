@@ -81,7 +81,10 @@ export async function resolveKubernetesContext(
     .join(', ');
   if (access.context === null)
     throw createKubernetesError('KubeConfig', kubernetesMessages.noCurrentContext({ contexts: contextNames }));
-  throw createKubernetesError('KubeConfig', kubernetesMessages.unknownContext({ context: access.context, contexts: contextNames }));
+  throw createKubernetesError(
+    'KubeConfig',
+    kubernetesMessages.unknownContext({ context: access.context, contexts: contextNames }),
+  );
 }
 
 async function discoverServers(access: KubectlTunnelSettings, signal: CancelSignal): Promise<KubeServerGroup[]> {

@@ -90,11 +90,7 @@ export class KubectlPortForward {
       if (result.failure.code !== 'KubeNotFound') throw result;
       tried.push(title);
     }
-    if (tried.length === 0)
-      throw createKubernetesError(
-        'KubeNotFound',
-        kubernetesMessages.invalidName({ host }),
-      );
+    if (tried.length === 0) throw createKubernetesError('KubeNotFound', kubernetesMessages.invalidName({ host }));
     throw createKubernetesError(
       'KubeNotFound',
       kubernetesMessages.notFound({ context: access.context, tried: tried.join(', ') }),

@@ -71,10 +71,7 @@ export function createSshTemporaryFolder(
       failure = getErrorMessage(error);
     }
   }
-  throw new UsageError(
-    'NoPrivateFolder',
-    sshMessages.noPrivateFolder({ cause: failure }),
-  );
+  throw new UsageError('NoPrivateFolder', sshMessages.noPrivateFolder({ cause: failure }));
 }
 
 function withCleanupProcess(path: string): SshTemporaryFolder {

@@ -83,7 +83,6 @@ const allowsSavedSecret = ({ kind, isDestination }: LocatedPrompt): boolean =>
  */
 const REUSABLE_PROMPT_KINDS: readonly RoutePromptRequest['kind'][] = ['password', 'passphrase'];
 
-
 export class SshPromptResponder {
   readonly #destination: string;
   readonly #acceptedAnswers = new Map<string, string>();
@@ -298,11 +297,7 @@ function createCancelledLoginError({ kind, about }: SshPrompt, destination: stri
       'HostKeyRefused',
       sshMessages.hostKeyRejected({ host: about ?? destination }),
     );
-  return createSshTunnelError(
-    destination,
-    'LoginCancelled',
-    sshMessages.loginCancelled(),
-  );
+  return createSshTunnelError(destination, 'LoginCancelled', sshMessages.loginCancelled());
 }
 
 /**
@@ -315,13 +310,13 @@ function explainNonInteractiveFailure(
   destination: string,
   refused: boolean,
 ): MessageText {
-  if (kind === 'hostKey')
-    return sshMessages.cannotPromptForHostKey({ host: about ?? destination, destination });
+  if (kind === 'hostKey') return sshMessages.cannotPromptForHostKey({ host: about ?? destination, destination });
   if (kind === 'passphrase' && refused) return sshMessages.wrongPassphrase({ key: about ?? '' });
-  if (kind === 'passphrase')
-    return sshMessages.cannotPromptForPassphrase({ key: about ?? '' });
+  if (kind === 'passphrase') return sshMessages.cannotPromptForPassphrase({ key: about ?? '' });
   if (kind === 'password' && !isDestination)
     return sshMessages.jumpHostNeedsPassword({ jumpHost: about ?? '', destination });
   if (kind === 'password' && refused) return sshMessages.wrongPassword({ user: about ?? destination });
-  return kind === 'password' ? sshMessages.cannotPromptForPassword({ prompt: text }) : sshMessages.cannotPrompt({ prompt: text });
+  return kind === 'password'
+    ? sshMessages.cannotPromptForPassword({ prompt: text })
+    : sshMessages.cannotPrompt({ prompt: text });
 }

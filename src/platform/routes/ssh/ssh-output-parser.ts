@@ -30,20 +30,15 @@ const FAILURE_RULES: readonly FailureRule[] = [
     /^Offending (\S+) key in (.+)$/m,
     'HostKeyChanged',
     ([, type = '', location = ''], { keyRemovalCommand }) => {
-const warning = sshMessages.hostKeyMismatch({ type, location });
-return keyRemovalCommand === null ? warning : joinMessages('colon', [warning, keyRemovalCommand]);
-},
+      const warning = sshMessages.hostKeyMismatch({ type, location });
+      return keyRemovalCommand === null ? warning : joinMessages('colon', [warning, keyRemovalCommand]);
+    },
   ],
-  [
-    /^Host key for (\S+) has changed/m,
-    'HostKeyChanged',
-    ([, host = '']) => sshMessages.hostKeyChanged({ host }),
-  ],
+  [/^Host key for (\S+) has changed/m, 'HostKeyChanged', ([, host = '']) => sshMessages.hostKeyChanged({ host })],
   [
     /^No (\S+) host key is known for (\S+) and you have requested strict/m,
     'HostKeyUnknown',
-    ([, type = '', host = '']) =>
-      sshMessages.hostKeyUnknown({ type, host }),
+    ([, type = '', host = '']) => sshMessages.hostKeyUnknown({ type, host }),
   ],
   [/^Host key verification failed/m, 'HostKeyRefused', () => sshMessages.hostKeyVerificationFailed()],
   [
@@ -71,19 +66,17 @@ return keyRemovalCommand === null ? warning : joinMessages('colon', [warning, ke
     'BastionSilent',
     () => sshMessages.noResponse(),
   ],
-  [
-    /Too many authentication failures/m,
-    'TooManyKeys',
-    () =>
-      sshMessages.tooManyKeys(),
-  ],
+  [/Too many authentication failures/m, 'TooManyKeys', () => sshMessages.tooManyKeys()],
   [
     /^(?:(\S+): )?Permission denied(?: \((.+)\))?/m,
     'LoginRefused',
     ([, user, methods], { triedMethods: tried }) => {
-const failure = methods === undefined ? sshMessages.authenticationFailed({ tried }) : sshMessages.authenticationFailedWithMethods({ tried, methods });
-return user === undefined ? failure : prefixMessage(user, failure);
-},
+      const failure =
+        methods === undefined
+          ? sshMessages.authenticationFailed({ tried })
+          : sshMessages.authenticationFailedWithMethods({ tried, methods });
+      return user === undefined ? failure : prefixMessage(user, failure);
+    },
   ],
   [
     /no matching (.+) found\. Their offer: (.+)$/m,
@@ -96,11 +89,7 @@ return user === undefined ? failure : prefixMessage(user, failure);
     ([, detail = '']) => sshMessages.invalidConfiguration({ detail }),
   ],
   [/(?:Timeout, server \S+ not responding|Broken pipe)/m, 'TunnelCut', () => sshMessages.connectionLost()],
-  [
-    /Connection (?:closed|reset)|closed by remote host/m,
-    'BastionClosed',
-    () => sshMessages.closedDuringLogin(),
-  ],
+  [/Connection (?:closed|reset)|closed by remote host/m, 'BastionClosed', () => sshMessages.closedDuringLogin()],
 ];
 
 export class SshOutputParser {
@@ -201,11 +190,7 @@ export function createSshTunnelError(destination: string, code: SshTunnelErrorCo
  */
 export function createSshForwardError(destination: string, server: string, reason: string): DialError {
   if (/administratively prohibited/.test(reason)) {
-    return createSshTunnelError(
-      destination,
-      'ForwardingForbidden',
-      sshMessages.forwardingForbidden({ server }),
-    );
+    return createSshTunnelError(destination, 'ForwardingForbidden', sshMessages.forwardingForbidden({ server }));
   }
   const why = /connect failed: (.+)$/.exec(reason)?.[1] ?? reason;
   if (/refused/i.test(why))

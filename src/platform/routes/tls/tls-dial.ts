@@ -69,7 +69,9 @@ function waitForConnect(stream: Duplex): Promise<void> {
   return new Promise((resolve, reject) => {
     stream.once('connect', resolve);
     stream.on('error', reject);
-    stream.once('close', () => reject(new DialError(tlsMessages.closedBeforeHandshake(), { layer: 'socket', code: 'Closed' })));
+    stream.once('close', () =>
+      reject(new DialError(tlsMessages.closedBeforeHandshake(), { layer: 'socket', code: 'Closed' })),
+    );
   });
 }
 

@@ -4,7 +4,7 @@ import { joinMessages, type MessageText } from '../../../core/base/keyed-message
 import { tlsMessages } from '../../../core/messages/tls.ts';
 import type { CertificateSummary, CertificateProblem, TlsHandshakeReport } from '../../../core/model/certificate.ts';
 import type { TlsErrorCode } from '../../../core/model/failure-codes.ts';
-import { describeSocketError } from '../../network/socket-error.ts';
+import { getSocketErrorText } from '../../network/socket-error.ts';
 import { getTlsErrorReason, USES_BORINGSSL } from '../../runtime/crypto-library.ts';
 import { DialError } from '../dial.ts';
 import type { ConnectionDiagnosis } from '../protocol-probe.ts';
@@ -23,14 +23,8 @@ const createDiagnosis = (code: TlsErrorCode, reason: MessageText): ConnectionDia
   failure: { layer: 'tls', code },
 });
 
-export const TLS_ONLY_PORT_DIAGNOSIS = createDiagnosis(
-  'SpeaksTls',
-  tlsMessages.tlsOnlyPort(),
-);
-export const PLAINTEXT_PORT_DIAGNOSIS = createDiagnosis(
-  'SpeaksPlain',
-  tlsMessages.plaintextPort(),
-);
+export const TLS_ONLY_PORT_DIAGNOSIS = createDiagnosis('SpeaksTls', tlsMessages.tlsOnlyPort());
+export const PLAINTEXT_PORT_DIAGNOSIS = createDiagnosis('SpeaksPlain', tlsMessages.plaintextPort());
 export const CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS = createDiagnosis(
   'ClientCertificateNeeded',
   tlsMessages.clientCertificateRequired(),
@@ -40,33 +34,23 @@ export const CLIENT_CERTIFICATE_REFUSED_DIAGNOSIS = createDiagnosis(
   tlsMessages.clientCertificateRejected(),
 );
 
-const TLS_VERSION_DIAGNOSIS = createDiagnosis(
-  'TlsVersion',
-  tlsMessages.noCommonVersion(),
-);
+const TLS_VERSION_DIAGNOSIS = createDiagnosis('TlsVersion', tlsMessages.noCommonVersion());
 /**
  * The error for a handshake_failure alert from the server. The alert does not say which algorithm was missing, so the
  * message lists the likely ones.
  */
 const NO_COMMON_CIPHER_DIAGNOSIS = createDiagnosis(
   'TlsCiphers',
-  USES_BORINGSSL
-    ? tlsMessages.noCommonCipherOnDesktop()
-    : tlsMessages.noCommonCipher(),
+  USES_BORINGSSL ? tlsMessages.noCommonCipherOnDesktop() : tlsMessages.noCommonCipher(),
 );
-export const TLS_HANDSHAKE_TIMEOUT_DIAGNOSIS = createDiagnosis(
-  'TlsTimeout',
-  tlsMessages.handshakeTimedOut(),
-);
+export const TLS_HANDSHAKE_TIMEOUT_DIAGNOSIS = createDiagnosis('TlsTimeout', tlsMessages.handshakeTimedOut());
 /**
  * The error for a connection that the server closes during the TLS handshake. Apache's server may do this, without
  * sending a TLS alert, when it has no cipher suite in common with the client.
  */
 export const TLS_HANDSHAKE_CLOSED_DIAGNOSIS = createDiagnosis(
   'TlsEnded',
-  USES_BORINGSSL
-    ? tlsMessages.handshakeClosedOnDesktop()
-    : tlsMessages.handshakeClosed(),
+  USES_BORINGSSL ? tlsMessages.handshakeClosedOnDesktop() : tlsMessages.handshakeClosed(),
 );
 
 /**
@@ -135,7 +119,7 @@ function diagnoseTlsError(
       : NO_COMMON_CIPHER_DIAGNOSIS;
   return createDiagnosis(
     'TlsFailed',
-    tlsMessages.handshakeFailed({ cause: getTlsErrorReason(error) ?? describeSocketError(error) }),
+    tlsMessages.handshakeFailed({ cause: getTlsErrorReason(error) ?? getSocketErrorText(error) }),
   );
 }
 
@@ -155,10 +139,11 @@ export function createServerCertificateError(report: TlsHandshakeReport, usesTru
 
 /** Creates the error for a chain that may be valid, but has a signature that the desktop app cannot check. */
 export function createUnverifiableCertificateError(report: TlsHandshakeReport, algorithm: string): DialError {
-  return new DialError(
-    tlsMessages.unverifiableChain({ algorithm }),
-    { layer: 'tls', code: 'CertificateRefused', report },
-  );
+  return new DialError(tlsMessages.unverifiableChain({ algorithm }), {
+    layer: 'tls',
+    code: 'CertificateRefused',
+    report,
+  });
 }
 
 const formatDay = (ms: number): string => new Date(ms).toISOString().slice(0, 10);

@@ -5,6 +5,7 @@
 
 import { createSecureContext, type SecureContext, type SecureContextOptions } from 'node:tls';
 import type { MessageText } from '../../../core/base/keyed-message.ts';
+import { fileMessages } from '../../../core/messages/files.ts';
 import { keyFileMessages } from '../../../core/messages/key-files.ts';
 import { networkMessages } from '../../../core/messages/network.ts';
 import type { RouteSettings } from '../../../app/service/ports.ts';
@@ -38,8 +39,8 @@ export interface TlsClientCredentials {
 }
 
 const READ_ERROR_MESSAGES: Readonly<Record<string, MessageText>> = {
-  ENOENT: keyFileMessages.notFound(),
-  FileFailed: keyFileMessages.notRegularFile(),
+  ENOENT: fileMessages.notFound(),
+  FileFailed: fileMessages.notRegular(),
 };
 
 export class TlsCredentialsLoader {
@@ -106,11 +107,7 @@ export class TlsCredentialsLoader {
     const { certificateFile, keyFile } = this.#settings;
     if (certificateFile === null && keyFile === null) return null;
     if (certificateFile === null)
-      throw createFileError(
-        'keyFile',
-        keyFile,
-        new Unreadable(keyFileMessages.certificateMissing()),
-      );
+      throw createFileError('keyFile', keyFile, new Unreadable(keyFileMessages.certificateMissing()));
     if (keyFile === null) {
       return this.#withKeyFile('certificateFile', ({ keys, certificates }) => {
         if (certificates.length === 0) throw new Unreadable(keyFileMessages.noCertificate());

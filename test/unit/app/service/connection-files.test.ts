@@ -148,7 +148,11 @@ describe('a ZooNavigator import', () => {
     const text = `CONNECTION_A_CONN=\${ZK}\nCONNECTION_B_CONN=b:2281\nCONNECTION_B_AUTH_1_SCHEME=digest\nCONNECTION_B_AUTH_1_ID=ann:\${PASS}\nZK_CLIENT_SECURE=true`;
     expect(plan(text).entries).toMatchObject([
       { name: 'A', state: 'unusable' },
-      { passwords: 0, notes: [{ key: 'connectionFile.incompleteCredentials' }], draft: { access: { tls: { trustFile: null } } } },
+      {
+        passwords: 0,
+        notes: [{ key: 'connectionFile.incompleteCredentials' }],
+        draft: { access: { tls: { trustFile: null } } },
+      },
     ]);
   });
 });

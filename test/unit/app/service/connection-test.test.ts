@@ -101,7 +101,9 @@ describe('the connection test', () => {
     const steps = await result;
     expect(formatSteps(steps).slice(2)).toEqual(['session failed', 'auth skipped', 'root skipped']);
     expect(steps[2]?.failure).toMatchObject({ code: 'NoSession', layer: 'session', hint: 'hint.checkServer' });
-    expect(steps[2]?.detail).toBe('no session was established within 2000 ms: the server closed the connection without an answer');
+    expect(steps[2]?.detail).toBe(
+      'no session was established within 2000 ms: the server closed the connection without an answer',
+    );
     expectNoLeaks(h);
   });
 

@@ -33,7 +33,9 @@ const DAMAGES: [cause: string, content: string | Buffer][] = [
 
 test.each(DAMAGES)('the command line reports that %s, and leaves the file alone', async (cause, content) => {
   const file = writeProfiles(content);
-  await expect(readProfiles(createJsonFileStore(file))).rejects.toThrow(`cannot read the saved connections in ${file}: ${cause}`);
+  await expect(readProfiles(createJsonFileStore(file))).rejects.toThrow(
+    `cannot read the saved connections in ${file}: ${cause}`,
+  );
   expect(readFileSync(file)).toEqual(Buffer.from(content));
 });
 

@@ -45,7 +45,9 @@ describe('finding a profile by name', () => {
   });
 
   test('says so if no connection is saved', () => {
-    expect(() => getProfileByName([], 'orders')).toThrow("saved connection 'orders' not found. There are no saved connections");
+    expect(() => getProfileByName([], 'orders')).toThrow(
+      "saved connection 'orders' not found. There are no saved connections",
+    );
   });
 });
 

@@ -12,6 +12,6 @@ test.skipIf(process.platform === 'win32')(
     const trustFile = join(createTemporaryDirectory(), 'pipe');
     execFileSync('mkfifo', [trustFile]);
     const files = new TlsCredentialsLoader({ trustFile, certificateFile: null, keyFile: null, accepted: [] }, {});
-    await expect(files.load()).rejects.toThrow(`${trustFile}: the path is a directory, a pipe or a device, not a regular file`);
+    await expect(files.load()).rejects.toThrow(`${trustFile}: not a regular file`);
   },
 );

@@ -89,7 +89,11 @@ function decodeConnectionFile(bytes: Uint8Array): { text: string; encodingNotes:
  * Returns the notes for an imported connection that is already saved. An import never changes a saved connection. So if
  * the file marks the connection as production and the saved one is not marked, a note warns the user.
  */
-function describeAlreadySaved(saved: ConnectionProfile, draft: ProfileDraft, tool: ConnectionFileSourceApp): KeyedMessage[] {
+function describeAlreadySaved(
+  saved: ConnectionProfile,
+  draft: ProfileDraft,
+  tool: ConnectionFileSourceApp,
+): KeyedMessage[] {
   const losesMark = tool === 'Zooscope' && draft.environment === 'production' && saved.environment !== 'production';
   const warning = connectionFileMessages.notMarkedAsProduction();
   return [connectionFileMessages.alreadySaved({ name: saved.name }), ...(losesMark ? [warning] : [])];
@@ -132,9 +136,7 @@ function readAnyFormat(
     const connections = read();
     if (connections !== null) return { tool, found: connections };
   }
-  throw createBadConnectionFileError(
-    connectionFileMessages.unknownFormat(),
-  );
+  throw createBadConnectionFileError(connectionFileMessages.unknownFormat());
 }
 
 function parseJson(text: string): unknown {
@@ -145,9 +147,7 @@ function parseJson(text: string): unknown {
     const position = /at position (\d+)/.exec(String(error))?.[1];
     if (position === undefined) throw createBadConnectionFileError(connectionFileMessages.invalidJson());
     const line = text.slice(0, text.length - text.trimStart().length + Number(position)).split('\n').length;
-    throw createBadConnectionFileError(
-      connectionFileMessages.invalidJsonAtLine({ line }),
-    );
+    throw createBadConnectionFileError(connectionFileMessages.invalidJsonAtLine({ line }));
   }
 }
 

@@ -66,9 +66,7 @@ export function formatTeamConnectionFile(
 export function readTeamConnectionFile(json: unknown, home: HomeFolderFiles | undefined): ImportedConnection[] | null {
   if (getProperty(json, 'format') !== FORMAT) return null;
   if (Number(getProperty(json, 'version')) !== VERSION)
-    throw createBadConnectionFileError(
-      connectionFileMessages.unsupportedVersion({ version: VERSION }),
-    );
+    throw createBadConnectionFileError(connectionFileMessages.unsupportedVersion({ version: VERSION }));
   const connections = getProperty(json, 'connections');
   return (Array.isArray(connections) ? connections : []).map((raw: unknown) => {
     const entry = withSafetySettings(raw);

@@ -51,10 +51,7 @@ function readCommonSettings(value: (name: string) => string): {
   readonly notes: readonly KeyedMessage[];
 } {
   const settings = clampImportedTimeouts(null, value('ZK_CONNECT_TIMEOUT_MILLIS'));
-  const notes =
-    value('JAVA_JAAS_LOGIN_CONFIG') === ''
-      ? []
-      : [connectionFileMessages.jaasNotImported()];
+  const notes = value('JAVA_JAAS_LOGIN_CONFIG') === '' ? [] : [connectionFileMessages.jaasNotImported()];
   if (value('ZK_CLIENT_SECURE').toLowerCase() !== 'true') return { settings, notes };
   const valueOrNull = (name: string): string | null => (value(name) === '' ? null : value(name));
   const tls = {
@@ -63,8 +60,7 @@ function readCommonSettings(value: (name: string) => string): {
     keyFile: null,
     accepted: [],
   };
-  if ((tls.trustFile ?? tls.certificateFile) !== null)
-    notes.push(connectionFileMessages.checkTlsPaths());
+  if ((tls.trustFile ?? tls.certificateFile) !== null) notes.push(connectionFileMessages.checkTlsPaths());
   const accessSecrets = {
     trustFile: valueOrNull('ZK_SSL_TRUSTSTORE_PASSWORD'),
     certificateFile: valueOrNull('ZK_SSL_KEYSTORE_PASSWORD'),

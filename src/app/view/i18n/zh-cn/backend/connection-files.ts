@@ -9,7 +9,8 @@ export const connectionFile: BackendTranslations<typeof connectionFileMessages> 
     tooLarge: '连接文件超过 {max} 字节的上限',
     tooManyConnections: '文件中的连接数超过 {max} 个的上限。请拆分后再导入',
     noConnections: '该 {tool} 文件中没有连接',
-    unknownFormat: '未找到任何连接。支持的格式有：prettyZoo.cfg、ZooInspector 的 defaultConnectionSettings.cfg、ZooNavigator 的 CONNECTION_ 变量，以及 Zooscope 导出的连接文件',
+    unknownFormat:
+      '未找到任何连接。支持的格式有：prettyZoo.cfg、ZooInspector 的 defaultConnectionSettings.cfg、ZooNavigator 的 CONNECTION_ 变量，以及 Zooscope 导出的连接文件',
     unsupportedVersion: '当前版本只能读取格式版本为 {version} 的连接文件。请升级 Zooscope',
     invalidJson: '文件中的 JSON 无效或不完整',
     invalidJsonAtLine: '文件第 {line} 行的 JSON 无效',

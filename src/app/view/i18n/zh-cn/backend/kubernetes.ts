@@ -10,7 +10,8 @@ export const kubernetes: BackendTranslations<typeof kubernetesMessages> = {
     invalidJson: 'kubectl 的输出不是有效的 JSON',
     exited: 'kubectl 意外退出',
     portClosed: 'Pod 中没有进程监听 localhost:{port}。请检查端口和服务器的 clientPortAddress 配置',
-    forbidden: 'Kubernetes 集群拒绝访问（{detail}）。请申请 pods 和 services 的 get 权限，以及 pods/portforward 的 create 权限',
+    forbidden:
+      'Kubernetes 集群拒绝访问（{detail}）。请申请 pods 和 services 的 get 权限，以及 pods/portforward 的 create 权限',
     unauthorized: 'Kubernetes 集群认证失败（{detail}）。请重新登录，并确认 kubectl 在终端中可以正常使用',
     invalidKubeconfig: '无法使用 kubeconfig：{detail}',
     clusterUnreachable: '无法连接 Kubernetes 集群：{detail}',

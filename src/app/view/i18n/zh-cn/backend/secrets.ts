@@ -16,7 +16,8 @@ export const secret: BackendTranslations<typeof secretMessages> = {
     desktopKeychainFailed: '无法访问 Electron 的钥匙串：{cause}',
     fileFailed: '无法访问密码文件：{cause}',
     fileBusy: '其他进程正在反复修改密码文件，无法保存。请重试',
-    fileUnreadable: '无法读取已保存的密码：{file} 已损坏，或由更新版本的 Zooscope 写入。如需放弃这些密码并重新开始，请移走该文件',
+    fileUnreadable:
+      '无法读取已保存的密码：{file} 已损坏，或由更新版本的 Zooscope 写入。如需放弃这些密码并重新开始，请移走该文件',
     memoryOnly: '此应用不支持保存密码',
     notSaved: '保存密码失败：{cause}',
   },

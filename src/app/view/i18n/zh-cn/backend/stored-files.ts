@@ -13,7 +13,8 @@ export const storedFile: BackendTranslations<typeof storedFileMessages> = {
     updateAdvice: '文件未被修改。请升级 Zooscope',
     repairAdvice: '文件未被修改。请修复该文件，或移走文件后重新开始',
     setAside: '无法读取已保存的{title}：{cause}。原文件已重命名为 {copy}。',
-    setAsideForRepair: '无法读取已保存的{title}：{cause}。原文件已重命名为 {copy}。如需恢复，请退出 Zooscope，修复该文件后重命名为 {file}。',
+    setAsideForRepair:
+      '无法读取已保存的{title}：{cause}。原文件已重命名为 {copy}。如需恢复，请退出 Zooscope，修复该文件后重命名为 {file}。',
     originalName: '原文件名',
     newerRelease: '文件由更新的版本写入（格式版本为 {found}，当前支持 {known}）',
     empty: '文件为空',
