@@ -3,7 +3,7 @@
 import type { Walkthrough } from './walkthrough.ts';
 
 export const barrierWalkthrough: Walkthrough = {
-  title: { en: 'A barrier', 'zh-CN': '屏障' },
+  title: { en: 'Barriers', 'zh-CN': '分布式屏障' },
   terms: ['watch', 'sync'],
   setup: ['client A', 'A create /walkthrough/gate', 'client B', 'client C'],
   steps: [
@@ -16,50 +16,49 @@ export const barrierWalkthrough: Walkthrough = {
       ],
       right: 2,
       en: {
-        action: 'A has made the node “gate”. B and C must wait while it is there.',
-        question: 'What do they send while they wait?',
-        answers: ['A read every second', 'One request that stays open', 'Only their sessions’ pings'],
+        action: 'Client A has created the znode “gate”. Clients B and C must wait until this znode is deleted.',
+        question: 'Which requests do the two clients send while they wait?',
+        answers: ['One read every second', 'One long-polling request', 'Only session heartbeats (pings)'],
         why:
-          'Each asked once whether the node exists, and left a watch. Looking and watching are one step, so the deletion cannot slip in ' +
-          'between.',
+          'Each client called exists once and set a watch. The check and the watch are one atomic operation, so the client cannot miss the deletion.',
       },
       'zh-CN': {
-        action: 'A 创建了节点“gate”。只要它存在，B 和 C 就得等待。',
-        question: '等待期间它们发送什么？',
-        answers: ['每秒读取一次', '一个挂起的请求', '只有会话的 ping'],
-        why: '它们各问了一次节点是否存在，并留下监视。查看和设置监视是同一步，删除不会从中间溜过。',
+        action: '客户端 A 创建了节点“gate”。客户端 B 和 C 必须等到该节点被删除后才能继续。',
+        question: '等待期间，这两个客户端会发送什么请求？',
+        answers: ['每秒一次读请求', '一个长轮询请求', '只发送会话心跳（ping）'],
+        why: '每个客户端只调用了一次 exists，同时注册监听。检查节点和注册监听是一个原子操作，因此不会错过删除事件。',
       },
     },
     {
       script: ['A delete /walkthrough/gate', 'expect B says NodeDeleted', 'expect C says NodeDeleted'],
       right: 0,
       en: {
-        action: 'A deletes the node.',
-        question: 'Who goes on?',
-        answers: ['Both', 'The one that came first'],
-        why: 'One transaction wakes all. What is a herd at a lock is the purpose here.',
+        action: 'Client A deletes the znode.',
+        question: 'Which clients continue?',
+        answers: ['Both clients', 'Only the client that arrived first'],
+        why: 'One transaction notifies all waiting clients. For a lock, this would be the herd effect. For a barrier, it is the intended behaviour.',
       },
       'zh-CN': {
-        action: 'A 删除该节点。',
-        question: '谁继续执行？',
-        answers: ['两个都继续', '先来的那个'],
-        why: '一个事务唤醒所有等待者。对锁来说是惊群，在这里正是目的。',
+        action: '客户端 A 删除该节点。',
+        question: '哪些客户端会继续执行？',
+        answers: ['两个客户端都会继续', '只有先到的客户端'],
+        why: '一个事务就能唤醒所有等待的客户端。这在锁的场景中是羊群效应，在屏障的场景中则正是所需的行为。',
       },
     },
     {
       script: ['client D', 'D exists -w /walkthrough/gate', 'expect D says false'],
       right: 1,
       en: {
-        action: 'D comes late.',
-        question: 'It has missed the event. Does it wait for ever?',
-        answers: ['Yes', 'No, it finds the gate open'],
-        why: 'The barrier is a state and no message: whoever looks first, and waits only then, can come at any time.',
+        action: 'Client D arrives after the znode was deleted.',
+        question: 'Client D has missed the watch event. Does it wait forever?',
+        answers: ['Yes', 'No, it sees that the znode does not exist'],
+        why: 'A barrier is stored state, not a message. Each client checks the znode first and waits only if it exists, so clients can arrive at any time.',
       },
       'zh-CN': {
-        action: 'D 来晚了。',
-        question: '它错过了事件，会永远等下去吗？',
-        answers: ['会', '不会，它发现门已打开'],
-        why: '屏障是状态而不是消息：只要先查看再等待，何时到来都可以。',
+        action: '客户端 D 在节点被删除之后才到达。',
+        question: '客户端 D 错过了监听事件，会一直等待吗？',
+        answers: ['会', '不会，客户端 D 会发现节点已不存在'],
+        why: '屏障是一种状态，而不是一条消息。客户端先检查节点，节点存在时才等待，因此何时到达都不影响结果。',
       },
     },
   ],

@@ -3,7 +3,7 @@
 import type { Walkthrough } from './walkthrough.ts';
 
 export const configPushWalkthrough: Walkthrough = {
-  title: { en: 'A configuration pushed to many', 'zh-CN': '把配置推送给多个客户端' },
+  title: { en: 'Pushing configuration changes', 'zh-CN': '配置变更推送' },
   terms: ['watch', 'proposal'],
   setup: [
     'name leader as head',
@@ -30,18 +30,17 @@ export const configPushWalkthrough: Walkthrough = {
       right: 1,
       decidedBy: 'watch',
       en: {
-        action: 'B and C, on different servers, watch a setting. A changes it.',
-        question: 'Who tells them?',
-        answers: ['The leader', 'Each one’s own server', 'Client A'],
+        action: 'Clients B and C are connected to different servers and watch the same setting. Client A changes the setting.',
+        question: 'Where do the watch events come from?',
+        answers: ['The leader', 'The server that each client is connected to', 'Client A'],
         why:
-          'A watch lives only on the server of its client, and fires when that applies the commit. The leader’s work is the same for two ' +
-          'watchers or ten thousand.',
+          'A watch is stored only on the server that the client is connected to. That server triggers the watch when it applies the commit. The leader’s load is the same for two watchers as for ten thousand.',
       },
       'zh-CN': {
-        action: '位于不同服务器的 B 和 C 监视同一项配置。A 修改它。',
-        question: '由谁通知它们？',
-        answers: ['leader', '各自连接的服务器', '客户端 A'],
-        why: '监视只存在于客户端所连的服务器上，在该服务器应用提交时触发。无论两个还是一万个监视者，leader 的工作量都一样。',
+        action: '客户端 B 和 C 连接在不同的服务器上，监听同一个配置项。客户端 A 修改该配置项。',
+        question: '监听事件由谁发出？',
+        answers: ['Leader', '各客户端所连的服务器', '客户端 A'],
+        why: '监听只保存在客户端所连的服务器上，由该服务器在应用已提交的事务时触发。无论有两个还是一万个监听者，Leader 的负载都不变。',
       },
     },
     {
@@ -60,16 +59,16 @@ export const configPushWalkthrough: Walkthrough = {
       ],
       right: 0,
       en: {
-        action: 'Delay the line to C’s server by two seconds, and change the setting again.',
-        question: 'Can B and C have different settings at one moment?',
-        answers: ['Yes, for a while', 'No, all change together'],
-        why: 'B had blue while C still read green. All see the same changes in the same order, but not at the same time.',
+        action: 'Add a two-second delay between the leader and client C’s server. Change the setting again.',
+        question: 'Can clients B and C see different values at the same time?',
+        answers: ['Yes, for a short time', 'No, all clients see the change simultaneously'],
+        why: 'Client B read “blue” while client C still read “green”. All clients see the same changes in the same order, but not at the same time.',
       },
       'zh-CN': {
-        action: '让通往 C 的服务器的线路延迟两秒，再次修改配置。',
-        question: 'B 和 C 会在同一时刻持有不同配置吗？',
-        answers: ['会，持续一小段时间', '不会，大家同时切换'],
-        why: 'B 已是 blue 时，C 读到的仍是 green。所有客户端按相同顺序看到相同的变化，但不在同一时刻。',
+        action: '为 Leader 与客户端 C 所连服务器之间的链路增加 2 秒延迟，然后再次修改配置项。',
+        question: '客户端 B 和 C 会在同一时刻读到不同的值吗？',
+        answers: ['会，短时间内可能不同', '不会，所有客户端同时看到变更'],
+        why: '客户端 B 已读到“blue”时，客户端 C 读到的仍是“green”。所有客户端看到的变更顺序一致，但看到的时间可能不同。',
       },
     },
   ],

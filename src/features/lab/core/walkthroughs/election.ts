@@ -3,7 +3,7 @@
 import type { Walkthrough } from './walkthrough.ts';
 
 export const leaderElectionWalkthrough: Walkthrough = {
-  title: { en: 'A leader is elected', 'zh-CN': '选出 leader' },
+  title: { en: 'Leader election', 'zh-CN': 'Leader 选举' },
   terms: ['quorum', 'epoch', 'zxid', 'catchUp'],
   setup: ['name leader as old'],
   steps: [
@@ -12,21 +12,16 @@ export const leaderElectionWalkthrough: Walkthrough = {
       right: 1,
       en: {
         action: 'Kill the leader, Server {old}.',
-        question: 'How do the other two decide who leads?',
-        answers: [
-          'Whoever notices first',
-          'The newest data win, then the higher number',
-          'The old leader has named a successor',
-        ],
+        question: 'How do the other two servers elect a new leader?',
+        answers: ['The server that detects the failure first wins', 'The server with the newest data wins, and the higher server ID breaks a tie', 'The old leader has appointed a successor'],
         why:
-          'Each votes for itself, and changes its vote when it hears of a better one: later epoch, then higher zxid, then higher number. ' +
-          'Server {new} won, and began a new epoch.',
+          'Both servers enter the LOOKING state and vote for themselves. A server changes its vote when it learns of a better candidate. It compares the epoch first, then the zxid, then the server ID. Server {new} won and started a new epoch.',
       },
       'zh-CN': {
-        action: '杀掉 leader（服务器 {old}）。',
-        question: '另外两台如何决定由谁领导？',
-        answers: ['谁先发现就是谁', '数据最新者胜，其次比编号', '旧 leader 已指定继任者'],
-        why: '每台先投自己，听到更好的候选者就改票：先比 epoch，再比 zxid，最后比编号。服务器 {new} 胜出，并开始了新的 epoch。',
+        action: '强制终止 Leader（服务器 {old}）。',
+        question: '另外两台服务器如何选出新的 Leader？',
+        answers: ['最先发现故障的服务器当选', '数据最新的服务器当选，数据相同时 myid 大的当选', '由原 Leader 事先指定继任者'],
+        why: '两台服务器都进入 LOOKING 状态，先投票给自己，发现更优的候选者后再改票。比较顺序依次为 epoch、zxid、myid。服务器 {new} 当选，并开启了新的 epoch。',
       },
     },
     {
@@ -34,17 +29,16 @@ export const leaderElectionWalkthrough: Walkthrough = {
       right: 2,
       en: {
         action: 'Start Server {old} again.',
-        question: 'What becomes of it?',
-        answers: ['It takes the lead back', 'All three vote anew', 'It follows Server {new}'],
+        question: 'Which role does the former leader get?',
+        answers: ['It becomes the leader again', 'A new election among all three servers decides', 'It becomes a follower of Server {new}'],
         why:
-          'It voted for itself, and the others answered that they have a leader. A leader with a quorum is never replaced by a newcomer, ' +
-          'whatever its number.',
+          'Server {old} voted for itself, and the other servers replied that they already have a leader. A joining server never replaces a leader that has a quorum, even if its server ID is higher.',
       },
       'zh-CN': {
         action: '重新启动服务器 {old}。',
-        question: '它会怎样？',
-        answers: ['夺回领导权', '三台重新投票', '跟随服务器 {new}'],
-        why: '它投了自己，其他服务器回答说已有 leader。拥有法定多数的 leader 不会被后来者取代，与编号无关。',
+        question: '原 Leader 重启后是什么角色？',
+        answers: ['重新成为 Leader', '由三台服务器重新选举决定', '成为服务器 {new} 的 Follower'],
+        why: '服务器 {old} 先投票给自己，随后从其他服务器得知集群已有 Leader。只要现任 Leader 仍获得过半支持，新加入的服务器即使 myid 更大也不会取而代之。',
       },
     },
   ],

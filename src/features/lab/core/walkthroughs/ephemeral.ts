@@ -3,7 +3,7 @@
 import type { Walkthrough } from './walkthrough.ts';
 
 export const ephemeralNodeWalkthrough: Walkthrough = {
-  title: { en: 'An ephemeral outlives its connection, not its session', 'zh-CN': '临时节点比连接长寿，但不比会话长寿' },
+  title: { en: 'Ephemeral znodes and session expiry', 'zh-CN': '临时节点与会话过期' },
   terms: ['session', 'ephemeral', 'tick'],
   setup: ['name follower as spot', 'client A on spot', 'A create -e /walkthrough/a', 'client B on leader'],
   steps: [
@@ -18,16 +18,16 @@ export const ephemeralNodeWalkthrough: Walkthrough = {
       ],
       right: 1,
       en: {
-        action: 'A has an ephemeral node. Kill its server, Server {spot}, and start it again.',
-        question: 'Is the node there while A has no connection?',
-        answers: ['No, it goes with the connection', 'Yes, it belongs to the session'],
-        why: 'All servers know the session. A came back within its timeout, and nobody else noticed anything.',
+        action: 'Client A owns an ephemeral znode and is connected to Server {spot}. Kill that server, and start it again.',
+        question: 'Does the znode exist while client A is disconnected?',
+        answers: ['No, the znode is deleted when the connection closes', 'Yes, the znode belongs to the session'],
+        why: 'Sessions are replicated to all servers. Client A reconnected within its session timeout, so the other clients saw no change.',
       },
       'zh-CN': {
-        action: 'A 有一个临时节点。杀掉它的服务器（服务器 {spot}）再启动。',
-        question: 'A 没有连接时，节点还在吗？',
-        answers: ['不在，随连接消失', '在，它属于会话'],
-        why: '所有服务器都知道这个会话。A 在超时之前回来了，别人毫无察觉。',
+        action: '客户端 A 连接在服务器 {spot} 上，并创建了一个临时节点。强制终止该服务器，然后重新启动。',
+        question: '客户端 A 断连期间，临时节点还存在吗？',
+        answers: ['不存在，连接断开时即被删除', '存在，临时节点属于会话'],
+        why: '会话信息会同步到所有服务器。客户端 A 在会话超时之前完成了重连，因此其他客户端毫无感知。',
       },
     },
     {
@@ -41,34 +41,33 @@ export const ephemeralNodeWalkthrough: Walkthrough = {
       ],
       right: 2,
       en: {
-        action: 'C, with a session timeout of four seconds, makes an ephemeral node and crashes.',
-        question: 'When does its node go?',
-        answers: ['At once', 'Never', 'After four to six seconds'],
+        action: 'Client C has a session timeout of four seconds. It creates an ephemeral znode and then crashes.',
+        question: 'When is the ephemeral znode deleted?',
+        answers: ['Immediately', 'Never', 'After four to six seconds'],
         why:
-          'A crash looks like a bad network. The leader waits for the timeout, rounded up to its next tick, then ends the session by a ' +
-          'transaction that deletes the node.',
+          'The servers cannot distinguish a crash from a network failure. The leader waits for the session timeout, rounded up to the next tick. It then expires the session with a closeSession transaction, which deletes the znode.',
       },
       'zh-CN': {
-        action: '会话超时为四秒的 C 创建临时节点后崩溃。',
-        question: '它的节点何时消失？',
-        answers: ['立即', '永不', '四到六秒之后'],
-        why: '崩溃与网络故障无法区分。leader 等到超时（向上取整到下一个 tick），再用一个事务结束会话并删除节点。',
+        action: '客户端 C 的会话超时为 4 秒，在创建临时节点后崩溃。',
+        question: '临时节点何时被删除？',
+        answers: ['立即删除', '永不删除', '4 到 6 秒后删除'],
+        why: '服务器无法区分客户端崩溃和网络故障。Leader 会等到会话超时（向上取整到下一个 tick），再通过 closeSession 事务关闭会话并删除临时节点。',
       },
     },
     {
       script: ['A close', 'expect B says "NodeDeleted /walkthrough/a" within 10s'],
       right: 0,
       en: {
-        action: 'A closes its session.',
-        question: 'When does its node go?',
-        answers: ['At once', 'After its timeout of 30 seconds'],
-        why: 'It is the same transaction, only asked for. A service that closes its session when it ends spares the others the wait.',
+        action: 'Client A closes its session.',
+        question: 'When is client A’s ephemeral znode deleted?',
+        answers: ['Immediately', 'After the session timeout of 30 seconds'],
+        why: 'Closing a session commits the same closeSession transaction as an expiry, but immediately. A service should close its session at shutdown, so that other clients do not have to wait for the timeout.',
       },
       'zh-CN': {
-        action: 'A 关闭会话。',
-        question: '它的节点何时消失？',
-        answers: ['立即', '30 秒超时之后'],
-        why: '这是同一种事务，只不过是主动请求的。服务退出时关闭会话，别人就不必等待。',
+        action: '客户端 A 主动关闭会话。',
+        question: '客户端 A 的临时节点何时被删除？',
+        answers: ['立即删除', '30 秒会话超时后删除'],
+        why: '主动关闭会话同样会产生 closeSession 事务，但会立即执行。服务退出时应主动关闭会话，这样其他客户端就不必等到超时。',
       },
     },
   ],

@@ -3,7 +3,7 @@
 import type { Walkthrough } from './walkthrough.ts';
 
 export const fairLockWalkthrough: Walkthrough = {
-  title: { en: 'The fair lock and the herd', 'zh-CN': '公平锁与惊群' },
+  title: { en: 'Fair locks and the herd effect', 'zh-CN': '公平锁与羊群效应' },
   terms: ['ephemeral', 'sequential', 'watch'],
   setup: ['client A', 'client B', 'client C'],
   steps: [
@@ -23,16 +23,16 @@ export const fairLockWalkthrough: Walkthrough = {
       ],
       right: 2,
       en: {
-        action: 'The simple lock: A holds one node; B, then C, watch it. A lets go.',
-        question: 'Who is woken?',
-        answers: ['B, who came first', 'One of them, by chance', 'Both'],
-        why: 'All are woken, all try, and all but one fail: the herd. Here C tries first and wins, although B has waited longer.',
+        action: 'A simple lock is a single znode. Client A holds the lock. Client B watches the znode first, and client C second. Client A releases the lock.',
+        question: 'Which clients are notified?',
+        answers: ['Client B, which has waited longest', 'One randomly selected client', 'Both clients'],
+        why: 'All waiters are notified and try to acquire the lock, but only one succeeds. This is the herd effect. Here client C tries first and gets the lock, although client B has waited longer.',
       },
       'zh-CN': {
-        action: '简单的锁：A 持有一个节点，B 和 C 先后监视它。A 释放。',
-        question: '谁被唤醒？',
-        answers: ['先来的 B', '随机一个', '两个都被唤醒'],
-        why: '所有等待者都被唤醒、都去尝试，却只有一个成功，这就是惊群。这里 C 先尝试并得手，尽管 B 等得更久。',
+        action: '简单锁只用一个节点。客户端 A 持有锁，客户端 B 和 C 先后监听该节点。随后客户端 A 释放锁。',
+        question: '哪些客户端会收到通知？',
+        answers: ['等待最久的客户端 B', '随机一个客户端', '两个客户端都会收到'],
+        why: '所有等待者都会收到通知并争抢锁，但只有一个能成功，这就是羊群效应（惊群）。本例中客户端 B 等待更久，却被客户端 C 抢先获得了锁。',
       },
     },
     {
@@ -56,18 +56,17 @@ export const fairLockWalkthrough: Walkthrough = {
       ],
       right: 0,
       en: {
-        action: 'The fair lock: A, B and C each make a sequential node, and watch the one before their own. A lets go.',
-        question: 'Who is woken?',
-        answers: ['Only B', 'Only C', 'Both'],
+        action: 'In a fair lock, clients A, B and C each create an ephemeral sequential znode. Each waiter watches the znode just before its own. Client A releases the lock.',
+        question: 'Which clients are notified?',
+        answers: ['Only client B', 'Only client C', 'Both clients'],
         why:
-          'The lowest number holds the lock: B looks, and finds its own, 1, first. Each node has one watcher, so a release costs one event, ' +
-          'however long the line is.',
+          'The client with the lowest sequence number holds the lock. Client B lists the children and finds that its number, 1, is now the lowest. Each znode has one watcher, so a release causes one event, regardless of the number of waiters.',
       },
       'zh-CN': {
-        action: '公平锁：A、B、C 各建一个顺序节点，并监视排在自己前面的那个。A 释放。',
-        question: '谁被唤醒？',
-        answers: ['只有 B', '只有 C', '两个都被唤醒'],
-        why: '序号最小者持有锁：B 查看后发现自己的 1 号排在最前。每个节点只有一个监视者，所以无论队伍多长，一次释放只产生一个事件。',
+        action: '在公平锁中，客户端 A、B、C 各创建一个临时顺序节点，每个等待者只监听前一个节点。随后客户端 A 释放锁。',
+        question: '哪些客户端会收到通知？',
+        answers: ['只有客户端 B', '只有客户端 C', '两个客户端都会收到'],
+        why: '序号最小的客户端持有锁。客户端 B 获取子节点列表，发现自己的序号 1 已是最小。每个节点只有一个监听者，因此无论有多少等待者，释放锁都只产生一个事件。',
       },
     },
     {
@@ -79,16 +78,16 @@ export const fairLockWalkthrough: Walkthrough = {
       ],
       right: 1,
       en: {
-        action: 'B’s session ends while it holds the lock.',
-        question: 'What happens to C?',
-        answers: ['It waits for ever', 'It gets the lock'],
-        why: 'The nodes are ephemeral: the end of a session is a release. C is woken, and finds its own node, 2, first.',
+        action: 'Client B’s session ends while it holds the lock.',
+        question: 'What happens to client C?',
+        answers: ['Client C waits forever', 'Client C acquires the lock'],
+        why: 'The lock znodes are ephemeral, so the end of a session releases the lock. Client C is notified and finds that its sequence number, 2, is now the lowest.',
       },
       'zh-CN': {
-        action: 'B 持有锁时会话结束。',
-        question: 'C 会怎样？',
-        answers: ['永远等待', '得到锁'],
-        why: '这些节点是临时的：会话结束即是释放。C 被唤醒，发现自己的 2 号节点排在最前。',
+        action: '客户端 B 在持有锁期间会话结束。',
+        question: '客户端 C 会怎样？',
+        answers: ['一直等待', '获得锁'],
+        why: '锁节点是临时节点，会话结束时锁会自动释放。客户端 C 收到通知，发现自己的序号 2 已是最小。',
       },
     },
   ],

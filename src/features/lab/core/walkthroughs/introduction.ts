@@ -3,7 +3,7 @@
 import type { Walkthrough } from './walkthrough.ts';
 
 export const introductionWalkthrough: Walkthrough = {
-  title: { en: 'What ZooKeeper is: one tree on three servers', 'zh-CN': 'ZooKeeper 是什么：三台服务器上的同一棵树' },
+  title: { en: 'ZooKeeper basics: one tree on three servers', 'zh-CN': 'ZooKeeper 入门：三台服务器，同一棵树' },
   terms: ['node', 'roles', 'sync'],
   setup: ['name follower as first', 'name follower as second', 'client A on first', 'client B on second'],
   steps: [
@@ -17,16 +17,16 @@ export const introductionWalkthrough: Walkthrough = {
       right: 1,
       en: {
         action:
-          'Program A creates the node “boss” with the value Ann, at Server {first}. B asks Server {second} for the newest state.',
-        question: 'What does B find?',
-        answers: ['Nothing: each server has its own part', 'The node, with Ann'],
-        why: 'ZooKeeper is a small tree of nodes that programs share, and each server has all of it. The node is in the tree at the left, too.',
+          'Client A creates the znode “boss” with the data “Ann” on Server {first}. Client B calls sync and reads the znode from Server {second}.',
+        question: 'What does client B read?',
+        answers: ['Nothing, because each server stores only part of the tree', 'The znode with the data “Ann”'],
+        why: 'ZooKeeper stores a small tree of znodes that all clients share. Every server has a full replica of the tree. You can also see the new znode in the sidebar.',
       },
       'zh-CN': {
-        action: '程序 A 在服务器 {first} 上创建节点“boss”，值为 Ann。B 向服务器 {second} 查询最新状态。',
-        question: 'B 会看到什么？',
-        answers: ['什么也没有：每台服务器各存一部分', '该节点，值为 Ann'],
-        why: 'ZooKeeper 是多个程序共享的一棵小型节点树，每台服务器都有完整的一份。左侧的树中也能看到这个节点。',
+        action: '客户端 A 在服务器 {first} 上创建节点“boss”，数据为“Ann”。客户端 B 调用 sync，再从服务器 {second} 读取该节点。',
+        question: '客户端 B 会读到什么？',
+        answers: ['读不到，因为每台服务器只保存部分数据', '读到该节点，数据为“Ann”'],
+        why: 'ZooKeeper 维护一棵由所有客户端共享的小型节点树，每台服务器都保存完整的副本。侧边栏中也能看到新建的节点。',
       },
     },
     {
@@ -38,16 +38,16 @@ export const introductionWalkthrough: Walkthrough = {
       ],
       right: 2,
       en: {
-        action: 'B creates “boss” too, with the value Bob.',
-        question: 'Who is the boss now?',
-        answers: ['Bob, who came last', 'Ann on one server, Bob on the other', 'Ann: B is refused'],
-        why: 'The leader puts all writes in one order, so only one can be first. Programs build locks and elections on that.',
+        action: 'Client B also tries to create “boss”, with the data “Bob”.',
+        question: 'Which data does the znode contain now?',
+        answers: ['“Bob”, because the last write wins', '“Ann” on one server and “Bob” on the other', '“Ann”, because the second create fails with NodeExists'],
+        why: 'The leader puts all writes in a single order, and replicates them with the ZAB protocol. Only the first create succeeds. Distributed locks and leader elections rely on this guarantee.',
       },
       'zh-CN': {
-        action: 'B 也创建“boss”，值为 Bob。',
-        question: '现在谁是 boss？',
-        answers: ['后来的 Bob', '一台服务器上是 Ann，另一台上是 Bob', 'Ann：B 被拒绝'],
-        why: 'leader 把所有写入排成唯一的顺序，因此只能有一个最先。程序据此实现锁和选举。',
+        action: '客户端 B 也尝试创建“boss”，数据为“Bob”。',
+        question: '该节点现在的数据是什么？',
+        answers: ['“Bob”，以最后一次写入为准', '一台服务器上是“Ann”，另一台上是“Bob”', '“Ann”，第二次创建失败并返回 NodeExists'],
+        why: 'Leader 对所有写请求统一排序，并通过 ZAB 协议复制，因此只有第一次创建能成功。分布式锁和选主都依赖这一保证。',
       },
     },
   ],

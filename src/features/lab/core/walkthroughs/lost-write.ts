@@ -3,7 +3,7 @@
 import type { Walkthrough } from './walkthrough.ts';
 
 export const lostWriteWalkthrough: Walkthrough = {
-  title: { en: 'A leader comes back with what nobody else has', 'zh-CN': 'leader 带着别人没有的数据回来' },
+  title: { en: 'Uncommitted proposals (TRUNC)', 'zh-CN': '未提交的提议（TRUNC）' },
   terms: ['proposal', 'epoch', 'catchUp'],
   setup: ['name leader as old', 'client A on old', 'A create /walkthrough/x 1'],
   steps: [
@@ -21,18 +21,17 @@ export const lostWriteWalkthrough: Walkthrough = {
       ],
       right: 2,
       en: {
-        action: 'Cut off the leader, Server {old}, write 2 through it, and kill it a second later.',
-        question: 'Where is the 2 then?',
-        answers: ['Nowhere', 'On all three servers', 'In the log of Server {old} alone'],
+        action: 'Isolate the leader, Server {old}, and write the value 2 through it. Kill the leader one second later.',
+        question: 'Where is the value 2 stored afterwards?',
+        answers: ['On no server', 'On all three servers', 'Only in the transaction log of Server {old}'],
         why:
-          'A leader logs a proposal while it sends it. This one reached nobody, and the client was never told of success. Server {new} leads ' +
-          'now, and knows nothing of it.',
+          'A leader logs a proposal while it sends the proposal to the followers. This proposal reached no follower, so the client got no confirmation. The new leader, Server {new}, does not have the proposal.',
       },
       'zh-CN': {
-        action: '隔离 leader（服务器 {old}），通过它写入 2，一秒后杀掉它。',
-        question: '此时 2 在哪里？',
-        answers: ['哪里都没有', '三台服务器上都有', '只在服务器 {old} 的日志里'],
-        why: 'leader 一边发送提议一边写日志。这条提议无人收到，客户端也未被告知成功。现在由服务器 {new} 领导，它对此一无所知。',
+        action: '隔离 Leader（服务器 {old}），通过该服务器写入 2，并在 1 秒后强制终止该服务器。',
+        question: '写入的 2 最终保存在哪里？',
+        answers: ['任何服务器上都没有', '三台服务器上都有', '只在服务器 {old} 的事务日志中'],
+        why: 'Leader 在发送提议的同时将提议写入事务日志。这条提议没有送达任何 Follower，客户端也没有收到成功响应。新 Leader（服务器 {new}）上没有这条提议。',
       },
     },
     {
@@ -45,18 +44,17 @@ export const lostWriteWalkthrough: Walkthrough = {
       ],
       right: 1,
       en: {
-        action: 'Start Server {old}, and read from it.',
-        question: 'What becomes of the transaction that only it has?',
-        answers: ['The others take it over', 'It is thrown away', 'It stays on this server only'],
+        action: 'Start Server {old}, and read the znode from that server.',
+        question: 'What happens to the uncommitted proposal in the former leader’s log?',
+        answers: ['The other servers commit the proposal', 'The proposal is discarded', 'The proposal remains on this server only'],
         why:
-          'The value is 1. The new leader has it cut its log (TRUNC), or sends the whole tree (SNAP) if the new epoch has transactions ' +
-          'already. No promise is broken: the write was never confirmed.',
+          'The value is still 1. The new leader tells the former leader to truncate its log (TRUNC). If the new epoch already has transactions, it sends a full snapshot instead (SNAP). No guarantee is violated, because the write was never confirmed to the client.',
       },
       'zh-CN': {
-        action: '启动服务器 {old}，并从它读取。',
-        question: '只有它才有的那个事务会怎样？',
-        answers: ['其他服务器接受它', '被丢弃', '只留在这台服务器上'],
-        why: '值是 1。新 leader 让它截断日志（TRUNC）；若新 epoch 已有事务，则发送整棵树（SNAP）。这没有违背承诺：该写入从未被确认。',
+        action: '启动服务器 {old}，并从该服务器读取节点。',
+        question: '原 Leader 日志中未提交的提议会如何处理？',
+        answers: ['由其他服务器接受并提交', '被丢弃', '只保留在这台服务器上'],
+        why: '读到的值仍是 1。新 Leader 会要求原 Leader 截断日志（TRUNC）；如果新 epoch 中已有事务，则改为发送全量快照（SNAP）。这次写入从未向客户端确认，因此不违反一致性保证。',
       },
     },
   ],

@@ -3,7 +3,7 @@
 import type { Walkthrough } from './walkthrough.ts';
 
 export const observersWalkthrough: Walkthrough = {
-  title: { en: 'Observers', 'zh-CN': 'observer' },
+  title: { en: 'Observers', 'zh-CN': 'Observer 的作用' },
   terms: ['observer', 'quorum'],
   setup: ['name leader as head', 'name follower as first', 'name follower as second'],
   steps: [
@@ -12,19 +12,15 @@ export const observersWalkthrough: Walkthrough = {
       right: 2,
       en: {
         action: 'Add an observer, and write through it.',
-        question: 'What part has it in the write?',
-        answers: [
-          'It refuses: observers only read',
-          'It acknowledges, as a follower does',
-          'It hands it on, and is told the result',
-        ],
-        why: 'It gets no proposal and sends no acknowledgement, only an INFORM after the commit. The quorum is still two of three.',
+        question: 'What does the observer do with the write?',
+        answers: ['The observer rejects the write, because observers are read-only', 'The observer sends an ACK, like a follower', 'The observer forwards the write and is informed of the result'],
+        why: 'An observer receives no proposal and sends no ACK. It only receives an INFORM message after the commit. The quorum is still two of the three voting members.',
       },
       'zh-CN': {
-        action: '添加一个 observer，并通过它写入。',
-        question: '它在写入中起什么作用？',
-        answers: ['拒绝：observer 只读', '像 follower 一样确认', '转发请求，再被告知结果'],
-        why: '它不接收提议，也不发送确认，只在提交后收到 INFORM。法定多数仍是三台中的两台。',
+        action: '添加一台 Observer，并通过该 Observer 写入数据。',
+        question: 'Observer 会如何处理这次写入？',
+        answers: ['拒绝写入，因为 Observer 是只读的', '像 Follower 一样返回 ACK', '转发给 Leader，之后接收提交结果'],
+        why: 'Observer 不接收提议，也不返回 ACK，只在事务提交后收到 INFORM 消息。过半要求仍是三个投票成员中的两个。',
       },
     },
     {
@@ -32,15 +28,15 @@ export const observersWalkthrough: Walkthrough = {
       right: 1,
       en: {
         action: 'Kill both followers.',
-        question: 'The leader and the observer are two servers with all the data. Do they go on?',
+        question: 'The leader and the observer both have all the data. Can these two servers continue to serve clients?',
         answers: ['Yes', 'No'],
-        why: 'An observer has no vote. It adds room for readers, and nothing to what the ensemble survives.',
+        why: 'An observer does not vote, so the leader has lost its quorum. Observers add read capacity, but they do not improve fault tolerance.',
       },
       'zh-CN': {
-        action: '杀掉两个 follower。',
-        question: 'leader 和 observer 是两台拥有全部数据的服务器。它们能继续吗？',
+        action: '强制终止两台 Follower。',
+        question: 'Leader 和 Observer 都有完整的数据，这两台服务器能继续提供服务吗？',
         answers: ['能', '不能'],
-        why: 'observer 没有投票权。它增加读取容量，但不提高集群的容错能力。',
+        why: 'Observer 不参与投票，因此 Leader 已无法获得过半支持。Observer 能扩展读能力，但不能提高集群的容错能力。',
       },
     },
     {
@@ -54,16 +50,16 @@ export const observersWalkthrough: Walkthrough = {
       ],
       right: 0,
       en: {
-        action: 'Start the followers. When all serve again, take the observer away.',
-        question: 'Does its going cause another election?',
-        answers: ['No', 'Yes, the quorum changes'],
-        why: 'The only election came when the followers were back. Nobody counted on the observer: that is why observers suit far places and bad lines.',
+        action: 'Start both followers. When all servers are online again, remove the observer.',
+        question: 'Does removing the observer cause another election?',
+        answers: ['No', 'Yes, because the quorum size changes'],
+        why: 'The only election took place when the followers restarted. The quorum never depends on an observer, so observers are suitable for remote data centres and unreliable networks.',
       },
       'zh-CN': {
-        action: '启动两个 follower。全部恢复服务后，移除 observer。',
-        question: '它的离开会引发新的选举吗？',
-        answers: ['不会', '会，法定多数变了'],
-        why: '唯一的一次选举发生在 follower 回来时。没有谁依赖 observer，所以它适合放在远端或线路不佳的地方。',
+        action: '启动两台 Follower。待所有服务器恢复服务后，移除 Observer。',
+        question: '移除 Observer 会触发重新选举吗？',
+        answers: ['不会', '会，因为过半所需的票数变了'],
+        why: '只有 Follower 重启时发生了一次选举。Observer 不计入过半统计，因此适合部署在异地机房或网络不稳定的环境中。',
       },
     },
   ],

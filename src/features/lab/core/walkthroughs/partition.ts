@@ -3,7 +3,7 @@
 import type { Walkthrough } from './walkthrough.ts';
 
 export const partitionWalkthrough: Walkthrough = {
-  title: { en: 'Why two parts never both write', 'zh-CN': '为什么两个分区不会同时写入' },
+  title: { en: 'Network partitions and split brain', 'zh-CN': '网络分区与脑裂' },
   terms: ['quorum', 'epoch'],
   setup: ['name leader as old', 'client A on old', 'A create /walkthrough/x 1'],
   steps: [
@@ -17,58 +17,51 @@ export const partitionWalkthrough: Walkthrough = {
       ],
       right: 1,
       en: {
-        action: 'Cut the lines of the leader, Server {old}, and write 2 through it.',
-        question: 'It runs, and it has all the data. What will it do? This takes syncLimit, about ten seconds.',
-        answers: [
-          'It writes, and tells the others later',
-          'It proposes, hears nothing, and gives up',
-          'It refuses at once',
-        ],
+        action: 'Isolate the leader, Server {old}, and write the value 2 through it.',
+        question: 'The leader is still running and has all the data. What does it do with the write? This step takes about ten seconds (syncLimit).',
+        answers: ['The leader commits the write and replicates it later', 'The leader sends a proposal, gets no ACK and steps down', 'The leader rejects the write immediately'],
         why:
-          'It cannot know that the lines are cut, so it proposes as always. Without a second acknowledgement nothing is committed, and after ' +
-          'syncLimit it steps down.',
+          'The leader cannot know yet that it is isolated, so it sends a proposal as usual. It cannot commit the write without an ACK from a follower. After syncLimit, the leader steps down and enters the LOOKING state.',
       },
       'zh-CN': {
-        action: '切断 leader（服务器 {old}）的线路，并通过它写入 2。',
-        question: '它仍在运行，也有全部数据。它会怎么做？这需要 syncLimit 的时间，约十秒。',
-        answers: ['先写入，稍后告知其他服务器', '发出提议，没有回音，于是放弃', '立即拒绝'],
-        why: '它无从得知线路已断，所以照常提议。没有第二个确认就不会提交；超过 syncLimit 后它便退位。',
+        action: '隔离 Leader（服务器 {old}），并通过该服务器写入 2。',
+        question: 'Leader 仍在运行，数据也完整，会如何处理这次写入？此步骤约需 10 秒（syncLimit）。',
+        answers: ['先提交，稍后再同步给其他服务器', '发出提议，但收不到 ACK，最终退位', '立即拒绝写入'],
+        why: 'Leader 此时还不知道自己已被隔离，因此照常发出提议。收不到 Follower 的 ACK，事务就无法提交。超过 syncLimit 后，Leader 退位并进入 LOOKING 状态。',
       },
     },
     {
       script: ['expect leader as new', 'client B on new', 'B set /walkthrough/x 3'],
       right: 0,
       en: {
-        action: 'Write 3 on the other side.',
-        question: 'Can those two write without Server {old}?',
-        answers: ['Yes, under a new leader', 'No, it might still be writing'],
+        action: 'Write the value 3 on the other side of the partition.',
+        question: 'Can the other two servers commit a write without Server {old}?',
+        answers: ['Yes, after they elect a new leader', 'No, because the old leader might still commit writes'],
         why:
-          'They elected Server {new}. They need not know what Server {old} does: any two quorums share a server, so there cannot be one on ' +
-          'each side.',
+          'The two servers elected Server {new}. They do not need to know the state of Server {old}. Any two quorums share a server, so only one side of a partition can have a quorum. This prevents split brain.',
       },
       'zh-CN': {
-        action: '在另一侧写入 3。',
-        question: '没有服务器 {old}，这两台能写入吗？',
-        answers: ['能，由新 leader 领导', '不能，它可能仍在写入'],
-        why: '它们选出了服务器 {new}。它们不必知道服务器 {old} 在做什么：任意两个法定多数必有交集，所以两侧不可能各有一个。',
+        action: '在分区的另一侧写入 3。',
+        question: '缺少服务器 {old}，另外两台服务器能提交写入吗？',
+        answers: ['能，选出新 Leader 后即可提交', '不能，因为原 Leader 可能仍在提交写入'],
+        why: '两台服务器选出服务器 {new} 作为 Leader，无需了解服务器 {old} 的状态。任意两个过半集合必有交集，所以最多只有一侧能过半，从而避免脑裂。',
       },
     },
     {
       script: ['heal', 'expect old is follower', 'client C on old', 'C get /walkthrough/x', 'expect C says "x: 3"'],
       right: 2,
       en: {
-        action: 'Heal the links, and read from Server {old}.',
-        question: 'Which value does it have?',
-        answers: ['2, its own', 'Both, to be merged', '3'],
+        action: 'Heal the partition, and read from Server {old}.',
+        question: 'Which value does the former leader return?',
+        answers: ['2, the value that it proposed', 'Both values, which must be merged', '3, the value that the new leader committed'],
         why:
-          'It takes over the history of the later epoch before it serves anybody. Nothing has to be merged, since only one side ever ' +
-          'committed.',
+          'The former leader synchronises with the new leader before it serves clients. There is nothing to merge, because only one side of the partition committed writes.',
       },
       'zh-CN': {
-        action: '接通线路，从服务器 {old} 读取。',
-        question: '它的值是什么？',
-        answers: ['2，它自己的', '两个都有，等待合并', '3'],
-        why: '它先接受较新 epoch 的历史，然后才提供服务。只有一侧提交过，所以无须合并。',
+        action: '恢复网络，然后从服务器 {old} 读取数据。',
+        question: '原 Leader 会返回哪个值？',
+        answers: ['2，自己提议的值', '两个值都返回，需要合并', '3，新 Leader 提交的值'],
+        why: '原 Leader 要先与新 Leader 完成数据同步，才会对外提供服务。分区期间只有一侧提交过事务，因此无需合并。',
       },
     },
   ],

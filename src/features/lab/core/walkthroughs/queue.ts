@@ -3,7 +3,7 @@
 import type { Walkthrough } from './walkthrough.ts';
 
 export const queueWalkthrough: Walkthrough = {
-  title: { en: 'A queue', 'zh-CN': '队列' },
+  title: { en: 'Distributed queues', 'zh-CN': '分布式队列' },
   terms: ['sequential', 'zxid'],
   setup: ['client A on leader', 'client B on follower', 'client C', 'A create /walkthrough/jobs'],
   steps: [
@@ -16,16 +16,16 @@ export const queueWalkthrough: Walkthrough = {
       ],
       right: 1,
       en: {
-        action: 'A and B, on different servers, each create a sequential node “job-”.',
-        question: 'Who gives the numbers?',
-        answers: ['Each client', 'The leader', 'Each client’s server'],
-        why: 'All writes pass the leader in one order. It takes the number from a counter of the parent, so no two are the same.',
+        action: 'Clients A and B are connected to different servers. Each client creates a sequential znode with the prefix “job-”.',
+        question: 'Where are the sequence numbers assigned?',
+        answers: ['In each client', 'On the leader', 'On each client’s server'],
+        why: 'The leader processes all writes in a single order. It takes each sequence number from a counter in the parent znode, so the numbers are unique.',
       },
       'zh-CN': {
-        action: '位于不同服务器的 A 和 B 各建一个顺序节点“job-”。',
+        action: '客户端 A 和 B 连接在不同的服务器上，各创建一个前缀为“job-”的顺序节点。',
         question: '序号由谁分配？',
-        answers: ['各个客户端', 'leader', '各自连接的服务器'],
-        why: '所有写入按同一顺序经过 leader。序号取自父节点的计数器，所以不会重复。',
+        answers: ['各客户端', 'Leader', '各客户端所连的服务器'],
+        why: '所有写请求都由 Leader 按顺序处理。序号取自父节点的计数器，因此不会重复。',
       },
     },
     {
@@ -39,16 +39,16 @@ export const queueWalkthrough: Walkthrough = {
       ],
       right: 0,
       en: {
-        action: 'B and C both read the first job, and both delete it.',
-        question: 'Is it done twice?',
-        answers: ['No, only one deletion succeeds', 'Yes, both have read it'],
-        why: 'The job is his whose deletion succeeds. C gets NoNode, and goes on to the next.',
+        action: 'Clients B and C both read the first job, and both try to delete its znode.',
+        question: 'Is the job processed twice?',
+        answers: ['No, only one delete succeeds', 'Yes, both clients have read the job'],
+        why: 'The client whose delete succeeds owns the job. Client C gets NoNode and moves on to the next job.',
       },
       'zh-CN': {
-        action: 'B 和 C 都读到第一个任务，也都去删除它。',
-        question: '任务会被执行两次吗？',
-        answers: ['不会，只有一次删除成功', '会，两者都读到了'],
-        why: '谁删除成功，任务就归谁。C 得到 NoNode，转而处理下一个。',
+        action: '客户端 B 和 C 都读到了第一个任务，并且都尝试删除对应的节点。',
+        question: '该任务会被执行两次吗？',
+        answers: ['不会，只有一次删除能成功', '会，两个客户端都读到了任务'],
+        why: '删除成功的客户端获得该任务。客户端 C 收到 NoNode，转而处理下一个任务。',
       },
     },
     {
@@ -61,16 +61,16 @@ export const queueWalkthrough: Walkthrough = {
       ],
       right: 1,
       en: {
-        action: 'C takes the next job, and ends before it has done it.',
-        question: 'Does the job come back?',
-        answers: ['Yes, with the end of the session', 'No, it is lost'],
-        why: 'Deleted is deleted. A safer queue marks a job with an ephemeral node, and deletes it only when the work is done.',
+        action: 'Client C takes the next job from the queue, and exits before it has processed the job.',
+        question: 'Does the job return to the queue?',
+        answers: ['Yes, when the session ends', 'No, the job is lost'],
+        why: 'The job’s znode was deleted permanently. A safer queue marks a job as taken with an ephemeral znode, and deletes the job only after it has been processed.',
       },
       'zh-CN': {
-        action: 'C 取走下一个任务，还没做完就退出了。',
-        question: '任务会回来吗？',
-        answers: ['会，随会话结束而恢复', '不会，它丢了'],
-        why: '删除了就是删除了。更稳妥的队列用临时节点标记任务，做完之后才删除。',
+        action: '客户端 C 从队列中取出下一个任务，但还没处理完就退出了。',
+        question: '该任务会回到队列吗？',
+        answers: ['会，会话结束后自动回到队列', '不会，任务已丢失'],
+        why: '任务节点已被永久删除。更可靠的做法是先用临时节点标记任务已被领取，处理完成后再删除任务节点。',
       },
     },
   ],

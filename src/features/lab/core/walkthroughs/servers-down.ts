@@ -3,7 +3,7 @@
 import type { Walkthrough } from './walkthrough.ts';
 
 export const serversDownWalkthrough: Walkthrough = {
-  title: { en: 'A write with one server down, and with two', 'zh-CN': '一台、两台服务器宕机时的写入' },
+  title: { en: 'Quorum: writes while servers are down', 'zh-CN': '过半机制：服务器宕机时的写入' },
   terms: ['quorum', 'proposal', 'catchUp'],
   setup: [
     'name leader as head',
@@ -18,17 +18,16 @@ export const serversDownWalkthrough: Walkthrough = {
       right: 0,
       en: {
         action: 'Client A writes through a follower, Server {second}.',
-        question: 'How many servers must have it on disk before A gets its answer?',
-        answers: ['Two', 'All three', 'Only Server {second}'],
+        question: 'How many servers must log the write to disk before client A gets a reply?',
+        answers: ['Two servers', 'All three servers', 'Only Server {second}'],
         why:
-          'The follower hands the request to the leader, which proposes it to all. When two of the three have it on disk it is committed, and' +
-          ' the follower answers.',
+          'The follower forwards the request to the leader, which sends a proposal to all followers. Each server logs the proposal and acknowledges it with an ACK. When two of the three servers have done so, the leader commits the write and the follower replies to the client.',
       },
       'zh-CN': {
-        action: '客户端 A 通过 follower（服务器 {second}）写入。',
-        question: 'A 得到应答前，须有几台服务器已写入磁盘？',
+        action: '客户端 A 通过 Follower（服务器 {second}）写入数据。',
+        question: '客户端 A 收到响应之前，至少要有几台服务器将这次写入落盘？',
         answers: ['两台', '全部三台', '只需服务器 {second}'],
-        why: 'follower 把请求转给 leader，leader 向所有服务器提议。三台中有两台写入磁盘后即提交，再由 follower 应答。',
+        why: 'Follower 将请求转发给 Leader，Leader 向所有 Follower 发送提议（Proposal）。各服务器将提议写入事务日志后返回 ACK。三台中有两台确认后，Leader 提交事务，再由 Follower 响应客户端。',
       },
     },
     {
@@ -37,14 +36,14 @@ export const serversDownWalkthrough: Walkthrough = {
       en: {
         action: 'Kill Server {first}, and write again.',
         question: 'What happens to the write?',
-        answers: ['It waits for Server {first}', 'It succeeds as before', 'It is refused'],
-        why: 'Two of three are still a quorum. Nobody waits for the third.',
+        answers: ['The write waits for Server {first}', 'The write succeeds', 'The write is rejected'],
+        why: 'Two of three servers are still a quorum. The leader does not need an ACK from the third server.',
       },
       'zh-CN': {
-        action: '杀掉服务器 {first}，再写一次。',
+        action: '强制终止服务器 {first}，然后再次写入。',
         question: '这次写入会怎样？',
-        answers: ['等待服务器 {first}', '照常成功', '被拒绝'],
-        why: '三台中的两台仍是法定多数，无须等待第三台。',
+        answers: ['一直等待服务器 {first}', '写入成功', '写入被拒绝'],
+        why: '三台中仍有两台存活，满足过半要求。Leader 无需等待第三台服务器的 ACK。',
       },
     },
     {
@@ -62,22 +61,17 @@ export const serversDownWalkthrough: Walkthrough = {
       ],
       right: 2,
       en: {
-        action: 'Cut off Server {second} and kill it too, while client B writes at the leader.',
-        question: 'What does B hear?',
-        answers: [
-          'Success: the leader has it',
-          'An error that says nothing was written',
-          'ConnectionLoss: the outcome is unknown',
-        ],
+        action: 'Disconnect Server {second} from the leader and kill it too, while client B sends a write to the leader.',
+        question: 'Which result does client B get?',
+        answers: ['Success, because the leader has logged the write', 'An error that confirms that nothing was written', 'ConnectionLoss, so the outcome is unknown'],
         why:
-          'One of three is no quorum. The leader gives up and closes all connections. ConnectionLoss does not mean that the write failed: it ' +
-          'may lie in the leader’s log.',
+          'One of three servers is not a quorum. The leader steps down and closes all client connections. ConnectionLoss does not mean that the write failed, because the proposal may be in the leader’s transaction log.',
       },
       'zh-CN': {
-        action: '在客户端 B 向 leader 写入时，切断服务器 {second} 的线路，并把它也杀掉。',
-        question: 'B 会收到什么？',
-        answers: ['成功：leader 已收到', '表示未写入的错误', 'ConnectionLoss：结果未知'],
-        why: '三台中的一台不是法定多数。leader 放弃领导并关闭所有连接。ConnectionLoss 不等于写入失败：它可能已在 leader 的日志里。',
+        action: '在客户端 B 向 Leader 写入的同时，断开服务器 {second} 与 Leader 的链路，并强制终止该服务器。',
+        question: '客户端 B 会得到什么结果？',
+        answers: ['成功，因为 Leader 已写入日志', '报错，并明确告知未写入', 'ConnectionLoss，写入结果未知'],
+        why: '三台中只剩一台，不满足过半要求。Leader 退位并关闭所有客户端连接。ConnectionLoss 不代表写入失败，因为该提议可能已写入 Leader 的事务日志。',
       },
     },
     {
@@ -94,17 +88,16 @@ export const serversDownWalkthrough: Walkthrough = {
       right: 0,
       en: {
         action: 'Start Server {first}, then Server {second}.',
-        question: 'B was never told that its value, 4, was written. What does a reader find?',
-        answers: ['4', '3, the last that was confirmed', '2, as Server {first} last saw it'],
+        question: 'Client B never got a confirmation for its write of the value 4. Which value does a client read now?',
+        answers: ['4, the unconfirmed value', '3, the last confirmed value', '2, the last value that Server {first} saw'],
         why:
-          'Server {head} had the longest log, so it was elected, and all in its log became history. After ConnectionLoss a client has to look' +
-          ' before it tries again.',
+          'Server {head} had the highest zxid, so it won the election. A new leader commits every proposal in its log. After ConnectionLoss, a client must check whether its write was applied before it retries.',
       },
       'zh-CN': {
         action: '先后启动服务器 {first} 和服务器 {second}。',
-        question: 'B 从未被告知它的值 4 已写入。现在读到什么？',
-        answers: ['4', '3，最后确认的值', '2，服务器 {first} 最后见到的值'],
-        why: '服务器 {head} 的日志最长，因而当选，其日志全部成为历史。遇到 ConnectionLoss 后，客户端应先查看再重试。',
+        question: '客户端 B 写入 4 后始终没有收到确认。现在读到的值是多少？',
+        answers: ['4，未经确认的值', '3，最后一次确认的值', '2，服务器 {first} 宕机前的值'],
+        why: '服务器 {head} 的 zxid 最大，因此当选。新 Leader 会提交自己日志中的全部提议。遇到 ConnectionLoss 时，客户端应先确认写入是否已生效，再决定是否重试。',
       },
     },
   ],

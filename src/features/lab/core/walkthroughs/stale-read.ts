@@ -3,7 +3,7 @@
 import type { Walkthrough } from './walkthrough.ts';
 
 export const staleReadWalkthrough: Walkthrough = {
-  title: { en: 'A read that is behind, and sync', 'zh-CN': '落后的读取与 sync' },
+  title: { en: 'Stale reads and sync', 'zh-CN': '读到旧数据与 sync' },
   terms: ['quorum', 'sync'],
   setup: [
     'name leader as head',
@@ -18,16 +18,16 @@ export const staleReadWalkthrough: Walkthrough = {
       right: 0,
       en: {
         action:
-          'Delay the line to Server {late} by two seconds. A changes the value of x from 1 to 2; after its success B reads x from Server {late}.',
-        question: 'What does B get?',
-        answers: ['1, at once', '2, at once', '2, after two seconds'],
-        why: 'A server answers reads from its own memory and asks nobody. The quorum was made without Server {late}, so B saw the past.',
+          'Add a two-second delay between the leader and Server {late}. Client A changes x from 1 to 2. After the write succeeds, client B reads x from Server {late}.',
+        question: 'Which value does client B read?',
+        answers: ['1, immediately', '2, immediately', '2, after two seconds'],
+        why: 'A server serves reads from its own memory, without contacting the leader. The write reached a quorum without Server {late}, so client B got the old value. This is a stale read.',
       },
       'zh-CN': {
-        action: '让通往服务器 {late} 的线路延迟两秒。A 把 x 的值从 1 改为 2；成功之后 B 从服务器 {late} 读取 x。',
-        question: 'B 得到什么？',
-        answers: ['立即得到 1', '立即得到 2', '两秒后得到 2'],
-        why: '服务器用自己内存中的数据应答读取，不询问任何人。法定多数中没有服务器 {late}，所以 B 看到的是过去。',
+        action: '为 Leader 与服务器 {late} 之间的链路增加 2 秒延迟。客户端 A 将 x 从 1 改为 2。写入成功后，客户端 B 从服务器 {late} 读取 x。',
+        question: '客户端 B 会读到什么值？',
+        answers: ['立即读到 1', '立即读到 2', '2 秒后读到 2'],
+        why: '服务器直接用本地内存中的数据响应读请求，不经过 Leader。这次写入无需服务器 {late} 确认就已过半，所以客户端 B 读到了旧数据（stale read）。',
       },
     },
     {
@@ -40,16 +40,16 @@ export const staleReadWalkthrough: Walkthrough = {
       ],
       right: 2,
       en: {
-        action: 'A sets x to 3. This time B calls sync before it reads.',
-        question: 'What does B get?',
-        answers: ['2, at once', '3, at once', '3, after about four seconds'],
-        why: 'The sync travels to the leader and comes back behind everything that was committed before it. A fresh read costs that round trip.',
+        action: 'Client A sets x to 3. This time, client B calls sync before it reads.',
+        question: 'Which value does client B read?',
+        answers: ['2, immediately', '3, immediately', '3, after about four seconds'],
+        why: 'The follower forwards the sync request to the leader. The leader’s reply arrives after all earlier commits, so the follower is then up to date. An up-to-date read costs one round trip to the leader.',
       },
       'zh-CN': {
-        action: 'A 把 x 设为 3。这次 B 先调用 sync 再读取。',
-        question: 'B 得到什么？',
-        answers: ['立即得到 2', '立即得到 3', '约四秒后得到 3'],
-        why: 'sync 到达 leader，再排在此前所有已提交事务之后返回。读到最新数据的代价就是这一次往返。',
+        action: '客户端 A 将 x 改为 3。这一次，客户端 B 先调用 sync 再读取。',
+        question: '客户端 B 会读到什么值？',
+        answers: ['立即读到 2', '立即读到 3', '约 4 秒后读到 3'],
+        why: 'Follower 将 sync 请求转发给 Leader。Leader 的响应排在此前所有提交之后，因此 sync 返回时 Follower 已追平数据。读到最新数据的代价是与 Leader 的一次网络往返。',
       },
     },
   ],
