@@ -8,7 +8,7 @@
 import * as v from 'valibot';
 import { defineCommand } from '../../app/contract/define.ts';
 import type { FailureAdviceByCode } from '../../app/contract/failures.ts';
-import { CountSchema, FailureSchema, Int64Schema } from '../../app/contract/shapes.ts';
+import { CountSchema, KeyedMessageSchema, FailureSchema, Int64Schema } from '../../app/contract/shapes.ts';
 
 /** The server implementations: the embedded server, and Apache ZooKeeper on Java. Both use the same data files. */
 export const LOCAL_SERVER_ENGINES = ['embedded', 'apache'] as const;
@@ -89,11 +89,11 @@ export const ApacheInstallationSearchReport = v.object({
   java: v.nullable(v.object({ file: v.string(), version: v.nullable(v.string()) })),
   zookeeper: v.nullable(v.object({ folder: v.string(), version: v.nullable(v.string()) })),
   /**
-   * For each location that was searched for Java, the reason why Java was not found there. Each reason is an English
-   * phrase, such as `JAVA_HOME is not set`. `zookeeperLooked` is the same list for ZooKeeper.
+   * For each location that was searched for Java, the reason why Java was not found there. Each reason is a
+   * message such as `JAVA_HOME is not set`. `zookeeperLooked` is the same list for ZooKeeper.
    */
-  javaLooked: v.array(v.string()),
-  zookeeperLooked: v.array(v.string()),
+  javaLooked: v.array(v.union([v.string(), KeyedMessageSchema])),
+  zookeeperLooked: v.array(v.union([v.string(), KeyedMessageSchema])),
 });
 export type ApacheInstallationSearchReport = v.InferOutput<typeof ApacheInstallationSearchReport>;
 

@@ -175,7 +175,7 @@ class Simulation<Message> {
       send: (to, label, message) => this.#send(id, to, label, message),
       decide(decision) {
         if (decisions[id - 1] === decision) return;
-        invariant(decisions[id - 1] === null, `machine ${id} takes its decision back`);
+        invariant(decisions[id - 1] === null, `machine ${id} changed its decision`);
         decisions[id - 1] = decision;
         note(decision);
       },

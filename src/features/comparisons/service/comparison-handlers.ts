@@ -6,6 +6,7 @@ import type { LockComparisonResult } from '../contract.ts';
 import type { CommandParams } from '../../../app/contract/contract.ts';
 import { ConnectionLostError, UsageError, ZooError } from '../../../core/model/errors.ts';
 import { joinPath } from '../../../core/model/znode-path.ts';
+import { comparisonErrors } from '../core/messages.ts';
 import { simulateProtocolUnderFault } from '../core/run-protocol.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
@@ -71,8 +72,8 @@ async function compareLocks(
   } = deps;
   const connection = connections.get(connectionId);
   if (connection.profile.environment !== 'local')
-    throw new UsageError('NotLocal', 'locks are compared on local ensembles alone');
-  if (connection.client.state !== 'connected') throw new ConnectionLostError('the ensemble does not serve', false);
+    throw new UsageError('NotLocal', comparisonErrors.notLocal());
+  if (connection.client.state !== 'connected') throw new ConnectionLostError(comparisonErrors.notConnected(), false);
   const toClose: (() => Promise<void>)[] = [];
   const openStore = async (kind: DatabaseLockStoreKind): Promise<DatabaseLockStore> => {
     const store = (await openLockStore?.(kind)) ?? createInMemoryLockStore(kind, clock);

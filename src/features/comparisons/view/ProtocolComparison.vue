@@ -28,7 +28,9 @@ const columns = computed(() =>
 function describeOutcome({ verdict, steps, finally: decisions, blocked }: ProtocolSimulationResult): string {
   if (fault.value === 'none')
     return t('comparisons.outcomes.calm', { n: steps.filter(({ kind }) => kind === 'message').length });
-  const joinIds = (ids: readonly number[]): string => ids.join(t('comparisons.and'));
+  // Machine 3 is never blocked, and a disagreement has two sides, so a list has at most two machines.
+  const joinIds = ([a = 0, b]: readonly number[]): string =>
+    b === undefined ? t('comparisons.oneMachine', { a }) : t('comparisons.twoMachines', { a, b });
   const listMachines = (decision: string): string =>
     joinIds(decisions.flatMap((each, at) => (each === decision ? [at + 1] : [])));
   return t(`comparisons.outcomes.${verdict}`, {

@@ -1,6 +1,8 @@
 /** Registers the messages of this feature as `comparisons.*`. */
 
+import { registerBackendTranslations } from '../../../app/view/i18n/backend-messages.ts';
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
+import { comparisonErrorsZhCn } from './backend-zh-cn.ts';
 import { comparisonMessages as en } from './en.ts';
 import { comparisonMessages as zhCn } from './zh-cn.ts';
 
@@ -11,3 +13,4 @@ declare module '../../../app/view/i18n/messages.ts' {
 }
 
 registerMessages('comparisons', { en, 'zh-CN': zhCn });
+registerBackendTranslations(comparisonErrorsZhCn);

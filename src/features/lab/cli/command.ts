@@ -1,6 +1,7 @@
 /** Defines the command-line syntax of `zooscope lab` and the result of parsing it. */
 
 import { Argument, Option, type Command } from 'commander';
+import { addHelpExamples } from '../../../app/cli/help-examples.ts';
 import { LOCAL_SERVER_ENGINES, type LocalServerEngineName } from '../../local-ensemble/contract.ts';
 import { LAB_SCRIPT_GRAMMAR } from '../core/script/grammar.ts';
 
@@ -20,42 +21,45 @@ export interface LabCommand extends LabOptions {
 }
 
 const HELP_FOOTER = `
-The lines of a script (docs/reference/lab-scripts.md):
+Script syntax:
 ${Object.values(LAB_SCRIPT_GRAMMAR)
   .map((form) => `  ${form}`)
   .join('\n')}
 
-WHO is a server's number, leader, follower, observer, a name, or "server of NAME": the one to which a program or
-client is connected. "cut NAME" cuts the program itself off. Programs find the servers in $ZOOKEEPER_CONNECT.
-TEXT and VALUE with blanks stand in quotes. "says" looks at what came after the last fault and the last match;
-"does not say" at all since the last fault, or since SUCCESSOR said the same.
+WHO is a server ID, leader, follower, observer, a name, or "server of NAME" (the server that a program or client is
+connected to). "cut NAME" disconnects a program or client from all servers. Programs get the connection string in
+$ZOOKEEPER_CONNECT. Quote a TEXT or VALUE that contains spaces.
 
+"says" searches the output since the last fault, repair or match. "does not say" searches all output since the last
+fault or repair, or since SUCCESSOR printed the same text.
+
+Sample script:
   spawn svc python3 -u service.py
   expect svc says "have lock"
   kill leader
   expect leader
   expect svc never said "lost lock"
 
-Exit code: 0 all steps passed, 1 one failed, 2 the script is wrong or could not be begun, 130 interrupted.
+Exit codes: 0 all steps passed, 1 a step failed, 2 invalid script or startup failure, 130 interrupted.
+Documentation: docs/reference/lab-scripts.md
 `;
 
 /** Registers the `lab` command with the commander program. */
 export function addLabCommand(program: Command, onParsed: (command: LabCommand) => void): void {
-  program
-    .command('lab')
-    .description('test a service against faults: run a script on an ensemble that is made for it')
+  const command = program.command('lab')
+    .description('run a fault-injection script on a temporary ensemble')
     .usage('run|check [options] <file>')
-    .addArgument(new Argument('<action>', 'run the script, or only read it').choices(['run', 'check']))
-    .argument('<file>', 'the script')
-    .addOption(new Option('--engine <engine>', 'whose servers, whatever the script says').choices(LOCAL_SERVER_ENGINES))
-    .option('--zookeeper <folder>', 'where Apache ZooKeeper is')
-    .option('--story', 'tell what the ensemble did also when all steps pass')
+    .addArgument(new Argument('<action>', 'run the script, or only check its syntax').choices(['run', 'check']))
+    .argument('<file>', 'the Lab script file')
+    .addOption(new Option('--engine <engine>', 'server implementation, which overrides the engine in the script').choices(LOCAL_SERVER_ENGINES))
+    .option('--zookeeper <folder>', 'Apache ZooKeeper installation directory (default: auto-detect)')
+    .option('--story', 'print the full event timeline, even if all steps pass')
     .option('--json', 'print the report as JSON')
-    .option('--junit <file>', 'write the report as JUnit XML')
-    .option('--events <file>', 'write the events as lines of JSON')
+    .option('--junit <file>', 'write the report to a file as JUnit XML')
+    .option('--events <file>', 'write the events to a file as JSON Lines')
     .addHelpText('after', HELP_FOOTER)
     .allowExcessArguments(false)
     .action((action: LabCommand['action'], file: string, options: LabOptions) =>
-      onParsed({ kind: 'lab', action, file, ...options }),
-    );
+      onParsed({ kind: 'lab', action, file, ...options }));
+addHelpExamples(command, [['Check the syntax of a script', 'zooscope lab check leader-dies.lab'], ['Run a script in CI and write a JUnit report', 'zooscope lab run leader-dies.lab --junit report.xml']]);
 }

@@ -54,9 +54,9 @@ export async function runLabCommand(deps: LabCommandDeps): Promise<number> {
     engine ??= getLabScriptServerEngine(allSteps);
     const ensembleConfig = getLabScriptEnsembleConfig(allSteps, mistakes);
     const steps = allSteps.filter(({ form }) => !ENSEMBLE_SETUP_STEP_KINDS.includes(form));
-    if (steps.length === 0) throw new UsageError('BadLabScript', 'it has no steps; “zooscope lab --help” lists them');
+    if (steps.length === 0) throw new UsageError('BadLabScript', 'the script has no steps. Run “zooscope lab --help” to see the syntax');
     if (command.action === 'check') {
-      stdout(`${file}: every line is understood\n`);
+      stdout(`${file}: the script is valid\n`);
       return 0;
     }
     await checkOutputFiles(command);
@@ -80,7 +80,7 @@ async function readScript(file: string): Promise<string> {
   const throwUnreadable = ({ code, message }: NodeJS.ErrnoException): never => {
     throw new UsageError(
       'FileFailed',
-      code === 'ENOENT' ? 'there is no such file' : code === 'EISDIR' ? 'it is a folder: name a script in it' : message,
+      code === 'ENOENT' ? 'file not found' : code === 'EISDIR' ? 'this path is a directory. Specify a script file' : message,
     );
   };
   if ((await stat(file).catch(throwUnreadable)).size > MAX_LAB_SCRIPT_BYTES) throw createScriptTooLongError();
@@ -100,7 +100,7 @@ async function writeJunitError(
     action !== 'run' ||
     junit === undefined ||
     resolve(junit) === resolve(file) ||
-    shown.startsWith(`${junit} cannot be written`)
+    shown.startsWith(`cannot write ${junit}:`)
   )
     return;
   try {
@@ -111,12 +111,12 @@ async function writeJunitError(
       () => false,
     );
     if (hasText && !/^\s*(<|$)/.test(await readFile(junit, 'utf8')))
-      throw new UsageError('FileFailed', 'it holds something else than a report');
+      throw new UsageError('FileFailed', 'the file exists and is not a JUnit report. Choose another file');
     await mkdir(dirname(junit), { recursive: true });
     await writeOutputFile(junit, xml);
   } catch (error) {
     const cause = (error as Error).message.replace(`${junit}: `, '');
-    stderr(`zooscope: ${file}: ${junit} cannot be written: ${toSingleLine(cause)}\n`);
+    stderr(`zooscope: ${file}: cannot write ${junit}: ${toSingleLine(cause)}\n`);
   }
 }
 
@@ -126,12 +126,12 @@ async function writeJunitError(
 async function checkOutputFiles({ file, junit, events }: LabCommand): Promise<void> {
   const outputs = [junit, events].filter((each) => each !== undefined);
   if (new Set([file, ...outputs].map((each) => resolve(each))).size <= outputs.length)
-    throw new UsageError('BadOption', 'the script, --junit and --events need a file each');
+    throw new UsageError('BadOption', 'the script, --junit and --events must be different files');
   for (const output of outputs) {
     await mkdir(dirname(output), { recursive: true })
       .then(() => appendFile(output, ''))
       .catch(({ message }: Error) => {
-        throw new UsageError('FileFailed', `${output} cannot be written: ${message}`);
+        throw new UsageError('FileFailed', `cannot write ${output}: ${message}`);
       });
   }
 }
@@ -142,7 +142,7 @@ async function runAndReport(
   { command, stdout, signal }: LabCommandDeps,
 ): Promise<number> {
   const steps: LabStepResult[] = [];
-  for await (const result of runLabScript(labSession, script, signal)) {
+  for await (const { noteKeyed: _, ...result } of runLabScript(labSession, script, signal)) {
     steps.push(result);
     if (command.json !== true) stdout(formatLabStepResult(result));
   }
@@ -162,7 +162,7 @@ async function runAndReport(
   };
   const crashed = events.some(({ kind }) => kind === 'crashed');
   const shown = command.story === true || crashed ? timeline : ok ? [] : trimTimelineForFailureReport(timeline);
-  const heading = shown === timeline ? 'What happened' : 'What happened last (--story tells all)';
+  const heading = shown === timeline ? 'Timeline' : 'Recent events (use --story for the full timeline)';
   // Escape everything outside printable ASCII. Terminal output passes through a filter for control characters, which
   // would otherwise change values in the JSON.
   const json = JSON.stringify(report).replace(

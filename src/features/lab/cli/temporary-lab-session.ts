@@ -67,7 +67,7 @@ export async function withTemporaryLabSession<T>(
     guardDirectory: directory,
   });
   const programs = createOrphanedServerGuard(guard, join(directory, 'programs'), () =>
-    logger.log('warn', 'programs would outlive a kill of this command'),
+    logger.log('warn', 'cannot start the cleanup process. If this command is killed, the programs that it started will keep running'),
   );
   try {
     const { dir } = await servers.create('ensemble', { ...ensembleConfig, clientPort: null });

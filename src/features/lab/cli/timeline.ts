@@ -62,7 +62,7 @@ function collapseRepeatedLines(timeline: readonly LabTimelineEntry[]): LabTimeli
   }
   const long = runs.filter(({ length }) => length >= MIN_LINES_TO_COLLAPSE);
   const hidden = new Set(long.flatMap((lines) => lines.slice(1, -1)));
-  const ends = new Map(long.map((lines) => [lines.at(-1), `  (the last of ${lines.length} like lines)`]));
+  const ends = new Map(long.map((lines) => [lines.at(-1), `  (the last of ${lines.length} similar lines)`]));
   return timeline
     .filter((line) => !hidden.has(line))
     .map((line) => ({ ...line, text: line.text + (ends.get(line) ?? '') }));
@@ -82,7 +82,7 @@ export function trimTimelineForFailureReport(timeline: readonly LabTimelineEntry
   if (omitted.length < 2) return shown.length === timeline.length ? timeline : shown;
   return [
     ...shown.slice(0, HEAD_LINES),
-    { ms: omitted[0]?.ms ?? 0, text: `… ${omitted.length} lines are left out …` },
+    { ms: omitted[0]?.ms ?? 0, text: `… ${omitted.length} lines omitted …` },
     ...shown.slice(-TAIL_LINES),
   ];
 }

@@ -5,8 +5,9 @@
 
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { getErrorMessage } from '../../../core/base/error-info.ts';
+import { getErrorText } from '../../../core/base/keyed-message.ts';
 import { createHighResolutionWallClock } from '../../../platform/runtime/high-resolution-clock.ts';
+import { labErrors } from '../core/messages.ts';
 import { NodeJsLabNetwork } from './lab-network.ts';
 import {
   getLocalServerPaths,
@@ -88,7 +89,7 @@ async function updateAllConfigs(
   );
   if (originals.some(({ text }) => /^\s*(dynamicConfigFile|group\.)/m.test(text))) {
     throw createLocalServerError(
-      'this ensemble has a dynamic configuration or groups: change its members with reconfig in the console',
+      labErrors.dynamicConfig(),
     );
   }
   try {
@@ -96,6 +97,6 @@ async function updateAllConfigs(
     await finish(originals[0]?.text ?? '');
   } catch (error) {
     await Promise.allSettled(originals.map(({ configFile, text }) => updateTextFile(configFile, () => text)));
-    throw createLocalServerError(`the files of the servers could not be changed: ${getErrorMessage(error)}`);
+    throw createLocalServerError(labErrors.configNotUpdated({ cause: getErrorText(error) }));
   }
 }

@@ -39,7 +39,7 @@ export function createLabScriptProcessLauncher(
     const [command = '', ...args] = argv.map((argument) =>
       argument.replace(/\$ZOOKEEPER_CONNECT\b|\$\{ZOOKEEPER_CONNECT\}/g, connectString),
     );
-    if (command === '') throw new UsageError('LabStepFailed', 'the program has no name');
+    if (command === '') throw new UsageError('LabStepFailed', 'the command is empty. Specify a program to run');
     const env = { ...process.env, ZOOKEEPER_CONNECT: connectString };
     const plan = prepareSpawnArguments(command, args, { platform: process.platform, cwd, env });
     const child = spawn(plan.command, plan.args, {
@@ -52,7 +52,7 @@ export function createLabScriptProcessLauncher(
     await once(child, 'spawn').catch(({ code }: NodeJS.ErrnoException) => {
       throw new UsageError(
         'LabStepFailed',
-        `${command} cannot be started in ${cwd}: ${code === 'ENOENT' ? 'there is no such program' : String(code)}`,
+        `cannot start ${command} in ${cwd}: ${code === 'ENOENT' ? 'program not found' : String(code)}`,
       );
     });
     const pid = child.pid as number;

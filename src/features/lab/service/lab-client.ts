@@ -7,6 +7,7 @@ import type { Random } from '../../../core/base/random.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { Watcher, ZooKeeper } from '../../../core/client/api.ts';
+import { labErrors } from '../core/messages.ts';
 import type { LabScriptStep } from '../core/script/grammar.ts';
 import { CreateMode } from '../../../core/model/create-mode.ts';
 import { KeeperError, UsageError, ZooError } from '../../../core/model/errors.ts';
@@ -106,7 +107,7 @@ export class LabScriptClient {
 
   async #unlock(path: string): Promise<void> {
     const lock = this.#locks.get(path);
-    if (lock === undefined) throw new UsageError('LabStepFailed', `it does not hold ${path}`);
+    if (lock === undefined) throw new UsageError('LabStepFailed', labErrors.lockNotHeld({ path }));
     this.#locks.delete(path);
     await lock.release();
   }

@@ -6,6 +6,7 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { CommandName } from '../../../app/contract/contract.ts';
+import { labErrors } from '../core/messages.ts';
 import { ENSEMBLE_SETUP_STEP_KINDS, type LabScriptStep } from '../core/script/grammar.ts';
 import { parseLabScript } from '../core/script/parse.ts';
 import { WALKTHROUGH_OBSERVER_NAME } from '../core/walkthroughs/walkthrough.ts';
@@ -104,7 +105,7 @@ export class LabService implements LocalEnsembleController {
     if (this.has(labId)) return;
     const deps = await this.#provider.getSessionDeps(labId);
     if (deps.run.getStatus().servers.length < 2)
-      throw createLabStepError('a server alone has nobody to talk to: make a local ensemble of three');
+      throw createLabStepError(labErrors.standalone());
     await this.#provider.stop(labId);
     this.#open.set(labId, new LabSession(deps));
     await this.#provider.start(labId);
@@ -118,11 +119,9 @@ export class LabService implements LocalEnsembleController {
       let n = 1;
       releaseUnusedNames(lab, steps);
       this.#steps.set(labId, { n, all });
-      for await (const { ok, line, text, note } of runLabScript(lab, steps, signal)) {
-        if (!ok)
-          throw createLabStepError(
-            steps.length > 1 ? `line ${line}: “${text}”: ${note}` : `the step “${text}”: ${note}`,
-          );
+      for await (const { ok, line, text, note, noteKeyed } of runLabScript(lab, steps, signal)) {
+        const cause = noteKeyed ?? note;
+if (!ok) throw createLabStepError(steps.length > 1 ? labErrors.atLine({ line, text, cause }) : labErrors.atStep({ text, cause }));
         this.#steps.set(labId, { n: Math.min(all, ++n), all });
       }
     } finally {
@@ -139,7 +138,7 @@ export class LabService implements LocalEnsembleController {
 
   #getSession(labId: string): LabSession {
     const lab = this.#open.get(labId);
-    if (lab === undefined) throw createLabStepError('the lab is not open on this ensemble');
+    if (lab === undefined) throw createLabStepError(labErrors.notOpen());
     return lab;
   }
 

@@ -3,10 +3,12 @@
  * between them, and the clients and programs that scripts start.
  */
 
+import { joinMessages, type MessageText } from '../../../core/base/keyed-message.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import type { LocalServerEngineName } from '../../local-ensemble/contract.ts';
 import type { LabServerState, LabSessionState } from '../contract.ts';
+import { labErrors } from '../core/messages.ts';
 import { parseConnectedServerReference, SERVER_ROLE_KEYWORDS } from '../core/script/grammar.ts';
 import { findCurrentLeader } from '../core/cluster-state.ts';
 import { WALKTHROUGH_OBSERVER_NAME } from '../core/walkthroughs/walkthrough.ts';
@@ -33,17 +35,7 @@ export const DEFAULT_STEP_TIMEOUT_MS = 30_000;
 const CONDITION_POLL_MS = 40;
 const SERVER_POLL_MS = 400;
 const SESSION_CLOSE_TIMEOUT_MS = 2_000;
-const STATE_DESCRIPTIONS = {
-  leader: 'leads',
-  follower: 'follows',
-  observer: 'observes',
-  looking: 'looks for a leader',
-  stopped: 'is stopped',
-  starting: 'is starting',
-  paused: 'is paused',
-  killed: 'is killed',
-  failed: 'has crashed',
-};
+
 
 export interface LabSessionDeps extends LocalClientDeps {
   readonly run: LocalEnsembleRunner;
@@ -69,7 +61,7 @@ export interface LabClientOrProgram {
 }
 
 /** Creates the error for a step that did not have the result that the script expects. */
-export const createLabStepError = (reason: string): UsageError => new UsageError('LabStepFailed', reason);
+export const createLabStepError = (reason: MessageText): UsageError => new UsageError('LabStepFailed', reason);
 
 export class LabSession {
   readonly deps: LabSessionDeps;
@@ -134,11 +126,9 @@ export class LabSession {
     return findCurrentLeader(this.observer.servers);
   }
 
-  /** Describes all servers for error messages, as in `server 1 is killed, server 2 follows, server 3 leads`. */
-  get statusText(): string {
-    return this.observer.servers
-      .map(({ id, state, role }) => `server ${id} ${STATE_DESCRIPTIONS[state === 'running' ? role : state]}`)
-      .join(', ');
+  /** Describes all servers for error messages, as in `server 1 was killed, server 2 is the leader`. */
+  get statusText(): MessageText {
+return joinMessages('comma', this.observer.servers.map(({ id, state, role }) => labErrors[state === 'running' ? role : state]({ id })));
   }
 
   /**
@@ -177,7 +167,7 @@ export class LabSession {
    */
   async waitUntil<T>(
     check: () => T | undefined | false | Promise<T | false>,
-    describeFailure: () => string,
+    describeFailure: () => MessageText,
     signal: CancelSignal,
     timeoutMs: number | null = null,
   ): Promise<T> {
@@ -187,7 +177,7 @@ export class LabSession {
       throwIfCancelled(this.#closed.signal);
       const found = await check();
       if (found !== undefined && found !== false) return found;
-      if (clock.monotonicMs() >= endMs) throw createLabStepError(`after ${ms / 1_000} s, ${describeFailure()}`);
+      if (clock.monotonicMs() >= endMs) throw createLabStepError(labErrors.timedOut({ seconds: ms / 1_000, cause: describeFailure() }));
     }
   }
 
@@ -210,10 +200,10 @@ export class LabSession {
           ? this.leader
           : (all.find(({ id }) => ![...this.names.values()].includes(id)) ?? all[0]);
       };
-      return this.waitUntil(pick, () => `no server is ${reference}: ${this.statusText}`, signal);
+      return this.waitUntil(pick, () => labErrors.noServerWithRole({ role: reference, servers: this.statusText }), signal);
     }
     const found = this.observer.servers.find(({ id }) => id === (this.names.get(reference) ?? Number(reference)));
-    if (found === undefined) throw createLabStepError(`there is no server ${reference}: ${this.statusText}`);
+    if (found === undefined) throw createLabStepError(labErrors.serverNotFound({ server: reference, servers: this.statusText }));
     return found;
   }
 
@@ -223,7 +213,7 @@ export class LabSession {
       this.observer.servers.filter(({ state }) => state === 'running').map(({ role }) => role);
     await this.waitUntil(
       () => !roles().includes('looking') && roles().filter((role) => role === 'leader').length === 1,
-      () => `not all serve: ${this.statusText}`,
+      () => labErrors.notAllServing({ servers: this.statusText }),
       signal,
       2 * DEFAULT_STEP_TIMEOUT_MS,
     );
@@ -303,17 +293,15 @@ export class LabSession {
    */
   async #findConnectedServer(name: string, signal: CancelSignal): Promise<LabServerState> {
     const actor = this.actors.get(name);
-    if (actor === undefined) throw createLabStepError(`${name} is no client and no program`);
+    if (actor === undefined) throw createLabStepError(labErrors.notClientOrProgram({ name }));
     const connectedServers = (): LabServerState[] =>
       this.observer.servers.filter(
         ({ id, state }) => (state === 'running' || state === 'paused') && actor.ports.get(id)?.isInUse() === true,
       );
-    const describeFailure = (): string =>
+    const describeFailure = (): MessageText =>
       connectedServers().length > 1
-        ? `${name} is connected to several servers: ${connectedServers()
-            .map(({ id }) => id)
-            .join(', ')}`
-        : `${name} is connected to no server: ${this.statusText}`;
+        ? labErrors.severalServers({ name, ids: connectedServers().map(({ id }) => id).join(', ') })
+        : labErrors.notConnected({ name, servers: this.statusText });
     return this.waitUntil(() => connectedServers().length === 1 && connectedServers()[0], describeFailure, signal);
   }
 

@@ -2,6 +2,7 @@ import { defineFeature, type BackendFeature } from '../../../app/service/feature
 import { labFailures, labCommands } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { LOCAL_ENSEMBLE_SERVICE_KEY } from '../../local-ensemble/service/local-ensemble-service.ts';
+import { labErrors } from '../core/messages.ts';
 import type { LabOperatingSystemServices } from './lab-ports.ts';
 import { LabService } from './lab-service.ts';
 
@@ -15,7 +16,7 @@ export function createLabFeature(machine: LabOperatingSystemServices | undefined
       const labService = new LabService({
         async getSessionDeps(labId) {
           const ensemble = await ensembles.getRuntime(labId);
-          if (machine === undefined) throw new UsageError('LabStepFailed', 'this host has no lab');
+          if (machine === undefined) throw new UsageError('LabStepFailed', labErrors.unavailable());
           return { ...ensemble, ports, openClient, askServer, machine };
         },
         start: (labId) => ensembles.start(labId),

@@ -3,6 +3,7 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
+import { labErrors } from '../core/messages.ts';
 import { WALKTHROUGH_ROOT } from '../core/walkthroughs/walkthrough.ts';
 import { ConnectionLostError } from '../../../core/model/errors.ts';
 import { joinPath } from '../../../core/model/znode-path.ts';
@@ -13,7 +14,9 @@ import { createLabStepError, type LabSession } from './lab-session.ts';
  * The data that the Lab writes to the root znode of its walkthroughs. A znode with this data was created by the Lab, so
  * it is safe to delete.
  */
-const WALKTHROUGH_MARKER = 'Made by a walkthrough of the lab, and deleted with all below it when that ends.';
+const WALKTHROUGH_MARKER = 'A Lab walkthrough created this znode. It is deleted with all its children when the walkthrough ends.';
+/** The marker that older releases wrote. */
+const LEGACY_WALKTHROUGH_MARKER = 'Made by a walkthrough of the lab, and deleted with all below it when that ends.';
 
 async function deleteSubtree(session: ZooKeeper, path: string, signal: CancelSignal): Promise<void> {
   const listed = await session.getChildren(path, { signal }).catch(ignoreNoNodeError);
@@ -24,11 +27,11 @@ async function deleteSubtree(session: ZooKeeper, path: string, signal: CancelSig
 async function clearWalkthroughRoot(session: ZooKeeper, recreate: boolean, signal: CancelSignal): Promise<boolean> {
   try {
     const root = await session.getData(WALKTHROUGH_ROOT, { signal }).catch(ignoreNoNodeError);
-    if (root !== null && decodeZnodeDataForScript(root.data) === WALKTHROUGH_MARKER)
+    if (root !== null && [WALKTHROUGH_MARKER, LEGACY_WALKTHROUGH_MARKER].includes(decodeZnodeDataForScript(root.data)))
       await deleteSubtree(session, WALKTHROUGH_ROOT, signal);
     else if (root !== null && recreate)
       throw createLabStepError(
-        `walkthroughs write below ${WALKTHROUGH_ROOT}, and somebody else has made that node: rename it, or use another ensemble`,
+        labErrors.rootInUse({ path: WALKTHROUGH_ROOT }),
       );
     if (recreate) await session.create(WALKTHROUGH_ROOT, encodeUtf8(WALKTHROUGH_MARKER), { signal });
     return true;
@@ -68,7 +71,7 @@ export async function resetLabSession(lab: LabSession, walkthrough: boolean, sig
   await lab.withDirectSession((session) =>
     lab.waitUntil(
       () => clearWalkthroughRoot(session, walkthrough, signal),
-      () => `not all serve: ${lab.statusText}`,
+      () => labErrors.notAllServing({ servers: lab.statusText }),
       signal,
     ),
   );

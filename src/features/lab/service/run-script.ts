@@ -1,6 +1,8 @@
 /** Runs the steps of a lab script in order, and stops at the first one that fails. */
 
+import { getErrorText, toTextFields, type MessageText, type KeyedMessage } from '../../../core/base/keyed-message.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
+import { labErrors } from '../core/messages.ts';
 import { ENSEMBLE_SETUP_STEP_KINDS, type LabStepKind, type LabScriptStep } from '../core/script/grammar.ts';
 import { createBadScriptError } from '../core/script/parse.ts';
 import { CancelledError, ZooError } from '../../../core/model/errors.ts';
@@ -21,6 +23,8 @@ export interface LabStepResult {
    * `leader` referred to.
    */
   readonly note: string;
+/** The translatable form of `note`, if the step failed. */
+readonly noteKeyed?: KeyedMessage;
 }
 
 type RunnableForm = Exclude<LabStepKind, 'servers' | 'observers' | 'engine' | 'tick'>;
@@ -50,24 +54,24 @@ export async function* runLabScript(
   const program = steps.find(({ command }) => command.length > 0);
   if (program !== undefined && startProgram === undefined)
     throw createBadScriptError([
-      { ...program, why: 'programs are started by “zooscope lab run”, not from the window' },
+      { ...program, why: labErrors.programInWindow() },
     ]);
   for (const step of steps.filter(({ form }) => !ENSEMBLE_SETUP_STEP_KINDS.includes(form))) {
     throwIfCancelled(signal);
     const startMs = clock.monotonicMs();
-    const result = (ok: boolean, note = ''): LabStepResult => ({
+    const result = (ok: boolean, note: MessageText = ''): LabStepResult => ({
       line: step.line,
       text: step.text,
       ok,
       ms: Math.round(clock.monotonicMs() - startMs),
-      note,
+...toTextFields('note', note),
     });
     lab.doing = step.text;
     try {
       yield result(true, await STEP_HANDLERS[step.form as RunnableForm](step, { labSession: lab, signal, steps }));
     } catch (error) {
       if (error instanceof CancelledError || !(error instanceof ZooError)) throw error;
-      yield result(false, error.message);
+      yield result(false, getErrorText(error));
       return;
     } finally {
       lab.doing = null;

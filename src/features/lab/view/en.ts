@@ -30,7 +30,7 @@ export const labMessages = {
   part: 'Partition: {a} and {b}',
   reset: 'Clear all faults',
   server: 'Server {id}',
-  looking: 'LOOKING',
+  leader: 'leader', follower: 'follower', observer: 'observer', looking: 'LOOKING',
   stopped: 'stopped',
   starting: 'starting',
   paused: 'paused',

@@ -1,9 +1,9 @@
 /** Registers the messages of this feature as `lab.*`. */
 
-import { registerCauses } from '../../../app/view/i18n/causes.ts';
+import { registerBackendTranslations } from '../../../app/view/i18n/backend-messages.ts';
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
 import { labMessages as en } from './en.ts';
-import { labErrorTranslations } from './messages/causes-zh-cn.ts';
+import { labErrorsZhCn } from './backend-zh-cn.ts';
 import { labMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
@@ -13,4 +13,4 @@ declare module '../../../app/view/i18n/messages.ts' {
 }
 
 registerMessages('lab', { en, 'zh-CN': zhCn });
-registerCauses('zh-CN', labErrorTranslations, { beforeApp: true });
+registerBackendTranslations(labErrorsZhCn);

@@ -6,6 +6,5 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 /** Returns the role of a running server, or else its process state, such as paused or killed. */
 export function formatLabServerRole({ state, role }: Pick<LabServerState, 'state' | 'role'>): string {
   const { t } = useText();
-  if (state !== 'running') return t(`lab.${state}`);
-  return role === 'looking' ? t('lab.looking') : role;
+  return t(`lab.${state === 'running' ? role : state}`);
 }

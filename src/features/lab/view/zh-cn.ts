@@ -33,7 +33,7 @@ export const labMessages: TranslationOf<typeof en> = {
   part: '网络分区：{a} 与 {b}',
   reset: '清除所有故障',
   server: '服务器 {id}',
-  looking: 'LOOKING',
+  leader: 'Leader', follower: 'Follower', observer: 'Observer', looking: 'LOOKING',
   stopped: '已停止',
   starting: '启动中',
   paused: '已暂停',

@@ -43,7 +43,7 @@ export async function waitUntilEnsembleAcceptsWrites(
   if (!written)
     throw new UsageError(
       'NoQuorum',
-      `no write succeeded within ${Math.round(timeoutMs / 1000)} s (${serving} of ${servers.length} servers serve)`,
+      `the ensemble did not accept a write within ${Math.round(timeoutMs / 1000)} s (${serving} of ${servers.length} servers online). Check the server logs`,
     );
 }
 

@@ -1,6 +1,7 @@
 /** Defines the command-line syntax of `zooscope ensemble` and the result of parsing it. */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
+import { addHelpExamples } from '../../../app/cli/help-examples.ts';
 import { LOCAL_SERVER_ENGINES, type LocalServerEngineName } from '../contract.ts';
 import { parsePort } from '../../../app/cli/arguments.ts';
 
@@ -54,43 +55,47 @@ const MAX_SERVERS = 9;
 const MAX_OBSERVERS = 9;
 
 const HELP_FOOTER = `
-Runs in the foreground and prints the connect string when a write has succeeded; SIGINT and SIGTERM stop every server.
-With --exec "npm test" it lives as long as that command, which finds the connect string in ZOOKEEPER_CONNECT.
-Started again on the same directory it goes on with what is there. docs/local-ensembles.md has the rest.
+The command runs in the foreground, and prints the connection string when the ensemble accepts writes. SIGINT or
+SIGTERM stops all servers. If the directory already contains an ensemble, its configuration and data are reused.
+
+Exit codes: 0 stopped on request, 1 the ensemble failed, 2 usage error or invalid configuration. With --exec, the exit
+code is that of the command.
+Documentation: docs/local-ensembles.md
 `;
 
 /** Adds the command to a program. */
 export function addEnsembleCommand(program: Command, onParsed: (command: EnsembleCommand) => void): void {
   const command = program
     .command('ensemble')
-    .description('run an ensemble of servers on this machine, each a process of its own')
+    .description('run a local ensemble, with one process for each server')
     .addOption(
-      new Option('--servers <n>', `servers that vote, 1 to ${MAX_SERVERS} (3); 1 stands alone`).argParser((text) =>
+      new Option('--servers <n>', `number of voting members, from 1 (standalone) to ${MAX_SERVERS} (default: 3)`).argParser((text) =>
         parseCountArgument(text, 1, MAX_SERVERS),
       ),
     )
     .addOption(
-      new Option('--observers <n>', `servers that do not, up to ${MAX_OBSERVERS} (0)`).argParser((text) =>
+      new Option('--observers <n>', `number of observers, up to ${MAX_OBSERVERS} (default: 0)`).argParser((text) =>
         parseCountArgument(text, 0, MAX_OBSERVERS),
       ),
     )
-    .addOption(new Option('--engine <engine>', 'whose servers').choices(LOCAL_SERVER_ENGINES).default('embedded'))
-    .option('--dir <folder>', 'where their files are; made if it is not there')
+    .addOption(new Option('--engine <engine>', 'server implementation').choices(LOCAL_SERVER_ENGINES).default('embedded'))
+    .option('--dir <folder>', 'directory for the configuration, data and logs (created if missing)')
     .addOption(
       new Option(
         '--client-port <port>',
-        'of the first server; the others count up (2181); 0 for any free ones',
+        'first of the consecutive client ports, or 0 to select free ports (default: 2181)',
       ).argParser(parsePort),
     )
-    .option('--zookeeper <folder>', 'Apache ZooKeeper, with --engine apache; else it is looked for')
-    .option('--sample', 'plant the sample tree')
-    .option('--json', 'print one line of JSON in place of the connect string')
-    .option('--exec <command>', 'run this with ZOOKEEPER_CONNECT set, stop everything, end with its exit code')
-    .option('--detach', 'go on in the background once it works; --stop ends it')
-    .option('--stop', 'stop the one that runs in this directory')
+    .option('--zookeeper <folder>', 'Apache ZooKeeper installation directory for --engine apache (default: auto-detect)')
+    .option('--sample', 'load sample data')
+    .option('--json', 'print the connection string and the servers as one line of JSON')
+    .option('--exec <command>', 'run a shell command with ZOOKEEPER_CONNECT set, then stop the ensemble')
+    .option('--detach', 'continue in the background when the ensemble is ready')
+    .option('--stop', 'stop the ensemble that is running in the directory')
     .addHelpText('after', HELP_FOOTER)
     .allowExcessArguments(false);
-  command.action(() => {
+  addHelpExamples(command, [['Run three servers on ports 2181 to 2183', 'zooscope ensemble'], ['Run tests against a temporary ensemble', 'zooscope ensemble --exec "npm test"'], ['Start an ensemble in the background', 'zooscope ensemble --detach --dir ./zk'], ['Stop that ensemble', 'zooscope ensemble --stop --dir ./zk']]);
+command.action(() => {
     const options = command.opts<RawOptions>();
     const problem = validateOptions(options);
     if (problem !== null) command.error(`error: ${problem}`);
@@ -142,19 +147,19 @@ function validateOptions({
   stop,
 }: RawOptions): string | null {
   if ([exec, detach, stop].filter((one) => one !== undefined).length > 1)
-    return 'only one of --exec, --detach and --stop can be meant';
-  if (exec?.trim() === '') return '--exec needs a command';
+    return 'specify only one of --exec, --detach and --stop';
+  if (exec?.trim() === '') return '--exec requires a command';
   if (exec !== undefined && json === true)
-    return "--json does not go with --exec: standard output is the command's own, and ZOOKEEPER_CONNECT has the servers";
-  if (servers === 1 && (observers ?? 0) > 0) return '--observers need at least two servers to observe';
-  if (zookeeper !== undefined && engine !== 'apache') return '--zookeeper goes with --engine apache';
-  if (dir === '' || zookeeper === '') return `${dir === '' ? '--dir' : '--zookeeper'} needs a folder`;
+    return '--json cannot be used with --exec. Read the connection string from ZOOKEEPER_CONNECT instead';
+  if (servers === 1 && (observers ?? 0) > 0) return '--observers requires at least two voting members (--servers)';
+  if (zookeeper !== undefined && engine !== 'apache') return '--zookeeper requires --engine apache';
+  if (dir === '' || zookeeper === '') return `${dir === '' ? '--dir' : '--zookeeper'} requires a directory`;
   return null;
 }
 
 function parseCountArgument(text: string, min: number, max: number): number {
   const count = Number(text);
   if (!/^\d{1,3}$/.test(text) || count < min || count > max)
-    throw new InvalidArgumentError(`It must be a number from ${min} to ${max}.`);
+    throw new InvalidArgumentError(`The value must be a number from ${min} to ${max}.`);
   return count;
 }

@@ -29,16 +29,16 @@ export function formatEnsembleReadyText(
   size: EnsembleSize,
   engine: LocalServerEngineName,
   directory: string,
-  howToStop = 'Ctrl-C',
+  howToStop = 'press Ctrl-C',
 ): string {
   const formatServer = ({ place, pid }: LaunchedServer): string =>
     `  ${place.id}  ${formatLocalClientAddress(place)}  pid ${pid}${place.observer ? '  observer' : ''}\n`;
-  return `zooscope: ${formatEnsembleSize(size)} (${engine}) in ${directory}; ${howToStop} stops ${servers.all.length === 1 ? 'it' : 'them'}\n${servers.all.map(formatServer).join('')}`;
+  return `zooscope: started ${formatEnsembleSize(size)} (${engine}) in ${directory}. To stop, ${howToStop}\n${servers.all.map(formatServer).join('')}`;
 }
 
 /** Formats the message for a server that exited before the ensemble was ready. */
 export function formatServerStartFailure({ place, exit }: LaunchedServerExit): string {
-  return `server ${place.id} did not start: ${formatExitStatus(exit)}${formatExitCause(exit)}; its log: ${place.logFile}`;
+  return `server ${place.id} failed to start: ${formatExitStatus(exit)}${formatExitCause(exit)}. See ${place.logFile}`;
 }
 
 /** Formats the message for a server that exited after start-up, including the effect on the quorum. */
@@ -47,14 +47,14 @@ export function formatUnexpectedServerExit(
   servers: ServerProcessGroup,
   size: EnsembleSize,
 ): string {
-  const description = `server ${place.id} (pid ${pid}) ended by itself: ${formatExitStatus(exit)}${formatExitCause(exit)}; its log: ${place.logFile}`;
+  const description = `server ${place.id} (pid ${pid}) exited unexpectedly: ${formatExitStatus(exit)}${formatExitCause(exit)}. See ${place.logFile}`;
   const running = servers.countRunning();
-  if (running === 0) return `${description}. No server runs any more`;
-  const remaining = `${running} of ${size.servers + size.observers} run on, and it is not started again`;
+  if (running === 0) return `${description}. No servers are running`;
+  const remaining = `The server will not be restarted (${running} of ${size.servers + size.observers} servers still running)`;
   const quorum =
     servers.countRunningVoters() * 2 > size.servers
       ? ''
-      : '; these are no majority, and serve nothing until others are started';
+      : '. The ensemble has lost its quorum, and cannot serve requests until more servers are started';
   return `${description}. ${remaining}${quorum}`;
 }
 
@@ -78,5 +78,5 @@ export function getDefaultEnsembleName({ servers, observers }: EnsembleSize): st
 
 /** Formats a file system error for the user, with the directory and the original error message. */
 export function formatDirectoryError(directory: string, error: Error): string {
-  return `${directory} cannot be used: ${error.message}`;
+  return `cannot use directory ${directory}: ${error.message}`;
 }

@@ -74,7 +74,7 @@ export async function runEnsembleLauncher(options: EnsembleLauncherOptions): Pro
     if (lock === null)
       throw new UsageError(
         'AlreadyRunning',
-        `${directory} is in use by another launcher: choose another directory with --dir, or end that one with --stop`,
+        `${directory} is in use by another "zooscope ensemble" process. Stop that process with --stop, or choose another directory with --dir`,
       );
     try {
       directory = await realpath(directory);
@@ -106,7 +106,7 @@ async function launchInDirectory(
   const opened = await openEnsembleDirectory({ directory, ...command, readConfig: readLocalServerConfig });
   const guard = startProcessGuard(options.guard, directory, () => {
     stderr(
-      'zooscope: the process that ends the servers when this one is killed could not be started: then they would go on\n',
+      'zooscope: cannot start the cleanup process. If this command is killed, the servers may keep running\n',
     );
   });
   try {
@@ -114,7 +114,7 @@ async function launchInDirectory(
     if (!opened.fresh && !(await guard.alone)) {
       throw new UsageError(
         'AlreadyRunning',
-        `${directory}: servers of an earlier run are still ending; try again in a moment`,
+        `${directory}: the servers from an earlier run are still shutting down. Try again in a few seconds`,
       );
     }
     await checkForServersLeftByApp(opened);
@@ -139,7 +139,7 @@ async function checkForServersLeftByApp({ places }: OpenedEnsembleDirectory): Pr
     if (found !== null)
       throw new UsageError(
         'AlreadyRunning',
-        `server ${id} runs already (pid ${found.pid}), as the app was told to leave it: stop it in the app, or end that process`,
+        `server ${id} is already running (pid ${found.pid}), because the app left it running. Stop it in the app, or terminate that process`,
       );
   }
 }
@@ -221,10 +221,10 @@ class EnsembleLaunch {
     const { readSample, stderr } = this.#options;
     try {
       const wasCreated = await seedSampleTreeOnServers(this.#ensemble.places, await readSample());
-      if (!wasCreated) stderr('zooscope: the sample tree was planted before\n');
+      if (!wasCreated) stderr('zooscope: the sample data is already loaded\n');
     } catch (error) {
       if (!(error instanceof ZooError) || this.#startAbort.signal.aborted) throw error;
-      stderr(`zooscope: the sample tree could not be planted: ${error.message}\n`);
+      stderr(`zooscope: cannot load the sample data: ${error.message}\n`);
     }
   }
 
@@ -235,7 +235,7 @@ class EnsembleLaunch {
       stdout(formatEnsembleReadyJson(this.#servers, this.#engine.name));
       return;
     }
-    const howToStop = command.mode?.kind === 'detach' ? formatEnsembleStopCommand(this.#directory) : 'Ctrl-C';
+    const howToStop = command.mode?.kind === 'detach' ? `run: ${formatEnsembleStopCommand(this.#directory)}` : 'press Ctrl-C';
     stderr(formatEnsembleReadyText(this.#servers, shape, this.#engine.name, this.#directory, howToStop));
     stdout(`${formatLocalConnectString(places)}\n`);
   }

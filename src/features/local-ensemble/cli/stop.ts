@@ -26,19 +26,19 @@ const EXIT_FAILED = 1;
 export async function stopLocalEnsemble(directory: string, stderr: (line: string) => void): Promise<number> {
   const print = (line: string): void => stderr(`zooscope: ${line}\n`);
   if (!existsSync(directory)) {
-    print(`there is no ensemble in ${directory}: name its directory with --dir`);
+    print(`no ensemble found in ${directory}. Specify the ensemble's directory with --dir`);
     return EXIT_USAGE;
   }
   const launcher = await askLockHolderToStop(directory);
   if (launcher === 'deaf') {
-    print(`${directory} is held by a launcher that does not end on request: end its process`);
+    print(`the "zooscope ensemble" process that uses ${directory} did not respond to the stop request. Terminate it manually`);
     return EXIT_FAILED;
   }
   let stoppedCount = launcher === 'stopped' ? 1 : 0;
   const servers = await readServers(directory);
   for (const { id, configFile, dataDir } of servers) {
     if ((await findRunningServer(configFile)) !== null) {
-      print(`server ${id} is run by the app: stop it there`);
+      print(`server ${id} is managed by the app. Stop it in the app`);
       return EXIT_FAILED;
     }
     if (existsSync(dataDir) && (await askLockHolderToStop(dataDir)) === 'stopped') stoppedCount++;
@@ -46,10 +46,10 @@ export async function stopLocalEnsemble(directory: string, stderr: (line: string
   const stillRunning = await findRunningServers(servers);
   for (const { id, clientPort } of stillRunning)
     print(
-      `server ${id} on port ${clientPort} was started by another program and does not end on request: end its process`,
+      `server ${id} on port ${clientPort} was started by another program and cannot be stopped by this command. Terminate its process manually`,
     );
   if (stillRunning.length > 0) return EXIT_FAILED;
-  if (stoppedCount === 0) print(`nothing runs in ${directory}`);
+  if (stoppedCount === 0) print(`no servers are running in ${directory}`);
   return EXIT_OK;
 }
 

@@ -33,15 +33,15 @@ export async function checkForUnmanagedServers(
     if (server?.dataDir === dataDir || (existsSync(dataDir) && (await isInstanceLockHeld(dataDir)))) {
       throw new UsageError(
         'AlreadyRunning',
-        `server ${id} runs already: it was started by hand. ${formatEnsembleStopCommand(directory)} ends it`,
+        `server ${id} was started manually and is already running. To stop it, run: ${formatEnsembleStopCommand(directory)}`,
       );
     }
     if (server === null || server.dataDir === null) continue;
     const ensemble = ENSEMBLE_DATA_DIR_PATTERN.exec(server.dataDir)?.[1];
-    const stopHint = ensemble === undefined ? '' : `, or end that ensemble with ${formatEnsembleStopCommand(ensemble)}`;
+    const stopHint = ensemble === undefined ? '' : `, or stop that ensemble with: ${formatEnsembleStopCommand(ensemble)}`;
     throw new UsageError(
       'PortTaken',
-      `client port ${clientPort} of server ${id} is taken by the ZooKeeper server with its data in ${server.dataDir}: choose others with --client-port${stopHint}`,
+      `client port ${clientPort} of server ${id} is in use by another ZooKeeper server (dataDir ${server.dataDir}). Choose other ports with --client-port${stopHint}`,
     );
   }
 }

@@ -5,6 +5,7 @@
  */
 
 import { dirname, join } from 'node:path';
+import { getErrorText } from '../../../core/base/keyed-message.ts';
 import { askLockHolderToStop } from '../../../platform/files/instance-lock.ts';
 import {
   ProcessFailedError,
@@ -15,6 +16,7 @@ import {
   type ServerProcess,
 } from '../../../platform/processes/server-process.ts';
 import { processExists, ProcessQueryError } from '../../../platform/processes/process-info.ts';
+import { localEnsembleErrors } from '../core/messages.ts';
 import { isRecordedServerRunning, type RunningServerProcess } from './process-record.ts';
 
 /** How often to check whether the server has exited. */
@@ -72,13 +74,13 @@ export function takeControlOfRunningServer(
       const isEnding = signals.includes('SIGTERM') || signals.includes('SIGKILL');
       if (isEnding && (await requestStop(configFile))) await waitForExit(SERVER_STOP_TIMEOUT_MS);
       if (!hasExited)
-        throw new ProcessFailedError(`${error.message}, so no signal was sent. Try again, or end it yourself.`);
+        throw new ProcessFailedError(localEnsembleErrors.signalNotSent({ cause: getErrorText(error) }));
     }
   };
   const kill = async (): Promise<void> => {
     await send('SIGKILL');
     await waitForExit(SERVER_STOP_TIMEOUT_MS);
-    if (!hasExited) throw new ProcessFailedError(`process ${pid} does not end`);
+    if (!hasExited) throw new ProcessFailedError(localEnsembleErrors.processStuck({ pid }));
   };
   return {
     pid,

@@ -7,10 +7,11 @@
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { getErrorMessage } from '../../../core/base/error-info.ts';
+import { prefixMessage, getErrorText, type MessageText } from '../../../core/base/keyed-message.ts';
 import type { LocalServerConfigAndLog } from '../contract.ts';
 import { createFailureReason } from '../../../app/contract/reasons.ts';
 import { UsageError, type TranslatableMessage } from '../../../core/model/errors.ts';
+import { localEnsembleErrors } from '../core/messages.ts';
 import { openEnsembleDirectory } from './directory.ts';
 import type { QuorumAndElectionPorts } from './layout.ts';
 import { isPortFree, describePortProblem } from './ports.ts';
@@ -33,7 +34,7 @@ export interface ConfiguredLocalServer {
 }
 
 /** Creates a UsageError with code LocalServerFailed, the general error for problems with local servers. */
-export function createLocalServerError(message: string, reason: TranslatableMessage | null = null): UsageError {
+export function createLocalServerError(message: MessageText, reason: TranslatableMessage | null = null): UsageError {
   return new UsageError('LocalServerFailed', message, reason);
 }
 
@@ -41,7 +42,7 @@ export function createLocalServerError(message: string, reason: TranslatableMess
  * Creates a UsageError with code PortTaken. The general code LocalServerFailed is not used, because the server's log
  * contains nothing about a port that is in use.
  */
-function createPortTakenError(message: string, reason: TranslatableMessage): UsageError {
+function createPortTakenError(message: MessageText, reason: TranslatableMessage): UsageError {
   return new UsageError('PortTaken', message, reason);
 }
 
@@ -68,7 +69,7 @@ export async function readLocalServers(dir: string): Promise<readonly Configured
       ];
     }
     // `openEnsembleDirectory` would create a missing directory, but here a missing directory is an error.
-    if (!existsSync(dir)) throw createLocalServerError('the directory is gone');
+    if (!existsSync(dir)) throw createLocalServerError(localEnsembleErrors.directoryMissing());
     const { places, fresh } = await openEnsembleDirectory({
       directory: dir,
       servers: null,
@@ -76,10 +77,10 @@ export async function readLocalServers(dir: string): Promise<readonly Configured
       clientPort: null,
       readConfig: readLocalServerConfig,
     });
-    if (fresh) throw createLocalServerError('there are no servers in it');
+    if (fresh) throw createLocalServerError(localEnsembleErrors.directoryEmpty());
     return places;
   } catch (error) {
-    throw createLocalServerError(`the files of the local servers in ${dir} cannot be read: ${getErrorMessage(error)}`);
+    throw createLocalServerError(localEnsembleErrors.cannotReadEnsemble({ dir, cause: getErrorText(error) }));
   }
 }
 
@@ -90,13 +91,13 @@ export async function readLocalServers(dir: string): Promise<readonly Configured
  */
 export async function readLocalServer(dir: string, id: number): Promise<ConfiguredLocalServer> {
   const server = (await readLocalServers(dir)).find((each) => each.id === id);
-  if (server === undefined) throw createLocalServerError(`there is no server ${id} in ${dir}`);
+  if (server === undefined) throw createLocalServerError(localEnsembleErrors.serverNotInDirectory({ dir, id }));
   return server;
 }
 
 function parseClientPort(text: string, file: string): number {
   const match = PORT_LINE.exec(text);
-  if (match === null) throw createLocalServerError(`${file} has no clientPort`);
+  if (match === null) throw createLocalServerError(prefixMessage(file, localEnsembleErrors.settingMissing({ key: 'clientPort' })));
   return Number(match[1]);
 }
 
@@ -115,7 +116,7 @@ export async function ensureFreeClientPort(
   if (!canChangePort) {
     const reason = createFailureReason('portClient', { port: clientPort, id, file: configFile });
     throw createPortTakenError(
-      `the client port ${clientPort} of server ${id} is taken by another program: end that, or change the line clientPort in ${configFile}`,
+      `client port ${clientPort} of server ${id} is in use by another program. Stop that program, or change clientPort in ${configFile}`,
       reason,
     );
   }
@@ -143,7 +144,7 @@ export async function checkPeerPortsFree({ id, configFile, peers }: ConfiguredLo
       file: configFile,
     });
     throw createPortTakenError(
-      `the ${portKind} port ${port} of server ${id} is taken by another program: end that, or choose another port in the line server.${id} of every zoo.cfg, as in ${configFile}`,
+      `${portKind} port ${port} of server ${id} is in use by another program. Stop that program, or change the port in the server.${id} line of every zoo.cfg, such as ${configFile}`,
       reason,
     );
   }
@@ -159,18 +160,18 @@ export async function checkClientPortRangeFree(first: number, count: number): Pr
     const last = first + count - 1;
     if (port > 65_535)
       throw createPortTakenError(
-        `the client ports would run from ${first} to ${last}, and 65535 is the highest`,
+        localEnsembleErrors.portsTooHigh({ first, last }),
         createFailureReason('portsTooHigh', { first, last }),
       );
     const problem = await describePortProblem(port);
     if (problem === null) continue;
-    throw problem === 'taken'
+    throw problem === 'in use'
       ? createPortTakenError(
-          `port ${port} is taken by another program: choose another client port`,
+          `port ${port} is in use by another program. Choose another client port`,
           createFailureReason('portChosen', { port }),
         )
       : createPortTakenError(
-          `port ${port} is ${problem}: choose another client port`,
+          `port ${port} is ${problem}. Choose another client port`,
           createFailureReason('portForbidden', { port }),
         );
   }
@@ -201,6 +202,6 @@ export async function readServerConfigAndLog({
       cut: bytes > MAX_LOG_BYTES,
     };
   } catch (error) {
-    throw createLocalServerError(`the files of the server cannot be read: ${getErrorMessage(error)}`);
+    throw createLocalServerError(localEnsembleErrors.cannotReadServer({ cause: getErrorText(error) }));
   }
 }

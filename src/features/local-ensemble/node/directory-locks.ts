@@ -4,8 +4,9 @@
  */
 
 import { join } from 'node:path';
-import { getErrorMessage } from '../../../core/base/error-info.ts';
+import { getErrorText } from '../../../core/base/keyed-message.ts';
 import { acquireInstanceLock } from '../../../platform/files/instance-lock.ts';
+import { localEnsembleErrors } from '../core/messages.ts';
 import { createLocalServerError } from './configured-servers.ts';
 
 export interface EnsembleDirectoryLocks {
@@ -47,11 +48,11 @@ export function createEnsembleDirectoryLocks(): EnsembleDirectoryLocks {
       };
       const lock = await entry.lock.catch((error: unknown) => {
         release();
-        throw createLocalServerError(`${dir} cannot be written: ${getErrorMessage(error)}`);
+        throw createLocalServerError(localEnsembleErrors.cannotWrite({ dir, cause: getErrorText(error) }));
       });
       if (lock !== null) return release;
       release();
-      throw createLocalServerError(`the servers in ${dir} are run by another program (zooscope ensemble?)`);
+      throw createLocalServerError(localEnsembleErrors.directoryLocked({ dir }));
     },
   };
 }

@@ -6,10 +6,12 @@
 import { existsSync } from 'node:fs';
 import { readdir, rm, writeFile } from 'node:fs/promises';
 import { isAbsolute, join, resolve } from 'node:path';
+import { joinMessages, prefixMessage, type MessageText } from '../../../core/base/keyed-message.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { makeDirectoryRecursive } from '../../../platform/files/make-directory.ts';
 import { replaceFileAtomically } from '../../../platform/files/json-file-store.ts';
 import { updateTextFile, readTextFile } from '../../../platform/files/text-files.ts';
+import { localEnsembleErrors } from '../core/messages.ts';
 import {
   parseServerDirectoryId,
   getLocalServerPaths,
@@ -99,7 +101,7 @@ export async function openEnsembleDirectory(options: OpenEnsembleDirectoryOption
   if (ids.length === 0) {
     if (others.length > 0)
       throw createDirectoryError(
-        `${directory} holds other things (${others.slice(0, 3).join(', ')}) and no ensemble: choose an empty or a new directory${formatSingleServerHint(directory, others)}`,
+        joinMessages('sentence', [localEnsembleErrors.notAnEnsemble({ dir: directory, names: others.slice(0, 3).join(', ') }), ...formatSingleServerHint(directory, others)]),
       );
     return planNewEnsemble(options);
   }
@@ -108,19 +110,18 @@ export async function openEnsembleDirectory(options: OpenEnsembleDirectoryOption
 }
 
 /** Returns a hint to use `zooscope server` if the directory holds the configuration or the data of a single server. */
-function formatSingleServerHint(directory: string, names: readonly string[]): string {
+function formatSingleServerHint(directory: string, names: readonly string[]): MessageText[] {
   const file = [...names, join('conf', 'zoo.cfg')].find(
     (name) => name.endsWith('.cfg') && existsSync(join(directory, name)),
   );
   const path = join(directory, file ?? '');
   if (file !== undefined)
-    return `. One server with its own configuration is started by: zooscope server ${/[\s&()]/.test(path) ? `"${path}"` : path}`;
+    return [localEnsembleErrors.runConfigHint({ file: /[\s&()]/.test(path) ? `"${path}"` : path })];
   return names.includes('version-2')
-    ? `. The data of one server are served by: zooscope server zoo.cfg, with dataDir=${escapePathForJavaProperties(directory)} in zoo.cfg`
-    : '';
+    ? [localEnsembleErrors.serveDataHint({ dir: escapePathForJavaProperties(directory) })] : [];
 }
 
-function createDirectoryError(message: string): UsageError {
+function createDirectoryError(message: MessageText): UsageError {
   return new UsageError('EnsembleDirectory', message);
 }
 
@@ -189,7 +190,7 @@ async function resolveFirstClientPort(requested: number, count: number): Promise
   if (requested + count - 1 > 65_535)
     throw new UsageError(
       'BadOption',
-      `the client ports would run from ${requested} to ${requested + count - 1}, and 65535 is the highest`,
+      localEnsembleErrors.portsTooHigh({ first: requested, last: requested + count - 1 }),
     );
   return requested;
 }
@@ -208,7 +209,7 @@ async function openExistingEnsemble(
   const requested = { servers: servers ?? size.servers, observers: observers ?? size.observers };
   if (requested.servers !== size.servers || requested.observers !== size.observers) {
     throw createDirectoryError(
-      `${directory} holds an ensemble of ${formatEnsembleSize(size)}, not of ${formatEnsembleSize(requested)}: choose another directory`,
+      `${directory} contains an ensemble of ${formatEnsembleSize(size)}, but you requested ${formatEnsembleSize(requested)}. Choose another directory`,
     );
   }
   if (clientPort === null) return { shape: size, places: serverLayouts, fresh: false, write: () => Promise.resolve() };
@@ -227,11 +228,11 @@ async function readServerLayout(
 ): Promise<LocalServerLayout> {
   const paths = getLocalServerPaths(directory, id);
   const { dataDir, clientPort, members } = await readConfig(paths.configFile);
-  const createConfigError = (problem: string): UsageError => createDirectoryError(`${paths.configFile}: ${problem}`);
+  const createConfigError = (problem: MessageText): UsageError => createDirectoryError(prefixMessage(paths.configFile, problem));
   // Reject a relative dataDir, because its meaning would depend on the server's working directory.
   if (!isAbsolute(dataDir) || resolve(dataDir) !== paths.dataDir) {
     throw createConfigError(
-      `dataDir is ${dataDir}, not ${paths.dataDir}: was the directory moved or copied? Correct the line`,
+      localEnsembleErrors.wrongDataDir({ actual: dataDir, expected: paths.dataDir }),
     );
   }
   const memberIds = [...members.keys()].sort((a, b) => a - b);
@@ -242,19 +243,19 @@ async function readServerLayout(
     const removedServers = ids.filter((one) => !members.has(one)).map((one) => `server-${one}`);
     const advice =
       memberIds.length > 0 && memberIds.every((one) => ids.includes(one))
-        ? `. What a reconfiguration took out must be moved away: ${removedServers.join(', ')}`
-        : '';
+        ? [localEnsembleErrors.removedMembersHint({ names: removedServers.join(', ') })] : [];
+const mismatch = localEnsembleErrors.memberMismatch({ configured: memberIds.join(', ') || '-', dir: directory, found: ids.join(', ') });
     throw createConfigError(
-      `it speaks of servers ${memberIds.join(', ') || 'none'}, and ${directory} has ${ids.join(', ')}: this is no ensemble that was made here${advice}`,
+      joinMessages('sentence', [mismatch, ...advice]),
     );
   }
   const own = members.get(id);
   if (requested !== null && typeof own?.clientPort === 'number')
     throw createConfigError(
-      `the client port cannot be changed here: it stands in the line server.${id} of every member`,
+      `cannot change the client port, because it is set in the server.${id} line of every member. Omit --client-port`,
     );
   const port = clientPort ?? own?.clientPort ?? 0;
-  if (port === 0) throw createConfigError('clientPort is not set');
+  if (port === 0) throw createConfigError(localEnsembleErrors.settingMissing({ key: 'clientPort' }));
   return { id, ...paths, clientPort: port, observer: own?.observer ?? false, peers: own ?? null };
 }
 
@@ -270,19 +271,19 @@ export async function checkMyidFiles(serverLayouts: readonly LocalServerLayout[]
     const file = join(dataDir, 'myid');
     const text = await readTextFile(file).catch((error: unknown) => {
       if (error instanceof Error && 'code' in error && error.code === 'ENOENT')
-        throw createDirectoryError(`${file} is not there: it has to hold ${id}, the number of this server`);
+        throw createDirectoryError(`${file} does not exist. Create it with the server ID ${id} as its content`);
       throw error;
     });
     const found = text.trim();
     if (!/^\d+$/.test(found) || Number(found) !== id)
-      throw createDirectoryError(`${file} holds ${JSON.stringify(found)}, and this is server ${id}: correct it`);
+      throw createDirectoryError(`${file} contains ${JSON.stringify(found)}, but must contain the server ID ${id}. Correct the file`);
   }
 }
 
 async function writeClientPort({ configFile, clientPort }: LocalServerLayout): Promise<void> {
   await updateTextFile(configFile, (text) => {
     if (!CLIENT_PORT_LINE.test(text))
-      throw createDirectoryError(`${configFile}: there is no line clientPort=... to change`);
+      throw createDirectoryError(`${configFile}: cannot change the client port, because the file has no clientPort line`);
     return text.replace(CLIENT_PORT_LINE, `clientPort=${clientPort}`);
   });
 }

@@ -1,7 +1,9 @@
 /** Describes how to start a server from its zoo.cfg, for the embedded server and for Apache ZooKeeper. */
 
+import { joinMessages, toEnglish, type KeyedMessage } from '../../../core/base/keyed-message.ts';
 import type { LocalServerEngineName } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
+import { localEnsembleErrors } from '../core/messages.ts';
 import { findJava } from './apache/java.ts';
 import { findZooKeeperJars } from './apache/zookeeper.ts';
 import { readEnvVariable, type ProcessEnvAndPlatform } from './apache/search.ts';
@@ -82,14 +84,14 @@ export async function createApacheLaunchSpec(
   if (zookeeper.found === null) {
     throw new UsageError(
       'NoZooKeeper',
-      `Apache ZooKeeper was not found: ${zookeeper.looked.join('; ')}. Name its folder with --zookeeper or ZOOKEEPER_HOME (on Debian: apt install zookeeper)`,
+      joinMessages('sentence', [localEnsembleErrors.zooKeeperNotFound({ searched: joinMessages('semicolon', zookeeper.looked) }), localEnsembleErrors.zooKeeperAdvice()]),
     );
   }
   const java = await findJava(hostEnv);
   if (java.found === null) {
     throw new UsageError(
       'NoJava',
-      `Java was not found: ${java.looked.join('; ')}. Put java on PATH or set JAVA_HOME (on Debian: apt install default-jre-headless)`,
+      joinMessages('sentence', [localEnsembleErrors.javaNotFound({ searched: joinMessages('semicolon', java.looked) }), localEnsembleErrors.javaAdvice()]),
     );
   }
   const { classpath } = zookeeper.found;
@@ -123,12 +125,12 @@ export async function createApacheLaunchSpec(
 function warnAboutIgnoredVariable(
   hostEnv: ProcessEnvAndPlatform,
   name: string,
-  failures: readonly string[],
+  failures: readonly KeyedMessage[],
   used: string,
 ): string[] {
   const value = readEnvVariable(hostEnv, name);
-  const reason = value === null ? undefined : failures.find((message) => message.startsWith(value));
-  return reason === undefined ? [] : [`${name} is passed over, as ${reason}; used is ${used}`];
+  const reason = value === null ? undefined : failures.find(({ params }) => toEnglish(params['path'] ?? '').startsWith(value));
+  return reason === undefined ? [] : [`ignoring ${name}, because ${reason.text}. Using ${used} instead`];
 }
 
 /**

@@ -72,7 +72,7 @@ export const formatLocalConnectString = (servers: readonly LocalServerLayout[]):
  */
 export function formatLocalZooCfg(server: LocalServerLayout, all: readonly LocalServerLayout[]): string {
   const lines = [
-    '# A server of a local ensemble that Zooscope made. Apache ZooKeeper starts from this file as well.',
+    '# Created by Zooscope for a local ensemble. Apache ZooKeeper can also start from this file.',
     'tickTime=2000',
     'initLimit=10',
     'syncLimit=5',
@@ -81,10 +81,10 @@ export function formatLocalZooCfg(server: LocalServerLayout, all: readonly Local
     `clientPortAddress=${LOOPBACK_ADDRESS}`,
     '4lw.commands.whitelist=*',
     'admin.enableServer=false',
-    '# TTL nodes',
+    '# Enable TTL znodes.',
     'extendedTypesEnabled=true',
     'autopurge.purgeInterval=1',
-    '# Logs grow by 1 MB: a start reads the unused end of the last one.',
+    '# Preallocate only 1 MB of each transaction log, because the server reads the unused space at startup.',
     'preAllocSize=1024',
     ...(server.observer ? ['peerType=observer'] : []),
     ...all.flatMap(formatServerConfigLine),

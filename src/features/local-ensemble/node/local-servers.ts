@@ -12,7 +12,9 @@ import { rm } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { getErrorMessage } from '../../../core/base/error-info.ts';
 import { createFailureReason } from '../../../app/contract/reasons.ts';
+import { getErrorText } from '../../../core/base/keyed-message.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
+import { localEnsembleErrors } from '../core/messages.ts';
 import type { ProcessEnvAndPlatform } from './apache/search.ts';
 import { findJava } from './apache/java.ts';
 import { findZooKeeperJars } from './apache/zookeeper.ts';
@@ -111,7 +113,7 @@ class NodeLocalServerManager implements LocalServerManager {
     { servers, observers, clientPort }: Parameters<LocalServerManager['create']>[1],
   ): Promise<{ dir: string }> {
     if (!ENSEMBLE_ID_PATTERN.test(ensembleId))
-      throw new UsageError('BadLabId', `not an id of a local server: ${ensembleId}`);
+      throw new UsageError('BadLabId', localEnsembleErrors.invalidId({ id: ensembleId }));
     if (clientPort !== null) await checkClientPortRangeFree(clientPort, servers + observers);
     const dir = join(this.#options.directory, ensembleId);
     const isNew = !existsSync(dir);
@@ -131,7 +133,7 @@ class NodeLocalServerManager implements LocalServerManager {
       const why = getErrorMessage(error);
       throw new UsageError(
         'FileFailed',
-        `the files of the local servers could not be made in ${dir}: ${why}`,
+        `cannot create the server files in ${dir}: ${why}`,
         createFailureReason('notMade', { dir, why }),
       );
     }
@@ -153,7 +155,7 @@ class NodeLocalServerManager implements LocalServerManager {
     try {
       if ((await findRunningServer(serverLayout.configFile)) !== null)
         throw createLocalServerError(
-          `server ${id} runs already, started by another program`,
+          `server ${id} is already running, because another program started it. Stop that server first`,
           createFailureReason('runsAlready', { id }),
         );
       const engine = await this.#createLaunchSpec(startOptions, id);
@@ -219,7 +221,7 @@ class NodeLocalServerManager implements LocalServerManager {
     // `dir` comes from a saved file that may have been edited. Before deleting anything, check that it is an ensemble
     // directory that the app manages.
     if (dirname(resolvedDir) !== resolve(this.#options.directory) || !ENSEMBLE_ID_PATTERN.test(basename(resolvedDir)))
-      throw createLocalServerError(`${dir} is not a directory that was made here`);
+      throw createLocalServerError(localEnsembleErrors.foreignDirectory({ dir }));
     if (!existsSync(resolvedDir)) return;
     (await this.#locks.acquire(resolvedDir))();
     await this.#locks.waitForRelease(resolvedDir);
@@ -227,7 +229,7 @@ class NodeLocalServerManager implements LocalServerManager {
     try {
       await rm(resolvedDir, { recursive: true, maxRetries: MAX_REMOVE_RETRIES });
     } catch (error) {
-      throw createLocalServerError(`${resolvedDir} could not be removed: ${getErrorMessage(error)}`);
+      throw createLocalServerError(localEnsembleErrors.cannotDelete({ dir: resolvedDir, cause: getErrorText(error) }));
     }
   }
 
@@ -292,7 +294,7 @@ class NodeLocalServerManager implements LocalServerManager {
       await writeServerProcessRecord(configFile, started.pid, clientPort);
     } catch (error) {
       await started.kill();
-      throw createLocalServerError(`${directory} cannot be written: ${getErrorMessage(error)}`);
+      throw createLocalServerError(localEnsembleErrors.cannotWrite({ dir: directory, cause: getErrorText(error) }));
     }
     if (engine.waitsForLine) started.writeLine('go');
     return started;
@@ -314,7 +316,7 @@ class NodeLocalServerManager implements LocalServerManager {
       try {
         await operation;
       } catch (error) {
-        throw error instanceof ProcessFailedError ? createLocalServerError(error.message) : error;
+        throw error instanceof ProcessFailedError ? createLocalServerError(getErrorText(error)) : error;
       }
     };
     return {
@@ -337,5 +339,5 @@ function createStartError(
   const seconds = LISTEN_TIMEOUT_MS[engine] / 1_000;
   const why =
     exit === null ? createFailureReason('startSilent', { id, seconds }) : describeServerExit(id, exit, false).reason;
-  return createLocalServerError(`server ${id} did not start: ${message}`, why);
+  return createLocalServerError(`server ${id} failed to start: ${message}`, why);
 }

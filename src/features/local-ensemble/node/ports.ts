@@ -3,6 +3,7 @@
 import { randomInt } from 'node:crypto';
 import { UsageError } from '../../../core/model/errors.ts';
 import { checkCanListen } from '../../../platform/network/listen-exclusively.ts';
+import { localEnsembleErrors } from '../core/messages.ts';
 import { LOOPBACK_ADDRESS, type LocalServerLayout } from './layout.ts';
 
 /**
@@ -22,7 +23,7 @@ export async function isPortFree(port: number): Promise<boolean> {
 export function describePortProblem(port: number): Promise<string | null> {
   return checkCanListen({ host: LOOPBACK_ADDRESS, port }).then(
     () => null,
-    (error: unknown) => ((error as NodeJS.ErrnoException).code === 'EACCES' ? 'for the administrator alone' : 'taken'),
+    (error: unknown) => ((error as NodeJS.ErrnoException).code === 'EACCES' ? 'reserved for administrators' : 'in use'),
   );
 }
 
@@ -36,7 +37,7 @@ export async function findConsecutiveFreePorts(count: number): Promise<number> {
     const first = randomInt(MIN_PORT, MAX_PORT + 2 - count);
     if (await areFree(first, count)) return first;
   }
-  throw new UsageError('NoFreePort', `no ${count} free ports in a row between ${MIN_PORT} and ${MAX_PORT}`);
+  throw new UsageError('NoFreePort', localEnsembleErrors.noFreePortRange({ n: count, min: MIN_PORT, max: MAX_PORT }));
 }
 
 async function areFree(first: number, count: number): Promise<boolean> {
@@ -53,7 +54,7 @@ export async function findFreePorts(count: number, excluded: ReadonlySet<number>
   const ports = new Set<number>();
   for (let attempts = 0; ports.size < count; attempts++) {
     if (attempts === MAX_ATTEMPTS)
-      throw new UsageError('NoFreePort', `no ${count} free ports between ${MIN_PORT} and ${MAX_PORT}`);
+      throw new UsageError('NoFreePort', localEnsembleErrors.noFreePorts({ n: count, min: MIN_PORT, max: MAX_PORT }));
     const port = randomInt(MIN_PORT, MAX_PORT + 1);
     if (!excluded.has(port) && !ports.has(port) && (await isPortFree(port))) ports.add(port);
   }
@@ -69,14 +70,14 @@ export async function checkEnsemblePortsFree(servers: readonly LocalServerLayout
   const usageByPort = new Map<number, string>();
   const check = async (portKind: string, id: number, port: number, advice: string): Promise<void> => {
     const existingUsage = usageByPort.get(port);
-    const problem = existingUsage === undefined ? await describePortProblem(port) : `the ${existingUsage} too`;
+    const problem = existingUsage === undefined ? await describePortProblem(port) : `also the ${existingUsage}`;
     if (problem !== null)
-      throw new UsageError('PortTaken', `${portKind} port ${port} of server ${id} is ${problem}: ${advice}`);
+      throw new UsageError('PortTaken', `${portKind} port ${port} of server ${id} is ${problem}. ${advice}`);
     usageByPort.set(port, `${portKind} port of server ${id}`);
   };
   for (const { id, clientPort, peers, configFile } of servers) {
-    await check('client', id, clientPort, 'choose others with --client-port');
-    const peerPortAdvice = `choose another in the line server.${id} of every zoo.cfg, as in ${configFile}`;
+    await check('client', id, clientPort, 'Choose other ports with --client-port');
+    const peerPortAdvice = `Change the port in the server.${id} line of every zoo.cfg, such as ${configFile}`;
     if (peers === null) continue;
     await check('quorum', id, peers.quorumPort, peerPortAdvice);
     await check('election', id, peers.electionPort, peerPortAdvice);

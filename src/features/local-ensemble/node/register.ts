@@ -20,7 +20,7 @@ registerNodeFeature(({ files, dataDirectory, logger, serverEnv }) => {
       onGuardLost: () =>
         logger.log(
           'warn',
-          'the process that ends the local servers when this one is killed could not be started: then they would go on',
+          'cannot start the cleanup process. If Zooscope is killed, the local servers may keep running',
         ),
     }),
     startSampleClients: (connectString) => startSampleClients(files.cliEntry, localEnv, connectString),

@@ -10,6 +10,7 @@ import { createFailureReason } from '../../../app/contract/reasons.ts';
 import { CancelledError, UsageError } from '../../../core/model/errors.ts';
 import { toFailure } from '../../../app/service/failure.ts';
 import type { MonitoringCommandSender } from '../../../app/service/ports.ts';
+import { localEnsembleErrors } from '../core/messages.ts';
 import type { LocalServerStartOptions, LocalEnsemblePlatformDeps } from './ports.ts';
 import { createCancelSource, throwIfCancelled, type CancelSource } from '../../../core/tasks/cancel.ts';
 import { waitForFirstWrite, formatLocalConnectString, type LocalClientDeps } from './first-write.ts';
@@ -233,12 +234,12 @@ export class LocalEnsembleRunner {
 
   #member(id: number): LocalEnsembleMember {
     const found = this.#members.get(id);
-    if (found === undefined) throw new UsageError('UnknownLab', `there is no server ${id} in this ensemble`);
+    if (found === undefined) throw new UsageError('UnknownLab', localEnsembleErrors.serverNotInEnsemble({ id }));
     return found;
   }
 
   #throwIfClosed(): void {
-    if (this.#closed) throw new UsageError('UnknownLab', 'these local servers are being removed');
+    if (this.#closed) throw new UsageError('UnknownLab', localEnsembleErrors.beingDeleted());
   }
 
   async #readMembers(): Promise<void> {
@@ -332,7 +333,7 @@ export class LocalEnsembleRunner {
     const seconds = timeoutMs / 1_000;
     throw new UsageError(
       'LocalServerFailed',
-      `no write succeeded within ${seconds} s; ${serving} of the servers serve`,
+      `the ensemble did not accept a write within ${seconds} s (servers online: ${serving}). Check the server logs`,
       createFailureReason('noWrite', { seconds, serving }),
     );
   }
@@ -354,7 +355,7 @@ export class LocalEnsembleRunner {
     if (wasStopped) return createStoppedError();
     this.#failure = serverFailure ?? toFailure(error);
     return error instanceof CancelledError
-      ? new UsageError('LocalServerFailed', this.#failure.message, this.#failure.reason ?? null)
+      ? new UsageError('LocalServerFailed', this.#failure.messageKeyed ?? this.#failure.message, this.#failure.reason ?? null)
       : error;
   }
 }
@@ -364,5 +365,5 @@ export class LocalEnsembleRunner {
  * is not reported as a failure.
  */
 function createStoppedError(): CancelledError {
-  return new CancelledError('the servers were stopped while they started');
+  return new CancelledError(localEnsembleErrors.stoppedDuringStart());
 }

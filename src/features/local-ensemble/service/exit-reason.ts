@@ -12,8 +12,8 @@ export function describeServerExit(
   started: boolean,
 ): { readonly text: string; readonly reason: TranslatableMessage } {
   const exitStatus = signal === null ? `exit code ${code ?? ''}` : `signal ${signal}`;
-  const statusText = signal === null && code === null ? 'how is not known' : exitStatus;
-  const text = `${started ? 'the server ended' : `server ${id} did not start: it ended`} (${statusText}). The end of its log:\n${logTail}`;
+  const statusText = signal === null && code === null ? 'exit status unknown' : exitStatus;
+  const text = `server ${id} ${started ? 'exited unexpectedly' : 'failed to start'} (${statusText}). Last lines of its log:\n${logTail}`;
   // If a signal killed the process, its log does not contain the cause, so do not search the log.
   if (signal !== null)
     return { text, reason: createFailureReason(started ? 'endedSignal' : 'startSignal', { id, signal }) };

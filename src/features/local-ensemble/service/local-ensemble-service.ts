@@ -19,6 +19,8 @@ import type { MonitoringCommandSender, PlatformAdapters } from '../../../app/ser
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
 import { ServiceKey } from '../../../app/service/service-registry.ts';
 import { createRandomId } from '../../../app/service/util/ids.ts';
+import { localEnsembleErrors } from '../core/messages.ts';
+import { checkEngineInstalled } from './engine-check.ts';
 import { openLocalClient, type LocalClientDeps } from './first-write.ts';
 import { SampleClientsRunner } from './sample-clients-runner.ts';
 import { upsertLocalEnsembleProfile } from './local-profile.ts';
@@ -128,10 +130,10 @@ class EnsembleManager implements LocalEnsembleService {
     const { ports } = this.#deps;
     const { name, servers: voters, observers, clientPort, engine, stays, sampleTree } = options;
     if (voters === 1 && observers > 0)
-      throw new UsageError('BadOptions', 'observers need at least two servers to observe');
+      throw new UsageError('BadOptions', localEnsembleErrors.observersNeedEnsemble());
     const { servers } = await this.#document.get();
     assertBelowLocalEnsembleLimit(servers);
-    const zookeeper = await this.#checkEngine(engine, options.zookeeper);
+    const zookeeper = await checkEngineInstalled(ports.localServers, engine, options.zookeeper);
     const labId = createRandomId(ports.random);
     const { dir } = await ports.localServers.create(labId, { servers: voters, observers, clientPort });
     await seed?.(dir).catch(async (error: unknown) => {
@@ -170,8 +172,8 @@ class EnsembleManager implements LocalEnsembleService {
     zookeeper: string | null,
   ): Promise<LocalEnsembleStatus> {
     const entry = await this.#find(labId);
-    const chosen = await this.#checkEngine(engine, zookeeper);
-    if (entry.run.isActive) throw new UsageError('LabRuns', 'its servers run: stop them first');
+    const chosen = await checkEngineInstalled(this.#deps.ports.localServers, engine, zookeeper);
+    if (entry.run.isActive) throw new UsageError('LabRuns', localEnsembleErrors.stillRunning());
     await this.#store(entry, { engine, zookeeper: chosen });
     return this.#publish(entry);
   }
@@ -206,7 +208,7 @@ class EnsembleManager implements LocalEnsembleService {
       run,
       clients,
     } = entry;
-    if (typedName !== name) throw new UsageError('NameMismatch', `the name is “${name}”, and another was typed`);
+    if (typedName !== name) throw new UsageError('NameMismatch', localEnsembleErrors.nameMismatch({ name }));
     await closeConnections(profileId);
     await clients.stop();
     await this.#controller.close(labId);
@@ -278,7 +280,7 @@ class EnsembleManager implements LocalEnsembleService {
 
   async #find(labId: string): Promise<EnsembleEntry> {
     const found = (await this.#document.get()).servers.find((server) => server.labId === labId);
-    if (found === undefined) throw new UsageError('UnknownLab', `there is no local ensemble ${labId}`);
+    if (found === undefined) throw new UsageError('UnknownLab', localEnsembleErrors.ensembleNotFound({ id: labId }));
     return this.#load(found);
   }
 
@@ -363,17 +365,7 @@ class EnsembleManager implements LocalEnsembleService {
     return this.#describe(entry);
   }
 
-  /**
-   * Verifies that the engine is installed, and returns the folder to store. @throws UsageError (NoZooKeeper, NoJava).
-   */
-  async #checkEngine(engine: LocalServerEngineName, folder: string | null): Promise<string | null> {
-    if (engine === 'embedded') return null;
-    const { java, javaLooked, zookeeper, zookeeperLooked } = await this.findApache(folder);
-    if (zookeeper === null)
-      throw new UsageError('NoZooKeeper', `Apache ZooKeeper was not found: ${zookeeperLooked.join('; ')}`);
-    if (java === null) throw new UsageError('NoJava', `Java was not found: ${javaLooked.join('; ')}`);
-    return folder;
-  }
+  
 
   async #writeSample(run: LocalEnsembleRunner, signal: CancelSignal): Promise<void> {
     const { ports } = this.#deps;

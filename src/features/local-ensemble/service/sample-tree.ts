@@ -12,6 +12,7 @@ import { KeeperError, UsageError } from '../../../core/model/errors.ts';
 import { describeInvalidCreatePath } from '../../../core/model/znode-path.ts';
 import { computeDigestId } from '../../../app/service/acl/digest.ts';
 import type { Sha1Hasher } from '../../../app/service/ports.ts';
+import { localEnsembleErrors } from '../core/messages.ts';
 
 const MAX_COPIES = 1_000;
 
@@ -121,7 +122,7 @@ export async function writeSampleTree(client: ZooKeeper, nodes: readonly SampleT
 /** @throws UsageError (BadSampleTree) if more than one of `sequential`, `container` and `ttlSeconds` is set. */
 function toCreateMode({ path, sequential, container, ttlSeconds }: NodeSpec): CreateMode {
   if ([sequential, container, ttlSeconds !== undefined].filter(Boolean).length > 1)
-    throw createParseError(`${path}: a node is of one kind`);
+    throw createParseError(`${path}: only one of sequential, container and ttlSeconds can be set`);
   if (container) return CreateMode.CONTAINER;
   if (ttlSeconds !== undefined) return CreateMode.PERSISTENT_WITH_TTL;
   return sequential ? CreateMode.PERSISTENT_SEQUENTIAL : CreateMode.PERSISTENT;
@@ -151,12 +152,12 @@ async function buildAcl(node: NodeSpec, hash: Sha1Hasher): Promise<readonly Acl[
   const out: Acl[] = [];
   for (const { perms: letters, scheme, id, password } of node.acl) {
     const perms = parsePerms(letters);
-    if (perms === null) throw createParseError(`${node.path}: permissions ${letters}`);
+    if (perms === null) throw createParseError(`${node.path}: invalid permissions ${letters}`);
     out.push({ perms, id: { scheme, id: password === undefined ? id : await computeDigestId(hash, id, password) } });
   }
   return out;
 }
 
 function createParseError(message: string): UsageError {
-  return new UsageError('BadSampleTree', `the sample tree cannot be read: ${message}`);
+  return new UsageError('BadSampleTree', localEnsembleErrors.invalidSampleTree({ cause: message }));
 }

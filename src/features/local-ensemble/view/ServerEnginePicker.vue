@@ -21,7 +21,7 @@ const engine = defineModel<LocalServerEngineName>('engine', { required: true });
 const folder = defineModel<string>('folder', { required: true });
 /** The `ready` event reports whether everything that the selected engine needs was found. */
 const emit = defineEmits<{ ready: [is: boolean] }>();
-const { t } = useText();
+const { t, cause } = useText();
 const store = useLocalEnsemblesStore();
 
 const DETECT_DEBOUNCE_MS = 250;
@@ -48,7 +48,7 @@ const requirements = computed(() => {
         zookeeper === null
           ? t('localEnsemble.noZooKeeper')
           : t('localEnsemble.foundZooKeeper', { version: version(zookeeper.version) }),
-      places: zookeeper === null ? zookeeperLooked : [zookeeper.folder],
+      places: zookeeper === null ? zookeeperLooked.map(cause) : [zookeeper.folder],
       help: zookeeper === null ? t('localEnsemble.noZooKeeperHelp') : '',
     },
     {
@@ -56,7 +56,7 @@ const requirements = computed(() => {
       there: java !== null,
       title:
         java === null ? t('localEnsemble.noJava') : t('localEnsemble.foundJava', { version: version(java.version) }),
-      places: java === null ? javaLooked : [java.file],
+      places: java === null ? javaLooked.map(cause) : [java.file],
       help: java === null ? t('localEnsemble.noJavaHelp') : '',
     },
   ];

@@ -64,8 +64,7 @@ export const localEnsembleMessages = {
   copyConnectString: 'Copy connection string',
   copyDirectory: 'Copy directory path',
   cancelStart: 'Cancel starting {name}',
-  ensembleName: 'Local ensemble',
-  serverName: 'Local server',
+  
   actionsOf: 'Actions for {name}',
   actionsOfServer: 'Actions for server {id} of {name}',
   startServerAction: 'Start',

@@ -1,9 +1,10 @@
 /** Registers the messages of this feature as `localEnsemble.*`. */
 
-import { registerCauses } from '../../../app/view/i18n/causes.ts';
+import { registerBackendTranslations } from '../../../app/view/i18n/backend-messages.ts';
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
 import { localEnsembleMessages as en } from './en.ts';
-import { localEnsembleErrorCauses, localEnsembleMessages as zhCn } from './zh-cn.ts';
+import { localEnsembleErrorsZhCn } from './backend-zh-cn.ts';
+import { localEnsembleMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {
@@ -12,4 +13,4 @@ declare module '../../../app/view/i18n/messages.ts' {
 }
 
 registerMessages('localEnsemble', { en, 'zh-CN': zhCn });
-registerCauses('zh-CN', localEnsembleErrorCauses);
+registerBackendTranslations(localEnsembleErrorsZhCn);

@@ -10,7 +10,7 @@ import type {
   LocalEnsembleOptions,
   LocalServerStatus,
 } from '../contract.ts';
-import { useText } from '../../../app/view/i18n/use-text.ts';
+import { translateDefaultLocalName } from '../../../app/view/i18n/default-local-names.ts';
 import { getBackend, toUiFailure } from '../../../app/view/stores/backend.ts';
 import { DEFAULT_WORKBENCH_LAYOUT, loadWorkbenchLayout, saveWorkbenchLayout } from '../../../app/view/stores/layout.ts';
 import { deleteFromMapRef, setInMapRef } from '../../../app/view/stores/map-ref.ts';
@@ -65,6 +65,7 @@ const ensembleQueries = {
 function createEnsembleActions(
   storeEnsemble: (ensemble: LocalEnsembleStatus) => LocalEnsembleStatus,
   removeEnsemble: (ensembleId: string) => void,
+getStoredName: (ensembleId: string) => string,
 ) {
   return {
     /**
@@ -118,7 +119,10 @@ function createEnsembleActions(
      * @throws ApiError
      */
     async remove(ensembleId: string, typedName: string): Promise<void> {
-      await getBackend().call('localEnsemble.remove', { labId: ensembleId, typedName });
+      // The user types the displayed name, which may be a translation of the stored name.
+const storedName = getStoredName(ensembleId);
+const isMatch = typedName === translateDefaultLocalName(storedName);
+await getBackend().call('localEnsemble.remove', { labId: ensembleId, typedName: isMatch ? storedName : typedName });
       removeEnsemble(ensembleId);
     },
   };
@@ -138,12 +142,9 @@ function addReadmeTab({ clients, profileId }: LocalEnsembleStatus): void {
   });
 }
 
-/**
- * Returns `base`, with a number appended if that name is taken.
- *
- * @param base The default name in the user's language.
- */
-function findUnusedName(ensembles: readonly LocalEnsembleStatus[], base: string): string {
+/** Returns the default name in the user's language, with a number appended if that name is taken. */
+function findUnusedName(ensembles: readonly LocalEnsembleStatus[], servers: number): string {
+const base = translateDefaultLocalName(servers === 1 ? 'Local server' : 'Local ensemble');
   const taken = new Set(ensembles.map(({ name }) => name));
   for (let number = 1; ; number++) {
     const name = number === 1 ? base : `${base} ${number}`;
@@ -172,8 +173,9 @@ function findServer(
 }
 
 export const useLocalEnsemblesStore = defineStore('lab', () => {
-  const { t } = useText();
-  const byId = shallowRef<ReadonlyMap<string, LocalEnsembleStatus>>(new Map());
+  const storedById = shallowRef<ReadonlyMap<string, LocalEnsembleStatus>>(new Map());
+/** The ensembles, with default names in the user's language. */
+const byId = computed<ReadonlyMap<string, LocalEnsembleStatus>>(() => new Map([...storedById.value].map(([id, each]) => [id, { ...each, name: translateDefaultLocalName(each.name) }])));
   const ensembles = computed(() => [...byId.value.values()]);
   /** The options of the ensemble that is being created, or null. */
   const creating = shallowRef<LocalEnsembleOptions | null>(null);
@@ -181,12 +183,12 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
 
   function storeEnsemble(ensemble: LocalEnsembleStatus): LocalEnsembleStatus {
     if (!byId.value.has(ensemble.labId)) addReadmeTab(ensemble);
-    setInMapRef(byId, ensemble.labId, ensemble);
+    setInMapRef(storedById, ensemble.labId, ensemble);
     return ensemble;
   }
 
   function removeEnsemble(ensembleId: string): void {
-    deleteFromMapRef(byId, ensembleId);
+    deleteFromMapRef(storedById, ensembleId);
   }
 
   /**
@@ -209,8 +211,7 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
    */
   async function create(options: LocalEnsembleOptions): Promise<LocalEnsembleStatus> {
     creating.value = options;
-    const nameKey = options.servers === 1 ? 'localEnsemble.serverName' : 'localEnsemble.ensembleName';
-    const name = options.name ?? findUnusedName(ensembles.value, t(nameKey));
+    const name = options.name ?? findUnusedName(ensembles.value, options.servers);
     try {
       return storeEnsemble(await getBackend().call('localEnsemble.create', { ...options, name }));
     } finally {
@@ -231,6 +232,6 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
     create,
     findServerByAddress,
     ...ensembleQueries,
-    ...createEnsembleActions(storeEnsemble, removeEnsemble),
+    ...createEnsembleActions(storeEnsemble, removeEnsemble, (id) => storedById.value.get(id)?.name ?? ''),
   };
 });

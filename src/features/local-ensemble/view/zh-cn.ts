@@ -1,6 +1,6 @@
 /** Messages for local servers and ensembles, on the start page and in the cluster panel. */
 
-import type { ErrorCauseTranslations, TranslationOf } from '../../../app/view/i18n/message-types.ts';
+import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 import type { localEnsembleMessages as en } from './en.ts';
 
 export const localEnsembleMessages: TranslationOf<typeof en> = {
@@ -60,8 +60,7 @@ export const localEnsembleMessages: TranslationOf<typeof en> = {
   copyConnectString: '复制连接字符串',
   copyDirectory: '复制目录路径',
   cancelStart: '取消启动“{name}”',
-  ensembleName: '本地集群',
-  serverName: '本地服务器',
+  
   actionsOf: '“{name}”的操作',
   actionsOfServer: '“{name}”中服务器 {id} 的操作',
   startServerAction: '启动',
@@ -192,7 +191,4 @@ export const localEnsembleMessages: TranslationOf<typeof en> = {
   },
 };
 
-export const localEnsembleErrorCauses: ErrorCauseTranslations = {
-  'there are {n} local ensembles already: delete one of them': '已有 {n} 个本地集群：请先删除一个',
-  'its servers run: stop them first': '其服务器正在运行：请先停止',
-};
+

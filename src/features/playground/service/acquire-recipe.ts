@@ -11,6 +11,7 @@ import type { LockContender } from '../../../core/recipes/client/lock-contender.
 import { openQueue } from '../../../core/recipes/client/queue.ts';
 import { registerService } from '../../../core/recipes/client/registration.ts';
 import type { RecipeDeps } from '../../../core/recipes/client/retry.ts';
+import { playgroundErrors } from '../core/messages.ts';
 
 export type AcquirableRecipe = (typeof HOLDABLE_PLAYGROUND_RECIPES)[number];
 
@@ -70,7 +71,7 @@ export const ACQUIRE_FUNCTIONS_BY_RECIPE: Readonly<
 
   async service({ deps, path, who, name, signal, nowMs }) {
     const base = getParentPath(path);
-    if (base === null) throw new UsageError('BadPath', 'a service has a name below a path');
+    if (base === null) throw new UsageError('BadPath', playgroundErrors.servicePath());
     const instance = { id: who, address: '127.0.0.1', port: SERVICE_PORTS[who], payload: { name } };
     const registration = await registerService(deps, base, getZnodeName(path), instance, nowMs, { signal });
     return {

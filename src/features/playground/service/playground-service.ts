@@ -12,6 +12,7 @@ import type { ConnectionsService } from '../../../app/service/connections/connec
 import type { ActiveEnsembleConnection } from '../../../app/service/connections/open-connection.ts';
 import type { CommandHandlersFor, ServiceEventEmitFn } from '../../../app/service/context.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
+import { playgroundErrors } from '../core/messages.ts';
 import { PlaygroundParticipant, type PlaygroundSession } from './participant.ts';
 
 /**
@@ -61,12 +62,12 @@ export function createPlaygroundService(deps: PlaygroundDeps): PlaygroundService
   function getOrCreate(connectionId: string, { recipe, who }: ParticipantKey, path: string): PlaygroundParticipant {
     const connection = connections.get(connectionId);
     if (connection.profile.environment !== 'local')
-      throw new UsageError('NotLocal', 'locks and their like are tried on local ensembles alone');
+      throw new UsageError('NotLocal', playgroundErrors.notLocal());
     const sessions = [...groups.values()]
       .flatMap((group) => [...group.values()])
       .reduce((sum, each) => sum + each.sessionCount, 0);
     if (sessions >= MAX_PLAYGROUND_SESSIONS)
-      throw new UsageError('TooManyParticipants', `${sessions} clients take part: let one of them end`);
+      throw new UsageError('TooManyParticipants', playgroundErrors.tooManyClients({ n: sessions }));
     const existing = find(connectionId, { recipe, who });
     if (existing !== undefined) return existing;
     const group = groups.get(connectionId) ?? new Map<string, PlaygroundParticipant>();

@@ -1,9 +1,10 @@
 /** Registers the messages of this feature as `playground.*`. */
 
-import { registerCauses } from '../../../app/view/i18n/causes.ts';
+import { registerBackendTranslations } from '../../../app/view/i18n/backend-messages.ts';
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
 import { playgroundMessages as en } from './en.ts';
-import { playgroundErrorTranslations, playgroundMessages as zhCn } from './zh-cn.ts';
+import { playgroundErrorsZhCn } from './backend-zh-cn.ts';
+import { playgroundMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {
@@ -12,4 +13,4 @@ declare module '../../../app/view/i18n/messages.ts' {
 }
 
 registerMessages('playground', { en, 'zh-CN': zhCn });
-registerCauses('zh-CN', playgroundErrorTranslations);
+registerBackendTranslations(playgroundErrorsZhCn);

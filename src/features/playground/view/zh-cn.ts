@@ -1,7 +1,7 @@
 /** Messages for the playground, where two clients try locks and other recipes on a local ensemble. */
 
 import type { playgroundMessages as en } from './en.ts';
-import type { ErrorCauseTranslations, TranslationOf } from '../../../app/view/i18n/message-types.ts';
+import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 
 export const playgroundMessages: TranslationOf<typeof en> = {
   label: '演练场：锁、选举、队列、计数器和服务注册',
@@ -82,8 +82,4 @@ export const playgroundMessages: TranslationOf<typeof en> = {
   },
 };
 
-export const playgroundErrorTranslations: ErrorCauseTranslations = {
-  '{n} clients take part: let one of them end': '已有 {n} 个客户端参与：请先结束一个',
-  'locks and their like are tried on local ensembles alone': '锁等协调功能只能在本地集群上试用',
-  'a service has a name below a path': '服务需要在某个路径下有名称',
-};
+

@@ -33,7 +33,7 @@ export function getLabScriptEnsembleConfig(
     const step = steps.findLast((each) => each.form === form);
     const value = step?.ms ?? step?.amount ?? defaultValue;
     if (step !== undefined && (value < min || value > max))
-      reportError(step, `it has to be from ${min} to ${max}${step.ms === null ? '' : ' ms'}`);
+      reportError(step, `the value must be from ${min} to ${max}${step.ms === null ? '' : ' ms'}`);
     return value;
   };
   const servers = readSetting('servers', 3, 2, 9);
@@ -42,7 +42,7 @@ export function getLabScriptEnsembleConfig(
   for (const step of steps) {
     if (step.form === 'add') highest++;
     if ([...step.who, ...step.others].some((who) => /^\d+$/.test(who) && Number(who) > highest))
-      reportError(step, `the servers are 1 to ${highest}`);
+      reportError(step, `the server ID must be from 1 to ${highest}`);
   }
   const tickMs = readSetting('tick', 2_000, 50, 10_000);
   if (errors.length > 0) throw createBadScriptError(errors);

@@ -1,6 +1,8 @@
 /** Tracks the names that a script has declared so far, so that a misused name is reported before the script runs. */
 
+import type { MessageText } from '../../../../core/base/keyed-message.ts';
 import { findSpellingSuggestions } from '../../../../core/base/spelling.ts';
+import { labErrors } from '../messages.ts';
 import {
   parseConnectedServerReference,
   SERVER_ROLE_KEYWORDS,
@@ -29,7 +31,7 @@ export class LabScriptNameValidator {
   }
 
   /** Returns an error message if the step misuses a name, and null otherwise. */
-  validate({ form, choice, who, others, client }: LabScriptStep): string | null {
+  validate({ form, choice, who, others, client }: LabScriptStep): MessageText | null {
     const actors = [
       client,
       ...(form === 'expectSilence' ? others : []),
@@ -40,14 +42,14 @@ export class LabScriptNameValidator {
     );
     if (unknown !== undefined) return this.#describeUnknownName(unknown);
     const server = actors.find((each) => !this.#actors.has(each));
-    if (server !== undefined) return `${server} is no client and no program`;
-    if (form === 'expectSilence' && others[0] === client) return `${client} cannot be its own successor`;
+    if (server !== undefined) return labErrors.notClientOrProgram({ name: server });
+    if (form === 'expectSilence' && others[0] === client) return labErrors.ownSuccessor({ name: client });
     const [first = ''] = who;
     if (!this.#isOnlyActor(first)) return null;
     if (form === 'process' && choice.endsWith('start'))
-      return `${first} is no server: begin it anew with ${this.#actors.get(first)}`;
+      return labErrors.cannotRestart({ name: first, verb: this.#actors.get(first) ?? 'client' });
     return SERVER_ONLY_STEPS.includes(form)
-      ? `${first} is no server: for the one that it is connected to, write “server of ${first}”`
+      ? labErrors.notServer({ name: first })
       : null;
   }
 
@@ -76,13 +78,13 @@ export class LabScriptNameValidator {
     return this.#actors.has(name) && !this.#servers.has(name);
   }
 
-  #describeUnknownName(name: string): string {
+  #describeUnknownName(name: string): MessageText {
     const actor = this.#rejectedAliases.get(name);
     if (actor !== undefined)
-      return `nobody is called ${name}; only a server is named by as: write “name server of ${actor} as ${name}”`;
+      return labErrors.aliasOfClient({ name, client: actor });
     const [near] = findSpellingSuggestions(name, [...this.#servers, ...this.#actors.keys(), ...SERVER_ROLE_KEYWORDS]);
     return near === undefined
-      ? `nobody is called ${name}; names are given by client, spawn and as`
-      : `nobody is called ${name}; did you mean “${near}”?`;
+      ? labErrors.unknownName({ name })
+      : labErrors.mistypedName({ name, suggestion: near });
   }
 }

@@ -3,10 +3,12 @@
  * the script runs.
  */
 
+import { joinMessages, type MessageText } from '../../../../core/base/keyed-message.ts';
 import { decodeTextFile, findLinesGarbledByLatin1 } from '../../../../core/base/text-file.ts';
 import { tokenizeCommands, type CommandToken } from '../../../../core/model/command-tokenizer.ts';
 import { UsageError } from '../../../../core/model/errors.ts';
 import { isWindowsPathToken, getLocalFileNameFromToken } from '../../../../core/model/windows-file-tokens.ts';
+import { labErrors } from '../messages.ts';
 import { formatScriptUsageHint, guessStepFromMistypedLine } from './suggestions.ts';
 import { ENSEMBLE_SETUP_STEP_KINDS, type LabScriptStep } from './grammar.ts';
 import { matchLabScriptStep, type ScriptSourceLine } from './match.ts';
@@ -26,11 +28,11 @@ const MERGED_ARGUMENTS = /^[^'"]*\\ (?:[A-Za-z]:|[-/][-\w]|\\\\|\.\.?\\)/;
 
 interface StepParseResult {
   readonly step: LabScriptStep | null;
-  readonly why: string | null;
+  readonly why: MessageText | null;
 }
 
 export interface ScriptLineError extends ScriptSourceLine {
-  readonly why: string;
+  readonly why: MessageText;
 }
 
 /** Creates one error that lists the script's invalid lines in order. */
@@ -38,13 +40,10 @@ export function createBadScriptError(errors: readonly ScriptLineError[]): UsageE
   const messages = [...errors]
     .sort((a, b) => a.line - b.line)
     .slice(0, MAX_REPORTED_SCRIPT_ERRORS)
-    .map(({ line, text, why }) => `line ${line}: “${text.slice(0, MAX_QUOTED_LINE_CHARS)}”: ${why}`);
+    .map(({ line, text, why }) => labErrors.atLine({ line, text: text.slice(0, MAX_QUOTED_LINE_CHARS), cause: why }));
   return new UsageError(
     'BadLabScript',
-    [
-      ...messages,
-      ...(errors.length > messages.length ? [`there are more mistakes than these ${MAX_REPORTED_SCRIPT_ERRORS}`] : []),
-    ].join('\n'),
+    joinMessages('line', [...messages, ...(errors.length > messages.length ? [labErrors.moreErrors({ n: MAX_REPORTED_SCRIPT_ERRORS })] : [])]),
   );
 }
 
@@ -59,8 +58,7 @@ function withWindowsPaths(step: LabScriptStep, words: readonly CommandToken[]): 
     const offset = words[0]?.start ?? 0;
     return MERGED_ARGUMENTS.test(step.text.slice(start - offset, end - offset));
   });
-  const why = 'a backslash before a space joins two arguments: remove the backslash at the end of the folder name';
-  return { step: { ...step, command }, why: isMerged ? why : null };
+  return { step: { ...step, command }, why: isMerged ? labErrors.mergedArguments() : null };
 }
 
 /**
@@ -70,7 +68,7 @@ function parseStep(words: readonly CommandToken[], sourceLine: ScriptSourceLine,
   // Reject curly quotes, because they would become part of the text. A `never said` check for that text would then
   // always pass.
   if (words.some((word) => word.plain && /^[“”„‘’]/.test(word.text)))
-    return { step: null, why: 'curly quotes do not quote: type straight ones, as in "a b"' };
+    return { step: null, why: labErrors.curlyQuotes() };
   const step = matchLabScriptStep(words, sourceLine);
   if (step !== null) return platform === 'win32' ? withWindowsPaths(step, words) : { step, why: null };
   const intended = guessStepFromMistypedLine(words, sourceLine);
@@ -79,12 +77,12 @@ function parseStep(words: readonly CommandToken[], sourceLine: ScriptSourceLine,
     why:
       intended === null
         ? formatScriptUsageHint(words)
-        : `there is no such step; did you mean “${intended.text.slice(0, MAX_QUOTED_LINE_CHARS)}”?`,
+        : labErrors.mistypedStep({ line: intended.text.slice(0, MAX_QUOTED_LINE_CHARS) }),
   };
 }
 
 export const createScriptTooLongError = (): UsageError =>
-  new UsageError('BadLabScript', `a script has ${MAX_LAB_SCRIPT_CHARS} characters at most`);
+  new UsageError('BadLabScript', labErrors.scriptTooLong({ n: MAX_LAB_SCRIPT_CHARS }));
 
 /**
  * Decodes a script file in any encoding that text editors commonly use.
@@ -96,7 +94,7 @@ export function decodeLabScriptFile(bytes: Uint8Array): string {
   if (file.text.length > MAX_LAB_SCRIPT_CHARS) throw createScriptTooLongError();
   const [garbled] = findLinesGarbledByLatin1(file);
   if (garbled !== undefined) {
-    throw new UsageError('BadLabScript', `line ${garbled} is not UTF-8: save the script as UTF-8`);
+    throw new UsageError('BadLabScript', labErrors.notUtf8({ line: garbled }));
   }
   return file.text;
 }
@@ -120,7 +118,7 @@ export function parseLabScriptLeniently(
   for (const [index, text] of script.split(/\r\n|\r|\n/).entries()) {
     const { commands, open } = tokenizeCommands(text);
     if (open !== null) {
-      errors.push({ line: index + 1, text, why: `the line ends within ${open}` });
+      errors.push({ line: index + 1, text, why: labErrors.unterminated({ open }) });
       names.declareFromInvalidLine(
         text
           .trim()
@@ -139,7 +137,7 @@ export function parseLabScriptLeniently(
       const why =
         syntaxError ??
         (step === null ? null : names.validate(step)) ??
-        (isMisplacedHeader ? 'it has to stand before the first step' : null);
+        (isMisplacedHeader ? labErrors.misplacedSetting() : null);
       if (why !== null) errors.push({ ...sourceLine, why });
       if (step === null) names.declareFromInvalidLine(words);
       else {

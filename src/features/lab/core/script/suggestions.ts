@@ -2,8 +2,10 @@
  * Suggests a fix for a script line that cannot be parsed: either the corrected line, or the most similar syntax forms.
  */
 
+import { joinMessages, type MessageText } from '../../../../core/base/keyed-message.ts';
 import { findSpellingSuggestions } from '../../../../core/base/spelling.ts';
 import type { CommandToken } from '../../../../core/model/command-tokenizer.ts';
+import { labErrors } from '../messages.ts';
 import { parseConnectedServerReference, type LabScriptStep } from './grammar.ts';
 import { matchLabScriptStep, LAB_STEP_PATTERNS, LAB_SCRIPT_VERBS, type ScriptSourceLine } from './match.ts';
 
@@ -15,12 +17,12 @@ const MAX_SUGGESTED_FORMS = 3;
 const MAX_WORDS_CHECKED = 12;
 
 const PLACEHOLDER_HELP = {
-  WHO: 'WHO is a server’s number, leader, follower, observer, a name or server of NAME',
-  GROUP: 'a GROUP is as 1,2',
-  TIME: 'TIME is as 200ms, 5s or 2min, a day at most',
-  PERCENT: 'PERCENT is 0% to 99%',
-  TEXT: 'TEXT with blanks stands in quotes',
-  VALUE: 'a VALUE with blanks stands in quotes',
+  WHO: labErrors.helpWho(),
+GROUP: labErrors.helpGroup(),
+TIME: labErrors.helpTime(),
+PERCENT: labErrors.helpPercent(),
+TEXT: labErrors.helpQuotes({ placeholder: 'TEXT' }),
+VALUE: labErrors.helpQuotes({ placeholder: 'VALUE' }),
 };
 
 const extractKeywords = (parts: readonly string[]): string[] => parts.flatMap((part) => part.match(/[a-z]{2,}/g) ?? []);
@@ -94,7 +96,7 @@ export function guessStepFromMistypedLine(
  * Returns a usage hint for an invalid script line. The hint shows the step syntaxes that share the most keywords with
  * that line.
  */
-export function formatScriptUsageHint(words: readonly CommandToken[]): string {
+export function formatScriptUsageHint(words: readonly CommandToken[]): MessageText {
   const inputWords = words.slice(0, MAX_WORDS_CHECKED).map(({ text }) => text.toLowerCase());
   const has = (part: string | undefined, word = ''): boolean => part?.split('|').includes(word) === true;
   const matchingForms = LAB_STEP_PATTERNS.filter(({ parts }) =>
@@ -103,7 +105,7 @@ export function formatScriptUsageHint(words: readonly CommandToken[]): string {
       : parts[0] === 'CLIENT' && has(parts[1], inputWords[1]),
   );
   if (matchingForms.length === 0)
-    return `there is no such step; a line begins with ${[...LAB_SCRIPT_VERBS].join(', ')}, or with a client and its request, as in: A get /x`;
+    return labErrors.unknownStep({ verbs: [...LAB_SCRIPT_VERBS].join(', ') });
   const scores = matchingForms.map(({ parts }) => {
     const needed = parts
       .slice(1)
@@ -117,12 +119,12 @@ export function formatScriptUsageHint(words: readonly CommandToken[]): string {
     return found === 0 ? 0 : found + found / needed.length;
   });
   const nearest = matchingForms.filter((_, at) => scores[at] === Math.max(...scores));
-  if (nearest.length > MAX_SUGGESTED_FORMS) return `an expectation has one of these: ${EXPECT_WORDS.join(', ')}`;
+  if (nearest.length > MAX_SUGGESTED_FORMS) return labErrors.unknownExpectation({ keywords: EXPECT_WORDS.join(', ') });
   const usage = nearest.map((each) => each.usage).join('”, “');
-  return [
-    `write “${usage}”`,
+  return joinMessages('sentence', [
+labErrors.usage({ usage }),
     ...Object.entries(PLACEHOLDER_HELP)
       .filter(([word]) => usage.includes(word))
       .map(([, text]) => text),
-  ].join('; ');
+  ]);
 }

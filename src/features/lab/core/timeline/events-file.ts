@@ -7,6 +7,7 @@ import * as v from 'valibot';
 import { decodeTextFile } from '../../../../core/base/text-file.ts';
 import { UsageError } from '../../../../core/model/errors.ts';
 import { SERVER_EVENTS_VERSION, type LabEvent } from '../../../../core/model/server-events.ts';
+import { labErrors } from '../messages.ts';
 import { sortLabEventsByTime } from './event-retention.ts';
 
 export const MAX_LAB_RECORDING_BYTES = 32 * 1024 * 1024;
@@ -118,7 +119,7 @@ export function parseLabRecording(bytes: Uint8Array): ParsedLabEventRecording {
   if (bytes.length > MAX_LAB_RECORDING_BYTES)
     throw new UsageError(
       'FileFailed',
-      `a file of events has ${MAX_LAB_RECORDING_BYTES / 2 ** 20} MiB at most: open a part of its lines`,
+      labErrors.traceTooLarge({ n: MAX_LAB_RECORDING_BYTES / 2 ** 20 }),
     );
   const events: LabEvent[] = [];
   const skippedLines: number[] = [];
@@ -132,7 +133,7 @@ export function parseLabRecording(bytes: Uint8Array): ParsedLabEventRecording {
     else if ('version' in line && line.version > SERVER_EVENTS_VERSION)
       throw new UsageError(
         'FileFailed',
-        `these events are of version ${line.version}: open them with a newer Zooscope`,
+        labErrors.traceTooNew({ version: line.version }),
       );
     else if (line.kind === 'saved') Object.assign(sessions, line.sessions);
     else events.push({ ...line, seq: events.length + 1 });
@@ -140,7 +141,7 @@ export function parseLabRecording(bytes: Uint8Array): ParsedLabEventRecording {
   if (events.length === 0)
     throw new UsageError(
       'FileFailed',
-      'no line of it is an event: open a trace that the Lab saved, or a file written by --events',
+      labErrors.traceEmpty(),
     );
   return { events, sessions, passedOver: skippedLines };
 }

@@ -4,7 +4,7 @@ import type { Walkthrough } from './walkthrough.ts';
 
 export const leaderElectionWalkthrough: Walkthrough = {
   title: { en: 'Leader election', 'zh-CN': 'Leader 选举' },
-  terms: ['quorum', 'epoch', 'zxid', 'catchUp'],
+  terms: ['quorum', 'looking', 'epoch', 'zxid', 'catchUp'],
   setup: ['name leader as old'],
   steps: [
     {

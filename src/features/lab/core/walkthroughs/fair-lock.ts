@@ -4,7 +4,7 @@ import type { Walkthrough } from './walkthrough.ts';
 
 export const fairLockWalkthrough: Walkthrough = {
   title: { en: 'Fair locks and the herd effect', 'zh-CN': '公平锁与羊群效应' },
-  terms: ['ephemeral', 'sequential', 'watch'],
+  terms: ['ephemeral', 'sequential', 'watch', 'herd'],
   setup: ['client A', 'client B', 'client C'],
   steps: [
     {

@@ -4,7 +4,7 @@ import type { Walkthrough } from './walkthrough.ts';
 
 export const introductionWalkthrough: Walkthrough = {
   title: { en: 'ZooKeeper basics: one tree on three servers', 'zh-CN': 'ZooKeeper 入门：三台服务器，同一棵树' },
-  terms: ['node', 'roles', 'sync'],
+  terms: ['node', 'roles', 'zab', 'sync'],
   setup: ['name follower as first', 'name follower as second', 'client A on first', 'client B on second'],
   steps: [
     {

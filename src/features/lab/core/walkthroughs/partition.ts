@@ -4,7 +4,7 @@ import type { Walkthrough } from './walkthrough.ts';
 
 export const partitionWalkthrough: Walkthrough = {
   title: { en: 'Network partitions and split brain', 'zh-CN': '网络分区与脑裂' },
-  terms: ['quorum', 'epoch'],
+  terms: ['splitBrain', 'quorum', 'looking', 'epoch'],
   setup: ['name leader as old', 'client A on old', 'A create /walkthrough/x 1'],
   steps: [
     {

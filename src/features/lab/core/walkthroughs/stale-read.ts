@@ -4,7 +4,7 @@ import type { Walkthrough } from './walkthrough.ts';
 
 export const staleReadWalkthrough: Walkthrough = {
   title: { en: 'Stale reads and sync', 'zh-CN': '读到旧数据与 sync' },
-  terms: ['quorum', 'sync'],
+  terms: ['staleRead', 'quorum', 'sync'],
   setup: [
     'name leader as head',
     'name follower as late',

@@ -18,8 +18,7 @@ export const WALKTHROUGH_OBSERVER_NAME = 'guest';
 
 export const GLOSSARY_TERMS = [
   'node',
-  'roles',
-  'quorum',
+  'roles', 'zab', 'quorum', 'looking',
   'epoch',
   'zxid',
   'proposal',
@@ -31,7 +30,7 @@ export const GLOSSARY_TERMS = [
   'session',
   'ephemeral',
   'sequential',
-  'observer',
+  'observer', 'splitBrain', 'staleRead', 'herd',
 ] as const;
 export type GlossaryTerm = (typeof GLOSSARY_TERMS)[number];
 

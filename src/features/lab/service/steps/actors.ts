@@ -5,6 +5,7 @@ import { ZooError } from '../../../../core/model/errors.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
 import { withTimeout } from '../../../../core/tasks/cancel.ts';
 import { formatLocalConnectString } from '../../../local-ensemble/service/first-write.ts';
+import { labErrors } from '../../core/messages.ts';
 import { LabScriptClient } from '../lab-client.ts';
 import {
   createLabStepError,
@@ -24,7 +25,7 @@ async function addActor(name: string, servers: readonly LabServerState[], { labS
   await lab.removeActors([name]);
   if (lab.actors.size >= MAX_LAB_CLIENTS_AND_PROGRAMS)
     throw createLabStepError(
-      `there are ${MAX_LAB_CLIENTS_AND_PROGRAMS} clients and programs already: use a name again`,
+      labErrors.tooManyClients({ n: MAX_LAB_CLIENTS_AND_PROGRAMS }),
     );
   const ports = new Map(
     await Promise.all(servers.map(async (server) => [server.id, await lab.openLink(name, server)] as const)),
@@ -69,7 +70,7 @@ async function spawn(
 
 function getClient(lab: LabSession, name: string): LabScriptClient {
   const { client } = getLabActor(lab, name);
-  if (client === undefined) throw createLabStepError(`${name} is a program, and makes its own requests`);
+  if (client === undefined) throw createLabStepError(labErrors.notClient({ name }));
   return client;
 }
 
@@ -89,7 +90,7 @@ const runRequest: LabStepHandler = async (step, { labSession: lab, signal }) => 
     null,
   );
   if (reply === null)
-    throw createLabStepError(`no answer within ${DEFAULT_STEP_TIMEOUT_MS / 1_000} s: ${lab.statusText}`);
+    throw createLabStepError(labErrors.noReply({ seconds: DEFAULT_STEP_TIMEOUT_MS / 1_000, servers: lab.statusText }));
   return reply.slice(0, MAX_OUTPUT_CHARS_SHOWN);
 };
 
@@ -124,7 +125,7 @@ export const LAB_CLIENT_AND_PROGRAM_STEPS = {
     if (flags.includes('&')) return note;
     await lab.waitUntil(
       () => session.state === 'connected',
-      () => `no server gives it a session: ${lab.statusText}`,
+      () => labErrors.noSession({ name, servers: lab.statusText }),
       signal,
     );
     return `session timeout ${session.sessionTimeoutMs} ms${note === undefined ? '' : `, ${note}`}`;
@@ -138,11 +139,11 @@ export const LAB_CLIENT_AND_PROGRAM_STEPS = {
     const { program } = await spawn('exec', command, context.labSession.observer.servers, context);
     await context.labSession.waitUntil(
       () => program?.exit !== null,
-      () => 'it still runs',
+      () => labErrors.stillRunning({ name: command[0] ?? '' }),
       context.signal,
       EXEC_TIMEOUT_MS,
     );
-    if (program?.exit !== 0) throw createLabStepError(`it ended with ${String(program?.exit)}`);
+    if (program?.exit !== 0) throw createLabStepError(labErrors.exited({ name: command[0] ?? '', status: String(program?.exit) }));
     return undefined;
   },
   create: runRequest,

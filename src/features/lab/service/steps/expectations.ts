@@ -1,6 +1,8 @@
 /** The `expect` steps of lab scripts. Each waits for its condition, and on failure describes the actual state. */
 
+import type { MessageText } from '../../../../core/base/keyed-message.ts';
 import type { ZooKeeper } from '../../../../core/client/api.ts';
+import { labErrors } from '../../core/messages.ts';
 import type { LabScriptStep } from '../../core/script/grammar.ts';
 import { canReachQuorum } from '../../core/cluster-state.ts';
 import { ConnectionLostError } from '../../../../core/model/errors.ts';
@@ -13,9 +15,8 @@ import { getLabActor, isServerId, type LabStepHandler, type LabStepContext } fro
 const REREAD_INTERVAL_MS = 250;
 
 const truncate = (text: string): string => text.slice(0, 200);
-const quote = (text: string): string => `“${truncate(text)}”`;
-const describeLastLine = ({ transcript: { last } }: LabClientOrProgram): string =>
-  last === undefined ? 'it has said nothing' : `its last line is ${quote(last)}`;
+const appendLastLine = (cause: MessageText, { transcript: { last } }: LabClientOrProgram): MessageText =>
+last === undefined ? labErrors.withoutOutput({ cause }) : labErrors.withLastLine({ cause, text: truncate(last) });
 
 /**
  * Repeatedly syncs and reads the tree until the expectation is met.
@@ -25,10 +26,10 @@ const describeLastLine = ({ transcript: { last } }: LabClientOrProgram): string 
 async function expectInTree(
   { path, ms }: LabScriptStep,
   { labSession: lab, signal }: LabStepContext,
-  findMismatch: (session: ZooKeeper) => Promise<string | null>,
+  findMismatch: (session: ZooKeeper) => Promise<MessageText | null>,
 ): Promise<undefined> {
   const { clock } = lab.deps.ports;
-  let found: string | null = 'no server answers';
+  let found: MessageText | null = labErrors.noServerResponds();
   const met = await lab.withDirectSession((session) =>
     withTimeout(
       clock,
@@ -48,7 +49,7 @@ async function expectInTree(
       false,
     ),
   );
-  if (!met) throw createLabStepError(`after ${(ms ?? DEFAULT_STEP_TIMEOUT_MS) / 1_000} s, ${found}`);
+  if (!met) throw createLabStepError(labErrors.timedOut({ seconds: (ms ?? DEFAULT_STEP_TIMEOUT_MS) / 1_000, cause: found }));
   return undefined;
 }
 
@@ -65,14 +66,12 @@ function waitForLine<T>(
     const found = check(actor) ?? false;
     const exit = actor.program?.exit ?? null;
     if (found === false && exit !== null)
-      throw createLabStepError(`${name} has ended with ${exit}; ${describeLastLine(actor)}`);
+      throw createLabStepError(appendLastLine(labErrors.exited({ name, status: exit }), actor));
     return found;
   };
-  const describeSilence = (): string =>
-    actor.transcript.count(text) > 0
-      ? 'has not said it since the last fault or match, only before;'
-      : 'has not said it;';
-  return lab.waitUntil<T>(checkOutput, () => `${name} ${describeSilence()} ${describeLastLine(actor)}`, signal, ms);
+  const describeSilence = (): MessageText =>
+appendLastLine(actor.transcript.count(text) > 0 ? labErrors.printedEarlier({ name }) : labErrors.notPrinted({ name }), actor);
+return lab.waitUntil<T>(checkOutput, describeSilence, signal, ms);
 }
 
 const expectSilence: LabStepHandler = async ({ client, others: [successor], value, ms }, context) => {
@@ -95,11 +94,11 @@ const expectSilence: LabStepHandler = async ({ client, others: [successor], valu
   const wasSilent = (): boolean => {
     const printed = transcript.find(text, successorLine?.atMs);
     if (printed === undefined) return clock.monotonicMs() >= endMs;
-    const description = `${client} said “${truncate(printed.text)}” ${((printed.atMs - (successorLine ?? transcript.since).atMs) / 1_000).toFixed(2)}`;
-    if (successorLine !== undefined)
-      throw createLabStepError(`${description} s after ${successor} said “${truncate(successorLine.text)}”`);
-    throw createLabStepError(
-      transcript.since.isSwitch ? `${description} s after the last switch` : `${description} s after its start`,
+    const seconds = ((printed.atMs - (successorLine ?? transcript.since).atMs) / 1_000).toFixed(2);
+const params = { name: client, text: truncate(printed.text), seconds };
+if (successor !== undefined && successorLine !== undefined)
+throw createLabStepError(labErrors.printedAfterSuccessor({ ...params, successor, first: truncate(successorLine.text) }));
+throw createLabStepError(transcript.since.isSwitch ? labErrors.printedAfterAction(params) : labErrors.printedAfterStart(params),
     );
   };
   await lab.waitUntil(wasSilent, () => '', signal, Infinity);
@@ -112,13 +111,13 @@ export const LAB_EXPECT_STEPS = {
       return lab
         .waitUntil(
           () => lab.leader === undefined,
-          () => `it is not so: ${lab.statusText}`,
+() => labErrors.stillLeader({ servers: lab.statusText }),
           signal,
           ms,
         )
         .then(() => undefined);
     const withQuorum = () => lab.leader !== undefined && canReachQuorum(lab.state, lab.leader.id) && lab.leader;
-    const { id, epoch } = await lab.waitUntil(withQuorum, () => `nobody leads a quorum: ${lab.statusText}`, signal, ms);
+    const { id, epoch } = await lab.waitUntil(withQuorum, () => labErrors.noLeader({ servers: lab.statusText }), signal, ms);
     if (name !== '') lab.names.set(name, id);
     return `server ${id}, epoch ${String(epoch)}`;
   },
@@ -127,7 +126,7 @@ export const LAB_EXPECT_STEPS = {
     await lab.waitUntil(
       () =>
         lab.observer.servers.some(({ id, state, role }) => id === server.id && state === 'running' && role === choice),
-      () => `it is not so: ${lab.statusText}`,
+      () => labErrors.wrongRole({ id: server.id, role: choice, servers: lab.statusText }),
       signal,
       ms,
     );
@@ -139,14 +138,14 @@ export const LAB_EXPECT_STEPS = {
       const isThere = node !== null && (step.value === null || step.value === decodeZnodeDataForScript(node.data));
       if (isThere !== step.flags.includes('no')) return null;
       return node === null
-        ? 'there is no such node'
-        : `it is there, with the value ${quote(decodeZnodeDataForScript(node.data))}`;
+        ? labErrors.znodeMissing({ path: step.path })
+        : labErrors.znodeExists({ path: step.path, data: truncate(decodeZnodeDataForScript(node.data)) });
     }),
   expectChildren: (step, context) =>
     expectInTree(step, context, async (session) => {
       const { stat } = await session.exists(step.path);
       if ((stat?.numChildren ?? 0) === step.amount) return null;
-      return stat === null ? 'there is no such node' : `the number of its children is ${stat.numChildren}`;
+      return stat === null ? labErrors.znodeMissing({ path: step.path }) : labErrors.childCount({ path: step.path, n: stat.numChildren });
     }),
   async expectSays({ client, value, ms }, context) {
     await waitForLine(client, value ?? '', context, ms, ({ transcript }) => transcript.matchNext(value ?? ''));
@@ -156,27 +155,27 @@ export const LAB_EXPECT_STEPS = {
   expectSaid({ client, value, choice }, { labSession: lab }) {
     const count = getLabActor(lab, client).transcript.count(value ?? '');
     if (count !== (choice === 'once' ? 1 : 0))
-      throw createLabStepError(count === 1 ? `${client} said it once` : `${client} said it ${count} times`);
+      throw createLabStepError(labErrors.printedTimes({ name: client, n: count }));
     return undefined;
   },
   expectRuns({ client }, { labSession: lab }) {
     const actor = getLabActor(lab, client);
     const runs = actor.client?.session.state.startsWith('connect') ?? actor.program?.exit === null;
-    if (!runs) throw createLabStepError(`${client} has ended; ${describeLastLine(actor)}`);
+    if (!runs) throw createLabStepError(appendLastLine(labErrors.ended({ name: client }), actor));
     return undefined;
   },
   async expectExit({ client, amount, ms }, { labSession: lab, signal }) {
     const actor = getLabActor(lab, client);
     const { program } = actor;
-    if (program === undefined) throw createLabStepError(`${client} is no program`);
+    if (program === undefined) throw createLabStepError(labErrors.notProgram({ name: client }));
     await lab.waitUntil(
       () => program.exit !== null,
-      () => `${client} still runs; ${describeLastLine(actor)}`,
+      () => appendLastLine(labErrors.stillRunning({ name: client }), actor),
       signal,
       ms,
     );
     if (program.exit !== amount)
-      throw createLabStepError(`${client} has ended with ${String(program.exit)}; ${describeLastLine(actor)}`);
+      throw createLabStepError(appendLastLine(labErrors.exited({ name: client, status: String(program.exit) }), actor));
     return undefined;
   },
 } satisfies Record<string, LabStepHandler>;

@@ -3,6 +3,7 @@
  * membership.
  */
 
+import { labErrors } from '../../core/messages.ts';
 import type { LabScriptStep } from '../../core/script/grammar.ts';
 import { NO_LINK_FAULT } from '../link-faults.ts';
 import type { LinkFault } from '../lab-ports.ts';
@@ -75,18 +76,18 @@ function checkProcessStep(lab: LabSession, endpoint: string, verb: ProcessVerb):
   if (verb === 'start' || verb === 'restart') {
     if (actor === undefined) return;
     throw createLabStepError(
-      `${endpoint} is no server: begin it anew with ${actor.client === undefined ? 'spawn' : 'client'}`,
+      labErrors.cannotRestart({ name: endpoint, verb: actor.client === undefined ? 'spawn' : 'client' }),
     );
   }
   if (state !== 'running' && state !== 'paused' && state !== 'starting')
-    throw createLabStepError(`server ${endpoint} does not run`);
+    throw createLabStepError(labErrors.notRunning({ id: endpoint }));
   if (verb === 'kill' || verb === 'stop') return;
   if (actor?.client !== undefined)
-    throw createLabStepError(`a client of the lab has no process of its own: use cut ${endpoint} and heal ${endpoint}`);
+    throw createLabStepError(labErrors.cannotPauseClient({ name: endpoint }));
   if (!lab.deps.machine.canPause)
-    throw createLabStepError(`Windows cannot pause a process: use cut ${endpoint} and heal ${endpoint}`);
+    throw createLabStepError(labErrors.cannotPauseOnWindows({ name: endpoint }));
   if (verb === 'pause' && state === 'starting')
-    throw createLabStepError(`server ${endpoint} is still starting: pause it later`);
+    throw createLabStepError(labErrors.stillStarting({ id: endpoint }));
 }
 
 async function signalActor(
@@ -101,7 +102,7 @@ async function signalActor(
     if (verb === 'kill' || verb === 'stop')
       await lab.waitUntil(
         () => program?.exit !== null,
-        () => `${name} still runs`,
+        () => labErrors.stillRunning({ name }),
         signal,
       );
   } else if (verb === 'kill') client.session.abandon();
@@ -117,9 +118,9 @@ const createLinkFaultStep =
     const rest = lab.observer.servers.map(({ id }) => String(id)).filter((id) => !sources.includes(id));
     const targets = named.length > 0 ? named : rest;
     if (targets.length === 0 || targets.some((each) => sources.includes(each)))
-      throw createLabStepError('a line has two different ends');
+      throw createLabStepError(labErrors.sameEndpoints());
     if ([...sources, ...targets].every((each) => lab.actors.has(each)))
-      throw createLabStepError('there is no line between two clients');
+      throw createLabStepError(labErrors.linkBetweenClients());
     const fault = toFault(step);
     const endpoints = step.form === 'partition' ? [sources.join(', '), targets.join(', ')] : [...sources, ...named];
     recordAction(lab, step, step.form, endpoints, fault.delayMs ?? fault.lossPercent);
@@ -127,7 +128,7 @@ const createLinkFaultStep =
     else lab.links.applyFault(sources, targets, fault);
     const note = describeTargets(lab, step, sources, named);
     return named.length === 0 && sources.length === 1 && lab.actors.has(sources[0] ?? '')
-      ? `the lines of ${note} to all servers`
+      ? `the links between ${note} and all servers`
       : note;
   };
 
@@ -139,7 +140,7 @@ async function requireHealthyEnsemble({ labSession: lab, signal }: LabStepContex
   const down = lab.observer.servers.some(({ id, state }) => id !== except && state !== 'running');
   if (down || lab.links.faulty.some(({ cut }) => cut))
     throw createLabStepError(
-      'the members can change only while the others run and no line is cut: start them and heal first',
+      labErrors.unhealthy(),
     );
   await lab.waitUntilStable(signal);
 }
@@ -199,7 +200,7 @@ export const LAB_FAULT_STEPS = {
     } = context;
     const observer = step.choice === 'observer';
     if (countServers(lab, observer) >= MAX_LAB_MEMBERS)
-      throw createLabStepError(`a local ensemble has ${MAX_LAB_MEMBERS} ${step.choice}s at most`);
+      throw createLabStepError(labErrors[observer ? 'tooManyObservers' : 'tooManyVoters']({ n: MAX_LAB_MEMBERS }));
     await requireHealthyEnsemble(context);
     let note: string | undefined;
     await changeMembers(context, observer, async () => {
@@ -212,7 +213,7 @@ export const LAB_FAULT_STEPS = {
   async remove(step, context) {
     const { labSession: lab, signal } = context;
     const { id, observer } = await lab.resolveServer(step.who[0] ?? '', signal);
-    if (!observer && countServers(lab, false) <= 2) throw createLabStepError('two servers that vote have to stay');
+    if (!observer && countServers(lab, false) <= 2) throw createLabStepError(labErrors.tooFewVoters());
     await requireHealthyEnsemble(context, id);
     recordAction(lab, step, 'remove', [String(id)]);
     await changeMembers(context, observer, () => lab.removeServer(id));

@@ -1,6 +1,7 @@
 /** The context that is passed to every step of a lab script. */
 
 import type { CancelSignal } from '../../../../core/base/signal.ts';
+import { labErrors } from '../../core/messages.ts';
 import type { LabScriptStep } from '../../core/script/grammar.ts';
 import { createLabStepError, type LabClientOrProgram, type LabSession } from '../lab-session.ts';
 
@@ -32,6 +33,6 @@ export const isServerId = (who: string): boolean => /^\d+$/.test(who);
  */
 export function getLabActor(lab: LabSession, name: string): LabClientOrProgram {
   const actor = lab.actors.get(name);
-  if (actor === undefined) throw createLabStepError(`${name} is no client and no program`);
+  if (actor === undefined) throw createLabStepError(labErrors.notClientOrProgram({ name }));
   return actor;
 }

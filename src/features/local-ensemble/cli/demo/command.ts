@@ -1,6 +1,7 @@
 /** Defines the command-line syntax of `zooscope demo` and the result of parsing it. */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
+import { addHelpExamples } from '../../../../app/cli/help-examples.ts';
 import { tryParseConnectString } from '../../../../core/model/connect-string.ts';
 import { isLoopback } from '../../../../core/model/server-address.ts';
 import { parseConnectArgument } from '../../../../app/cli/arguments.ts';
@@ -14,22 +15,24 @@ export interface DemoCommand {
 }
 
 const HELP_FOOTER = `
-Three workers take turns at a lock, two schedulers stand for election, three instances of two services come and go, a
-setting changes, a queue is filled and emptied: about one write in two seconds. SIGINT and SIGTERM end them.
+Three workers take turns holding a lock, and two schedulers take part in a leader election. Three service instances
+register and deregister. Other clients update a setting and use a queue. Together they make about one write every two
+seconds. SIGINT or SIGTERM stops the clients.
+
+Documentation: docs/local-ensembles.md
 `;
 
 /** Registers the `demo` command with the commander program. */
 export function addDemoCommand(program: Command, onParsed: (command: DemoCommand) => void): void {
-  program
-    .command('demo')
-    .description('small clients that hold a lock, stand for election, register services: for trying things out')
-    .argument('<hosts>', 'servers on this machine: 127.0.0.1:2181', parseLoopbackConnectString)
+  const command = program.command('demo')
+    .description('run sample clients that use locks, elections and service registration')
+    .argument('<hosts>', 'connection string of servers on this machine, such as 127.0.0.1:2181', parseLoopbackConnectString)
     .addOption(new Option('--exit-with-parent').hideHelp())
     .addHelpText('after', HELP_FOOTER)
     .allowExcessArguments(false)
     .action((connect: string, { exitWithParent = false }: { readonly exitWithParent?: boolean }) =>
-      onParsed({ kind: 'demo', connect, exitWithParent }),
-    );
+      onParsed({ kind: 'demo', connect, exitWithParent }));
+addHelpExamples(command, [['Run the sample clients on a local server', 'zooscope demo 127.0.0.1:2181']]);
 }
 
 /**
@@ -43,7 +46,7 @@ function parseLoopbackConnectString(text: string): string {
   const remoteServer = parsed.ok ? parsed.target.servers.find(({ host }) => !isLoopback(host)) : undefined;
   if (remoteServer !== undefined)
     throw new InvalidArgumentError(
-      `It is for servers on this machine (127.0.0.1), and ${remoteServer.host} may be somebody's.`,
+      `${remoteServer.host} is not a loopback address. The demo changes znodes, so it runs only on servers on this machine.`,
     );
   return connect;
 }

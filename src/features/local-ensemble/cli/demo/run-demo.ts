@@ -72,7 +72,7 @@ export async function runDemoCommand({
     throw error;
   }
   stderr(
-    `Small clients live at ${connect} until this ends: look at ${[...new Set(DEMO_PARTICIPANTS.map(({ folder }) => folder)), DEMO_QUEUE.folder, DEMO_RATE_LIMIT_SETTING.path].join(', ')}.\n`,
+    `Sample clients are running on ${connect} until you press Ctrl-C. They use ${[...new Set(DEMO_PARTICIPANTS.map(({ folder }) => folder)), DEMO_QUEUE.folder, DEMO_RATE_LIMIT_SETTING.path].join(', ')}.\n`,
   );
   const clientRuns = [
     ...DEMO_PARTICIPANTS.map((participant) =>
@@ -98,7 +98,7 @@ async function prepareDemoTree(
 ): Promise<void> {
   const client = openClient();
   client.stateChanges.on(({ state, reason }) => {
-    if (state === 'connecting' && reason !== null) stderr(`${reason}; trying again\n`);
+    if (state === 'connecting' && reason !== null) stderr(`${reason}; retrying\n`);
   });
   const stopReporting = startPrintingWaitStatus(
     client,
@@ -111,7 +111,7 @@ async function prepareDemoTree(
     if (!(await znodeExists(client, '/', { signal })))
       throw new UsageError(
         'BadConnectString',
-        `there is no node ${client.chroot} for ${connect} to begin at: create it first`,
+        `the chroot znode ${client.chroot} of ${connect} does not exist. Create it first`,
       );
     await deleteDemoPlaceholderZnodes(client, DEMO_PARTICIPANTS);
   } finally {

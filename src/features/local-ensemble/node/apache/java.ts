@@ -2,7 +2,9 @@
 
 import { execFile } from 'node:child_process';
 import { resolve } from 'node:path';
+import type { KeyedMessage } from '../../../../core/base/keyed-message.ts';
 import { isExecutable } from '../../../../platform/files/executable.ts';
+import { localEnsembleErrors } from '../../core/messages.ts';
 import {
   findFilesOnPath,
   readEnvVariable,
@@ -30,24 +32,24 @@ export interface JavaRuntime {
  * download Java.
  */
 export async function findJava(hostEnv: ProcessEnvAndPlatform): Promise<InstallationSearchResult<JavaRuntime>> {
-  const looked: string[] = [];
+  const looked: KeyedMessage[] = [];
   const name = hostEnv.platform === 'win32' ? 'java.exe' : 'java';
   const home = readEnvVariable(hostEnv, 'JAVA_HOME');
   const candidates: string[] = [];
-  if (home === null) looked.push('JAVA_HOME is not set');
+  if (home === null) looked.push(localEnsembleErrors.variableNotSet({ name: 'JAVA_HOME' }));
   else candidates.push(resolve(home, 'bin', name));
   const pathMatches = findFilesOnPath(hostEnv, name);
-  if (pathMatches.length === 0) looked.push(`there is no ${name} on PATH`);
+  if (pathMatches.length === 0) looked.push(localEnsembleErrors.notOnPath({ name }));
   candidates.push(...pathMatches, ...(DEFAULT_JAVA_PATHS[hostEnv.platform] ?? []));
   for (const file of candidates) {
     if (!isExecutable(file)) {
-      looked.push(`${file} is not there`);
+      looked.push(localEnsembleErrors.notExecutable({ path: file }));
       continue;
     }
     const versionOutput = await runJavaVersion(file);
     if (versionOutput !== null)
       return { found: { file, version: /version "([^"]{1,60})"/.exec(versionOutput)?.[1] ?? null }, looked };
-    looked.push(`${file} does not run`);
+    looked.push(localEnsembleErrors.failedToRun({ path: file }));
   }
   return { found: null, looked };
 }

@@ -2,6 +2,7 @@
 
 import { existsSync, realpathSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
+import type { KeyedMessage } from '../../../../core/base/keyed-message.ts';
 
 export interface ProcessEnvAndPlatform {
   /** The value of `process.env`. */
@@ -15,8 +16,8 @@ export interface ProcessEnvAndPlatform {
  * tried without success.
  */
 export type InstallationSearchResult<T> =
-  | { readonly found: T; readonly looked: readonly string[] }
-  | { readonly found: null; readonly looked: readonly string[] };
+  | { readonly found: T; readonly looked: readonly KeyedMessage[] }
+  | { readonly found: null; readonly looked: readonly KeyedMessage[] };
 
 /** Returns the value of an environment variable, or null if it is unset or empty. */
 export function readEnvVariable({ env }: ProcessEnvAndPlatform, name: string): string | null {

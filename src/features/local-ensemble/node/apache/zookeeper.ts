@@ -5,6 +5,8 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
+import type { KeyedMessage } from '../../../../core/base/keyed-message.ts';
+import { localEnsembleErrors } from '../../core/messages.ts';
 import {
   findFilesOnPath,
   readEnvVariable,
@@ -36,11 +38,11 @@ export function findZooKeeperJars(
   userFolder: string | null,
 ): InstallationSearchResult<ZooKeeperJars> {
   if (userFolder !== null) return findFirstInstallation([userFolder], []);
-  const looked: string[] = [];
+  const looked: KeyedMessage[] = [];
   const home = readEnvVariable(hostEnv, 'ZOOKEEPER_HOME');
-  if (home === null) looked.push('ZOOKEEPER_HOME is not set');
+  if (home === null) looked.push(localEnsembleErrors.variableNotSet({ name: 'ZOOKEEPER_HOME' }));
   const scripts = findFilesOnPath(hostEnv, hostEnv.platform === 'win32' ? 'zkServer.cmd' : 'zkServer.sh');
-  if (scripts.length === 0) looked.push('there is no zkServer.sh on PATH');
+  if (scripts.length === 0) looked.push(localEnsembleErrors.notOnPath({ name: 'zkServer.sh' }));
   const homes = [...(home === null ? [] : [home]), ...scripts.map((script) => dirname(dirname(script)))];
   const defaultFolders =
     hostEnv.platform === 'darwin' ? HOMEBREW_FOLDERS : hostEnv.platform === 'linux' ? [DEBIAN_JARS] : [];
@@ -49,7 +51,7 @@ export function findZooKeeperJars(
 
 function findFirstInstallation(
   folders: readonly string[],
-  earlierFailures: readonly string[],
+  earlierFailures: readonly KeyedMessage[],
 ): InstallationSearchResult<ZooKeeperJars> {
   const looked = [...earlierFailures];
   for (const folder of folders) {
@@ -57,7 +59,7 @@ function findFirstInstallation(
     const classpath = buildClasspath(resolve(folder));
     if (classpath !== null)
       return { found: { classpath: classpath.join(delimiter), folder, version: detectVersion(folder) }, looked };
-    looked.push(existsSync(folder) ? `${folder} has no zookeeper jar, nor has its lib` : `${folder} is not there`);
+    looked.push(localEnsembleErrors[existsSync(folder) ? 'noJar' : 'missing']({ path: folder }));
   }
   return { found: null, looked };
 }

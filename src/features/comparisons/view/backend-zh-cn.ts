@@ -1,0 +1,12 @@
+/** The Chinese translations of the feature's backend errors. */
+
+import type { BackendTranslations } from '../../../app/view/i18n/backend-messages.ts';
+import type { comparisonErrors } from '../core/messages.ts';
+
+export const comparisonErrorsZhCn: BackendTranslations<typeof comparisonErrors> = {
+  area: 'comparisons',
+  messages: {
+    notLocal: '锁对比只能用于环境为“本地”的连接',
+    notConnected: '尚未连接到集群。请在连接成功后重新运行对比',
+  },
+};
