@@ -9,6 +9,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { closeSync, openSync, readSync, fstatSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
+import { KeyedError, type MessageText } from '../../core/base/keyed-message.ts';
 import { checkCanListen } from '../network/listen-exclusively.ts';
 
 const LOOPBACK = '127.0.0.1';
@@ -81,13 +82,13 @@ export interface SpawnedServerProcess extends ServerProcess {
  * Thrown if a child process exits or times out before its port accepts connections. The message ends with the last
  * output of the process.
  */
-export class ProcessFailedError extends Error {
+export class ProcessFailedError extends KeyedError {
   override readonly name = 'ProcessFailedError';
   readonly code = 'ProcessFailed';
   /** The exit status of the child process. It is null if the child is still running, or if the parent stopped it. */
   readonly exit: ServerProcessExit | null;
 
-  constructor(message: string, exit: ServerProcessExit | null = null) {
+  constructor(message: MessageText, exit: ServerProcessExit | null = null) {
     super(message);
     this.exit = exit;
   }

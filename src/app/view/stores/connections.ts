@@ -7,6 +7,8 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch, type Ref } from 'vue';
 import type { ConnectionState, SessionCloseImpact } from '../../contract/connections.ts';
 import { LIVE_ENSEMBLE_CAPABILITIES, type ZnodeSourceCapabilities } from '../../contract/sources.ts';
+import { withTranslatedLocalName } from '../i18n/default-local-names.ts';
+import { i18n } from '../i18n/i18n.ts';
 import { getBackend, onHostReconnect } from './backend.ts';
 import { deleteFromMapRef, setInMapRef } from './map-ref.ts';
 
@@ -106,9 +108,12 @@ function createConnectionRegistry() {
   const closedListeners = new Set<(connectionId: string) => void>();
 
   function upsert(state: ConnectionState): ConnectionState {
-    setInMapRef(byId, state.connectionId, state);
-    return state;
+    const shown = withTranslatedLocalName(state);
+    setInMapRef(byId, state.connectionId, shown);
+    return shown;
   }
+
+  watch(i18n.global.locale, () => [...byId.value.values()].forEach(upsert));
 
   function drop(connectionId: string): void {
     if (!byId.value.has(connectionId)) return;

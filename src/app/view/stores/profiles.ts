@@ -10,6 +10,7 @@ import {
 } from '../../contract/connections.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import { randomId } from '../base/random-id.ts';
+import { withTranslatedLocalName } from '../i18n/default-local-names.ts';
 import { getBackend, toUiFailure } from './backend.ts';
 
 /**
@@ -64,7 +65,8 @@ async function testConnection(
 }
 
 export const useProfilesStore = defineStore('profiles', () => {
-  const profiles = shallowRef<readonly ConnectionProfile[]>([]);
+  const storedProfiles = shallowRef<readonly ConnectionProfile[]>([]);
+  const profiles = computed<readonly ConnectionProfile[]>(() => storedProfiles.value.map(withTranslatedLocalName));
   const loaded = shallowRef<boolean>(false);
   const failure = shallowRef<Failure | null>(null);
 
@@ -75,7 +77,7 @@ export const useProfilesStore = defineStore('profiles', () => {
   );
 
   function setProfiles(next: readonly ConnectionProfile[]): void {
-    profiles.value = next;
+    storedProfiles.value = next;
     loaded.value = true;
     failure.value = null;
   }
@@ -100,7 +102,7 @@ export const useProfilesStore = defineStore('profiles', () => {
    */
   async function save(draft: ProfileDraft): Promise<ConnectionProfile> {
     const saved = await getBackend().call('profiles.save', draft);
-    const others = profiles.value.filter(({ id }) => id !== saved.id);
+    const others = storedProfiles.value.filter(({ id }) => id !== saved.id);
     setProfiles([...others, saved]);
     return saved;
   }
@@ -112,7 +114,7 @@ export const useProfilesStore = defineStore('profiles', () => {
    */
   async function remove(id: string): Promise<void> {
     await getBackend().call('profiles.remove', { id });
-    setProfiles(profiles.value.filter((profile) => profile.id !== id));
+    setProfiles(storedProfiles.value.filter((profile) => profile.id !== id));
   }
 
   const byId = (id: string): ConnectionProfile | undefined => profiles.value.find((profile) => profile.id === id);

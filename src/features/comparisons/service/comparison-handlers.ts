@@ -71,8 +71,7 @@ async function compareLocks(
     emit,
   } = deps;
   const connection = connections.get(connectionId);
-  if (connection.profile.environment !== 'local')
-    throw new UsageError('NotLocal', comparisonErrors.notLocal());
+  if (connection.profile.environment !== 'local') throw new UsageError('NotLocal', comparisonErrors.notLocal());
   if (connection.client.state !== 'connected') throw new ConnectionLostError(comparisonErrors.notConnected(), false);
   const toClose: (() => Promise<void>)[] = [];
   const openStore = async (kind: DatabaseLockStoreKind): Promise<DatabaseLockStore> => {

@@ -15,7 +15,8 @@ export const comparisonMessages = {
   locks: {
     name: 'Locks',
     title: 'Client A holds a lock. When does client B acquire it?',
-    about: 'The comparison uses real locks and takes a few seconds. If SQLite or Redis is not installed, a simplified model is used and labelled.',
+    about:
+      'The comparison uses real locks and takes a few seconds. If SQLite or Redis is not installed, a simplified model is used and labelled.',
   },
   names: {
     twoPhase: 'Two-phase commit',
@@ -27,13 +28,19 @@ export const comparisonMessages = {
     zookeeper: 'ZooKeeper',
   },
   rules: {
-    twoPhase: 'Only the coordinator (the leader) decides. A participant that has voted yes cannot commit or abort on its own.',
-    threePhase: 'An extra pre-commit phase lets the participants decide without the coordinator. This is safe only if a machine that does not respond has really crashed.',
-    paxos: 'Any two of the three machines can decide. A later proposer must adopt the value that either of the two has already accepted.',
+    twoPhase:
+      'Only the coordinator (the leader) decides. A participant that has voted yes cannot commit or abort on its own.',
+    threePhase:
+      'An extra pre-commit phase lets the participants decide without the coordinator. This is safe only if a machine that does not respond has really crashed.',
+    paxos:
+      'Any two of the three machines can decide. A later proposer must adopt the value that either of the two has already accepted.',
     zab: 'ZAB is ZooKeeper’s protocol. Any two of the three machines can elect the machine with the newest log as the leader. The proposals in that log are committed, and all others are discarded.',
-    table: 'The client that inserts the row holds the lock until the row is deleted. Client B polls four times per second.',
-    redis: 'The lock is a key that expires after a lease (SET NX PX). The lease is not renewed. Client B polls four times per second.',
-    zookeeper: 'The lock is an ephemeral znode, which exists as long as client A sends heartbeats. Client B sets a watch.',
+    table:
+      'The client that inserts the row holds the lock until the row is deleted. Client B polls four times per second.',
+    redis:
+      'The lock is a key that expires after a lease (SET NX PX). The lease is not renewed. Client B polls four times per second.',
+    zookeeper:
+      'The lock is an ephemeral znode, which exists as long as client A sends heartbeats. Client B sets a watch.',
   },
   fault: 'Leader failure',
   faults: {
@@ -96,7 +103,8 @@ export const comparisonMessages = {
       'The database does not detect the crash. Client B is still waiting after {time} (requests sent: {requests}). It stays blocked until the row is deleted manually.',
     notYet: 'Client B has not acquired the lock after {time} (requests sent: {requests}).',
     released: 'Client A released the lock. Client B acquired it after {time} (requests sent: {requests}).',
-    redis: 'The key expired, regardless of client A’s state. Client B acquired the lock after {time} (requests sent: {requests}).',
+    redis:
+      'The key expired, regardless of client A’s state. Client B acquired the lock after {time} (requests sent: {requests}).',
     zookeeper:
       'The leader received no heartbeats and expired client A’s session. A watch notified client B, which acquired the lock after {time} (requests sent: {requests}).',
   },
@@ -105,6 +113,6 @@ export const comparisonMessages = {
     'Both clients act as the lock holder until client A learns that its session has expired. The protected resource should check a fencing token.',
   name: 'Protocol comparison',
   summary: 'Compare ZAB with 2PC and Paxos, and ZooKeeper locks with other locks.',
-oneMachine: 'machine {a}',
-twoMachines: 'machines {a} and {b}',
+  oneMachine: 'machine {a}',
+  twoMachines: 'machines {a} and {b}',
 };

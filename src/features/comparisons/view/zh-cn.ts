@@ -30,7 +30,8 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
   },
   rules: {
     twoPhase: '只有协调者（Leader）能做决定。参与者投出赞成票后，不能自行提交或中止。',
-    threePhase: '增加预提交阶段后，参与者可以在没有协调者时自行决定。只有在无响应的机器确实已宕机时，这样做才是安全的。',
+    threePhase:
+      '增加预提交阶段后，参与者可以在没有协调者时自行决定。只有在无响应的机器确实已宕机时，这样做才是安全的。',
     paxos: '三台机器中任意两台即可做出决定。如果其中一台已接受某个值，后来的提议者必须沿用该值。',
     zab: 'ZAB 是 ZooKeeper 使用的协议。任意两台机器即可选出日志最新的一台作为 Leader。新 Leader 日志中的提议会被提交，其余提议则被丢弃。',
     table: '成功插入记录的客户端持有锁，直到该记录被删除。客户端 B 每秒轮询 4 次。',
@@ -94,16 +95,18 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
   },
   entry: {
     waiting: '客户端 B 正在等待，已发送 {requests} 个请求。',
-    never: '数据库无法感知持有者崩溃。客户端 B 已等待 {time}（发送了 {requests} 个请求），只有手动删除该记录才能解除阻塞。',
+    never:
+      '数据库无法感知持有者崩溃。客户端 B 已等待 {time}（发送了 {requests} 个请求），只有手动删除该记录才能解除阻塞。',
     notYet: '客户端 B 已等待 {time}（发送了 {requests} 个请求），仍未获得锁。',
     released: '客户端 A 释放了锁。客户端 B 获得锁，耗时 {time}，共发送 {requests} 个请求。',
     redis: 'key 到期失效，Redis 并不感知客户端 A 的状态。客户端 B 获得锁，耗时 {time}，共发送 {requests} 个请求。',
-    zookeeper: 'Leader 收不到心跳，判定客户端 A 的会话过期。客户端 B 收到监听通知后获得锁，耗时 {time}，共发送 {requests} 个请求。',
+    zookeeper:
+      'Leader 收不到心跳，判定客户端 A 的会话过期。客户端 B 收到监听通知后获得锁，耗时 {time}，共发送 {requests} 个请求。',
   },
   twoHolders: '两个客户端同时认为自己持有锁，且客户端 A 不会收到任何通知。',
   twoHoldersTold: '在客户端 A 得知会话过期之前，两个客户端都认为自己持有锁。受保护的资源应校验 fencing token。',
   name: '协议对比',
   summary: '对比 ZAB 与 2PC、Paxos，以及 ZooKeeper 锁与其他锁。',
-oneMachine: '机器 {a}',
-twoMachines: '机器 {a} 和机器 {b}',
+  oneMachine: '机器 {a}',
+  twoMachines: '机器 {a} 和机器 {b}',
 };

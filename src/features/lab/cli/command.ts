@@ -46,12 +46,17 @@ Documentation: docs/reference/lab-scripts.md
 
 /** Registers the `lab` command with the commander program. */
 export function addLabCommand(program: Command, onParsed: (command: LabCommand) => void): void {
-  const command = program.command('lab')
+  const command = program
+    .command('lab')
     .description('run a fault-injection script on a temporary ensemble')
     .usage('run|check [options] <file>')
     .addArgument(new Argument('<action>', 'run the script, or only check its syntax').choices(['run', 'check']))
     .argument('<file>', 'the Lab script file')
-    .addOption(new Option('--engine <engine>', 'server implementation, which overrides the engine in the script').choices(LOCAL_SERVER_ENGINES))
+    .addOption(
+      new Option('--engine <engine>', 'server implementation, which overrides the engine in the script').choices(
+        LOCAL_SERVER_ENGINES,
+      ),
+    )
     .option('--zookeeper <folder>', 'Apache ZooKeeper installation directory (default: auto-detect)')
     .option('--story', 'print the full event timeline, even if all steps pass')
     .option('--json', 'print the report as JSON')
@@ -60,6 +65,10 @@ export function addLabCommand(program: Command, onParsed: (command: LabCommand) 
     .addHelpText('after', HELP_FOOTER)
     .allowExcessArguments(false)
     .action((action: LabCommand['action'], file: string, options: LabOptions) =>
-      onParsed({ kind: 'lab', action, file, ...options }));
-addHelpExamples(command, [['Check the syntax of a script', 'zooscope lab check leader-dies.lab'], ['Run a script in CI and write a JUnit report', 'zooscope lab run leader-dies.lab --junit report.xml']]);
+      onParsed({ kind: 'lab', action, file, ...options }),
+    );
+  addHelpExamples(command, [
+    ['Check the syntax of a script', 'zooscope lab check leader-dies.lab'],
+    ['Run a script in CI and write a JUnit report', 'zooscope lab run leader-dies.lab --junit report.xml'],
+  ]);
 }

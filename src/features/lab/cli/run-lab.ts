@@ -54,7 +54,8 @@ export async function runLabCommand(deps: LabCommandDeps): Promise<number> {
     engine ??= getLabScriptServerEngine(allSteps);
     const ensembleConfig = getLabScriptEnsembleConfig(allSteps, mistakes);
     const steps = allSteps.filter(({ form }) => !ENSEMBLE_SETUP_STEP_KINDS.includes(form));
-    if (steps.length === 0) throw new UsageError('BadLabScript', 'the script has no steps. Run “zooscope lab --help” to see the syntax');
+    if (steps.length === 0)
+      throw new UsageError('BadLabScript', 'the script has no steps. Run “zooscope lab --help” to see the syntax');
     if (command.action === 'check') {
       stdout(`${file}: the script is valid\n`);
       return 0;
@@ -80,7 +81,11 @@ async function readScript(file: string): Promise<string> {
   const throwUnreadable = ({ code, message }: NodeJS.ErrnoException): never => {
     throw new UsageError(
       'FileFailed',
-      code === 'ENOENT' ? 'file not found' : code === 'EISDIR' ? 'this path is a directory. Specify a script file' : message,
+      code === 'ENOENT'
+        ? 'file not found'
+        : code === 'EISDIR'
+          ? 'this path is a directory. Specify a script file'
+          : message,
     );
   };
   if ((await stat(file).catch(throwUnreadable)).size > MAX_LAB_SCRIPT_BYTES) throw createScriptTooLongError();

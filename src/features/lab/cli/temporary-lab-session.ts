@@ -67,7 +67,10 @@ export async function withTemporaryLabSession<T>(
     guardDirectory: directory,
   });
   const programs = createOrphanedServerGuard(guard, join(directory, 'programs'), () =>
-    logger.log('warn', 'cannot start the cleanup process. If this command is killed, the programs that it started will keep running'),
+    logger.log(
+      'warn',
+      'cannot start the cleanup process. If this command is killed, the programs that it started will keep running',
+    ),
   );
   try {
     const { dir } = await servers.create('ensemble', { ...ensembleConfig, clientPort: null });

@@ -6,7 +6,8 @@ export const labErrors = defineMessages('lab', {
   atLine: 'line {line}: “{text}”: {cause}',
   atStep: 'step “{text}” failed: {cause}',
   moreErrors: 'the script has more errors. Only the first {n} are shown',
-  unknownStep: 'unknown step. A line must start with one of {verbs}, or with a client name and a request, such as “A get /x”',
+  unknownStep:
+    'unknown step. A line must start with one of {verbs}, or with a client name and a request, such as “A get /x”',
   mistypedStep: 'invalid step. Did you mean “{line}”?',
   unknownExpectation: 'an expect step must contain one of these keywords: {keywords}',
   usage: 'invalid syntax. Expected “{usage}”',
@@ -17,18 +18,21 @@ export const labErrors = defineMessages('lab', {
   helpQuotes: '{placeholder} must be quoted if it contains spaces',
   curlyQuotes: 'curly quotes are not supported. Use straight quotes, as in "a b"',
   unterminated: 'the line has an unclosed quote or a trailing backslash ({open})',
-  mergedArguments: 'a backslash before a space joins two arguments. Remove the backslash at the end of the directory name',
+  mergedArguments:
+    'a backslash before a space joins two arguments. Remove the backslash at the end of the directory name',
   misplacedSetting: 'ensemble settings must come before the first step',
   notUtf8: 'line {line} is not valid UTF-8. Save the script as UTF-8',
   scriptTooLong: 'the script exceeds the limit of {n} characters',
   unknownName: 'the name “{name}” is not defined. Define it with “client”, “spawn” or “as”',
   mistypedName: 'the name “{name}” is not defined. Did you mean “{suggestion}”?',
-  aliasOfClient: 'the name “{name}” is not defined, because “as” can name only a server. Use “name server of {client} as {name}”',
+  aliasOfClient:
+    'the name “{name}” is not defined, because “as” can name only a server. Use “name server of {client} as {name}”',
   notServer: '{name} is not a server. To refer to the server that it is connected to, use “server of {name}”',
   cannotRestart: '{name} is not a server. To start it again, use a “{verb}” step',
   notClientOrProgram: '{name} is not a client or a program',
   notProgram: '{name} is not a program',
-  notClient: '{name} is a program, so the script cannot send requests through it. Use a “client” step to create a client',
+  notClient:
+    '{name} is a program, so the script cannot send requests through it. Use a “client” step to create a client',
   ownSuccessor: 'the name after “after” must be different from {name}',
   programInWindow: 'the app cannot start programs. Run this script with “zooscope lab run”',
 
@@ -44,23 +48,27 @@ export const labErrors = defineMessages('lab', {
   notConnected: '{name} is not connected to any server ({servers})',
   severalServers: '{name} is connected to more than one server: {ids}',
   notRunning: 'server {id} is not running',
-  cannotPauseClient: 'cannot pause or resume client {name}, because it has no process of its own. Use “cut {name}” and “heal {name}” instead',
+  cannotPauseClient:
+    'cannot pause or resume client {name}, because it has no process of its own. Use “cut {name}” and “heal {name}” instead',
   cannotPauseOnWindows: 'cannot pause a process on Windows. Use “cut {name}” and “heal {name}” instead',
   stillStarting: 'cannot pause server {id} while it is starting. Try again later',
   sameEndpoints: 'a network link needs two different endpoints',
   linkBetweenClients: 'there is no network link between two clients. One endpoint must be a server',
-  unhealthy: 'cannot add or remove a server while another server is down or a link is cut. Start all servers and heal all links first',
+  unhealthy:
+    'cannot add or remove a server while another server is down or a link is cut. Start all servers and heal all links first',
   tooManyVoters: 'a local ensemble can have at most {n} voting members',
   tooManyObservers: 'a local ensemble can have at most {n} observers',
   tooFewVoters: 'cannot remove the server, because the Lab needs at least two voting members',
-  dynamicConfig: 'the Lab cannot change the members of an ensemble that uses a dynamic configuration or groups. Use reconfig in the console',
+  dynamicConfig:
+    'the Lab cannot change the members of an ensemble that uses a dynamic configuration or groups. Use reconfig in the console',
   configNotUpdated: 'cannot update the servers’ configuration files: {cause}',
   tooManyClients: 'the limit of {n} clients and programs is reached. Reuse an existing name',
   lockNotHeld: 'the client does not hold the lock {path}',
   notOpen: 'the Lab is not open on this ensemble',
   unavailable: 'the Lab is not available on this host',
   standalone: 'the Lab needs more than one server. Create a local ensemble with three servers',
-  rootInUse: 'walkthroughs write under {path}, but another client has created that znode. Move the znode, or use another ensemble',
+  rootInUse:
+    'walkthroughs write under {path}, but another client has created that znode. Move the znode, or use another ensemble',
 
   noServerResponds: 'no server responds',
   znodeMissing: 'znode {path} does not exist',
@@ -79,7 +87,8 @@ export const labErrors = defineMessages('lab', {
   exited: '{name} exited with status {status}',
 
   traceTooLarge: 'the trace file exceeds the limit of {n} MiB. Split the file, and open one part',
-  traceTooNew: 'the trace file has format version {version}, which this version of Zooscope cannot read. Upgrade Zooscope',
+  traceTooNew:
+    'the trace file has format version {version}, which this version of Zooscope cannot read. Upgrade Zooscope',
   traceEmpty: 'the file contains no events. Open a trace that the Lab saved, or a file that was written with --events',
 
   leader: 'server {id} is the leader',

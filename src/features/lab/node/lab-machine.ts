@@ -88,9 +88,7 @@ async function updateAllConfigs(
     servers.map(async ({ configFile }) => ({ configFile, text: await readTextFile(configFile) })),
   );
   if (originals.some(({ text }) => /^\s*(dynamicConfigFile|group\.)/m.test(text))) {
-    throw createLocalServerError(
-      labErrors.dynamicConfig(),
-    );
+    throw createLocalServerError(labErrors.dynamicConfig());
   }
   try {
     for (const { configFile } of originals) await updateTextFile(configFile, change);

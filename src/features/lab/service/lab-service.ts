@@ -104,8 +104,7 @@ export class LabService implements LocalEnsembleController {
   async #openSession(labId: string): Promise<void> {
     if (this.has(labId)) return;
     const deps = await this.#provider.getSessionDeps(labId);
-    if (deps.run.getStatus().servers.length < 2)
-      throw createLabStepError(labErrors.standalone());
+    if (deps.run.getStatus().servers.length < 2) throw createLabStepError(labErrors.standalone());
     await this.#provider.stop(labId);
     this.#open.set(labId, new LabSession(deps));
     await this.#provider.start(labId);
@@ -121,7 +120,10 @@ export class LabService implements LocalEnsembleController {
       this.#steps.set(labId, { n, all });
       for await (const { ok, line, text, note, noteKeyed } of runLabScript(lab, steps, signal)) {
         const cause = noteKeyed ?? note;
-if (!ok) throw createLabStepError(steps.length > 1 ? labErrors.atLine({ line, text, cause }) : labErrors.atStep({ text, cause }));
+        if (!ok)
+          throw createLabStepError(
+            steps.length > 1 ? labErrors.atLine({ line, text, cause }) : labErrors.atStep({ text, cause }),
+          );
         this.#steps.set(labId, { n: Math.min(all, ++n), all });
       }
     } finally {

@@ -36,7 +36,6 @@ const CONDITION_POLL_MS = 40;
 const SERVER_POLL_MS = 400;
 const SESSION_CLOSE_TIMEOUT_MS = 2_000;
 
-
 export interface LabSessionDeps extends LocalClientDeps {
   readonly run: LocalEnsembleRunner;
   readonly dir: string;
@@ -128,7 +127,10 @@ export class LabSession {
 
   /** Describes all servers for error messages, as in `server 1 was killed, server 2 is the leader`. */
   get statusText(): MessageText {
-return joinMessages('comma', this.observer.servers.map(({ id, state, role }) => labErrors[state === 'running' ? role : state]({ id })));
+    return joinMessages(
+      'comma',
+      this.observer.servers.map(({ id, state, role }) => labErrors[state === 'running' ? role : state]({ id })),
+    );
   }
 
   /**
@@ -177,7 +179,8 @@ return joinMessages('comma', this.observer.servers.map(({ id, state, role }) => 
       throwIfCancelled(this.#closed.signal);
       const found = await check();
       if (found !== undefined && found !== false) return found;
-      if (clock.monotonicMs() >= endMs) throw createLabStepError(labErrors.timedOut({ seconds: ms / 1_000, cause: describeFailure() }));
+      if (clock.monotonicMs() >= endMs)
+        throw createLabStepError(labErrors.timedOut({ seconds: ms / 1_000, cause: describeFailure() }));
     }
   }
 
@@ -200,10 +203,15 @@ return joinMessages('comma', this.observer.servers.map(({ id, state, role }) => 
           ? this.leader
           : (all.find(({ id }) => ![...this.names.values()].includes(id)) ?? all[0]);
       };
-      return this.waitUntil(pick, () => labErrors.noServerWithRole({ role: reference, servers: this.statusText }), signal);
+      return this.waitUntil(
+        pick,
+        () => labErrors.noServerWithRole({ role: reference, servers: this.statusText }),
+        signal,
+      );
     }
     const found = this.observer.servers.find(({ id }) => id === (this.names.get(reference) ?? Number(reference)));
-    if (found === undefined) throw createLabStepError(labErrors.serverNotFound({ server: reference, servers: this.statusText }));
+    if (found === undefined)
+      throw createLabStepError(labErrors.serverNotFound({ server: reference, servers: this.statusText }));
     return found;
   }
 
@@ -300,7 +308,12 @@ return joinMessages('comma', this.observer.servers.map(({ id, state, role }) => 
       );
     const describeFailure = (): MessageText =>
       connectedServers().length > 1
-        ? labErrors.severalServers({ name, ids: connectedServers().map(({ id }) => id).join(', ') })
+        ? labErrors.severalServers({
+            name,
+            ids: connectedServers()
+              .map(({ id }) => id)
+              .join(', '),
+          })
         : labErrors.notConnected({ name, servers: this.statusText });
     return this.waitUntil(() => connectedServers().length === 1 && connectedServers()[0], describeFailure, signal);
   }

@@ -14,7 +14,8 @@ import { createLabStepError, type LabSession } from './lab-session.ts';
  * The data that the Lab writes to the root znode of its walkthroughs. A znode with this data was created by the Lab, so
  * it is safe to delete.
  */
-const WALKTHROUGH_MARKER = 'A Lab walkthrough created this znode. It is deleted with all its children when the walkthrough ends.';
+const WALKTHROUGH_MARKER =
+  'A Lab walkthrough created this znode. It is deleted with all its children when the walkthrough ends.';
 /** The marker that older releases wrote. */
 const LEGACY_WALKTHROUGH_MARKER = 'Made by a walkthrough of the lab, and deleted with all below it when that ends.';
 
@@ -29,10 +30,7 @@ async function clearWalkthroughRoot(session: ZooKeeper, recreate: boolean, signa
     const root = await session.getData(WALKTHROUGH_ROOT, { signal }).catch(ignoreNoNodeError);
     if (root !== null && [WALKTHROUGH_MARKER, LEGACY_WALKTHROUGH_MARKER].includes(decodeZnodeDataForScript(root.data)))
       await deleteSubtree(session, WALKTHROUGH_ROOT, signal);
-    else if (root !== null && recreate)
-      throw createLabStepError(
-        labErrors.rootInUse({ path: WALKTHROUGH_ROOT }),
-      );
+    else if (root !== null && recreate) throw createLabStepError(labErrors.rootInUse({ path: WALKTHROUGH_ROOT }));
     if (recreate) await session.create(WALKTHROUGH_ROOT, encodeUtf8(WALKTHROUGH_MARKER), { signal });
     return true;
   } catch (error) {

@@ -23,8 +23,8 @@ export interface LabStepResult {
    * `leader` referred to.
    */
   readonly note: string;
-/** The translatable form of `note`, if the step failed. */
-readonly noteKeyed?: KeyedMessage;
+  /** The translatable form of `note`, if the step failed. */
+  readonly noteKeyed?: KeyedMessage;
 }
 
 type RunnableForm = Exclude<LabStepKind, 'servers' | 'observers' | 'engine' | 'tick'>;
@@ -53,9 +53,7 @@ export async function* runLabScript(
   } = lab.deps;
   const program = steps.find(({ command }) => command.length > 0);
   if (program !== undefined && startProgram === undefined)
-    throw createBadScriptError([
-      { ...program, why: labErrors.programInWindow() },
-    ]);
+    throw createBadScriptError([{ ...program, why: labErrors.programInWindow() }]);
   for (const step of steps.filter(({ form }) => !ENSEMBLE_SETUP_STEP_KINDS.includes(form))) {
     throwIfCancelled(signal);
     const startMs = clock.monotonicMs();
@@ -64,7 +62,7 @@ export async function* runLabScript(
       text: step.text,
       ok,
       ms: Math.round(clock.monotonicMs() - startMs),
-...toTextFields('note', note),
+      ...toTextFields('note', note),
     });
     lab.doing = step.text;
     try {

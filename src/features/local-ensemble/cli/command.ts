@@ -69,16 +69,19 @@ export function addEnsembleCommand(program: Command, onParsed: (command: Ensembl
     .command('ensemble')
     .description('run a local ensemble, with one process for each server')
     .addOption(
-      new Option('--servers <n>', `number of voting members, from 1 (standalone) to ${MAX_SERVERS} (default: 3)`).argParser((text) =>
-        parseCountArgument(text, 1, MAX_SERVERS),
-      ),
+      new Option(
+        '--servers <n>',
+        `number of voting members, from 1 (standalone) to ${MAX_SERVERS} (default: 3)`,
+      ).argParser((text) => parseCountArgument(text, 1, MAX_SERVERS)),
     )
     .addOption(
       new Option('--observers <n>', `number of observers, up to ${MAX_OBSERVERS} (default: 0)`).argParser((text) =>
         parseCountArgument(text, 0, MAX_OBSERVERS),
       ),
     )
-    .addOption(new Option('--engine <engine>', 'server implementation').choices(LOCAL_SERVER_ENGINES).default('embedded'))
+    .addOption(
+      new Option('--engine <engine>', 'server implementation').choices(LOCAL_SERVER_ENGINES).default('embedded'),
+    )
     .option('--dir <folder>', 'directory for the configuration, data and logs (created if missing)')
     .addOption(
       new Option(
@@ -86,7 +89,10 @@ export function addEnsembleCommand(program: Command, onParsed: (command: Ensembl
         'first of the consecutive client ports, or 0 to select free ports (default: 2181)',
       ).argParser(parsePort),
     )
-    .option('--zookeeper <folder>', 'Apache ZooKeeper installation directory for --engine apache (default: auto-detect)')
+    .option(
+      '--zookeeper <folder>',
+      'Apache ZooKeeper installation directory for --engine apache (default: auto-detect)',
+    )
     .option('--sample', 'load sample data')
     .option('--json', 'print the connection string and the servers as one line of JSON')
     .option('--exec <command>', 'run a shell command with ZOOKEEPER_CONNECT set, then stop the ensemble')
@@ -94,8 +100,13 @@ export function addEnsembleCommand(program: Command, onParsed: (command: Ensembl
     .option('--stop', 'stop the ensemble that is running in the directory')
     .addHelpText('after', HELP_FOOTER)
     .allowExcessArguments(false);
-  addHelpExamples(command, [['Run three servers on ports 2181 to 2183', 'zooscope ensemble'], ['Run tests against a temporary ensemble', 'zooscope ensemble --exec "npm test"'], ['Start an ensemble in the background', 'zooscope ensemble --detach --dir ./zk'], ['Stop that ensemble', 'zooscope ensemble --stop --dir ./zk']]);
-command.action(() => {
+  addHelpExamples(command, [
+    ['Run three servers on ports 2181 to 2183', 'zooscope ensemble'],
+    ['Run tests against a temporary ensemble', 'zooscope ensemble --exec "npm test"'],
+    ['Start an ensemble in the background', 'zooscope ensemble --detach --dir ./zk'],
+    ['Stop that ensemble', 'zooscope ensemble --stop --dir ./zk'],
+  ]);
+  command.action(() => {
     const options = command.opts<RawOptions>();
     const problem = validateOptions(options);
     if (problem !== null) command.error(`error: ${problem}`);

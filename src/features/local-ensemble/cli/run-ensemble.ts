@@ -105,9 +105,7 @@ async function launchInDirectory(
   const { command, stderr } = options;
   const opened = await openEnsembleDirectory({ directory, ...command, readConfig: readLocalServerConfig });
   const guard = startProcessGuard(options.guard, directory, () => {
-    stderr(
-      'zooscope: cannot start the cleanup process. If this command is killed, the servers may keep running\n',
-    );
+    stderr('zooscope: cannot start the cleanup process. If this command is killed, the servers may keep running\n');
   });
   try {
     // A newly created ensemble cannot have servers from an earlier run.
@@ -235,7 +233,8 @@ class EnsembleLaunch {
       stdout(formatEnsembleReadyJson(this.#servers, this.#engine.name));
       return;
     }
-    const howToStop = command.mode?.kind === 'detach' ? `run: ${formatEnsembleStopCommand(this.#directory)}` : 'press Ctrl-C';
+    const howToStop =
+      command.mode?.kind === 'detach' ? `run: ${formatEnsembleStopCommand(this.#directory)}` : 'press Ctrl-C';
     stderr(formatEnsembleReadyText(this.#servers, shape, this.#engine.name, this.#directory, howToStop));
     stdout(`${formatLocalConnectString(places)}\n`);
   }

@@ -31,7 +31,9 @@ export async function stopLocalEnsemble(directory: string, stderr: (line: string
   }
   const launcher = await askLockHolderToStop(directory);
   if (launcher === 'deaf') {
-    print(`the "zooscope ensemble" process that uses ${directory} did not respond to the stop request. Terminate it manually`);
+    print(
+      `the "zooscope ensemble" process that uses ${directory} did not respond to the stop request. Terminate it manually`,
+    );
     return EXIT_FAILED;
   }
   let stoppedCount = launcher === 'stopped' ? 1 : 0;

@@ -38,7 +38,8 @@ export async function checkForUnmanagedServers(
     }
     if (server === null || server.dataDir === null) continue;
     const ensemble = ENSEMBLE_DATA_DIR_PATTERN.exec(server.dataDir)?.[1];
-    const stopHint = ensemble === undefined ? '' : `, or stop that ensemble with: ${formatEnsembleStopCommand(ensemble)}`;
+    const stopHint =
+      ensemble === undefined ? '' : `, or stop that ensemble with: ${formatEnsembleStopCommand(ensemble)}`;
     throw new UsageError(
       'PortTaken',
       `client port ${clientPort} of server ${id} is in use by another ZooKeeper server (dataDir ${server.dataDir}). Choose other ports with --client-port${stopHint}`,

@@ -36,9 +36,11 @@ export const localEnsembleErrors = defineMessages('localEnsemble', {
   directoryMissing: 'the directory does not exist',
   directoryEmpty: 'the directory contains no servers',
   serverNotInDirectory: '{dir} does not contain server {id}',
-  directoryLocked: 'another process, possibly “zooscope ensemble”, is running the servers in {dir}. Stop that process first',
+  directoryLocked:
+    'another process, possibly “zooscope ensemble”, is running the servers in {dir}. Stop that process first',
   foreignDirectory: 'cannot delete {dir}, because Zooscope did not create that directory',
-  notAnEnsemble: '{dir} is not an ensemble directory, and contains other files ({names}). Choose an empty or new directory',
+  notAnEnsemble:
+    '{dir} is not an ensemble directory, and contains other files ({names}). Choose an empty or new directory',
   runConfigHint: 'To start a single server with this configuration, run: zooscope server {file}',
   serveDataHint: 'To serve this data, set dataDir={dir} in a zoo.cfg and run: zooscope server zoo.cfg',
   wrongDataDir: 'dataDir is {actual}, but must be {expected}. If the directory was moved or copied, correct dataDir',

@@ -73,8 +73,7 @@ export function takeControlOfRunningServer(
       if (!(error instanceof ProcessQueryError)) throw error;
       const isEnding = signals.includes('SIGTERM') || signals.includes('SIGKILL');
       if (isEnding && (await requestStop(configFile))) await waitForExit(SERVER_STOP_TIMEOUT_MS);
-      if (!hasExited)
-        throw new ProcessFailedError(localEnsembleErrors.signalNotSent({ cause: getErrorText(error) }));
+      if (!hasExited) throw new ProcessFailedError(localEnsembleErrors.signalNotSent({ cause: getErrorText(error) }));
     }
   };
   const kill = async (): Promise<void> => {

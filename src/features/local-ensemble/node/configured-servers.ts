@@ -97,7 +97,8 @@ export async function readLocalServer(dir: string, id: number): Promise<Configur
 
 function parseClientPort(text: string, file: string): number {
   const match = PORT_LINE.exec(text);
-  if (match === null) throw createLocalServerError(prefixMessage(file, localEnsembleErrors.settingMissing({ key: 'clientPort' })));
+  if (match === null)
+    throw createLocalServerError(prefixMessage(file, localEnsembleErrors.settingMissing({ key: 'clientPort' })));
   return Number(match[1]);
 }
 

@@ -101,7 +101,10 @@ export async function openEnsembleDirectory(options: OpenEnsembleDirectoryOption
   if (ids.length === 0) {
     if (others.length > 0)
       throw createDirectoryError(
-        joinMessages('sentence', [localEnsembleErrors.notAnEnsemble({ dir: directory, names: others.slice(0, 3).join(', ') }), ...formatSingleServerHint(directory, others)]),
+        joinMessages('sentence', [
+          localEnsembleErrors.notAnEnsemble({ dir: directory, names: others.slice(0, 3).join(', ') }),
+          ...formatSingleServerHint(directory, others),
+        ]),
       );
     return planNewEnsemble(options);
   }
@@ -118,7 +121,8 @@ function formatSingleServerHint(directory: string, names: readonly string[]): Me
   if (file !== undefined)
     return [localEnsembleErrors.runConfigHint({ file: /[\s&()]/.test(path) ? `"${path}"` : path })];
   return names.includes('version-2')
-    ? [localEnsembleErrors.serveDataHint({ dir: escapePathForJavaProperties(directory) })] : [];
+    ? [localEnsembleErrors.serveDataHint({ dir: escapePathForJavaProperties(directory) })]
+    : [];
 }
 
 function createDirectoryError(message: MessageText): UsageError {
@@ -228,12 +232,11 @@ async function readServerLayout(
 ): Promise<LocalServerLayout> {
   const paths = getLocalServerPaths(directory, id);
   const { dataDir, clientPort, members } = await readConfig(paths.configFile);
-  const createConfigError = (problem: MessageText): UsageError => createDirectoryError(prefixMessage(paths.configFile, problem));
+  const createConfigError = (problem: MessageText): UsageError =>
+    createDirectoryError(prefixMessage(paths.configFile, problem));
   // Reject a relative dataDir, because its meaning would depend on the server's working directory.
   if (!isAbsolute(dataDir) || resolve(dataDir) !== paths.dataDir) {
-    throw createConfigError(
-      localEnsembleErrors.wrongDataDir({ actual: dataDir, expected: paths.dataDir }),
-    );
+    throw createConfigError(localEnsembleErrors.wrongDataDir({ actual: dataDir, expected: paths.dataDir }));
   }
   const memberIds = [...members.keys()].sort((a, b) => a - b);
   const isStandalone = ids.length === 1 && memberIds.length === 0;
@@ -243,11 +246,14 @@ async function readServerLayout(
     const removedServers = ids.filter((one) => !members.has(one)).map((one) => `server-${one}`);
     const advice =
       memberIds.length > 0 && memberIds.every((one) => ids.includes(one))
-        ? [localEnsembleErrors.removedMembersHint({ names: removedServers.join(', ') })] : [];
-const mismatch = localEnsembleErrors.memberMismatch({ configured: memberIds.join(', ') || '-', dir: directory, found: ids.join(', ') });
-    throw createConfigError(
-      joinMessages('sentence', [mismatch, ...advice]),
-    );
+        ? [localEnsembleErrors.removedMembersHint({ names: removedServers.join(', ') })]
+        : [];
+    const mismatch = localEnsembleErrors.memberMismatch({
+      configured: memberIds.join(', ') || '-',
+      dir: directory,
+      found: ids.join(', '),
+    });
+    throw createConfigError(joinMessages('sentence', [mismatch, ...advice]));
   }
   const own = members.get(id);
   if (requested !== null && typeof own?.clientPort === 'number')
@@ -276,14 +282,18 @@ export async function checkMyidFiles(serverLayouts: readonly LocalServerLayout[]
     });
     const found = text.trim();
     if (!/^\d+$/.test(found) || Number(found) !== id)
-      throw createDirectoryError(`${file} contains ${JSON.stringify(found)}, but must contain the server ID ${id}. Correct the file`);
+      throw createDirectoryError(
+        `${file} contains ${JSON.stringify(found)}, but must contain the server ID ${id}. Correct the file`,
+      );
   }
 }
 
 async function writeClientPort({ configFile, clientPort }: LocalServerLayout): Promise<void> {
   await updateTextFile(configFile, (text) => {
     if (!CLIENT_PORT_LINE.test(text))
-      throw createDirectoryError(`${configFile}: cannot change the client port, because the file has no clientPort line`);
+      throw createDirectoryError(
+        `${configFile}: cannot change the client port, because the file has no clientPort line`,
+      );
     return text.replace(CLIENT_PORT_LINE, `clientPort=${clientPort}`);
   });
 }

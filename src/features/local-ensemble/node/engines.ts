@@ -84,14 +84,20 @@ export async function createApacheLaunchSpec(
   if (zookeeper.found === null) {
     throw new UsageError(
       'NoZooKeeper',
-      joinMessages('sentence', [localEnsembleErrors.zooKeeperNotFound({ searched: joinMessages('semicolon', zookeeper.looked) }), localEnsembleErrors.zooKeeperAdvice()]),
+      joinMessages('sentence', [
+        localEnsembleErrors.zooKeeperNotFound({ searched: joinMessages('semicolon', zookeeper.looked) }),
+        localEnsembleErrors.zooKeeperAdvice(),
+      ]),
     );
   }
   const java = await findJava(hostEnv);
   if (java.found === null) {
     throw new UsageError(
       'NoJava',
-      joinMessages('sentence', [localEnsembleErrors.javaNotFound({ searched: joinMessages('semicolon', java.looked) }), localEnsembleErrors.javaAdvice()]),
+      joinMessages('sentence', [
+        localEnsembleErrors.javaNotFound({ searched: joinMessages('semicolon', java.looked) }),
+        localEnsembleErrors.javaAdvice(),
+      ]),
     );
   }
   const { classpath } = zookeeper.found;
@@ -129,7 +135,8 @@ function warnAboutIgnoredVariable(
   used: string,
 ): string[] {
   const value = readEnvVariable(hostEnv, name);
-  const reason = value === null ? undefined : failures.find(({ params }) => toEnglish(params['path'] ?? '').startsWith(value));
+  const reason =
+    value === null ? undefined : failures.find(({ params }) => toEnglish(params['path'] ?? '').startsWith(value));
   return reason === undefined ? [] : [`ignoring ${name}, because ${reason.text}. Using ${used} instead`];
 }
 

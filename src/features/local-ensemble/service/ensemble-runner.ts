@@ -355,7 +355,11 @@ export class LocalEnsembleRunner {
     if (wasStopped) return createStoppedError();
     this.#failure = serverFailure ?? toFailure(error);
     return error instanceof CancelledError
-      ? new UsageError('LocalServerFailed', this.#failure.messageKeyed ?? this.#failure.message, this.#failure.reason ?? null)
+      ? new UsageError(
+          'LocalServerFailed',
+          this.#failure.messageKeyed ?? this.#failure.message,
+          this.#failure.reason ?? null,
+        )
       : error;
   }
 }

@@ -129,8 +129,7 @@ class EnsembleManager implements LocalEnsembleService {
   async create(options: LocalEnsembleOptions, seed?: (dir: string) => Promise<void>): Promise<LocalEnsembleStatus> {
     const { ports } = this.#deps;
     const { name, servers: voters, observers, clientPort, engine, stays, sampleTree } = options;
-    if (voters === 1 && observers > 0)
-      throw new UsageError('BadOptions', localEnsembleErrors.observersNeedEnsemble());
+    if (voters === 1 && observers > 0) throw new UsageError('BadOptions', localEnsembleErrors.observersNeedEnsemble());
     const { servers } = await this.#document.get();
     assertBelowLocalEnsembleLimit(servers);
     const zookeeper = await checkEngineInstalled(ports.localServers, engine, options.zookeeper);
@@ -364,8 +363,6 @@ class EnsembleManager implements LocalEnsembleService {
     this.#onChanged(entry, false);
     return this.#describe(entry);
   }
-
-  
 
   async #writeSample(run: LocalEnsembleRunner, signal: CancelSignal): Promise<void> {
     const { ports } = this.#deps;

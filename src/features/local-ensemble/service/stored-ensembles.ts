@@ -110,8 +110,12 @@ export function findFreeEnsembleName(ensembles: readonly StoredLocalEnsemble[], 
 
 export function assertBelowLocalEnsembleLimit(servers: readonly StoredLocalEnsemble[]): void {
   if (servers.length < MAX_LOCAL_ENSEMBLES) return;
-  throw new UsageError('TooManyLabs', `the limit of ${MAX_LOCAL_ENSEMBLES} local ensembles is reached. Delete one first`, {
-    key: 'reason.limit.ensembles',
-    params: { most: MAX_LOCAL_ENSEMBLES },
-  });
+  throw new UsageError(
+    'TooManyLabs',
+    `the limit of ${MAX_LOCAL_ENSEMBLES} local ensembles is reached. Delete one first`,
+    {
+      key: 'reason.limit.ensembles',
+      params: { most: MAX_LOCAL_ENSEMBLES },
+    },
+  );
 }

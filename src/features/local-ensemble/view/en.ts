@@ -2,7 +2,8 @@
 
 export const localEnsembleMessages = {
   title: 'Local servers',
-  empty: 'No local servers yet. Local servers run on this computer, do not need Java, and keep their data between runs.',
+  empty:
+    'No local servers yet. Local servers run on this computer, do not need Java, and keep their data between runs.',
   startEnsemble: 'Start local ensemble',
   startEnsembleText: 'Three servers that elect a leader',
   startServer: 'Start local server',
@@ -64,7 +65,7 @@ export const localEnsembleMessages = {
   copyConnectString: 'Copy connection string',
   copyDirectory: 'Copy directory path',
   cancelStart: 'Cancel starting {name}',
-  
+
   actionsOf: 'Actions for {name}',
   actionsOfServer: 'Actions for server {id} of {name}',
   startServerAction: 'Start',
@@ -83,7 +84,8 @@ export const localEnsembleMessages = {
   engines: { embedded: 'Embedded', apache: 'Apache ZooKeeper' },
   embeddedHint: 'Zooscope’s embedded server starts quickly and does not need Java.',
   engineTitle: 'Engine of “{name}”',
-  engineText: 'Both engines use the same data directory and zoo.cfg, so nothing is converted or copied. The change takes effect at the next start.',
+  engineText:
+    'Both engines use the same data directory and zoo.cfg, so nothing is converted or copied. The change takes effect at the next start.',
   engineSave: 'Save',
   folder: 'Apache ZooKeeper directory',
   folderPlaceholder: 'Auto-detect',
@@ -183,7 +185,8 @@ export const localEnsembleMessages = {
       startSignal: 'Server {id} was terminated by signal {signal} during startup.',
       startUnknown: 'Server {id} failed to start.',
       startSilent: 'Server {id} failed to start. It did not accept connections within {seconds} s.',
-      noWrite: 'The ensemble did not accept a write within {seconds} s (servers online: {serving}). Check the server logs.',
+      noWrite:
+        'The ensemble did not accept a write within {seconds} s (servers online: {serving}). Check the server logs.',
       runsAlready: 'Server {id} is already running, because another program started it. Stop that server first.',
       notMade: 'Cannot create the server files in {dir}: {why}',
       portClient:

@@ -65,7 +65,7 @@ const ensembleQueries = {
 function createEnsembleActions(
   storeEnsemble: (ensemble: LocalEnsembleStatus) => LocalEnsembleStatus,
   removeEnsemble: (ensembleId: string) => void,
-getStoredName: (ensembleId: string) => string,
+  getStoredName: (ensembleId: string) => string,
 ) {
   return {
     /**
@@ -120,9 +120,12 @@ getStoredName: (ensembleId: string) => string,
      */
     async remove(ensembleId: string, typedName: string): Promise<void> {
       // The user types the displayed name, which may be a translation of the stored name.
-const storedName = getStoredName(ensembleId);
-const isMatch = typedName === translateDefaultLocalName(storedName);
-await getBackend().call('localEnsemble.remove', { labId: ensembleId, typedName: isMatch ? storedName : typedName });
+      const storedName = getStoredName(ensembleId);
+      const isMatch = typedName === translateDefaultLocalName(storedName);
+      await getBackend().call('localEnsemble.remove', {
+        labId: ensembleId,
+        typedName: isMatch ? storedName : typedName,
+      });
       removeEnsemble(ensembleId);
     },
   };
@@ -144,7 +147,7 @@ function addReadmeTab({ clients, profileId }: LocalEnsembleStatus): void {
 
 /** Returns the default name in the user's language, with a number appended if that name is taken. */
 function findUnusedName(ensembles: readonly LocalEnsembleStatus[], servers: number): string {
-const base = translateDefaultLocalName(servers === 1 ? 'Local server' : 'Local ensemble');
+  const base = translateDefaultLocalName(servers === 1 ? 'Local server' : 'Local ensemble');
   const taken = new Set(ensembles.map(({ name }) => name));
   for (let number = 1; ; number++) {
     const name = number === 1 ? base : `${base} ${number}`;
@@ -174,8 +177,11 @@ function findServer(
 
 export const useLocalEnsemblesStore = defineStore('lab', () => {
   const storedById = shallowRef<ReadonlyMap<string, LocalEnsembleStatus>>(new Map());
-/** The ensembles, with default names in the user's language. */
-const byId = computed<ReadonlyMap<string, LocalEnsembleStatus>>(() => new Map([...storedById.value].map(([id, each]) => [id, { ...each, name: translateDefaultLocalName(each.name) }])));
+  /** The ensembles, with default names in the user's language. */
+  const byId = computed<ReadonlyMap<string, LocalEnsembleStatus>>(
+    () =>
+      new Map([...storedById.value].map(([id, each]) => [id, { ...each, name: translateDefaultLocalName(each.name) }])),
+  );
   const ensembles = computed(() => [...byId.value.values()]);
   /** The options of the ensemble that is being created, or null. */
   const creating = shallowRef<LocalEnsembleOptions | null>(null);

@@ -60,7 +60,7 @@ export const localEnsembleMessages: TranslationOf<typeof en> = {
   copyConnectString: '复制连接字符串',
   copyDirectory: '复制目录路径',
   cancelStart: '取消启动“{name}”',
-  
+
   actionsOf: '“{name}”的操作',
   actionsOfServer: '“{name}”中服务器 {id} 的操作',
   startServerAction: '启动',
@@ -87,7 +87,8 @@ export const localEnsembleMessages: TranslationOf<typeof en> = {
   looking: '正在查找 Apache ZooKeeper 和 Java…',
   foundZooKeeper: 'Apache ZooKeeper {version}',
   noZooKeeper: '未找到 Apache ZooKeeper',
-  noZooKeeperHelp: '请解压 ZooKeeper 发行包并在上方填写目录，或设置 ZOOKEEPER_HOME。在 Debian 上可运行：apt install zookeeper',
+  noZooKeeperHelp:
+    '请解压 ZooKeeper 发行包并在上方填写目录，或设置 ZOOKEEPER_HOME。在 Debian 上可运行：apt install zookeeper',
   foundJava: 'Java {version}',
   noJava: '未找到 Java',
   noJavaHelp:
@@ -113,8 +114,7 @@ export const localEnsembleMessages: TranslationOf<typeof en> = {
   endsWithApp: '停止服务器',
   staysOn: '保持服务器运行',
   endsHint: 'Zooscope 退出时服务器随之停止，即使 Zooscope 崩溃或被强制终止也是如此。',
-  staysHint:
-    '服务器会持续运行，直到您手动停止或关机。Zooscope 下次启动时会重新接管这些服务器。',
+  staysHint: '服务器会持续运行，直到您手动停止或关机。Zooscope 下次启动时会重新接管这些服务器。',
   sampleTree: '加载示例数据',
   sampleTreeHint: '创建各种类型的示例节点。',
   create: '启动',
@@ -190,5 +190,3 @@ export const localEnsembleMessages: TranslationOf<typeof en> = {
     },
   },
 };
-
-

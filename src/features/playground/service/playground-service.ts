@@ -61,8 +61,7 @@ export function createPlaygroundService(deps: PlaygroundDeps): PlaygroundService
    */
   function getOrCreate(connectionId: string, { recipe, who }: ParticipantKey, path: string): PlaygroundParticipant {
     const connection = connections.get(connectionId);
-    if (connection.profile.environment !== 'local')
-      throw new UsageError('NotLocal', playgroundErrors.notLocal());
+    if (connection.profile.environment !== 'local') throw new UsageError('NotLocal', playgroundErrors.notLocal());
     const sessions = [...groups.values()]
       .flatMap((group) => [...group.values()])
       .reduce((sum, each) => sum + each.sessionCount, 0);

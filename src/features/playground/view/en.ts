@@ -8,7 +8,13 @@ export const playgroundMessages = {
   tryLock: 'Try locks…',
   tryService: 'Try service registration…',
   failed: 'The playground action failed',
-  recipe: { lock: 'Lock', election: 'Leader election', queue: 'Queue', counter: 'Counter', service: 'Service registration' },
+  recipe: {
+    lock: 'Lock',
+    election: 'Leader election',
+    queue: 'Queue',
+    counter: 'Counter',
+    service: 'Service registration',
+  },
   who: { you: 'Client A', second: 'Client B' },
   state: {
     idle: 'Idle',
@@ -42,7 +48,8 @@ export const playgroundMessages = {
   explain: {
     lock: {
       idle: 'Only one client can hold a lock at a time. Acquire the lock with one client, then request it with the other client.',
-      alone: 'The client whose znode has the lowest sequence number holds the lock. Now request the lock with the other client.',
+      alone:
+        'The client whose znode has the lowest sequence number holds the lock. Now request the lock with the other client.',
       waits:
         'Each client has a sequential znode, and the waiter watches the znode before its own. Release the lock or simulate a crash to see when the waiter acquires the lock.',
       crashed:
@@ -52,8 +59,10 @@ export const playgroundMessages = {
     },
     election: {
       idle: 'An election selects one leader among the candidates. Join the election with one client, then with the other client.',
-      alone: 'The client whose znode has the lowest sequence number is the leader. Now join the election with the other client.',
-      waits: 'The other candidates are on standby. Make the leader leave the election or crash to see when the next candidate takes over.',
+      alone:
+        'The client whose znode has the lowest sequence number is the leader. Now join the election with the other client.',
+      waits:
+        'The other candidates are on standby. Make the leader leave the election or crash to see when the next candidate takes over.',
       crashed:
         'The leader crashed without closing its session. There is no active leader until the servers have received no heartbeat for {timeout}.',
       tookOver: 'The session expired and its znode was deleted, so the next candidate is now the leader.',
@@ -70,11 +79,13 @@ export const playgroundMessages = {
     },
     service: {
       idle: 'A service instance publishes its address in an ephemeral znode. Register an instance, then open the Services view.',
-      alone: 'Consumers discover the instance through its znode. If you delete the znode, the instance registers again.',
+      alone:
+        'Consumers discover the instance through its znode. If you delete the znode, the instance registers again.',
       crashed:
         'Consumers still discover the crashed instance, and their calls fail. The znode is deleted when the servers have received no heartbeat for {timeout}.',
     },
-    counter: 'Both clients can increment the counter concurrently. After a version conflict, a client reads the counter again and retries, so no increment is lost or applied twice.',
+    counter:
+      'Both clients can increment the counter concurrently. After a version conflict, a client reads the counter again and retries, so no increment is lost or applied twice.',
   },
   view: {
     practice: { name: 'Playground', show: 'Show playground: try locks, elections, queues and services' },

@@ -81,5 +81,3 @@ export const playgroundMessages: TranslationOf<typeof en> = {
     },
   },
 };
-
-

@@ -47,18 +47,18 @@ const elideUuids = (text: string): string => text.replace(/_c_[\da-f-]{36}-|\b[\
  * wording, which occurs in traces from older releases.
  */
 const END_REASON_KEYS: ReadonlyMap<string, string> = new Map([
-['the connection was closed', 'connectionClosed'],
-['the connection is gone', 'connectionClosed'],
-['too few followers are in sync to form a quorum', 'quorumLost'],
-['fewer learners than a quorum are in step', 'quorumLost'],
-['no message from the leader for N ticks', 'leaderSilent'],
-['nothing was heard of the leader for N ticks', 'leaderSilent'],
-['no quorum formed within N ticks', 'noQuorum'],
-['no quorum came within N ticks', 'noQuorum'],
-['cannot connect to the leader', 'leaderUnreachable'],
-['the leader cannot be reached', 'leaderUnreachable'],
-['the server is shutting down', 'shutdown'],
-['this server stops', 'shutdown'],
+  ['the connection was closed', 'connectionClosed'],
+  ['the connection is gone', 'connectionClosed'],
+  ['too few followers are in sync to form a quorum', 'quorumLost'],
+  ['fewer learners than a quorum are in step', 'quorumLost'],
+  ['no message from the leader for N ticks', 'leaderSilent'],
+  ['nothing was heard of the leader for N ticks', 'leaderSilent'],
+  ['no quorum formed within N ticks', 'noQuorum'],
+  ['no quorum came within N ticks', 'noQuorum'],
+  ['cannot connect to the leader', 'leaderUnreachable'],
+  ['the leader cannot be reached', 'leaderUnreachable'],
+  ['the server is shutting down', 'shutdown'],
+  ['this server stops', 'shutdown'],
 ]);
 
 export class TimelineNarrator {
@@ -110,8 +110,9 @@ export class TimelineNarrator {
     if (event.kind === 'ended')
       return translate('ended', {
         reason:
-          translate(`reason.${END_REASON_KEYS.get(event.reason.replace(/\d+/, 'N')) ?? ''}`, { n: /\d+/.exec(event.reason)?.[0] }) ||
-          event.reason,
+          translate(`reason.${END_REASON_KEYS.get(event.reason.replace(/\d+/, 'N')) ?? ''}`, {
+            n: /\d+/.exec(event.reason)?.[0],
+          }) || event.reason,
       });
     if (event.kind === 'said' && event.text.endsWith(': ConnectionLoss'))
       return translate('said') + translate('noAnswer');
@@ -153,8 +154,7 @@ export class TimelineNarrator {
   formatLabel({ event }: TimelineMark): string {
     if (event.kind === 'sent' && event.cut === true && event.packet === 'PROPOSAL')
       return this.#translate('label.cut', {});
-    if (event.kind === 'sent')
-      return UNLABELLED_PACKETS.has(event.packet) ? '' : event.packet;
+    if (event.kind === 'sent') return UNLABELLED_PACKETS.has(event.packet) ? '' : event.packet;
     const text =
       event.kind === 'said'
         ? elideUuids(event.text).replace(/\/\S*\//, '')

@@ -16,7 +16,8 @@ export const timelineMessagesZhCn: TimelineMessages = {
   crashed: '{server} 意外退出（{how}），并非由实验室操作引起。',
   dropped: '事件读取不及时，{server} 丢弃了 {count} 个事件。',
   'vote.own': '{server} 在第 {round} 轮选举中投票给自己（epoch {epoch}，日志中最新的 zxid 为 {zxid}）。',
-  'vote.epoch': '{server} 改投服务器 {leader}：该服务器的 epoch（{epoch}）大于服务器 {overLeader} 的 epoch（{overEpoch}）。',
+  'vote.epoch':
+    '{server} 改投服务器 {leader}：该服务器的 epoch（{epoch}）大于服务器 {overLeader} 的 epoch（{overEpoch}）。',
   'vote.zxid': '{server} 改投服务器 {leader}：该服务器的 zxid（{zxid}）大于服务器 {overLeader} 的 zxid（{overZxid}）。',
   'vote.id': '{server} 改投服务器 {leader}：该服务器与服务器 {overLeader} 的 zxid 相同（{zxid}），但 myid 更大。',
   elected: '{server} 确认服务器 {leader} 当选 Leader，选票来自服务器 {supporters}。',
@@ -29,8 +30,10 @@ export const timelineMessagesZhCn: TimelineMessages = {
   'catchUp.none': '服务器 {peer} 的数据已是最新，{server} 发送空的 DIFF。',
   'catchUp.empty': '服务器 {peer} 还没有数据，{server} 发送全量快照（SNAP）。',
   'catchUp.DIFF': '服务器 {peer} 的数据落后（zxid {from}），{server} 发送缺失的事务（DIFF）。',
-  'catchUp.TRUNC': '服务器 {peer} 的日志中有未提交的提议（最新 zxid {from}），{server} 要求将日志截断到 {zxid}（TRUNC）。',
-  'catchUp.SNAP': '服务器 {peer} 的 zxid 为 {from}，{server} 保留的日志无法从该位置增量同步，因此发送 {zxid} 时的全量快照（SNAP）。',
+  'catchUp.TRUNC':
+    '服务器 {peer} 的日志中有未提交的提议（最新 zxid {from}），{server} 要求将日志截断到 {zxid}（TRUNC）。',
+  'catchUp.SNAP':
+    '服务器 {peer} 的 zxid 为 {from}，{server} 保留的日志无法从该位置增量同步，因此发送 {zxid} 时的全量快照（SNAP）。',
   'catchUp.astray':
     '服务器 {peer} 的日志中有{server} 从未收到的事务 {from}。日志不能跨 epoch 截断，因此改为同步 {zxid} 时的全量快照（SNAP）。',
   missed: '缺失的事务：{list}。',
@@ -97,11 +100,11 @@ export const timelineMessagesZhCn: TimelineMessages = {
   'packet.REVALIDATE': '校验重连客户端的会话是否仍然有效。',
 
   'reason.connectionClosed': '与 Leader 的连接已断开',
-'reason.quorumLost': '保持同步的 Follower 太少，无法过半',
-'reason.leaderSilent': '连续 {n} 个 tick 未收到 Leader 的消息',
-'reason.noQuorum': '{n} 个 tick 内未能获得过半支持',
-'reason.leaderUnreachable': '无法连接 Leader',
-'reason.shutdown': '服务器正在关闭',
+  'reason.quorumLost': '保持同步的 Follower 太少，无法过半',
+  'reason.leaderSilent': '连续 {n} 个 tick 未收到 Leader 的消息',
+  'reason.noQuorum': '{n} 个 tick 内未能获得过半支持',
+  'reason.leaderUnreachable': '无法连接 Leader',
+  'reason.shutdown': '服务器正在关闭',
   'label.vote': '投票给 {leader}',
   'label.elected': '{leader} 当选',
   'label.serving': '{role}，epoch {epoch}',

@@ -48,9 +48,7 @@ export class LabScriptNameValidator {
     if (!this.#isOnlyActor(first)) return null;
     if (form === 'process' && choice.endsWith('start'))
       return labErrors.cannotRestart({ name: first, verb: this.#actors.get(first) ?? 'client' });
-    return SERVER_ONLY_STEPS.includes(form)
-      ? labErrors.notServer({ name: first })
-      : null;
+    return SERVER_ONLY_STEPS.includes(form) ? labErrors.notServer({ name: first }) : null;
   }
 
   /** Records the name that a step declares, if any. */
@@ -80,11 +78,8 @@ export class LabScriptNameValidator {
 
   #describeUnknownName(name: string): MessageText {
     const actor = this.#rejectedAliases.get(name);
-    if (actor !== undefined)
-      return labErrors.aliasOfClient({ name, client: actor });
+    if (actor !== undefined) return labErrors.aliasOfClient({ name, client: actor });
     const [near] = findSpellingSuggestions(name, [...this.#servers, ...this.#actors.keys(), ...SERVER_ROLE_KEYWORDS]);
-    return near === undefined
-      ? labErrors.unknownName({ name })
-      : labErrors.mistypedName({ name, suggestion: near });
+    return near === undefined ? labErrors.unknownName({ name }) : labErrors.mistypedName({ name, suggestion: near });
   }
 }

@@ -43,7 +43,10 @@ export function createBadScriptError(errors: readonly ScriptLineError[]): UsageE
     .map(({ line, text, why }) => labErrors.atLine({ line, text: text.slice(0, MAX_QUOTED_LINE_CHARS), cause: why }));
   return new UsageError(
     'BadLabScript',
-    joinMessages('line', [...messages, ...(errors.length > messages.length ? [labErrors.moreErrors({ n: MAX_REPORTED_SCRIPT_ERRORS })] : [])]),
+    joinMessages('line', [
+      ...messages,
+      ...(errors.length > messages.length ? [labErrors.moreErrors({ n: MAX_REPORTED_SCRIPT_ERRORS })] : []),
+    ]),
   );
 }
 

@@ -18,11 +18,11 @@ const MAX_WORDS_CHECKED = 12;
 
 const PLACEHOLDER_HELP = {
   WHO: labErrors.helpWho(),
-GROUP: labErrors.helpGroup(),
-TIME: labErrors.helpTime(),
-PERCENT: labErrors.helpPercent(),
-TEXT: labErrors.helpQuotes({ placeholder: 'TEXT' }),
-VALUE: labErrors.helpQuotes({ placeholder: 'VALUE' }),
+  GROUP: labErrors.helpGroup(),
+  TIME: labErrors.helpTime(),
+  PERCENT: labErrors.helpPercent(),
+  TEXT: labErrors.helpQuotes({ placeholder: 'TEXT' }),
+  VALUE: labErrors.helpQuotes({ placeholder: 'VALUE' }),
 };
 
 const extractKeywords = (parts: readonly string[]): string[] => parts.flatMap((part) => part.match(/[a-z]{2,}/g) ?? []);
@@ -104,8 +104,7 @@ export function formatScriptUsageHint(words: readonly CommandToken[]): MessageTe
       ? has(parts[0], inputWords[0])
       : parts[0] === 'CLIENT' && has(parts[1], inputWords[1]),
   );
-  if (matchingForms.length === 0)
-    return labErrors.unknownStep({ verbs: [...LAB_SCRIPT_VERBS].join(', ') });
+  if (matchingForms.length === 0) return labErrors.unknownStep({ verbs: [...LAB_SCRIPT_VERBS].join(', ') });
   const scores = matchingForms.map(({ parts }) => {
     const needed = parts
       .slice(1)
@@ -122,7 +121,7 @@ export function formatScriptUsageHint(words: readonly CommandToken[]): MessageTe
   if (nearest.length > MAX_SUGGESTED_FORMS) return labErrors.unknownExpectation({ keywords: EXPECT_WORDS.join(', ') });
   const usage = nearest.map((each) => each.usage).join('”, “');
   return joinMessages('sentence', [
-labErrors.usage({ usage }),
+    labErrors.usage({ usage }),
     ...Object.entries(PLACEHOLDER_HELP)
       .filter(([word]) => usage.includes(word))
       .map(([, text]) => text),

@@ -117,10 +117,7 @@ export function serializeLabRecording({ events, sessions }: LabEventRecording): 
  */
 export function parseLabRecording(bytes: Uint8Array): ParsedLabEventRecording {
   if (bytes.length > MAX_LAB_RECORDING_BYTES)
-    throw new UsageError(
-      'FileFailed',
-      labErrors.traceTooLarge({ n: MAX_LAB_RECORDING_BYTES / 2 ** 20 }),
-    );
+    throw new UsageError('FileFailed', labErrors.traceTooLarge({ n: MAX_LAB_RECORDING_BYTES / 2 ** 20 }));
   const events: LabEvent[] = [];
   const skippedLines: number[] = [];
   const sessions: Record<string, string> = {};
@@ -131,17 +128,10 @@ export function parseLabRecording(bytes: Uint8Array): ParsedLabEventRecording {
     const line = parseLine(rawLine.trim());
     if (line === null) skippedLines.push(index + 1);
     else if ('version' in line && line.version > SERVER_EVENTS_VERSION)
-      throw new UsageError(
-        'FileFailed',
-        labErrors.traceTooNew({ version: line.version }),
-      );
+      throw new UsageError('FileFailed', labErrors.traceTooNew({ version: line.version }));
     else if (line.kind === 'saved') Object.assign(sessions, line.sessions);
     else events.push({ ...line, seq: events.length + 1 });
   }
-  if (events.length === 0)
-    throw new UsageError(
-      'FileFailed',
-      labErrors.traceEmpty(),
-    );
+  if (events.length === 0) throw new UsageError('FileFailed', labErrors.traceEmpty());
   return { events, sessions, passedOver: skippedLines };
 }

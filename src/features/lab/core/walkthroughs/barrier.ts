@@ -19,8 +19,7 @@ export const barrierWalkthrough: Walkthrough = {
         action: 'Client A has created the znode “gate”. Clients B and C must wait until this znode is deleted.',
         question: 'Which requests do the two clients send while they wait?',
         answers: ['One read every second', 'One long-polling request', 'Only session heartbeats (pings)'],
-        why:
-          'Each client called exists once and set a watch. The check and the watch are one atomic operation, so the client cannot miss the deletion.',
+        why: 'Each client called exists once and set a watch. The check and the watch are one atomic operation, so the client cannot miss the deletion.',
       },
       'zh-CN': {
         action: '客户端 A 创建了节点“gate”。客户端 B 和 C 必须等到该节点被删除后才能继续。',

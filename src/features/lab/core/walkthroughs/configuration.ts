@@ -30,11 +30,11 @@ export const configPushWalkthrough: Walkthrough = {
       right: 1,
       decidedBy: 'watch',
       en: {
-        action: 'Clients B and C are connected to different servers and watch the same setting. Client A changes the setting.',
+        action:
+          'Clients B and C are connected to different servers and watch the same setting. Client A changes the setting.',
         question: 'Where do the watch events come from?',
         answers: ['The leader', 'The server that each client is connected to', 'Client A'],
-        why:
-          'A watch is stored only on the server that the client is connected to. That server triggers the watch when it applies the commit. The leader’s load is the same for two watchers as for ten thousand.',
+        why: 'A watch is stored only on the server that the client is connected to. That server triggers the watch when it applies the commit. The leader’s load is the same for two watchers as for ten thousand.',
       },
       'zh-CN': {
         action: '客户端 B 和 C 连接在不同的服务器上，监听同一个配置项。客户端 A 修改该配置项。',

@@ -13,14 +13,21 @@ export const leaderElectionWalkthrough: Walkthrough = {
       en: {
         action: 'Kill the leader, Server {old}.',
         question: 'How do the other two servers elect a new leader?',
-        answers: ['The server that detects the failure first wins', 'The server with the newest data wins, and the higher server ID breaks a tie', 'The old leader has appointed a successor'],
-        why:
-          'Both servers enter the LOOKING state and vote for themselves. A server changes its vote when it learns of a better candidate. It compares the epoch first, then the zxid, then the server ID. Server {new} won and started a new epoch.',
+        answers: [
+          'The server that detects the failure first wins',
+          'The server with the newest data wins, and the higher server ID breaks a tie',
+          'The old leader has appointed a successor',
+        ],
+        why: 'Both servers enter the LOOKING state and vote for themselves. A server changes its vote when it learns of a better candidate. It compares the epoch first, then the zxid, then the server ID. Server {new} won and started a new epoch.',
       },
       'zh-CN': {
         action: '强制终止 Leader（服务器 {old}）。',
         question: '另外两台服务器如何选出新的 Leader？',
-        answers: ['最先发现故障的服务器当选', '数据最新的服务器当选，数据相同时 myid 大的当选', '由原 Leader 事先指定继任者'],
+        answers: [
+          '最先发现故障的服务器当选',
+          '数据最新的服务器当选，数据相同时 myid 大的当选',
+          '由原 Leader 事先指定继任者',
+        ],
         why: '两台服务器都进入 LOOKING 状态，先投票给自己，发现更优的候选者后再改票。比较顺序依次为 epoch、zxid、myid。服务器 {new} 当选，并开启了新的 epoch。',
       },
     },
@@ -30,9 +37,12 @@ export const leaderElectionWalkthrough: Walkthrough = {
       en: {
         action: 'Start Server {old} again.',
         question: 'Which role does the former leader get?',
-        answers: ['It becomes the leader again', 'A new election among all three servers decides', 'It becomes a follower of Server {new}'],
-        why:
-          'Server {old} voted for itself, and the other servers replied that they already have a leader. A joining server never replaces a leader that has a quorum, even if its server ID is higher.',
+        answers: [
+          'It becomes the leader again',
+          'A new election among all three servers decides',
+          'It becomes a follower of Server {new}',
+        ],
+        why: 'Server {old} voted for itself, and the other servers replied that they already have a leader. A joining server never replaces a leader that has a quorum, even if its server ID is higher.',
       },
       'zh-CN': {
         action: '重新启动服务器 {old}。',

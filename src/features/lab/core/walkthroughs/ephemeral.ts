@@ -18,7 +18,8 @@ export const ephemeralNodeWalkthrough: Walkthrough = {
       ],
       right: 1,
       en: {
-        action: 'Client A owns an ephemeral znode and is connected to Server {spot}. Kill that server, and start it again.',
+        action:
+          'Client A owns an ephemeral znode and is connected to Server {spot}. Kill that server, and start it again.',
         question: 'Does the znode exist while client A is disconnected?',
         answers: ['No, the znode is deleted when the connection closes', 'Yes, the znode belongs to the session'],
         why: 'Sessions are replicated to all servers. Client A reconnected within its session timeout, so the other clients saw no change.',
@@ -44,8 +45,7 @@ export const ephemeralNodeWalkthrough: Walkthrough = {
         action: 'Client C has a session timeout of four seconds. It creates an ephemeral znode and then crashes.',
         question: 'When is the ephemeral znode deleted?',
         answers: ['Immediately', 'Never', 'After four to six seconds'],
-        why:
-          'The servers cannot distinguish a crash from a network failure. The leader waits for the session timeout, rounded up to the next tick. It then expires the session with a closeSession transaction, which deletes the znode.',
+        why: 'The servers cannot distinguish a crash from a network failure. The leader waits for the session timeout, rounded up to the next tick. It then expires the session with a closeSession transaction, which deletes the znode.',
       },
       'zh-CN': {
         action: '客户端 C 的会话超时为 4 秒，在创建临时节点后崩溃。',

@@ -23,7 +23,8 @@ export const fairLockWalkthrough: Walkthrough = {
       ],
       right: 2,
       en: {
-        action: 'A simple lock is a single znode. Client A holds the lock. Client B watches the znode first, and client C second. Client A releases the lock.',
+        action:
+          'A simple lock is a single znode. Client A holds the lock. Client B watches the znode first, and client C second. Client A releases the lock.',
         question: 'Which clients are notified?',
         answers: ['Client B, which has waited longest', 'One randomly selected client', 'Both clients'],
         why: 'All waiters are notified and try to acquire the lock, but only one succeeds. This is the herd effect. Here client C tries first and gets the lock, although client B has waited longer.',
@@ -56,11 +57,11 @@ export const fairLockWalkthrough: Walkthrough = {
       ],
       right: 0,
       en: {
-        action: 'In a fair lock, clients A, B and C each create an ephemeral sequential znode. Each waiter watches the znode just before its own. Client A releases the lock.',
+        action:
+          'In a fair lock, clients A, B and C each create an ephemeral sequential znode. Each waiter watches the znode just before its own. Client A releases the lock.',
         question: 'Which clients are notified?',
         answers: ['Only client B', 'Only client C', 'Both clients'],
-        why:
-          'The client with the lowest sequence number holds the lock. Client B lists the children and finds that its number, 1, is now the lowest. Each znode has one watcher, so a release causes one event, regardless of the number of waiters.',
+        why: 'The client with the lowest sequence number holds the lock. Client B lists the children and finds that its number, 1, is now the lowest. Each znode has one watcher, so a release causes one event, regardless of the number of waiters.',
       },
       'zh-CN': {
         action: '在公平锁中，客户端 A、B、C 各创建一个临时顺序节点，每个等待者只监听前一个节点。随后客户端 A 释放锁。',

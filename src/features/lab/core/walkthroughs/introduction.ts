@@ -23,7 +23,8 @@ export const introductionWalkthrough: Walkthrough = {
         why: 'ZooKeeper stores a small tree of znodes that all clients share. Every server has a full replica of the tree. You can also see the new znode in the sidebar.',
       },
       'zh-CN': {
-        action: '客户端 A 在服务器 {first} 上创建节点“boss”，数据为“Ann”。客户端 B 调用 sync，再从服务器 {second} 读取该节点。',
+        action:
+          '客户端 A 在服务器 {first} 上创建节点“boss”，数据为“Ann”。客户端 B 调用 sync，再从服务器 {second} 读取该节点。',
         question: '客户端 B 会读到什么？',
         answers: ['读不到，因为每台服务器只保存部分数据', '读到该节点，数据为“Ann”'],
         why: 'ZooKeeper 维护一棵由所有客户端共享的小型节点树，每台服务器都保存完整的副本。侧边栏中也能看到新建的节点。',
@@ -40,13 +41,21 @@ export const introductionWalkthrough: Walkthrough = {
       en: {
         action: 'Client B also tries to create “boss”, with the data “Bob”.',
         question: 'Which data does the znode contain now?',
-        answers: ['“Bob”, because the last write wins', '“Ann” on one server and “Bob” on the other', '“Ann”, because the second create fails with NodeExists'],
+        answers: [
+          '“Bob”, because the last write wins',
+          '“Ann” on one server and “Bob” on the other',
+          '“Ann”, because the second create fails with NodeExists',
+        ],
         why: 'The leader puts all writes in a single order, and replicates them with the ZAB protocol. Only the first create succeeds. Distributed locks and leader elections rely on this guarantee.',
       },
       'zh-CN': {
         action: '客户端 B 也尝试创建“boss”，数据为“Bob”。',
         question: '该节点现在的数据是什么？',
-        answers: ['“Bob”，以最后一次写入为准', '一台服务器上是“Ann”，另一台上是“Bob”', '“Ann”，第二次创建失败并返回 NodeExists'],
+        answers: [
+          '“Bob”，以最后一次写入为准',
+          '一台服务器上是“Ann”，另一台上是“Bob”',
+          '“Ann”，第二次创建失败并返回 NodeExists',
+        ],
         why: 'Leader 对所有写请求统一排序，并通过 ZAB 协议复制，因此只有第一次创建能成功。分布式锁和选主都依赖这一保证。',
       },
     },

@@ -13,7 +13,11 @@ export const observersWalkthrough: Walkthrough = {
       en: {
         action: 'Add an observer, and write through it.',
         question: 'What does the observer do with the write?',
-        answers: ['The observer rejects the write, because observers are read-only', 'The observer sends an ACK, like a follower', 'The observer forwards the write and is informed of the result'],
+        answers: [
+          'The observer rejects the write, because observers are read-only',
+          'The observer sends an ACK, like a follower',
+          'The observer forwards the write and is informed of the result',
+        ],
         why: 'An observer receives no proposal and sends no ACK. It only receives an INFORM message after the commit. The quorum is still two of the three voting members.',
       },
       'zh-CN': {
@@ -28,7 +32,8 @@ export const observersWalkthrough: Walkthrough = {
       right: 1,
       en: {
         action: 'Kill both followers.',
-        question: 'The leader and the observer both have all the data. Can these two servers continue to serve clients?',
+        question:
+          'The leader and the observer both have all the data. Can these two servers continue to serve clients?',
         answers: ['Yes', 'No'],
         why: 'An observer does not vote, so the leader has lost its quorum. Observers add read capacity, but they do not improve fault tolerance.',
       },

@@ -18,10 +18,14 @@ export const partitionWalkthrough: Walkthrough = {
       right: 1,
       en: {
         action: 'Isolate the leader, Server {old}, and write the value 2 through it.',
-        question: 'The leader is still running and has all the data. What does it do with the write? This step takes about ten seconds (syncLimit).',
-        answers: ['The leader commits the write and replicates it later', 'The leader sends a proposal, gets no ACK and steps down', 'The leader rejects the write immediately'],
-        why:
-          'The leader cannot know yet that it is isolated, so it sends a proposal as usual. It cannot commit the write without an ACK from a follower. After syncLimit, the leader steps down and enters the LOOKING state.',
+        question:
+          'The leader is still running and has all the data. What does it do with the write? This step takes about ten seconds (syncLimit).',
+        answers: [
+          'The leader commits the write and replicates it later',
+          'The leader sends a proposal, gets no ACK and steps down',
+          'The leader rejects the write immediately',
+        ],
+        why: 'The leader cannot know yet that it is isolated, so it sends a proposal as usual. It cannot commit the write without an ACK from a follower. After syncLimit, the leader steps down and enters the LOOKING state.',
       },
       'zh-CN': {
         action: '隔离 Leader（服务器 {old}），并通过该服务器写入 2。',
@@ -37,8 +41,7 @@ export const partitionWalkthrough: Walkthrough = {
         action: 'Write the value 3 on the other side of the partition.',
         question: 'Can the other two servers commit a write without Server {old}?',
         answers: ['Yes, after they elect a new leader', 'No, because the old leader might still commit writes'],
-        why:
-          'The two servers elected Server {new}. They do not need to know the state of Server {old}. Any two quorums share a server, so only one side of a partition can have a quorum. This prevents split brain.',
+        why: 'The two servers elected Server {new}. They do not need to know the state of Server {old}. Any two quorums share a server, so only one side of a partition can have a quorum. This prevents split brain.',
       },
       'zh-CN': {
         action: '在分区的另一侧写入 3。',
@@ -53,9 +56,12 @@ export const partitionWalkthrough: Walkthrough = {
       en: {
         action: 'Heal the partition, and read from Server {old}.',
         question: 'Which value does the former leader return?',
-        answers: ['2, the value that it proposed', 'Both values, which must be merged', '3, the value that the new leader committed'],
-        why:
-          'The former leader synchronises with the new leader before it serves clients. There is nothing to merge, because only one side of the partition committed writes.',
+        answers: [
+          '2, the value that it proposed',
+          'Both values, which must be merged',
+          '3, the value that the new leader committed',
+        ],
+        why: 'The former leader synchronises with the new leader before it serves clients. There is nothing to merge, because only one side of the partition committed writes.',
       },
       'zh-CN': {
         action: '恢复网络，然后从服务器 {old} 读取数据。',

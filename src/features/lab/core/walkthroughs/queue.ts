@@ -16,7 +16,8 @@ export const queueWalkthrough: Walkthrough = {
       ],
       right: 1,
       en: {
-        action: 'Clients A and B are connected to different servers. Each client creates a sequential znode with the prefix “job-”.',
+        action:
+          'Clients A and B are connected to different servers. Each client creates a sequential znode with the prefix “job-”.',
         question: 'Where are the sequence numbers assigned?',
         answers: ['In each client', 'On the leader', 'On each client’s server'],
         why: 'The leader processes all writes in a single order. It takes each sequence number from a counter in the parent znode, so the numbers are unique.',

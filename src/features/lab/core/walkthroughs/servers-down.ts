@@ -20,8 +20,7 @@ export const serversDownWalkthrough: Walkthrough = {
         action: 'Client A writes through a follower, Server {second}.',
         question: 'How many servers must log the write to disk before client A gets a reply?',
         answers: ['Two servers', 'All three servers', 'Only Server {second}'],
-        why:
-          'The follower forwards the request to the leader, which sends a proposal to all followers. Each server logs the proposal and acknowledges it with an ACK. When two of the three servers have done so, the leader commits the write and the follower replies to the client.',
+        why: 'The follower forwards the request to the leader, which sends a proposal to all followers. Each server logs the proposal and acknowledges it with an ACK. When two of the three servers have done so, the leader commits the write and the follower replies to the client.',
       },
       'zh-CN': {
         action: '客户端 A 通过 Follower（服务器 {second}）写入数据。',
@@ -61,11 +60,15 @@ export const serversDownWalkthrough: Walkthrough = {
       ],
       right: 2,
       en: {
-        action: 'Disconnect Server {second} from the leader and kill it too, while client B sends a write to the leader.',
+        action:
+          'Disconnect Server {second} from the leader and kill it too, while client B sends a write to the leader.',
         question: 'Which result does client B get?',
-        answers: ['Success, because the leader has logged the write', 'An error that confirms that nothing was written', 'ConnectionLoss, so the outcome is unknown'],
-        why:
-          'One of three servers is not a quorum. The leader steps down and closes all client connections. ConnectionLoss does not mean that the write failed, because the proposal may be in the leader’s transaction log.',
+        answers: [
+          'Success, because the leader has logged the write',
+          'An error that confirms that nothing was written',
+          'ConnectionLoss, so the outcome is unknown',
+        ],
+        why: 'One of three servers is not a quorum. The leader steps down and closes all client connections. ConnectionLoss does not mean that the write failed, because the proposal may be in the leader’s transaction log.',
       },
       'zh-CN': {
         action: '在客户端 B 向 Leader 写入的同时，断开服务器 {second} 与 Leader 的链路，并强制终止该服务器。',
@@ -89,9 +92,12 @@ export const serversDownWalkthrough: Walkthrough = {
       en: {
         action: 'Start Server {first}, then Server {second}.',
         question: 'Client B never got a confirmation for its write of the value 4. Which value does a client read now?',
-        answers: ['4, the unconfirmed value', '3, the last confirmed value', '2, the last value that Server {first} saw'],
-        why:
-          'Server {head} had the highest zxid, so it won the election. A new leader commits every proposal in its log. After ConnectionLoss, a client must check whether its write was applied before it retries.',
+        answers: [
+          '4, the unconfirmed value',
+          '3, the last confirmed value',
+          '2, the last value that Server {first} saw',
+        ],
+        why: 'Server {head} had the highest zxid, so it won the election. A new leader commits every proposal in its log. After ConnectionLoss, a client must check whether its write was applied before it retries.',
       },
       'zh-CN': {
         action: '先后启动服务器 {first} 和服务器 {second}。',

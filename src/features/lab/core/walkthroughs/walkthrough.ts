@@ -18,7 +18,10 @@ export const WALKTHROUGH_OBSERVER_NAME = 'guest';
 
 export const GLOSSARY_TERMS = [
   'node',
-  'roles', 'zab', 'quorum', 'looking',
+  'roles',
+  'zab',
+  'quorum',
+  'looking',
   'epoch',
   'zxid',
   'proposal',
@@ -30,7 +33,10 @@ export const GLOSSARY_TERMS = [
   'session',
   'ephemeral',
   'sequential',
-  'observer', 'splitBrain', 'staleRead', 'herd',
+  'observer',
+  'splitBrain',
+  'staleRead',
+  'herd',
 ] as const;
 export type GlossaryTerm = (typeof GLOSSARY_TERMS)[number];
 

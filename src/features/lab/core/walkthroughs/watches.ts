@@ -17,13 +17,15 @@ export const watchesWalkthrough: Walkthrough = {
       ],
       right: 1,
       en: {
-        action: 'Client B reads a znode and sets a watch. Client A writes 2, then 3. Client B calls sync to wait until its server has both writes.',
+        action:
+          'Client B reads a znode and sets a watch. Client A writes 2, then 3. Client B calls sync to wait until its server has both writes.',
         question: 'How many watch events does client B receive?',
         answers: ['Two events, with the new values', 'One event, without a value', 'No events, until it polls'],
         why: 'A standard watch is triggered only once. The event identifies the znode that changed, but does not contain the new data.',
       },
       'zh-CN': {
-        action: '客户端 B 读取节点并注册监听。客户端 A 先后写入 2 和 3。客户端 B 调用 sync，等待所连服务器同步这两次写入。',
+        action:
+          '客户端 B 读取节点并注册监听。客户端 A 先后写入 2 和 3。客户端 B 调用 sync，等待所连服务器同步这两次写入。',
         question: '客户端 B 会收到几个监听事件？',
         answers: ['两个，且带有新值', '一个，且不带新值', '收不到，需要主动轮询'],
         why: '普通监听是一次性的，触发后即失效。事件只说明哪个节点发生了变更，不包含新数据。',
@@ -74,8 +76,7 @@ export const watchesWalkthrough: Walkthrough = {
         action: 'Client B adds a persistent watch. Client A writes twice.',
         question: 'How many watch events does client B receive this time?',
         answers: ['Two events', 'One event'],
-        why:
-          'A persistent watch (addWatch, since ZooKeeper 3.6) stays active after it is triggered. Its events contain no data either. It does not report changes that happened while the client was disconnected.',
+        why: 'A persistent watch (addWatch, since ZooKeeper 3.6) stays active after it is triggered. Its events contain no data either. It does not report changes that happened while the client was disconnected.',
       },
       'zh-CN': {
         action: '客户端 B 注册持久监听，客户端 A 写入两次。',

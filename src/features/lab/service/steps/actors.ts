@@ -24,9 +24,7 @@ const EXEC_TIMEOUT_MS = 600_000;
 async function addActor(name: string, servers: readonly LabServerState[], { labSession: lab, steps }: LabStepContext) {
   await lab.removeActors([name]);
   if (lab.actors.size >= MAX_LAB_CLIENTS_AND_PROGRAMS)
-    throw createLabStepError(
-      labErrors.tooManyClients({ n: MAX_LAB_CLIENTS_AND_PROGRAMS }),
-    );
+    throw createLabStepError(labErrors.tooManyClients({ n: MAX_LAB_CLIENTS_AND_PROGRAMS }));
   const ports = new Map(
     await Promise.all(servers.map(async (server) => [server.id, await lab.openLink(name, server)] as const)),
   );
@@ -143,7 +141,8 @@ export const LAB_CLIENT_AND_PROGRAM_STEPS = {
       context.signal,
       EXEC_TIMEOUT_MS,
     );
-    if (program?.exit !== 0) throw createLabStepError(labErrors.exited({ name: command[0] ?? '', status: String(program?.exit) }));
+    if (program?.exit !== 0)
+      throw createLabStepError(labErrors.exited({ name: command[0] ?? '', status: String(program?.exit) }));
     return undefined;
   },
   create: runRequest,

@@ -16,7 +16,7 @@ const REREAD_INTERVAL_MS = 250;
 
 const truncate = (text: string): string => text.slice(0, 200);
 const appendLastLine = (cause: MessageText, { transcript: { last } }: LabClientOrProgram): MessageText =>
-last === undefined ? labErrors.withoutOutput({ cause }) : labErrors.withLastLine({ cause, text: truncate(last) });
+  last === undefined ? labErrors.withoutOutput({ cause }) : labErrors.withLastLine({ cause, text: truncate(last) });
 
 /**
  * Repeatedly syncs and reads the tree until the expectation is met.
@@ -49,7 +49,8 @@ async function expectInTree(
       false,
     ),
   );
-  if (!met) throw createLabStepError(labErrors.timedOut({ seconds: (ms ?? DEFAULT_STEP_TIMEOUT_MS) / 1_000, cause: found }));
+  if (!met)
+    throw createLabStepError(labErrors.timedOut({ seconds: (ms ?? DEFAULT_STEP_TIMEOUT_MS) / 1_000, cause: found }));
   return undefined;
 }
 
@@ -70,8 +71,11 @@ function waitForLine<T>(
     return found;
   };
   const describeSilence = (): MessageText =>
-appendLastLine(actor.transcript.count(text) > 0 ? labErrors.printedEarlier({ name }) : labErrors.notPrinted({ name }), actor);
-return lab.waitUntil<T>(checkOutput, describeSilence, signal, ms);
+    appendLastLine(
+      actor.transcript.count(text) > 0 ? labErrors.printedEarlier({ name }) : labErrors.notPrinted({ name }),
+      actor,
+    );
+  return lab.waitUntil<T>(checkOutput, describeSilence, signal, ms);
 }
 
 const expectSilence: LabStepHandler = async ({ client, others: [successor], value, ms }, context) => {
@@ -95,10 +99,13 @@ const expectSilence: LabStepHandler = async ({ client, others: [successor], valu
     const printed = transcript.find(text, successorLine?.atMs);
     if (printed === undefined) return clock.monotonicMs() >= endMs;
     const seconds = ((printed.atMs - (successorLine ?? transcript.since).atMs) / 1_000).toFixed(2);
-const params = { name: client, text: truncate(printed.text), seconds };
-if (successor !== undefined && successorLine !== undefined)
-throw createLabStepError(labErrors.printedAfterSuccessor({ ...params, successor, first: truncate(successorLine.text) }));
-throw createLabStepError(transcript.since.isSwitch ? labErrors.printedAfterAction(params) : labErrors.printedAfterStart(params),
+    const params = { name: client, text: truncate(printed.text), seconds };
+    if (successor !== undefined && successorLine !== undefined)
+      throw createLabStepError(
+        labErrors.printedAfterSuccessor({ ...params, successor, first: truncate(successorLine.text) }),
+      );
+    throw createLabStepError(
+      transcript.since.isSwitch ? labErrors.printedAfterAction(params) : labErrors.printedAfterStart(params),
     );
   };
   await lab.waitUntil(wasSilent, () => '', signal, Infinity);
@@ -111,13 +118,18 @@ export const LAB_EXPECT_STEPS = {
       return lab
         .waitUntil(
           () => lab.leader === undefined,
-() => labErrors.stillLeader({ servers: lab.statusText }),
+          () => labErrors.stillLeader({ servers: lab.statusText }),
           signal,
           ms,
         )
         .then(() => undefined);
     const withQuorum = () => lab.leader !== undefined && canReachQuorum(lab.state, lab.leader.id) && lab.leader;
-    const { id, epoch } = await lab.waitUntil(withQuorum, () => labErrors.noLeader({ servers: lab.statusText }), signal, ms);
+    const { id, epoch } = await lab.waitUntil(
+      withQuorum,
+      () => labErrors.noLeader({ servers: lab.statusText }),
+      signal,
+      ms,
+    );
     if (name !== '') lab.names.set(name, id);
     return `server ${id}, epoch ${String(epoch)}`;
   },
@@ -145,7 +157,9 @@ export const LAB_EXPECT_STEPS = {
     expectInTree(step, context, async (session) => {
       const { stat } = await session.exists(step.path);
       if ((stat?.numChildren ?? 0) === step.amount) return null;
-      return stat === null ? labErrors.znodeMissing({ path: step.path }) : labErrors.childCount({ path: step.path, n: stat.numChildren });
+      return stat === null
+        ? labErrors.znodeMissing({ path: step.path })
+        : labErrors.childCount({ path: step.path, n: stat.numChildren });
     }),
   async expectSays({ client, value, ms }, context) {
     await waitForLine(client, value ?? '', context, ms, ({ transcript }) => transcript.matchNext(value ?? ''));

@@ -82,12 +82,9 @@ function checkProcessStep(lab: LabSession, endpoint: string, verb: ProcessVerb):
   if (state !== 'running' && state !== 'paused' && state !== 'starting')
     throw createLabStepError(labErrors.notRunning({ id: endpoint }));
   if (verb === 'kill' || verb === 'stop') return;
-  if (actor?.client !== undefined)
-    throw createLabStepError(labErrors.cannotPauseClient({ name: endpoint }));
-  if (!lab.deps.machine.canPause)
-    throw createLabStepError(labErrors.cannotPauseOnWindows({ name: endpoint }));
-  if (verb === 'pause' && state === 'starting')
-    throw createLabStepError(labErrors.stillStarting({ id: endpoint }));
+  if (actor?.client !== undefined) throw createLabStepError(labErrors.cannotPauseClient({ name: endpoint }));
+  if (!lab.deps.machine.canPause) throw createLabStepError(labErrors.cannotPauseOnWindows({ name: endpoint }));
+  if (verb === 'pause' && state === 'starting') throw createLabStepError(labErrors.stillStarting({ id: endpoint }));
 }
 
 async function signalActor(
@@ -138,10 +135,7 @@ const createLinkFaultStep =
  */
 async function requireHealthyEnsemble({ labSession: lab, signal }: LabStepContext, except = 0): Promise<void> {
   const down = lab.observer.servers.some(({ id, state }) => id !== except && state !== 'running');
-  if (down || lab.links.faulty.some(({ cut }) => cut))
-    throw createLabStepError(
-      labErrors.unhealthy(),
-    );
+  if (down || lab.links.faulty.some(({ cut }) => cut)) throw createLabStepError(labErrors.unhealthy());
   await lab.waitUntilStable(signal);
 }
 

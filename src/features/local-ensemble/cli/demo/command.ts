@@ -24,15 +24,21 @@ Documentation: docs/local-ensembles.md
 
 /** Registers the `demo` command with the commander program. */
 export function addDemoCommand(program: Command, onParsed: (command: DemoCommand) => void): void {
-  const command = program.command('demo')
+  const command = program
+    .command('demo')
     .description('run sample clients that use locks, elections and service registration')
-    .argument('<hosts>', 'connection string of servers on this machine, such as 127.0.0.1:2181', parseLoopbackConnectString)
+    .argument(
+      '<hosts>',
+      'connection string of servers on this machine, such as 127.0.0.1:2181',
+      parseLoopbackConnectString,
+    )
     .addOption(new Option('--exit-with-parent').hideHelp())
     .addHelpText('after', HELP_FOOTER)
     .allowExcessArguments(false)
     .action((connect: string, { exitWithParent = false }: { readonly exitWithParent?: boolean }) =>
-      onParsed({ kind: 'demo', connect, exitWithParent }));
-addHelpExamples(command, [['Run the sample clients on a local server', 'zooscope demo 127.0.0.1:2181']]);
+      onParsed({ kind: 'demo', connect, exitWithParent }),
+    );
+  addHelpExamples(command, [['Run the sample clients on a local server', 'zooscope demo 127.0.0.1:2181']]);
 }
 
 /**
