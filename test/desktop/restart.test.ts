@@ -92,7 +92,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'a restart', () => {
       const dialog = page.getByRole('dialog', { name: 'New local ensemble' });
       await dialog.getByLabel('Name').fill('mine');
       await dialog.getByRole('radiogroup', { name: 'Voting members' }).getByRole('radio', { name: '1' }).click();
-      await dialog.getByRole('radio', { name: 'Leave them running' }).click();
+      await dialog.getByRole('radio', { name: 'Keep servers running' }).click();
       await dialog.getByRole('button', { name: 'Start', exact: true }).click();
       await page.getByRole('tab', { name: 'mine', selected: true }).waitFor({ timeout: 60_000 });
       await waitUntilConnected(page);

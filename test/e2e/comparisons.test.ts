@@ -21,13 +21,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the proto
     await page.keyboard.press('Enter');
     const column = (name: string) => page.getByRole('region', { name, exact: true });
     const choose = (name: string) => page.getByRole('radio', { name, exact: true }).click();
-    await column('Two-phase commit').getByText('Blocks.').waitFor();
-    await column('ZAB').getByRole('img', { name: '2 sends TRUNC to 3' }).waitFor();
+    await column('Two-phase commit').getByText('Blocked.').waitFor();
+    await column('ZAB').getByRole('img', { name: 'Machine 2 sends TRUNC to machine 3' }).waitFor();
     await captureScreenshotVariants(app, page, 'comparisons-killed');
     expect(await findAxeViolations(page)).toEqual([]);
     await column('ZAB').getByRole('slider').press('ArrowRight');
-    await column('ZAB').getByText('the write counts on all three').waitFor();
-    await choose('It is cut off');
-    await column('Three-phase commit').getByText('counts on 3, and not on 1 and 2').waitFor();
+    await column('ZAB').getByText('committed on all three machines').waitFor();
+    await choose('Leader is isolated');
+    await column('Three-phase commit').getByText('committed on machine 3 but aborted on machines 1 and 2').waitFor();
   });
 });

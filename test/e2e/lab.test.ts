@@ -44,7 +44,7 @@ const waitForServing = (count: string) => getViewSummary(page, `${count} online`
 async function startObserverWalkthrough(): Promise<void> {
   await clickButton('Observers');
   await page.getByRole('radio').first().check();
-  await clickButton('Try it');
+  await clickButton('Run step');
   await page.locator('.verdict').waitFor();
 }
 
@@ -72,13 +72,13 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
       await startObserverWalkthrough();
       await waitForServing('4 of 4');
       expect(await card(1).getByRole('button', { name: 'Kill' }).isDisabled()).toBe(true);
-      await page.getByText('You guessed: It refuses').waitFor();
+      await page.getByText('Your answer: The observer rejects').waitFor();
       await page.getByRole('treeitem', { name: 'walkthrough', expanded: true }).waitFor();
-      await clickButton('Leave');
+      await clickButton('Exit walkthrough');
       await waitForServing('3 of 3');
       await page.getByRole('treeitem', { name: 'walkthrough' }).waitFor({ state: 'detached' });
       process.kill((await listServers())[0]!.pid!, 'SIGKILL');
-      await waitForEvent('Server 1 has crashed, by no switch of the lab: SIGKILL.');
+      await waitForEvent('Server 1 has exited unexpectedly (SIGKILL).');
       await clickCardButton(1, 'Start');
       await waitForServing('3 of 3');
     },
@@ -92,10 +92,10 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
       await waitForServing('2 of 3');
       await waitForSummary('Server 1 is killed.');
       await clickCardButton(2, 'Write');
-      await waitForEvent(/commits create \/lab\/via2-.*servers 2, 3 have it/);
+      await waitForEvent(/commits create \/lab\/via2-.*ACKs from servers 2, 3/);
       await clickCardButton(1, 'Start');
-      await waitForEvent(/Server 1 is behind.*It missed: .*\/lab\/via2-/);
-      await waitForSummary('It missed');
+      await waitForEvent(/Server 1 is behind.*Missed transactions: .*\/lab\/via2-/);
+      await waitForSummary('Missed transactions');
       const findClippedLabels = (chart: Element) =>
         [...chart.querySelectorAll('text')]
           .map((text) => text.getBoundingClientRect())
@@ -105,9 +105,9 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
       await clickCardButton(1, 'Pause');
       await card(1).getByText('paused').waitFor();
       await clickCardButton(1, 'Resume');
-      await clickServerMenuItem(1, 'Stop cleanly');
+      await clickServerMenuItem(1, 'Stop gracefully');
       await card(1).getByText('stopped').waitFor();
-      await clickEnsembleMenuItem('Heal all');
+      await clickEnsembleMenuItem('Clear all faults');
       await waitForServing('3 of 3');
       const api = await app.api();
       const [{ connectionId = '' } = {}] = await api.call('connections.list', {});
@@ -130,17 +130,17 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
       await clickCardButton(oldLeader, 'Write');
       await clickCardButton(1, 'Write');
       await page.getByText(`Waiting for a response: writer${oldLeader}, writer1`).waitFor();
-      await waitForEvent(new RegExp(`proposes create /lab/via${oldLeader}-.*does not count as written`));
+      await waitForEvent(new RegExp(`proposes create /lab/via${oldLeader}-.*is not committed`));
       await card(oldLeader)
         .getByText(/applied …\w+, logged …/)
         .waitFor();
       expect((await card(1).boundingBox())?.y).toBe(cardBox?.y);
       await captureScreenshotVariants(app, page, 'lab-waiting');
       await waitForEvent('commits create /lab/via1-');
-      await waitForEvent('the client cannot know whether it was done');
+      await waitForEvent('the client cannot know whether the request succeeded');
       await waitForSummary('ConnectionLoss');
       await clickButton('Heal all links');
-      await waitForEvent(new RegExp(`It throws away: .*create /lab/via${oldLeader}-.*That is lost`));
+      await waitForEvent(new RegExp(`Discarded proposals: .*create /lab/via${oldLeader}-.*writes are lost`));
       await waitForServing('3 of 3');
       expect(await page.locator('.page .error-note').allInnerTexts()).toEqual([]);
       await captureScreenshotVariants(app, page, 'lab-lost');
@@ -180,25 +180,25 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
       await uploadFile('Open…', 'notepad.lab', Buffer.from('\ufeffkill nobody', 'utf16le'));
       await expect.poll(() => script.inputValue(), POLL).toBe('kill nobody');
       await clickButton('Run');
-      await page.getByRole('dialog').getByText('nobody is called nobody').waitFor();
+      await page.getByRole('dialog').getByText('the name “nobody” is not defined').waitFor();
       await captureScreenshotVariants(app, page, 'lab-script');
       await page.keyboard.press('Escape');
-      await page.getByRole('button', { name: 'The ensemble is parted' }).click();
-      await page.getByText(/Paused at .*the servers keep running/).waitFor();
+      await page.getByRole('button', { name: 'The network is partitioned' }).click();
+      await page.getByText(/Timeline paused at .*the servers keep running/).waitFor();
       expect(await page.locator('.names .role').count()).toBe(3);
       const selectedEvent = page.getByRole('region', { name: 'Lab', exact: true }).locator('.sentence');
       await clickButton('Previous event');
-      expect(await selectedEvent.innerText()).not.toContain('parted');
+      expect(await selectedEvent.innerText()).not.toContain('partitioned');
       await clickButton('Next event');
-      expect(await selectedEvent.innerText()).toContain('parted');
-      await clickButton('Resume live');
+      expect(await selectedEvent.innerText()).toContain('partitioned');
+      await clickButton('Resume timeline');
       const [download] = await Promise.all([
         page.waitForEvent('download'),
-        clickButton('Save…').then(() => clickMenuItem('As a trace')),
+        clickButton('Save…').then(() => clickMenuItem('Save as trace')),
       ]);
       await uploadFile('Open trace…', 'lab.txt', Buffer.from('Server 1 is killed.'));
-      const errorAlert = page.getByRole('alert').filter({ hasText: 'no line of it is an event' });
-      expect(await errorAlert.innerText()).toMatch(/^This file is not a Lab trace\s+no line/);
+      const errorAlert = page.getByRole('alert').filter({ hasText: 'the file contains no events' });
+      expect(await errorAlert.innerText()).toMatch(/^This file is not a Lab trace\s+the file contains/);
       await expect
         .poll(
           () =>
@@ -210,8 +210,8 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
         .toBe(true);
       await uploadFile('Open trace…', 'kept.ndjson', readFileSync(await download.path()));
       await getViewSummary(page, 'Trace kept.ndjson').waitFor();
-      await waitForEvent(/commits createSession of writer2/);
-      await waitForSummary('All lines are mended.');
+      await waitForEvent(/commits createSession for writer2/);
+      await waitForSummary('All network links are healed.');
       expect(await page.getByText('invalid').count()).toBe(0);
       await captureScreenshotVariants(app, page, 'lab-saved');
       await clickButton('Back to Lab');

@@ -160,7 +160,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
         await page.getByRole('dialog').waitFor({ state: 'detached' });
       }
       await page.getByRole('button', { name: 'Start page' }).click();
-      await page.getByRole('button', { name: 'Start a local server' }).first().waitFor();
+      await page.getByRole('button', { name: 'Start local server' }).first().waitFor();
       await checkAccessibility('the start page');
       await captureScreenshot(page, `${theme}-start`);
     },
@@ -207,7 +207,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
     expect(workbench.unseen).toEqual([]);
     expect(workbench.seen).toBeGreaterThan(12);
     await page.getByRole('button', { name: 'Start page' }).click();
-    await page.getByRole('button', { name: 'Start a local server' }).first().waitFor();
+    await page.getByRole('button', { name: 'Start local server' }).first().waitFor();
     const start = await checkFocusVisibility(page, 14);
     expect(start.unseen).toEqual([]);
     expect(start.seen).toBeGreaterThan(7);

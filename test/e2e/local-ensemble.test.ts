@@ -65,9 +65,9 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
 
   test('starts three servers, elects a leader and opens a connection with one click', async () => {
     const { page } = opened;
-    await localServersSection(page).getByText('None yet.').waitFor();
+    await localServersSection(page).getByText('No local servers yet.').waitFor();
     await captureScreenshotVariants(app, page, 'lab-empty');
-    await page.getByRole('button', { name: 'Start a local ensemble' }).click();
+    await page.getByRole('button', { name: 'Start local ensemble' }).click();
     await captureScreenshot(page, 'lab-making');
     await ensembleItem(page).waitFor();
     await captureScreenshot(page, 'lab-starting');
@@ -201,9 +201,9 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
   test('runs alongside a second one, and keeps its data when it is stopped and started', async () => {
     const { page } = opened;
     await goToStartPage(page);
-    // The "Start a local ensemble" button is hidden once an ensemble exists, so that the user does not create a second
+    // The "Start local ensemble" button is hidden once an ensemble exists, so that the user does not create a second
     // one by accident.
-    expect(await page.getByRole('button', { name: 'Start a local ensemble' }).count()).toBe(0);
+    expect(await page.getByRole('button', { name: 'Start local ensemble' }).count()).toBe(0);
     await startAnotherEnsemble(page, 1);
     await waitUntilConnected(page);
     await goToStartPage(page);
@@ -257,7 +257,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
       writeFileSync(file, (texts[index] ?? '').replace(peerElectionPorts, '$1:1'));
     }
     await clickEnsembleAction(page, 'Local ensemble', 'Start');
-    await ensembleItem(page).getByRole('status').getByText('first write…').waitFor();
+    await ensembleItem(page).getByRole('status').getByText('Waiting for a quorum…').waitFor();
     await captureScreenshotVariants(app, page, 'lab-start-long');
     await ensembleItem(page).getByRole('button', { name: 'Cancel starting Local ensemble' }).click();
     await ensembleItem(page).getByRole('status').getByText('Stopped', { exact: true }).waitFor();
@@ -273,9 +273,9 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await clickEnsembleAction(page, 'Local ensemble', 'Delete…');
     const dialog = page.getByRole('dialog', { name: 'Delete “Local ensemble”?' });
     const confirm = dialog.getByRole('button', { name: 'Delete', exact: true });
-    await dialog.getByLabel('Type Local ensemble to delete it').fill('Local ensembl');
+    await dialog.getByLabel('Type Local ensemble to confirm').fill('Local ensembl');
     expect(await confirm.isDisabled()).toBe(true);
-    await dialog.getByLabel('Type Local ensemble to delete it').fill('Local ensemble');
+    await dialog.getByLabel('Type Local ensemble to confirm').fill('Local ensemble');
     await captureScreenshotVariants(app, page, 'lab-delete');
     await confirm.click();
     await getToast(page, 'Deleted “Local ensemble”').waitFor();
@@ -297,10 +297,11 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     const api = await app.api();
     await api.call('settings.set', { theme: 'dark', language: 'zh-CN' });
     await page.getByRole('heading', { name: '本地服务器' }).waitFor();
+    await page.getByRole('tab', { name: '本地集群' }).waitFor();
     await page.getByRole('button', { name: '新建本地集群…' }).waitFor();
     await captureScreenshot(page, 'lab-zh-dark');
     expect(await findLowContrastTexts(page)).toEqual([]);
-    await page.getByRole('button', { name: '“Local ensemble”的操作' }).click();
+    await page.getByRole('button', { name: '“本地集群”的操作' }).click();
     await page.getByRole('menuitem', { name: '删除…' }).waitFor();
     await captureScreenshot(page, 'lab-zh-dark-menu');
     await page.keyboard.press('Escape');
@@ -308,18 +309,18 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await page.getByRole('dialog').getByRole('radio', { name: '1', exact: true }).first().click();
     await page.getByRole('dialog').getByRole('button', { name: '启动', exact: true }).click();
     await page.getByRole('status').getByText('已连接', { exact: true }).waitFor();
-    const created = (await api.call('localEnsemble.list', {})).find(({ name }) => name === '本地服务器');
+    const created = (await api.call('localEnsemble.list', {})).find(({ name }) => name === '本地服务器 2');
     // Kill the ensemble's only server from outside the app.
     process.kill(created?.servers[0]?.pid ?? 0, 'SIGKILL');
-    await page.getByText('其本地服务器出错').waitFor();
+    await page.getByText('本地服务器发生故障').waitFor();
     await page.getByRole('button', { name: '起始页' }).click();
     await page
-      .getByRole('listitem', { name: '本地服务器', exact: true })
+      .getByRole('listitem', { name: '本地服务器 2', exact: true })
       .getByRole('alert')
       .getByText('服务器 1 被信号 SIGKILL 终止')
       .waitFor();
     await captureScreenshot(page, 'lab-zh-failed');
-    await api.call('localEnsemble.remove', { labId: created?.labId ?? '', typedName: '本地服务器' });
+    await api.call('localEnsemble.remove', { labId: created?.labId ?? '', typedName: '本地服务器 2' });
     await api.call('settings.set', { theme: 'light', language: 'en' });
   });
 
@@ -332,7 +333,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await captureScreenshotVariants(app, page, 'lab-paused');
     await clickServerAction(page, id, 'Resume (SIGCONT)');
     await serverItem(page, id).getByText('follower', { exact: true }).waitFor();
-    await clickServerAction(page, id, 'Log and configuration');
+    await clickServerAction(page, id, 'Show log and configuration');
     const dialog = page.getByRole('dialog', { name: `Server ${id} of “Local ensemble”` });
     await dialog.getByText('serving on').waitFor();
     await captureScreenshotVariants(app, page, 'lab-log');
@@ -358,7 +359,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await dialog.getByLabel('Name').fill('mine');
     await dialog.getByRole('radiogroup', { name: 'Voting members' }).getByRole('radio', { name: '1' }).click();
     await dialog.getByLabel('Client port of the first server').fill(String(usedPort));
-    await dialog.getByRole('radio', { name: 'Leave them running' }).click();
+    await dialog.getByRole('radio', { name: 'Keep servers running' }).click();
     await dialog.getByRole('button', { name: 'Start', exact: true }).click();
     await dialog.getByRole('alert').getByText(`Port ${usedPort} is in use`).waitFor();
     await captureScreenshotVariants(app, page, 'lab-options-port');
@@ -369,26 +370,26 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await page.getByRole('tab', { name: 'mine', selected: true }).waitFor();
     await waitUntilConnected(page);
     await goToStartPage(page);
-    await ensembleItem(page, 'mine').getByText('keeps running after exit').waitFor();
+    await ensembleItem(page, 'mine').getByText('keeps running after Zooscope exits').waitFor();
     await ensembleItem(page).getByText('stops with Zooscope').waitFor();
     await captureScreenshotVariants(app, page, 'lab-stays');
   });
 
   test('lets the user select the engine, and reports the path at which Apache ZooKeeper was not found', async () => {
     const { page } = opened;
-    await clickEnsembleAction(page, 'Local server', 'Engine…');
+    await clickEnsembleAction(page, 'Local server', 'Change engine…');
     const dialog = page.getByRole('dialog', { name: 'Engine of “Local server”' });
     await dialog.getByRole('radio', { name: 'Apache ZooKeeper' }).click();
-    await dialog.getByLabel('Folder of Apache ZooKeeper').fill('/nowhere');
+    await dialog.getByLabel('Apache ZooKeeper directory').fill('/nowhere');
     await dialog.getByText('Apache ZooKeeper was not found').waitFor();
-    await dialog.getByText('/nowhere is not there').waitFor();
-    expect(await dialog.getByRole('button', { name: 'Use from the next start' }).isDisabled()).toBe(true);
+    await dialog.getByText('/nowhere does not exist').waitFor();
+    expect(await dialog.getByRole('button', { name: 'Save' }).isDisabled()).toBe(true);
     await captureScreenshotVariants(app, page, 'lab-engine-missing');
-    await dialog.getByLabel('Folder of Apache ZooKeeper').fill('');
-    await dialog.getByText('/nowhere is not there').waitFor({ state: 'detached' });
+    await dialog.getByLabel('Apache ZooKeeper directory').fill('');
+    await dialog.getByText('/nowhere does not exist').waitFor({ state: 'detached' });
     await captureScreenshotVariants(app, page, 'lab-engine');
     await dialog.getByRole('radio', { name: 'Embedded' }).click();
-    await dialog.getByRole('button', { name: 'Use from the next start' }).click();
+    await dialog.getByRole('button', { name: 'Save' }).click();
     await dialog.waitFor({ state: 'detached' });
   });
 

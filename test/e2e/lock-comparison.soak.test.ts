@@ -30,14 +30,22 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium', 'sqlite', '
       return page.locator('.lock').allInnerTexts();
     };
     const matchingTexts = (...patterns: RegExp[]) => patterns.map((pattern): unknown => expect.stringMatching(pattern));
-    expect(await runScenario('A dies')).toEqual(
-      matchingTexts(/SQLite 3[^]*Nobody notices/, /Redis \d[^]*The key expired/, /ended A’s session/),
+    expect(await runScenario('Holder crashes')).toEqual(
+      matchingTexts(
+        /SQLite 3[^]*does not detect the crash/,
+        /Redis \d[^]*The key expired/,
+        /expired client A’s session/,
+      ),
     );
-    expect(await runScenario('A works too long')).toEqual(
-      matchingTexts(/A gave it back/, /Two holders, and nothing tells A/, /A gave it back/),
+    expect(await runScenario('Holder exceeds lease')).toEqual(
+      matchingTexts(
+        /Client A released the lock/,
+        /Both clients act as the lock holder, and client A is never notified/,
+        /Client A released the lock/,
+      ),
     );
-    expect(await runScenario('A is paused')).toEqual(
-      matchingTexts(/A gave it back/, /nothing tells A/, /Two holders until A hears/),
+    expect(await runScenario('Holder is paused')).toEqual(
+      matchingTexts(/Client A released the lock/, /client A is never notified/, /lock holder until client A learns/),
     );
     await captureScreenshotVariants(app, page, 'comparisons-locks');
     expect(await findAxeViolations(page)).toEqual([]);

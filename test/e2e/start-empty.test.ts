@@ -37,7 +37,7 @@ describeWithPrerequisites(['chromium'], 'the empty start page', () => {
     await page.getByRole('button', { name: 'Actions for Local ensemble', exact: true }).click();
     await page.getByRole('menuitem', { name: 'Delete…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Delete “Local ensemble”?' });
-    await dialog.getByLabel('Type Local ensemble to delete it').fill('Local ensemble');
+    await dialog.getByLabel('Type Local ensemble to confirm').fill('Local ensemble');
     await dialog.getByRole('button', { name: 'Delete', exact: true }).click();
     await page.getByText('No connections yet').waitFor();
     await page.getByRole('button', { name: 'Start with options…' }).waitFor();

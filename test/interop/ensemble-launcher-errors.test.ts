@@ -72,7 +72,7 @@ describe('creating an ensemble', () => {
     // The occupied port is the client port of the third server.
     expectRefused(
       await runLauncherUntilExit(['--dir', dir, '--client-port', String(port - 2)]),
-      `client port ${port} of server 3 is taken: choose others with --client-port`,
+      `client port ${port} of server 3 is in use. Choose other ports with --client-port`,
       dir,
     );
     expect(readDirectoryContents(dir)).toEqual([]);
@@ -83,12 +83,16 @@ describe('creating an ensemble', () => {
     writeFileSync(join(dir, 'notes.txt'), 'mine');
     expectRefused(
       await runLauncherUntilExit(['--dir', dir, '--client-port', '0']),
-      `${dir} holds other things (notes.txt) and no ensemble`,
+      `${dir} is not an ensemble directory, and contains other files (notes.txt)`,
       dir,
     );
     expect(readdirSync(dir).filter((name) => !name.startsWith('.'))).toEqual(['notes.txt']);
     const file = join(dir, 'notes.txt');
-    expectRefused(await runLauncherUntilExit(['--dir', file, '--client-port', '0']), `${file} cannot be used: `, file);
+    expectRefused(
+      await runLauncherUntilExit(['--dir', file, '--client-port', '0']),
+      `cannot use directory ${file}: `,
+      file,
+    );
   });
 
   test('fails if Apache ZooKeeper is not in the given folder', async () => {
@@ -96,7 +100,7 @@ describe('creating an ensemble', () => {
     const result = await runLauncherUntilExit(['--engine', 'apache', '--zookeeper', '/nowhere/at/all', '--dir', dir]);
     expectRefused(
       result,
-      'Apache ZooKeeper was not found: /nowhere/at/all is not there. Name its folder with --zookeeper or ZOOKEEPER_HOME',
+      'Apache ZooKeeper was not found: /nowhere/at/all does not exist. Specify its directory with --zookeeper or ZOOKEEPER_HOME',
       dir,
     );
     expect(existsSync(dir)).toBe(false);
@@ -135,7 +139,7 @@ describeWithPrerequisites(['kazoo'], 'an existing ensemble', () => {
     const result = await runLauncherUntilExit(['--dir', dir()]);
     expect(result).toMatchObject({ code: 2, out: '' });
     expect(result.err).toMatch(
-      /^zooscope: server 2 did not start: exit code 2: [^\n]*damaged[^\n]*; its log: [^\n]*server-2\/server\.log\n$/,
+      /^zooscope: server 2 failed to start: exit code 2: [^\n]*damaged[^\n]*\. See [^\n]*server-2\/server\.log\n$/,
     );
     expect(findProcessesUsingDirectory(dir())).toEqual([]);
     expect(readFileSync(log).equals(damaged)).toBe(true);
@@ -148,7 +152,7 @@ describeWithPrerequisites(['kazoo'], 'an existing ensemble', () => {
     const expectShapeRefused = async (args: readonly string[], message: string): Promise<void> => {
       expectRefused(
         await runLauncherUntilExit(['--dir', dir(), ...args]),
-        `${dir()} holds an ensemble of 3 servers, not of ${message}: choose another directory`,
+        `${dir()} contains an ensemble of 3 servers, but you requested ${message}. Choose another directory`,
         dir(),
       );
     };
@@ -163,7 +167,7 @@ describeWithPrerequisites(['kazoo'], 'an existing ensemble', () => {
     cpSync(dir(), copy, { recursive: true, filter: (name) => !name.endsWith('.sock') });
     expectRefused(
       await runLauncherUntilExit(['--dir', copy]),
-      `${join(copy, 'server-1', 'zoo.cfg')}: dataDir is ${join(dir(), 'server-1', 'data')}, not ${join(copy, 'server-1', 'data')}: was the directory moved or copied?`,
+      `${join(copy, 'server-1', 'zoo.cfg')}: dataDir is ${join(dir(), 'server-1', 'data')}, but must be ${join(copy, 'server-1', 'data')}. If the directory was moved or copied`,
       copy,
     );
   });
@@ -174,7 +178,7 @@ describeWithPrerequisites(['kazoo'], 'an existing ensemble', () => {
     await occupyPort(Number(quorumPort));
     expectRefused(
       await runLauncherUntilExit(['--dir', dir()]),
-      `quorum port ${quorumPort} of server 2 is taken: choose another in the line server.2 of every zoo.cfg`,
+      `quorum port ${quorumPort} of server 2 is in use. Change the port in the server.2 line of every zoo.cfg`,
       dir(),
     );
     servers.pop()?.close();
@@ -186,7 +190,7 @@ describeWithPrerequisites(['kazoo'], 'an existing ensemble', () => {
     expect(second).toEqual({
       code: 2,
       out: '',
-      err: `zooscope: ${dir()} is in use by another launcher: choose another directory with --dir, or end that one with --stop\n`,
+      err: `zooscope: ${dir()} is in use by another "zooscope ensemble" process. Stop that process with --stop, or choose another directory with --dir\n`,
     });
     expect(await readTreeAndExpectServersToAgree(ready)).toEqual(tree);
   });
@@ -211,7 +215,7 @@ describeWithPrerequisites(['kazoo'], 'an existing ensemble', () => {
     appendFileSync(file, 'maxSessionTimeout=1\n');
     const result = await runLauncherUntilExit(['--dir', dir()]);
     expect(result).toMatchObject({ code: 2, out: '' });
-    expect(result.err).toMatch(/^zooscope: server 1 did not start: exit code 2: [^\n]*minSessionTimeout[^\n]*\n$/);
+    expect(result.err).toMatch(/^zooscope: server 1 failed to start: exit code 2: [^\n]*minSessionTimeout[^\n]*\n$/);
     writeFileSync(file, text);
   });
 
@@ -261,7 +265,7 @@ describeWithPrerequisites(['kazoo'], 'a full disk', () => {
     await pollUntil('it is told', () => limited.err().endsWith('\n'));
     const { err } = await limited.stop();
     expect(err).toMatch(
-      /^(zooscope: server \d \(pid \d+\) ended by itself: exit code 1: [^\n]*cannot be written: [^\n]*EFBIG[^\n]*\n)+$/,
+      /^(zooscope: server \d \(pid \d+\) exited unexpectedly: exit code 1: [^\n]*cannot be written: [^\n]*EFBIG[^\n]*\n)+$/,
     );
     expect(findProcessesUsingDirectory(dir)).toEqual([]);
     expect(acknowledged).toBeGreaterThan(20);

@@ -157,7 +157,7 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble', () => {
     await using second = launchEnsemble(args, options);
     await using other = await startKazoo((await second.ready()).connect);
     expect(await other.children('/queue')).toHaveLength(3);
-    expect(second.err()).toBe('zooscope: the sample tree was planted before\n');
+    expect(second.err()).toBe('zooscope: the sample data is already loaded\n');
   });
 
   test('reports a killed leader while the others keep serving, and exits after the last server', async () => {
@@ -170,8 +170,8 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble', () => {
     process.kill(leader.pid, 'SIGKILL');
     await pollUntil('it is told', () => launcher.err().endsWith('\n'));
     expect(launcher.err()).toBe(
-      `zooscope: server ${leader.id} (pid ${leader.pid}) ended by itself: signal SIGKILL; its log: ${join(dir, `server-${leader.id}`, 'server.log')}. ` +
-        '2 of 3 run on, and it is not started again\n',
+      `zooscope: server ${leader.id} (pid ${leader.pid}) exited unexpectedly: signal SIGKILL. See ${join(dir, `server-${leader.id}`, 'server.log')}. ` +
+        'The server will not be restarted (2 of 3 servers still running)\n',
     );
     await writeSampleZnodes(
       ready.servers
@@ -187,7 +187,7 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble', () => {
     const { code, err } = await launcher.ended;
     expect(code).toBe(1);
     expect(err).toMatch(
-      /these are no majority, and serve nothing until others are started\nzooscope: [^\n]*\. No server runs any more\n$/,
+      /has lost its quorum, and cannot serve requests until more servers are started\nzooscope: [^\n]*\. No servers are running\n$/,
     );
 
     await using again = launchEnsemble(['--dir', dir, '--json']);

@@ -59,7 +59,7 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble in a script', () => {
       await pollUntil('it is written down', () => existsSync(log) && readFileSync(log, 'utf8').endsWith('\n'));
       expect(readFileSync(log, 'utf8')).toContain('server 3 (pid');
       const second = await runLauncherUntilExit(['--detach', '--dir', dir]);
-      expect(second).toMatchObject({ code: 2, out: '', err: expect.stringContaining('end that one with --stop') });
+      expect(second).toMatchObject({ code: 2, out: '', err: expect.stringContaining('Stop that process with --stop') });
       // A server that was started manually is not a child process of the launcher. --stop must end it anyway, as
       // docs/local-ensembles.md says.
       const manualServer = spawn(process.execPath, [CLI_PATH, 'server', ready.servers[2]?.config ?? ''], {

@@ -27,7 +27,7 @@ test(
       join(import.meta.dirname, '../../examples/lock-service/leader-dies.lab'),
     ]);
     expect(await run.ended, run.out() + run.err()).toBe(0);
-    expect(run.out()).toMatch(/is killed[^]*changes its vote[^]*leads epoch[^]*9 steps passed/);
+    expect(run.out()).toMatch(/is killed[^]*changes its vote[^]*as the leader in epoch[^]*9 steps passed/);
   },
   TEST_TIMEOUT_MS,
 );
@@ -67,12 +67,12 @@ test(
     const run = spawnCli(home, ['lab', 'run', file, '--json', '--events', events]);
     expect(await run.ended, run.err()).toBe(1);
     const { steps, notRun } = JSON.parse(run.out()) as LabReport;
-    expect([steps.at(-1)?.note, notRun]).toEqual(['it ended with 3', 1]);
+    expect([steps.at(-1)?.note, notRun]).toEqual(['node exited with status 3', 1]);
     const server = /server \d$/.exec(steps[0]?.note ?? '')?.[0];
     expect(steps.filter(({ text }) => serverSteps.includes(text)).map(({ note }) => note)).toEqual([
       `on ${server}`,
       '',
-      'the lines of client A to all servers',
+      'the links between client A and all servers',
       '',
       server,
     ]);

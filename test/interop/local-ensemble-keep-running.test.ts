@@ -204,7 +204,7 @@ test('a second app on the same home and a launcher on the same directory are ref
   await endApp();
   const launcher = await launchEnsemble(['--dir', ensemble.dataDir, '--client-port', '0', '--json']).ended;
   expect([launcher.code, launcher.out]).toEqual([2, '']);
-  expect(launcher.err).toContain(`server 1 runs already (pid ${listPids(ensemble)[0]})`);
+  expect(launcher.err).toContain(`server 1 is already running (pid ${listPids(ensemble)[0]})`);
   expect(await countAlive(listPids(ensemble))).toBe(3);
 }, 60_000);
 
@@ -225,7 +225,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
     await expect(
       api.call('localEnsemble.setEngine', { labId, engine: 'apache', zookeeper: home }),
     ).rejects.toMatchObject({
-      failure: { message: expect.stringContaining('has no zookeeper jar') },
+      failure: { message: expect.stringContaining('contain no ZooKeeper JAR file') },
     });
     expect(await api.call('localEnsemble.setEngine', { labId, engine: 'apache', zookeeper: null })).toMatchObject({
       engine: 'apache',

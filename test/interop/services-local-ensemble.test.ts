@@ -164,7 +164,7 @@ test('the CLI launcher can run the same directory, but not at the same time as t
 
   await using launcher = launchEnsemble(['--dir', dataDir, '--json']);
   expect((await launcher.ready()).connect).toBe(connectString);
-  expect((await app.callExpectingFailure('localEnsemble.start', { labId })).message).toContain('another program');
+  expect((await app.callExpectingFailure('localEnsemble.start', { labId })).message).toContain('another process');
   const launcherConnectionId = await app.open(connectString!);
   expect(
     (await app.call('node.read', { connectionId: launcherConnectionId, path: '/by-the-app', watch: false })).data,

@@ -93,7 +93,7 @@ describeWithPrerequisites(['wine'], 'child processes on Node for Windows', () =>
         await pollUntilValueAvailable('the app prints its address', () => parsePrintedUrl(app.stdout()), TIMEOUT_MS),
       );
       page.setDefaultTimeout(TIMEOUT_MS);
-      for (const name of ['Learn how it works', 'Open Lab'])
+      for (const name of ['Learn how ZooKeeper works', 'Open Lab'])
         await page.getByRole('button', { name, exact: true }).click();
       await getViewSummary(page, '3 of 3 online').waitFor();
       await captureScreenshot(page, 'windows-lab');
@@ -117,7 +117,7 @@ describeWithPrerequisites(['wine'], 'child processes on Node for Windows', () =>
     const { code, stdout, stderr } = await wine.zooscope(['lab', 'run', 'test.lab'], {
       env: { WINEPATH: `${tools};C:\\nodejs` },
     });
-    expect(stdout + stderr).toContain('Windows cannot pause a process: use cut 1 and heal 1');
+    expect(stdout + stderr).toContain('cannot pause a process on Windows. Use “cut 1” and “heal 1” instead');
     expect(stdout + stderr).not.toContain('is paused');
     expect(code).toBe(1);
     expect(JSON.parse(readFileSync(wine.hostPath(`${WINDOWS_WORK_DIR}\\args.json`), 'utf8'))).toEqual(args);

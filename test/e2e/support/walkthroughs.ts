@@ -44,8 +44,8 @@ export function defineWalkthroughTests(walkthroughs: readonly Walkthrough[]): vo
       try {
         for (let step = 0; step < steps; step++) {
           await pane.getByRole('radio').first().check();
-          if (title.startsWith('A write') && step === 1) await captureScreenshotVariants(app, page, 'lab-walkthrough');
-          await clickButton('Try it');
+          if (title.startsWith('Quorum') && step === 1) await captureScreenshotVariants(app, page, 'lab-walkthrough');
+          await clickButton('Run step');
           await pane
             .locator('.verdict')
             .nth(step)
@@ -54,21 +54,21 @@ export function defineWalkthroughTests(walkthroughs: readonly Walkthrough[]): vo
             .waitFor();
           expect(await page.locator('.page .error-note').allInnerTexts()).toEqual([]);
         }
-        if (title.includes('fair lock')) {
+        if (title.includes('Fair locks')) {
           await waitForItem('Summary', 'C: ls /walkthrough/fair: [lock-0000000002]');
           const watches = await page
             .getByRole('list', { name: 'Events, newest first' })
-            .getByText(/fires a watch.*fair/)
+            .getByText(/triggers a watch.*fair/)
             .allInnerTexts();
-          expect(watches.map((text) => /of (\w+)/.exec(text)?.[1])).toEqual(['C', 'B']);
+          expect(watches.map((text) => /for (\w+)/.exec(text)?.[1])).toEqual(['C', 'B']);
           const lane = await page.locator('.names').getByText('C', { exact: true }).boundingBox();
           expect(lane!.y + lane!.height).toBeLessThan(720);
         }
         expect(await pane.innerText()).not.toContain('Server ?');
-        if (title.includes('comes back'))
-          await waitForItem('Events, newest first', 'It throws away: setData /walkthrough/x');
+        if (title.includes('Uncommitted'))
+          await waitForItem('Events, newest first', 'Discarded proposals: setData /walkthrough/x');
       } finally {
-        await pane.getByRole('button', { name: 'Leave' }).click();
+        await pane.getByRole('button', { name: 'Exit walkthrough' }).click();
       }
     },
     TEST_MS,

@@ -249,7 +249,7 @@ async function readServerLayout(
         ? [localEnsembleErrors.removedMembersHint({ names: removedServers.join(', ') })]
         : [];
     const mismatch = localEnsembleErrors.memberMismatch({
-      configured: memberIds.join(', ') || '-',
+      configured: memberIds.join(', ') || 'none',
       dir: directory,
       found: ids.join(', '),
     });

@@ -9,7 +9,7 @@ import { runLabScript, type LabStepResult } from '../../../../../src/features/la
 import { LabSession, type LabSessionDeps } from '../../../../../src/features/lab/service/lab-session.ts';
 import { LabOutputTranscript } from '../../../../../src/features/lab/service/transcript.ts';
 import { createCancelSource } from '../../../../../src/core/tasks/cancel.ts';
-import { translateErrorCause } from '../../../../../src/app/view/i18n/causes.ts';
+import { translateBackendMessage } from '../../../../../src/app/view/i18n/backend-messages.ts';
 import '../../../../../src/features/lab/view/messages.ts';
 import { createFakeClock, flushAsyncWork } from '../../../app/service/fake-clock.ts';
 
@@ -70,9 +70,11 @@ test('the expectation passes after its full duration, ignoring earlier output an
 
 test('the expectation fails immediately with the matching line and its time', async () => {
   const step = await runToLastStep('resume a; expect a does not say working for 1min', [[600, 'a', 'working 7']]);
-  expect(step).toMatchObject({ ok: false, note: 'a said “working 7” 0.60 s after the last switch' });
+  expect(step).toMatchObject({ ok: false, note: 'a printed “working 7” 0.60 s after the last fault or repair' });
   expect(step?.ms).toBeLessThan(1_000);
-  expect(translateErrorCause('zh-CN', step?.note ?? '')).toBe('a 在上一次操作 0.60 秒后说了“working 7”');
+  expect(translateBackendMessage('zh-CN', step?.noteKeyed ?? '')).toBe(
+    '上一次注入或恢复故障 0.60 秒后，a 输出了“working 7”',
+  );
 });
 
 test('the expectation also checks a line that an earlier expectation has skipped', async () => {
@@ -81,7 +83,7 @@ test('the expectation also checks a line that an earlier expectation has skipped
       [200, 'a', 'working'],
       [400, 'a', 'done'],
     ]),
-  ).toMatchObject({ ok: false, note: 'a said “working” 0.20 s after its start' });
+  ).toMatchObject({ ok: false, note: 'a printed “working” 0.20 s after it started' });
 });
 
 test('with a successor, the expectation starts at the successor’s first matching line, which is required', async () => {
@@ -92,11 +94,13 @@ test('with a successor, the expectation starts at the successor’s first matchi
   ] as const;
   expect(await runToLastStep(script, handover)).toMatchObject({ ok: true });
   const both = await runToLastStep(script, [...handover, [2_200, 'a', 'working 2'], [2_400, 'b', 'working 9']]);
-  expect(both).toMatchObject({ ok: false, note: 'b said “working 9” 0.40 s after a said “working 1”' });
-  expect(translateErrorCause('zh-CN', both?.note ?? '')).toBe('a 说出“working 1” 0.40 秒后，b 说了“working 9”');
+  expect(both).toMatchObject({ ok: false, note: 'b printed “working 9” 0.40 s after a printed “working 1”' });
+  expect(translateBackendMessage('zh-CN', both?.noteKeyed ?? '')).toBe(
+    'a 输出“working 1” 0.40 秒后，b 输出了“working 9”',
+  );
   expect(await runToLastStep(script, [])).toMatchObject({
     ok: false,
-    note: 'after 30 s, a has not said it; it has said nothing',
+    note: 'timed out after 30 s: a has not printed the text (no output)',
   });
 });
 

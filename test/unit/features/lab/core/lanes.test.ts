@@ -51,7 +51,7 @@ test('a stored event file is parsed with every field, and is narrated in both la
     LINES.slice(1).map((line, at) => ({ ...(JSON.parse(line) as object), seq: at + 1 })),
   );
   expect(narrate(fullRecording).join('\n')).toMatch(
-    /fires a watch of B[^]*is killed[^]*leads epoch 2[^]*It throws away: setData \/x/,
+    /triggers a watch for B[^]*is killed[^]*as the leader in epoch 2[^]*Discarded proposals: setData \/x/,
   );
   expect(
     narrate(fullRecording, timelineMessagesZhCn).filter((sentence) => !/\p{Script=Han}|：/u.test(sentence)),
@@ -63,9 +63,7 @@ test("the highlights are the leader, the last action, the expired session and th
   expect(
     selectTimelineHighlights(buildTimelineMarks(fullRecording.events, {})).map(({ event }) => event),
   ).toMatchObject([{ role: 'leader', epoch: 2 }, { verb: 'start' }, { kind: 'expired' }, { how: 'SNAP', peer: 3 }]);
-  expect(narrate(fullRecording)).toContain(
-    'Server 3 finds the election decided without it: servers 1, 2 are for Server 2.',
-  );
+  expect(narrate(fullRecording)).toContain('Server 3 learns that servers 1, 2 have already elected Server 2.');
 });
 
 test('the highlights omit a leader that was killed', () => {
@@ -138,7 +136,7 @@ test('server states and last logged zxids are reconstructed for any point in tim
 
 test('the narration explains a snapshot sync, and has no UUIDs or wire-level operation names', () => {
   expect(narrate(fullRecording).join('\n')).toMatch(
-    /which Server 2 never had, and a log is not cut back across epochs/,
+    /which Server 2 never received\. A log cannot be truncated across epochs/,
   );
   expect(narrate(fullRecording).join('\n')).not.toContain('create2');
   const commit = { kind: 'quorum', server: 2, zxid: '0x1', acks: [1, 2], voters: 3, session: '0xb' };
@@ -146,19 +144,19 @@ test('the narration explains a snapshot sync, and has no UUIDs or wire-level ope
     { ...commit, op: 'error' },
     { ...commit, op: 'delete', path: '/l/_c_7e08167d-86fa-d9ab-d5d8-e320ec22c8ca-lock-0000000000' },
   );
-  expect(narrate({ events, sessions: { '0xb': 'B' } }).map((sentence) => sentence.split(' as ')[0])).toEqual([
-    'Server 2 commits the refusal of a write by B',
+  expect(narrate({ events, sessions: { '0xb': 'B' } }).map((sentence) => sentence.split(' with zxid ')[0])).toEqual([
+    'Server 2 commits an error transaction for a rejected write by B',
     'Server 2 commits delete /l/…lock-0000000000',
   ]);
 });
 
-test('the default view shows no raw packet names and omits the probe write', () => {
+test('the default view labels only the infrequent packets and omits the probe write', () => {
   const narrator = new TimelineNarrator(timelineMessagesEn, fullRecording.events, {});
   const labels = buildTimelineMarks(fullRecording.events, {})
     .filter(({ event }) => event.kind === 'sent')
     .map((mark) => narrator.formatLabel(mark));
-  expect(labels).toContain('agrees');
-  expect(labels.filter((label) => /^[A-Z]/.test(label))).toEqual([]);
+  expect(labels).toContain('ACKEPOCH');
+  expect(labels.filter((label) => ['PROPOSAL', 'ACK', 'COMMIT', 'NOTIFICATION'].includes(label))).toEqual([]);
   const commits = fullRecording.events.filter((event) => event.kind === 'quorum');
   expect(
     ['/', '/x'].map(
@@ -171,6 +169,14 @@ test('the default view shows no raw packet names and omits the probe write', () 
         ).length,
     ),
   ).toEqual([0, 1]);
+});
+
+test('the reason why a server stops serving is translated in its current and its older wording', () => {
+  const reasons = ['no message from the leader for 5 ticks', 'nothing was heard of the leader for 5 ticks'];
+  const events = createEvents(...reasons.map((reason) => ({ kind: 'ended', server: 1, reason })));
+  expect(narrate({ events, sessions: {} }, timelineMessagesZhCn)).toEqual(
+    reasons.map(() => '服务器 1 停止服务：连续 5 个 tick 未收到 Leader 的消息。'),
+  );
 });
 
 test('an event file opens in UTF-16 with CRLF, and when truncated within a line', () => {
@@ -189,16 +195,16 @@ test('concatenated per-server event files give the same arrows', () => {
     .replace(/,"seq":\d+/g, '');
   const arrows = (recording: LabEventRecording): string[] =>
     narrate(recording)
-      .filter((sentence) => sentence.includes('It arrives'))
+      .filter((sentence) => sentence.includes('The message arrives'))
       .sort();
   expect(arrows(fullRecording).length).toBeGreaterThan(50);
   expect(arrows(parse(joined))).toEqual(arrows(fullRecording));
 });
 
 test('an empty, newer or oversized event file is rejected with the reason', () => {
-  expect(() => parse('')).toThrow('no line of it is an event');
-  expect(() => parse(STORED.replace('"version":1', '"version":2'))).toThrow('of version 2');
-  expect(() => parseLabRecording(new Uint8Array(MAX_LAB_RECORDING_BYTES + 1))).toThrow('32 MiB at most');
+  expect(() => parse('')).toThrow('the file contains no events');
+  expect(() => parse(STORED.replace('"version":1', '"version":2'))).toThrow('format version 2');
+  expect(() => parseLabRecording(new Uint8Array(MAX_LAB_RECORDING_BYTES + 1))).toThrow('the limit of 32 MiB');
 });
 
 test('a line with a corrupt field is either narrated correctly or counted as skipped', () => {

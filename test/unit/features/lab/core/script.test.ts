@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom, type Random } from '../../../../../src/core/base/random.ts';
+import { labErrors } from '../../../../../src/features/lab/core/messages.ts';
 import { LAB_SCRIPT_GRAMMAR } from '../../../../../src/features/lab/core/script/grammar.ts';
 import {
   MAX_REPORTED_SCRIPT_ERRORS,
@@ -13,8 +14,8 @@ import {
 import { getLabScriptEnsembleConfig } from '../../../../../src/features/lab/core/script/ensemble-config.ts';
 import { WALKTHROUGHS } from '../../../../../src/features/lab/core/walkthroughs/walkthroughs.ts';
 import { quoteCommandArgument } from '../../../../../src/core/model/command-tokenizer.ts';
-import type { UsageError } from '../../../../../src/core/model/errors.ts';
-import { translateErrorCause } from '../../../../../src/app/view/i18n/causes.ts';
+import { getErrorText, joinMessages } from '../../../../../src/core/base/keyed-message.ts';
+import { translateBackendMessage } from '../../../../../src/app/view/i18n/backend-messages.ts';
 import '../../../../../src/features/lab/view/messages.ts';
 
 test('the parser ignores case, whitespace, comments and line-ending style', () => {
@@ -29,60 +30,69 @@ test('the parser ignores case, whitespace, comments and line-ending style', () =
 });
 
 test.each([
-  ['kil 1', 'line 1: “kil 1”: there is no such step'],
-  ['wait 5', 'TIME is as 200ms'],
-  ['kill old', 'nobody is called old'],
-  ['kill 4', 'the servers are 1 to 3'],
-  ['kill 1\nservers 5', 'line 2: “servers 5”: it has to stand before'],
+  ['kil 1', 'line 1: “kil 1”: invalid step'],
+  ['wait 5', 'such as 200ms'],
+  ['kill old', '“old” is not defined'],
+  ['kill 4', 'the server ID must be from 1 to 3'],
+  ['kill 1\nservers 5', 'line 2: “servers 5”: ensemble settings must come before'],
   ['servers 12', 'from 2 to 9'],
   ['client A; expect A never said “working”', 'curly quotes'],
-  ['exec echo "a', 'ends within "'],
+  ['exec echo "a', 'unclosed quote or a trailing backslash (")'],
 ])('the script %j is rejected before it runs', (script, message) => {
   expect(() => getLabScriptEnsembleConfig(parseLabScript(script))).toThrow(message);
 });
 
-function listErrors(script: string): string[] {
+function listErrors(script: string, language: 'en' | 'zh-CN' = 'en'): string[] {
   try {
     const { steps, mistakes } = parseLabScriptLeniently(script);
     getLabScriptEnsembleConfig(steps, mistakes);
     return [];
   } catch (error) {
-    return (error as UsageError).message.split('\n');
+    return translateBackendMessage(language, getErrorText(error)).split('\n');
   }
 }
 
 test.each([
-  ['expect b say working', 'there is no such step; did you mean “expect b says working”?'],
-  ['expect b "have lock"', 'there is no such step; did you mean “expect b says "have lock"”?'],
-  ['expect 1 leader', 'there is no such step; did you mean “expect 1 is leader”?'],
-  ['cut sever of b', 'there is no such step; did you mean “cut server of b”?'],
-  ['expect b say have lock', 'write “expect CLIENT says TEXT [within TIME]”; TIME'],
-  ['expect b does not say working', 'write “expect CLIENT does not say TEXT [after SUCCESSOR] for TIME”; TIME'],
-  ['expect b to work well', 'an expectation has one of these: leader, is,'],
-  ['spawn c on 1', 'write “spawn NAME [on WHO] COMMAND...”'],
-  ['spawn c on 4 node', 'the servers are 1 to 3'],
-  ['kill leder', 'nobody is called leder; did you mean “leader”?'],
-  ['name b as s', 'b is no server: for the one that it is connected to, write “server of b”'],
-  ['expect b is leader', 'b is no server: for the one'],
-  ['restart b', 'b is no server: begin it anew with spawn'],
-  ['cut b as s; heal s', 'nobody is called s; only a server is named by as: write “name server of b as s”'],
-  ['name 1 as s; cut server of s', 's is no client and no program'],
-  ['expect b does not say x after b for 1s', 'b cannot be its own successor'],
+  ['expect b say working', 'invalid step. Did you mean “expect b says working”?'],
+  ['expect b "have lock"', 'invalid step. Did you mean “expect b says "have lock"”?'],
+  ['expect 1 leader', 'invalid step. Did you mean “expect 1 is leader”?'],
+  ['cut sever of b', 'invalid step. Did you mean “cut server of b”?'],
+  ['expect b say have lock', 'invalid syntax. Expected “expect CLIENT says TEXT [within TIME]”. TIME'],
+  [
+    'expect b does not say working',
+    'invalid syntax. Expected “expect CLIENT does not say TEXT [after SUCCESSOR] for TIME”. TIME',
+  ],
+  ['expect b to work well', 'an expect step must contain one of these keywords: leader, is,'],
+  ['spawn c on 1', 'invalid syntax. Expected “spawn NAME [on WHO] COMMAND...”'],
+  ['spawn c on 4 node', 'the server ID must be from 1 to 3'],
+  ['kill leder', 'the name “leder” is not defined. Did you mean “leader”?'],
+  ['name b as s', 'b is not a server. To refer to the server that it is connected to, use “server of b”'],
+  ['expect b is leader', 'b is not a server. To refer'],
+  ['restart b', 'b is not a server. To start it again, use a “spawn” step'],
+  [
+    'cut b as s; heal s',
+    'the name “s” is not defined, because “as” can name only a server. Use “name server of b as s”',
+  ],
+  ['name 1 as s; cut server of s', 's is not a client or a program'],
+  ['expect b does not say x after b for 1s', 'the name after “after” must be different from b'],
 ])('the error for %j suggests a correction', (line, hint) => {
   expect(listErrors(`spawn b node\n${line}`)).toEqual([expect.stringContaining(`”: ${hint}`)]);
 });
 
 test('all invalid lines are reported together, in both languages, without follow-on errors', () => {
-  const errors = listErrors(
-    'servers 12\nspwan a node\nkil leader as old\nstart old\nkill 13\npause aa\nspawn b "node\nname 1 2 as s\ncut b s\nname a as t\nheal t',
-  );
+  const script =
+    'servers 12\nspwan a node\nkil leader as old\nstart old\nkill 13\npause aa\nspawn b "node\nname 1 2 as s\ncut b s\nname a as t\nheal t';
+  const errors = listErrors(script);
   expect(errors.map((line) => /\d+/.exec(line)?.[0]).join()).toBe('1,2,3,5,6,7,8,10');
-  expect(translateErrorCause('zh-CN', errors.slice(4).join('\n')).split('\n')).toEqual(
+  expect(listErrors(script, 'zh-CN').slice(4)).toEqual(
     Array.from({ length: 4 }, (): unknown => expect.stringMatching(/^第 \d+ 行：“.*”：.*\p{Script=Han}/u)),
   );
   const many = listErrors('kil 1\n'.repeat(100_000));
-  expect([many.length, many.at(-1)]).toEqual([MAX_REPORTED_SCRIPT_ERRORS + 1, 'there are more mistakes than these 20']);
-  expect(translateErrorCause('zh-CN', many.join('\n'))).not.toMatch(/there/);
+  expect([many.length, many.at(-1)]).toEqual([
+    MAX_REPORTED_SCRIPT_ERRORS + 1,
+    'the script has more errors. Only the first 20 are shown',
+  ]);
+  expect(listErrors('kil 1\n'.repeat(30), 'zh-CN').join('\n')).not.toMatch(/invalid|errors/);
 });
 
 test('“server” and “of” can be used as names', () => {
@@ -174,19 +184,16 @@ test('a line with a corrupted token parses as one step, or is rejected with its 
     try {
       outcome = `${parseLabScript(`\n${tokens.join(' ')}`, ['A', 'Z']).length} step`;
     } catch (error) {
-      outcome = translateErrorCause('zh-CN', (error as UsageError).message);
+      outcome = translateBackendMessage('zh-CN', getErrorText(error));
     }
-    expect(outcome).toMatch(/^1 step$|^第 2 行：“.*”：\p{Script=Han}(?!.* (is as|stands in|is a) )/u);
+    expect(outcome).toMatch(/^1 step$|^第 2 行：“.*”：\p{Script=Han}(?!.* (must be|is a) )/u);
   }
 });
 
 test('a failed step is translated into Chinese, including the state of each server', () => {
-  expect(
-    translateErrorCause(
-      'zh-CN',
-      'line 3: “expect leader within 1s”: after 1 s, nobody leads a quorum: server 1 is killed, server 2 has crashed, server 3 looks for a leader',
-    ),
-  ).toBe(
-    '第 3 行：“expect leader within 1s”：1 秒后，没有拥有法定多数的 leader：服务器 1 已被杀掉，服务器 2 已崩溃，服务器 3 正在寻找 leader',
+  const servers = joinMessages('comma', [labErrors.killed({ id: 1 }), labErrors.looking({ id: 2 })]);
+  const cause = labErrors.timedOut({ seconds: 1, cause: labErrors.noLeader({ servers }) });
+  expect(translateBackendMessage('zh-CN', labErrors.atLine({ line: 3, text: 'expect leader', cause }))).toBe(
+    '第 3 行：“expect leader”：等待 1 秒后超时：没有获得过半支持的 Leader（服务器 1 已被强制终止，服务器 2 处于 LOOKING 状态）',
   );
 });

@@ -34,9 +34,9 @@ test('similar lines are collapsed, but overlapping output of two programs stays 
     'Server 1 is killed.',
     'b: working 9',
     'a: working 1',
-    'b: working 12  (the last of 4 like lines)',
+    'b: working 12  (the last of 4 similar lines)',
     'b: lost',
-    'a: working 503  (the last of 503 like lines)',
+    'a: working 503  (the last of 503 similar lines)',
   ]);
 });
 
@@ -53,7 +53,7 @@ test('the failure timeline starts at the last fault before any repair, and has a
   expect([lines.length, lines[0], lines[60], lines.at(-1)]).toEqual([
     101,
     'Server 1 is killed.',
-    '… 903 lines are left out …',
+    '… 903 lines omitted …',
     'a: end',
   ]);
   expect(formatFailureTimeline(alternatingOutput(500))).toHaveLength(40);

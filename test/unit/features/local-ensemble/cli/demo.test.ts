@@ -200,7 +200,7 @@ test('the demo command accepts only servers on this machine', () => {
     exitWithParent: false,
   });
   for (const [hosts, problem] of [
-    ['127.0.0.1:2181,zk.example.org', 'zk.example.org may be'],
+    ['127.0.0.1:2181,zk.example.org', 'zk.example.org is not a loopback address'],
     ['127.0.0.1.example.org', 'this machine'],
     ['', 'at least one server'],
   ] as const) {

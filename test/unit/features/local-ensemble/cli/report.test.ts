@@ -35,22 +35,22 @@ test.each([
     'Unrecognized option: -Xbogus\nError: Could not create the Java Virtual Machine.\nError: A fatal exception has occurred. Program will exit.\n',
     'exit code 1: Unrecognized option: -Xbogus',
   ],
-  ['nothing that looks like a reason', 'exit code 1; its log'],
+  ['nothing that looks like a reason', 'exit code 1. See'],
 ])('the start failure message takes the reason from the server log', (log, reason) => {
   const text = formatFailure(log);
-  expect(text).toContain(`server 2 did not start: ${reason}`);
-  expect(text).toMatch(/; its log: \/d\/server-2\/server\.log$/);
+  expect(text).toContain(`server 2 failed to start: ${reason}`);
+  expect(text).toMatch(/\. See \/d\/server-2\/server\.log$/);
   expect(text).not.toContain('\n');
 });
 
 test('the start failure message names the signal and truncates a long reason', () => {
   // The server's output also contains routine `info` lines. They must not appear as the reason for the failure.
   expect(formatFailure('zooscope: warn: a disk is slow\nzooscope: info: a leader is elected')).toContain(
-    'exit code 1: warn: a disk is slow; its log',
+    'exit code 1: warn: a disk is slow. See',
   );
-  expect(formatFailure('zooscope: info: a leader is elected', null, 'SIGKILL')).toContain('signal SIGKILL; its log');
+  expect(formatFailure('zooscope: info: a leader is elected', null, 'SIGKILL')).toContain('signal SIGKILL. See');
   expect(formatFailure('', null, 'SIGKILL')).toBe(
-    'server 2 did not start: signal SIGKILL; its log: /d/server-2/server.log',
+    'server 2 failed to start: signal SIGKILL. See /d/server-2/server.log',
   );
   expect(formatFailure(`zooscope: ${'x'.repeat(5_000)}`).length).toBeLessThan(600);
 });

@@ -80,14 +80,14 @@ test('a directory whose membership is in a dynamic configuration file can be ope
   }
   expect((await open()).places.map(({ clientPort }) => clientPort)).toEqual([6000, 6001]);
   await expect(open({ clientPort: 7000 })).rejects.toThrow(
-    'the client port cannot be changed here: it stands in the line server.1 of every member',
+    'cannot change the client port, because it is set in the server.1 line of every member',
   );
 });
 
 test.each([
-  [{ servers: 3 }, 'holds an ensemble of 2 servers and 1 observer, not of 3 servers and 1 observer'],
-  [{ observers: 0 }, 'holds an ensemble of 2 servers and 1 observer, not of 2 servers'],
-  [{ clientPort: 65_534 }, 'the client ports would run from 65534 to 65536'],
+  [{ servers: 3 }, 'contains an ensemble of 2 servers and 1 observer, but you requested 3 servers and 1 observer'],
+  [{ observers: 0 }, 'contains an ensemble of 2 servers and 1 observer, but you requested 2 servers'],
+  [{ clientPort: 65_534 }, 'the client ports 65534 to 65536 exceed the maximum'],
 ])('an existing directory rejects the request %j', async (request, message) => {
   await createEnsemble({ servers: 2, observers: 1 });
   await expect(open(request)).rejects.toThrow(message);
@@ -100,7 +100,7 @@ test('a directory is rejected if dataDir is a relative path', async () => {
     configFileOf(1),
     `dataDir=${relative(process.cwd(), data).replaceAll('\\', '\\\\').replaceAll('ü', '\\u00fc')}\nclientPort=2181\n`,
   );
-  await expect(open()).rejects.toThrow(`not ${data}: was the directory moved or copied? Correct the line`);
+  await expect(open()).rejects.toThrow(`must be ${data}. If the directory was moved or copied, correct dataDir`);
 });
 
 test('a wrong or missing myid file is detected, except for standalone servers', async () => {
@@ -110,11 +110,9 @@ test('a wrong or missing myid file is detected, except for standalone servers', 
   writeFileSync(myid, ' 02\n\n');
   await checkMyidFiles(places);
   writeFileSync(myid, '3\n');
-  await expect(checkMyidFiles(places)).rejects.toThrow(`${myid} holds "3", and this is server 2: correct it`);
+  await expect(checkMyidFiles(places)).rejects.toThrow(`${myid} contains "3", but must contain the server ID 2`);
   rmSync(myid);
-  await expect(checkMyidFiles(places)).rejects.toThrow(
-    `${myid} is not there: it has to hold 2, the number of this server`,
-  );
+  await expect(checkMyidFiles(places)).rejects.toThrow(`${myid} does not exist. Create it with the server ID 2`);
   await checkMyidFiles(places.map((server) => ({ ...server, peers: null })));
 });
 
@@ -123,9 +121,9 @@ test('a directory is rejected if its server folders do not match the configured 
   mkdirSync(join(directory, 'server-4', 'data', 'version-2'), { recursive: true });
   writeFileSync(configFileOf(4), readFileSync(configFileOf(1)));
   await expect(open()).rejects.toThrow(
-    `${configFileOf(1)}: it speaks of servers 1, 2, 3, and ${directory} has 1, 2, 3, 4: this is no ensemble that was made here`,
+    `${configFileOf(1)}: the configured servers (1, 2, 3) do not match the server directories in ${directory} (1, 2, 3, 4)`,
   );
-  await expect(open()).rejects.toThrow(/What a reconfiguration took out must be moved away: server-4$/);
+  await expect(open()).rejects.toThrow(/move their directories elsewhere: server-4$/);
 });
 
 test('an incomplete directory is recreated, unless it holds data', async () => {
@@ -135,14 +133,14 @@ test('an incomplete directory is recreated, unless it holds data', async () => {
   expect(readdirSync(directory)).toEqual(['server-1']);
 
   mkdirSync(join(directory, 'server-2', 'data', 'version-2'), { recursive: true });
-  await expect(createEnsemble()).rejects.toThrow(`${configFileOf(1)}: it speaks of servers none`);
+  await expect(createEnsemble()).rejects.toThrow(`${configFileOf(1)}: the configured servers (none)`);
   expect(existsSync(join(directory, 'server-2', 'data', 'version-2'))).toBe(true);
 });
 
 test.each([
-  ['version-2', /zooscope server zoo\.cfg, with dataDir=/],
+  ['version-2', /set dataDir=.* in a zoo\.cfg and run: zooscope server zoo\.cfg$/],
   ['zoo_sample.cfg', /zooscope server ".*zoo_sample\.cfg"$/],
-  ['photos', /choose an empty or a new directory$/],
+  ['photos', /Choose an empty or new directory$/],
 ])('the error suggests a next step if the directory contains %s', async (name, message) => {
   mkdirSync(join(directory, name), { recursive: true });
   await expect(open()).rejects.toThrow(message);

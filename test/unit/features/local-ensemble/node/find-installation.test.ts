@@ -37,6 +37,8 @@ test("relative folders are resolved to absolute paths, so that they also work fr
   expect((await findJava(unknownSystem({ JAVA_HOME: relativeHome }))).found?.file).toBe(java);
 });
 
+const withTexts = (...texts: string[]): unknown[] => texts.map((text): unknown => expect.objectContaining({ text }));
+
 describe('finding Java', () => {
   test('prefers JAVA_HOME to PATH, and skips a java that does not run', async () => {
     const javaHomeBinary = createProgram('jdk/bin/java', 0);
@@ -46,18 +48,18 @@ describe('finding Java', () => {
     createProgram('jdk/bin/java', 1);
     expect(await findJava(unknownSystem(env))).toEqual({
       found: { file: pathBinary, version: null },
-      looked: [`${javaHomeBinary} does not run`],
+      looked: withTexts(`${javaHomeBinary} failed to run`),
     });
   });
 
   test('lists the locations it tried when it finds nothing', async () => {
     expect(await findJava(unknownSystem())).toEqual({
       found: null,
-      looked: ['JAVA_HOME is not set', 'there is no java on PATH'],
+      looked: withTexts('JAVA_HOME is not set', 'java is not on PATH'),
     });
     expect(await findJava(unknownSystem({ JAVA_HOME: home }))).toEqual({
       found: null,
-      looked: ['there is no java on PATH', `${join(home, 'bin', 'java')} is not there`],
+      looked: withTexts('java is not on PATH', `${join(home, 'bin', 'java')} does not exist or is not executable`),
     });
   });
 });
@@ -98,22 +100,22 @@ describe('finding the ZooKeeper jars', () => {
     const missingFolder = join(home, 'gone');
     expect(findZooKeeperJars(unknownSystem({ ZOOKEEPER_HOME: join(home, 'zk') }), missingFolder)).toEqual({
       found: null,
-      looked: [`${missingFolder} is not there`],
+      looked: withTexts(`${missingFolder} does not exist`),
     });
     expect(findZooKeeperJars(unknownSystem(), home)).toEqual({
       found: null,
-      looked: [`${home} has no zookeeper jar, nor has its lib`],
+      looked: withTexts(`${home} and its lib directory contain no ZooKeeper JAR file`),
     });
   });
 });
 
 test("the engine's error names what is missing, where it searched and how to fix it", async () => {
   await expect(createApacheLaunchSpec(unknownSystem(), null)).rejects.toThrow(
-    'Apache ZooKeeper was not found: ZOOKEEPER_HOME is not set; there is no zkServer.sh on PATH. Name its folder with --zookeeper or ZOOKEEPER_HOME (on Debian: apt install zookeeper)',
+    'Apache ZooKeeper was not found: ZOOKEEPER_HOME is not set; zkServer.sh is not on PATH. Specify its directory with --zookeeper or ZOOKEEPER_HOME (on Debian: apt install zookeeper)',
   );
   createFile('zk/lib/zookeeper-3.9.2.jar');
   await expect(createApacheLaunchSpec(unknownSystem(), join(home, 'zk'))).rejects.toThrow(
-    'Java was not found: JAVA_HOME is not set; there is no java on PATH. Put java on PATH or set JAVA_HOME (on Debian: apt install default-jre-headless)',
+    'Java was not found: JAVA_HOME is not set; java is not on PATH. Add java to PATH or set JAVA_HOME (on Debian: apt install default-jre-headless)',
   );
 });
 
@@ -153,8 +155,8 @@ test('the engine reports which variable it ignored and what it uses instead', as
     ZOOKEEPER_HOME: join(home, 'gone'),
   };
   expect((await createApacheLaunchSpec(unknownSystem(env), null)).warnings).toEqual([
-    `ZOOKEEPER_HOME is passed over, as ${join(home, 'gone')} is not there; used is ${join(home, 'zk')}`,
-    `JAVA_HOME is passed over, as ${join(home, 'jdk', 'bin', 'java')} is not there; used is ${java}`,
+    `ignoring ZOOKEEPER_HOME, because ${join(home, 'gone')} does not exist. Using ${join(home, 'zk')} instead`,
+    `ignoring JAVA_HOME, because ${join(home, 'jdk', 'bin', 'java')} does not exist or is not executable. Using ${java} instead`,
   ]);
   // ZOOKEEPER_HOME is not consulted when a folder is given.
   expect((await createApacheLaunchSpec(unknownSystem({ ...env, JAVA_HOME: '' }), join(home, 'zk'))).warnings).toEqual(

@@ -130,7 +130,7 @@ describe('local servers', () => {
     expect(exits.map(({ signal }) => signal)).toStrictEqual(['SIGTERM', 'SIGKILL']);
     await expect(manager.start(dir, 4, START_OPTIONS, () => undefined)).rejects.toMatchObject({
       code: 'LocalServerFailed',
-      message: expect.stringContaining('no server 4'),
+      message: expect.stringContaining('does not contain server 4'),
     });
   });
 
@@ -148,7 +148,7 @@ describe('local servers', () => {
       expect((await manager.read(dir))[1]?.clientPort).toBe(server.clientPort);
       await server.stop();
       await expect(manager.start(dir, 1, START_OPTIONS, () => undefined)).rejects.toMatchObject({
-        message: expect.stringContaining(`the election port ${electionPort} of server 1 is taken`),
+        message: expect.stringContaining(`election port ${electionPort} of server 1 is in use`),
       });
     } finally {
       for (const other of others) other.close();
@@ -173,7 +173,7 @@ describe('local servers', () => {
     const { dir } = await manager.create('abc', ensembleOfSize(3));
     const lock = await acquireInstanceLock(join(dir, '.guard'));
     await expect(manager.start(dir, 1, START_OPTIONS, () => undefined)).rejects.toMatchObject({
-      message: expect.stringContaining('another program'),
+      message: expect.stringContaining('another process'),
     });
     await lock?.release();
     const server = await manager.start(dir, 1, START_OPTIONS, () => undefined);

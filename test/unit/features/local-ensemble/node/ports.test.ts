@@ -24,10 +24,10 @@ test('a port that another program uses is reported as taken', async () => {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
-  expect([await describePortProblem(port), await isPortFree(port)]).toEqual(['taken', false]);
+  expect([await describePortProblem(port), await isPortFree(port)]).toEqual(['in use', false]);
   const [client, quorum] = (await findFreePorts(2, new Set([port]))) as [number, number];
   await expect(checkEnsemblePortsFree(serversWithPorts([client, quorum, port]))).rejects.toThrow(
-    `election port ${port} of server 1 is taken: choose another in the line server.1 of every zoo.cfg, as in /d/server-1/zoo.cfg`,
+    `election port ${port} of server 1 is in use. Change the port in the server.1 line of every zoo.cfg, such as /d/server-1/zoo.cfg`,
   );
   server.close();
 });
@@ -36,10 +36,10 @@ test('a port that two servers share is rejected', async () => {
   const [a, b, c, d, e] = (await findFreePorts(5, new Set())) as [number, number, number, number, number];
   await checkEnsemblePortsFree(serversWithPorts([a, b, c]));
   await expect(checkEnsemblePortsFree(serversWithPorts([a, b, c], [a, d, e]))).rejects.toThrow(
-    `client port ${a} of server 2 is the client port of server 1 too: choose others with --client-port`,
+    `client port ${a} of server 2 is also the client port of server 1. Choose other ports with --client-port`,
   );
   await expect(checkEnsemblePortsFree(serversWithPorts([a, b, c], [d, e, b]))).rejects.toThrow(
-    `election port ${b} of server 2 is the quorum port of server 1 too: choose another`,
+    `election port ${b} of server 2 is also the quorum port of server 1. Change the port`,
   );
 });
 
@@ -49,6 +49,6 @@ test('a privileged port is reported as privileged, not as taken', async () => {
     queueMicrotask(() => this.emit('error', refused));
     return this;
   });
-  expect(await describePortProblem(80)).toBe('for the administrator alone');
+  expect(await describePortProblem(80)).toBe('reserved for administrators');
   listen.mockRestore();
 });

@@ -47,7 +47,7 @@ describe('when the app exits', () => {
     runningServers(restarted)[0]?.exit({ code: null, signal: null, logTail: 'the last words' });
     expect((await getFirstEnsemble(restarted))?.servers[0]).toMatchObject({
       state: 'failed',
-      failure: { message: expect.stringMatching(/how is not known[^]*the last words/) },
+      failure: { message: expect.stringMatching(/exit status unknown[^]*the last words/) },
     });
     await restarted.call('localEnsemble.remove', { labId: stays.labId, typedName: 'stays' });
     expect(runningServers(restarted)).toHaveLength(0);

@@ -45,7 +45,10 @@ describe('the sample tree', () => {
     ['{', 'JSON'],
     ['{"nodes":[{"path":"a"}]}', 'begin with /'],
     ['{"nodes":[{"path":"/a","hex":"abc"}]}', 'nodes.0.hex'],
-    ['{"nodes":[{"path":"/a","container":true,"ttlSeconds":5}]}', '/a: a node is of one kind'],
+    [
+      '{"nodes":[{"path":"/a","container":true,"ttlSeconds":5}]}',
+      '/a: only one of sequential, container and ttlSeconds can be set',
+    ],
     ['{"nodes":[{"path":"/a","acl":[{"perms":"xyz","scheme":"world"}]}]}', 'permissions xyz'],
   ])('parser rejects %s', async (document, reason) => {
     await expect(parseSampleTree(document, hash)).rejects.toThrow(UsageError);
