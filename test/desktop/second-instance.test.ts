@@ -87,7 +87,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'links, files and a second la
   test('a second launch opens a relative file name, and reports an invalid link and a missing file', async () => {
     copyExport('订单 1.jsonl');
     await launchAgain('订单 1.jsonl', 'zk://nobody', 'missing.jsonl');
-    await getToast(app.page, 'This link names no ZooKeeper servers: zk://nobody').waitFor();
+    await getToast(app.page, 'This link contains no ZooKeeper server address: zk://nobody').waitFor();
     await app.page.getByRole('dialog', { name: 'Open an export' }).getByText('missing.jsonl').first().waitFor();
     await session.pressKeys('Escape');
     await waitForTab('订单 1.jsonl');

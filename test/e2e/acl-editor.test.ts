@@ -123,7 +123,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await exclude('payments/');
     await page.getByText('3 will change, 3 are excluded').waitFor();
     await exclude('/shop/pay');
-    await page.getByText('Not found by the scan.').waitFor();
+    await page.getByText('The scan did not find this znode.').waitFor();
     await exclude('/elsewhere');
     await page.getByText('Enter a valid path below /shop.').waitFor();
     expect(await page.getByRole('button', { name: 'Apply to 3 znodes…' }).isDisabled()).toBe(true);
@@ -158,7 +158,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await page.getByRole('radio', { name: 'Remove' }).click();
     await page.getByText('No entry would remain').waitFor();
     await clickButton(page, 'Remove entry 2');
-    for (const name of ['Read', 'Write', 'Create', 'Delete']) await checkbox(page, `${name} for entry 1`).click();
+    for (const name of ['Read', 'Write', 'Create', 'Delete'])
+      await checkbox(page, `${name} permission for entry 1`).click();
     await page.getByText('You lose ADMIN on 5 znodes.').waitFor();
     await captureScreenshotVariants(app, page, 'acl-lockout');
 
@@ -175,7 +176,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await apply.click();
     await getToast(page, 'Changed the ACLs of 5 znodes').waitFor();
     expect(await readPerms('/live/payments')).toEqual([15]);
-    await page.getByText('Editing is disabled, because saving would destroy them').waitFor();
+    await page.getByText('Editing is disabled, because saving would overwrite the real hashes').waitFor();
   });
 
   test('a preview cannot be applied while read-only or outdated, and a later change by others is kept', async () => {
@@ -193,7 +194,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await checkbox(page, 'Apply to descendants').click();
     await page.getByText('3 znodes scanned: 0 will change, 3 are unchanged').waitFor();
     await captureScreenshotVariants(app, page, 'acl-unchanged');
-    await checkbox(page, 'Write for entry 1').click();
+    await checkbox(page, 'Write permission for entry 1').click();
     await expectEnabled(true);
     await allowWrites(false);
     await expectEnabled(false);
@@ -224,13 +225,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     expect(await save.isDisabled()).toBe(true);
     await selectDropdownOption(page, 'Scheme of entry 3', 'world');
     await page.getByText('Everyone gains READ.').waitFor();
-    await checkbox(page, 'Admin for entry 1').click();
+    await checkbox(page, 'Admin permission for entry 1').click();
     await captureScreenshotVariants(app, page, 'acl-single');
     await save.click();
     await page.getByRole('alertdialog').getByText('You lose ADMIN on 1 znode.').waitFor();
     await captureScreenshotVariants(app, page, 'acl-single-lockout');
     await clickButton(page.getByRole('alertdialog'), 'Cancel');
-    await checkbox(page, 'Admin for entry 1').click();
+    await checkbox(page, 'Admin permission for entry 1').click();
     await save.click();
     await getToast(page, 'Saved the ACL of /apps').waitFor();
     expect(await readPerms('/apps')).toEqual([31, 7, 1]);
@@ -242,12 +243,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await clickTreeRowMenuItem(page, '/apps/public', 'Set ACL…');
     const dialog = page.getByRole('dialog');
     await dialog.getByText('The selected znodes have different ACLs.').waitFor();
-    await dialog.getByText('The first is /apps/masked.').waitFor();
+    await dialog.getByText('The first such znode is /apps/masked.').waitFor();
     await clickButton(dialog, 'Add entry');
     await selectDropdownOption(dialog, 'Scheme of entry 1', 'world');
     await dialog.getByText('You lose ADMIN on 2 znodes.').waitFor();
     await captureScreenshotVariants(app, page, 'acl-selection');
-    await checkbox(dialog, 'Admin for entry 1').click();
+    await checkbox(dialog, 'Admin permission for entry 1').click();
     await clickButton(dialog, 'Exclude 1 znode');
     await dialog.getByRole('button', { name: /^Change 1 z?node$/ }).click();
     await dialog.waitFor({ state: 'detached' });

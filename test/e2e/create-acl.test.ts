@@ -64,7 +64,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     await captureScreenshotVariants(app, page, 'create-widens');
     await selectDropdownOption(dialog, 'ACL', 'Creator only (auth::cdrwa)');
     await dialog.getByText('lose it on the missing parents: digest:alice').waitFor();
-    await dialog.getByText('No client will have ADMIN on the missing parents').waitFor();
+    await dialog.getByText('No client will have ADMIN permission on the missing parents').waitFor();
     await captureScreenshotVariants(app, page, 'create-drops-admin');
 
     await path.fill('/vault/a/b');
@@ -73,7 +73,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     await selectDropdownOption(dialog, 'ACL', 'Custom…');
     await captureScreenshotVariants(app, page, 'create-own');
     await selectDropdownOption(dialog, 'ACL', 'Same as the parent');
-    await dialog.getByText('Copied from /vault').waitFor();
+    await dialog.getByText('This ACL is copied from /vault').waitFor();
     await captureScreenshotVariants(app, page, 'create-inherited');
     await submit(dialog).click();
     await getToast(page, 'Created /vault/a/b').waitFor();
@@ -107,8 +107,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     await suite.other.delete('/masked');
     await getZnodeDetailPane(page, '/masked').getByRole('button', { name: 'Recreate with this data' }).click();
     const dialog = page.getByRole('dialog', { name: 'Recreate /masked' });
-    await dialog.getByText('Choose “Same as the parent” to copy the ACL of /').waitFor();
-    expect(await dialog.getByRole('combobox', { name: 'ACL' }).innerText()).toBe('Choose an ACL');
+    await dialog.getByText('Select “Same as the parent” to copy the ACL of /').waitFor();
+    expect(await dialog.getByRole('combobox', { name: 'ACL' }).innerText()).toBe('Select an ACL');
     expect(await submit(dialog).isDisabled()).toBe(true);
     await captureScreenshotVariants(app, page, 'create-again-unknown');
     await selectDropdownOption(dialog, 'ACL', 'Creator only (auth::cdrwa)');

@@ -148,7 +148,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     await navigateToNode(page, '/made/container');
     await selectNodeTab(page, 'ACL');
     const table = page.getByRole('table', { name: 'ACL of /made/container' });
-    await table.getByRole('checkbox', { name: 'Delete for entry 1' }).click();
+    await table.getByRole('checkbox', { name: 'Delete permission for entry 1' }).click();
     await getZnodeDetailPane(page, '/made/container').getByRole('button', { name: 'Add user…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Add user' });
     await dialog.getByLabel('User').fill('bob');
@@ -167,7 +167,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
       [1, 'digest'],
     ]);
     await selectNodeTab(page, 'Data');
-    const inspector = page.getByRole('region', { name: 'Inspector of /made/container' });
+    const inspector = page.getByRole('region', { name: 'Inspector for /made/container' });
     await inspector.getByRole('row', { name: /^aclVersion.* 1$/ }).waitFor();
     await inspector.getByText('digest:bob').waitFor();
     await captureScreenshot(page, 'stat');
@@ -233,7 +233,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     await clickTreeRowMenuItem(page, '/made', 'Delete…');
     const dialog = page.getByRole('dialog', { name: 'Delete made?' });
     await dialog.getByText(/^Deletes 8 znodes/).waitFor();
-    await dialog.getByText('2 of them are ephemeral').waitFor();
+    await dialog.getByText('2 of these znodes are ephemeral').waitFor();
     await captureScreenshot(page, 'delete-preview');
     await dialog.getByRole('button', { name: 'Delete 8 znodes' }).click();
     await getTreeRow(page, '/made').waitFor({ state: 'detached' });

@@ -111,7 +111,7 @@ describeWithPrerequisites(['chromium'], 'an opened file', () => {
     const { page } = opened;
     await openFile(page, file);
     await page.getByRole('tab', { name: 'sample.jsonl.gz', selected: true }).waitFor();
-    await page.getByText('A file cannot be edited or watched.').waitFor();
+    await page.getByText('Znodes in a file cannot be edited or watched.').waitFor();
     await expandTreeRow(page, '/greeting');
     await getTreeRow(page, '/greeting/child').waitFor();
     await navigateToNode(page, '/greeting');

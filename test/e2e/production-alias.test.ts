@@ -22,7 +22,10 @@ describeWithPrerequisites(
       const connectString = `${suite.server.connectString}/orders`;
       const api = await app.api();
       await api.call('profiles.save', { ...PROFILE_DEFAULTS, ...production, id: null, auth: [], connectString });
-      await page.getByRole('alert').getByText('These servers are saved as production in “orders-prod”').waitFor();
+      await page
+        .getByRole('alert')
+        .getByText('These servers are marked as production in the connection “orders-prod”')
+        .waitFor();
       await captureScreenshotVariants(app, page, 'production-alias');
       await pasteIntoEditor(page, '/limit', '31');
       await getSaveButton(page, '/limit').click();

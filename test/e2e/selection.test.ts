@@ -58,7 +58,7 @@ async function searchAndSelectAll(page: Page, filter: string, hits: number): Pro
   await search.getByRole('combobox', { name: 'Filter' }).press('Enter');
   await search.getByText(/^Scanned .* znodes/).waitFor();
   await getViewSummary(search, `${hits} found`).waitFor();
-  await search.getByRole('checkbox', { name: 'Choose all' }).click();
+  await search.getByRole('checkbox', { name: 'Select all' }).click();
   return search;
 }
 
@@ -105,7 +105,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions o
 
     await search.getByRole('button', { name: 'Search again' }).click();
     await getViewSummary(search, '1 found').waitFor();
-    await search.getByRole('checkbox', { name: 'Choose all' }).click();
+    await search.getByRole('checkbox', { name: 'Select all' }).click();
     await search.getByRole('listbox').press('Delete');
     await deleteDialog.getByText('There is nothing to delete.').waitFor();
     await captureScreenshotVariants(app, page, 'selection-delete-nothing');
@@ -149,9 +149,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions o
     const { page } = await suite.open(proxy.address, { environment: 'development' });
     const search = await searchAndSelectAll(page, 'below /apps value db', 2);
     await search.getByRole('button', { name: 'Change values…' }).click();
-    await page.getByRole('dialog').getByLabel('Replace by').fill('db-2');
-    await page.getByRole('dialog').getByRole('button', { name: 'Change 2 nodes' }).click();
-    await getToast(page, 'Changed 2 nodes').waitFor();
+    await page.getByRole('dialog').getByLabel('Replace with').fill('db-2');
+    await page.getByRole('dialog').getByRole('button', { name: 'Change 2 znodes' }).click();
+    await getToast(page, 'Changed 2 znodes').waitFor();
     expect(proxy.dropped()).toBe(true);
     expect([await readValue('/apps/a'), await readValue('/apps/b')]).toEqual(['host=db-2\r\n', 'host=db-2\r\n']);
   });

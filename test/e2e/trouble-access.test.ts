@@ -118,7 +118,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
     await other.setAcl('/', [CREATOR_ACL_ENTRY]);
     try {
       const { page } = await suite.open();
-      await page.getByText('The root cannot be listed').waitFor();
+      await page.getByText('Cannot list the children of the root').waitFor();
       await page.getByText('No applications detected in the znodes that this session can read.').waitFor();
       await navigateToNode(page, '/open/door');
       await waitForEditorText(page, '/open/door', 'come in');

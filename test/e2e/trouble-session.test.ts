@@ -114,7 +114,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     });
     const session = await expireSession();
     const banner = page.getByRole('alert').filter({ hasText: 'The session expired' });
-    await banner.getByText('Its ephemeral znode was deleted: /lock').waitFor();
+    await banner.getByText('The session’s ephemeral znode was deleted: /lock').waitFor();
     await waitForEditorText(page, path, 'hours of typing');
     await captureScreenshot(page, 'trouble-expired');
     await banner.getByRole('button', { name: 'Reopen' }).click();
@@ -195,6 +195,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     expect(await getSaveButton(page, path).isDisabled()).toBe(true);
     await captureScreenshot(page, 'trouble-app-ended');
     await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Overview' }).click();
-    await page.getByText('Unknown, because the servers could not be queried.').waitFor();
+    await page.getByText('Findings are unknown, because the servers could not be queried.').waitFor();
+    await page.getByText('Status unknown: not connected to the Zooscope backend').waitFor();
   });
 });

@@ -33,7 +33,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     await getEditedBadge(page, path).waitFor();
     await suite.other.set(path, '{"who": "them"}');
     await getZnodeDetailPane(page, path)
-      .getByText(/^Changed on the server during your edit: version 1/)
+      .getByText(/^The znode changed on the server while you were editing it \(version 1/)
       .waitFor();
     await waitForEditorText(page, path, '"me"');
     return page;
@@ -80,7 +80,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     await pasteIntoEditor(page, path, 'hours of typing');
     await getEditedBadge(page, path).waitFor();
     await suite.other.delete(path);
-    await getZnodeDetailPane(page, path).getByText('The znode was deleted. Your edit is kept.').waitFor();
+    await getZnodeDetailPane(page, path).getByText('The znode was deleted. Your unsaved changes are kept.').waitFor();
     await waitForEditorText(page, path, 'hours of typing');
     expect(await getSaveButton(page, path).isDisabled()).toBe(true);
     await captureScreenshot(page, 'trouble-deleted-while-editing');

@@ -270,10 +270,10 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await getTreeRow(page, '/before').click();
     await page.keyboard.press('F2');
     const renameDialog = page.getByRole('dialog', { name: 'Rename before' });
-    await renameDialog.getByText('Copies 2 nodes').waitFor();
+    await renameDialog.getByText('Copies 2 znodes').waitFor();
     await captureScreenshotVariants(app, page, 'rename');
     await renameDialog.getByLabel('Name').fill('be/hind');
-    await renameDialog.getByText('A name has no slash in it.').waitFor();
+    await renameDialog.getByText('A name cannot contain a slash.').waitFor();
     await renameDialog.getByLabel('Name').fill('behind');
     await renameDialog.getByLabel('Name').press('Enter');
     await getZnodeDetailPane(page, '/behind').waitFor();

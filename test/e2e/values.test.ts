@@ -189,7 +189,7 @@ describeWithPrerequisites(
         await pressInEditor(page, path, 'ControlOrMeta+Home', 'ArrowDown', 'End', 'ArrowLeft', 'Backspace', '1');
         if (encodings === 'zstd') await captureScreenshotVariants(app, page, 'value-layers');
         await getSaveButton(page, path).click();
-        await page.getByRole('dialog').getByText(`Shown decoded from ${chips},`).waitFor();
+        await page.getByRole('dialog').getByText(`The data is shown decoded from ${chips},`).waitFor();
         await page.getByRole('dialog').getByText('31', { exact: true }).first().waitFor();
         if (encodings.includes(',')) await captureScreenshotVariants(app, page, 'value-review');
         await page.getByRole('dialog').getByRole('button', { name: 'Save' }).click();
@@ -210,7 +210,7 @@ describeWithPrerequisites(
       await selectNodeTab(page, 'ACL');
       await selectNodeTab(page, 'Data');
       await waitForEditorText(page, path, '支付😀');
-      await page.getByText('GBK has no character “😀”').waitFor();
+      await page.getByText('GBK cannot encode the character “😀”').waitFor();
       expect(await getSaveButton(page, path).isDisabled()).toBe(true);
       await captureScreenshotVariants(app, page, 'value-unwritable');
       await pressInEditor(page, path, 'End', 'Backspace');
@@ -251,8 +251,8 @@ describeWithPrerequisites(
       await openAndExpectText(page, '/shop/db', 'password=•');
       expect(await page.content()).not.toContain('hunter2');
       await captureScreenshotVariants(app, page, 'value-secret');
-      await button(page, 'Change without showing…').click();
-      await page.getByRole('dialog').getByText('Values within base64, gzip').waitFor();
+      await button(page, 'Edit with secrets hidden…').click();
+      await page.getByRole('dialog').getByText('Values stored as base64, gzip').waitFor();
       await button(page, 'Cancel').click();
       await button(page, 'Show secrets').click();
       await getValueEditor(page, '/shop/db').waitFor({ state: 'attached' });
@@ -263,7 +263,7 @@ describeWithPrerequisites(
       await expectLayerChips(page, 'base64 › gzip › Properties');
 
       await navigateToNode(page, '/shop/cut');
-      await page.getByText('not gzip, or it is damaged or cut short').waitFor();
+      await page.getByText('not valid gzip. It may be corrupt or truncated').waitFor();
       await captureScreenshotVariants(app, page, 'value-damaged');
       await navigateToNode(page, '/shop/rare');
       await clickMenuItem(page, 'Read as…', 'GBK');
@@ -319,14 +319,14 @@ describeWithPrerequisites(
       await page.keyboard.press('Enter');
       await getViewSummary(page, '4 found').waitFor();
       await page.getByRole('button', { name: 'Replace…' }).click();
-      await page.getByText('0 of 4 nodes will change').waitFor();
-      expect(await page.getByRole('dialog').getByLabel('Replace by').inputValue()).toBe('');
-      expect(await page.getByText('is so already').count()).toBe(0);
+      await page.getByText('0 of 4 znodes will change').waitFor();
+      expect(await page.getByRole('dialog').getByLabel('Replace with').inputValue()).toBe('');
+      expect(await page.getByText('no change needed').count()).toBe(0);
       await page.getByRole('dialog').getByLabel('Find').fill('db-7');
       await page.getByRole('dialog').getByRole('textbox').nth(1).fill('db-8');
-      await page.getByText('1 value, further down the list').waitFor();
+      await page.getByText('1 value in the list below').waitFor();
       await captureScreenshotVariants(app, page, 'value-many');
-      await page.getByRole('button', { name: 'Change 3 nodes' }).click();
+      await page.getByRole('button', { name: 'Change 3 znodes' }).click();
       for (const encoding of encodings)
         await retryUntilPasses(async () =>
           expect(await read(`/many/${encoding}`, encoding)).toBe(text.replace('db-7', 'db-8')),

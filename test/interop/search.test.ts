@@ -212,7 +212,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'search and bulk edit 
     for (const path of ['/q', '/q/a/b'])
       expect(
         (await app.callExpectingFailure('quotas.write', { connectionId, path, limits, shown: null })).message,
-      ).toContain('/q/a has a quota');
+      ).toContain('/q/a already has a quota');
     expect((await app.callExpectingFailure('quotas.write', { ...target, limits, shown: 1n })).code).toBe('BadVersion');
     await app.call('quotas.write', {
       ...target,

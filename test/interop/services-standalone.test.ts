@@ -437,7 +437,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
       auth: [{ id: null, scheme: 'digest', user: 'demo', secret: 'demo' }],
     });
     expect((await app.call('node.read', { connectionId, path: '/samples/protected', watch: false })).data).toEqual(
-      toUtf8Bytes('only demo reads this'),
+      toUtf8Bytes('Only the user demo can read this znode.'),
     );
     expect((await app.call('node.read', { connectionId, path: '/samples/null', watch: false })).data).toBeNull();
     expect((await app.call('node.read', { connectionId, path: '/samples/empty', watch: false })).data).toEqual(

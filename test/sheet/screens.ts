@@ -147,7 +147,7 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
   acl: {
     subtree: [openNode('/config'), runCommand(command.setAclBelow), waitForVisibleText(/znodes scanned/)],
     lockout: [
-      ({ page }) => page.getByRole('checkbox', { name: 'Admin for entry 1' }).click(),
+      ({ page }) => page.getByRole('checkbox', { name: 'Admin permission for entry 1' }).click(),
       waitForVisibleText(/^You lose ADMIN on/),
     ],
     cancelled: [clickButton(englishMessages.common.cancel)],

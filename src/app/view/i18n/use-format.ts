@@ -14,6 +14,8 @@ export interface LocaleFormatters {
   readonly duration: (ms: number) => string;
   /** Formats an elapsed time with coarse precision, as in `37 s`, `6 min`, `2 h 14 min` or `11 d`. */
   readonly span: (ms: number) => string;
+  /** Formats a duration without rounding it, as in `86,400,000 ms`. */
+  readonly milliseconds: (ms: number | bigint) => string;
   /** Formats a time of day, as in `14:03:27`. */
   readonly time: (atMs: number) => string;
   /** Formats a date, as in `21 Nov 2026`. */
@@ -29,6 +31,8 @@ export interface LocaleFormatters {
   readonly ago: (atMs: number, nowMs: number) => string;
 }
 
+type DurationUnit = 'us' | 'ms' | 's' | 'min' | 'h' | 'd';
+
 const BYTE_UNITS = ['kB', 'MB', 'GB', 'TB'] as const;
 const RELATIVE_TIME_UNITS = [
   ['minute', 60_000],
@@ -38,7 +42,7 @@ const RELATIVE_TIME_UNITS = [
   ['year', 365 * 86_400_000],
 ] as const;
 
-const { language } = useText();
+const { t, language } = useText();
 
 const numbers = computed(() => ({
   plain: new Intl.NumberFormat(language.value),
@@ -80,23 +84,26 @@ function bytes(value: number): string {
   return `${numbers.value.short.format(scaled)} ${unit}`;
 }
 
+const withUnit = (value: string | number, unit: DurationUnit): string => `${value} ${t(`common.units.${unit}`)}`;
+
 function duration(ms: number): string {
   const { short } = numbers.value;
-  if (ms < 1) return `${short.format(Math.round(ms * 1000))} µs`;
-  if (ms < 1000) return `${short.format(ms)} ms`;
-  if (ms < 120_000) return `${short.format(ms / 1000)} s`;
-  if (ms < 7_200_000) return `${short.format(ms / 60_000)} min`;
-  return `${short.format(ms / 3_600_000)} h`;
+  if (ms < 1) return withUnit(short.format(Math.round(ms * 1000)), 'us');
+  if (ms < 1000) return withUnit(short.format(ms), 'ms');
+  if (ms < 120_000) return withUnit(short.format(ms / 1000), 's');
+  if (ms < 7_200_000) return withUnit(short.format(ms / 60_000), 'min');
+  return withUnit(short.format(ms / 3_600_000), 'h');
 }
 
 function span(ms: number): string {
   const seconds = Math.max(1, Math.round(ms / 1000));
   const minutes = Math.floor(seconds / 60);
   const hours = Math.floor(seconds / 3600);
-  if (seconds < 120) return `${seconds} s`;
-  if (hours === 0) return `${minutes} min`;
-  if (hours < 48) return minutes % 60 === 0 ? `${hours} h` : `${hours} h ${minutes % 60} min`;
-  return `${numbers.value.plain.format(Math.floor(hours / 24))} d`;
+  if (seconds < 120) return withUnit(seconds, 's');
+  if (hours === 0) return withUnit(minutes, 'min');
+  if (hours < 48)
+    return minutes % 60 === 0 ? withUnit(hours, 'h') : `${withUnit(hours, 'h')} ${withUnit(minutes % 60, 'min')}`;
+  return withUnit(numbers.value.plain.format(Math.floor(hours / 24)), 'd');
 }
 
 function shortTime(atMs: number, nowMs: number): string {
@@ -111,7 +118,8 @@ function ago(atMs: number, nowMs: number): string {
   const span = Math.max(0, nowMs - atMs);
   let best: readonly [Intl.RelativeTimeFormatUnit, number] = ['second', 1000];
   for (const entry of RELATIVE_TIME_UNITS) if (span >= entry[1]) best = entry;
-  return times.value.relative.format(-Math.floor(span / best[1]), best[0]);
+  // Intl omits the space between digits and Chinese characters that all other text has.
+  return times.value.relative.format(-Math.floor(span / best[1]), best[0]).replace(/(\d)(\p{Script=Han})/u, '$1 $2');
 }
 
 const format: LocaleFormatters = {
@@ -120,6 +128,7 @@ const format: LocaleFormatters = {
   bytes,
   duration,
   span,
+  milliseconds: (ms) => withUnit(numbers.value.plain.format(ms), 'ms'),
   time: (atMs) => times.value.time.format(atMs),
   date: (atMs) => times.value.day.format(atMs),
   dateTime: (atMs) => times.value.dateTime.format(atMs),

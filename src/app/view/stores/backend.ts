@@ -24,7 +24,7 @@ export function provideBackend(api: BackendApiClient): void {
  * @throws NoBackendError if `provideBackend` has not been called.
  */
 export function getBackend(): BackendApiClient {
-  if (current === null) throw new NoBackendError('the api was not handed in');
+  if (current === null) throw new NoBackendError('the backend API is not set. Call provideBackend first');
   return current;
 }
 

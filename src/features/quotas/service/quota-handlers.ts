@@ -9,6 +9,7 @@ import { Op } from '../../../core/client/op.ts';
 import { znodeExists } from '../../../core/client/znode-existence.ts';
 import type { CommandParams, CommandResult } from '../../../app/contract/contract.ts';
 import type { Quota } from '../contract.ts';
+import { quotaErrorMessages } from '../core/messages.ts';
 import { consoleCommandFormatters } from '../../../core/model/console-equivalent.ts';
 import { UnsupportedError } from '../../../core/model/capabilities.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
@@ -44,7 +45,7 @@ export function createQuotaHandlers(
   const getConnectionWithoutChroot = (connectionId: string): ActiveEnsembleConnection => {
     const connection = connections.get(connectionId);
     if (connection.client.chroot.length > 1)
-      throw new UsageError('BadPath', `quotas stand in ${QUOTA_ROOT}, outside the chroot: connect without it`);
+      throw new UsageError('BadPath', quotaErrorMessages.outsideChroot({ root: QUOTA_ROOT }));
     return connection;
   };
   return {
@@ -122,7 +123,7 @@ async function writeQuota(
   { path, limits, shown }: CommandParams<'quotas.write'>,
   signal: CancelSignal,
 ): Promise<void> {
-  if (!mayHaveQuota(path)) throw new UsageError('SystemPath', `${path} cannot have a quota`);
+  if (!mayHaveQuota(path)) throw new UsageError('SystemPath', quotaErrorMessages.systemPath({ path }));
   const { client, feed, profile } = connection;
   const node = getQuotaLimitsPath(path);
   const existing = await client.getData(node, { signal }).catch(ignoreNoNode);
@@ -208,8 +209,7 @@ export async function buildQuotaCreateOps(
   if (client.capabilities.features.quotas === 'no') throw new UnsupportedError('quotas', client.capabilities);
   if (!(await znodeExists(client, path, { signal }))) throw new KeeperError(ErrorCode.NoNode, path);
   const [other] = (await listQuotas(client, path, signal)).quotas;
-  if (other !== undefined)
-    throw new UsageError('Exists', `${other.path} has a quota, and one cannot lie within another`);
+  if (other !== undefined) throw new UsageError('Exists', quotaErrorMessages.nested({ path: other.path }));
   const ops: MultiOp[] = [];
   for (const folder of listPathsFromRoot(path)
     .slice(1)

@@ -1,8 +1,9 @@
 /** Registers the messages of this feature as `quotas.*`. */
 
+import { registerBackendTranslations } from '../../../app/view/i18n/backend-messages.ts';
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
 import { quotasMessages as en } from './en.ts';
-import { quotasMessages as zhCn } from './zh-cn.ts';
+import { quotaErrors, quotasMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {
@@ -11,3 +12,4 @@ declare module '../../../app/view/i18n/messages.ts' {
 }
 
 registerMessages('quotas', { en, 'zh-CN': zhCn });
+registerBackendTranslations(quotaErrors);

@@ -36,14 +36,18 @@ describe('UI text', () => {
 describe('shared UI code', () => {
   // Prettier may insert a line break into the code that these patterns match, so the patterns allow whitespace.
   test.each([
-    ['the clipboard', /clipboard\s*\.write/, ['app.ts', 'use-copy-to-clipboard.ts']],
-    ['chance', /Math\.random|crypto\s*\.(randomUUID|getRandomValues)/, ['random-id.ts']],
-    ['a filter', /\stype="search"/, ['FilterField.vue']],
-    ['the arrow of a sorted column', /\?\s+Arrow(Up|Down)\s+:/, ['SortButton.vue']],
-    ['a path that is made visible twice', /\b(t|count)\([^;]*[{,]\s+path:\s+escapeForDisplay\(/, []],
-    ['a format beside useFormat', /\.toLocale(Date|Time)?String\(/, []],
-    ['type or colour beside the tokens', /font-(size|weight): \d|:\s+#[\da-f]{3,8};|\b(rgba?|oklch)\(/, []],
-  ])('appears only in the designated files: %s', (_what, pattern, allowedFiles) => {
+    ['clipboard writes', /clipboard\s*\.write/, ['app.ts', 'use-copy-to-clipboard.ts']],
+    ['random number generation', /Math\.random|crypto\s*\.(randomUUID|getRandomValues)/, ['random-id.ts']],
+    ['filter inputs', /\stype="search"/, ['FilterField.vue']],
+    ['sort direction arrows', /\?\s+Arrow(Up|Down)\s+:/, ['SortButton.vue']],
+    ['paths that are escaped twice', /\b(t|count)\([^;]*[{,]\s+path:\s+escapeForDisplay\(/, []],
+    ['locale formatting that bypasses useFormat', /\.toLocale(Date|Time)?String\(/, []],
+    [
+      'font sizes, weights and colours that bypass the design tokens',
+      /font-(size|weight): \d|:\s+#[\da-f]{3,8};|\b(rgba?|oklch)\(/,
+      [],
+    ],
+  ])('only the designated files contain %s', (_what, pattern, allowedFiles) => {
     expect(
       sources
         .filter(({ text }) => pattern.test(text))
@@ -118,7 +122,7 @@ test('grouped rows are selected by keyboard, a range skips collapsed groups, and
   expect([selection.names.value, selection.getState()]).toEqual([['a'], 'some']);
 });
 
-test('the Space view descends to the subtree that holds most of the data, and no further', () => {
+test('Size analysis descends to the subtree that holds most of the data, and no further', () => {
   const [total, ...subtrees] = Object.entries({
     '/': 100,
     '/etc': 2,
@@ -155,6 +159,6 @@ test('a value in a table keeps its spaces and escapes invisible characters', () 
   expect(escapeValueForDisplay('path: /var/log\u202e')).toBe(String.raw`path: /var/log\u202e`);
 });
 
-test('a size near jute.maxbuffer has the same severity in Space and in Health', () => {
+test('a size near jute.maxbuffer has the same severity in Size analysis and in Health', () => {
   expect([0.4, 0.89, 1].map(getSizeLimitSeverity)).toEqual([null, BUILT_IN_ALERT_RULES.packet.tone, 'wrong']);
 });

@@ -53,20 +53,23 @@ export const getChildNameEndOffset = (raw: Uint8Array, start: number): number =>
  * @throws NamesError if a length exceeds the vector, or if there are trailing bytes.
  */
 export function* readChildNameOffsets(raw: Uint8Array): TimeSlicedTask<Int32Array> {
-  if (raw.length < INT_BYTES) throw new NamesError(`${raw.length} bytes are too short for a vector`);
+  if (raw.length < INT_BYTES)
+    throw new NamesError(`invalid child list: ${raw.length} bytes are too few for the name count`);
   // A null vector has the count -1 on the wire, and is treated as empty.
   const count = Math.max(0, intAt(raw, 0));
-  if (count >= raw.length / INT_BYTES) throw new NamesError(`${count} names do not fit in ${raw.length} bytes`);
+  if (count >= raw.length / INT_BYTES)
+    throw new NamesError(`invalid child list: ${count} names do not fit in ${raw.length} bytes`);
   const starts = new Int32Array(count);
   let end = INT_BYTES;
   yield* processIndexRangeInChunks(0, count, (from, to) => {
     for (let i = from; i < to; i++) {
       starts[i] = end + INT_BYTES;
       end = getChildNameEndOffset(raw, end + INT_BYTES);
-      if (end > raw.length) throw new NamesError(`name ${i} of ${count} is cut off`);
+      if (end > raw.length) throw new NamesError(`invalid child list: name ${i} of ${count} is truncated`);
     }
   });
-  if (end !== raw.length) throw new NamesError(`${raw.length - end} bytes after the last name`);
+  if (end !== raw.length)
+    throw new NamesError(`invalid child list: ${raw.length - end} unexpected bytes after the last name`);
   return starts;
 }
 

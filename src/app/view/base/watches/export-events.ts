@@ -30,7 +30,7 @@ function formatEntry(entry: EventFeedEntry, isSecret: (path: string) => boolean)
   ];
   if (beforeStat === undefined && ['NodeDataChanged', 'NodeDeleted'].includes(entry.type))
     notes.push('old value unknown');
-  if (entry.beforeOutdated) notes.push('other writes may lie between the old value and this event');
+  if (entry.beforeOutdated) notes.push('other writes may have occurred between the old value and this event');
   if (entry.afterMissing) notes.push(`new value unknown: ${entry.afterMissing}`);
   if (entry.kind === 'gap') notes.push('events may have been missed');
   const zxid = entry.zxid ?? afterStat?.mzxid;

@@ -28,7 +28,7 @@ const { pair, item, sides } = defineProps<{
 }>();
 const emit = defineEmits<{ open: [side: ComparisonSide] }>();
 const { t } = useText();
-const { bytes, number } = useFormat();
+const { bytes, milliseconds } = useFormat();
 
 const nodes = computed(() => ({ a: pair[sides[0].key], b: pair[sides[1].key] }));
 const texts = computed(() => decodePairAsText(nodes.value));
@@ -48,7 +48,7 @@ const isPlain = computed(() =>
 );
 
 function describeNode({ kind, ttlMs, stat, data }: TransferZnodeDetails): string {
-  const mode = `${t(`jobs.nodeKinds.${kind}`)}${ttlMs === null ? '' : ` ${number(ttlMs)} ms`}`;
+  const mode = `${t(`jobs.nodeKinds.${kind}`)}${ttlMs === null ? '' : ` ${milliseconds(ttlMs)}`}`;
   return [
     ...(kind !== 'persistent' || item.differences.includes('kind') ? [mode] : []),
     ...(stat === null ? [] : [t('jobs.compare.version', { version: stat.version })]),

@@ -25,7 +25,7 @@ const { path, a, b, labelA, labelB } = defineProps<{
   labelB: string;
 }>();
 const { t } = useText();
-const { bytes, number } = useFormat();
+const { bytes, milliseconds } = useFormat();
 
 const MAX_HEX_BYTES = 64 * 1024;
 const sides = computed(() => buildValueDiffSides([a?.data ?? null, b?.data ?? null]));
@@ -60,7 +60,7 @@ function formatSideLabel(label: string, node: TransferZnodeDetails | null, chain
     data === null ? t('jobs.compare.noData') : data.length === 0 ? t('jobs.compare.empty') : bytes(data.length);
   const kind = t(`jobs.nodeKinds.${node.kind}`);
   const parts = [
-    ttlMs === null ? kind : `${kind} ${number(ttlMs)} ms`,
+    ttlMs === null ? kind : `${kind} ${milliseconds(ttlMs)}`,
     size,
     ...(stat === null ? [] : [t('jobs.compare.version', { version: stat.version })]),
   ];

@@ -5,6 +5,7 @@
  */
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
+import { useAppStore } from '../../stores/app.ts';
 import { useEnsembleStatusStore } from '../../stores/status-store.ts';
 import ConfidenceBadge from '../patterns/ConfidenceBadge.vue';
 import HealthStatusIcon from './HealthStatusIcon.vue';
@@ -17,8 +18,10 @@ const { connectionId, compact = false } = defineProps<{
 }>();
 const { t } = useText();
 const { formatSentence, formatDetails, formatFull } = useHealthTextFormatter();
+const app = useAppStore();
 const ensembleStatus = useEnsembleStatusStore();
 const summary = computed(() => ensembleStatus.of(connectionId));
+const unknownText = computed(() => t(app.link.kind === 'open' ? 'status.verdict.unknown' : 'status.backendLost'));
 </script>
 
 <template>
@@ -26,7 +29,7 @@ const summary = computed(() => ensembleStatus.of(connectionId));
     <span class="health" :class="summary?.tone" :title="summary ? formatFull(summary) : undefined">
       <HealthStatusIcon :tone="summary?.tone ?? 'unknown'" :size="compact ? 12 : 14" />
       <span class="sentence" :class="compact ? 'truncate' : 'selectable'">{{
-        summary ? formatSentence(summary) : t('status.verdict.unknown')
+        summary ? formatSentence(summary) : unknownText
       }}</span>
       <ConfidenceBadge v-if="summary?.health.confidence === 'inferred'" confidence="inferred" />
     </span>

@@ -10,5 +10,5 @@ export const desktopMessages = {
   jobs: '{n} job will be stopped: | {n} jobs will be stopped:',
   crashed:
     'The window crashed and was reloaded. {n} unsaved edit was lost. | The window crashed and was reloaded. {n} unsaved edits were lost.',
-  badLink: 'This link names no ZooKeeper servers: {link}',
+  badLink: 'This link contains no ZooKeeper server address: {link}',
 };

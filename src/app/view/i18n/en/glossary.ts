@@ -1,13 +1,15 @@
 /** One-sentence definitions of ZooKeeper terms, which the UI shows where a term appears. */
 
 export const glossaryMessages = {
-  znode: 'A znode is a node of ZooKeeper’s tree: it has a path, a small value, and may have children.',
-  ephemeral: 'An ephemeral node belongs to the session that made it, and goes when that session ends.',
-  session: 'A session is one client’s stay with the ensemble; it outlives short breaks of the connection.',
-  zxid: 'A zxid is the number of a transaction: every change gets the next one, so the higher zxid is the newer.',
-  epoch: 'An epoch is the reign of one leader; each election begins the next.',
-  quorum: 'A quorum is a majority of the voting servers: without one nothing can be written.',
-  leader: 'The leader puts all changes in order; the other servers follow it.',
-  follower: 'A follower answers reads, passes changes on to the leader, and votes.',
-  observer: 'An observer answers like any server and has no vote, so it makes nobody wait.',
+  znode:
+    'A znode is an entry in ZooKeeper’s data tree. It has a path, a small amount of data and, optionally, children.',
+  ephemeral: 'An ephemeral znode belongs to the session that created it, and is deleted when that session ends.',
+  session:
+    'A session identifies a client to the ensemble. It survives disconnections that are shorter than the session timeout.',
+  zxid: 'A zxid is a transaction ID. Each change gets a higher zxid than the previous change.',
+  epoch: 'An epoch is the term of one leader. Each election starts a new epoch.',
+  quorum: 'A quorum is a majority of the voting servers. Without a quorum, the ensemble cannot accept writes.',
+  leader: 'The leader orders all writes and replicates them to the other servers.',
+  follower: 'A follower serves reads, forwards writes to the leader, and votes.',
+  observer: 'An observer serves clients like a follower but does not vote, so writes never wait for it.',
 };

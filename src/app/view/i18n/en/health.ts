@@ -16,7 +16,7 @@ export const ensembleStatusMessages = {
     seen: 'The ensemble is serving, but only {up} of {all} servers are reachable',
     atLeast: 'At least {up} of {all} servers online. The others are not in the connection string',
     adrift: '{up} of {all} servers running without a leader. The others are not in the connection string',
-    uneven: '{up} of {all} servers online. Votes are weighted, and the missing servers are unknown',
+    uneven: '{up} of {all} servers online. Votes are weighted, and it is unknown which servers are missing',
     mute: '{up} of {all} servers respond, but their state is unknown',
     member: 'Server online. The other members of its ensemble are unknown',
     single: 'Standalone server online',
@@ -28,6 +28,7 @@ export const ensembleStatusMessages = {
     none: 'All {all} servers are unreachable',
     unknown: 'Querying the servers',
   },
+  backendLost: 'Status unknown: not connected to the Zooscope backend',
   stopped: 'Stopped',
   sentence: '{text}.',
   tolerance: {
@@ -69,11 +70,11 @@ export const ensembleStatusMessages = {
     pending: 'Not queried',
   },
   silence: {
-    unresponsive: 'It accepts connections but does not reply. Check for a paused process or a stuck disk.',
+    unresponsive: 'The server accepts connections but does not reply. Check for a paused process or a stalled disk.',
     closing:
-      'It closes connections without a reply. Check that it runs, its connection limit, and whether the port needs TLS.',
-    refused: 'It does not allow srvr, so its state is unknown.',
-    unparsed: 'Its reply to srvr was empty or could not be parsed, so its state is unknown.',
+      'The server closes connections without a reply. Check whether it is running, has reached its connection limit, or requires TLS on this port.',
+    refused: 'The srvr command is disabled on this server, so its state is unknown.',
+    unparsed: 'The server’s reply to srvr was empty or could not be parsed, so its state is unknown.',
   },
   failureHint: '{message}. {hint}',
   observers: '1 observer online | {n} observers online',

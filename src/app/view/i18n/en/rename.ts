@@ -3,20 +3,20 @@
 export const renameNodeMessages = {
   title: 'Rename {name}',
   submit: 'Rename',
-  slash: 'A name has no slash in it. To another place, move the node.',
+  slash: 'A name cannot contain a slash. To change the parent, move the znode instead.',
   atOnce:
-    'Copies {n} node and deletes the old one, in one transaction. | Copies {n} nodes and deletes the old ones, in one transaction.',
+    'Copies {n} znode and deletes the original in one transaction. | Copies {n} znodes and deletes the originals in one transaction.',
   byJob:
-    'Too much for one transaction: a job copies it, compares both, then deletes the old nodes. You see a preview first.',
+    'The subtree is too large for one transaction. A job will copy it, verify the copy and delete the original znodes. You will see a preview first.',
   ephemerals:
-    '{n} node below is ephemeral: it cannot go along, and its owner loses it. | {n} nodes below are ephemeral: they cannot go along, and their owners lose them.',
+    '{n} descendant is ephemeral. It cannot be copied, and will be deleted. | {n} descendants are ephemeral. They cannot be copied, and will be deleted.',
   ephemeralsStay:
-    '{n} node below is ephemeral: it stays, and what is above it. | {n} nodes below are ephemeral: they stay, and what is above them.',
+    '{n} descendant is ephemeral. It will remain at the old path, together with its ancestors. | {n} descendants are ephemeral. They will remain at the old path, together with their ancestors.',
   others:
-    'Clients that use or watch the old path find it deleted. Versions, czxid and times begin anew; container and TTL nodes become persistent.',
-  itself: 'This node is ephemeral: it belongs to its session and keeps its name.',
+    'Clients that use or watch the old path will see a deletion. Versions, zxids and timestamps are reset. Container and TTL znodes become persistent.',
+  itself: 'An ephemeral znode cannot be renamed, because it belongs to a client session.',
   unreadable:
-    'This session cannot read {n} node of it, and so not copy it. | This session cannot read {n} nodes of it, and so not copy them.',
-  failed: 'It was not renamed',
+    '{n} znode in this subtree cannot be copied, because this session cannot read it. | {n} znodes in this subtree cannot be copied, because this session cannot read them.',
+  failed: 'The znode was not renamed',
   done: 'Renamed {from} to {to}',
 };

@@ -5,31 +5,25 @@
 
 export const multipleZnodeActionMessages = {
   delete: {
-    title: 'Delete selected nodes of {name}?',
+    title: 'Delete the selected znodes on {name}?',
     withDescendants: 'Also delete descendants that are not selected',
     nothing: 'There is nothing to delete.',
     unselected:
       'This includes {n} descendant that is not selected: {paths} | ' +
       'This includes {n} descendants that are not selected: {paths}',
     blocked:
-      '{n} selected node is skipped because it has descendants that are not being deleted: {paths} | ' +
-      '{n} selected nodes are skipped because they have descendants that are not being deleted: {paths}',
+      '{n} selected znode is skipped because it has descendants that are not being deleted: {paths} | {n} selected znodes are skipped because they have descendants that are not being deleted: {paths}',
     changed:
-      '{n} selected node changed after the search and is skipped. Search again to check it: {paths} | ' +
-      '{n} selected nodes changed after the search and are skipped. Search again to check them: {paths}',
-    missing: '{n} selected node no longer exists. | {n} selected nodes no longer exist.',
+      '{n} selected znode changed after the search and is skipped. Search again to check it: {paths} | {n} selected znodes changed after the search and are skipped. Search again to check them: {paths}',
+    missing: '{n} selected znode no longer exists. | {n} selected znodes no longer exist.',
     unrecorded:
-      '{n} of them cannot be read, so undo cannot restore it. | ' +
-      '{n} of them cannot be read, so undo cannot restore them.',
+      '{n} of these znodes cannot be read, so undo cannot restore it. | {n} of these znodes cannot be read, so undo cannot restore them.',
     maskedAcls:
-      'Undo cannot restore {n} node: without ADMIN permission, the digest hashes of its ACL are masked. | ' +
-      'Undo cannot restore {n} nodes: without ADMIN permission, the digest hashes of their ACLs are masked.',
+      'Undo cannot restore {n} znode, because the server hides the digest hashes in its ACL from sessions without ADMIN permission. | Undo cannot restore {n} znodes, because the server hides the digest hashes in their ACLs from sessions without ADMIN permission.',
     irreversible: 'This cannot be undone.',
     alreadyGone:
-      '{n} node had already been deleted by another client. | ' +
-      '{n} nodes had already been deleted by another client.',
+      '{n} znode had already been deleted by another client. | {n} znodes had already been deleted by another client.',
     unconfirmed:
-      'The reply for {n} node was lost, so it may be deleted. Count again when the connection is back. | ' +
-      'The replies for {n} nodes were lost, so they may be deleted. Count again when the connection is back.',
+      'The reply for {n} znode was lost, so it may have been deleted. Click Refresh after the connection is restored. | The replies for {n} znodes were lost, so they may have been deleted. Click Refresh after the connection is restored.',
   },
 };

@@ -2,14 +2,14 @@
 
 export const settingsMessages = {
   title: 'Settings',
-  comfortable: 'Comfortable rows in the tree',
-  liveRefresh: 'Follow changes',
-  liveRefreshHint: 'Leaves one-shot watches on what is on screen, and reads it again when they fire.',
-  wideNodeChildren: 'Ask before listing more children than',
-  wideNodeChildrenHint: 'Listing is one request, but its answer can be large.',
-  clusterPollMs: 'Time between questions to the servers, ms',
+  comfortable: 'Use taller rows in the tree',
+  liveRefresh: 'Auto-refresh',
+  liveRefreshHint: 'Sets one-time watches on the visible znodes, and reloads them when they change.',
+  wideNodeChildren: 'Maximum children to list without confirmation',
+  wideNodeChildrenHint: 'Listing the children takes one request, but the response can be large.',
+  clusterPollMs: 'Server polling interval (ms)',
   clusterPollHint:
-    'While the overview or the cluster panel is on screen. Otherwise a few times a minute, to know who is up. 0: only by hand.',
-  number: 'A whole number from {min} on.',
+    'Applies while Overview or Cluster is visible. At other times, servers are polled a few times a minute. Enter 0 to refresh only manually.',
+  number: 'Enter a whole number of at least {min}.',
   failed: 'The settings could not be saved',
 };

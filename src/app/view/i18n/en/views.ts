@@ -9,5 +9,5 @@ export const viewLabelMessages = {
   cluster: { name: 'Cluster', show: 'Show Cluster' },
   activity: { name: 'Activity', show: 'Show Activity' },
   compare: { name: 'Compare', show: 'Compare subtrees' },
-  requests: { name: panelMessages.requests, show: 'Show the request log' },
+  requests: { name: panelMessages.requests, show: 'Show request log' },
 };

@@ -12,5 +12,5 @@ export const desktopMessages: TranslationOf<typeof en> = {
   dialog: '在当前对话框中输入的内容将会丢失。',
   jobs: '{n} 个任务将会停止：',
   crashed: '窗口崩溃后已重新加载，{n} 处未保存的修改已丢失。',
-  badLink: '此链接中没有 ZooKeeper 服务器：{link}',
+  badLink: '此链接不包含 ZooKeeper 服务器地址：{link}',
 };

@@ -14,8 +14,8 @@ export const ensembleStatusMessages: TranslationOf<typeof en> = {
     electing: '{up}/{all} 台服务器运行中，尚无 Leader，无法写入',
     stopped: '{up}/{all} 台服务器运行中，未过半，无法写入',
     seen: '集群仍在服务，但本机只能连接 {up}/{all} 台服务器',
-    atLeast: '至少 {up}/{all} 台服务器在线，其余不在连接串中',
-    adrift: '{up}/{all} 台服务器运行中但没有 Leader，其余不在连接串中',
+    atLeast: '至少 {up}/{all} 台服务器在线，其余服务器不在连接字符串中',
+    adrift: '{up}/{all} 台服务器运行中但没有 Leader，其余服务器不在连接字符串中',
     uneven: '{up}/{all} 台服务器在线，投票带权重，无法确定缺少哪几台',
     mute: '{up}/{all} 台服务器有响应，但状态未知',
     member: '服务器在线，所属集群的其他成员未知',
@@ -28,6 +28,7 @@ export const ensembleStatusMessages: TranslationOf<typeof en> = {
     none: '{all} 台服务器均无法连接',
     unknown: '正在查询服务器',
   },
+  backendLost: '状态未知：未连接到 Zooscope 后端',
   stopped: '已停止',
   sentence: '{text}。',
   tolerance: {
@@ -67,7 +68,7 @@ export const ensembleStatusMessages: TranslationOf<typeof en> = {
   },
   silence: {
     unresponsive: '服务器接受连接但不响应。请检查进程是否被暂停或磁盘是否卡住。',
-    closing: '服务器未响应即关闭连接。请检查它是否在运行、连接数是否已达上限，以及端口是否需要 TLS。',
+    closing: '服务器未响应即关闭连接。请检查服务器是否在运行、连接数是否已达上限，以及端口是否要求 TLS。',
     refused: '服务器未启用 srvr 命令，因此状态未知。',
     unparsed: 'srvr 的响应为空或无法解析，因此状态未知。',
   },

@@ -7,9 +7,9 @@ export const helpMessages: TranslationOf<typeof enHelp> = {
   manual: '手册（英文）',
   contents: '目录',
   shortcuts: '键盘快捷键',
-  scopes: { global: '任意位置', tree: '在树中' },
+  scopes: { global: '全局', tree: '节点树' },
   about: '关于 Zooscope',
-  aboutText: 'Apache ZooKeeper 的管理客户端。采用 Apache License 2.0 许可。',
+  aboutText: 'Apache ZooKeeper 管理客户端，基于 Apache License 2.0 开源。',
 };
 
 export const editorMenuMessages: TranslationOf<typeof enEditorMenu> = {

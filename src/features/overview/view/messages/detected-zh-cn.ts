@@ -4,21 +4,21 @@ import type { TranslationOf } from '../../../../app/view/i18n/message-types.ts';
 import type { detectedMessages as en } from './detected-en.ts';
 
 export const detectedMessages: TranslationOf<typeof en> = {
-  held: '{n} 个锁被持有',
-  heldBy: '1 个锁由 {holder} 持有',
+  held: '{n} 把锁被持有',
+  heldBy: '1 把锁被 {holder} 持有',
   noneHeld: '没有锁被持有',
   waiting: '{n} 个客户端在等待',
   leader: 'Leader：{leader} | Leader：{leader}，{n} 个候补 | Leader：{leader}，{n} 个候补',
   locksUncounted: '锁、选举、队列或组',
   services: '{n} 个服务',
   instances: '{n} 个实例',
-  servicesUncounted: '服务或名称注册表',
+  servicesUncounted: '注册中心或命名服务',
   queue: '队列',
   config: '配置',
   entries: '{n} 项',
   byName: '按节点名称识别',
   showAll: '查看全部',
   sessions: '{n} 个已连接会话',
-  none: '常用路径下未识别出应用。',
-  noneReadable: '在当前会话可读的节点中未识别出应用。',
+  none: '在常见路径下未识别到应用。',
+  noneReadable: '在当前会话可读的节点中未识别到应用。',
 };
