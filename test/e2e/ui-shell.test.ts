@@ -45,6 +45,8 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     await page.keyboard.press('Control+Shift+P');
     const palette = page.getByRole('dialog', { name: 'Commands' });
     await palette.getByRole('option', { name: 'Go to path or run a command… Ctrl+K' }).waitFor();
+    await palette.getByRole('combobox').fill('rmr');
+    await palette.getByRole('option', { name: 'Delete…' }).waitFor();
     await palette.getByRole('combobox').fill('dark theme');
     await retryUntilPasses(async () =>
       expect(await palette.getByRole('option').allTextContents()).toEqual(['Theme: dark']),

@@ -10,6 +10,7 @@ import './components/cluster/register.ts';
 registerView('overview', {
   title: 'view.overview.name',
   commandTitle: 'view.overview.show',
+  keywords: ['home', 'dashboard', 'status', 'ruok', '首页', '总览', '状态'],
   order: 10,
   icon: Gauge,
   place: 'tab',
@@ -20,6 +21,7 @@ registerView('overview', {
 registerView('requests', {
   title: 'view.requests.name',
   commandTitle: 'view.requests.show',
+  keywords: ['trace', 'traffic', 'latency', 'debug', '流量', '延迟'],
   order: 140,
   icon: ScrollText,
   place: 'panel',

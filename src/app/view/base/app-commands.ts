@@ -31,6 +31,11 @@ export type MenuName = 'file' | 'node' | 'view' | 'go' | 'help';
 export interface UiCommandOptions {
   readonly icon?: Component;
   /**
+   * Other terms under which the command palette finds the command: synonyms and zkCli command names. List both English
+   * and Chinese terms. All of them match in every language.
+   */
+  readonly keywords?: readonly string[];
+  /**
    * The global shortcuts of the command, such as `Mod+Shift+P`. Menus show the first one. `Mod` is Control, or Command
    * on a Mac. Shortcuts that a Mac cannot use are replaced there (see `adaptShortcutsToPlatform`).
    *
@@ -83,29 +88,103 @@ const defineCommandTable = <const Rows extends Readonly<Record<string, UiCommand
 ): { readonly [Id in keyof Rows]: Pick<Rows[Id], 'menu' & keyof Rows[Id]> } => rows;
 
 export const BUILT_IN_COMMANDS = defineCommandTable({
-  newConnection: { keys: ['Mod+Alt+N'], menu: 'file:new' },
-  openFile: { keys: ['Mod+O'], menu: 'file:new' },
-  openDataDirectory: { menu: 'file:new' },
+  newConnection: {
+    keys: ['Mod+Alt+N'],
+    menu: 'file:new',
+    keywords: ['connect', 'add', 'server', 'ensemble', 'zkCli', '连接', '集群'],
+  },
+  openFile: {
+    keys: ['Mod+O'],
+    menu: 'file:new',
+    keywords: ['backup', 'snapshot', 'export', 'restore', '备份', '快照', '恢复'],
+  },
+  openDataDirectory: {
+    menu: 'file:new',
+    keywords: [
+      'snapshot',
+      'transaction',
+      'log',
+      'txnlog',
+      'dataDir',
+      'zxid',
+      'restore',
+      'recover',
+      'deleted',
+      '快照',
+      '事务日志',
+      '恢复',
+      '误删',
+      '找回',
+    ],
+  },
   save: { keys: ['Mod+S'], menu: 'file:save' },
-  editConnection: { menu: 'file:connection' },
-  reopenConnection: { destroys: true, menu: 'file:connection' },
+  editConnection: {
+    menu: 'file:connection',
+    keywords: [
+      'addauth',
+      'auth',
+      'credentials',
+      'login',
+      'password',
+      'digest',
+      'sasl',
+      'tls',
+      'chroot',
+      '认证',
+      '凭据',
+      '登录',
+      '密码',
+    ],
+  },
+  reopenConnection: { destroys: true, menu: 'file:connection', keywords: ['reconnect', '重连'] },
   importConnections: { menu: 'file:connection' },
   exportConnections: { menu: 'file:connection' },
   closeTab: { keys: ['Alt+W', 'Mod+W'], destroys: true, menu: 'file:close' },
-  closeConnection: { keys: ['Mod+Shift+Alt+W'], destroys: true, menu: 'file:close' },
-  settings: { menu: 'file:settings' },
+  closeConnection: {
+    keys: ['Mod+Shift+Alt+W'],
+    destroys: true,
+    menu: 'file:close',
+    keywords: ['disconnect', 'quit', '断开'],
+  },
+  settings: { menu: 'file:settings', keywords: ['preferences', 'options', '首选项', '选项'] },
 
-  refreshBranch: { icon: RefreshCw, treeKeys: ['F5', 'Mod+R'], menu: 'node:read' },
-  readNewest: { live: true, icon: CloudDownload, keys: ['Shift+F5'], when: hasCommandTargetZnode, menu: 'node:read' },
-  createChild: { live: true, icon: FilePlus2, treeKeys: ['Insert'], when: canModifyTargetZnode, menu: 'node:change' },
+  refreshBranch: {
+    icon: RefreshCw,
+    treeKeys: ['F5', 'Mod+R'],
+    menu: 'node:read',
+    keywords: ['ls', 'reload', 'children', '子节点'],
+  },
+  readNewest: {
+    live: true,
+    icon: CloudDownload,
+    keys: ['Shift+F5'],
+    when: hasCommandTargetZnode,
+    menu: 'node:read',
+    keywords: ['sync', 'reload', 'leader', '同步'],
+  },
+  createChild: {
+    live: true,
+    icon: FilePlus2,
+    treeKeys: ['Insert'],
+    when: canModifyTargetZnode,
+    menu: 'node:change',
+    keywords: ['create', 'add', 'mkdir', 'znode', 'node', '创建', '添加'],
+  },
   renameNode: {
     live: true,
     icon: PencilLine,
     treeKeys: ['F2'],
     when: canRenameOrDeleteTargetZnode,
     menu: 'node:change',
+    keywords: ['mv', 'znode', 'node', '改名'],
   },
-  watchNode: { live: true, icon: Eye, when: hasCommandTargetZnode, menu: 'node:change' },
+  watchNode: {
+    live: true,
+    icon: Eye,
+    when: hasCommandTargetZnode,
+    menu: 'node:change',
+    keywords: ['addWatch', 'subscribe', 'znode', 'node', '订阅'],
+  },
   deleteNode: {
     live: true,
     icon: Trash2,
@@ -114,6 +193,7 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
     destroys: true,
     danger: true,
     menu: 'node:change',
+    keywords: ['rm', 'rmr', 'deleteall', 'remove', 'znode', 'node', '移除'],
   },
   setAclBelow: {
     live: true,
@@ -122,8 +202,16 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
     destroys: true,
     menu: 'node:subtree',
     order: 60,
+    keywords: ['setAcl', 'getAcl', 'permissions', 'chmod', '权限', '授权'],
   },
-  subtreeHistory: { live: true, icon: History, when: hasCommandTargetZnode, menu: 'node:subtree', order: 90 },
+  subtreeHistory: {
+    live: true,
+    icon: History,
+    when: hasCommandTargetZnode,
+    menu: 'node:subtree',
+    order: 90,
+    keywords: ['undo', 'changes', 'audit', '撤销', '变更'],
+  },
   copyPath: { icon: Copy, keys: ['Mod+Shift+C'], when: hasCommandTargetZnode, menu: 'node:copy' },
   copyName: { when: hasCommandTargetZnode, menu: 'node:copy' },
   collapseAll: { icon: ChevronsDownUp, menu: 'node:tree' },
@@ -131,7 +219,7 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
   /** Opens the app's menu when there is no native menu bar. This command is not in any menu itself. */
   showMenu: { keys: ['F10'] },
   showPalette: { keys: ['Mod+Shift+P', 'F1'], menu: 'view:commands' },
-  refresh: { keys: ['F5', 'Mod+R'], menu: 'view:commands' },
+  refresh: { keys: ['F5', 'Mod+R'], menu: 'view:commands', keywords: ['reload', '重新加载'] },
   togglePanel: { keys: ['Mod+J'], menu: 'view:panel' },
   splitEditor: { keys: ['Mod+\\'], menu: 'view:editor' },
   focusOtherGroup: { keys: ['F6'], menu: 'view:editor' },
@@ -139,31 +227,39 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
   closeGroup: { destroys: true, menu: 'view:editor' },
   themeSystem: { menu: 'view:theme' },
   themeLight: { menu: 'view:theme' },
-  themeDark: { menu: 'view:theme' },
+  themeDark: { menu: 'view:theme', keywords: ['night', '暗色', '夜间'] },
   languageSystem: { menu: 'view:language' },
-  languageEnglish: { menu: 'view:language' },
-  languageChinese: { menu: 'view:language' },
+  languageEnglish: { menu: 'view:language', keywords: ['英文', '英语', 'language', '语言'] },
+  languageChinese: { menu: 'view:language', keywords: ['Chinese', '中文', 'language', '语言'] },
 
-  goToPath: { keys: ['Mod+K', 'Mod+P'], menu: 'go:path' },
-  copyLink: { menu: 'go:path' },
-  toggleFavourite: { icon: Star, menu: 'go:path' },
+  goToPath: {
+    keys: ['Mod+K', 'Mod+P'],
+    menu: 'go:path',
+    keywords: ['ls', 'get', 'getAcl', 'stat', 'cd', 'open', 'znode', 'node', '打开', '跳转', '节点', '查看'],
+  },
+  copyLink: { menu: 'go:path', keywords: ['url', 'share', '分享'] },
+  toggleFavourite: { icon: Star, menu: 'go:path', keywords: ['favorite', 'bookmark', 'star', '书签'] },
   back: { keys: ['Alt+ArrowLeft'], menu: 'go:way' },
   forward: { keys: ['Alt+ArrowRight'], menu: 'go:way' },
   goToParent: { keys: ['Alt+ArrowUp'], menu: 'go:way' },
   focusTree: { keys: ['Mod+Shift+E'], menu: 'go:focus' },
-  filterTree: { keys: ['Mod+Alt+F'], menu: 'go:focus' },
-  focusNode: { keys: ['Mod+1'], menu: 'go:focus' },
+  filterTree: { keys: ['Mod+Alt+F'], menu: 'go:focus', keywords: ['find', '过滤', '查找'] },
+  focusNode: {
+    keys: ['Mod+1'],
+    menu: 'go:focus',
+    keywords: ['get', 'set', 'setData', 'edit', 'data', 'value', 'node', '编辑', '修改', '数据'],
+  },
   nextTab: { keys: ['Mod+PageDown', 'Mod+Tab'], menu: 'go:tab' },
   previousTab: { keys: ['Mod+PageUp', 'Mod+Shift+Tab'], menu: 'go:tab' },
-  startPage: { keys: ['Alt+Home'], menu: 'go:connection' },
+  startPage: { keys: ['Alt+Home'], menu: 'go:connection', keywords: ['home', 'connections', '首页', '主页'] },
   nextConnection: { keys: ['Mod+Alt+PageDown'], menu: 'go:connection' },
   previousConnection: { keys: ['Mod+Alt+PageUp'], menu: 'go:connection' },
 
-  showManual: { desktopOnly: true, menu: 'help:learn' },
-  showShortcuts: { menu: 'help:learn' },
+  showManual: { desktopOnly: true, menu: 'help:learn', keywords: ['help', 'docs', 'documentation', '帮助', '文档'] },
+  showShortcuts: { menu: 'help:learn', keywords: ['help', 'hotkeys', 'keybindings', '帮助'] },
   showLogs: { desktopOnly: true, menu: 'help:report' },
   copyDetails: { desktopOnly: true, menu: 'help:report' },
-  showAbout: { menu: 'help:about' },
+  showAbout: { menu: 'help:about', keywords: ['version', '版本'] },
 });
 
 /** The ID of a command in `BUILT_IN_COMMANDS`. This excludes the generated commands that open views. */

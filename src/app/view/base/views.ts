@@ -28,6 +28,8 @@ export interface ViewDefinition {
   readonly title: MessageKey;
   /** The name of the command that shows the view. */
   readonly commandTitle: MessageKey;
+  /** Other terms under which the command palette finds the view. See `UiCommandOptions.keywords`. */
+  readonly keywords?: readonly string[];
   /** The sort position of this view. It applies to the view list, the bottom panel and the View menu. */
   readonly order: number;
   readonly icon: Component;

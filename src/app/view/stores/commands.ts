@@ -23,8 +23,8 @@ export type { CommandId } from '../i18n/command-name.ts';
 export interface UiCommandHandler {
   readonly run: () => void;
   /**
-   * Returns whether the handler is enabled. A disabled command is hidden from the command palette, and does not handle
-   * its keyboard shortcuts.
+   * Returns whether the handler is enabled. A disabled command cannot be run from the command palette, and does not
+   * handle its keyboard shortcuts.
    */
   readonly enabled?: (() => boolean) | undefined;
   /** The shortcuts of a command that is not in the command registry, such as a command that opens a view. */

@@ -43,6 +43,7 @@ childrenModeExtensions.add({
 registerView('configuration', {
   title: 'configuration.view.configuration.name',
   commandTitle: 'configuration.view.configuration.show',
+  keywords: ['properties', '键值', '属性'],
   order: 90,
   icon: Table2,
   place: 'tab',
@@ -53,6 +54,7 @@ registerView('configuration', {
 registerNodeCommand('asConfiguration', {
   title: 'configuration.command.asConfiguration',
   menuTitle: 'configuration.menu.asConfiguration',
+  keywords: ['configuration', 'properties', '配置', '属性'],
   icon: Table2,
   menu: 'node:subtree',
   order: 80,

@@ -31,6 +31,7 @@ missingApplicationSlot.add(defineAsyncComponent(() => import('./RecipeViewLinks.
 registerView('locks', {
   title: 'coordination.view.locks.name',
   commandTitle: 'coordination.view.locks.show',
+  keywords: ['mutex', 'election', 'curator', 'holder', '分布式锁', '选举', '持有者'],
   order: 100,
   icon: Lock,
   place: 'tab',
@@ -41,6 +42,7 @@ registerView('locks', {
 registerView('services', {
   title: 'coordination.view.services.name',
   commandTitle: 'coordination.view.services.show',
+  keywords: ['registry', 'discovery', 'dubbo', 'provider', 'consumer', '注册中心', '服务发现', '提供者', '消费者'],
   order: 105,
   icon: Server,
   place: 'tab',

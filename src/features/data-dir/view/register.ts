@@ -39,6 +39,7 @@ fileOpenedListeners.add(({ connectionId, source }, from) => {
 registerView('changes', {
   title: 'dataDir.view.changes.name',
   commandTitle: 'dataDir.view.changes.show',
+  keywords: ['zxid', 'txnlog', 'transaction', 'log', 'audit', 'restore', 'recover', '事务日志', '审计', '恢复'],
   order: 45,
   icon: Clock,
   place: 'tab',

@@ -24,6 +24,7 @@ clusterSectionSlot.add(defineAsyncComponent(() => import('./LeaderElections.vue'
 registerView('health', {
   title: 'health.view.health.name',
   commandTitle: 'health.view.health.show',
+  keywords: ['monitor', 'metrics', 'alerts', 'checks', 'mntr', 'ruok', 'prometheus', '健康', '指标', '告警', '巡检'],
   order: 50,
   icon: ChartLine,
   place: 'tab',

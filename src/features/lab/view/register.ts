@@ -20,6 +20,7 @@ declare module '../../../app/view/base/views.ts' {
 registerView('lab', {
   title: 'lab.view.lab.name',
   commandTitle: 'lab.view.lab.show',
+  keywords: ['tutorial', 'walkthrough', 'partition', 'fault', 'zab', '教程', '导览', '故障'],
   order: 90,
   icon: Microscope,
   place: 'tab',

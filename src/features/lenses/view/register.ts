@@ -33,6 +33,7 @@ pointInTimeChangedListeners.add((connectionId) => {
 registerView('products', {
   title: 'lenses.view.products.name',
   commandTitle: 'lenses.view.products.show',
+  keywords: ['lens', 'kafka', 'clickhouse', 'dubbo', 'solr', 'hadoop', 'hbase', 'helix', 'patroni', '解析器', '组件'],
   order: 110,
   icon: Share2,
   place: 'tab',

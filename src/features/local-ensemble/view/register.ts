@@ -31,8 +31,16 @@ declare module '../../../app/view/stores/dialogs.ts' {
 localEnsembleProviders.add(() => useLocalEnsemblesStore().ensembles);
 serverControlProviders.add(useLocalServerControls);
 
-registerCommand('startLocalEnsemble', { title: 'localEnsemble.command.startLocalEnsemble', menu: 'file:new' });
-registerCommand('startLocalServer', { title: 'localEnsemble.command.startLocalServer', menu: 'file:new' });
+registerCommand('startLocalEnsemble', {
+  title: 'localEnsemble.command.startLocalEnsemble',
+  keywords: ['cluster', 'embedded', 'demo', '内置', '测试'],
+  menu: 'file:new',
+});
+registerCommand('startLocalServer', {
+  title: 'localEnsemble.command.startLocalServer',
+  keywords: ['standalone', 'embedded', 'demo', '单机', '内置'],
+  menu: 'file:new',
+});
 registerDialog('serverFiles', ({ labId, serverId }) => bindComponentProps(LocalServerFilesDialog, { labId, serverId }));
 
 appStartHooks.add(() => useLocalEnsemblesStore().start());

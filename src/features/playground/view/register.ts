@@ -18,6 +18,7 @@ locksAndServicesToolbarSlot.addLazy(() => import('./OpenPlaygroundButton.vue'));
 registerView('practice', {
   title: 'playground.view.practice.name',
   commandTitle: 'playground.view.practice.show',
+  keywords: ['playground', 'demo', 'try', '演练', '体验'],
   order: 170,
   icon: FlaskConical,
   place: 'panel',

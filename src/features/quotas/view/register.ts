@@ -26,6 +26,7 @@ registerDialog('quota', ({ connectionId, path }) => bindComponentProps(QuotaDial
 
 registerNodeCommand('editQuota', {
   title: 'quotas.command.editQuota',
+  keywords: ['setquota', 'listquota', 'delquota', 'limit', '限额', '限制'],
   icon: Ruler,
   menu: 'node:subtree',
   order: 70,

@@ -42,6 +42,7 @@ pointInTimeChangedListeners.add((connectionId) => {
 registerView('search', {
   title: 'search.view.search.name',
   commandTitle: 'search.view.search.show',
+  keywords: ['find', 'grep', 'query', 'znode', 'node', '查找', '查询'],
   order: 40,
   icon: Search,
   place: 'tab',
@@ -54,6 +55,7 @@ registerView('search', {
 registerView('space', {
   title: 'search.view.space.name',
   commandTitle: 'search.view.space.show',
+  keywords: ['du', 'size', 'largest', 'count', 'getAllChildrenNumber', '大小', '容量'],
   order: 120,
   icon: ChartPie,
   place: 'tab',
@@ -63,6 +65,7 @@ registerView('space', {
 
 registerNodeCommand('searchBelow', {
   title: 'search.command.searchBelow',
+  keywords: ['find', 'search', 'grep', '查找', '搜索'],
   icon: Search,
   menu: 'node:read',
   when: hasCommandTargetZnode,
@@ -72,6 +75,7 @@ registerNodeCommand('searchBelow', {
 
 registerNodeCommand('spaceBelow', {
   title: 'search.command.spaceBelow',
+  keywords: ['du', 'size', 'count', 'getAllChildrenNumber', '大小', '容量'],
   icon: ChartPie,
   menu: 'node:read',
   when: hasCommandTargetZnode,

@@ -21,6 +21,7 @@ ephemeralOwnerLinkExtensions.add({
 registerView('sessions', {
   title: 'sessions.view.sessions.name',
   commandTitle: 'sessions.view.sessions.show',
+  keywords: ['clients', 'connections', 'ephemeral', 'cons', 'dump', 'wchc', 'getEphemerals', '客户端', '临时节点'],
   order: 60,
   icon: Users,
   place: 'tab',

@@ -64,6 +64,7 @@ const openForSelection =
 
 registerNodeCommand('exportNode', {
   title: 'transfer.command.exportNode',
+  keywords: ['backup', 'snapshot', 'dump', 'download', '备份', '快照', '下载'],
   icon: Download,
   menu: 'node:subtree',
   order: 10,
@@ -75,6 +76,7 @@ registerNodeCommand('exportNode', {
 
 registerNodeCommand('importNode', {
   title: 'transfer.command.importNode',
+  keywords: ['restore', 'upload', 'load', '恢复', '还原', '上传'],
   icon: Upload,
   menu: 'node:subtree',
   order: 20,
@@ -87,6 +89,7 @@ registerNodeCommand('importNode', {
 registerNodeCommand('copyNode', {
   title: 'transfer.command.copyNode',
   menuTitle: 'transfer.menu.copyNode',
+  keywords: ['cp', 'clone', 'duplicate', 'migrate', 'mirror', '克隆', '迁移', '同步'],
   icon: FolderInput,
   menu: 'node:subtree',
   order: 30,
@@ -97,6 +100,7 @@ registerNodeCommand('copyNode', {
 registerNodeCommand('moveNode', {
   title: 'transfer.command.moveNode',
   menuTitle: 'transfer.menu.moveNode',
+  keywords: ['mv', '迁移'],
   icon: MoveRight,
   menu: 'node:subtree',
   order: 40,
@@ -109,6 +113,7 @@ registerNodeCommand('moveNode', {
 registerNodeCommand('compareNode', {
   title: 'transfer.command.compareNode',
   menuTitle: 'transfer.menu.compareNode',
+  keywords: ['diff', '对比', '差异'],
   icon: GitCompare,
   menu: 'node:subtree',
   order: 50,

@@ -37,6 +37,7 @@ function listComparedConnections(connectionId: string, subject: string): string[
 registerView('activity', {
   title: 'view.activity.name',
   commandTitle: 'view.activity.show',
+  keywords: ['undo', 'rollback', 'revert', 'history', 'jobs', '撤销', '回滚', '历史', '任务'],
   order: 80,
   icon: History,
   place: 'tab',
@@ -53,6 +54,7 @@ const CompareView = defineAsyncComponent(() => import('../compare/CompareView.vu
 registerView('compare', {
   title: 'view.compare.name',
   commandTitle: 'view.compare.show',
+  keywords: ['diff', 'compare', '对比', '差异'],
   order: 85,
   icon: GitCompare,
   place: 'tab',

@@ -16,6 +16,7 @@ import { resumeWatches, showWatchEvents } from './use-start-watch.ts';
 registerView('watches', {
   title: 'view.watches.name',
   commandTitle: 'view.watches.show',
+  keywords: ['addWatch', 'removewatches', 'watcher', 'events', '订阅', '事件'],
   order: 30,
   icon: Eye,
   place: 'tab',
@@ -26,6 +27,7 @@ registerView('watches', {
 registerView('feed', {
   title: 'view.feed.name',
   commandTitle: 'view.feed.show',
+  keywords: ['printwatches', 'notifications', '通知'],
   order: 160,
   icon: Eye,
   place: 'panel',

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Lets the user search and run the currently available commands, and shows their shortcuts. */
+/** Lets the user search and run commands. Each row shows a shortcut, or the reason why the command cannot run now. */
 import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
 import {
   filterPaletteEntries,
@@ -8,14 +8,16 @@ import {
   sortPaletteEntries,
   loadRecentCommands,
 } from '../../base/palette-order.ts';
-import { getCommandLabelKey } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { useCommandsStore, type CommandId } from '../../stores/commands.ts';
+import { useCommandsStore } from '../../stores/commands.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
 import QuickInputDialog from '../base/QuickInputDialog.vue';
+import { listPaletteEntries, type CommandPaletteEntry } from './palette-entries.ts';
 
 const emit = defineEmits<{ close: [] }>();
 const { t, language } = useText();
 const commands = useCommandsStore();
+const workbench = useWorkbenchStore();
 const id = useId();
 const query = ref<string>('');
 const listbox = useTemplateRef<HTMLElement>('listbox');
@@ -24,10 +26,10 @@ const recent = loadRecentCommands();
  * The commands that were available when the palette opened. The list is captured once, because some commands depend on
  * the focus and the palette takes the focus.
  */
-const available = commands.available.filter((command) => command !== 'showPalette');
+const available = commands.available;
 
 const matches = computed(() => {
-  const entries = available.map((command) => ({ command, title: t(getCommandLabelKey(command)) }));
+  const entries = listPaletteEntries(available, workbench.shown).filter(({ command }) => command !== 'showPalette');
   return sortPaletteEntries(filterPaletteEntries(entries, query.value), recent, language.value, query.value);
 });
 /**
@@ -44,8 +46,9 @@ watch(
   { immediate: true, flush: 'sync' },
 );
 
-function run(command: CommandId | undefined): void {
-  if (command === undefined) return;
+function run(entry: CommandPaletteEntry | undefined): void {
+  if (entry === undefined || entry.unavailableReason !== undefined) return;
+  const { command } = entry;
   recordRecentCommand(command);
   emit('close');
   void nextTick(() => commands.run(command));
@@ -60,7 +63,7 @@ function move(step: number): void {
 function onKey(event: KeyboardEvent): void {
   if (event.key === 'ArrowDown') move(1);
   else if (event.key === 'ArrowUp') move(-1);
-  else if (event.key === 'Enter') run(matches.value[activeIndex.value]?.command);
+  else if (event.key === 'Enter') run(matches.value[activeIndex.value]);
   else return;
   event.preventDefault();
 }
@@ -90,10 +93,12 @@ function onKey(event: KeyboardEvent): void {
         class="choice"
         :class="{ chosen: at === activeIndex }"
         :aria-selected="at === activeIndex"
-        @click="run(entry.command)"
+        :aria-disabled="entry.unavailableReason === undefined ? undefined : true"
+        @click="run(entry)"
       >
         <span class="truncate">{{ entry.title }}</span>
-        <kbd>{{ commands.getShortcutLabel(entry.command) }}</kbd>
+        <span v-if="entry.unavailableReason" class="reason">{{ entry.unavailableReason }}</span>
+        <kbd v-else>{{ commands.getShortcutLabel(entry.command) }}</kbd>
       </li>
     </ul>
     <p v-if="matches.length === 0" class="none">{{ t('workbench.paletteEmpty') }}</p>
@@ -137,8 +142,14 @@ ul {
   background: var(--bg-selected);
 }
 
+.choice[aria-disabled],
 .chosen kbd {
   color: var(--text-muted);
+}
+
+.reason {
+  font-size: var(--text-sm);
+  white-space: nowrap;
 }
 
 kbd {

@@ -71,6 +71,8 @@ const problem = computed(() =>
     ? getPathProblem(normalizeTypedPath(inputText.value))
     : null,
 );
+const isDisabled = (choice: PathFieldChoice): boolean =>
+  typeof choice !== 'string' && choice.unavailableReason !== undefined;
 const getChoiceKey = (choice: PathFieldChoice): string => (typeof choice === 'string' ? choice : choice.id);
 
 watch(
@@ -85,7 +87,7 @@ watch(
   () => {
     const [first] = suggestions.value;
     const canPreselect = isQuery.value && first !== undefined && (typeof first === 'string' || first.isRisky !== true);
-    activeIndex.value = canPreselect ? 0 : -1;
+    activeIndex.value = canPreselect && !isDisabled(first) ? 0 : -1;
   },
 );
 
@@ -99,6 +101,7 @@ function getTypedPath(): string {
 }
 
 function go(target: PathFieldChoice): void {
+  if (isDisabled(target)) return;
   if (typeof target !== 'string') {
     input.value?.blur();
     emit('leave');
@@ -231,6 +234,7 @@ defineExpose({ focus });
           role="option"
           :class="{ chosen: at === activeIndex }"
           :aria-selected="at === activeIndex"
+          :aria-disabled="isDisabled(suggestion) || undefined"
           @click="go(suggestion)"
         >
           <template v-if="typeof suggestion === 'string'">
@@ -246,7 +250,8 @@ defineExpose({ focus });
           <template v-else>
             <component :is="suggestion.icon" class="sign" :size="12" aria-hidden="true" />
             <span class="truncate">{{ suggestion.label }}</span>
-            <kbd v-if="suggestion.keys">{{ suggestion.keys }}</kbd>
+            <span v-if="suggestion.unavailableReason" class="reason">{{ suggestion.unavailableReason }}</span>
+            <kbd v-else-if="suggestion.keys">{{ suggestion.keys }}</kbd>
           </template>
         </li>
       </ul>
@@ -333,6 +338,10 @@ ul {
   background: var(--bg-selected);
 }
 
+.choice[aria-disabled] {
+  color: var(--text-muted);
+}
+
 .caption,
 .note {
   padding: 2px var(--s-2);
@@ -349,6 +358,7 @@ ul {
   color: var(--accent);
 }
 
+.reason,
 kbd {
   margin-inline-start: auto;
   color: var(--text-muted);

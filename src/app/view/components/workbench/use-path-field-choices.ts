@@ -10,17 +10,18 @@ import {
   filterPaletteEntries,
   isDestructiveCommand,
   loadRecentCommands,
+  matchesTitle,
   recordRecentCommand,
   sortPaletteEntries,
 } from '../../base/palette-order.ts';
 import { normalizeTypedPath } from '../../base/path-completion.ts';
-import { getCommandLabelKey } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { useLinksStore } from '../../stores/links.ts';
 import { usePathCompletionStore } from '../../stores/path-completion.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import { nodeNameSearchProviders } from './extensions.ts';
+import { listPaletteEntries, type CommandPaletteEntry } from './palette-entries.ts';
 
 export interface PathFieldAction {
   readonly id: string;
@@ -29,6 +30,8 @@ export interface PathFieldAction {
   readonly keys?: string | undefined;
   /** Whether the action writes, closes or deletes something. It is then never preselected. */
   readonly isRisky?: boolean;
+  /** Explains why the action cannot run now. It is undefined for an available action. */
+  readonly unavailableReason?: string | undefined;
   readonly run: () => void;
 }
 
@@ -54,31 +57,32 @@ export function usePathFieldChoices(): (text: string) => readonly PathFieldChoic
   const links = useLinksStore();
   const workbench = useWorkbenchStore();
 
-  function findCommands(query: string): PathFieldAction[] {
-    const entries = commands.available
-      .filter((command) => command !== 'goToPath')
-      .map((command) => ({ command, title: t(getCommandLabelKey(command)) }));
-    return sortPaletteEntries(filterPaletteEntries(entries, query), loadRecentCommands(), language.value, query).map(
-      ({ command, title }) => ({
-        id: command,
-        label: title,
-        icon: ChevronRight,
-        keys: commands.getShortcutLabel(command),
-        isRisky: command === 'save' || isDestructiveCommand(command),
-        run() {
-          recordRecentCommand(command);
-          void nextTick(() => commands.run(command));
-        },
-      }),
+  function findCommands(query: string): CommandPaletteEntry[] {
+    const entries = listPaletteEntries(commands.available, workbench.shown).filter(
+      ({ command }) => command !== 'goToPath',
     );
+    return sortPaletteEntries(filterPaletteEntries(entries, query), loadRecentCommands(), language.value, query);
   }
+
+  const toAction = ({ command, title, unavailableReason }: CommandPaletteEntry): PathFieldAction => ({
+    id: command,
+    label: title,
+    icon: ChevronRight,
+    keys: commands.getShortcutLabel(command),
+    unavailableReason,
+    isRisky: command === 'save' || isDestructiveCommand(command),
+    run() {
+      recordRecentCommand(command);
+      void nextTick(() => commands.run(command));
+    },
+  });
 
   return (input) => {
     const text = input.trim();
     const connectionId = workbench.shownId;
     if (/^zk:\/\//i.test(text))
       return [{ id: 'link', label: t('workbench.link.follow'), icon: Link, run: () => links.open(text) }];
-    if (connectionId === null || /^[>》]/.test(text)) return findCommands(text.replace(/^[>》]/, ''));
+    if (connectionId === null || /^[>》]/.test(text)) return findCommands(text.replace(/^[>》]/, '')).map(toAction);
     const knownPaths = usePathCompletionStore().listKnownPaths(connectionId);
     const paths = fuzzyMatchPaths(knownPaths, unescapeDisplayText(input), MAX_NAME_MATCHES);
     // Text that contains a slash may be a path without its leading slash.
@@ -89,10 +93,17 @@ export function usePathFieldChoices(): (text: string) => readonly PathFieldChoic
       icon: Search,
       run: () => run(connectionId, toSearchFilter(text)),
     }));
+    // The text may be a znode name, so only an available command with a matching title comes before the search.
+    const found = findCommands(text);
+    const byTitle = found
+      .filter((entry) => entry.unavailableReason === undefined && matchesTitle(entry, text))
+      .slice(0, MAX_COMMAND_MATCHES);
+    const others = found.filter((entry) => !byTitle.includes(entry)).slice(0, MAX_COMMAND_MATCHES - byTitle.length);
     return [
       ...new Set([...paths, ...(text.includes('/') && describeInvalidPath(rooted) === null ? [rooted] : [])]),
-      ...findCommands(text).slice(0, MAX_COMMAND_MATCHES),
+      ...byTitle.map(toAction),
       ...searches,
+      ...others.map(toAction),
     ];
   };
 }
