@@ -111,7 +111,7 @@ export const aclEditorMessages = {
   saveAnyway: 'Save anyway',
   saveUnconfirmed:
     'The server did not confirm the save, so the ACL may or may not have changed. Your changes are still in the editor.',
-  differentAcls: 'The selected znodes have different ACLs. Add the entries that all of them should get.',
+  differentAcls: 'The selected znodes have different ACLs. Add the entries to set on all of them.',
   maskedSelection:
     'Znodes with a masked ACL are skipped, because you lack ADMIN permission on them. The first such znode is {path}.',
 };

@@ -37,7 +37,7 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
   hidePaths: '隐藏路径',
   morePaths: '另有 {n} 个',
   exclusions: {
-    field: '要排除的路径（含其后代节点）',
+    field: '要排除的路径（含后代节点）',
     add: '排除',
     addPath: '排除 {path} 及其后代节点',
     remove: '不再排除 {path}',
@@ -110,6 +110,6 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
   lockoutTitle: '保存此 ACL 可能使您失去访问权限，仍要保存吗？',
   saveAnyway: '仍然保存',
   saveUnconfirmed: '服务器未确认此次保存，无法确定 ACL 是否已更改。您的修改仍保留在编辑器中。',
-  differentAcls: '所选节点的 ACL 各不相同。请添加要为它们统一设置的条目。',
+  differentAcls: '所选节点的 ACL 不一致，请添加要统一设置的条目。',
   maskedSelection: '您对部分节点（如 {path}）没有 ADMIN 权限，ACL 中的哈希值已被隐藏，将跳过这些节点。',
 };

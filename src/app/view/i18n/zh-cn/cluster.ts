@@ -35,7 +35,7 @@ export const clusterMessages: TranslationOf<typeof en> = {
   },
   help: {
     myid: '服务器在集群配置中的 ID',
-    server: '选择服务器以查看其 conf 和 mntr 输出',
+    server: '选择服务器即可查看 conf 和 mntr 的输出',
     role: '服务器报告的角色',
     zxid: '服务器最后应用的事务。zxid 越大越新。',
     epoch: 'zxid 的高 32 位。每次 Leader 选举都会开始新的 epoch。',

@@ -327,7 +327,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
     sample: '待删除的节点',
     ephemeral: '临时',
     titleLock: '强制释放 {who} 持有的 {name}？',
-    forGood: '此操作无法撤销：临时节点只能由其所属的客户端重新创建。',
+    forGood: '此操作无法撤销，因为临时节点只能由所属客户端重新创建。',
     noUndo: '此操作可以撤销，但临时节点和无法读取的节点不能恢复。',
     notKept: '该节点无法读取，因此此操作不可撤销。',
     confirm: '删除 {n} 个节点',

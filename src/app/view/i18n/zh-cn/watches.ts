@@ -8,7 +8,7 @@ export const watchMessages: TranslationOf<typeof en> = {
   none: '没有生效的监听',
   interrupted: '连接已断开，无法接收事件',
   eventsSince: '自 {time} 起共 {n} 个事件',
-  emptyHint: '选择节点并点击“监听”，其变更将显示在这里',
+  emptyHint: '选择节点并点击“监听”，即可在此查看节点的变更',
   yours: '我的监听',
   notWatched: '尚未监听该节点。',
   restart: '重新监听',
