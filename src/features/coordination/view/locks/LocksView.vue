@@ -126,7 +126,7 @@ const columns = computed((): TableColumn<DetectedRecipe>[] => [
   {
     key: 'kind',
     label: t('coordination.locks.column.kind'),
-    width: '76px',
+    width: '108px',
     spare: true,
     text: ({ kind }) => t(`coordination.locks.kind.${kind}`),
   },
@@ -142,7 +142,7 @@ const columns = computed((): TableColumn<DetectedRecipe>[] => [
   {
     key: 'held',
     label: t('coordination.locks.column.heldFor'),
-    width: '80px',
+    width: '92px',
     numeric: true,
     text: (recipe) => formatDuration(getHoldTimeMs(recipe)),
     compare: (a, b) => getHoldTimeMs(b) - getHoldTimeMs(a),

@@ -91,7 +91,7 @@ const columns = computed((): TableColumn<ServiceInstanceRow>[] => [
   {
     key: 'share',
     label: t('coordination.services.column.share'),
-    width: '100px',
+    width: '116px',
     numeric: true,
     text: formatCallShare,
   },

@@ -14,168 +14,168 @@ export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     '',
     [
-      'Where ClickHouse coordinates its replicated tables. The rows themselves are on the servers’ disks.',
-      'ClickHouse 在此协调复制表。数据本身在各服务器的磁盘上。',
+      'ClickHouse stores the metadata of its replicated tables here. The table data is on the disks of the ClickHouse servers.',
+      '存放 ClickHouse 复制表的元数据。表数据保存在各 ClickHouse 服务器的磁盘上。',
     ],
   ],
   [
     '**/query-*/finished/*',
-    ['This host’s result: 0, or the code and message of its error.', '该主机的执行结果：0，或错误码及错误信息。'],
+    ['The result of the query on this host. The data is 0 on success, and otherwise the error code and message.', '查询在该主机上的执行结果。成功时为 0，失败时为错误码和错误信息。'],
   ],
   ['**/query-*/finished', ['The hosts that have finished this query.', '已执行完此查询的主机。']],
   ['**/query-*/active', ['The hosts that are running this query.', '正在执行此查询的主机。']],
   [
     '**/ddl/query-*',
     [
-      'An ON CLUSTER query. Each of its hosts runs it and writes its result below finished.',
-      '一条 ON CLUSTER 查询。各主机执行后在 finished 下写入结果。',
+      'An ON CLUSTER query. Each listed host runs the query and writes its result under the child znode “finished”.',
+      '一条 ON CLUSTER 查询。各主机执行后，会把结果写入 finished 子节点下。',
     ],
     ({ text }) => [['hosts', parseDdlHosts(text).map(decodeClickHouseHostName).join(', ')]],
   ],
   [
     'task_queue/**',
     [
-      'The queue of ON CLUSTER queries. ClickHouse removes old ones automatically.',
-      'ON CLUSTER 查询队列。ClickHouse 会自动清理旧的查询。',
+      'The queue of ON CLUSTER queries (distributed DDL). ClickHouse removes old queries automatically.',
+      'ON CLUSTER 查询（分布式 DDL）的任务队列。ClickHouse 会自动清理旧任务。',
     ],
   ],
   [
     '**/replicas/{replica}/is_active',
     [
-      'Exists while {replica} has a session. Without it, the table is read-only there.',
-      '{replica} 持有会话时存在。没有它，该副本上的表为只读。',
+      'This znode exists while replica {replica} has a ZooKeeper session. If the znode is missing, the table is read-only on that replica.',
+      '副本 {replica} 的会话有效期间，该节点存在。该节点不存在时，此副本上的表为只读。',
     ],
   ],
   [
     '**/replicas/{replica}/is_lost',
     [
-      '1 means that {replica} must clone another replica, because it is new or the log no longer has the entries that it missed.',
-      '为 1 表示 {replica} 必须克隆其他副本：它是新副本，或日志已不含它错过的条目。',
+      'A value of 1 means that replica {replica} must clone another replica. Either the replica is new, or the log no longer contains the entries that it missed.',
+      '值为 1 表示副本 {replica} 需要从其他副本克隆数据，原因是该副本刚刚创建，或未同步的日志已被清理。',
     ],
   ],
   [
     '**/replicas/{replica}/host',
-    ['Where other replicas fetch parts from {replica}.', '其他副本从 {replica} 拉取 part 的地址。'],
+    ['The address from which other replicas fetch the data parts of replica {replica}.', '副本 {replica} 的地址，其他副本从该地址拉取 part。'],
   ],
   [
     '**/replicas/{replica}/log_pointer',
     [
-      'The next entry of the log that {replica} copies into its queue. Raising it skips data.',
-      '{replica} 下一条要复制到队列的日志编号。调大它会漏掉数据。',
+      'The number of the next log entry that replica {replica} will copy into its queue. If you increase this number, the replica misses data.',
+      '副本 {replica} 下一条要拉取到队列的日志编号。调大该值会导致副本缺失数据。',
     ],
   ],
   [
     '**/replicas/{replica}/mutation_pointer',
-    ['The last mutation that {replica} has finished.', '{replica} 最后完成的 mutation。'],
+    ['The last mutation that replica {replica} has finished.', '副本 {replica} 最近完成的 mutation。'],
   ],
   [
     '**/replicas/{replica}/queue/*',
     [
-      'A pending task of {replica}. The server keeps a copy in memory until SYSTEM RESTART REPLICA.',
-      '{replica} 尚未完成的任务。在 SYSTEM RESTART REPLICA 之前，内存中仍有一份。',
+      'A pending replication task of replica {replica}. The server keeps a copy of the task in memory until you run SYSTEM RESTART REPLICA.',
+      '副本 {replica} 待执行的同步任务。执行 SYSTEM RESTART REPLICA 之前，服务器内存中会一直保留一份该任务。',
     ],
     getEntryFields,
   ],
   [
     '**/replicas/{replica}/queue',
     [
-      'The tasks that {replica} has copied from the log and not yet finished.',
-      '{replica} 已从日志复制但尚未完成的任务。',
+      'The replication queue of {replica}. It contains the tasks that the replica has copied from the log but not yet finished.',
+      '副本 {replica} 的同步队列，存放已从日志拉取但尚未完成的任务。',
     ],
   ],
   [
     '**/replicas/{replica}/parts/{part}',
-    ['{replica} has the part {part} on its disk.', '{replica} 的磁盘上有 part {part}。'],
+    ['Records that replica {replica} has the data part {part} on disk.', '表示副本 {replica} 的磁盘上存有 part {part}。'],
   ],
   [
     '**/parts/{part}/{checksums,columns}',
-    ['What replicas compare to see that their copies of {part} are equal.', '副本据此确认各自的 {part} 一致。'],
+    ['Metadata that the replicas compare to verify that their copies of data part {part} are identical.', '用于校验各副本上的 part {part} 是否一致的元数据。'],
   ],
-  ['**/replicas/{replica}/parts', ['The parts that {replica} has on its disk.', '{replica} 磁盘上的 part。']],
+  ['**/replicas/{replica}/parts', ['The data parts that replica {replica} has on disk.', '副本 {replica} 磁盘上的 part 列表。']],
   [
     '**/replicas/{replica}/flags',
     [
-      'A child force_restore_data lets {replica} start although its disk differs from these nodes.',
-      '若有子节点 force_restore_data，{replica} 即使磁盘与这些节点不符也会启动。',
+      'If a child znode named force_restore_data exists, replica {replica} starts even if its local data does not match ZooKeeper.',
+      '如果存在子节点 force_restore_data，即使本地数据与 ZooKeeper 中的记录不一致，副本 {replica} 也会启动。',
     ],
   ],
   [
     '**/replicas/{replica}/*_insert_time',
     [
-      'A Unix time in seconds, from which the delay of {replica} is calculated.',
-      '自 1970 年起的秒数，用于计算 {replica} 的延迟。',
+      'A Unix timestamp in seconds, which ClickHouse uses to calculate the replication delay of {replica}.',
+      'Unix 时间戳（秒），用于计算副本 {replica} 的同步延迟。',
     ],
   ],
   [
     '**/replicas/{replica}/{metadata,columns,metadata_version}',
-    ['The table’s structure as {replica} has applied it.', '{replica} 已应用的表结构。'],
+    ['The table schema that replica {replica} currently uses.', '副本 {replica} 当前使用的表结构。'],
   ],
   [
     '**/replicas/{replica}',
     [
-      'The replica {replica}. Remove a decommissioned replica with SYSTEM DROP REPLICA.',
-      '副本 {replica}。已下线的副本请用 SYSTEM DROP REPLICA 移除。',
+      'The metadata of replica {replica}. To remove a decommissioned replica, use SYSTEM DROP REPLICA.',
+      '副本 {replica} 的元数据。如需移除已下线的副本，请使用 SYSTEM DROP REPLICA。',
     ],
   ],
-  ['**/replicas', ['The replicas of this table, including those that are down.', '此表的所有副本，包括已宕机的。']],
+  ['**/replicas', ['All replicas of this table, including inactive replicas.', '此表的所有副本，包括已宕机的副本。']],
   [
     '**/log/log-*',
     [
-      'An entry of the replication log, which each replica copies into its queue.',
-      '复制日志中的一条，每个副本都会把它复制到自己的队列。',
+      'A replication log entry. Each replica copies the entry into its own queue.',
+      '一条复制日志。每个副本都会将该日志拉取到各自的队列中。',
     ],
     getEntryFields,
   ],
   [
     '**/log',
     [
-      'The replication log. An entry stays until every replica that is not lost has copied it.',
-      '复制日志。所有未丢失的副本都复制后，条目才会清理。',
+      'The replication log. ClickHouse keeps each entry until all replicas have copied it, except replicas that are marked as lost.',
+      '复制日志。所有未标记为丢失的副本都拉取之后，日志才会被清理。',
     ],
   ],
   [
     '**/mutations/*',
     [
-      'An ALTER that rewrites parts. KILL MUTATION cancels it, but does not restore the parts that it has changed.',
-      '一条会重写 part 的 ALTER。KILL MUTATION 可以终止它，但不会还原已修改的 part。',
+      'A mutation, which is an ALTER query that rewrites data parts. KILL MUTATION cancels the mutation, but does not restore the parts that were already changed.',
+      '一个 mutation，即会重写 part 的 ALTER 操作。可用 KILL MUTATION 终止，但已修改的 part 不会回滚。',
     ],
   ],
-  ['**/mutations', ['The mutations of this table, in their order.', '此表的 mutation，按顺序排列。']],
+  ['**/mutations', ['The mutations of this table, in order of creation.', '此表的 mutation 列表，按创建顺序排列。']],
   [
     '**/{blocks,async_blocks}/*',
     [
-      'The hash of a recent insert: the same block is not inserted again.',
-      '最近一次写入的哈希：相同的数据块不会再次写入。',
+      'The hash of a recently inserted block. ClickHouse uses the hash to skip duplicate inserts.',
+      '最近写入的数据块的哈希值，用于写入去重。',
     ],
   ],
   [
     '**/{blocks,async_blocks}',
-    ['Hashes of recent inserts, as many as the deduplication window keeps.', '最近写入的哈希，数量由去重窗口决定。'],
+    ['The hashes of recently inserted blocks. The deduplication window determines how many hashes are kept.', '最近写入的数据块的哈希值，保留数量由去重窗口决定。'],
   ],
   [
     '**/block_numbers/{partition}',
     [
-      'Counts the blocks of partition {partition}. It looks empty, but deleting it resets the block numbers.',
-      '分区 {partition} 的块计数器。看似为空，但删除后编号会从头开始。',
+      'The block number counter of partition {partition}. This znode looks empty, but deleting it resets the block numbers.',
+      '分区 {partition} 的数据块编号计数器。该节点看似为空，但删除后编号会被重置。',
     ],
   ],
-  ['**/*block_numbers', ['A counter of blocks for each partition.', '每个分区一个块计数器。']],
-  ['**/leader_election*', ['Which replicas may assign merges.', '哪些副本可以分配合并任务。']],
-  ['**/quorum/*', ['The state of inserts with insert_quorum.', '使用 insert_quorum 的写入状态。']],
-  ['**/quorum', ['The state of inserts with insert_quorum.', '使用 insert_quorum 的写入状态。']],
-  ['**/temp', ['Ephemeral nodes of running inserts.', '正在进行的写入所用的临时节点。']],
+  ['**/*block_numbers', ['Contains one block number counter for each partition.', '各分区的数据块编号计数器。']],
+  ['**/leader_election*', ['Determines which replicas can schedule merges.', '记录哪些副本可以发起合并（merge）任务。']],
+  ['**/quorum/*', ['The status of inserts that use insert_quorum.', '启用了 insert_quorum 的写入操作的状态。']],
+  ['**/quorum', ['The status of inserts that use insert_quorum.', '启用了 insert_quorum 的写入操作的状态。']],
+  ['**/temp', ['Ephemeral znodes for inserts that are in progress.', '正在进行的写入所用的临时节点。']],
   [
     '**/{metadata,columns}',
     [
-      'The table’s structure, which all replicas must share. Change it with ALTER only.',
-      '所有副本必须一致的表结构。只能通过 ALTER 修改。',
+      'The table schema, which must be the same on all replicas. Change the schema only with ALTER TABLE.',
+      '表结构，所有副本必须保持一致。只能通过 ALTER TABLE 修改。',
     ],
   ],
   [
     'tables/**',
     [
-      'Belongs to the path that a CREATE TABLE gave to ReplicatedMergeTree.',
-      '属于 CREATE TABLE 中为 ReplicatedMergeTree 指定的路径。',
+      'Part of the ZooKeeper path of a ReplicatedMergeTree table, as set in CREATE TABLE.',
+      '建表时为 ReplicatedMergeTree 指定的 ZooKeeper 路径的一部分。',
     ],
   ],
 ];

@@ -2,35 +2,35 @@
 
 export const CLICKHOUSE_LABELS = {
   hasTables: ['replicated tables', '复制表'],
-  hasQueue: ['a queue of ON CLUSTER queries', 'ON CLUSTER 查询队列'],
+  hasQueue: ['distributed DDL queue', '分布式 DDL 队列'],
   away: [
-    '{n} of {total} replicas is not active | {n} of {total} replicas are not active',
-    '{total} 个副本中有 {n} 个不活跃',
+    '{n} of {total} replicas is inactive | {n} of {total} replicas are inactive',
+    '{total} 个副本中有 {n} 个处于非活跃状态',
   ],
   allActive: ['{n} replica is active | {n} replicas are active', '{n} 个副本处于活跃状态'],
-  behindBy: ['{name}, by {n} entry | {name}, by {n} entries', '{name}，落后 {n} 条'],
+  behindBy: ['{name}, with {n} pending entry | {name}, with {n} pending entries', '{name}，积压 {n} 个任务'],
   nodes: [
-    '{name}: {n} in log, blocks, partitions, parts and queues',
-    '{name}：日志、去重块、分区、part 和队列共 {n} 个',
+    '{name}, with {n} znode for its log, blocks, partitions, parts and queues | {name}, with {n} znodes for its log, blocks, partitions, parts and queues',
+    '{name}，日志、去重块、分区、part 和队列共占用 {n} 个节点',
   ],
-  oldest: [' The oldest, “{action}”, has been waiting for {age}.', '最早的一条“{action}”已等待 {age}。'],
+  oldest: [' The oldest entry, “{action}”, has been waiting for {age}.', '最早的任务“{action}”已等待 {age}。'],
   active: ['active', '活跃'],
-  inactive: ['not active', '不活跃'],
+  inactive: ['inactive', '非活跃'],
   lost: ['lost', '已丢失'],
   cloning: ['cloning', '克隆中'],
-  behind: ['behind', '落后'],
+  behind: ['lagging', '有延迟'],
 } as const;
 
 export const CLICKHOUSE_DIAGNOSTIC_QUESTIONS = {
   readOnly: ['Which replicas are down or read-only?', '哪些副本宕机或只读？'],
-  behind: ['Which replica is furthest behind?', '哪个副本落后最多？'],
-  largest: ['Which table has the most znodes?', '哪张表的 znode 最多？'],
-  ddl: ['Which hosts is ON CLUSTER waiting for?', 'ON CLUSTER 在等哪些主机？'],
+  behind: ['Which replica has the largest lag?', '哪个副本的同步延迟最大？'],
+  largest: ['Which table has the most znodes?', '哪张表占用的节点最多？'],
+  ddl: ['Which hosts have unfinished ON CLUSTER queries?', '哪些主机尚未完成 ON CLUSTER 查询？'],
 } as const;
 
 const table = ['Table', '表', 'mono'] as const;
-const waitsFor = ['Waits for', '等待', 'mono'] as const;
-const ageMs = ['Age', '已存在', 'span'] as const;
+const waitsFor = ['Pending on', '尚未完成的主机', 'mono'] as const;
+const ageMs = ['Age', '已提交时长', 'span'] as const;
 
 export const CLICKHOUSE_UI_TABLE_HEADINGS = {
   tables: {
@@ -39,9 +39,9 @@ export const CLICKHOUSE_UI_TABLE_HEADINGS = {
     columns: {
       table,
       replicas: ['Replicas', '副本', 'copies'],
-      log: ['Log', '日志', 'number'],
+      log: ['Log entries', '日志条数', 'number'],
       partitions: ['Partitions', '分区数', 'number'],
-      nodes: ['Znodes', 'Znode 数', 'bar'],
+      nodes: ['Znodes', '节点数', 'bar'],
     },
   },
   replicas: {
@@ -52,12 +52,12 @@ export const CLICKHOUSE_UI_TABLE_HEADINGS = {
       replica: ['Replica', '副本', 'mono'],
       state: ['State', '状态', 'text'],
       host: ['Host', '主机', 'mono'],
-      toCopy: ['Behind log', '落后日志', 'number'],
-      queued: ['Queue', '队列', 'number'],
-      oldestMs: ['Oldest', '最久等待', 'span'],
+      toCopy: ['Log lag', '未拉取日志数', 'number'],
+      queued: ['Queue size', '队列长度', 'number'],
+      oldestMs: ['Oldest entry age', '最长等待时间', 'span'],
       parts: ['Parts', 'Part 数', 'number'],
     },
-    subsets: { inactive: ['Not active', '不活跃'], behind: ['Behind', '落后'] },
+    subsets: { inactive: ['Inactive', '非活跃'], behind: ['Lagging', '有延迟'] },
   },
   mutations: {
     key: 'mutations',
@@ -66,12 +66,12 @@ export const CLICKHOUSE_UI_TABLE_HEADINGS = {
   },
   ddl: {
     key: 'ddl',
-    title: ['Newest ON CLUSTER queries', '最近的 ON CLUSTER 查询'],
+    title: ['Recent ON CLUSTER queries', '最近的 ON CLUSTER 查询'],
     columns: {
       query: ['Query', '查询', 'mono'],
       hosts: ['Hosts', '主机数', 'number'],
       waitsFor,
-      failedOn: ['Failed on', '失败于', 'mono'],
+      failedOn: ['Failed hosts', '失败的主机', 'mono'],
       ageMs,
     },
     subsets: { waiting: ['Waiting', '等待中'], failed: ['Failed', '失败'] },

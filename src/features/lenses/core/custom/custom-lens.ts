@@ -72,7 +72,7 @@ export function createCustomLens(id: string, file: CustomLensDefinition): Lens {
         )
       )
         return null;
-      return { certain, brief: renderBilingualTemplate(['by your lens {id}', '由自定义透镜 {id} 识别'], { id }) };
+      return { certain, brief: renderBilingualTemplate(['detected by custom lens {id}', '由自定义解析器 {id} 识别'], { id }) };
     },
 
     async read(tree) {
@@ -88,7 +88,7 @@ export function createCustomLens(id: string, file: CustomLensDefinition): Lens {
       const headline =
         findings.length === 0
           ? null
-          : renderBilingualTemplate(['{n} finding | {n} findings', '发现 {n} 个问题'], { n: findings.length });
+          : renderBilingualTemplate(['{n} finding | {n} findings', '{n} 条诊断结果'], { n: findings.length });
       return {
         headline,
         findings,

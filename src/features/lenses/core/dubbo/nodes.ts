@@ -11,75 +11,75 @@ function getUrlFields({ name }: LensZnodeWithData): DisplayFieldPairs {
 }
 
 export const DUBBO_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
-  ['', ['Dubbo’s registry: one node for each interface.', 'Dubbo 注册中心：每个接口对应一个节点。']],
+  ['', ['The root znode of a Dubbo registry. It contains one znode for each service interface.', 'Dubbo 注册中心的根节点，每个服务接口对应一个子节点。']],
   [
     'mapping/**',
     [
-      'The applications that have ever exported an interface. Dubbo never removes a mapping.',
-      '曾经导出过该接口的应用。Dubbo 从不删除映射。',
+      'Maps each interface to all applications that have ever exported it. Dubbo never removes a mapping.',
+      '接口与应用的映射关系，记录曾经暴露过该接口的应用。Dubbo 不会删除映射。',
     ],
   ],
   [
     'metadata/**',
     [
-      'Methods and parameters that applications report. They stay when the application stops.',
-      '应用上报的方法和参数。应用停止后仍会保留。',
+      'Service metadata, such as methods and parameters, that applications publish. The metadata remains after an application stops.',
+      '应用上报的服务元数据（方法和参数），应用停止后仍会保留。',
     ],
   ],
   [
     'config/**',
     [
-      'The configuration centre: settings and rules. Running applications follow a changed rule at once.',
-      '配置中心：配置和规则。规则修改后，运行中的应用立即生效。',
+      'Dubbo’s configuration centre, which stores settings and governance rules. Running applications apply a changed rule immediately.',
+      'Dubbo 配置中心，存放配置和服务治理规则。规则修改后，会立即在运行中的应用上生效。',
     ],
   ],
   [
     '{service}/providers/*',
     [
-      'A provider of {service}. If this znode is deleted, the provider does not notice, and only consumers that find its application instance still call it.',
-      '{service} 的一个提供者。删除此节点后提供者不会察觉，只有能发现其应用实例的消费者还会调用它。',
+      'A provider of {service}. The provider does not detect if this znode is deleted. After a deletion, only consumers that use application-level discovery can still call the provider.',
+      '{service} 的一个提供者。删除该节点后提供者无感知，只有使用应用级服务发现的消费者还能调用该提供者。',
     ],
     getUrlFields,
   ],
   [
     '{service}/consumers/*',
     [
-      'A consumer of {service}. It only informs: calls do not depend on it.',
-      '{service} 的一个消费者。仅供查看，调用不依赖它。',
+      'A consumer of {service}. This znode is informational, and calls do not depend on it.',
+      '{service} 的一个消费者。该节点仅用于展示，不影响服务调用。',
     ],
     getUrlFields,
   ],
   [
     '{service}/configurators/*',
-    ['Overrides parameters of {service} until it is deleted.', '覆盖 {service} 的参数，删除前一直有效。'],
+    ['An override rule that changes the parameters of {service}. The rule applies until this znode is deleted.', '{service} 的动态配置，用于覆盖服务参数，删除前一直生效。'],
     getUrlFields,
   ],
   [
     '{service}/routers/*',
     [
-      'A rule on which consumers of {service} call which providers.',
-      '决定 {service} 的哪些消费者调用哪些提供者的规则。',
+      'A routing rule that determines which providers of {service} a consumer can call.',
+      '{service} 的路由规则，决定消费者可以调用哪些提供者。',
     ],
     getUrlFields,
   ],
   [
     '{service}/providers',
-    ['Who offers {service}. Consumers watch this list.', '{service} 的提供者。消费者监听此列表。'],
+    ['The providers of {service}. Consumers watch this list.', '{service} 的提供者列表，消费者会监听该列表。'],
   ],
-  ['{service}/consumers', ['Who uses {service}.', '{service} 的消费者。']],
-  ['{service}/{configurators,routers}', ['Rules for {service}; usually empty.', '{service} 的规则，通常为空。']],
+  ['{service}/consumers', ['The consumers of {service}.', '{service} 的消费者列表。']],
+  ['{service}/{configurators,routers}', ['The override or routing rules of {service}. This znode usually has no children.', '{service} 的服务治理规则，通常为空。']],
   [
     '*.*',
     [
-      'An interface. Its node stays when the last provider has gone.',
-      '一个接口。最后一个提供者下线后，此节点仍会保留。',
+      'A Dubbo service interface. This znode remains after the last provider has stopped.',
+      '一个 Dubbo 服务接口。所有提供者下线后，该节点仍会保留。',
     ],
   ],
   [
     '{application}/*:*',
     [
       'An instance of the application {application} in this registry group.',
-      '此注册中心分组中应用 {application} 的一个实例。',
+      '应用 {application} 在此注册中心分组下的一个实例。',
     ],
     ({ text }) => flattenToDisplayFields(tryParseJsonObject(text) ?? undefined),
   ],

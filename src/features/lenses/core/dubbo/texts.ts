@@ -3,28 +3,28 @@
 export const DUBBO_LABELS = {
   interfaces: ['{n} interface | {n} interfaces', '{n} 个接口'],
   wanting: [
-    'Consumers of {n} interface find no provider | Consumers of {n} interfaces find no provider',
+    '{n} interface has consumers without a provider | {n} interfaces have consumers without a provider',
     '{n} 个接口的消费者找不到提供者',
   ],
   offered: ['{n} interface has a provider | {n} interfaces have a provider', '{n} 个接口有提供者'],
   possiblyOffered: [
-    '{n} interface has a running application | {n} interfaces have a running application',
-    '{n} 个接口有运行中的应用',
+    '{n} interface is mapped to a running application | {n} interfaces are mapped to a running application',
+    '{n} 个接口映射到运行中的应用',
   ],
   overProtocol: ['{variant} over {protocol}', '{variant}（{protocol} 协议）'],
-  partlyDisabled: ['partly disabled', '部分禁用'],
+  partlyDisabled: ['disabled for some consumers', '对部分消费者禁用'],
   version: ['version {version}', '版本 {version}'],
   versionInGroup: ['version {version} in group {group}', '分组 {group} 的版本 {version}'],
   registered: ['registered', '已注册'],
-  static: ['static', '静态'],
+  static: ['static', '静态注册'],
   disabled: ['disabled', '已禁用'],
-  inNode: ['YAML: see the node', 'YAML：见节点'],
+  inNode: ['YAML rule (open the znode to read it)', 'YAML 规则（打开节点查看）'],
 } as const;
 
 export const DUBBO_DIAGNOSTIC_QUESTIONS = {
-  registered: ['Which applications provide?', '哪些应用在提供服务？'],
-  unserved: ['Who gets “No provider”?', '谁会遇到“No provider”？'],
-  rules: ['What has overrides or routes?', '哪些服务有覆盖或路由规则？'],
+  registered: ['Which applications provide services?', '哪些应用在提供服务？'],
+  unserved: ['Which consumers have no provider?', '哪些消费者找不到提供者？'],
+  rules: ['Which services have override or routing rules?', '哪些服务配置了动态配置或路由规则？'],
 } as const;
 
 const name = ['Interface', '接口', 'mono'] as const;
@@ -50,14 +50,14 @@ export const DUBBO_TABLE_TEXTS = {
   providers: {
     key: 'providers',
     title: ['Providers', '提供者'],
-    subsets: { static: ['Static', '静态'], disabled: ['Disabled', '已禁用'] },
+    subsets: { static: ['Static', '静态注册'], disabled: ['Disabled', '已禁用'] },
     columns: {
       interface: name,
       application,
       address,
       version,
       state: ['State', '状态', 'text'],
-      ageMs: ['Age', '已注册', 'span'],
+      ageMs: ['Age', '注册时长', 'span'],
     },
   },
   consumers: {
@@ -66,17 +66,17 @@ export const DUBBO_TABLE_TEXTS = {
     subsets: { unserved },
     columns: { interface: name, application, address, version },
   },
-  instances: { key: 'instances', title: ['Instances of applications', '应用实例'], columns: { application, address } },
+  instances: { key: 'instances', title: ['Application instances', '应用实例'], columns: { application, address } },
   rules: {
     key: 'rules',
-    title: ['Overrides and routes', '覆盖与路由规则'],
-    columns: { for: ['For', '对象', 'mono'], address, effect: ['Says', '内容', 'mono'] },
+    title: ['Override and routing rules', '动态配置与路由规则'],
+    columns: { for: ['Target', '作用对象', 'mono'], address, effect: ['Rule', '规则内容', 'mono'] },
   },
 } as const;
 
 const REMOVE_OVERRIDE = [
-  'To enable it again, remove the override that has disabled=true from configurators.',
-  '如需重新启用，请移除 configurators 中含 disabled=true 的覆盖规则。',
+  'To enable the provider again, delete the override rule with disabled=true under the configurators znode.',
+  '如需重新启用该提供者，请删除 configurators 下带有 disabled=true 的动态配置。',
 ] as const;
 
 export const DUBBO_FINDING_TEXTS = {
@@ -84,21 +84,21 @@ export const DUBBO_FINDING_TEXTS = {
     tone: 'wrong',
     confidence: 'confirmed',
     title: [
-      '{names} has consumers and no provider | {names} have consumers and no provider',
+      '{names} has consumers but no provider | {names} have consumers but no provider',
       '{names} 有消费者但没有可用的提供者',
     ],
     text: [
-      'Calls from {consumers} fail with “No provider available”, unless another registry has one.',
-      '{consumers} 的调用会报“No provider available”，除非其他注册中心有提供者。',
+      'Calls from {consumers} fail with “No provider available”, unless another registry has a provider.',
+      '除非其他注册中心有可用的提供者，否则 {consumers} 的调用会报“No provider available”。',
     ],
     steps: [
       [
         'Check that the provider is running, is not disabled, and uses this registry and registry group.',
-        '确认提供者在运行、未被禁用，且使用的是此注册中心和此分组。',
+        '请确认提供者正在运行、未被禁用，且使用的是当前注册中心和分组。',
       ],
       [
-        'If it is running, restart it: a provider does not notice that its znode was deleted.',
-        '若它在运行，请重启它：提供者不会察觉自己的节点被删除。',
+        'If the provider is running, restart it. A provider does not detect that its znode was deleted.',
+        '如果提供者仍在运行，请重启提供者。注册节点被删除时，提供者无感知。',
       ],
     ],
   },
@@ -106,14 +106,14 @@ export const DUBBO_FINDING_TEXTS = {
     tone: 'wrong',
     confidence: 'confirmed',
     title: [
-      '{names}: no provider has the requested version, group and protocol',
-      '{names}：没有版本、分组和协议都匹配的提供者',
+      'No provider of {names} has the requested version, group and protocol',
+      '{names} 没有版本、分组和协议都匹配的提供者',
     ],
-    text: ['Requested by {consumers}: {wanted}. Offered: {offered}.', '{consumers} 需要{wanted}，现有的是{offered}。'],
+    text: ['The consumers ({consumers}) request {wanted}. The providers offer {offered}.', '消费者 {consumers} 需要{wanted}，而提供者只有{offered}。'],
     steps: [
       [
-        'Give the reference and the service the same version, group and protocol.',
-        '让引用方和服务方使用相同的 version、group 和 protocol。',
+        'Configure the same version, group and protocol on the consumer (reference) and the provider (service).',
+        '请为消费者和提供者配置相同的 version、group 和 protocol。',
       ],
     ],
   },
@@ -121,17 +121,17 @@ export const DUBBO_FINDING_TEXTS = {
     tone: 'wrong',
     confidence: 'confirmed',
     title: [
-      '{names}: consumers that use interface-level discovery find no provider',
-      '{names}：使用接口级服务发现的消费者找不到提供者',
+      'Consumers that use interface-level discovery cannot find a provider of {names}',
+      '使用接口级服务发现的消费者找不到 {names} 的提供者',
     ],
     text: [
-      'Application instances are running, but no matching provider URL is enabled. Consumers with Dubbo 2 or FORCE_INTERFACE need one: {consumers}.',
-      '应用实例在运行，但没有匹配且已启用的提供者 URL。使用 Dubbo 2 或 FORCE_INTERFACE 的消费者需要它：{consumers}。',
+      'Application instances are running, but no matching provider URL is enabled. These consumers need a provider URL, because they use Dubbo 2 or FORCE_INTERFACE: {consumers}.',
+      '应用实例正在运行，但没有匹配且已启用的提供者 URL。以下消费者使用 Dubbo 2 或 FORCE_INTERFACE，必须依赖提供者 URL：{consumers}。',
     ],
     steps: [
       [
-        'Check that the provider exports this interface, and restart it with dubbo.application.register-mode=all.',
-        '确认提供者导出了此接口，并以 dubbo.application.register-mode=all 重启它。',
+        'Check that the provider exports this interface, and restart the provider with dubbo.application.register-mode=all.',
+        '请确认提供者已暴露此接口，然后设置 dubbo.application.register-mode=all 并重启提供者。',
       ],
     ],
   },
@@ -140,16 +140,16 @@ export const DUBBO_FINDING_TEXTS = {
     confidence: 'unknown',
     title: [
       'ZooKeeper does not show whether {names} is still exported | ZooKeeper does not show whether {names} are still exported',
-      '无法从 ZooKeeper 得知 {names} 是否仍被导出',
+      '无法从 ZooKeeper 判断 {names} 是否仍在对外暴露',
     ],
     text: [
       '{name} is mapped to {applications}, which has running instances. Dubbo keeps a mapping after the application stops exporting the interface.',
-      '{name} 映射到 {applications}，该应用有运行中的实例。应用不再导出接口后，Dubbo 仍会保留映射。',
+      '{name} 映射到应用 {applications}，该应用有运行中的实例。但应用停止暴露接口后，Dubbo 仍会保留映射关系。',
     ],
     steps: [
       [
-        'With dubbo.application.metadata-type=remote, providers publish their exports to ZooKeeper.',
-        '设置 dubbo.application.metadata-type=remote 后，提供者会把导出的接口发布到 ZooKeeper。',
+        'To make providers publish their exported interfaces to ZooKeeper, set dubbo.application.metadata-type=remote.',
+        '设置 dubbo.application.metadata-type=remote 后，提供者会把已暴露的接口上报到 ZooKeeper。',
       ],
     ],
   },
@@ -157,17 +157,17 @@ export const DUBBO_FINDING_TEXTS = {
     tone: 'risky',
     confidence: 'confirmed',
     title: [
-      'Provider {address} stays registered when it dies | {n} providers stay registered when they die',
-      '{n} 个提供者宕机后仍会保持注册',
+      'Provider {address} will stay registered if it crashes | {n} providers will stay registered if they crash',
+      '{n} 个提供者宕机后不会自动注销',
     ],
     text: [
-      'The znode of {address} for {name} is persistent and {age} old. It does not show whether the provider is running.',
-      '{address} 在 {name} 下的节点是持久节点，已存在 {age}。它不能说明提供者是否在运行。',
+      'Provider {address} registered {name} with a persistent znode {age} ago. A persistent znode does not show whether the provider is running.',
+      '{address} 在 {age}前以持久节点注册了 {name}。无法根据持久节点判断提供者是否仍在运行。',
     ],
     steps: [
       [
-        'Set dubbo.provider.dynamic=true. Dubbo 2.7.1 has false by default.',
-        '设置 dubbo.provider.dynamic=true。Dubbo 2.7.1 默认为 false。',
+        'Set dubbo.provider.dynamic=true. In Dubbo 2.7.1, the default is false.',
+        '请设置 dubbo.provider.dynamic=true。该配置在 Dubbo 2.7.1 中默认为 false。',
       ],
     ],
   },
@@ -176,8 +176,8 @@ export const DUBBO_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['Provider {address} is registered twice | {n} providers are registered twice', '{n} 个提供者重复注册'],
     text: [
-      '{name} has an older znode for {address} with the same protocol, version and group. An ephemeral znode disappears with its session; a persistent one stays.',
-      '{name} 下有 {address} 的一个更早的节点，协议、版本和分组都相同。临时节点会随会话消失，持久节点则一直保留。',
+      '{name} also has an older znode for {address}, with the same protocol, version and group. If the older znode is ephemeral, it disappears when its session expires. If it is persistent, it remains.',
+      '{name} 下还有一个 {address} 的旧节点，协议、版本和分组都相同。旧节点若是临时节点，会在会话过期后消失；若是持久节点，则会一直保留。',
     ],
   },
   restarted: {
@@ -193,8 +193,8 @@ export const DUBBO_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['Provider {address} is disabled | {n} providers are disabled', '{n} 个提供者被禁用'],
     text: [
-      '{address} gets no calls for {name}. An override in configurators outlives every restart.',
-      '{address} 不会收到 {name} 的调用。configurators 中的覆盖规则在重启后依然有效。',
+      'Provider {address} receives no calls for {name}. An override rule under the configurators znode remains in effect after a restart.',
+      '{address} 不会收到 {name} 的调用。configurators 下的动态配置在重启后依然生效。',
     ],
     steps: [REMOVE_OVERRIDE],
   },
@@ -206,20 +206,20 @@ export const DUBBO_FINDING_TEXTS = {
       '{n} 个提供者仅对部分消费者禁用',
     ],
     text: [
-      'An override disables the URL of {address} for {name}. Dubbo 3 consumers find its application instance by default, and still call it.',
-      '覆盖规则禁用了 {address} 在 {name} 下的 URL。Dubbo 3 消费者默认会发现它的应用实例，仍会调用它。',
+      'An override rule disables the provider URL of {address} for {name}. By default, Dubbo 3 consumers use application-level discovery, so they still call this provider.',
+      '动态配置禁用了 {address} 在 {name} 下的提供者 URL。但 Dubbo 3 消费者默认使用应用级服务发现，仍会调用该提供者。',
     ],
     steps: [REMOVE_OVERRIDE],
   },
   localAddress: {
     tone: 'note',
     title: [
-      'Provider {address} has a local address | {n} providers have a local address',
+      'Provider {address} is registered with a local address | {n} providers are registered with a local address',
       '{n} 个提供者注册的是本地地址',
     ],
     text: [
-      '{address} looks like a loopback or Docker bridge address, which other machines cannot reach. DUBBO_IP_TO_REGISTRY sets the registered address.',
-      '{address} 像是回环或 Docker 网桥地址，其他机器无法访问。可用 DUBBO_IP_TO_REGISTRY 指定注册地址。',
+      '{address} looks like a loopback or Docker bridge address, which other hosts cannot reach. To register another address, set DUBBO_IP_TO_REGISTRY.',
+      '{address} 疑似回环地址或 Docker 网桥地址，其他主机无法访问。可通过 DUBBO_IP_TO_REGISTRY 指定注册地址。',
     ],
   },
 } as const;

@@ -9,13 +9,13 @@ const CHECK_NAME_NODES = [
   'hdfs haadmin -ns {name} -getAllServiceState',
 ] as const;
 const START_ZKFC = [
-  'Start the failover controller on each NameNode host where it is not running. It joins the election only while its NameNode is healthy.',
+  'Start the failover controller (ZKFC) on each NameNode host where it is not running. A ZKFC joins the election only while its NameNode is healthy.',
   '在未运行 ZKFC 的 NameNode 主机上启动 ZKFC。只有 NameNode 健康时，ZKFC 才会参与选举。',
   'hdfs --daemon start zkfc',
 ] as const;
 const FIX_FENCING = [
-  'If the ZKFC logs “Unable to fence”, every fencing method has failed; sshfence always fails when the host is down. Only if the edit log is on JournalNodes, add shell(/bin/true) as the last line of dfs.ha.fencing.methods and restart the ZKFC. With a shared edits directory, this lets two NameNodes write and corrupts the namespace.',
-  '若 ZKFC 日志中出现“Unable to fence”，说明所有隔离方法都失败了；主机宕机时 sshfence 必定失败。仅当编辑日志存放在 JournalNode 上时，才可在 dfs.ha.fencing.methods 的最后一行添加 shell(/bin/true) 并重启 ZKFC。若使用共享编辑目录，这样做会让两个 NameNode 同时写入并损坏命名空间。',
+  'If the ZKFC log contains “Unable to fence”, all fencing methods have failed. The sshfence method always fails when the host is down. Continue only if the edit log is stored on JournalNodes. In that case, add shell(/bin/true) as the last line of dfs.ha.fencing.methods, and restart the ZKFC. With a shared edits directory, this change lets two NameNodes write at the same time and corrupts the namespace.',
+  '如果 ZKFC 日志中出现“Unable to fence”，说明所有隔离（fencing）方法都失败了；主机宕机时 sshfence 必定失败。仅当 EditLog 存放在 JournalNode 上时，才可在 dfs.ha.fencing.methods 末尾添加一行 shell(/bin/true) 并重启 ZKFC。如果使用的是共享 edits 目录，这样做会导致两个 NameNode 同时写入，损坏元数据。',
   undefined,
   'destructive',
 ] as const;
@@ -25,18 +25,18 @@ const CHECK_MANAGERS = [
   'yarn rmadmin -getAllServiceState',
 ] as const;
 const READ_RECOVERY_LOG = [
-  'If a ResourceManager is running but stays in standby, search its log for “RM could not transition to Active”. The cause follows that line.',
-  '若 ResourceManager 正在运行却一直处于 Standby，请在其日志中搜索“RM could not transition to Active”，原因就在该行之后。',
+  'If a ResourceManager is running but stays in standby, search its log for “RM could not transition to Active”. The following lines give the cause.',
+  '如果 ResourceManager 正在运行却一直处于 Standby 状态，请在日志中搜索“RM could not transition to Active”，该行之后就是失败原因。',
 ] as const;
 
 export const HADOOP_FINDING_TEXTS = {
   noSuccessor: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['No failover controller holds the lock of nameservice {names}', '没有 ZKFC 持有名称服务 {names} 的锁'],
+    title: ['No failover controller (ZKFC) holds the election lock of nameservice {names}', '没有 ZKFC 持有 nameservice {names} 的选举锁'],
     text: [
-      'Automatic failover is not working. The last active NameNode was {last}. It is still active if only the failover controllers (ZKFCs) have stopped. If it is down, the standby has not taken over: the standby or its ZKFC is down, or fencing fails.',
-      '自动故障切换不可用。最近一次处于 Active 状态的 NameNode 是 {last}。如果只是 ZKFC 停止了，它仍然是 Active。如果它已宕机，则备用节点尚未接管：备用节点或其 ZKFC 已宕机，或隔离失败。',
+      'Automatic failover is not working. The last active NameNode was {last}. If only the failover controllers (ZKFCs) have stopped, that NameNode is still active. If that NameNode is down, the standby NameNode has not taken over. In that case, the standby NameNode or its ZKFC is down, or fencing is failing.',
+      '自动故障转移不可用。上一个 Active NameNode 是 {last}。如果只是 ZKFC 停止了，该 NameNode 仍是 Active。如果该 NameNode 已宕机，则说明 Standby NameNode 未能接管，原因是 Standby NameNode 或对应的 ZKFC 已宕机，或隔离（fencing）失败。',
     ],
     steps: [CHECK_NAME_NODES, START_ZKFC, FIX_FENCING],
   },
@@ -44,12 +44,12 @@ export const HADOOP_FINDING_TEXTS = {
     tone: 'wrong',
     confidence: 'confirmed',
     title: [
-      'No failover controller has joined the election of nameservice {names}',
-      '没有 ZKFC 参与名称服务 {names} 的选举',
+      'No failover controller (ZKFC) has joined the election of nameservice {names}',
+      '没有 ZKFC 参与 nameservice {names} 的选举',
     ],
     text: [
       'Automatic failover is not working, and no previous active NameNode is recorded. A NameNode that starts now stays in standby and rejects clients with “Operation category READ is not supported in state standby”.',
-      '自动故障切换不可用，也没有上一个 Active NameNode 的记录。此时启动的 NameNode 会停留在 Standby，并以“Operation category READ is not supported in state standby”拒绝客户端。',
+      '自动故障转移不可用，也没有上一个 Active NameNode 的记录。此时启动的 NameNode 会一直处于 Standby 状态，客户端请求会报“Operation category READ is not supported in state standby”。',
     ],
     steps: [CHECK_NAME_NODES, START_ZKFC],
   },
@@ -57,12 +57,12 @@ export const HADOOP_FINDING_TEXTS = {
     tone: 'wrong',
     confidence: 'confirmed',
     title: [
-      '{winner} holds the lock of nameservice {name}, but has not fenced {last} | Fencing has not finished in {names}',
-      '{names} 的选举获胜者尚未隔离上一个 Active NameNode',
+      '{winner} holds the lock of nameservice {name}, but has not fenced {last} | Fencing has not finished in nameservices {names}',
+      '{names} 新当选的 NameNode 尚未完成对原 Active NameNode 的隔离（fencing）',
     ],
     text: [
-      'The winner becomes active only after it has fenced the previous active NameNode, which normally takes a few seconds. If fencing fails, it releases the lock and retries, so the lock appears and disappears. Read again to see whether the failover has finished.',
-      '获胜者只有在隔离上一个 Active NameNode 之后才会成为 Active，这通常需要几秒钟。隔离失败时，它会释放锁并重试，因此锁会时有时无。请重新读取，确认故障切换是否已完成。',
+      'The elected NameNode becomes active only after the previous active NameNode has been fenced, which normally takes a few seconds. If fencing fails, the ZKFC releases the lock and retries, so the lock znode appears and disappears. Refresh the report to check whether the failover has finished.',
+      '隔离原 Active NameNode 之后，新当选的 NameNode 才会切换为 Active，通常需要几秒。隔离失败时，ZKFC 会释放锁并重试，因此锁节点会时有时无。请刷新后确认故障转移是否完成。',
     ],
     steps: [CHECK_NAME_NODES, FIX_FENCING],
   },
@@ -71,13 +71,13 @@ export const HADOOP_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['The election lock of {names} is a persistent znode', '{names} 的选举锁是持久节点'],
     text: [
-      'Hadoop creates only ephemeral locks, so this one was copied or created by hand. It never expires, and every candidate stays in standby.',
-      'Hadoop 只会创建临时锁节点，因此它是复制或手工创建的。它永不过期，所有候选者都会停留在 Standby。',
+      'Hadoop creates only ephemeral lock znodes, so this znode was copied or created manually. The lock never expires, and all candidates stay in standby.',
+      'Hadoop 创建的锁节点都是临时节点，因此该节点是复制而来或手动创建的。该锁永不过期，所有候选者都会一直处于 Standby 状态。',
     ],
     steps: [
       [
-        'Delete the lock in zkCli to start an election. Keep ActiveBreadCrumb.',
-        '在 zkCli 中删除该锁以触发选举。请保留 ActiveBreadCrumb。',
+        'To start an election, delete the lock znode in zkCli. Do not delete the ActiveBreadCrumb znode.',
+        '在 zkCli 中删除该锁节点以触发选举。请勿删除 ActiveBreadCrumb 节点。',
         'delete {path}',
         'destructive',
       ],
@@ -86,10 +86,10 @@ export const HADOOP_FINDING_TEXTS = {
   noManager: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['No ResourceManager holds the lock of {names}', '没有 ResourceManager 持有 {names} 的锁'],
+    title: ['No ResourceManager holds the election lock of {names}', '没有 ResourceManager 持有 {names} 的选举锁'],
     text: [
-      'If this cluster ID is still in use with automatic failover, no applications are accepted. The ResourceManagers are down, or they release the lock because their scheduler configuration is invalid or they cannot load the state store.',
-      '如果该集群 ID 仍在使用且启用了自动故障切换，则无法提交应用。ResourceManager 已宕机，或因调度器配置无效、无法加载状态存储而释放了锁。',
+      'If this cluster ID is still in use with automatic failover, YARN accepts no applications. Either the ResourceManagers are down, or they keep releasing the lock. A ResourceManager releases the lock if its scheduler configuration is invalid or it cannot load the state store.',
+      '如果该集群 ID 仍在使用且启用了自动故障转移，则 YARN 无法接收新应用。原因是 ResourceManager 已宕机，或因调度器配置无效、状态存储加载失败而释放了锁。',
     ],
     steps: [
       CHECK_MANAGERS,
@@ -104,46 +104,46 @@ export const HADOOP_FINDING_TEXTS = {
   noElection: {
     tone: 'note',
     confidence: 'unknown',
-    title: ['No ResourceManager election was found', '未找到 ResourceManager 的选举'],
+    title: ['No ResourceManager election was found', '未找到 ResourceManager 的选举节点'],
     text: [
-      'ZooKeeper does not show whether a ResourceManager is active. Automatic failover may be off, or use another path. With the Curator elector, the election also disappears when all ResourceManagers are down.',
-      '无法从 ZooKeeper 得知是否有 ResourceManager 处于 Active 状态。自动故障切换可能未启用，或使用了其他路径。使用 Curator 选举器时，所有 ResourceManager 宕机后选举节点也会消失。',
+      'ZooKeeper does not show whether a ResourceManager is active. Automatic failover may be disabled, or may use another path. With the Curator-based elector, the election znode also disappears when all ResourceManagers are down.',
+      '无法从 ZooKeeper 判断是否有 Active ResourceManager。自动故障转移可能未启用，或使用了其他路径。使用基于 Curator 的选举时，所有 ResourceManager 宕机后选举节点也会消失。',
     ],
   },
   takingOver: {
     tone: 'note',
     confidence: 'inferred',
-    title: ['{winner} is taking over {name} from {last}', '{winner} 正从 {last} 接管 {name}'],
+    title: ['{winner} is replacing {last} as the active ResourceManager of {name}', '{winner} 正在接替 {last}，成为 {name} 的 Active ResourceManager'],
     text: [
-      'ResourceManagers do not fence each other, so this normally lasts less than a second. Read again.',
-      'ResourceManager 之间不执行隔离，因此这通常不到一秒。请重新读取。',
+      'ResourceManagers do not fence each other, so the takeover normally takes less than a second. Refresh the report to check.',
+      'ResourceManager 之间不执行隔离（fencing），切换通常不到一秒即可完成。请刷新后确认。',
     ],
     steps: [CHECK_MANAGERS],
   },
   recovering: {
     tone: 'note',
     confidence: 'inferred',
-    title: ['The lock holder has not finished loading the state store', '持锁者尚未加载完状态存储'],
+    title: ['The elected ResourceManager has not finished loading the state store', '当选的 ResourceManager 尚未加载完状态存储'],
     text: [
-      'It becomes active after that. This is normal during a failover. Read again to see whether it has finished.',
-      '加载完成后它才会成为 Active。这在故障切换期间是正常的。请重新读取，确认是否已完成。',
+      'The ResourceManager becomes active after it has loaded the state store. This is normal during a failover. Refresh the report to check whether loading has finished.',
+      '加载完成后，该 ResourceManager 才会切换为 Active。这在故障转移期间属于正常现象，请刷新后确认是否完成。',
     ],
     steps: [CHECK_MANAGERS],
   },
   recoveryFails: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['The ResourceManagers fail to load the state store', 'ResourceManager 无法加载状态存储'],
+    title: ['The ResourceManagers cannot load the state store', 'ResourceManager 无法加载状态存储'],
     text: [
-      'They have tried repeatedly, or for more than ten minutes. No ResourceManager is active until one succeeds, even while one holds the lock.',
-      '它们已多次尝试，或已尝试超过十分钟。在加载成功之前，即使有 ResourceManager 持有锁，也没有一个处于 Active 状态。',
+      'The ResourceManagers have tried to load the state store repeatedly, or for more than 10 minutes. No ResourceManager is active until loading succeeds, even if a ResourceManager holds the election lock.',
+      'ResourceManager 已多次尝试加载，或加载已超过 10 分钟。加载成功之前，即使有 ResourceManager 持有选举锁，也不会切换为 Active。',
     ],
     steps: [
       CHECK_MANAGERS,
       READ_RECOVERY_LOG,
       [
-        'If one application is the cause, stop all ResourceManagers, remove it, and start them again. Replace APPLICATION_ID with its ID. That application is lost.',
-        '若原因在于某个应用，请停止所有 ResourceManager，移除该应用后再启动。请将 APPLICATION_ID 替换为其 ID。该应用将会丢失。',
+        'If a single application causes the failure, stop all ResourceManagers, remove that application from the state store, and start the ResourceManagers again. Replace APPLICATION_ID with the application’s ID. The removed application is lost.',
+        '如果是某个应用导致的，请停止所有 ResourceManager，从状态存储中移除该应用后再启动。请将 APPLICATION_ID 替换为该应用的 ID。被移除的应用无法恢复。',
         'yarn resourcemanager -remove-application-from-state-store APPLICATION_ID',
         'destructive',
       ],
@@ -154,11 +154,11 @@ export const HADOOP_FINDING_TEXTS = {
     confidence: 'inferred',
     title: [
       'The ResourceManagers win the election, but do not become active',
-      'ResourceManager 赢得了选举，却未能切换为 Active',
+      'ResourceManager 已当选，但未能切换为 Active',
     ],
     text: [
-      'They have taken the lock repeatedly without starting to load the state store. A ResourceManager reloads its configuration first, so an invalid scheduler configuration is a likely cause.',
-      '它们多次获得锁，却始终没有开始加载状态存储。ResourceManager 会先重新加载配置，因此原因很可能是调度器配置无效。',
+      'The ResourceManagers have acquired the election lock repeatedly, but have not started to load the state store. A ResourceManager reloads its configuration first, so an invalid scheduler configuration is a likely cause.',
+      'ResourceManager 多次获得选举锁，却始终没有开始加载状态存储。由于加载前会先重新读取配置，原因很可能是调度器配置无效。',
     ],
     steps: [CHECK_MANAGERS, READ_RECOVERY_LOG],
   },
@@ -166,16 +166,16 @@ export const HADOOP_FINDING_TEXTS = {
     tone: 'note',
     confidence: 'inferred',
     title: [
-      '{name} takes {size} in the state store | {names} each take up to {size} in the state store',
+      '{name} uses {size} in the state store | {names} each use up to {size} in the state store',
       '{names} 在状态存储中占用多达 {size}',
     ],
     text: [
-      'That is close to the default of yarn.resourcemanager.zk-max-znode-size.bytes, 1 MiB. The stored application is not affected, but a larger one is rejected when it is submitted.',
-      '这已接近 yarn.resourcemanager.zk-max-znode-size.bytes 的默认值 1 MiB。已保存的应用不受影响，但更大的应用会在提交时被拒绝。',
+      'This size is close to the default limit of 1 MiB (yarn.resourcemanager.zk-max-znode-size.bytes). The stored application is not affected, but YARN rejects the submission of an application that exceeds the limit.',
+      '该大小已接近 yarn.resourcemanager.zk-max-znode-size.bytes 的默认上限 1 MiB。已保存的应用不受影响，但超过上限的应用会在提交时被拒绝。',
     ],
     steps: [
       [
-        'The znode contains the launch context of the application master. Submit such applications with a smaller environment and fewer local resources.',
+        'The znode contains the launch context of the ApplicationMaster. Submit such applications with fewer environment variables and local resources.',
         '该节点包含 ApplicationMaster 的启动上下文。提交此类应用时，请精简环境变量并减少本地资源。',
       ],
     ],
@@ -185,13 +185,13 @@ export const HADOOP_FINDING_TEXTS = {
     confidence: 'inferred',
     title: ['The state store holds {count} applications under one znode', '状态存储在一个节点下保存了 {count} 个应用'],
     text: [
-      'From about 30,000 applications, their names exceed the default jute.maxbuffer of 1 MB. After the next failover or restart, no ResourceManager can then load the store.',
-      '应用达到约 30,000 个时，名称列表会超过 jute.maxbuffer 的默认值 1 MB。此后一旦发生故障切换或重启，ResourceManager 将无法加载状态存储。',
+      'At about 30,000 applications, the list of child znodes exceeds the default jute.maxbuffer of 1 MB. After the next failover or restart, no ResourceManager can then load the state store.',
+      '应用数达到约 30,000 个时，子节点列表会超过 jute.maxbuffer 的默认值 1 MB。此后一旦发生故障转移或重启，ResourceManager 将无法加载状态存储。',
     ],
     steps: [
       [
-        'Before you restart a ResourceManager, raise jute.maxbuffer in its JVM options so that it can list them. Then lower yarn.resourcemanager.state-store.max-completed-applications to keep fewer completed applications.',
-        '重启 ResourceManager 之前，请先在其 JVM 选项中调高 jute.maxbuffer，使其能够列出这些应用。然后调低 yarn.resourcemanager.state-store.max-completed-applications，以减少保留的已完成应用。',
+        'Before you restart a ResourceManager, increase jute.maxbuffer in its JVM options so that it can list the applications. Then reduce yarn.resourcemanager.state-store.max-completed-applications to keep fewer completed applications.',
+        '重启 ResourceManager 之前，请先在 JVM 参数中调大 jute.maxbuffer，确保能够列出所有应用。然后调小 yarn.resourcemanager.state-store.max-completed-applications，减少保留的已完成应用数。',
       ],
     ],
   },

@@ -5,7 +5,7 @@
 
 const START_MASTER = [
   'Start a master without --backup. A master that was started with --backup waits until another master has been active.',
-  '启动一个不带 --backup 的 Master。以 --backup 启动的 Master 会一直等待，直到出现过其他活动 Master。',
+  '启动一个不带 --backup 参数的 Master。带 --backup 启动的 Master 会一直等待，直到有其他 Master 成为过 Active Master。',
   'hbase-daemon.sh start master',
 ] as const;
 const START_REGION_SERVER = [
@@ -14,12 +14,12 @@ const START_REGION_SERVER = [
   'hbase-daemon.sh start regionserver',
 ] as const;
 const CHECK_ASSIGNMENT = [
-  'The master can assign hbase:meta only to a live region server that is not draining. Search the master’s log for 1588230740, the encoded name of that region.',
-  'Master 只能把 hbase:meta 分配给在线且未标记下线的 RegionServer。请在 Master 日志中搜索 1588230740，这是该 Region 的编码名称。',
+  'The master can assign hbase:meta only to a live region server that is not draining. Search the master’s log for 1588230740, which is the encoded region name of hbase:meta.',
+  'Master 只会把 hbase:meta 分配给在线且未处于 draining 状态的 RegionServer。请在 Master 日志中搜索 1588230740（hbase:meta 的 Region 编码名）。',
 ] as const;
 const RECOMMISSION = [
-  'To let a server receive regions again, run this in the HBase shell.',
-  '要让服务器重新接收 Region，请在 HBase Shell 中执行此命令。',
+  'To let a region server receive regions again, run this command in the HBase shell.',
+  '如需让 RegionServer 重新接收 Region，请在 HBase Shell 中执行以下命令。',
   'recommission_regionserver {name:string}',
 ] as const;
 
@@ -29,8 +29,8 @@ export const HBASE_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['The cluster is shut down', '集群已关闭'],
     text: [
-      'No master is active and the running znode is missing, as after stop-hbase.sh.',
-      '没有活动的 Master，且 running 节点不存在，与执行 stop-hbase.sh 之后的状态相同。',
+      'No master is active, and the znode named “running” is missing. This is the normal state after stop-hbase.sh.',
+      '没有 Active Master，且 running 节点不存在，与执行 stop-hbase.sh 之后的状态一致。',
     ],
     steps: [START_MASTER, START_REGION_SERVER],
   },
@@ -39,50 +39,50 @@ export const HBASE_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['The cluster is not marked as running', '集群未标记为运行中'],
     text: [
-      'The running znode is missing: the cluster is starting, is shutting down, or has been shut down. Its servers were not checked.',
-      'running 节点不存在：集群正在启动、正在关闭或已经关闭。未检查其服务器。',
+      'The znode named “running” is missing, so the cluster is starting, shutting down or stopped. The masters and region servers were not checked.',
+      'running 节点不存在，说明集群正在启动、正在关闭或已经关闭。本次未检查 Master 和 RegionServer。',
     ],
   },
   noMaster: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['No master is active', '没有活动的 Master'],
+    title: ['No master is active', '没有 Active Master'],
     text: [
-      'Region servers keep serving their regions, but tables cannot be changed, and the regions of a failed server are not reassigned.',
-      'RegionServer 会继续为其 Region 提供服务，但无法变更表，故障服务器上的 Region 也不会被重新分配。',
+      'The region servers keep serving their regions. However, you cannot alter tables, and the regions of a failed server are not reassigned.',
+      'RegionServer 仍可提供读写服务，但无法变更表结构，故障服务器上的 Region 也不会重新分配。',
     ],
     steps: [START_MASTER],
   },
   noBackupMaster: {
     tone: 'note',
     confidence: 'confirmed',
-    title: ['No backup master is registered', '没有已注册的备用 Master'],
-    text: ['If the active master fails, no other master takes over.', '活动 Master 故障时，没有其他 Master 可以接管。'],
+    title: ['No backup master is registered', '没有已注册的 Backup Master'],
+    text: ['If the active master fails, no other master takes over.', 'Active Master 故障时，没有其他 Master 可以接管。'],
     steps: [['Start a master on another host.', '在另一台主机上启动 Master。', 'hbase-daemon.sh start master']],
   },
   noRegionServers: {
     tone: 'wrong',
     confidence: 'confirmed',
     title: ['No region server is registered', '没有已注册的 RegionServer'],
-    text: ['No table can be read or written.', '所有表都无法读写。'],
+    text: ['Clients cannot read or write any table.', '所有表都无法读写。'],
     steps: [START_REGION_SERVER],
   },
   draining: {
     tone: 'note',
     confidence: 'confirmed',
-    title: ['Region server {name} is draining | {n} region servers are draining', 'RegionServer {names} 正在下线'],
+    title: ['Region server {name} is draining | {n} region servers are draining', 'RegionServer {names} 正在下线（draining）'],
     text: [
-      'A decommissioned server receives no new regions. This is normal during maintenance.',
-      '已标记下线的服务器不再接收新的 Region。这在维护期间是正常的。',
+      'A draining (decommissioned) region server receives no new regions. This is normal during maintenance.',
+      '处于 draining 状态的 RegionServer 不再接收新的 Region，这在维护期间属于正常现象。',
     ],
     steps: [RECOMMISSION],
   },
   allDraining: {
     tone: 'risky',
     confidence: 'confirmed',
-    title: ['All region servers are draining', '所有 RegionServer 都在下线'],
+    title: ['All region servers are draining', '所有 RegionServer 都处于 draining 状态'],
     text: [
-      'The master cannot assign regions. New tables, and the regions of a server that stops, stay offline.',
+      'The master cannot assign regions. New tables stay offline, and so do the regions of any region server that stops.',
       'Master 无法分配 Region。新建的表以及已停止服务器上的 Region 都将保持离线。',
     ],
     steps: [RECOMMISSION],
@@ -90,10 +90,10 @@ export const HBASE_FINDING_TEXTS = {
   metaOnDeadServer: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['hbase:meta is assigned to {server}, which is not registered', 'hbase:meta 被分配给了未注册的 {server}'],
+    title: ['hbase:meta is assigned to {server}, which is not registered', 'hbase:meta 所在的 {server} 未注册'],
     text: [
-      'Clients cannot look up regions. An active master normally reassigns hbase:meta soon after a region server stops, so read again.',
-      '客户端无法查找 Region。RegionServer 停止后，活动 Master 通常很快会重新分配 hbase:meta，请重新读取。',
+      'Clients cannot look up regions. The active master normally reassigns hbase:meta soon after a region server stops. Refresh the report to check.',
+      '客户端无法定位 Region。RegionServer 停止后，Active Master 通常很快会重新分配 hbase:meta，请刷新后确认。',
     ],
     steps: [CHECK_ASSIGNMENT],
   },
@@ -102,24 +102,24 @@ export const HBASE_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['hbase:meta is in state {state}', 'hbase:meta 处于 {state} 状态'],
     text: [
-      'It is being moved or reassigned, which normally takes seconds. Read again to see whether it has opened.',
-      '它正在迁移或重新分配，通常只需几秒钟。请重新读取，确认它是否已打开。',
+      'The hbase:meta region is being moved or reassigned, which normally takes a few seconds. Refresh the report to check whether the region has opened.',
+      'hbase:meta 正在迁移或重新分配，通常只需几秒。请刷新后确认是否已上线。',
     ],
   },
   metaNotOpen: {
     tone: 'wrong',
     confidence: 'confirmed',
     title: ['hbase:meta has been in state {state} for {duration}', 'hbase:meta 处于 {state} 状态已有 {duration}'],
-    text: ['Clients cannot look up regions until it is open.', '在它打开之前，客户端无法查找 Region。'],
+    text: ['Clients cannot look up regions until hbase:meta is open.', 'hbase:meta 上线之前，客户端无法定位 Region。'],
     steps: [CHECK_ASSIGNMENT],
   },
   metaUnassigned: {
     tone: 'note',
     confidence: 'unknown',
-    title: ['The location of hbase:meta is not published yet', 'hbase:meta 的位置尚未发布'],
+    title: ['The location of hbase:meta has not been published yet', 'hbase:meta 的位置尚未写入 ZooKeeper'],
     text: [
-      'The master publishes it while it starts, as soon as a region server has opened hbase:meta.',
-      'Master 会在启动过程中、RegionServer 打开 hbase:meta 之后发布该位置。',
+      'The master publishes the location during its startup, as soon as a region server has opened hbase:meta.',
+      'Master 启动期间，待 RegionServer 打开 hbase:meta 后，才会写入该位置。',
     ],
   },
   metaMissing: {
@@ -128,12 +128,12 @@ export const HBASE_FINDING_TEXTS = {
     title: ['The location of hbase:meta is missing from ZooKeeper', 'ZooKeeper 中缺少 hbase:meta 的位置'],
     text: [
       'Clients that connect through ZooKeeper cannot look up regions. The znode was deleted, or hbase:meta was never assigned.',
-      '通过 ZooKeeper 连接的客户端无法查找 Region。该节点已被删除，或 hbase:meta 从未被分配。',
+      '通过 ZooKeeper 连接的客户端无法定位 Region。原因是该节点已被删除，或 hbase:meta 从未分配过。',
     ],
     steps: [
       [
         'If the znode was deleted, restart the active master. A master publishes the location when it becomes active.',
-        '若该节点是被删除的，请重启活动 Master。Master 成为活动状态时会发布该位置。',
+        '如果该节点已被删除，请重启 Active Master。Master 切换为 Active 时会重新写入该位置。',
         'hbase-daemon.sh restart master',
       ],
       CHECK_ASSIGNMENT,
@@ -142,15 +142,15 @@ export const HBASE_FINDING_TEXTS = {
   balancerOff: {
     tone: 'note',
     confidence: 'confirmed',
-    title: ['The balancer has been disabled for {duration}', '负载均衡器已禁用 {duration}'],
+    title: ['The balancer has been disabled for {duration}', 'Balancer 已关闭 {duration}'],
     text: [
       'Regions are not moved to new or restarted servers. This is normal during a rolling restart.',
-      'Region 不会被迁移到新加入或重启后的服务器。这在滚动重启期间是正常的。',
+      'Region 不会迁移到新加入或重启后的服务器，这在滚动重启期间属于正常现象。',
     ],
     steps: [
       [
-        'After the maintenance, enable it in the HBase shell.',
-        '维护结束后，在 HBase Shell 中启用它。',
+        'After the maintenance, enable the balancer in the HBase shell.',
+        '维护结束后，请在 HBase Shell 中重新开启 Balancer。',
         'balance_switch true',
       ],
     ],
@@ -160,7 +160,7 @@ export const HBASE_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: [
       'Replication peer {names} is disabled | Replication peers {names} are disabled',
-      '复制 Peer {names} 已禁用',
+      'Replication Peer {names} 已禁用',
     ],
     text: [
       'HBase keeps every write-ahead log (WAL) for a disabled peer, so the oldWALs directory and the queues in ZooKeeper keep growing.',
@@ -168,13 +168,13 @@ export const HBASE_FINDING_TEXTS = {
     ],
     steps: [
       [
-        'To resume replication, run this in the HBase shell.',
-        '要恢复复制，请在 HBase Shell 中执行此命令。',
+        'To resume replication, run this command in the HBase shell.',
+        '如需恢复复制，请在 HBase Shell 中执行以下命令。',
         'enable_peer {name:string}',
       ],
       [
-        'If the peer is no longer needed, remove it instead. It will never receive the queued edits.',
-        '若不再需要该 Peer，可改为移除它。它将永远不会收到队列中的数据。',
+        'If the peer is no longer needed, remove it instead. The peer cluster will never receive the queued edits.',
+        '如果不再需要该 Peer，也可以直接移除。队列中的数据将不会再复制到对端集群。',
         'remove_peer {name:string}',
         'destructive',
       ],
@@ -183,15 +183,15 @@ export const HBASE_FINDING_TEXTS = {
   replicationBacklog: {
     tone: 'risky',
     confidence: 'confirmed',
-    title: ['Replication to peer {names} has a backlog', '到 Peer {names} 的复制存在积压'],
+    title: ['Replication to peer {names} has a backlog', 'Peer {names} 存在复制积压'],
     text: [
-      'The longest queue, on {server}, holds {wals} write-ahead logs (WALs). The peer is unreachable or too slow, and HBase cannot delete these WALs.',
-      '最长的队列位于 {server}，包含 {wals} 个预写日志（WAL）。Peer 无法访问或速度过慢，HBase 无法删除这些 WAL。',
+      'The longest replication queue is on {server} and contains {wals} write-ahead logs (WALs). The peer cluster is unreachable or too slow, so HBase cannot delete these WALs.',
+      '最长的复制队列位于 {server}，积压了 {wals} 个 WAL。对端集群无法访问或写入过慢，导致 HBase 无法清理这些 WAL。',
     ],
     steps: [
       [
-        'Check that the peer cluster is running, and show the replication lag in the HBase shell.',
-        '确认 Peer 集群正在运行，并在 HBase Shell 中查看复制延迟。',
+        'Check that the peer cluster is running. To see the replication lag, run this command in the HBase shell.',
+        '请确认对端集群运行正常，并在 HBase Shell 中查看复制延迟。',
         "status 'replication'",
       ],
     ],
@@ -199,10 +199,10 @@ export const HBASE_FINDING_TEXTS = {
   unclaimedQueues: {
     tone: 'note',
     confidence: 'confirmed',
-    title: ['Replication queues of {names} have not been taken over', '{names} 的复制队列尚未被接管'],
+    title: ['The replication queues of {names} have not been claimed by another server', '{names} 的复制队列尚未被接管'],
     text: [
-      'Their region server is no longer registered. The master normally hands them to a live server after it has reassigned the regions. Do not delete them: they list edits that the peer has not received.',
-      '其所属的 RegionServer 已不在注册列表中。Master 通常会在重新分配 Region 之后把它们交给在线的服务器。不要删除它们：其中记录着 Peer 尚未收到的数据。',
+      'The region server that owned these queues is no longer registered. The master normally transfers the queues to a live server after it has reassigned the regions. Do not delete the queues, because they track edits that the peer has not received.',
+      '这些队列所属的 RegionServer 已下线。Master 通常会在重新分配 Region 后，把队列转交给在线的服务器。请勿删除这些队列，队列中记录着尚未复制到对端的数据。',
     ],
   },
 } as const;

@@ -3,49 +3,49 @@
 import type { LensNodeDescription } from '../kit/lens.ts';
 
 export const HELIX_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
-  ['', ['A Helix cluster.', '一个 Helix 集群。']],
-  ['CONTROLLER/LEADER', ['The leading controller. It is ephemeral.', '当前的主控制器。它是临时节点。']],
+  ['', ['The root znode of a Helix cluster.', 'Helix 集群的根节点。']],
+  ['CONTROLLER/LEADER', ['An ephemeral znode that identifies the leader controller.', '记录当前 Leader Controller 的临时节点。']],
   [
     'CONTROLLER/PAUSE',
     [
       'While this znode exists, the controller does not react to failures.',
-      '此节点存在期间，控制器不会对故障作出反应。',
+      '该节点存在期间，Controller 不会处理故障。',
     ],
   ],
   [
     'CONTROLLER/MAINTENANCE',
     [
       'While this znode exists, the controller does not place FULL_AUTO replicas on other instances.',
-      '此节点存在期间，控制器不会把 FULL_AUTO 副本放到其他实例上。',
+      '该节点存在期间，Controller 不会把 FULL_AUTO 资源的副本分配到其他实例。',
     ],
   ],
-  ['CONTROLLER/**', ['The controllers’ election, history and messages.', '控制器的选举、历史和消息。']],
-  ['LIVEINSTANCES/{instance}', ['Exists while {instance} has a session.', '{instance} 的会话存续期间，此节点存在。']],
-  ['LIVEINSTANCES', ['One ephemeral znode for each live instance.', '每个在线实例对应一个临时节点。']],
+  ['CONTROLLER/**', ['The leader election, history and messages of the Helix controllers.', 'Controller 的选举信息、历史记录和消息。']],
+  ['LIVEINSTANCES/{instance}', ['This znode exists while instance {instance} has a ZooKeeper session.', '实例 {instance} 的会话有效期间，该节点存在。']],
+  ['LIVEINSTANCES', ['Contains one ephemeral znode for each live instance.', '每个在线实例对应一个临时节点。']],
   [
     'IDEALSTATES/{resource}/**',
     [
-      'The partitions and replicas that {resource} should have. Deleting it makes the instances drop them.',
-      '{resource} 应有的分区和副本。删除它会使各实例丢弃这些副本。',
+      'The ideal state of resource {resource}, which defines its partitions and replicas. If you delete this znode, the instances drop those replicas.',
+      '资源 {resource} 的 Ideal State，定义应有的分区和副本。删除该节点会导致各实例丢弃这些副本。',
     ],
   ],
   [
     'IDEALSTATES',
     [
-      'The desired state of each resource. In Pinot, each table is one.',
-      '各资源的期望状态。在 Pinot 中每张表是一个资源。',
+      'The ideal state of each resource. In Pinot, each table is a resource.',
+      '各资源的 Ideal State（期望状态）。在 Pinot 中，每张表对应一个资源。',
     ],
   ],
   [
     'EXTERNALVIEW/{resource}/**',
     [
-      'The state of each replica of {resource}, as the controller last saw it. Clients route by it.',
-      '控制器最近看到的 {resource} 各副本的状态。客户端据此路由。',
+      'The external view of resource {resource}, which is the last replica state that the controller observed. Clients use it to route requests.',
+      '资源 {resource} 的 External View，即 Controller 最近汇总的各副本状态。客户端据此路由请求。',
     ],
   ],
   [
     'EXTERNALVIEW',
-    ['The actual state of each resource, written by the controller.', '各资源的实际状态，由控制器写入。'],
+    ['The external view (actual state) of each resource, which the controller writes.', '各资源的 External View（实际状态），由 Controller 写入。'],
   ],
   [
     'INSTANCES/{instance}/MESSAGES/**',
@@ -56,24 +56,24 @@ export const HELIX_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ],
   [
     'INSTANCES/{instance}/CURRENTSTATES/**',
-    ['The states of the replicas on {instance}, by session.', '{instance} 上各副本的状态，按会话存放。'],
+    ['The current states of the replicas on instance {instance}, grouped by session.', '{instance} 上各副本的状态，按会话存放。'],
   ],
   ['INSTANCES/**', ['The messages, states, errors and history of each instance.', '各实例的消息、状态、错误和历史。']],
   [
     'CONFIGS/PARTICIPANT/{instance}',
-    ['The address and tags of {instance}, and whether it is enabled.', '{instance} 的地址、标签以及是否启用。'],
+    ['The configuration of instance {instance}, including its address, its tags and whether it is enabled.', '实例 {instance} 的配置，包括地址、标签和启用状态。'],
   ],
   ['CONFIGS/**', ['The configuration of the cluster, its instances and its resources.', '集群、实例和资源的配置。']],
   [
     'STATEMODELDEFS/**',
-    ['The states that a replica can have, and the transitions between them.', '副本可处的状态及其转换。'],
+    ['State model definitions, which list the states of a replica and the allowed transitions.', '状态模型定义，包括副本的各种状态及状态间的转换。'],
   ],
   [
     'PROPERTYSTORE/**',
     [
-      'The application’s own data. Pinot stores schemas, table configurations and segment metadata here.',
-      '应用自己的数据。Pinot 在此保存 schema、表配置和 segment 元数据。',
+      'Data of the application that is built on Helix. Pinot stores schemas, table configurations and segment metadata here.',
+      '上层应用的数据。Pinot 在此保存 Schema、表配置和 Segment 元数据。',
     ],
   ],
-  ['STATUS/**', ['Whether the cluster is running normally, paused or frozen.', '集群处于正常、暂停还是冻结状态。']],
+  ['STATUS/**', ['Records whether the cluster is running normally, paused or frozen.', '记录集群的状态：正常、暂停或冻结。']],
 ];

@@ -3,10 +3,10 @@
 export const HELIX_LABELS = {
   resources: ['{n} resource | {n} resources', '{n} 个资源'],
   unavailable: [
-    '{n} partition has no replica in its top state | {n} partitions have no replica in their top state',
-    '{n} 个分区没有处于最高状态的副本',
+    '{n} partition has no replica in the top state (such as MASTER) | {n} partitions have no replica in the top state (such as MASTER)',
+    '{n} 个分区没有处于 Top State（如 MASTER）的副本',
   ],
-  noController: ['No controller is leading', '没有主控制器'],
+  noController: ['The cluster has no leader controller', '集群没有 Leader Controller'],
   liveInstances: ['{live} of {n} instance is live | {live} of {n} instances are live', '{n} 个实例中有 {live} 个在线'],
   live: ['live', '在线'],
   offline: ['offline', '离线'],
@@ -14,9 +14,9 @@ export const HELIX_LABELS = {
 } as const;
 
 export const HELIX_LENS_QUESTION_TEXTS = {
-  leader: ['Which controller is the leader?', '哪个控制器是主控制器？'],
+  leader: ['Which controller is the leader?', '哪个 Controller 是 Leader？'],
   offline: ['Which instances are offline?', '哪些实例离线？'],
-  unavailable: ['Which partitions lack their top state?', '哪些分区缺少最高状态？'],
+  unavailable: ['Which partitions have no top-state replica?', '哪些分区没有 Top State 副本？'],
 } as const;
 
 const resource = ['Resource', '资源', 'mono'] as const;
@@ -31,66 +31,66 @@ export const HELIX_TABLE_TEXTS = {
       instance: ['Instance', '实例', 'mono'],
       state: ['State', '状态', 'text'],
       version: ['Helix version', 'Helix 版本', 'text'],
-      messages: ['Messages', '消息', 'bar'],
-      ageMs: ['Live for', '在线时长', 'span'],
+      messages: ['Pending messages', '待处理消息数', 'bar'],
+      ageMs: ['Time online', '在线时长', 'span'],
     },
   },
   resources: {
     key: 'resources',
     title: ['Resources', '资源'],
-    subsets: { differing: ['Not in ideal state', '未达期望状态'], disabled },
+    subsets: { differing: ['Not in ideal state', '未达到 Ideal State'], disabled },
     columns: {
       resource,
       model: ['State model', '状态模型', 'text'],
       mode: ['Rebalance mode', '再平衡模式', 'text'],
       partitions: ['Partitions', '分区', 'bar'],
-      differing: ['Not in ideal state', '未达期望状态', 'bar'],
+      differing: ['Not in ideal state', '未达到 Ideal State', 'bar'],
     },
   },
   partitions: {
     key: 'partitions',
     title: ['Partitions', '分区'],
     subsets: {
-      noTopState: ['No top state', '无最高状态'],
-      error: ['In ERROR', '处于 ERROR'],
+      noTopState: ['No top-state replica', '无 Top State 副本'],
+      error: ['In ERROR state', 'ERROR 状态'],
       underReplicated: ['Under-replicated', '副本不足'],
-      converging: ['Changing', '变更中'],
+      converging: ['In transition', '状态转换中'],
     },
     columns: {
       partition: ['Partition', '分区', 'mono'],
       resource,
       replicas: ['Active replicas', '活跃副本', 'text'],
-      states: ['States', '状态', 'mono'],
+      states: ['Replica states', '副本状态', 'mono'],
     },
   },
 } as const;
 
 const RESTORE_REPLICAS = [
-  'Start or enable the instances that should hold it, and resolve replicas in ERROR and pending transitions.',
-  '启动或启用应持有它的实例，并处理 ERROR 状态的副本和未完成的状态转换。',
+  'Start or enable the instances that should host the partition. Then fix any replicas in the ERROR state and any pending state transitions.',
+  '启动或启用该分区应在的实例，并处理 ERROR 状态的副本和未完成的状态转换。',
 ] as const;
 
 export const HELIX_FINDING_TEXTS = {
   noController: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['Cluster {name} has no leading controller', '集群 {name} 没有主控制器'],
+    title: ['Cluster {name} has no leader controller', '集群 {name} 没有 Leader Controller'],
     text: [
-      'Replicas keep their states, but nothing fails over and the external view is not updated.',
-      '副本保持原有状态，但不会发生故障转移，外部视图也不再更新。',
+      'The replicas keep their current states, but Helix performs no failover and does not update the external view.',
+      '副本会保持当前状态，但不会进行故障转移，External View 也不再更新。',
     ],
-    steps: [['Start a controller for this cluster.', '为此集群启动一个控制器。']],
+    steps: [['Start a controller for this cluster.', '请为此集群启动一个 Controller。']],
   },
   noTopState: {
     tone: 'wrong',
     confidence: 'confirmed',
     title: [
-      '{names} has no {topState} replica | {n} partitions have no replica in their top state',
-      '{n} 个分区没有处于最高状态的副本',
+      'Partition {names} has no {topState} replica | {n} partitions have no replica in the top state (such as MASTER)',
+      '{n} 个分区没有处于 Top State（如 MASTER）的副本',
     ],
     text: [
-      'The external view of {resource} has no live {topState} replica of {name}. Its replicas on live instances: {states}.',
-      '{resource} 的外部视图中，{name} 没有在线的 {topState} 副本。它在在线实例上的副本：{states}。',
+      'The external view of {resource} has no live {topState} replica of partition {name}. Replica states on live instances: {states}.',
+      '在 {resource} 的 External View 中，分区 {name} 没有在线的 {topState} 副本。在线实例上的副本状态：{states}。',
     ],
     steps: [RESTORE_REPLICAS],
   },
@@ -99,13 +99,13 @@ export const HELIX_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['Cluster {cluster} has been paused for {age}', '集群 {cluster} 已暂停 {age}'],
     text: [
-      'Nothing fails over, and the external view is not updated. Reason: {reason}.',
-      '不会发生故障转移，外部视图也不再更新。原因：{reason}。',
+      'Helix performs no failover and does not update the external view. Reason for the pause: {reason}.',
+      '暂停期间不会进行故障转移，External View 也不再更新。暂停原因：{reason}。',
     ],
     steps: [
       [
-        'When the work that needed the pause is finished, resume the cluster.',
-        '需要暂停的工作完成后，恢复集群。',
+        'When the pause is no longer needed, resume the cluster.',
+        '相关操作完成后，请恢复集群。',
         'helix-admin.sh --zkSvr {zk} --enableCluster {cluster} true',
       ],
     ],
@@ -115,12 +115,12 @@ export const HELIX_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['Cluster {cluster} has been in maintenance mode for {age}', '集群 {cluster} 已处于维护模式 {age}'],
     text: [
-      'The top state still fails over, but lost replicas of FULL_AUTO resources are not replaced. Reason: {reason}.',
-      '最高状态仍会故障转移，但 FULL_AUTO 资源丢失的副本不会被补齐。原因：{reason}。',
+      'Top-state replicas still fail over, but Helix does not replace lost replicas of FULL_AUTO resources. Reason for the maintenance: {reason}.',
+      'Top State 副本仍可故障转移，但 FULL_AUTO 资源丢失的副本不会补齐。维护原因：{reason}。',
     ],
     steps: [
       [
-        'When the instances are back, end it with HelixAdmin.manuallyEnableMaintenanceMode.',
+        'When the instances are back online, exit maintenance mode with HelixAdmin.manuallyEnableMaintenanceMode.',
         '实例恢复后，用 HelixAdmin.manuallyEnableMaintenanceMode 退出维护模式。',
       ],
     ],
@@ -129,17 +129,17 @@ export const HELIX_FINDING_TEXTS = {
     tone: 'risky',
     confidence: 'confirmed',
     title: [
-      '{names} has a replica in ERROR | {n} partitions have a replica in ERROR',
+      'Partition {names} has a replica in the ERROR state | {n} partitions have a replica in the ERROR state',
       '{n} 个分区有处于 ERROR 状态的副本',
     ],
     text: ['A state transition of {name} failed on {instance}.', '{name} 在 {instance} 上的状态转换失败。'],
     steps: [
-      ['Find the exception in the log of {instance}, and fix its cause.', '在 {instance} 的日志中找到异常并排除原因。'],
+      ['Find the exception in the log of {instance}, and fix its cause.', '请在 {instance} 的日志中查找异常并排除故障。'],
       [
         // A reset is not always needed. Helix 1.4.3 drops and recreates a failed replica of a CUSTOMIZED resource. In
         // other rebalance modes, the replica stays in ERROR.
-        'If the replica stays in ERROR after that, reset it.',
-        '若副本之后仍处于 ERROR，请重置它。',
+        'If the replica is still in the ERROR state, reset it.',
+        '如果副本仍处于 ERROR 状态，请重置该副本。',
         'helix-admin.sh --zkSvr {zk} --resetPartition {cluster} {instance} {resource} {name}',
       ],
     ],
@@ -148,13 +148,13 @@ export const HELIX_FINDING_TEXTS = {
     tone: 'risky',
     confidence: 'confirmed',
     title: ['Instance {names} is down | {n} instances are down', '{n} 个实例已宕机'],
-    text: ['{name} is enabled, but has had no session for {age}.', '{name} 已启用，但已有 {age}没有会话。'],
-    steps: [['Start it, or disable it if it is meant to stay down.', '启动它；若有意停用，请将其禁用。']],
+    text: ['Instance {name} is enabled, but has had no ZooKeeper session for {age}.', '实例 {name} 处于启用状态，但已有 {age}没有 ZooKeeper 会话。'],
+    steps: [['Start the instance. If you stopped the instance on purpose, disable it instead.', '请启动该实例。如果是有意停机，请禁用该实例。']],
   },
   underReplicated: {
     tone: 'risky',
     confidence: 'confirmed',
-    title: ['{names} is under-replicated | {n} partitions are under-replicated', '{n} 个分区副本不足'],
+    title: ['Partition {names} is under-replicated | {n} partitions are under-replicated', '{n} 个分区副本不足'],
     text: [
       '{name} has {active} of {expected} active replicas, and {resource} has not changed for at least 5 minutes.',
       '{name} 应有 {expected} 个活跃副本，现有 {active} 个，且 {resource} 至少 5 分钟没有变化。',
@@ -168,40 +168,40 @@ export const HELIX_FINDING_TEXTS = {
       '{names} 上的状态转换可能卡住了',
     ],
     text: [
-      '{name} has not moved {partition} from {from} to {to} in {age}. Loading a large partition can also take this long.',
-      '{name} 在 {age}内仍未把 {partition} 从 {from} 转换到 {to}。加载大分区也可能需要这么久。',
+      'Instance {name} has not completed the transition of {partition} from {from} to {to} after {age}. Loading a large partition can also take this long.',
+      '实例 {name} 将 {partition} 从 {from} 转换到 {to} 已耗时 {age}，仍未完成。加载较大的分区时也可能耗时这么久。',
     ],
-    steps: [['Check the log and a thread dump of {name}.', '查看 {name} 的日志和线程转储。']],
+    steps: [['Check the log and a thread dump of {name}.', '请查看 {name} 的日志和线程堆栈（thread dump）。']],
   },
   instanceOffline: {
     tone: 'note',
     confidence: 'confirmed',
     title: ['Instance {names} is offline | {n} instances are offline', '{n} 个实例离线'],
     text: [
-      'This is normal during a restart. It becomes a warning 5 minutes after a controller has recorded it.',
-      '重启期间这是正常现象。控制器记录离线 5 分钟后，它会变为警告。',
+      'An instance is normally offline during a restart. This finding becomes a warning 5 minutes after a controller has recorded the instance as offline.',
+      '重启期间实例离线属于正常现象。Controller 记录该实例离线满 5 分钟后，此项会升级为警告。',
     ],
   },
   converging: {
     tone: 'note',
     title: [
-      '{names} is not yet in its ideal state | {n} partitions are not yet in their ideal state',
-      '{n} 个分区尚未达到期望状态',
+      'Partition {names} has not yet reached its ideal state | {n} partitions have not yet reached their ideal state',
+      '{n} 个分区尚未达到 Ideal State',
     ],
     text: [
-      '{resource} changed recently, so Helix may still be moving replicas. Replicas of {name}: {states}.',
-      '{resource} 最近有变化，Helix 可能仍在迁移副本。{name} 的副本：{states}。',
+      'Resource {resource} changed recently, so Helix may still be moving replicas. Replica states of {name}: {states}.',
+      '资源 {resource} 最近有变更，Helix 可能仍在迁移副本。{name} 的副本状态：{states}。',
     ],
   },
   instanceDisabled: {
     tone: 'note',
     confidence: 'confirmed',
-    title: ['Instance {names} is disabled | {n} instances are disabled', '{n} 个实例被禁用'],
-    text: ['Helix takes the replicas on a disabled instance offline.', 'Helix 会让被禁用实例上的副本下线。'],
+    title: ['Instance {names} is disabled | {n} instances are disabled', '{n} 个实例已禁用'],
+    text: ['When an instance is disabled, Helix takes its replicas offline.', '实例禁用后，Helix 会下线该实例上的副本。'],
     steps: [
       [
-        'If it should serve again, enable it.',
-        '若它应恢复服务，请启用它。',
+        'To bring {name} back into service, enable it.',
+        '如需恢复服务，请启用 {name}。',
         'helix-admin.sh --zkSvr {zk} --enableInstance {cluster} {name} true',
       ],
     ],
@@ -209,12 +209,12 @@ export const HELIX_FINDING_TEXTS = {
   resourceDisabled: {
     tone: 'note',
     confidence: 'confirmed',
-    title: ['Resource {names} is disabled | {n} resources are disabled', '{n} 个资源被禁用'],
-    text: ['Helix takes all replicas of a disabled resource offline.', 'Helix 会让被禁用资源的所有副本下线。'],
+    title: ['Resource {names} is disabled | {n} resources are disabled', '{n} 个资源已禁用'],
+    text: ['When a resource is disabled, Helix takes all its replicas offline.', '资源禁用后，Helix 会下线该资源的所有副本。'],
     steps: [
       [
-        'If it should serve again, enable it.',
-        '若它应恢复服务，请启用它。',
+        'To bring {name} back into service, enable it.',
+        '如需恢复服务，请启用 {name}。',
         'helix-admin.sh --zkSvr {zk} --enableResource {cluster} {name} true',
       ],
     ],

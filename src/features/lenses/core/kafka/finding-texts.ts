@@ -5,7 +5,7 @@
 
 const MARKED_FOR_DELETION = [
   'Topic {name} has been marked for deletion for {age} | Topics {names} are still marked for deletion',
-  '主题 {names} 一直处于标记删除状态',
+  'Topic {names} 已标记删除，但删除尚未完成',
 ] as const;
 const LIST_REASSIGNMENTS = 'kafka-reassign-partitions.sh --bootstrap-server {server} --list';
 
@@ -15,14 +15,14 @@ export const KAFKA_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['Broker {names} is not registered | Brokers {names} are not registered', 'Broker {names} 未注册'],
     text: [
-      'It has replicas of {held}, but no znode under brokers/ids. | They have replicas of {held}, but no znodes under brokers/ids.',
-      '其上有 {held}的副本，但 brokers/ids 下没有对应的节点。',
+      'The broker hosts replicas of {held}, but has no znode under brokers/ids. | The brokers host replicas of {held}, but have no znodes under brokers/ids.',
+      '该 Broker 上有 {held}的副本，但 brokers/ids 下没有对应的节点。',
     ],
     steps: [
-      ['Check the broker’s server.log, and start it again.', '查看该 broker 的 server.log，然后重新启动它。'],
+      ['Check the broker’s server.log, and start the broker again.', '查看该 Broker 的 server.log，然后重新启动该 Broker。'],
       [
-        'If its disks are lost, start an empty broker with broker.id={name}. It copies each partition from the leader. Do this only while no partition is offline: a partition whose last in-sync replica is replaced loses all its messages.',
-        '若其磁盘已丢失，用 broker.id={name} 启动一个空的 broker，它会从 leader 复制各分区。仅在没有分区离线时这样做：若被替换的是某分区最后一个同步副本，该分区的消息将全部丢失。',
+        'If the broker’s disks are lost, start an empty broker with broker.id={name}. The new broker copies each partition from its leader. Do this only while no partition is offline. If you replace the last in-sync replica of a partition, all messages in that partition are lost.',
+        '如果该 Broker 的磁盘数据已丢失，请用 broker.id={name} 启动一个空的 Broker，新 Broker 会从 Leader 同步各分区。务必先确认没有离线分区：如果替换的是某个分区 ISR 中的最后一个副本，该分区的消息将全部丢失。',
         undefined,
         'destructive',
       ],
@@ -33,25 +33,25 @@ export const KAFKA_FINDING_TEXTS = {
     confidence: 'inferred',
     title: ['Broker {names} may be restarting | Brokers {names} may be restarting', 'Broker {names} 可能正在重启'],
     text: [
-      'It is not registered, and its {held} changed less than {grace} ago. A crash looks the same in ZooKeeper, so this becomes an error after {grace}. | They are not registered, and their {held} changed less than {grace} ago. A crash looks the same in ZooKeeper, so this becomes an error after {grace}.',
-      '它当前未注册，其 {held}的状态在 {grace}内发生过变化。在 ZooKeeper 中崩溃与重启无法区分，因此 {grace}后将报告为错误。',
+      'The broker is not registered, and the state of its {held} changed less than {grace} ago. ZooKeeper cannot distinguish a restart from a crash, so this finding becomes an error after {grace}. | The brokers are not registered, and the state of their {held} changed less than {grace} ago. ZooKeeper cannot distinguish a restart from a crash, so this finding becomes an error after {grace}.',
+      '该 Broker 当前未注册，相关 {held}的状态在最近 {grace}内有过变化。仅凭 ZooKeeper 无法区分重启和崩溃，因此 {grace}后此项会升级为错误。',
     ],
   },
   staleSession: {
     tone: 'wrong',
     confidence: 'confirmed',
     title: [
-      'Broker id {names} is held by a session without a connection | Broker ids {names} are held by sessions without a connection',
+      'Broker ID {names} is held by a disconnected session | Broker IDs {names} are held by disconnected sessions',
       'Broker ID {names} 被已断开的会话占用',
     ],
     text: [
-      'The broker has crashed or is reconnecting. Another broker that starts with this id fails with NodeExists until the session expires, {when}.',
-      '该 broker 已崩溃或正在重连。在会话过期（{when}）之前，使用该 ID 启动的 broker 会因 NodeExists 失败。',
+      'The broker has crashed or is reconnecting. The session expires {when}. Until then, a broker that starts with the same ID fails with NodeExists.',
+      '该 Broker 已崩溃或正在重连，会话将在 {when}过期。在此之前，使用相同 ID 启动 Broker 会报 NodeExists 错误。',
     ],
     steps: [
       [
-        'If it has crashed, wait until the session expires, and then start it. You do not need to delete anything.',
-        '若已崩溃，请等会话过期后再启动，无需删除任何节点。',
+        'If the broker has crashed, wait until the session expires, and then start the broker. You do not need to delete any znodes.',
+        '如果 Broker 已崩溃，请等会话过期后再启动，无需删除任何节点。',
       ],
     ],
   },
@@ -59,17 +59,17 @@ export const KAFKA_FINDING_TEXTS = {
     tone: 'wrong',
     confidence: 'confirmed',
     title: [
-      '{names} is persistent, but must be ephemeral | {names} are persistent, but must be ephemeral',
-      '{names} 是持久节点，但必须是临时节点',
+      'Znode {names} is persistent, but must be ephemeral | Znodes {names} are persistent, but must be ephemeral',
+      '{names} 应为临时节点，实际却是持久节点',
     ],
     text: [
-      'Kafka did not create this znode, and it never expires. A persistent broker registration makes that broker fail with NodeExists. A persistent /controller prevents the election of a controller.',
-      '该节点不是 Kafka 创建的，且永不过期。持久的 broker 注册节点会使该 broker 因 NodeExists 启动失败；持久的 /controller 会阻止控制器选举。',
+      'Kafka did not create this znode, and the znode never expires. A persistent znode under brokers/ids makes that broker fail to start with NodeExists. A persistent /controller znode prevents the controller election.',
+      '该节点不是 Kafka 创建的，且不会过期。Broker 的注册节点若是持久节点，该 Broker 启动时会报 NodeExists；/controller 若是持久节点，则无法选举 Controller。',
     ],
     steps: [
       [
         'Delete {names}, and start any broker that failed to start.',
-        '删除 {names}，然后启动之前启动失败的 broker。',
+        '删除 {names}，然后启动之前启动失败的 Broker。',
         undefined,
         'destructive',
       ],
@@ -78,25 +78,25 @@ export const KAFKA_FINDING_TEXTS = {
   noController: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['There is no controller', '没有控制器'],
+    title: ['The cluster has no active controller', '集群没有 Controller'],
     text: [
       'Until a broker becomes the controller, Kafka cannot elect partition leaders, or create or delete topics.',
-      '在有 broker 成为控制器之前，Kafka 无法选举分区 leader，也无法创建或删除主题。',
+      '选出 Controller 之前，Kafka 无法选举分区 Leader，也无法创建或删除 Topic。',
     ],
     steps: [
       [
-        'Start a broker. If brokers are running and none takes over within seconds, check their controller.log.',
-        '启动一个 broker。若已有 broker 在运行却未在几秒内接任，请查看它们的 controller.log。',
+        'Start a broker. If brokers are running but no controller is elected within seconds, check controller.log on those brokers.',
+        '请启动一个 Broker。如果已有 Broker 在运行，但几秒内仍未选出 Controller，请查看各 Broker 的 controller.log。',
       ],
     ],
   },
   controllerElection: {
     tone: 'note',
     confidence: 'inferred',
-    title: ['A controller election appears to be in progress', '可能正在选举控制器'],
+    title: ['A controller election appears to be in progress', '可能正在选举 Controller'],
     text: [
       'There is no controller, and a broker has just stopped. Another broker normally takes over within seconds.',
-      '当前没有控制器，且有 broker 刚刚停止。其他 broker 通常会在几秒内接任。',
+      '当前没有 Controller，且有 Broker 刚刚停止。其他 Broker 通常会在几秒内接任。',
     ],
   },
   offline: {
@@ -104,17 +104,17 @@ export const KAFKA_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['Partition {names} is offline | Partitions {names} are offline', '分区 {names} 已离线'],
     text: [
-      'A partition without a leader cannot be read or written. Last in sync for {name}: {last}.',
-      '没有 leader 的分区无法读写。{name} 最后的同步副本：{last}。',
+      'Clients cannot produce to or consume from a partition that has no leader. Last in-sync replicas (ISR) of {name}: {last}.',
+      '分区没有 Leader 时无法生产和消费消息。{name} 最后的 ISR：{last}。',
     ],
     steps: [
       [
-        'Start a broker that was last in sync, with its data intact. No committed messages are lost.',
-        '启动最后处于同步状态且数据完好的 broker，已提交的消息不会丢失。',
+        'Start a broker from the last ISR, with its data intact. No committed messages are lost.',
+        '启动一个位于最后的 ISR 中且数据完好的 Broker。这样不会丢失已提交的消息。',
       ],
       [
-        'If that broker’s disks are lost, elect an out-of-sync replica. The messages that it lacks are lost permanently.',
-        '若该 broker 的磁盘已丢失，可选举未同步的副本。它缺少的消息将永久丢失。',
+        'If that broker’s disks are lost, run an unclean leader election. Messages that the new leader has not replicated are lost permanently.',
+        '如果该 Broker 的磁盘数据已丢失，可执行 Unclean Leader 选举。新 Leader 尚未同步的消息将永久丢失。',
         'kafka-leader-election.sh --bootstrap-server {server} --election-type UNCLEAN --topic {topic} --partition {index}',
         'destructive',
       ],
@@ -124,8 +124,8 @@ export const KAFKA_FINDING_TEXTS = {
     tone: 'wrong',
     confidence: 'confirmed',
     title: [
-      '{n} partition is under min.insync.replicas | {n} partitions are under min.insync.replicas',
-      '{n} 个分区低于 min.insync.replicas',
+      '{n} partition has fewer in-sync replicas than min.insync.replicas | {n} partitions have fewer in-sync replicas than min.insync.replicas',
+      '{n} 个分区的 ISR 副本数低于 min.insync.replicas',
     ],
     text: [
       'Writes to {names} with acks=all fail with NOT_ENOUGH_REPLICAS.',
@@ -134,7 +134,7 @@ export const KAFKA_FINDING_TEXTS = {
     steps: [
       [
         'List the affected partitions, and start or repair the brokers that are missing from their ISR.',
-        '列出受影响的分区，然后启动或修复不在其 ISR 中的 broker。',
+        '列出受影响的分区，然后启动或修复已脱离 ISR 的 Broker。',
         'kafka-topics.sh --bootstrap-server {server} --describe --under-min-isr-partitions',
       ],
     ],
@@ -147,8 +147,8 @@ export const KAFKA_FINDING_TEXTS = {
       '{names} 的 min.insync.replicas 大于副本数',
     ],
     text: [
-      'For {name}, it is {minIsr} and the number of replicas is {replicas}. Kafka 3.7 and later then require all replicas to be in sync. Older releases reject every write with acks=all.',
-      '{name} 的该配置为 {minIsr}，而副本数为 {replicas}。Kafka 3.7 及以后的版本此时要求所有副本同步；更早的版本会拒绝所有 acks=all 的写入。',
+      'For {name}, min.insync.replicas is {minIsr} and the number of replicas is {replicas}. In this case, Kafka 3.7 and later require all replicas to be in sync. Older releases reject every write with acks=all.',
+      '{name} 的 min.insync.replicas 为 {minIsr}，而副本数为 {replicas}。这种情况下，Kafka 3.7 及以上版本要求所有副本都保持同步，更早的版本则会拒绝所有 acks=all 的写入。',
     ],
   },
   underReplicated: {
@@ -156,13 +156,13 @@ export const KAFKA_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['{n} partition is under-replicated | {n} partitions are under-replicated', '{n} 个分区副本不足'],
     text: [
-      '{name} has {isr} of {replicas} replicas in sync. | This affects {names}. {name} has {isr} of {replicas} replicas in sync.',
-      '涉及 {names}。{name} 的 {replicas} 个副本中只有 {isr} 个同步。',
+      '{name} has {isr} of {replicas} replicas in sync. | The affected partitions are {names}. {name} has {isr} of {replicas} replicas in sync.',
+      '受影响的分区：{names}。{name} 共有 {replicas} 个副本，只有 {isr} 个在 ISR 中。',
     ],
     steps: [
       [
         'Start the missing brokers. If a replica on a running broker stays out of sync, check whether a log directory reports an error.',
-        '启动缺失的 broker。若运行中的 broker 上的副本一直未同步，请检查是否有日志目录报错。',
+        '启动已离线的 Broker。如果 Broker 在运行而副本一直未同步，请检查是否有日志目录报错。',
         'kafka-log-dirs.sh --bootstrap-server {server} --describe --topic-list {topic}',
       ],
     ],
@@ -172,11 +172,11 @@ export const KAFKA_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: [
       '{n} partition is missing one in-sync replica | {n} partitions are missing one in-sync replica',
-      '{n} 个分区缺少一个同步副本',
+      '{n} 个分区的 ISR 缺少一个副本',
     ],
     text: [
-      'The state of {names} changed less than {grace} ago. This is normal while a broker restarts, and becomes a warning if it lasts. ZooKeeper does not show a min.insync.replicas that is set in server.properties.',
-      '{names} 的状态在 {grace}内发生过变化。这在 broker 重启期间是正常的，若持续则报告为警告。server.properties 中设置的 min.insync.replicas 在 ZooKeeper 中不可见。',
+      'The state of {names} changed less than {grace} ago. This is normal while a broker restarts. If the replica stays out of sync, this finding becomes a warning. A min.insync.replicas setting in server.properties is not visible in ZooKeeper.',
+      '{names} 的状态在最近 {grace}内有过变化，这在 Broker 重启期间属于正常现象。如果一直未恢复，此项会升级为警告。server.properties 中配置的 min.insync.replicas 无法从 ZooKeeper 读取。',
     ],
   },
   deletionBlocked: {
@@ -185,12 +185,12 @@ export const KAFKA_FINDING_TEXTS = {
     title: MARKED_FOR_DELETION,
     text: [
       'The replicas of {name} on broker {gone} cannot be deleted until that broker is running.',
-      '在 broker {gone} 恢复运行之前，无法删除 {name} 在其上的副本。',
+      'Broker {gone} 恢复运行之前，无法删除该 Broker 上 {name} 的副本。',
     ],
     steps: [
       [
         'Start broker {gone}. Kafka then completes the deletion, so you do not need to delete any znodes.',
-        '启动 broker {gone}，Kafka 随后会完成删除，无需手动删除节点。',
+        '启动 Broker {gone}，Kafka 随后会自动完成删除，无需手动删除节点。',
       ],
     ],
   },
@@ -199,16 +199,16 @@ export const KAFKA_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: MARKED_FOR_DELETION,
     text: [
-      'All brokers of {name} are registered. Kafka also postpones a deletion while a replica is in a failed log directory or the topic is being reassigned.',
-      '{name} 的所有 broker 均已注册。若有副本位于故障的日志目录中，或该主题正在重分配，Kafka 也会推迟删除。',
+      'All brokers that host {name} are registered. Kafka also postpones a topic deletion while a replica is in a failed log directory, or while the topic’s partitions are being reassigned.',
+      '{name} 所在的 Broker 均已注册。如果有副本位于故障的日志目录中，或该 Topic 正在进行分区重分配，Kafka 也会推迟删除。',
     ],
     steps: [
       [
-        'Check whether a log directory reports an error. If one does, repair it and restart its broker.',
-        '检查是否有日志目录报错。若有，请修复后重启其 broker。',
+        'Check the log directories for errors. If a directory has failed, repair it and restart the broker.',
+        '检查是否有日志目录报错。如有，请修复该目录并重启对应的 Broker。',
         'kafka-log-dirs.sh --bootstrap-server {server} --describe --topic-list {name}',
       ],
-      ['Check whether the topic is being reassigned.', '检查该主题是否正在重分配。', LIST_REASSIGNMENTS],
+      ['Check whether the topic’s partitions are being reassigned.', '检查该 Topic 是否正在进行分区重分配。', LIST_REASSIGNMENTS],
     ],
   },
   deletionPending: {
@@ -216,8 +216,8 @@ export const KAFKA_FINDING_TEXTS = {
     confidence: 'unknown',
     title: MARKED_FOR_DELETION,
     text: [
-      'The deletion completes only when all brokers of the topic are running. The znodes that were read do not show whether they are.',
-      '只有该主题的所有 broker 都在运行时才能完成删除，而已读取的节点无法说明它们是否在运行。',
+      'Kafka deletes a topic only when all brokers that host it are running. The state of those brokers could not be determined from ZooKeeper.',
+      'Topic 所在的 Broker 全部在线时，删除才能完成。根据已读取的节点，无法判断这些 Broker 是否在线。',
     ],
   },
   moveStuck: {
@@ -225,17 +225,17 @@ export const KAFKA_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: [
       'The reassignment of {names} is waiting for a broker that is not registered',
-      '{names} 的重分配正在等待未注册的 broker',
+      '{names} 的重分配正在等待一个未注册的 Broker',
     ],
     text: [
-      'It completes only when all target replicas are in sync, including the one on broker {gone}.',
-      '只有所有目标副本（包括 broker {gone} 上的副本）都同步后才能完成。',
+      'The reassignment completes only when all target replicas are in sync, including the replica on broker {gone}.',
+      '所有目标副本（包括 Broker {gone} 上的副本）都完成同步后，重分配才会结束。',
     ],
     steps: [
-      ['List the reassignments, and start broker {gone}.', '列出重分配，然后启动 broker {gone}。', LIST_REASSIGNMENTS],
+      ['List the reassignments, and start broker {gone}.', '列出进行中的重分配任务，然后启动 Broker {gone}。', LIST_REASSIGNMENTS],
       [
-        'Or cancel the reassignment. FILE is the plan that started it. Throttles stay in place, because Kafka cannot clear them on a stopped broker.',
-        '或取消重分配。FILE 是启动它时使用的计划文件。限流配置会保留，因为 Kafka 无法在已停止的 broker 上清除它们。',
+        'Alternatively, cancel the reassignment. Replace FILE with the JSON file that started the reassignment. The replication throttles remain, because Kafka cannot remove them from a stopped broker.',
+        '也可以取消重分配。请将 FILE 替换为发起重分配时使用的 JSON 文件。限流配置会保留，因为 Kafka 无法清除已停止的 Broker 上的限流。',
         'kafka-reassign-partitions.sh --bootstrap-server {server} --cancel --preserve-throttles --reassignment-json-file FILE',
       ],
     ],
@@ -245,16 +245,16 @@ export const KAFKA_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: [
       '{n} partition is not led by its preferred replica | {n} partitions are not led by their preferred replica',
-      '{n} 个分区的 leader 不是首选副本',
+      '{n} 个分区的 Leader 不是优先副本',
     ],
     text: [
-      'The preferred replica is in sync. The load may be uneven until it becomes the leader again, which Kafka does automatically if auto.leader.rebalance.enable is set.',
-      '首选副本已同步。在它重新成为 leader 之前，负载可能不均衡。若启用了 auto.leader.rebalance.enable，Kafka 会自动切换。',
+      'The preferred replica is in sync. The load may be unbalanced until that replica becomes the leader again. Kafka moves the leadership back automatically if auto.leader.rebalance.enable is true.',
+      '优先副本已在 ISR 中，但在重新成为 Leader 之前，负载可能不均衡。如果开启了 auto.leader.rebalance.enable，Kafka 会自动切回。',
     ],
     steps: [
       [
-        'Elect the preferred leaders now.',
-        '立即选举首选 leader。',
+        'Run a preferred leader election now.',
+        '立即执行优先副本选举。',
         'kafka-leader-election.sh --bootstrap-server {server} --election-type PREFERRED --all-topic-partitions',
       ],
     ],
@@ -264,20 +264,20 @@ export const KAFKA_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: [
       'Broker {names} advertises only a loopback address | Brokers {names} advertise only loopback addresses',
-      'Broker {names} 只公布了回环地址',
+      'Broker {names} 对外公布的地址只有回环地址',
     ],
     text: [
-      'Clients on other hosts or in other containers cannot connect. If they need to, set advertised.listeners.',
+      'Clients on other hosts or in other containers cannot connect. To allow remote clients, set advertised.listeners.',
       '其他主机或容器中的客户端无法连接。如有需要，请设置 advertised.listeners。',
     ],
   },
   migrated: {
     tone: 'note',
     confidence: 'confirmed',
-    title: ['A KRaft controller manages this cluster', '此集群由 KRaft 控制器管理'],
+    title: ['A KRaft controller manages this cluster', '此集群由 KRaft Controller 管理'],
     text: [
-      'Its /controller znode is persistent by design; deleting it is a step of rolling back the migration. Brokers in KRaft mode do not register here. After the migration is finalized, Kafka no longer updates these znodes.',
-      '其 /controller 节点按设计就是持久节点，删除它是回滚迁移的一个步骤。KRaft 模式的 broker 不在此注册。迁移最终完成后，Kafka 不再更新这些节点。',
+      'The /controller znode is persistent by design. Deleting it is one of the steps that roll back the migration. Brokers in KRaft mode do not register in ZooKeeper. After the migration is finalised, Kafka no longer updates these znodes.',
+      '此时 /controller 本就是持久节点，删除该节点是回滚迁移的步骤之一。KRaft 模式的 Broker 不会注册到 ZooKeeper。迁移完成后，Kafka 不再更新这些节点。',
     ],
   },
 } as const;

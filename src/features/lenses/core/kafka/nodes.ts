@@ -6,159 +6,159 @@ export const KAFKA_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     '',
     [
-      'The root of a Kafka cluster, as zookeeper.connect names it.',
-      'Kafka 集群的根节点，即 zookeeper.connect 所指的位置。',
+      'The root znode of a Kafka cluster (the chroot in zookeeper.connect).',
+      'Kafka 集群的根节点，即 zookeeper.connect 中的 chroot 路径。',
     ],
   ],
   [
     'controller',
     [
-      'Names the active controller. If it is ephemeral, deleting it starts a new election. A KRaft controller makes it persistent during a migration; deleting it then is a step of the rollback.',
-      '记录当前控制器。若为临时节点，删除它会触发重新选举。迁移期间 KRaft 控制器会将其创建为持久节点，此时删除它是回滚的一个步骤。',
+      'Identifies the active controller. If this znode is ephemeral, deleting it starts a new controller election. During a migration to KRaft, this znode is persistent, and deleting it is one of the rollback steps.',
+      '记录当前的 Controller。该节点为临时节点时，删除会触发重新选举。迁移到 KRaft 期间，该节点是持久节点，删除该节点是回滚的步骤之一。',
     ],
   ],
   [
     'controller_epoch',
     [
-      'Counts the elections of controllers. If it is lowered, brokers ignore the controller.',
-      '控制器选举的次数。若被调小，broker 会忽略控制器。',
+      'The controller epoch, which increases with each controller election. If you lower it, the brokers ignore the controller.',
+      'Controller 的 epoch，每次选举后递增。调小该值会导致 Broker 忽略 Controller 的请求。',
     ],
   ],
   [
     'cluster/**',
     [
-      'The cluster id. A broker with another in its meta.properties does not start.',
-      '集群 ID。meta.properties 与此不符的 broker 无法启动。',
+      'The cluster ID. A broker cannot start if its meta.properties has a different cluster ID.',
+      '集群 ID。meta.properties 中的集群 ID 与此不一致时，Broker 无法启动。',
     ],
   ],
-  ['brokers', ['The running brokers, and the topics.', '运行中的 broker 和所有主题。']],
-  ['brokers/ids', ['One ephemeral node for each running broker.', '每个运行中的 broker 对应一个临时节点。']],
+  ['brokers', ['Contains the broker registrations and the topic metadata.', '存放 Broker 注册信息和 Topic 元数据。']],
+  ['brokers/ids', ['Contains one ephemeral znode for each running broker.', '每个运行中的 Broker 在此注册一个临时节点。']],
   [
     'brokers/ids/{id}',
     [
-      'Broker {id} and the addresses that clients are given. While it exists, no other broker can start with this id.',
-      'Broker {id} 及其公布给客户端的地址。它存在时，其他 broker 无法使用此 ID 启动。',
+      'The registration of broker {id}, with its advertised addresses. While this znode exists, no other broker can start with the same ID.',
+      'Broker {id} 的注册信息，包含对外公布的地址。该节点存在期间，其他 Broker 无法使用相同的 ID 启动。',
     ],
   ],
   [
     'brokers/seqid',
-    ['Its version is the counter for generated broker ids.', '其版本号是自动生成 broker ID 的计数器。'],
+    ['Kafka uses the data version of this znode to generate broker IDs.', 'Kafka 利用该节点的数据版本号自动生成 Broker ID。'],
   ],
-  ['brokers/topics', ['One node for each topic.', '每个主题对应一个节点。']],
+  ['brokers/topics', ['Contains one znode for each topic.', '每个 Topic 对应一个子节点。']],
   [
     'brokers/topics/{topic}',
     [
-      'Which brokers hold each partition of {topic}; the first is the preferred leader. Change it with kafka-reassign-partitions.sh.',
-      '{topic} 各分区所在的 broker，第一个为首选 leader。请用 kafka-reassign-partitions.sh 修改。',
+      'The replica assignment of topic {topic}. The first broker of each partition is the preferred leader. To change the assignment, use kafka-reassign-partitions.sh.',
+      'Topic {topic} 的副本分配方案，每个分区的第一个副本为优先副本。如需修改，请使用 kafka-reassign-partitions.sh。',
     ],
   ],
   [
     'brokers/topics/{topic}/partitions/{index}/state',
     [
-      'Leader and in-sync replicas (isr) of {topic}-{index}; leader -1 means offline. The controller does not watch it for edits.',
-      '{topic}-{index} 的 leader 和同步副本（isr）；leader 为 -1 表示离线。控制器不会监听对它的修改。',
+      'The leader and in-sync replicas (ISR) of partition {topic}-{index}. A leader of -1 means that the partition is offline. The controller does not detect manual edits to this znode.',
+      '分区 {topic}-{index} 的 Leader 和 ISR。Leader 为 -1 表示分区离线。Controller 不会感知对该节点的手动修改。',
     ],
   ],
   [
     'brokers/topics/{topic}/partitions/**',
     [
-      'Partitions of {topic}; each has its leader in a node called state.',
-      '{topic} 的分区；各分区的 leader 记录在 state 节点中。',
+      'The partitions of topic {topic}. The leader of each partition is stored in its state znode.',
+      'Topic {topic} 的分区。各分区的 Leader 记录在 state 子节点中。',
     ],
   ],
-  ['config/changes/**', ['Notices that make brokers read a changed setting.', '通知 broker 重新读取配置。']],
+  ['config/changes/**', ['Notifications that tell the brokers to reload a changed configuration.', '配置变更通知，Broker 收到后会重新加载配置。']],
   [
     'config/users/{user}/**',
-    ['Quotas and SCRAM credentials of user {user}.', '用户 {user} 的配额和 SCRAM 凭据。'],
+    ['The quotas and SCRAM credentials of user {user}.', '用户 {user} 的配额和 SCRAM 凭据。'],
     'secret',
   ],
   [
     'config/brokers/{id}',
     [
-      'Dynamic settings of broker {id}, encoded passwords among them.',
-      'Broker {id} 的动态配置，其中可能有加密的密码。',
+      'The dynamic configuration of broker {id}, which can include encrypted passwords.',
+      'Broker {id} 的动态配置，可能包含加密后的密码。',
     ],
     'secret',
   ],
   [
     'config/{topics,clients,ips}/{name}',
     [
-      'Settings of {name}. Running brokers miss an edit made here: use kafka-configs.sh.',
-      '{name} 的配置。运行中的 broker 不会察觉此处的修改：请用 kafka-configs.sh。',
+      'The configuration overrides for {name}. Running brokers do not detect manual edits to this znode, so use kafka-configs.sh instead.',
+      '{name} 的动态配置。运行中的 Broker 不会感知对该节点的手动修改，请改用 kafka-configs.sh。',
     ],
   ],
   [
     'config/{topics,clients,ips,users,brokers}',
     [
-      'Settings that override server.properties, one node for each.',
-      '覆盖 server.properties 的配置，每个对象一个节点。',
+      'Settings that override server.properties, with one znode for each topic, broker, user, client or IP address.',
+      '优先于 server.properties 的动态配置，每个配置对象对应一个子节点。',
     ],
   ],
-  ['config', ['Settings that override server.properties.', '覆盖 server.properties 的配置。']],
+  ['config', ['Settings that override server.properties.', '优先于 server.properties 的动态配置。']],
   [
     'admin/delete_topics/{topic}',
     [
-      'Marks {topic} for deletion. It goes when every broker has deleted its replicas.',
-      '将 {topic} 标记为删除。所有 broker 删除副本后它会消失。',
+      'Marks topic {topic} for deletion. Kafka removes this znode when all replicas of the topic have been deleted.',
+      '表示 Topic {topic} 已标记删除。所有副本删除完毕后，Kafka 会移除该节点。',
     ],
   ],
-  ['admin/delete_topics', ['Topics that are marked for deletion.', '已标记删除的主题。']],
+  ['admin/delete_topics', ['Topics that are marked for deletion.', '已标记删除的 Topic。']],
   [
     'admin/reassign_partitions',
     [
-      'A running reassignment. It goes when all new replicas are in sync.',
-      '正在进行的重分配。新副本全部同步后它会消失。',
+      'A partition reassignment that is in progress. Kafka removes this znode when all new replicas are in sync.',
+      '进行中的分区重分配任务。新副本全部完成同步后，Kafka 会移除该节点。',
     ],
   ],
   [
     'admin/preferred_replica_election',
-    ['Asks the controller to hand partitions back to their preferred leaders.', '请求控制器把分区交还给首选 leader。'],
+    ['Requests a preferred leader election from the controller.', '请求 Controller 执行优先副本选举。'],
   ],
-  ['admin', ['Requests to the controller.', '发给控制器的请求。']],
+  ['admin', ['Administrative requests for the controller.', '提交给 Controller 的管理请求。']],
   [
     'isr_change_notification/**',
     [
-      'Leaders tell the controller here that in-sync replicas changed. It deletes what it has read.',
-      'Leader 在此通知控制器 ISR 的变化，控制器读取后即删除。',
+      'ISR change notifications from partition leaders. The controller deletes each notification after reading it.',
+      '分区 Leader 发出的 ISR 变更通知，Controller 读取后即删除。',
     ],
   ],
   [
     'log_dir_event_notification/**',
-    ['Brokers tell the controller here that a disk failed.', 'Broker 在此通知控制器磁盘故障。'],
+    ['Notifications from brokers to the controller that a log directory has failed.', 'Broker 发给 Controller 的日志目录故障通知。'],
   ],
   [
     'consumers/{group}/offsets/{topic}/{index}',
-    ['The offset of the old-style group {group} in {topic}-{index}.', '旧版消费组 {group} 在 {topic}-{index} 的位移。'],
+    ['The offset of the legacy consumer group {group} in partition {topic}-{index}.', '旧版消费者组 {group} 在分区 {topic}-{index} 上的消费位移（offset）。'],
   ],
   [
     'consumers/**',
     [
-      'Old-style consumers only. Today’s groups keep their offsets in the topic __consumer_offsets.',
-      '仅用于旧版消费者。现在的消费组把位移存放在 __consumer_offsets 主题中。',
+      'Only legacy consumers use these znodes. Current consumer groups store their offsets in the __consumer_offsets topic.',
+      '仅旧版消费者使用。新版消费者组的位移保存在内部 Topic __consumer_offsets 中。',
     ],
   ],
-  ['kafka-acl*-changes/**', ['Notices that make brokers read a changed ACL.', '通知 broker 重新读取 ACL。']],
+  ['kafka-acl*-changes/**', ['Notifications that tell the brokers to reload a changed Kafka ACL.', 'ACL 变更通知，Broker 收到后会重新加载 Kafka ACL。']],
   [
     '{kafka-acl,kafka-acl-extended}/**',
     [
-      'Kafka’s own ACLs, by kind and name of resource. Change them with kafka-acls.sh.',
-      'Kafka 自身的 ACL，按资源类型和名称存放。请用 kafka-acls.sh 修改。',
+      'Kafka’s ACLs, by resource type and resource name. To change them, use kafka-acls.sh.',
+      'Kafka 的 ACL，按资源类型和资源名称存放。如需修改，请使用 kafka-acls.sh。',
     ],
   ],
   [
     'latest_producer_id_block',
     [
-      'The last block of producer ids handed out. If it is lowered, ids are used twice.',
-      '最近分配的生产者 ID 段。若被调小，ID 会被重复使用。',
+      'The most recently allocated block of producer IDs. Lowering these numbers causes duplicate producer IDs.',
+      '最近分配的 Producer ID 号段。调小该值会导致 ID 重复。',
     ],
   ],
-  ['delegation_token/**', ['Delegation tokens.', '委托令牌。'], 'secret'],
-  ['feature', ['The versions of features that the cluster has agreed on.', '集群已确定的特性版本。']],
+  ['delegation_token/**', ['Kafka’s delegation tokens.', 'Kafka 的委托令牌（Delegation Token）。'], 'secret'],
+  ['feature', ['The finalised feature versions of the cluster.', '集群当前生效的特性（Feature）版本。']],
   [
     'migration',
     [
-      'How far the KRaft controller has written its metadata back to ZooKeeper.',
-      'KRaft 控制器把元数据回写到 ZooKeeper 的进度。',
+      'The migration state, which records the last metadata that the KRaft controller wrote back to ZooKeeper.',
+      '迁移状态，记录 KRaft Controller 向 ZooKeeper 回写元数据的进度。',
     ],
   ],
 ];

@@ -187,7 +187,7 @@ export const createLensQuestionAndAnswer = (
   path: string | null = null,
 ): LensQuestionAndAnswer => ({
   question: renderBilingualTemplate(question),
-  answer: answer ?? renderBilingualTemplate(['not known', '未知']),
+  answer: answer ?? renderBilingualTemplate(['unknown', '未知']),
   path,
 });
 

@@ -8,7 +8,7 @@ import type { LensFindingTexts, RemediationStepTexts } from '../kit/report.ts';
 /** In the suggested commands below, `{cluster}` is replaced with the patronictl arguments that select the cluster. */
 const RESUME: RemediationStepTexts = [
   'When the maintenance is finished, resume automatic failover.',
-  '维护结束后，恢复自动故障切换。',
+  '维护结束后，请恢复自动故障转移。',
   'patronictl resume {cluster}',
 ];
 const READ_LOGS: RemediationStepTexts = [
@@ -16,8 +16,8 @@ const READ_LOGS: RemediationStepTexts = [
   '在 {name} 的 Patroni 和 PostgreSQL 日志中查找原因。',
 ];
 const REINITIALIZE: RemediationStepTexts = [
-  'If its data is damaged or has diverged, or the WAL that it needs is gone, rebuild the replica. This erases the data directory of {name}.',
-  '如果其数据已损坏或分叉，或所需的 WAL 已被删除，请重建该备库。这会清空 {name} 的数据目录。',
+  'Reinitialise the replica if its data is corrupt or has diverged, or if the WAL that it needs is no longer available. This erases the data directory of {name}.',
+  '如果备库的数据已损坏或分叉，或所需的 WAL 已被清理，请重建该备库。此操作会清空 {name} 的数据目录。',
   'patronictl reinit {cluster} {name}',
   'destructive',
 ];
@@ -28,8 +28,8 @@ const FINDINGS = {
     confidence: 'confirmed',
     title: ['No member of {scope} is registered', '{scope} 没有已注册的成员'],
     text: [
-      'Patroni is stopped on every host, or cannot reach ZooKeeper. Start it on the previous leader first.',
-      '所有主机上的 Patroni 都已停止，或无法连接 ZooKeeper。请先在原主库上启动它。',
+      'Patroni is stopped on every host, or cannot reach ZooKeeper. Start Patroni on the previous leader first.',
+      '所有主机上的 Patroni 都已停止，或无法连接 ZooKeeper。请先在原主库上启动 Patroni。',
     ],
   },
   bootstrapping: {
@@ -37,8 +37,8 @@ const FINDINGS = {
     confidence: 'confirmed',
     title: ['The cluster is being bootstrapped', '集群正在初始化'],
     text: [
-      'One member creates the database, and the others wait for it.',
-      '一个成员负责创建数据库，其他成员等待它完成。',
+      'One member creates the database while the other members wait.',
+      '由一个成员创建数据库，其他成员等待初始化完成。',
     ],
   },
   waitsForBootstrap: {
@@ -49,17 +49,17 @@ const FINDINGS = {
       '没有数据的成员处于“waiting for leader to bootstrap”状态',
     ],
     text: [
-      'No member runs PostgreSQL. The znode initialize says that {scope} already exists, so no member runs initdb.',
-      '没有成员在运行 PostgreSQL。initialize 节点表明 {scope} 已存在，因此没有成员会执行 initdb。',
+      'PostgreSQL is not running on any member. The “initialize” znode indicates that cluster {scope} already exists, so no member runs initdb.',
+      '所有成员上的 PostgreSQL 都未运行。initialize 节点表明集群 {scope} 已存在，因此没有成员会执行 initdb。',
     ],
     steps: [
       [
-        'To keep the data, start a member that still has it, or restore a backup on one member.',
+        'To keep the data, start a member that still has its data directory, or restore a backup on one member.',
         '如需保留数据，请启动仍有数据的成员，或在某个成员上恢复备份。',
       ],
       [
         'To start with an empty database, delete the cluster’s znodes. Members that have the old data can then no longer join.',
-        '如需从空数据库重新开始，请删除该集群的节点。此后，持有旧数据的成员将无法再加入。',
+        '如需从空数据库重新开始，请删除该集群在 ZooKeeper 中的节点。此后，带有旧数据的成员将无法再加入集群。',
         'patronictl remove {cluster}',
         'destructive',
       ],
@@ -69,8 +69,8 @@ const FINDINGS = {
     tone: 'note',
     title: ['A leader election is in progress', '正在选举主库'],
     text: [
-      'The leader lock was released less than {ttl} ago, as in a switchover. Writes fail until a replica is promoted.',
-      'Leader 锁释放不到 {ttl}，主备切换时会出现这种情况。在备库被提升之前，写入会失败。',
+      'The leader lock was released less than {ttl} ago, which is normal during a switchover. Writes fail until a replica is promoted.',
+      'Leader 锁在最近 {ttl}内刚被释放，主备切换时会出现这种情况。备库提升为主库之前，写入会失败。',
     ],
   },
   pausedWithoutLeader: {
@@ -78,21 +78,21 @@ const FINDINGS = {
     confidence: 'confirmed',
     title: ['The cluster is paused and has no leader', '集群已暂停，且没有主库'],
     text: [
-      'In maintenance mode, Patroni neither starts PostgreSQL nor promotes a replica.',
-      '在维护模式下，Patroni 既不启动 PostgreSQL，也不提升备库。',
+      'While the cluster is paused (maintenance mode), Patroni does not start PostgreSQL or promote a replica.',
+      '集群暂停（维护模式）期间，Patroni 不会启动 PostgreSQL，也不会提升备库。',
     ],
     steps: [RESUME],
   },
   nobodyFit: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['No member is healthy enough to be promoted', '没有成员满足提升条件'],
+    title: ['No member is healthy enough to be promoted', '没有成员满足提升为主库的条件'],
     text: ['{reasons}.', '{reasons}。'],
     steps: [
       ['To recover without losing data, start {last}.', '如需在不丢失数据的情况下恢复，请启动 {last}。'],
       [
-        'If that is impossible, make sure that its PostgreSQL is stopped, and promote the most advanced eligible replica. Transactions that {best} has not received are lost.',
-        '如果无法启动，请确认其 PostgreSQL 已停止，再提升进度最靠前且允许提升的备库。{best} 尚未收到的事务将会丢失。',
+        'If you cannot start {last}, make sure that PostgreSQL is stopped on that host. Then promote the most up-to-date eligible replica. Transactions that {best} has not received are lost.',
+        '如果 {last} 无法启动，请先确认该主机上的 PostgreSQL 已停止，再提升数据最新且符合条件的备库。{best} 尚未收到的事务将会丢失。',
         'patronictl failover {cluster} --candidate {best}',
         'destructive',
       ],
@@ -101,10 +101,10 @@ const FINDINGS = {
   noLeader: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['No member holds the leader lock', '没有成员持有 leader 锁'],
+    title: ['No member holds the leader lock', '没有成员持有 Leader 锁'],
     text: [
-      'An election normally takes seconds. If this persists, check the Patroni logs for a cause that the znodes do not show, such as an unusable watchdog.',
-      '选举通常只需几秒。如果问题持续，请在 Patroni 日志中查找节点未体现的原因，例如 watchdog 不可用。',
+      'An election normally takes a few seconds. If no leader is elected, check the Patroni logs for a cause that is not visible in ZooKeeper, such as an unavailable watchdog.',
+      '选举通常只需几秒。如果一直没有选出主库，请查看 Patroni 日志，排查 ZooKeeper 中看不到的原因，例如 watchdog 不可用。',
     ],
   },
   persistentLeader: {
@@ -112,17 +112,17 @@ const FINDINGS = {
     confidence: 'confirmed',
     title: ['The leader lock is a persistent znode', 'Leader 锁是持久节点'],
     text: [
-      'It was imported or created manually, and it never expires. No replica is promoted while it exists.',
-      '它是导入或手动创建的，永远不会过期。只要它存在，就不会有备库被提升。',
+      'The lock znode was imported or created manually, and it never expires. Patroni cannot promote a replica while this znode exists.',
+      '该锁节点是导入或手动创建的，永不过期。该节点存在期间，任何备库都无法提升为主库。',
     ],
     steps: [
       [
-        'Start Patroni on {leader}, which replaces the lock with an ephemeral znode.',
-        '在 {leader} 上启动 Patroni，它会把该锁替换为临时节点。',
+        'Start Patroni on {leader}. Patroni then replaces the lock with an ephemeral znode.',
+        '在 {leader} 上启动 Patroni，Patroni 会把该锁替换为临时节点。',
       ],
       [
-        'If that is impossible, make sure that its PostgreSQL is stopped, and delete {path}. Transactions that were not replicated are lost.',
-        '如果无法启动，请确认其 PostgreSQL 已停止，再删除 {path}。尚未复制的事务将会丢失。',
+        'If you cannot start Patroni on {leader}, make sure that PostgreSQL is stopped on that host. Then delete {path}. Transactions that were not replicated are lost.',
+        '如果无法在 {leader} 上启动 Patroni，请先确认该主机上的 PostgreSQL 已停止，再删除 {path}。尚未复制的事务将会丢失。',
         undefined,
         'destructive',
       ],
@@ -136,8 +136,8 @@ const FINDINGS = {
       '{names} 未持有 leader 锁，却以主库身份运行',
     ],
     text: [
-      'Writes to {name} do not reach the leader and will be lost. Keep clients away from it. Patroni demotes it unless the cluster is paused.',
-      '写入 {name} 的数据不会到达主库，将会丢失。请勿让客户端连接它。除非集群已暂停，否则 Patroni 会将其降级。',
+      'Writes to {name} do not reach the leader and will be lost. Do not let clients connect to {name}. Patroni demotes this member unless the cluster is paused.',
+      '写入 {name} 的数据不会同步到真正的主库，将会丢失。请勿让客户端连接 {name}。除非集群已暂停，否则 Patroni 会将该成员降级为备库。',
     ],
   },
   noSyncStandby: {
@@ -161,7 +161,7 @@ const FINDINGS = {
     confidence: 'confirmed',
     title: ['PostgreSQL is starting or stopping on {names}', '{names} 上的 PostgreSQL 正在启动或停止'],
     text: [
-      '{name} reports the state “{state}”, which is normal during a restart or while a replica is created. If it keeps recurring, check the Patroni log.',
+      '{name} reports the state “{state}”, which is normal during a restart or while a replica is being created. If this state keeps recurring, check the Patroni log.',
       '{name} 报告的状态为“{state}”，这在重启或创建备库期间是正常的。如果反复出现，请查看 Patroni 日志。',
     ],
   },
@@ -169,7 +169,7 @@ const FINDINGS = {
     tone: 'risky',
     confidence: 'confirmed',
     title: ['The cluster is paused', '集群已暂停'],
-    text: ['If the leader fails, there is no automatic failover.', '主库发生故障时不会自动切换。'],
+    text: ['If the leader fails, there is no automatic failover.', '主库发生故障时不会自动故障转移。'],
     steps: [RESUME],
   },
   oldTimeline: {
@@ -177,8 +177,8 @@ const FINDINGS = {
     confidence: 'confirmed',
     title: ['{names} is on an old timeline | {names} are on an old timeline', '{names} 仍在旧的时间线上'],
     text: [
-      '{name} is on timeline {timeline}, and the leader is on timeline {current}. The replica has not followed the last promotion.',
-      '{name} 在时间线 {timeline}，而主库在时间线 {current}。该备库没有跟上最近一次切换。',
+      '{name} is on timeline {timeline}, but the leader is on timeline {current}. The replica did not switch to the new timeline after the last promotion.',
+      '{name} 位于时间线 {timeline}，而主库位于时间线 {current}。最近一次主备切换后，该备库未能切换到新的时间线。',
     ],
     steps: [READ_LOGS, REINITIALIZE],
   },
@@ -187,8 +187,8 @@ const FINDINGS = {
     confidence: 'confirmed',
     title: ['{name} is {lag} behind the leader | {names} are behind the leader', '{names} 落后于主库'],
     text: [
-      'The lag of {name} exceeds maximum_lag_on_failover, so Patroni will not promote it automatically until it has caught up.',
-      '{name} 的延迟超过了 maximum_lag_on_failover，在它追上之前，Patroni 不会自动提升它。',
+      'The replication lag of {name} exceeds maximum_lag_on_failover. Patroni will not promote this replica automatically until it has caught up.',
+      '{name} 的复制延迟超过了 maximum_lag_on_failover。追上主库之前，Patroni 不会自动提升该备库。',
     ],
     steps: [READ_LOGS, REINITIALIZE],
   },
@@ -197,22 +197,22 @@ const FINDINGS = {
     confidence: 'unknown',
     title: ['{names} may be behind the leader', '{names} 可能落后于主库'],
     text: [
-      'The last position that {name} reported is {lag} behind. That report may be outdated, or the replica may be catching up after a restart or a switchover. Check again in {ttl}.',
-      '{name} 最近上报的位置落后 {lag}。该数据可能已过时，也可能是备库在重启或切换后正在追赶。请在 {ttl}后再次检查。',
+      'The last WAL position that {name} reported is {lag} behind the leader. That position may be out of date, or the replica may be catching up after a restart or a switchover. Check again in {ttl}.',
+      '{name} 最近上报的 WAL 位置落后主库 {lag}。该位置可能已过时，也可能是备库在重启或切换后正在追赶。请在 {ttl}后再次检查。',
     ],
   },
   noSuccessor: {
     tone: 'risky',
     confidence: 'confirmed',
-    title: ['No replica could replace the leader', '没有备库能接替主库'],
+    title: ['No replica can be promoted if the leader fails', '主库故障时没有备库可以接替'],
     text: ['{reasons}.', '{reasons}。'],
   },
   scheduled: {
     tone: 'note',
     confidence: 'confirmed',
     title: ['A switchover to {to} is scheduled', '已计划切换到 {to}'],
-    text: ['It is due at {at}.', '计划时间为 {at}。'],
-    steps: [['To cancel the switchover, run:', '如需取消切换，请执行：', 'patronictl flush {cluster} switchover']],
+    text: ['The switchover is scheduled for {at}.', '计划切换时间为 {at}。'],
+    steps: [['To cancel the switchover, run this command.', '如需取消切换，请执行以下命令。', 'patronictl flush {cluster} switchover']],
   },
   pendingRestart: {
     tone: 'note',
@@ -224,8 +224,8 @@ const FINDINGS = {
     ],
     steps: [
       [
-        'Restart PostgreSQL on {name}. This disconnects its clients.',
-        '重启 {name} 上的 PostgreSQL。这会断开其客户端连接。',
+        'Restart PostgreSQL on {name}. The restart disconnects all clients of that member.',
+        '重启 {name} 上的 PostgreSQL。重启会断开该成员上的客户端连接。',
         'patronictl restart {cluster} {name} --pending',
       ],
     ],

@@ -5,17 +5,17 @@ import type { LensNodeDescription } from '../kit/lens.ts';
 export const PATRONI_LABELS = {
   members: ['{n} member | {n} members', '{n} 个成员'],
   leads: ['{name} is the leader', '{name} 是主库'],
-  noLeader: ['There is no leader', '没有主库'],
-  leader: ['{name} at {address}, for {age}', '{name}（{address}），已有 {age}'],
-  noReplica: ['There is no replica', '没有备库'],
+  noLeader: ['The cluster has no leader', '集群没有主库'],
+  leader: ['{name} ({address}), elected {age} ago', '{name}（{address}），{age}前成为主库'],
+  noReplica: ['The cluster has no replicas', '集群没有备库'],
   lastLeader: ['the previous leader', '原主库'],
-  anyReplica: ['the best replica', '最合适的备库'],
+  anyReplica: ['the healthiest replica', '最合适的备库'],
   on: ['yes', '是'],
   off: ['no, the cluster is paused', '否，集群已暂停'],
   roleLeader: ['Leader', '主库'],
   standbyLeader: ['Standby Leader', '备用集群主库'],
   syncStandby: ['Sync Standby', '同步备库'],
-  quorumStandby: ['Quorum Standby', '仲裁备库'],
+  quorumStandby: ['Quorum Standby', 'Quorum 同步备库'],
   replica: ['Replica', '备库'],
 } as const;
 
@@ -26,21 +26,21 @@ export const REPLICA_PROMOTION_BLOCKER_TEXTS = {
     '{name} 被 nofailover 或 failover_priority 标签排除',
   ],
   notSync: ['{name} is not a synchronous standby', '{name} 不是同步备库'],
-  quorum: ['{name} cannot reach enough quorum standbys', '{name} 无法连接足够多的仲裁备库'],
+  quorum: ['{name} cannot reach enough quorum standbys', '{name} 无法连接足够数量的 Quorum 同步备库'],
   timeline: [
     '{name} is on an old timeline, and check_timeline is on',
     '{name} 仍在旧的时间线上，且 check_timeline 已开启',
   ],
   lag: [
-    '{name} is {lag} behind, and maximum_lag_on_failover allows {maxLag}',
-    '{name} 落后 {lag}，而 maximum_lag_on_failover 只允许 {maxLag}',
+    '{name} is {lag} behind the leader, but maximum_lag_on_failover is {maxLag}',
+    '{name} 落后主库 {lag}，超过了 maximum_lag_on_failover（{maxLag}）',
   ],
 } as const;
 
 export const PATRONI_DIAGNOSTIC_QUESTIONS = {
-  leader: ['Which member is the leader?', '谁是主库？'],
-  successors: ['Which replicas could be promoted?', '哪些备库可以被提升？'],
-  automatic: ['Is failover automatic?', '会自动故障切换吗？'],
+  leader: ['Which member is the leader?', '哪个成员是主库？'],
+  successors: ['Which replicas could be promoted?', '哪些备库可以提升为主库？'],
+  automatic: ['Is automatic failover enabled?', '是否启用了自动故障转移？'],
   promoted: ['When was the last promotion?', '上次切换是什么时候？'],
 } as const;
 
@@ -59,12 +59,12 @@ export const PATRONI_TABLE_TEXTS = {
   },
   history: {
     key: 'history',
-    title: ['Promotions', '切换历史'],
+    title: ['Promotion history', '切换历史'],
     columns: {
-      time: ['When', '时间', 'mono'],
+      time: ['Time', '时间', 'mono'],
       leader: ['New leader', '新主库', 'mono'],
       reason: ['Reason', '原因', 'text'],
-      timeline: ['Ended timeline', '结束的时间线', 'number'],
+      timeline: ['Previous timeline', '原时间线', 'number'],
     },
   },
   settings: {
@@ -78,18 +78,18 @@ export const PATRONI_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     '',
     [
-      'A PostgreSQL cluster, named after its scope in patroni.yml.',
-      '一个 PostgreSQL 集群，名称即 patroni.yml 中的 scope。',
+      'The root znode of a Patroni cluster. The znode’s name is the scope in patroni.yml.',
+      'Patroni 集群的根节点，节点名称即 patroni.yml 中的 scope。',
     ],
   ],
   [
     'leader',
     [
-      'The leader lock: the member named here runs the primary. Move it with patronictl switchover.',
-      'Leader 锁：此处记录的成员运行主库。请用 patronictl switchover 切换。',
+      'The leader lock, which names the member that runs the primary database. To change the leader, use patronictl switchover.',
+      'Leader 锁，记录当前主库所在的成员。如需切换主库，请使用 patronictl switchover。',
     ],
   ],
-  ['members', ['One ephemeral znode for each running Patroni.', '每个运行中的 Patroni 对应一个临时节点。']],
+  ['members', ['Contains one ephemeral znode for each running Patroni member.', '每个运行中的 Patroni 成员在此注册一个临时节点。']],
   [
     'members/{member}',
     [
@@ -100,47 +100,47 @@ export const PATRONI_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     'initialize',
     [
-      'The database’s system identifier. Without it, a member with no data may bootstrap an empty cluster.',
-      '数据库的系统标识符。没有它，无数据的成员可能初始化出一个空集群。',
+      'The system identifier of the database. If this znode is missing, a member without data may bootstrap an empty cluster.',
+      '数据库的系统标识符。缺少该节点时，没有数据的成员可能会初始化出一个空集群。',
     ],
   ],
   [
     'config',
     [
-      'The dynamic configuration of all members. Change it with patronictl edit-config.',
+      'The dynamic configuration of all members. To change it, use patronictl edit-config.',
       '所有成员共用的动态配置。请用 patronictl edit-config 修改。',
     ],
   ],
   [
     'failover',
-    ['A requested switchover or failover. It is empty when there is none.', '已请求的切换；没有请求时为空。'],
+    ['The pending switchover or failover request. This znode is empty if there is no request.', '待执行的主备切换或故障转移请求，没有请求时为空。'],
   ],
   [
     'sync',
     [
-      'The leader and its synchronous standbys. With synchronous_mode: on, only these are promoted automatically.',
-      '主库及其同步备库。synchronous_mode 为 on 时，只有它们会被自动提升。',
+      'The leader and its synchronous standbys. If synchronous_mode is on, Patroni promotes only these members automatically.',
+      '记录主库和同步备库。开启 synchronous_mode 后，Patroni 只会自动提升这些成员。',
     ],
   ],
   [
     '{status,optime}/**',
     [
-      'The leader’s last position in the WAL, in bytes. Lag is measured against it.',
-      '主库最后的 WAL 位置（字节），延迟据此计算。',
+      'The leader’s last WAL position, in bytes. Replication lag is measured from this position.',
+      '主库最新的 WAL 位置（字节），用于计算复制延迟。',
     ],
   ],
   [
     'history',
     [
-      'Each promotion: timeline, position, reason, time and new leader.',
-      '每次提升的时间线、位置、原因、时间和新主库。',
+      'The promotion history. Each entry has a timeline, a WAL position, a reason, a time and the new leader.',
+      '主备切换历史，每条记录包含时间线、WAL 位置、原因、时间和新主库。',
     ],
   ],
   [
     'failsafe',
     [
       'The members that the leader must reach to stay primary while ZooKeeper is unavailable.',
-      'ZooKeeper 不可用时，主库须能连通这些成员才会继续作为主库。',
+      'ZooKeeper 不可用时，主库必须能连通这些成员，才会继续作为主库运行。',
     ],
   ],
 ];

@@ -7,24 +7,24 @@ export const SOLR_FINDING_TEXTS = {
   nodeGone: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['{nodes} is not among the live nodes | {nodes} are not among the live nodes', '{nodes} 不在 live_nodes 中'],
+    title: ['Solr node {nodes} is not in live_nodes | Solr nodes {nodes} are not in live_nodes', 'Solr 节点 {nodes} 不在 live_nodes 中'],
     text: [
-      'The replicas there are unavailable, even those whose published state is still active ({active} of {replicas}).',
-      '其上的 {replicas} 个副本不可用，即使其中 {active} 个的已发布状态仍为 active。',
+      'The replicas on an offline Solr node are unavailable, even if their published state is still “active”. Replicas that are still published as active: {active} of {replicas}.',
+      '离线 Solr 节点上的 {replicas} 个副本均不可用，尽管有 {active} 个副本记录的状态仍为 active。',
     ],
     steps: [
       [
-        'Start the node with the same host name and port. Its replicas then recover automatically.',
-        '以相同的主机名和端口启动该节点，其副本会自动恢复。',
+        'Start the Solr node with the same host name and port. Its replicas then recover automatically.',
+        '使用原来的主机名和端口启动该 Solr 节点，副本会自动恢复。',
       ],
       [
-        'If the node is lost permanently, add a replacement for each replica whose shard has a leader, starting with {name}.',
-        '若该节点已永久下线，为每个所在分片仍有 leader 的副本添加替代副本，先从 {name} 开始。',
+        'If the Solr node is permanently lost, add a new replica to each affected shard that has a leader. Start by replacing {name}.',
+        '如果该 Solr 节点已永久下线，请为每个仍有 Leader 的受影响分片添加新副本，先替换 {name}。',
         'curl {addUrl}',
       ],
       [
-        'When the replacement is active, delete the old replica. If the node returns, Solr no longer uses its data.',
-        '替代副本变为 active 后，删除旧副本。即使该节点恢复，Solr 也不再使用其数据。',
+        'When the new replica is active, delete the old replica. Solr will not use the old replica’s data, even if the Solr node comes back.',
+        '新副本变为 active 后，删除旧副本。此后即使该 Solr 节点恢复，旧副本的数据也不会再被使用。',
         'curl {deleteUrl}',
         'destructive',
       ],
@@ -33,28 +33,28 @@ export const SOLR_FINDING_TEXTS = {
   nodeRestarting: {
     tone: 'note',
     confidence: 'inferred',
-    title: ['{nodes} may be restarting', '{nodes} 可能正在重启'],
+    title: ['Solr node {nodes} may be restarting | Solr nodes {nodes} may be restarting', 'Solr 节点 {nodes} 可能正在重启'],
     text: [
-      'It is not among the live nodes, and appears to have shut down cleanly less than {grace} ago. This becomes an error if it lasts. | They are not among the live nodes, and appear to have shut down cleanly less than {grace} ago. This becomes an error if it lasts.',
-      '它不在 live_nodes 中，且看起来是在 {grace}内正常关闭的。若持续则报告为错误。',
+      'The Solr node is not in live_nodes, and appears to have shut down cleanly less than {grace} ago. If it stays offline, this finding becomes an error. | The Solr nodes are not in live_nodes, and appear to have shut down cleanly less than {grace} ago. If they stay offline, this finding becomes an error.',
+      '该 Solr 节点不在 live_nodes 中，推测是在最近 {grace}内正常关闭的。如果一直未恢复，此项会升级为错误。',
     ],
   },
   noLeader: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['Shard {names} has no leader | Shards {names} have no leader', '分片 {names} 没有 leader'],
+    title: ['Shard {names} has no leader | Shards {names} have no leader', '分片 {names} 没有 Leader'],
     text: [
       'A shard without a leader rejects updates, and its replicas cannot recover.',
-      '没有 leader 的分片会拒绝写入，其副本也无法恢复。',
+      '分片没有 Leader 时会拒绝写入，副本也无法恢复。',
     ],
     steps: [
       [
-        'Start the node of the last leader first. If only an outdated replica is running, Solr makes it the leader after waiting once or twice for leaderVoteWait (3 minutes by default), and the updates that it lacks are lost.',
-        '先启动最后的 leader 所在的节点。若只有过时的副本在运行，Solr 会在等待一到两次 leaderVoteWait（默认 3 分钟）之后让它成为 leader，它缺少的更新将丢失。',
+        'First start the Solr node that hosted the last leader. If only an outdated replica is running, Solr elects that replica after one or two leaderVoteWait periods (3 minutes each by default). Updates that the outdated replica has not received are then lost.',
+        '请先启动原 Leader 所在的 Solr 节点。如果只有数据落后的副本在运行，Solr 会在等待一到两个 leaderVoteWait（默认 3 分钟）后将该副本选为 Leader，尚未同步到该副本的更新将会丢失。',
       ],
       [
-        'If that node is lost permanently, let an outdated replica become the leader sooner. The election can still take one leaderVoteWait. The updates that the replica lacks are lost.',
-        '若该节点已永久下线，可让过时的副本提前成为 leader，选举仍可能需要一个 leaderVoteWait。它缺少的更新将丢失。',
+        'If the last leader’s Solr node is permanently lost, force an outdated replica to become the leader. The election can still take one leaderVoteWait period. Updates that the replica has not received are lost.',
+        '如果原 Leader 所在的 Solr 节点已永久下线，可强制让数据落后的副本成为 Leader，选举仍可能需要等待一个 leaderVoteWait。尚未同步到该副本的更新将会丢失。',
         'curl {url}',
         'destructive',
       ],
@@ -65,54 +65,54 @@ export const SOLR_FINDING_TEXTS = {
     confidence: 'inferred',
     title: [
       'Shard {names} appears to be electing a leader | Shards {names} appear to be electing leaders',
-      '分片 {names} 可能正在选举 leader',
+      '分片 {names} 可能正在选举 Leader',
     ],
     text: [
-      'A replica has just stopped, or the collection is new. Updates wait until there is a leader, which normally takes a few seconds.',
-      '有副本刚刚停止，或集合刚刚创建。写入会等待 leader 产生，通常只需几秒。',
+      'A replica has just stopped, or the collection is new. Updates wait until a leader is elected, which normally takes a few seconds.',
+      '有副本刚刚停止，或 Collection 刚刚创建。选出 Leader 之前写入会等待，通常只需几秒。',
     ],
   },
   noOverseer: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['There is no overseer', '没有 overseer'],
+    title: ['The cluster has no Overseer', '集群没有 Overseer'],
     text: [
       'Unless distributed state updates are enabled, Solr cannot update the cluster state or process Collections API requests.',
       '除非启用了分布式状态更新，否则 Solr 无法更新集群状态，也无法处理 Collections API 请求。',
     ],
     steps: [
       [
-        'Restart the node with the lowest sequence number under overseer_elect/election. If no node is listed there, start one.',
-        '重启 overseer_elect/election 下序号最小的节点。若其中没有节点，请启动一个。',
+        'Restart the Solr node that has the lowest sequence number under overseer_elect/election. If that znode has no children, start a Solr node.',
+        '请重启 overseer_elect/election 下序号最小的 Solr 节点。如果该路径下为空，请启动一个 Solr 节点。',
       ],
     ],
   },
   overseerElection: {
     tone: 'note',
     confidence: 'inferred',
-    title: ['An overseer election appears to be in progress', '可能正在选举 overseer'],
+    title: ['An Overseer election appears to be in progress', '可能正在选举 Overseer'],
     text: [
-      'There is no overseer, and the cluster has just changed. Another node normally takes over within seconds.',
-      '当前没有 overseer，且集群刚刚发生变化。其他节点通常会在几秒内接任。',
+      'There is no Overseer, and the cluster state has just changed. Another Solr node normally takes over within seconds.',
+      '当前没有 Overseer，且集群状态刚刚发生变化。其他 Solr 节点通常会在几秒内接任。',
     ],
   },
   noConfig: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['The config set of {names} is missing | The config sets of {names} are missing', '{names} 的配置集不存在'],
+    title: ['The configset of collection {names} is missing | The configsets of collections {names} are missing', 'Collection {names} 的配置集不存在'],
     text: [
-      '{config} does not exist under {configs}, so its cores fail when they are next loaded. It may have been uploaded without Solr’s chroot. Ignore this if Solr keeps its config sets on disk.',
-      '{configs} 下没有 {config}，其 core 下次加载时会失败。上传时可能漏掉了 Solr 的 chroot。若 Solr 把配置集存放在磁盘上，可忽略此项。',
+      'Configset {config} does not exist under {configs}, so the collection’s cores will fail the next time they load. The configset may have been uploaded without Solr’s chroot. Ignore this finding if Solr stores its configsets on disk.',
+      '{configs} 下没有配置集 {config}，相关 Core 下次加载时会失败。可能是上传配置集时漏掉了 Solr 的 chroot。如果 Solr 的配置集存放在本地磁盘上，可忽略此项。',
     ],
     steps: [
       [
-        'Upload the config set from FOLDER. Include the chroot in the ZooKeeper address.',
-        '从 FOLDER 上传配置集，ZooKeeper 地址中须包含 chroot。',
+        'Upload the configset. Replace FOLDER with the configset’s directory, and include the chroot in the ZooKeeper address.',
+        '上传配置集。请将 FOLDER 替换为配置集所在目录，并在 ZooKeeper 地址中带上 chroot。',
         'bin/solr zk upconfig -n {config} -d FOLDER -z {zk}',
       ],
       [
-        'Restart each node on which a core has failed to load. Reloading the collection does not start such cores.',
-        '重启每个有 core 加载失败的节点。重新加载集合不会启动这些 core。',
+        'Restart each Solr node on which a core has failed to load. Reloading the collection does not start a failed core.',
+        '重启所有出现 Core 加载失败的 Solr 节点。仅重新加载 Collection 无法启动这些 Core。',
       ],
     ],
   },
@@ -121,16 +121,16 @@ export const SOLR_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: [
       'Alias {names} points to a missing collection | Aliases {names} point to missing collections',
-      '别名 {names} 指向不存在的集合',
+      '别名 {names} 指向不存在的 Collection',
     ],
     text: [
-      'Queries to {name} fail, because there is no collection {missing}.',
-      '集合 {missing} 不存在，因此对 {name} 的查询会失败。',
+      'Queries to alias {name} fail, because collection {missing} does not exist.',
+      'Collection {missing} 不存在，因此通过别名 {name} 查询会失败。',
     ],
     steps: [
       [
         'Point the alias to existing collections. Replace COLLECTIONS with their names, separated by commas.',
-        '将别名指向现有的集合。把 COLLECTIONS 替换为以逗号分隔的集合名称。',
+        '请将别名指向现有的 Collection。把 COLLECTIONS 替换为 Collection 名称，多个名称用逗号分隔。',
         'curl {url}',
       ],
     ],
@@ -140,11 +140,11 @@ export const SOLR_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: [
       '{n} replica on a live node is not active | {n} replicas on live nodes are not active',
-      '在线节点上有 {n} 个副本未处于 active 状态',
+      '在线的 Solr 节点上有 {n} 个副本未处于 active 状态',
     ],
     text: [
-      'The state of {name} is “{state}”, so Solr sends it no queries. Check solr.log on {node} for the cause.',
-      '{name} 的状态是“{state}”，Solr 不会向它发送查询。请查看 {node} 上的 solr.log 了解原因。',
+      'Replica {name} is in the state “{state}”, so it receives no queries. Check solr.log on {node} for the cause.',
+      '副本 {name} 的状态为“{state}”，不会收到查询请求。请查看 {node} 上的 solr.log 排查原因。',
     ],
   },
   replicaStarting: {
@@ -152,22 +152,22 @@ export const SOLR_FINDING_TEXTS = {
     confidence: 'inferred',
     title: ['{n} replica may be starting | {n} replicas may be starting', '{n} 个副本可能正在启动'],
     text: [
-      'The state of {name} is “{state}”. This is normal after a restart and for a new replica. It becomes a warning if nothing changes for {grace}.',
-      '{name} 的状态是“{state}”。这在重启后或新建副本时是正常的。若 {grace}内没有变化，则报告为警告。',
+      'Replica {name} is in the state “{state}”, which is normal after a restart and for a new replica. This finding becomes a warning if nothing changes for {grace}.',
+      '副本 {name} 的状态为“{state}”，这在重启后或新建副本时属于正常现象。如果 {grace}内没有变化，此项会升级为警告。',
     ],
   },
   longQueue: {
     tone: 'risky',
     confidence: 'confirmed',
-    title: ['{count} messages are waiting for the overseer', '{count} 条消息在等待 overseer 处理'],
+    title: ['{count} messages are waiting in the Overseer queue', '{count} 条消息在等待 overseer 处理'],
     text: [
-      'The overseer has a backlog in {path}, so state changes or Collections API requests are delayed.',
-      'Overseer 在 {path} 中有积压，状态变更或 Collections API 请求会被延迟。',
+      'The Overseer has a backlog in {path}, so state changes or Collections API requests are delayed.',
+      'Overseer 队列 {path} 有积压，状态变更或 Collections API 请求会延迟处理。',
     ],
     steps: [
       [
-        'Check solr.log on the overseer’s node. If the queue does not shrink, restart that node so that another takes over.',
-        '查看 overseer 所在节点的 solr.log。若队列不缩短，请重启该节点，由其他节点接任。',
+        'Check solr.log on the Solr node that is the Overseer. If the queue does not shrink, restart that Solr node so that a new Overseer is elected.',
+        '请查看 Overseer 所在 Solr 节点的 solr.log。如果积压没有减少，请重启该 Solr 节点，以重新选举 Overseer。',
       ],
     ],
   },
@@ -175,14 +175,14 @@ export const SOLR_FINDING_TEXTS = {
     tone: 'risky',
     confidence: 'confirmed',
     title: [
-      'Shard {names} has two replicas on one node | Shards {names} have two replicas on one node',
-      '分片 {names} 有两个副本在同一节点上',
+      'Shard {names} has two replicas on the same Solr node | Shards {names} have two replicas on the same Solr node',
+      '分片 {names} 有两个副本位于同一个 Solr 节点',
     ],
-    text: ['If that node fails, both replicas become unavailable.', '若该节点故障，两个副本会同时不可用。'],
+    text: ['If that Solr node fails, both replicas become unavailable.', '该 Solr 节点故障时，两个副本会同时不可用。'],
     steps: [
       [
         'Move one replica of {name}. Replace NODE with the name of a live node that has no replica of this shard.',
-        '迁移 {name} 的一个副本。把 NODE 替换为没有该分片副本的在线节点的名称。',
+        '迁移 {name} 的一个副本。请将 NODE 替换为一个在线且没有该分片副本的 Solr 节点名称。',
         'curl {url}',
       ],
     ],
@@ -191,9 +191,9 @@ export const SOLR_FINDING_TEXTS = {
     tone: 'note',
     confidence: 'confirmed',
     title: [
-      'No collection uses the config set {names} | No collection uses the config sets {names}',
-      '配置集 {names} 未被任何集合使用',
+      'No collection uses the configset {names} | No collection uses the configsets {names}',
+      '配置集 {names} 未被任何 Collection 使用',
     ],
-    text: ['Edits there affect no existing collection.', '修改它不会影响任何现有集合。'],
+    text: ['Changes to an unused configset do not affect any existing collection.', '修改未使用的配置集不会影响任何现有 Collection。'],
   },
 } as const;

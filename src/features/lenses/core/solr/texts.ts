@@ -3,29 +3,29 @@
 import type { LensNodeDescription } from '../kit/lens.ts';
 
 export const SOLR_LABELS = {
-  nodes: ['{n} live node | {n} live nodes', '{n} 个在线节点'],
-  collections: ['{n} collection | {n} collections', '{n} 个集合'],
+  nodes: ['{n} live node | {n} live nodes', '{n} 个在线 Solr 节点'],
+  collections: ['{n} collection | {n} collections', '{n} 个 Collection'],
   leaderless: [
     '{n} of {total} shards has no leader | {n} of {total} shards have no leader',
-    '{total} 个分片中有 {n} 个没有 leader',
+    '{total} 个分片中有 {n} 个没有 Leader',
   ],
-  led: ['{n} shard has a leader | {n} shards have a leader', '{n} 个分片有 leader'],
+  led: ['{n} shard has a leader | {n} shards have a leader', '{n} 个分片有 Leader'],
   messages: ['{n} message | {n} messages', '{n} 条消息'],
-  overseer: ['overseer', 'overseer'],
+  overseer: ['Overseer', 'Overseer'],
   live: ['live', '在线'],
-  gone: ['gone', '已离线'],
-  goneBut: ['gone, says {state}', '已离线，记录为 {state}'],
+  gone: ['offline', '离线'],
+  goneBut: ['offline (published state: {state})', '离线（记录的状态为 {state}）'],
   none: ['none', '无'],
 } as const;
 
 export const SOLR_SUMMARY_QUESTION_TEXTS = {
-  overseer: ['Who is the overseer?', '谁是 overseer？'],
-  waiting: ['What waits for the overseer?', 'Overseer 有多少积压？'],
-  updates: ['Which shards take no updates?', '哪些分片无法写入？'],
-  queries: ['Which shards answer no queries?', '哪些分片无法查询？'],
+  overseer: ['Which Solr node is the Overseer?', '哪个 Solr 节点是 Overseer？'],
+  waiting: ['How long is the Overseer queue?', 'Overseer 队列积压了多少消息？'],
+  updates: ['Which shards cannot accept updates?', '哪些分片无法写入？'],
+  queries: ['Which shards cannot serve queries?', '哪些分片无法查询？'],
 } as const;
 
-const collection = ['Collection', '集合', 'mono'] as const;
+const collection = ['Collection', 'Collection', 'mono'] as const;
 const state = ['State', '状态', 'text'] as const;
 
 export const SOLR_TABLE_TEXTS = {
@@ -35,15 +35,15 @@ export const SOLR_TABLE_TEXTS = {
     columns: {
       name: ['Name', '名称', 'mono'],
       state,
-      ageMs: ['Registered for', '已注册', 'span'],
-      leads: ['Leads', 'Leader 数', 'bar'],
+      ageMs: ['Registration age', '注册时长', 'span'],
+      leads: ['Leader count', 'Leader 数', 'bar'],
       holds: ['Replicas', '副本数', 'bar'],
     },
   },
   shards: {
     key: 'shards',
     title: ['Shards', '分片'],
-    subsets: { leaderless: ['No leader', '无 leader'], degraded: ['Degraded', '已降级'] },
+    subsets: { leaderless: ['No leader', '无 Leader'], degraded: ['Degraded', '部分副本不可用'] },
     columns: {
       collection,
       shard: ['Shard', '分片', 'mono'],
@@ -54,15 +54,15 @@ export const SOLR_TABLE_TEXTS = {
   replicas: {
     key: 'replicas',
     title: ['Replicas', '副本'],
-    subsets: { down: ['Not active', '不活跃'] },
-    columns: { core: ['Core', 'Core', 'mono'], on: ['On', '所在节点', 'mono'], type: ['Type', '类型', 'text'], state },
+    subsets: { down: ['Not active', '非 active'] },
+    columns: { core: ['Core', 'Core', 'mono'], on: ['Solr node', 'Solr 节点', 'mono'], type: ['Type', '类型', 'text'], state },
   },
   collections: {
     key: 'collections',
-    title: ['Collections', '集合'],
+    title: ['Collections', 'Collection'],
     columns: {
       collection,
-      config: ['Config set', '配置集', 'mono'],
+      config: ['Configset', '配置集', 'mono'],
       aliases: ['Aliases', '别名', 'mono'],
       shards: ['Shards', '分片数', 'number'],
     },
@@ -70,96 +70,96 @@ export const SOLR_TABLE_TEXTS = {
 } as const;
 
 export const SOLR_ZNODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
-  ['', ['The root of a SolrCloud cluster, as ZK_HOST names it.', 'SolrCloud 集群的根节点，即 ZK_HOST 所指的位置。']],
+  ['', ['The root znode of a SolrCloud cluster (the chroot in ZK_HOST).', 'SolrCloud 集群的根节点，即 ZK_HOST 中的 chroot 路径。']],
   [
     'live_nodes/**',
     [
-      'A Solr node is alive while it stands in live_nodes, whatever state.json says.',
-      'Solr 节点在 live_nodes 中才算在线，与 state.json 的记录无关。',
+      'A Solr node is live only while it is listed under live_nodes, regardless of the states in state.json.',
+      'Solr 节点是否在线以 live_nodes 为准，与 state.json 中记录的状态无关。',
     ],
   ],
-  ['collections', ['One node for each collection.', '每个集合对应一个节点。']],
+  ['collections', ['Contains one znode for each collection.', '每个 Collection 对应一个子节点。']],
   [
     'collections/{name}',
     [
-      'The collection {name}. Its shards and replicas stand in state.json.',
-      '集合 {name}。其分片和副本记录在 state.json 中。',
+      'The metadata of collection {name}. Its shards and replicas are listed in state.json.',
+      'Collection {name} 的元数据，分片和副本记录在 state.json 中。',
     ],
   ],
   [
     'collections/{name}/state.json',
     [
-      'Shards, replicas and leaders of {name}. Solr may overwrite an edit: use the Collections API.',
-      '{name} 的分片、副本和 leader。手工修改可能被覆盖：请用 Collections API。',
+      'The shards, replicas and leaders of collection {name}. Solr may overwrite manual edits, so use the Collections API instead.',
+      'Collection {name} 的分片、副本和 Leader。手动修改可能被 Solr 覆盖，请改用 Collections API。',
     ],
   ],
   [
     'collections/*/state.json/*',
     [
-      'Replica, version and state: Active, Down, Recovering or Failed; L is the leader. It overrides the JSON.',
-      '副本、版本和状态：A 活跃，D 停止，R 恢复中，F 失败；L 为 leader。优先于 JSON。',
+      'A per-replica state, which overrides state.json. The znode’s name contains the replica, a version and the state: A (active), D (down), R (recovering) or F (failed). L marks the leader.',
+      '单个副本的状态，优先于 state.json。节点名称包含副本名、版本和状态：A 为 active，D 为 down，R 为 recovering，F 为恢复失败；L 表示 Leader。',
     ],
   ],
   [
     'collections/{name}/leaders/**',
-    ['Where the leader of each shard of {name} registers.', '{name} 各分片的 leader 在此注册。'],
+    ['The shard leaders of collection {name} register here.', 'Collection {name} 各分片的 Leader 在此注册。'],
   ],
   [
     'collections/{name}/leader_elect/**',
     [
-      'Replicas of {name} in line to lead their shard; the lowest number is first.',
-      '{name} 的副本在此排队竞选 leader，序号最小者优先。',
+      'The leader election queues for the shards of collection {name}. The replica with the lowest sequence number is first.',
+      'Collection {name} 各分片的 Leader 选举队列，序号最小的副本优先。',
     ],
   ],
   [
     'collections/{name}/terms/**',
     [
-      'How current each replica of {name} is. Only one with the highest term may lead.',
-      '{name} 各副本的新旧程度。只有 term 最高的才能成为 leader。',
+      'The shard terms of collection {name}, which show how up to date each replica is. Only a replica with the highest term can become the leader.',
+      'Collection {name} 各副本的 term，用于判断数据的新旧。只有 term 最大的副本才能成为 Leader。',
     ],
   ],
-  ['collections/{name}/counter', ['Numbers the replicas of {name}.', '为 {name} 的副本编号。']],
+  ['collections/{name}/counter', ['The counter that Solr uses to number the replicas of collection {name}.', '用于为 Collection {name} 的副本生成编号的计数器。']],
   [
     'collections/{name}/collectionprops.json',
-    ['Properties of {name}, set by COLLECTIONPROP.', '{name} 的属性，由 COLLECTIONPROP 设置。'],
+    ['The properties of collection {name}, which the COLLECTIONPROP command sets.', 'Collection {name} 的属性，通过 COLLECTIONPROP 命令设置。'],
   ],
   [
     'configs/{name}/**',
-    ['The config set {name}. Reload its collections after an edit.', '配置集 {name}。修改后请重新加载使用它的集合。'],
+    ['The configset {name}. After you edit the configset, reload the collections that use it.', '配置集 {name}。修改后，请重新加载使用该配置集的 Collection。'],
   ],
-  ['configs', ['Config sets: schemas and solrconfig.xml.', '配置集：schema 和 solrconfig.xml。']],
+  ['configs', ['The configsets, each of which contains a schema and solrconfig.xml.', '配置集，包含 Schema 和 solrconfig.xml。']],
   [
     'overseer_elect/leader',
-    ['Names the overseer, which writes the cluster’s state.', '记录 overseer，集群状态由它写入。'],
+    ['Identifies the Overseer, which is the Solr node that writes the cluster state.', '记录当前的 Overseer。集群状态由 Overseer 负责写入。'],
   ],
   [
     'overseer_elect/**',
-    ['Nodes in line to be overseer; the lowest number is first.', '排队竞选 overseer 的节点，序号最小者优先。'],
+    ['The Overseer election queue. The Solr node with the lowest sequence number is first.', 'Overseer 的选举队列，序号最小的 Solr 节点优先。'],
   ],
   [
     'overseer/*queue*/**',
-    ['Work that waits for the overseer; nearly empty when all is well.', '等待 overseer 处理的任务，正常时几乎为空。'],
+    ['A queue of tasks for the Overseer. In a healthy cluster, the queue is almost empty.', '等待 Overseer 处理的任务队列，正常情况下几乎为空。'],
   ],
   [
     'overseer/**',
     [
-      'The overseer’s work, and results of async requests, which DELETESTATUS clears.',
-      'Overseer 的任务及异步请求的结果，后者可用 DELETESTATUS 清除。',
+      'The Overseer’s tasks and the results of asynchronous requests. The DELETESTATUS command clears those results.',
+      'Overseer 的任务和异步请求的结果。异步请求的结果可用 DELETESTATUS 命令清除。',
     ],
   ],
   [
     'security.json',
     [
-      'Users, hashes of passwords and permissions. All nodes follow an edit at once.',
-      '用户、密码哈希和权限。修改后所有节点立即生效。',
+      'Solr’s users, password hashes and permissions. All Solr nodes apply a change immediately.',
+      'Solr 的用户、密码哈希和权限配置。修改后会立即在所有 Solr 节点上生效。',
     ],
     'secret',
   ],
-  ['aliases.json', ['Other names for collections.', '集合的别名。']],
-  ['clusterprops.json', ['Properties of the cluster, such as urlScheme.', '集群属性，例如 urlScheme。']],
-  ['clusterstate.json', ['The state of collections in the old, shared format.', '旧的共享格式的集合状态。']],
+  ['aliases.json', ['The collection aliases.', 'Collection 的别名。']],
+  ['clusterprops.json', ['The cluster properties, such as urlScheme.', '集群属性，例如 urlScheme。']],
+  ['clusterstate.json', ['The state of all collections, in the legacy single-file format.', '旧版格式的集群状态，所有 Collection 共用此文件。']],
   [
     '{roles.json,node_roles}/**',
-    ['Which nodes hold data, and which are preferred as overseer.', '哪些节点存放数据，哪些优先作为 overseer。'],
+    ['The roles of the Solr nodes, which determine where data is stored and which Solr nodes are preferred as the Overseer.', 'Solr 节点的角色配置，决定哪些节点存放数据、哪些节点优先担任 Overseer。'],
   ],
 ];

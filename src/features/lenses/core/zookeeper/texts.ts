@@ -3,24 +3,24 @@
 import type { LensNodeDescription } from '../kit/lens.ts';
 
 export const ZOOKEEPER_LENS_LABELS = {
-  brief: ['members and quotas', '成员和配额'],
+  brief: ['ensemble members and quotas', '集群成员和配额'],
   members: ['{n} member | {n} members', '{n} 个成员'],
   quotas: ['{n} quota | {n} quotas', '{n} 个配额'],
-  ofNodes: ['{used} of {most} nodes', '{used} / {most} 个节点'],
+  ofNodes: ['{used} of {most} znodes', '{used} / {most} 个节点'],
   ofBytes: ['{used} of {most}', '{used} / {most}'],
   fullest: ['{name}: {use}', '{name}：{use}'],
-  alone: ['none: this server stands alone', '无：这是单机服务器'],
+  alone: ['none (standalone server)', '0（单机模式）'],
   participant: ['participant', '投票成员'],
-  observer: ['observer', '观察者'],
-  count: ['nodes', '节点数'],
+  observer: ['observer', 'Observer'],
+  count: ['znodes', '节点数'],
   bytes: ['bytes', '字节数'],
   hard: ['hard', '硬限制'],
   soft: ['soft', '软限制'],
 } as const;
 
 export const ZOOKEEPER_LENS_QUESTIONS = {
-  spare: ['How many voters may fail?', '允许几个投票成员故障？'],
-  fullest: ['Which quota is fullest?', '哪个配额最满？'],
+  spare: ['How many voting members can fail?', '可容忍几个投票成员故障？'],
+  fullest: ['Which quota is closest to its limit?', '哪个配额的使用率最高？'],
 } as const;
 
 export const ZOOKEEPER_LENS_TABLE_TEXTS = {
@@ -39,11 +39,11 @@ export const ZOOKEEPER_LENS_TABLE_TEXTS = {
     title: ['Quotas', '配额'],
     columns: {
       of: ['Path', '路径', 'mono'],
-      measure: ['Counts', '计量', 'text'],
-      kind: ['Kind', '类型', 'text'],
+      measure: ['Unit', '限制项', 'text'],
+      kind: ['Limit type', '限制类型', 'text'],
       used: ['Used', '已用', 'number'],
       limit: ['Limit', '上限', 'number'],
-      percent: ['Percent', '百分比', 'bar'],
+      percent: ['Usage (%)', '使用率（%）', 'bar'],
     },
   },
 } as const;
@@ -52,10 +52,10 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
   hardLimit: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['The hard quota of {names} is used up', '{names} 的硬配额已用尽'],
+    title: ['The hard quota of {names} has been reached', '{names} 已达到硬配额上限'],
     text: [
-      '{name} has {use}. With enforceQuota=true, servers refuse more with QuotaExceeded; without it they only log.',
-      '{name} 已用 {use}。enforceQuota=true 时服务器以 QuotaExceeded 拒绝写入，否则只记日志。',
+      '{name} uses {use}. If enforceQuota is true, the servers reject writes that exceed the quota with QuotaExceeded. Otherwise, they only log a warning.',
+      '{name} 已使用 {use}。enforceQuota=true 时，服务器会拒绝超额写入并返回 QuotaExceeded，否则只记录日志。',
     ],
   },
   softLimit: {
@@ -63,84 +63,84 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['The soft quota of {names} is exceeded', '{names} 已超出软配额'],
     text: [
-      '{name} has {use}. Servers only log a warning; a hard quota (since 3.7) with enforceQuota=true stops writers.',
-      '{name} 已用 {use}。服务器只记录警告；硬配额（3.7 起）加 enforceQuota=true 才会阻止写入。',
+      '{name} uses {use}. The servers only log a warning. To reject writes, set a hard quota (ZooKeeper 3.7 or later) and enforceQuota=true.',
+      '{name} 已使用 {use}。超出软配额时，服务器只记录警告日志。如需拒绝写入，请设置硬配额（ZooKeeper 3.7 及以上）并配置 enforceQuota=true。',
     ],
   },
   nearLimit: {
     tone: 'risky',
     confidence: 'confirmed',
-    title: ['The quota of {names} is nearly used up', '{names} 的配额即将用尽'],
-    text: ['{name} has {use}.', '{name} 已用 {use}。'],
+    title: ['{names} is close to its quota limit', '{names} 的配额即将用尽'],
+    text: ['{name} uses {use}.', '{name} 已使用 {use}。'],
   },
   orphanQuota: {
     tone: 'note',
     confidence: 'confirmed',
-    title: ['A quota is left on {names}, which no longer exists', '{names} 已不存在，但配额仍在'],
+    title: ['A quota is still set on {names}, which no longer exists', '{names} 已不存在，但配额尚未删除'],
     text: [
-      'It applies again if a znode with that path is created, and it prevents quotas above and below it.',
-      '它会对同名的新节点再次生效，并使其上下级无法设置配额。',
+      'The quota applies again if a znode is created at that path. You also cannot set a quota on an ancestor or descendant of that path.',
+      '在该路径重新创建节点后，配额会再次生效。此外，该路径的祖先节点和子孙节点都无法再设置配额。',
     ],
-    steps: [['In zkCli:', '在 zkCli 中执行：', 'delquota {name}', 'destructive']],
+    steps: [['To delete the quota, run this command in zkCli.', '如需删除该配额，请在 zkCli 中执行以下命令。', 'delquota {name}', 'destructive']],
   },
   noSpare: {
     tone: 'risky',
     confidence: 'confirmed',
-    title: ['No voter may fail', '任何投票成员都不能故障'],
+    title: ['The ensemble cannot tolerate the failure of any voting member', '集群无法容忍任何投票成员故障'],
     text: [
-      'Voters: {voters} of {total} members. Three voters are needed to survive one failure; observers do not count.',
-      '{total} 个成员中有 {voters} 个投票。至少三个才能容忍一个故障；观察者不算。',
+      'The ensemble has {total} members, of which {voters} can vote. Tolerating one failure requires three voting members. Observers do not count.',
+      '集群共有 {total} 个成员，其中 {voters} 个参与投票。至少需要 3 个投票成员才能容忍 1 个故障，Observer 不计入。',
     ],
   },
   evenVoters: {
     tone: 'note',
     confidence: 'confirmed',
-    title: ['{voters} voters survive no more failures than {fewer}', '{voters} 个投票成员的容错能力与 {fewer} 个相同'],
-    text: ['A quorum is more than half of them.', '法定人数须超过半数。'],
+    title: ['{voters} voting members tolerate no more failures than {fewer} voting members', '{voters} 个投票成员的容错能力与 {fewer} 个相同'],
+    text: ['A quorum requires more than half of the voting members.', '集群需要过半的投票成员在线才能工作。'],
   },
   // The confidence of this finding is "inferred", not "confirmed". The problem occurs only if reconfig is enabled, and
   // the config znode does not show whether it is.
   anyAddress: {
     tone: 'risky',
     title: [
-      'Server {names} has a wildcard as its address | Servers {names} have a wildcard as their address',
-      '服务器 {names} 的地址是通配地址',
+      'Server {names} is configured with a wildcard address | Servers {names} are configured with a wildcard address',
+      '服务器 {names} 配置的是通配地址',
     ],
     text: [
-      'With reconfigEnabled the others take over 0.0.0.0 and cannot reach it. Give its name, and set quorumListenOnAllIPs=true.',
-      '开启 reconfigEnabled 后其他成员会采用 0.0.0.0 而连不上它。请填写主机名并设置 quorumListenOnAllIPs=true。',
+      'If reconfigEnabled is true, the other servers adopt the address 0.0.0.0 and cannot reach this server. Use the server’s host name instead, and set quorumListenOnAllIPs=true.',
+      '开启 reconfigEnabled 后，其他服务器会沿用 0.0.0.0 这个地址，从而无法连接该服务器。请改用主机名，并设置 quorumListenOnAllIPs=true。',
     ],
   },
 } as const;
 
 export const ZOOKEEPER_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
-  ['', ['ZooKeeper’s own nodes. They cannot be deleted.', 'ZooKeeper 自身的节点，无法删除。']],
+  ['', ['ZooKeeper’s system znodes, which cannot be deleted.', 'ZooKeeper 的系统节点，无法删除。']],
   [
     'config',
     [
-      'The members of the ensemble; empty on a server alone. Change it with reconfig.',
-      '集群成员；单机时为空。请用 reconfig 修改。',
+      'The ensemble’s membership configuration, which is empty on a standalone server. To change it, use reconfig.',
+      '集群成员配置，单机模式下为空。如需修改，请使用 reconfig 命令。',
     ],
   ],
   [
     'quota/**/zookeeper_limits',
     [
-      'The most nodes (count) and bytes for this path; -1 is no limit.',
-      '该路径的节点数（count）和字节数上限；-1 表示不限。',
+      'The quota of this path: the maximum number of znodes (count) and bytes. A value of -1 means no limit.',
+      '该路径的配额，即节点数（count）和字节数的上限，-1 表示不限制。',
     ],
   ],
   [
     'quota/**/zookeeper_stats',
     [
-      'The nodes and bytes that this path has now, counted by the server.',
+      'The current quota usage of this path, in znodes (count) and bytes. The server updates these numbers.',
       '该路径当前的节点数和字节数，由服务器统计。',
     ],
   ],
   [
     'quota/**',
     [
-      'Quotas: each path that has one is repeated below /zookeeper/quota.',
-      '配额：每个设有配额的路径都在 /zookeeper/quota 下有对应节点。',
+      'ZooKeeper stores quotas here. Each path with a quota has a matching path under /zookeeper/quota.',
+      '存放配额信息。每个设置了配额的路径，在 /zookeeper/quota 下都有对应的节点。',
     ],
   ],
 ];
