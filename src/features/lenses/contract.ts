@@ -6,7 +6,13 @@
 import * as v from 'valibot';
 import { defineCommand } from '../../app/contract/define.ts';
 import { Finding } from '../../app/contract/finding.ts';
-import { ConnectionRefSchema, CountSchema, Int64Schema, NodePathSchema } from '../../app/contract/shapes.ts';
+import {
+  ConnectionRefSchema,
+  CountSchema,
+  Int64Schema,
+  KeyedMessageSchema,
+  NodePathSchema,
+} from '../../app/contract/shapes.ts';
 
 /**
  * Text in both languages, or a plain string that needs no translation. It may contain untrusted znode names and values.
@@ -137,7 +143,9 @@ const ProductDetectionResult = v.object({
   own: v.object({
     folder: v.string(),
     names: v.array(v.string()),
-    problems: v.array(v.object({ file: v.string(), problem: v.string() })),
+    problems: v.array(
+      v.object({ file: v.string(), problem: v.string(), problemKeyed: v.optional(KeyedMessageSchema) }),
+    ),
   }),
 });
 export type ProductDetectionResult = v.InferOutput<typeof ProductDetectionResult>;

@@ -37,10 +37,18 @@ export function addLocksCommand(
   addReadOnlySubcommand<Options, LocksTask>(program, (task, at) => onParsed({ kind: 'locks', task, at }), argv, env, {
     name: 'locks',
     argument: '[path]',
-    description:
-      'tell who holds each lock, election, queue and service, and who waits; with a path, everything below it',
+    description: 'list locks, elections, queues and services with their holders and waiters',
     page: 'locks.md',
-    options: [new Option('--rate <nodes>', 'with a path: nodes a second at most').argParser(parseRateArgument)],
+    examples: [
+      ['List the locks at common paths such as /locks', 'zooscope locks zk-1:2181,zk-2:2181,zk-3:2181'],
+      ['Show the holder and the wait queue of one lock', 'zooscope locks zk-1:2181 /locks/nightly-report'],
+      ['Scan a whole subtree at a limited rate', 'zooscope locks zk-1:2181 /app --rate 500'],
+    ],
+    options: [
+      new Option('--rate <znodes>', 'limit the scan of [path] to this many znodes per second').argParser(
+        parseRateArgument,
+      ),
+    ],
     acceptsFiles: true,
     readTask: (argument, { rate }) => ({
       path: argument === '' ? null : parsePathArgument(argument),

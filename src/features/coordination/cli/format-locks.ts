@@ -24,18 +24,18 @@ const KIND_LABELS: Readonly<Record<DetectedRecipe['kind'], string>> = {
   queue: 'queue',
   group: 'group',
   service: 'service',
-  nameTable: 'name table',
-  sequence: 'sequence',
+  nameTable: 'name registry',
+  sequence: 'ID sequence',
 };
-/** The label of a holder for each recipe kind other than a lock. For example, the holder of an election "leads". */
+/** The label of a holder for each recipe kind other than a lock. For example, the holder of an election is its leader. */
 const HOLDER_ROLE_LABELS: Readonly<Partial<Record<DetectedRecipe['kind'], string>>> = {
-  election: 'leads',
-  barrier: 'inside',
-  queue: 'taken',
+  election: 'leader',
+  barrier: 'entered',
+  queue: 'claimed',
   group: 'member',
-  service: 'offers',
+  service: 'provider',
   nameTable: 'name',
-  sequence: 'given',
+  sequence: 'issued',
 };
 
 const PARTICIPANT_FIELDS = [
@@ -109,15 +109,15 @@ const formatApplications = ({ dubbo }: DetectedRecipe): string =>
     ? `${formatCount(dubbo.instances)} ${dubbo.instances === 1 ? 'instance' : 'instances'} of ${escapeForDisplay(dubbo.applications.join(', '))}${formatConfidenceLabel(dubbo.exportConfidence)}`
     : '';
 const formatClientAddress = ({ connected, address, lasting }: RecipeParticipantDetails): string =>
-  address ?? (connected === false ? 'not connected' : lasting === true ? 'persistent znode' : '');
+  address ?? (connected === false ? 'disconnected' : lasting === true ? 'persistent znode' : '');
 const formatKind = ({ kind, confidence, product }: DetectedRecipe): string =>
-  `${KIND_LABELS[kind]}${product === null || kind === 'service' ? '' : ` of ${escapeForDisplay(product.name)}`}${formatConfidenceLabel(confidence)}`;
+  `${KIND_LABELS[kind]}${product === null || kind === 'service' ? '' : ` (${escapeForDisplay(product.name)})`}${formatConfidenceLabel(confidence)}`;
 const formatParticipantAge = ({ sinceMs }: RecipeParticipantDetails, nowMs: number): string =>
   sinceMs === null ? '' : formatCoarseDuration(nowMs - sinceMs);
 
 export function formatLocksTable({ found, atMs }: Pick<RecipeReport, 'found' | 'atMs'>): string {
   return formatTextTable(
-    ['PATH', 'KIND', 'HOLDER', 'CLIENT', 'FOR', 'WAITING', 'LONGEST'],
+    ['PATH', 'TYPE', 'HOLDER', 'ADDRESS', 'AGE', 'WAITERS', 'LONGEST WAIT'],
     found.map((item) => {
       const { path, kind, holders, holdersTotal, waiting, waitingTotal } = item;
       const [first] = holders;
@@ -152,22 +152,24 @@ export function formatLockQueueTable(recipe: DetectedRecipe, nowMs: number): str
       escapeForDisplay(item.node),
     ];
   const rows = [
-    ...holders.map(row(HOLDER_ROLE_LABELS[kind] ?? 'has it')),
-    ...waiting.map((item, at) => row(kind === 'service' ? 'calls' : String(at + 1))(item)),
+    ...holders.map(row(HOLDER_ROLE_LABELS[kind] ?? 'holder')),
+    ...waiting.map((item, at) => row(kind === 'service' ? 'consumer' : String(at + 1))(item)),
   ];
   const omitted = holdersTotal + waitingTotal - rows.length;
-  const searchedPaths =
+  const details =
     limit !== null && limit > 1
-      ? `, ${formatCount(limit)} places`
+      ? `, at most ${formatCount(limit)} holders`
       : nextNumber === undefined
         ? ''
         : `, next number ${nextNumber}`;
-  return `${escapeForDisplay(path)}: ${formatKind(recipe)}${searchedPaths}\n${formatTextTable(['PLACE', 'WHO', 'MODE', 'CLIENT', 'SESSION', 'FOR', 'NODE'], rows)}${omitted > 0 ? `and ${formatCount(omitted)} more\n` : ''}`;
+  return `${escapeForDisplay(path)}: ${formatKind(recipe)}${details}\n${formatTextTable(['POSITION', 'CLIENT', 'MODE', 'ADDRESS', 'SESSION', 'AGE', 'ZNODE'], rows)}${omitted > 0 ? `and ${formatCount(omitted)} more\n` : ''}`;
 }
 
 type FindingValues = Finding['facts'];
 const formatValue = (facts: FindingValues, name: string): string => escapeForDisplay(String(facts[name] ?? ''));
 const formatAgeValue = (facts: FindingValues, name: string): string => formatCoarseDuration(Number(facts[name] ?? 0));
+const formatWaiterCount = ({ waiting = 0 }: FindingValues): string =>
+  `${formatCount(Number(waiting))} ${waiting === 1 ? 'waiter' : 'waiters'}`;
 
 /** Maps each finding code to a function that formats its message. `nowMs` is the time of the report. */
 const FINDING_FORMATTERS: Readonly<Record<string, (facts: FindingValues, finding: Finding, nowMs: number) => string>> =
@@ -175,23 +177,23 @@ const FINDING_FORMATTERS: Readonly<Record<string, (facts: FindingValues, finding
     holderGone: (facts, _finding, nowMs) => {
       const end =
         facts['expiresAtMs'] === undefined
-          ? 'at its timeout'
+          ? 'after the session timeout'
           : `in ${formatCoarseDuration(Number(facts['expiresAtMs']) - nowMs)}`;
-      const next = facts['next'] === undefined ? '' : `, then ${formatValue(facts, 'next')} gets it`;
-      return `${formatValue(facts, 'path')}: ${formatValue(facts, 'who')} holds it but is not connected to any server; unless it reconnects, its session expires ${end}${next}`;
+      const next = facts['next'] === undefined ? '' : `. The next waiter is ${formatValue(facts, 'next')}`;
+      return `${formatValue(facts, 'path')}: the holder ${formatValue(facts, 'who')} is not connected to any server. Unless the client reconnects, its session expires ${end}${next}`;
     },
     lastingNode: (facts, { subject }) =>
-      `${subject.kind === 'node' ? escapeForDisplay(subject.path) : ''} is persistent, so it stays after its client has ended; waiting: ${formatCount(Number(facts['waiting'] ?? 0))}`,
+      `${subject.kind === 'node' ? escapeForDisplay(subject.path) : ''} is a persistent znode, so it remains after its client exits (${formatWaiterCount(facts)})`,
     lastingInstance: (_facts, { subject }) =>
-      `${subject.kind === 'node' ? escapeForDisplay(subject.path) : ''} is persistent, so it stays registered when the instance stops`,
+      `${subject.kind === 'node' ? escapeForDisplay(subject.path) : ''} is a persistent znode, so the instance stays registered after it stops`,
     twoHolders: (facts) =>
-      `${formatValue(facts, 'path')}: ${formatValue(facts, 'who')} and ${formatValue(facts, 'other')} may both hold it: their libraries ignore each other's znodes by default (${formatValue(facts, 'madeBy')})`,
+      `${formatValue(facts, 'path')}: ${formatValue(facts, 'who')} and ${formatValue(facts, 'other')} may both hold the lock. They use different libraries (${formatValue(facts, 'madeBy')}), which ignore each other's znodes by default`,
     heldLong: (facts) =>
-      `${formatValue(facts, 'path')}: ${formatValue(facts, 'who')} holds it and requested it ${formatAgeValue(facts, 'heldMs')} ago; the average is ${formatAgeValue(facts, 'usualMs')}; waiting: ${formatCount(Number(facts['waiting'] ?? 0))}`,
+      `${formatValue(facts, 'path')}: the lock has been held much longer than usual (${formatWaiterCount(facts)}). The holder ${formatValue(facts, 'who')} requested it ${formatAgeValue(facts, 'heldMs')} ago. On average, the lock gets a new holder every ${formatAgeValue(facts, 'usualMs')}`,
     deadlock: (facts, { paths }) =>
-      `deadlock: ${formatValue(facts, 'who')} and ${formatValue(facts, 'other')}${Number(facts['clients'] ?? 2) > 2 ? ' and others' : ''} wait for each other at ${paths.map(escapeForDisplay).join(', ')}`,
+      `possible deadlock: ${formatValue(facts, 'who')}${Number(facts['clients'] ?? 2) > 2 ? `, ${formatValue(facts, 'other')} and other clients` : ` and ${formatValue(facts, 'other')}`} are waiting for each other on the locks ${paths.map(escapeForDisplay).join(', ')}`,
     emptyFolders: (facts) =>
-      `${formatCount(Number(facts['count'] ?? 0))} empty znodes below ${formatValue(facts, 'path')} may be left over from locks`,
+      `${formatCount(Number(facts['count'] ?? 0))} empty znodes under ${formatValue(facts, 'path')} may be left over from locks`,
     twoLeaders: (facts) =>
       `${formatValue(facts, 'path')}: ${formatValue(facts, 'who')} and ${formatValue(facts, 'other')} both claim to be the leader`,
     registeredTwice: (facts) =>
@@ -199,12 +201,12 @@ const FINDING_FORMATTERS: Readonly<Record<string, (facts: FindingValues, finding
     noProvider: (facts) => {
       const who = `${formatValue(facts, 'who')}${Number(facts['count']) > 1 ? ' and others' : ''}`;
       return facts['reason'] === 'interfaceOnly'
-        ? `${formatValue(facts, 'path')}: only application instances are available, but a provider URL is needed by ${who}`
+        ? `${formatValue(facts, 'path')}: no provider URL is available for ${who}. Only application instances are available, and interface-level discovery cannot use them`
         : `${formatValue(facts, 'path')}: no provider has the version, group and protocol requested by ${who}`;
     },
     unverifiedProvider: (facts) =>
-      `${formatValue(facts, 'path')}${Number(facts['count']) > 1 ? ` and ${formatCount(Number(facts['count']) - 1)} more` : ''}: could not determine whether an application instance exports the interface`,
-    noInstance: (facts) => `${formatValue(facts, 'path')}: no instance is registered`,
+      `${formatValue(facts, 'path')}${Number(facts['count']) > 1 ? ` and ${formatCount(Number(facts['count']) - 1)} more` : ''}: cannot determine whether an application instance exports the interface`,
+    noInstance: (facts) => `${formatValue(facts, 'path')}: the service has no registered instances`,
     noServingInstance: (facts) => `${formatValue(facts, 'path')}: all instances are out of service`,
   };
 
@@ -216,8 +218,8 @@ function describeCoverage({ coverage, places: searchedPaths }: RecipeReport): st
     ...(coverage === 'ephemerals' ? ['the parents of all ephemeral znodes'] : []),
   ].join(' and ');
   return [
-    `the list may be incomplete: the tree is too large or partly unreadable${searched === '' ? '' : `; searched ${searched}`}`,
-    'to search a whole subtree, add its path after the connect string',
+    `the list may be incomplete, because the tree is too large or partly unreadable${searched === '' ? '' : `. The scan covered ${searched}`}`,
+    'to scan a whole subtree, add its path after the connection string',
   ];
 }
 
@@ -236,16 +238,18 @@ export function formatLockFindingsAndWarnings(report: RecipeReport): string {
     ),
     ...(found.length > 0 ? [] : ['no locks, elections, queues or services found']),
     ...describeCoverage(report),
-    ...(more && coverage === null ? ['the list is incomplete: the search reached its limit'] : []),
+    ...(more && coverage === null
+      ? ['the list is incomplete, because the scan reached its limit. Pass a more specific path']
+      : []),
     ...explainIncompleteConnectionList(gap),
     ...(unreadableTotal === 0
       ? []
       : [
-          `may not be read: ${unreadable.map(escapeForDisplay).join(', ')}${omitted > 0 ? ` and ${formatCount(omitted)} more` : ''}`,
+          `no permission to read ${unreadable.map(escapeForDisplay).join(', ')}${omitted > 0 ? ` and ${formatCount(omitted)} more` : ''} (NoAuth). Use --auth to provide credentials`,
         ]),
     ...(setting === null
       ? []
-      : [`to see where holders are and whether they live, in zoo.cfg of each server: ${setting}`]),
+      : [`to see the address and connection state of each holder, set this in zoo.cfg on every server: ${setting}`]),
   ]
     .map((line) => `${line}\n`)
     .join('');

@@ -17,7 +17,7 @@ import { loadLenses } from '../../lenses/service/lens-registry.ts';
 import { listEphemeralPaths } from '../../sessions/service/client-registry.ts';
 import { lookUpSessions } from '../../sessions/service/find-sessions.ts';
 import type { TransferEnsembleConnection } from '../../../core/transfer/endpoint.ts';
-import { formatCount } from '../../../app/cli/text-format.ts';
+import { formatCount, formatNodeCount } from '../../../app/cli/text-format.ts';
 import { toTransferEndpoint } from '../../../app/cli/session-endpoint.ts';
 import { toJsonOutputLine } from '../../../app/cli/json.ts';
 import { toLockJson, formatLockFindingsAndWarnings, formatLocksTable, formatLockQueueTable } from './format-locks.ts';
@@ -107,12 +107,12 @@ async function searchSubtree(
   const client = await endpoint.prepare();
   if (!(await znodeExists(client, path))) throw new KeeperError(ErrorCode.NoNode, path);
   const total = await endpoint.countSubtree(path);
-  if (total !== null) stderr(`going through ${formatCount(total)} nodes below ${path}\n`);
+  if (total !== null) stderr(`scanning ${formatNodeCount(total)} under ${path}\n`);
   let lastProgressMs = nodeJsClock.monotonicMs();
   const onProgress = (nodes: number, found: number): void => {
     if (nodeJsClock.monotonicMs() - lastProgressMs < PROGRESS_INTERVAL_MS) return;
     lastProgressMs = nodeJsClock.monotonicMs();
-    stderr(`${formatCount(nodes)} nodes, ${formatCount(found)} found\n`);
+    stderr(`scanned ${formatNodeCount(nodes)}; locks and other recipes found: ${formatCount(found)}\n`);
   };
   return scanForAllRecipes(endpoint, { path, nodesPerSecondMax: rate, onProgress }, context);
 }

@@ -91,8 +91,10 @@ export const lockMessages = {
       'This releases only the read lock of {who}, and does not notify that client. A writer acquires the lock after the other readers have released it.',
     break: 'Force release…',
     product: 'Managed by {name}',
-    productText: 'The application manages these znodes by its own rules. Open the application’s report for details and suggested fixes.',
-    inferred: 'The type was inferred from the znode names. The roles and order that are shown may not match how the application uses these znodes.',
+    productText:
+      'The application manages these znodes by its own rules. Open the application’s report for details and suggested fixes.',
+    inferred:
+      'The type was inferred from the znode names. The roles and order that are shown may not match how the application uses these znodes.',
   },
   ring: {
     title: 'Possible deadlock',
@@ -125,7 +127,13 @@ export const serviceRegistryMessages = {
   filter: 'Filter by service, address or version',
   where: 'Services that register with Curator, Spring Cloud or Dubbo appear here.',
   column: { instance: 'Instance', version: 'Version', share: 'Est. traffic share', since: 'Age', state: 'State' },
-  state: { alive: 'connected', gone: 'disconnected', lasting: 'persistent znode', unknown: 'unknown', off: 'out of service' },
+  state: {
+    alive: 'connected',
+    gone: 'disconnected',
+    lasting: 'persistent znode',
+    unknown: 'unknown',
+    off: 'out of service',
+  },
   none: 'no instances',
   noProviderUrl: 'no provider URL',
   applicationInstances: '{n} instance of {applications} | {n} instances of {applications}',
@@ -147,7 +155,8 @@ export const serviceRegistryMessages = {
     dubbo:
       'Dubbo uses the “{rule}” strategy among providers with the same version, group and tag. A consumer or a governance rule can override the strategy.',
     dubboApplication: 'Dubbo balances the calls to each interface separately, among the instances that export it.',
-    unmeasured: 'Service calls do not pass through ZooKeeper, so the traffic share is estimated from the registration data.',
+    unmeasured:
+      'Service calls do not pass through ZooKeeper, so the traffic share is estimated from the registration data.',
   },
   register: {
     open: 'Register…',
@@ -162,7 +171,8 @@ export const serviceRegistryMessages = {
     lastingHint: 'If this option is off, the znode is ephemeral and is deleted when this connection’s session ends.',
     node: 'Znode',
     value: 'Data',
-    afterwards: 'Clients will start calling this address immediately. Zooscope does not check whether the address is reachable.',
+    afterwards:
+      'Clients will start calling this address immediately. Zooscope does not check whether the address is reachable.',
     submit: 'Register',
   },
   detail: {
@@ -188,7 +198,8 @@ export const coordinationFindingMessages = {
     title: '{name} is held by a disconnected client',
     ends: '{who} is not connected to any server. Unless the client reconnects, its session expires in {time}.',
     next: '{who} is not connected to any server. Unless the client reconnects, its session expires in {time}. The next waiter is {next}.',
-    unknown: '{who} is not connected to any server. Unless the client reconnects, its session expires after the session timeout.',
+    unknown:
+      '{who} is not connected to any server. Unless the client reconnects, its session expires after the session timeout.',
   },
   lastingNode: {
     title: '{name} contains a persistent znode',
@@ -227,7 +238,8 @@ export const coordinationFindingMessages = {
   noProvider: {
     title: '{name} has {n} consumer without a provider | {name} has {n} consumers without a provider',
     text: 'No enabled provider in this registry has the version, group and protocol that {who} requests.',
-    interfaceOnly: 'Consumer {who} needs a provider URL (interface-level discovery), but only application instances are available.',
+    interfaceOnly:
+      'Consumer {who} needs a provider URL (interface-level discovery), but only application instances are available.',
   },
   unverifiedProvider: {
     title: 'Cannot determine whether {name} has a provider | Cannot determine whether {n} interfaces have a provider',

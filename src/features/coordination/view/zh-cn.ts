@@ -172,7 +172,8 @@ const serviceRegistryMessages: TranslationOf<typeof enServices> = {
     hidden: '已隐藏',
     show: '显示',
     takeOut: '注销…',
-    afterwards: '注销只会删除这一个节点，运行中的实例可能无感知。如果该实例采用了双注册，Dubbo 3 消费者仍可能发现该实例。',
+    afterwards:
+      '注销只会删除这一个节点，运行中的实例可能无感知。如果该实例采用了双注册，Dubbo 3 消费者仍可能发现该实例。',
   },
 };
 
@@ -195,7 +196,10 @@ const coordinationFindingMessages: TranslationOf<typeof enFinding> = {
     title: '{name} 可能有两个持有者：{who} 和 {other}',
     text: '两个客户端使用了不同的库（{madeBy}），这些库默认互不识别对方的锁节点。',
   },
-  heldLong: { title: '{name} 的持有时间远超平均值', text: '持有者 {who} 在 {held}前申请了该锁，而该锁平均每 {usual}更换一次持有者。' },
+  heldLong: {
+    title: '{name} 的持有时间远超平均值',
+    text: '持有者 {who} 在 {held}前申请了该锁，而该锁平均每 {usual}更换一次持有者。',
+  },
   deadlock: {
     title: '疑似死锁：{who} 和 {other} 互相等待',
     more: '疑似死锁：{n} 个客户端互相等待',
@@ -206,7 +210,10 @@ const coordinationFindingMessages: TranslationOf<typeof enFinding> = {
     text: '锁的父节点若不是容器节点就会一直保留。服务器默认每分钟清理一次空的容器节点。',
   },
   noInstance: { title: '{name} 没有实例', text: '该服务节点下没有子节点，客户端无法发现任何实例。' },
-  noServingInstance: { title: '{name} 的所有实例都已停用', text: '这些实例仍已注册，但因状态不可用，不会被客户端调用。' },
+  noServingInstance: {
+    title: '{name} 的所有实例都已停用',
+    text: '这些实例仍已注册，但因状态不可用，不会被客户端调用。',
+  },
   noProvider: {
     title: '{name} 有 {n} 个消费者找不到提供者',
     text: '此注册中心内，没有已启用的提供者与 {who} 所需的版本、分组和协议匹配。',

@@ -2,6 +2,7 @@
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { hasConnectionOption } from '../../../app/cli/access/access-options.ts';
+import { addHelpExamples } from '../../../app/cli/help-examples.ts';
 import { parsePathArgument, SAVED_CONNECTION_PLACEHOLDER } from '../../../app/cli/arguments.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
 import {
@@ -30,13 +31,10 @@ export interface LensCommand {
 }
 
 const HELP_FOOTER = `
-Examples:
-  zooscope lens zk1:2181                                 every product, and what is odd in it
-  zooscope lens zk1:2181 /kafka                          one, with its tables and the ways out
-  zooscope lens zk1:2181 /kafka/controller --explain     what this node is
-
-Nothing is changed. Exit codes: 0 told, 1 not reached, not recognised or not all read, 2 wrong use,
-3 with --check: something is wrong or risky, 130 interrupted. More in docs/lenses.md and docs/writing-a-lens.md.
+This command is read-only.
+Exit codes: 0 success, 1 connection failed, no application detected or incomplete read, 2 usage error,
+3 errors or warnings found (with --check), 130 interrupted.
+Documentation: docs/lenses.md, docs/writing-a-lens.md
 `;
 
 /**
@@ -55,22 +53,31 @@ export function addLensCommand(
     .command(`lens ${hasNamedSource ? '' : '<connect> '}[path]`)
     .allowExcessArguments(false)
     .addHelpText('after', HELP_FOOTER)
-    .description(
-      'tell how Kafka, ClickHouse, Dubbo, Solr, HDFS, YARN, HBase, Patroni or Helix are, by their nodes; or what one node is',
+    .description('diagnose Kafka, ClickHouse, Dubbo, Solr, HDFS, YARN, HBase, Patroni or Helix from their znodes')
+    .addOption(
+      new Option('--explain', 'explain how the application uses the znode at [path]').conflicts([
+        'list',
+        'table',
+        'check',
+      ]),
     )
     .addOption(
-      new Option('--explain', 'say what the node at the path is to its product').conflicts(['list', 'table', 'check']),
+      new Option('--list', 'list the detected applications without checking them').conflicts(['table', 'check']),
     )
-    .addOption(new Option('--list', 'only name the products').conflicts(['table', 'check']))
     .option(
       '--lens <name>',
-      'only this one: kafka, clickhouse, dubbo, solr, hdfs, yarn, hbase, patroni, helix, zookeeper, or one of your own',
+      'check only this application: kafka, clickhouse, dubbo, solr, hdfs, yarn, hbase, patroni, helix, zookeeper, or a custom lens',
     )
-    .option('--table <name>', 'print only this table, with all its rows')
-    .option('--all', 'read up to 250,000 nodes of a product in place of 5,000')
-    .option('--check', 'end with 3 where something is wrong or risky')
-    .option('--file <export>', 'read an export; it stands in place of <connect>')
-    .option('--allow-edited', 'the export was changed on purpose');
+    .option('--table <name>', 'print all rows of one table of the report, such as partitions')
+    .option('--all', 'read up to 250,000 znodes per application instead of 5,000')
+    .option('--check', 'exit with code 3 if the report has an error or a warning')
+    .option('--file <export>', 'read an export file instead of a live ensemble (omit <connect>)')
+    .option('--allow-edited', 'accept an export file that was edited manually');
+  addHelpExamples(command, [
+    ['Check all detected applications', 'zooscope lens zk-1:2181'],
+    ['Show the full Kafka report, with tables and suggested fixes', 'zooscope lens zk-1:2181 /kafka'],
+    ['Explain the purpose of a znode', 'zooscope lens zk-1:2181 /kafka/controller --explain'],
+  ]);
   for (const option of createEnsembleConnectionOptions()) command.addOption(option);
   command.action(() => {
     const [connect = '', path = '/'] = hasNamedSource ? [SAVED_CONNECTION_PLACEHOLDER, ...command.args] : command.args;

@@ -20,13 +20,13 @@ import { formatTextTable } from '../../../app/cli/table.ts';
 
 const MAX_ROWS_SHOWN = 12;
 const MAX_CELL_WIDTH = 70;
-const REPLICA_MARKERS = { leader: '*', inSync: '', behind: '(behind)', gone: '(gone)', unknown: '(?)' };
+const REPLICA_MARKERS = { leader: '*', inSync: '', behind: '(out-of-sync)', gone: '(offline)', unknown: '(?)' };
 
 const toEnglish = (phrase: LocalizedText): string => formatInLanguage(phrase, 'en');
 const line = (phrase: LocalizedText): string => toSingleLine(toEnglish(phrase));
 const maskPath = (path: string | null): string | null => (path === null ? null : maskSecretsInPath(path));
 const formatProductLocation = ({ name, root, certain }: DetectedProduct): string =>
-  `${certain ? '' : 'Looks like '}${line(name)} in ${escapeForDisplay(root)}`;
+  `${certain ? '' : 'Looks like '}${line(name)} at ${escapeForDisplay(root)}`;
 
 function toCellValue(cell: LensCell) {
   if (cell === null || typeof cell !== 'object') return cell;
@@ -46,7 +46,7 @@ function formatCell(cell: LensCell, { kind }: LensColumn): string {
 /** Formats all rows of a table, with an extra column for each row's znode. */
 export const formatFullLensTable = ({ columns, rows }: LensTable): string =>
   formatTextTable(
-    [...columns.map(({ label }) => line(label).toUpperCase()), 'NODE'],
+    [...columns.map(({ label }) => line(label).toUpperCase()), 'ZNODE'],
     rows.map(({ cells, path }) => [
       ...columns.map((column, at) => formatCell(cells[at] ?? null, column)),
       escapeForDisplay(maskPath(path) ?? ''),
@@ -63,7 +63,11 @@ function formatShortTable({ key, title, columns, rows }: LensTable): string {
       .slice(0, MAX_ROWS_SHOWN)
       .map(({ cells }) => columns.map((column, at) => truncate(formatCell(cells[at] ?? null, column)))),
   );
-  return `\n${line(title)} (${rows.length > MAX_ROWS_SHOWN ? `${MAX_ROWS_SHOWN} of ${formatCount(rows.length)}; all with ` : ''}--table ${key})\n${body}`;
+  const hint =
+    rows.length > MAX_ROWS_SHOWN
+      ? `showing ${MAX_ROWS_SHOWN} of ${formatCount(rows.length)} rows; use --table ${key} to see all`
+      : `--table ${key}`;
+  return `\n${line(title)} (${hint})\n${body}`;
 }
 
 function formatFinding({ tone, confidence, title, text, steps, paths }: LensFinding, withSteps: boolean): string {
@@ -79,15 +83,15 @@ function formatFinding({ tone, confidence, title, text, steps, paths }: LensFind
             .slice(0, 1)
             .map(
               (path) =>
-                `node: ${escapeForDisplay(maskSecretsInPath(path))}${paths.length > 1 ? ' and more, which --json lists' : ''}`,
+                `znode: ${escapeForDisplay(maskSecretsInPath(path))}${paths.length > 1 ? ' and others (use --json to list them)' : ''}`,
             ),
           ...stepLines,
         ]
       : []),
   ];
-  return `  ${tone.padEnd(7)}${line(title)}${formatConfidenceLabel(confidence)}\n${detailLines
+  return `  ${SEVERITY_BY_TONE[tone].padEnd(9)}${line(title)}${formatConfidenceLabel(confidence)}\n${detailLines
     .filter((each) => each !== '')
-    .map((each) => `         ${each}\n`)
+    .map((each) => `           ${each}\n`)
     .join('')}`;
 }
 
@@ -109,17 +113,17 @@ export function formatLensReport(
 /** Formats a table with one line for each detected product. */
 export const formatDetectedProducts = (products: readonly DetectedProduct[]): string =>
   formatTextTable(
-    ['LENS', 'PATH', 'SEEN'],
+    ['LENS', 'PATH', 'SUMMARY'],
     products.map(({ lens, root, brief, certain }) => [
       line(lens),
       escapeForDisplay(root),
-      `${line(brief)}${certain ? '' : ' (by names only)'}`,
+      `${line(brief)}${certain ? '' : ' (inferred from znode names)'}`,
     ]),
   );
 
 /** Formats the explanation of a znode, followed by the fields decoded from its value. */
 export const formatNodeExplanation = ({ product, text, fields, secret }: ZnodeExplanation): string =>
-  `${formatProductLocation(product)}: ${line(text)}${secret ? ' Its value is secret.' : ''}\n${fields.map(([name, value]) => `  ${line(name)}: ${line(value)}\n`).join('')}`;
+  `${formatProductLocation(product)}: ${line(text)}${secret ? ' This znode contains sensitive data.' : ''}\n${fields.map(([name, value]) => `  ${line(name)}: ${line(value)}\n`).join('')}`;
 
 /** Converts a detected product to the object that `--json` prints. The lens documentation describes the fields. */
 export const toDetectedProductJson = ({ lens, name, root, certain, brief }: DetectedProduct) => ({

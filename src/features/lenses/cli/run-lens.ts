@@ -34,7 +34,7 @@ import {
   connectEnsembleAndCheckLogin,
   type OpenEnsembleDeps,
 } from '../../../app/cli/ensemble-connection.ts';
-import { formatCount } from '../../../app/cli/text-format.ts';
+import { formatCount, formatNodeCount } from '../../../app/cli/text-format.ts';
 import type { LensCommand } from './command.ts';
 import {
   toNodeExplanationJson,
@@ -74,7 +74,7 @@ export async function runLensCommand(run: LensCommandRunOptions): Promise<number
     if (custom.problems.some(({ file }) => file.toLowerCase().startsWith(`${options.lens?.toLowerCase()}.`)))
       return EXIT_INCOMPLETE;
     stderr(
-      `zooscope: there is no lens ${escapeForDisplay(options.lens ?? '')}; there are ${allLenses.map(({ id }) => id).join(', ')}. Your own go into ${custom.folder}\n`,
+      `zooscope: unknown lens ${escapeForDisplay(options.lens ?? '')}. The available lenses are ${allLenses.map(({ id }) => id).join(', ')}. To add a custom lens, put its file in ${custom.folder}\n`,
     );
     return EXIT_USAGE;
   }
@@ -159,7 +159,11 @@ async function printNodeExplanation(
     stdout(at.json ? toJsonOutputLine(toNodeExplanationJson(path, explanation)) : formatNodeExplanation(explanation));
   const isMissing = (await reader.stat(path)) === null;
   if (isMissing || explanation === null)
-    stderr(`zooscope: ${escapeForDisplay(path)} ${isMissing ? 'does not exist' : 'is no node that a lens knows'}\n`);
+    stderr(
+      isMissing
+        ? `zooscope: znode ${escapeForDisplay(path)} does not exist (NoNode)\n`
+        : `zooscope: no lens has a description of znode ${escapeForDisplay(path)}\n`,
+    );
   return isMissing || explanation === null ? EXIT_INCOMPLETE : 0;
 }
 
@@ -176,7 +180,12 @@ async function findProductsAt(
 ): Promise<DetectedProduct[]> {
   const reader = new LensReader(source, LENS_READ_BUDGETS.search);
   if ((await reader.stat(path)) === null)
-    throw new UsageError('BadPath', `${path === '/' ? 'the chroot' : escapeForDisplay(path)} does not exist`);
+    throw new UsageError(
+      'BadPath',
+      path === '/'
+        ? 'the chroot path does not exist (NoNode). Check the connection string'
+        : `znode ${escapeForDisplay(path)} does not exist (NoNode)`,
+    );
   const enclosing =
     path === '/'
       ? null
@@ -200,16 +209,16 @@ async function findProductsAt(
   const [deniedPath] = enclosing === null ? reader.denied : [];
   if (enclosing === null && reader.unread > 0)
     stderr(
-      `the search for products ended after ${formatCount(reader.requests)} requests: name the path of one that lies deeper\n`,
+      `the scan for applications stopped after ${formatCount(reader.requests)} requests. If an application is missing, pass the path of its root znode\n`,
     );
   if (deniedPath !== undefined)
     stderr(
-      `${escapeForDisplay(deniedPath)}${reader.denied.size > 1 ? ' and others' : ''} may not be read: --auth gives credentials\n`,
+      `no permission to read ${escapeForDisplay(deniedPath)}${reader.denied.size > 1 ? ' and other znodes' : ''} (NoAuth). Use --auth to provide credentials\n`,
     );
   if (products.length === 0)
     throw new UsageError(
       'BadPath',
-      `nothing at ${escapeForDisplay(path)} is recognised as ${lenses.map(({ name }) => name).join(', ')}`,
+      `no application detected at ${escapeForDisplay(path)}. Zooscope searched for ${lenses.map(({ name }) => name).join(', ')}`,
     );
   return products;
 }
@@ -242,14 +251,15 @@ async function reportOnProducts(
       source,
       options.all ? LENS_READ_BUDGETS.all : LENS_READ_BUDGETS.first,
       () => {
-        if (reader.requests % REQUESTS_PER_PROGRESS_LINE === 0) stderr(`${formatCount(reader.requests)} requests\n`);
+        if (reader.requests % REQUESTS_PER_PROGRESS_LINE === 0)
+          stderr(`${formatCount(reader.requests)} requests sent\n`);
       },
     );
     const report = await readLensReport(reader, lenses.find((lens) => lens.id === id) as Lens, root);
     if (report !== null) reports.push(report);
     if (reader.unread > 0)
       stderr(
-        `${toSingleLine(name)} in ${escapeForDisplay(root)}: at least ${formatCount(reader.unread)} nodes were not read${options.all ? '' : '; --all reads on'}\n`,
+        `the report on ${toSingleLine(name)} at ${escapeForDisplay(root)} is incomplete: the request limit was reached with at least ${formatNodeCount(reader.unread)} unread${options.all ? '' : '. Use --all to raise the limit'}\n`,
       );
   }
   if (!printReports(reports, run)) return EXIT_USAGE;
@@ -279,7 +289,7 @@ function printReports(
     const wanted = tables.filter(({ key }) => key === options.table?.toLowerCase());
     if (wanted.length === 0)
       stderr(
-        `zooscope: there is no table ${escapeForDisplay(options.table)}; there are ${[...new Set(tables.map(({ key }) => key))].join(', ')}\n`,
+        `zooscope: unknown table ${escapeForDisplay(options.table)}. The available tables are ${[...new Set(tables.map(({ key }) => key))].join(', ')}\n`,
       );
     stdout(
       json
@@ -299,6 +309,7 @@ function printReports(
       ? reports.map((report) => toJsonOutputLine(toLensReportJson(report))).join('')
       : relevantReports.map((report) => formatLensReport(report, relevantReports.length === 1)).join('\n'),
   );
-  if (!json && relevantReports.length > 1) stderr('\nname a path or a --lens for its tables and the ways out\n');
+  if (!json && relevantReports.length > 1)
+    stderr('\nTo see the tables and suggested fixes for one application, pass its path or use --lens.\n');
   return true;
 }

@@ -28,7 +28,10 @@ const createFindings = createLensFindingFactory({
   denied: {
     tone: 'note',
     confidence: 'unknown',
-    title: ['No permission to read {names} (NoAuth) | No permission to read {n} znodes (NoAuth)', '无权读取 {n} 个节点（NoAuth）'],
+    title: [
+      'No permission to read {names} (NoAuth) | No permission to read {n} znodes (NoAuth)',
+      '无权读取 {n} 个节点（NoAuth）',
+    ],
     text: [
       'The report treats unreadable znodes as unknown. Connect with credentials that have the READ permission on these znodes.',
       '报告将这些节点的内容视为未知。请使用具有 READ 权限的凭据重新连接。',
@@ -46,7 +49,10 @@ const createFindings = createLensFindingFactory({
   partial: {
     tone: 'note',
     confidence: 'unknown',
-    title: ['This tree contains only the znodes that appear in the transaction logs', '当前节点树只包含事务日志中出现过的节点'],
+    title: [
+      'This tree contains only the znodes that appear in the transaction logs',
+      '当前节点树只包含事务日志中出现过的节点',
+    ],
     text: [
       'No snapshot is available for this point in time, so znodes that appear to be missing may have existed. {product} was therefore not checked.',
       '该时间点没有可用的快照，未显示的节点当时也可能存在，因此未对 {product} 进行诊断。',

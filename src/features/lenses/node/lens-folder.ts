@@ -6,27 +6,28 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { decodeTextFile, findLinesGarbledByLatin1 } from '../../../core/base/text-file.ts';
+import type { KeyedMessage } from '../../../core/base/keyed-message.ts';
+import { lensFileMessages } from '../core/custom/messages.ts';
 import type { CustomLensFolder } from '../service/lens-registry.ts';
 
 export const MAX_LENS_FILES = 100;
 export const MAX_LENS_FILE_BYTES = 256_000;
 
-const describeReadError = (error: unknown): string =>
-  `cannot be read (${(error as NodeJS.ErrnoException).code ?? String(error)})`;
+const describeReadError = (error: unknown): KeyedMessage =>
+  lensFileMessages.unreadable({ code: (error as NodeJS.ErrnoException).code ?? String(error) });
 
 /** Returns a reader for the custom lens files. Hidden files, editor backups and notes are ignored. */
 export function createCustomLensFolder(dataDirectory: string): CustomLensFolder {
   const path = join(dataDirectory, 'lenses');
   async function read(file: string, index: number) {
-    if (!/\.jsonc?$/i.test(file))
-      return { file, problem: 'is no lens: a lens is JSON, in a file whose name ends in .json' };
-    if (index >= MAX_LENS_FILES) return { file, problem: `is left out: ${MAX_LENS_FILES} lenses are read at most` };
+    if (!/\.jsonc?$/i.test(file)) return { file, problem: lensFileMessages.wrongExtension() };
+    if (index >= MAX_LENS_FILES) return { file, problem: lensFileMessages.tooManyFiles({ limit: MAX_LENS_FILES }) };
     const stats = await stat(join(path, file));
     if (!stats.isFile() || stats.size > MAX_LENS_FILE_BYTES)
-      return { file, problem: `must be a file of ${MAX_LENS_FILE_BYTES / 1_000} kB at most` };
+      return { file, problem: lensFileMessages.tooLarge({ kilobytes: MAX_LENS_FILE_BYTES / 1_000 }) };
     const decoded = decodeTextFile(await readFile(join(path, file)));
     const [garbled] = findLinesGarbledByLatin1(decoded);
-    if (garbled !== undefined) return { file, problem: `is not UTF-8 in line ${garbled}: save it as UTF-8` };
+    if (garbled !== undefined) return { file, problem: lensFileMessages.notUtf8({ line: garbled }) };
     return { file, text: decoded.text };
   }
   return {

@@ -6,6 +6,8 @@
 import type { ProductDetectionResult } from '../contract.ts';
 import { BUILT_IN_LENSES } from '../core/built-in.ts';
 import type { Lens } from '../core/kit/lens.ts';
+import { toTextFields, type MessageText } from '../../../core/base/keyed-message.ts';
+import { lensFileMessages } from '../core/custom/messages.ts';
 import { parseCustomLensFile } from '../core/custom/lens-file.ts';
 import { createCustomLens } from '../core/custom/custom-lens.ts';
 import { ServiceKey } from '../../../app/service/service-registry.ts';
@@ -14,7 +16,9 @@ import { ServiceKey } from '../../../app/service/service-registry.ts';
 export interface CustomLensFolder {
   readonly path: string;
   /** Returns each file with its text, or with the reason why it is unreadable. A missing folder has no files. */
-  files(): Promise<readonly ({ readonly file: string } & ({ readonly text: string } | { readonly problem: string }))[]>;
+  files(): Promise<
+    readonly ({ readonly file: string } & ({ readonly text: string } | { readonly problem: MessageText }))[]
+  >;
 }
 
 /** The service key for the folder of custom lenses. The value is undefined if the host has no such folder. */
@@ -31,10 +35,10 @@ export async function loadLenses(folder: CustomLensFolder | undefined): Promise<
   const problems = [];
   for (const entry of (await folder?.files()) ?? []) {
     const id = entry.file.replace(/\.jsonc?$/i, '').toLowerCase();
-    const parsed = 'text' in entry ? parseCustomLensFile(entry.text) : entry.problem;
-    if (typeof parsed === 'string') problems.push({ file: entry.file, problem: parsed });
+    const parsed = 'text' in entry ? parseCustomLensFile(entry.text) : entry;
+    if ('problem' in parsed) problems.push({ file: entry.file, ...toTextFields('problem', parsed.problem) });
     else if (lenses.some((lens) => lens.id === id))
-      problems.push({ file: entry.file, problem: `there is a lens called ${id} already: rename the file` });
+      problems.push({ file: entry.file, ...toTextFields('problem', lensFileMessages.duplicateName({ name: id })) });
     else lenses.push(createCustomLens(id, parsed));
   }
   return {

@@ -16,11 +16,10 @@ import RefreshControl from '../../../app/view/components/patterns/RefreshControl
 import SlotOutlet from '../../../app/view/components/base/SlotOutlet.vue';
 import { openDetectedApplication, useDetectedApplications } from './detected-applications.ts';
 import { missingApplicationSlot, type DetectedApplication } from './extensions.ts';
-import { localizeLensText } from './lens-text.ts';
 import ScanApplicationsButton from './ScanApplicationsButton.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
-const { t, count } = useText();
+const { t, count, cause } = useText();
 const lenses = useLensesStore();
 const applications = useDetectedApplications(() => connectionId, true);
 const getPathProblem = usePathValidator();
@@ -119,7 +118,7 @@ onMounted(() => void lenses.find(connectionId));
           :key="each.file"
           tone="wrong"
           :title="t('lenses.notLoaded', { path: each.file })"
-          :text="localizeLensText(each.problem)"
+          :text="cause(each.problemKeyed ?? each.problem)"
         />
       </ul>
     </template>

@@ -26,7 +26,7 @@ async function copy(command: string): Promise<void> {
     <p v-if="finding.confidence !== 'confirmed'" class="confidence">
       {{ t(`common.confidenceHint.${finding.confidence}`) }}
     </p>
-    <DetailSection v-if="finding.steps.length > 0" :title="t('lenses.whatToDo')">
+    <DetailSection v-if="finding.steps.length > 0" :title="t('lenses.fixSteps')">
       <div v-for="({ text, command, destructive }, at) in finding.steps" :key="at" class="step words">
         <p v-if="destructive" class="destructive">{{ t('lenses.destructiveStep') }}</p>
         <p class="selectable">{{ localizeLensText(text) }}</p>

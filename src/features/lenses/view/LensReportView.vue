@@ -163,7 +163,7 @@ watch(
               class="link"
               @click="open(path)"
             >
-              {{ t('lenses.node') }}
+              {{ t('common.openNode') }}
             </button>
           </dd>
         </template>

@@ -1,6 +1,8 @@
 /** Registers the messages of this feature as `lenses.*`. */
 
+import { registerBackendTranslations } from '../../../app/view/i18n/backend-messages.ts';
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
+import { lensFileTranslations } from './backend-zh-cn.ts';
 import { lensesMessages as en } from './en.ts';
 import { lensesMessages as zhCn } from './zh-cn.ts';
 
@@ -11,3 +13,4 @@ declare module '../../../app/view/i18n/messages.ts' {
 }
 
 registerMessages('lenses', { en, 'zh-CN': zhCn });
+registerBackendTranslations(lensFileTranslations);

@@ -103,7 +103,10 @@ export const CLICKHOUSE_FINDING_TEXTS = {
   lost: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['Replica {names} is marked as lost | Replicas {names} are marked as lost', '副本 {names} 已被标记为丢失（is_lost）'],
+    title: [
+      'Replica {names} is marked as lost | Replicas {names} are marked as lost',
+      '副本 {names} 已被标记为丢失（is_lost）',
+    ],
     text: [
       'The replication log no longer contains the entries that replica {replica} missed. When the replica starts, it clones a healthy replica.',
       '副本 {replica} 未同步的日志条目已被清理。该副本启动后，会从健康的副本克隆数据。',
@@ -168,7 +171,10 @@ export const CLICKHOUSE_FINDING_TEXTS = {
   manyParts: {
     tone: 'risky',
     confidence: 'confirmed',
-    title: ['{name} has {parts} data parts | {names} have a very large number of data parts', '{names} 的 part 数量过多（{parts} 个）'],
+    title: [
+      '{name} has {parts} data parts | {names} have a very large number of data parts',
+      '{names} 的 part 数量过多（{parts} 个）',
+    ],
     text: [
       'Each data part needs one znode per replica. Insert rows in larger batches, or use fewer partitions.',
       '每个 part 在每个副本下都占用一个节点。请增大每批写入的数据量，或减少分区数。',

@@ -20,7 +20,10 @@ export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ],
   [
     '**/query-*/finished/*',
-    ['The result of the query on this host. The data is 0 on success, and otherwise the error code and message.', '查询在该主机上的执行结果。成功时为 0，失败时为错误码和错误信息。'],
+    [
+      'The result of the query on this host. The data is 0 on success, and otherwise the error code and message.',
+      '查询在该主机上的执行结果。成功时为 0，失败时为错误码和错误信息。',
+    ],
   ],
   ['**/query-*/finished', ['The hosts that have finished this query.', '已执行完此查询的主机。']],
   ['**/query-*/active', ['The hosts that are running this query.', '正在执行此查询的主机。']],
@@ -55,7 +58,10 @@ export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ],
   [
     '**/replicas/{replica}/host',
-    ['The address from which other replicas fetch the data parts of replica {replica}.', '副本 {replica} 的地址，其他副本从该地址拉取 part。'],
+    [
+      'The address from which other replicas fetch the data parts of replica {replica}.',
+      '副本 {replica} 的地址，其他副本从该地址拉取 part。',
+    ],
   ],
   [
     '**/replicas/{replica}/log_pointer',
@@ -85,13 +91,22 @@ export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ],
   [
     '**/replicas/{replica}/parts/{part}',
-    ['Records that replica {replica} has the data part {part} on disk.', '表示副本 {replica} 的磁盘上存有 part {part}。'],
+    [
+      'Records that replica {replica} has the data part {part} on disk.',
+      '表示副本 {replica} 的磁盘上存有 part {part}。',
+    ],
   ],
   [
     '**/parts/{part}/{checksums,columns}',
-    ['Metadata that the replicas compare to verify that their copies of data part {part} are identical.', '用于校验各副本上的 part {part} 是否一致的元数据。'],
+    [
+      'Metadata that the replicas compare to verify that their copies of data part {part} are identical.',
+      '用于校验各副本上的 part {part} 是否一致的元数据。',
+    ],
   ],
-  ['**/replicas/{replica}/parts', ['The data parts that replica {replica} has on disk.', '副本 {replica} 磁盘上的 part 列表。']],
+  [
+    '**/replicas/{replica}/parts',
+    ['The data parts that replica {replica} has on disk.', '副本 {replica} 磁盘上的 part 列表。'],
+  ],
   [
     '**/replicas/{replica}/flags',
     [
@@ -150,7 +165,10 @@ export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ],
   [
     '**/{blocks,async_blocks}',
-    ['The hashes of recently inserted blocks. The deduplication window determines how many hashes are kept.', '最近写入的数据块的哈希值，保留数量由去重窗口决定。'],
+    [
+      'The hashes of recently inserted blocks. The deduplication window determines how many hashes are kept.',
+      '最近写入的数据块的哈希值，保留数量由去重窗口决定。',
+    ],
   ],
   [
     '**/block_numbers/{partition}',
@@ -160,7 +178,10 @@ export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     ],
   ],
   ['**/*block_numbers', ['Contains one block number counter for each partition.', '各分区的数据块编号计数器。']],
-  ['**/leader_election*', ['Determines which replicas can schedule merges.', '记录哪些副本可以发起合并（merge）任务。']],
+  [
+    '**/leader_election*',
+    ['Determines which replicas can schedule merges.', '记录哪些副本可以发起合并（merge）任务。'],
+  ],
   ['**/quorum/*', ['The status of inserts that use insert_quorum.', '启用了 insert_quorum 的写入操作的状态。']],
   ['**/quorum', ['The status of inserts that use insert_quorum.', '启用了 insert_quorum 的写入操作的状态。']],
   ['**/temp', ['Ephemeral znodes for inserts that are in progress.', '正在进行的写入所用的临时节点。']],

@@ -72,7 +72,10 @@ export function createCustomLens(id: string, file: CustomLensDefinition): Lens {
         )
       )
         return null;
-      return { certain, brief: renderBilingualTemplate(['detected by custom lens {id}', '由自定义解析器 {id} 识别'], { id }) };
+      return {
+        certain,
+        brief: renderBilingualTemplate(['detected by custom lens {id}', '由自定义解析器 {id} 识别'], { id }),
+      };
     },
 
     async read(tree) {

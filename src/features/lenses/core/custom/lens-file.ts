@@ -5,6 +5,7 @@
 
 import { parse, printParseErrorCode, type ParseError } from 'jsonc-parser';
 import * as v from 'valibot';
+import { getErrorText, joinMessages, type KeyedMessage } from '../../../../core/base/keyed-message.ts';
 import { listFilterConditions } from '../../../../core/filter/filter.ts';
 import { parseJsonPath } from '../../../../core/filter/json-path.ts';
 import { parseFilter } from '../../../../core/filter/parse-filter.ts';
@@ -12,28 +13,41 @@ import { createGlobPattern } from '../../../../core/filter/text-pattern.ts';
 import { TONE_BY_SEVERITY } from '../../../../core/model/severity.ts';
 import { getPatternCaptureName, isLiteralPatternSegment, splitPathSegments } from '../kit/patterns.ts';
 import type { BilingualTemplate } from '../kit/phrases.ts';
+import { lensFileMessages } from './messages.ts';
 
 export const CUSTOM_LENS_ZNODE_ATTRIBUTES = ['name', 'value', 'children', 'size', 'age', 'changed'] as const;
 
+type MessageName = keyof typeof lensFileMessages & string;
+
+/** Encodes a message and its parameters as the string that valibot requires. `describeIssue` decodes it. */
+const toIssue = (name: MessageName, params: KeyedMessage['params'] = {}): string => JSON.stringify([name, params]);
+
+function describeIssue(issue: v.BaseIssue<unknown>): KeyedMessage {
+  const [name, params] = JSON.parse(issue.message) as [MessageName, KeyedMessage['params']];
+  const createMessage = lensFileMessages[name] as (params: KeyedMessage['params']) => KeyedMessage;
+  const field = v.getDotPath(issue)?.replace(/\.(\d+)/g, '[$1]') ?? lensFileMessages.topLevel();
+  return createMessage({ ...params, field });
+}
+
 const objectSchema = <Entries extends v.ObjectEntries>(entries: Entries) =>
   v.strictObject(entries, ({ expected, received }) => {
-    if (expected === 'never') return `is not known; here may stand ${Object.keys(entries).join(', ')}`;
-    return received === 'undefined' ? 'is missing' : 'must be an object';
+    if (expected === 'never') return toIssue('unknownField', { fields: Object.keys(entries).join(', ') });
+    return toIssue(received === 'undefined' ? 'missingField' : 'notObject');
   });
 const listSchema = <Item extends v.GenericSchema>(item: Item) =>
-  v.pipe(v.array(item, 'must be a list'), v.maxLength(200, 'may have 200 entries at most'));
+  v.pipe(v.array(item, toIssue('notArray')), v.maxLength(200, toIssue('tooManyEntries', { limit: 200 })));
 const nonEmptyListSchema = <Item extends v.GenericSchema>(item: Item) =>
-  v.pipe(listSchema(item), v.minLength(1, 'must not be empty'));
+  v.pipe(listSchema(item), v.minLength(1, toIssue('empty')));
 
 const PlainTextSchema = v.pipe(
-  v.string('must be a text'),
+  v.string(toIssue('notString')),
   v.trim(),
-  v.maxLength(1_000, 'may have 1,000 characters at most'),
+  v.maxLength(1_000, toIssue('tooLong', { limit: '1,000' })),
 );
 const BilingualTextSchema = v.pipe(
   v.union(
     [PlainTextSchema, objectSchema({ en: PlainTextSchema, zh: v.optional(PlainTextSchema) })],
-    'must be a text, or { "en": …, "zh": … }',
+    toIssue('notText'),
   ),
   v.transform((text): BilingualTemplate => (typeof text === 'string' ? [text, text] : [text.en, text.zh ?? text.en])),
 );
@@ -44,22 +58,19 @@ const AnyPatternSchema = v.pipe(
       splitPathSegments(text).every(
         (part) => isLiteralPatternSegment(part) || createGlobPattern(part, false, false) !== null,
       ),
-    'has a bracket that is not closed',
+    toIssue('unclosedBracket'),
   ),
 );
 const noRecursiveWildcard = v.check(
   (text: string) => !splitPathSegments(text).includes('**'),
-  'may have ** only in "nodes"',
+  toIssue('recursiveWildcard'),
 );
 const RelativePatternSchema = v.pipe(
   AnyPatternSchema,
-  v.check((text) => !text.startsWith('/'), 'lies below the root: leave out the first slash'),
+  v.check((text) => !text.startsWith('/'), toIssue('absolutePath')),
 );
 const PatternSchema = v.pipe(RelativePatternSchema, noRecursiveWildcard);
-const ChildPathSchema = v.pipe(
-  RelativePatternSchema,
-  v.check(isLiteralPatternSegment, 'must be a plain path, without * or {name}'),
-);
+const ChildPathSchema = v.pipe(RelativePatternSchema, v.check(isLiteralPatternSegment, toIssue('notPlainPath')));
 const ShowSchema = v.pipe(
   PlainTextSchema,
   v.check(
@@ -67,7 +78,7 @@ const ShowSchema = v.pipe(
       text.startsWith('$')
         ? parseJsonPath(text) !== null
         : text.includes('{') || CUSTOM_LENS_ZNODE_ATTRIBUTES.some((keyword) => keyword === text),
-    `must be one of ${CUSTOM_LENS_ZNODE_ATTRIBUTES.join(', ')}, a JSON path such as $.host, or a {name} of the path`,
+    toIssue('invalidShow', { keywords: CUSTOM_LENS_ZNODE_ATTRIBUTES.join(', ') }),
   ),
 );
 const WhereSchema = v.pipe(
@@ -79,8 +90,8 @@ const WhereSchema = v.pipe(
     addIssue({
       message:
         problem === null
-          ? 'cannot ask for ACLs or the addresses of owners'
-          : `is no filter: at character ${problem.start + 1}, ${problem.message}`,
+          ? toIssue('unsupportedFilter')
+          : toIssue('invalidFilter', { position: problem.start + 1, cause: getErrorText(problem) }),
     });
     return NEVER;
   }),
@@ -94,15 +105,15 @@ const selectorFields = {
   path: PatternSchema,
   where: v.optional(WhereSchema),
   lacks: v.optional(ChildPathSchema),
-  ephemeral: v.optional(v.boolean('must be true or false')),
+  ephemeral: v.optional(v.boolean(toIssue('notBoolean'))),
 };
 
 const CustomLensDefinition = objectSchema({
-  version: v.literal(1, 'must be 1; a later version needs a later Zooscope'),
-  name: v.pipe(PlainTextSchema, v.nonEmpty('must not be empty'), v.maxLength(60, 'may have 60 characters at most')),
+  version: v.literal(1, toIssue('unsupportedVersion')),
+  name: v.pipe(PlainTextSchema, v.nonEmpty(toIssue('empty')), v.maxLength(60, toIssue('tooLong', { limit: 60 }))),
   at: v.optional(listSchema(v.pipe(AnyPatternSchema, noRecursiveWildcard)), []),
   recognise: objectSchema({
-    children: nonEmptyListSchema(v.pipe(ChildPathSchema, v.regex(/^[^/]+$/, 'must be the name of a child'))),
+    children: nonEmptyListSchema(v.pipe(ChildPathSchema, v.regex(/^[^/]+$/, toIssue('notChildName')))),
     confirm: v.optional(objectSchema(selectorFields)),
   }),
   nodes: v.optional(
@@ -110,7 +121,7 @@ const CustomLensDefinition = objectSchema({
       objectSchema({
         path: RelativePatternSchema,
         is: BilingualTextSchema,
-        secret: v.optional(v.boolean('must be true or false')),
+        secret: v.optional(v.boolean(toIssue('notBoolean'))),
       }),
     ),
     [],
@@ -136,11 +147,9 @@ const CustomLensDefinition = objectSchema({
       v.pipe(
         objectSchema({
           ...selectorFields,
-          severity: v.optional(v.picklist(['error', 'warning', 'info'], 'must be error, warning or info')),
+          severity: v.optional(v.picklist(['error', 'warning', 'info'], toIssue('invalidSeverity'))),
           // `tone` is the released name of `severity`.
-          tone: v.optional(
-            v.picklist(['wrong', 'risky', 'note'], 'is deprecated. Use "severity": "error", "warning" or "info"'),
-          ),
+          tone: v.optional(v.picklist(['wrong', 'risky', 'note'], toIssue('invalidTone'))),
           title: BilingualTextSchema,
           text: v.optional(BilingualTextSchema, ''),
           steps: v.optional(
@@ -148,10 +157,7 @@ const CustomLensDefinition = objectSchema({
             [],
           ),
         }),
-        v.check(
-          ({ severity, tone }) => (severity === undefined) !== (tone === undefined),
-          'must have exactly one severity',
-        ),
+        v.check(({ severity, tone }) => (severity === undefined) !== (tone === undefined), toIssue('severityCount')),
         v.transform(({ severity, tone, ...finding }) => ({
           ...finding,
           tone: tone ?? TONE_BY_SEVERITY[severity ?? 'info'],
@@ -167,15 +173,15 @@ export type CustomLensSelector = NonNullable<CustomLensDefinition['recognise']['
 /**
  * Parses a lens file, which is JSON that may contain comments and trailing commas.
  *
- * @returns The definition, or a string that says what is wrong and where.
+ * @returns The definition, or a problem that says what is wrong and where.
  */
-export function parseCustomLensFile(text: string): CustomLensDefinition | string {
+export function parseCustomLensFile(text: string): CustomLensDefinition | { readonly problem: KeyedMessage } {
   const errors: ParseError[] = [];
   let json: unknown;
   try {
     json = parse(text, errors, { allowTrailingComma: true });
   } catch (error) {
-    if (error instanceof RangeError) return 'is nested too deeply';
+    if (error instanceof RangeError) return { problem: lensFileMessages.nestedTooDeeply() };
     throw error;
   }
   const [error] = errors;
@@ -183,31 +189,35 @@ export function parseCustomLensFile(text: string): CustomLensDefinition | string
     const reason = printParseErrorCode(error.error)
       .replace(/\B[A-Z]/g, ' $&')
       .toLowerCase();
-    return `line ${text.slice(0, error.offset).split(/\r\n?|\n/).length} is no JSON: ${reason}`;
+    const line = text.slice(0, error.offset).split(/\r\n?|\n/).length;
+    return { problem: lensFileMessages.invalidJson({ line, reason }) };
   }
   const result = v.safeParse(CustomLensDefinition, json);
-  if (result.success) return findUnknownPlaceholder(result.output) ?? result.output;
-  return result.issues
-    .slice(0, 3)
-    .map((issue) => `${v.getDotPath(issue)?.replace(/\.(\d+)/g, '[$1]') ?? 'the file'} ${issue.message}`)
-    .join('; ');
+  if (!result.success) return { problem: joinMessages('semicolon', result.issues.slice(0, 3).map(describeIssue)) };
+  const problem = findUnknownPlaceholder(result.output);
+  return problem === undefined ? result.output : { problem };
 }
 
 /**
  * The texts in a custom lens file can use `{name}` placeholders, which the accompanying path pattern must define.
  * Returns an error message for the first undefined placeholder, or undefined if there is none.
  */
-function findUnknownPlaceholder({ nodes, tables, questions, findings }: CustomLensDefinition): string | undefined {
+function findUnknownPlaceholder({
+  nodes,
+  tables,
+  questions,
+  findings,
+}: CustomLensDefinition): KeyedMessage | undefined {
   const check = (
     location: string,
     path: string,
     texts: readonly string[],
     builtInNames: readonly string[] = [],
-  ): string[] => {
+  ): KeyedMessage[] => {
     const known = [...splitPathSegments(path).map(getPatternCaptureName), ...builtInNames];
     return [...texts.join(' ').matchAll(/\{(\w+)\}/g)]
       .filter(([, name]) => !known.includes(name))
-      .map(([used]) => `${location} uses ${used}, which its path does not have`);
+      .map(([placeholder]) => lensFileMessages.unknownPlaceholder({ field: location, placeholder }));
   };
   return [
     ...nodes.flatMap(({ path, is }, index) => check(`nodes[${index}]`, path, is)),

@@ -11,7 +11,13 @@ function getUrlFields({ name }: LensZnodeWithData): DisplayFieldPairs {
 }
 
 export const DUBBO_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
-  ['', ['The root znode of a Dubbo registry. It contains one znode for each service interface.', 'Dubbo 注册中心的根节点，每个服务接口对应一个子节点。']],
+  [
+    '',
+    [
+      'The root znode of a Dubbo registry. It contains one znode for each service interface.',
+      'Dubbo 注册中心的根节点，每个服务接口对应一个子节点。',
+    ],
+  ],
   [
     'mapping/**',
     [
@@ -51,7 +57,10 @@ export const DUBBO_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ],
   [
     '{service}/configurators/*',
-    ['An override rule that changes the parameters of {service}. The rule applies until this znode is deleted.', '{service} 的动态配置，用于覆盖服务参数，删除前一直生效。'],
+    [
+      'An override rule that changes the parameters of {service}. The rule applies until this znode is deleted.',
+      '{service} 的动态配置，用于覆盖服务参数，删除前一直生效。',
+    ],
     getUrlFields,
   ],
   [
@@ -67,7 +76,13 @@ export const DUBBO_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     ['The providers of {service}. Consumers watch this list.', '{service} 的提供者列表，消费者会监听该列表。'],
   ],
   ['{service}/consumers', ['The consumers of {service}.', '{service} 的消费者列表。']],
-  ['{service}/{configurators,routers}', ['The override or routing rules of {service}. This znode usually has no children.', '{service} 的服务治理规则，通常为空。']],
+  [
+    '{service}/{configurators,routers}',
+    [
+      'The override or routing rules of {service}. This znode usually has no children.',
+      '{service} 的服务治理规则，通常为空。',
+    ],
+  ],
   [
     '*.*',
     [

@@ -109,7 +109,10 @@ export const DUBBO_FINDING_TEXTS = {
       'No provider of {names} has the requested version, group and protocol',
       '{names} 没有版本、分组和协议都匹配的提供者',
     ],
-    text: ['The consumers ({consumers}) request {wanted}. The providers offer {offered}.', '消费者 {consumers} 需要{wanted}，而提供者只有{offered}。'],
+    text: [
+      'The consumers ({consumers}) request {wanted}. The providers offer {offered}.',
+      '消费者 {consumers} 需要{wanted}，而提供者只有{offered}。',
+    ],
     steps: [
       [
         'Configure the same version, group and protocol on the consumer (reference) and the provider (service).',

@@ -33,7 +33,10 @@ export const HADOOP_FINDING_TEXTS = {
   noSuccessor: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['No failover controller (ZKFC) holds the election lock of nameservice {names}', '没有 ZKFC 持有 nameservice {names} 的选举锁'],
+    title: [
+      'No failover controller (ZKFC) holds the election lock of nameservice {names}',
+      '没有 ZKFC 持有 nameservice {names} 的选举锁',
+    ],
     text: [
       'Automatic failover is not working. The last active NameNode was {last}. If only the failover controllers (ZKFCs) have stopped, that NameNode is still active. If that NameNode is down, the standby NameNode has not taken over. In that case, the standby NameNode or its ZKFC is down, or fencing is failing.',
       '自动故障转移不可用。上一个 Active NameNode 是 {last}。如果只是 ZKFC 停止了，该 NameNode 仍是 Active。如果该 NameNode 已宕机，则说明 Standby NameNode 未能接管，原因是 Standby NameNode 或对应的 ZKFC 已宕机，或隔离（fencing）失败。',
@@ -113,7 +116,10 @@ export const HADOOP_FINDING_TEXTS = {
   takingOver: {
     tone: 'note',
     confidence: 'inferred',
-    title: ['{winner} is replacing {last} as the active ResourceManager of {name}', '{winner} 正在接替 {last}，成为 {name} 的 Active ResourceManager'],
+    title: [
+      '{winner} is replacing {last} as the active ResourceManager of {name}',
+      '{winner} 正在接替 {last}，成为 {name} 的 Active ResourceManager',
+    ],
     text: [
       'ResourceManagers do not fence each other, so the takeover normally takes less than a second. Refresh the report to check.',
       'ResourceManager 之间不执行隔离（fencing），切换通常不到一秒即可完成。请刷新后确认。',
@@ -123,7 +129,10 @@ export const HADOOP_FINDING_TEXTS = {
   recovering: {
     tone: 'note',
     confidence: 'inferred',
-    title: ['The elected ResourceManager has not finished loading the state store', '当选的 ResourceManager 尚未加载完状态存储'],
+    title: [
+      'The elected ResourceManager has not finished loading the state store',
+      '当选的 ResourceManager 尚未加载完状态存储',
+    ],
     text: [
       'The ResourceManager becomes active after it has loaded the state store. This is normal during a failover. Refresh the report to check whether loading has finished.',
       '加载完成后，该 ResourceManager 才会切换为 Active。这在故障转移期间属于正常现象，请刷新后确认是否完成。',

@@ -75,7 +75,10 @@ export const HADOOP_NODE_TEXTS = {
     'The running and completed applications. A ResourceManager loads all of them before it becomes active.',
     '运行中和已完成的应用。ResourceManager 切换为 Active 之前，需要加载全部应用。',
   ],
-  application: ['The stored state of applications and application attempts, including their tokens.', '应用及各次尝试（attempt）的状态，包含令牌。'],
+  application: [
+    'The stored state of applications and application attempts, including their tokens.',
+    '应用及各次尝试（attempt）的状态，包含令牌。',
+  ],
   epoch: [
     'The ResourceManager epoch, which increases each time a ResourceManager starts to load this state store. The epoch is part of each container ID.',
     'ResourceManager 的 epoch，每次开始加载状态存储时递增。epoch 是 Container ID 的一部分。',

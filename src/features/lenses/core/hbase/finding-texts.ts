@@ -57,7 +57,10 @@ export const HBASE_FINDING_TEXTS = {
     tone: 'note',
     confidence: 'confirmed',
     title: ['No backup master is registered', '没有已注册的 Backup Master'],
-    text: ['If the active master fails, no other master takes over.', 'Active Master 故障时，没有其他 Master 可以接管。'],
+    text: [
+      'If the active master fails, no other master takes over.',
+      'Active Master 故障时，没有其他 Master 可以接管。',
+    ],
     steps: [['Start a master on another host.', '在另一台主机上启动 Master。', 'hbase-daemon.sh start master']],
   },
   noRegionServers: {
@@ -70,7 +73,10 @@ export const HBASE_FINDING_TEXTS = {
   draining: {
     tone: 'note',
     confidence: 'confirmed',
-    title: ['Region server {name} is draining | {n} region servers are draining', 'RegionServer {names} 正在下线（draining）'],
+    title: [
+      'Region server {name} is draining | {n} region servers are draining',
+      'RegionServer {names} 正在下线（draining）',
+    ],
     text: [
       'A draining (decommissioned) region server receives no new regions. This is normal during maintenance.',
       '处于 draining 状态的 RegionServer 不再接收新的 Region，这在维护期间属于正常现象。',
@@ -199,7 +205,10 @@ export const HBASE_FINDING_TEXTS = {
   unclaimedQueues: {
     tone: 'note',
     confidence: 'confirmed',
-    title: ['The replication queues of {names} have not been claimed by another server', '{names} 的复制队列尚未被接管'],
+    title: [
+      'The replication queues of {names} have not been claimed by another server',
+      '{names} 的复制队列尚未被接管',
+    ],
     text: [
       'The region server that owned these queues is no longer registered. The master normally transfers the queues to a live server after it has reassigned the regions. Do not delete the queues, because they track edits that the peer has not received.',
       '这些队列所属的 RegionServer 已下线。Master 通常会在重新分配 Region 后，把队列转交给在线的服务器。请勿删除这些队列，队列中记录着尚未复制到对端的数据。',

@@ -84,7 +84,10 @@ export const HBASE_QUEUE_TABLE_TEXTS = {
 } as const;
 
 export const HBASE_NODE_TEXTS = {
-  root: ['The root znode of an HBase cluster (zookeeper.znode.parent).', 'HBase 集群的根节点（zookeeper.znode.parent）。'],
+  root: [
+    'The root znode of an HBase cluster (zookeeper.znode.parent).',
+    'HBase 集群的根节点（zookeeper.znode.parent）。',
+  ],
   clusterId: [
     'The ID of this cluster, which clients and replication peers read.',
     '集群 ID，供客户端和 Replication Peer 读取。',

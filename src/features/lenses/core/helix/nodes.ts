@@ -4,7 +4,10 @@ import type { LensNodeDescription } from '../kit/lens.ts';
 
 export const HELIX_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ['', ['The root znode of a Helix cluster.', 'Helix 集群的根节点。']],
-  ['CONTROLLER/LEADER', ['An ephemeral znode that identifies the leader controller.', '记录当前 Leader Controller 的临时节点。']],
+  [
+    'CONTROLLER/LEADER',
+    ['An ephemeral znode that identifies the leader controller.', '记录当前 Leader Controller 的临时节点。'],
+  ],
   [
     'CONTROLLER/PAUSE',
     [
@@ -19,8 +22,17 @@ export const HELIX_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
       '该节点存在期间，Controller 不会把 FULL_AUTO 资源的副本分配到其他实例。',
     ],
   ],
-  ['CONTROLLER/**', ['The leader election, history and messages of the Helix controllers.', 'Controller 的选举信息、历史记录和消息。']],
-  ['LIVEINSTANCES/{instance}', ['This znode exists while instance {instance} has a ZooKeeper session.', '实例 {instance} 的会话有效期间，该节点存在。']],
+  [
+    'CONTROLLER/**',
+    ['The leader election, history and messages of the Helix controllers.', 'Controller 的选举信息、历史记录和消息。'],
+  ],
+  [
+    'LIVEINSTANCES/{instance}',
+    [
+      'This znode exists while instance {instance} has a ZooKeeper session.',
+      '实例 {instance} 的会话有效期间，该节点存在。',
+    ],
+  ],
   ['LIVEINSTANCES', ['Contains one ephemeral znode for each live instance.', '每个在线实例对应一个临时节点。']],
   [
     'IDEALSTATES/{resource}/**',
@@ -45,7 +57,10 @@ export const HELIX_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ],
   [
     'EXTERNALVIEW',
-    ['The external view (actual state) of each resource, which the controller writes.', '各资源的 External View（实际状态），由 Controller 写入。'],
+    [
+      'The external view (actual state) of each resource, which the controller writes.',
+      '各资源的 External View（实际状态），由 Controller 写入。',
+    ],
   ],
   [
     'INSTANCES/{instance}/MESSAGES/**',
@@ -56,17 +71,26 @@ export const HELIX_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ],
   [
     'INSTANCES/{instance}/CURRENTSTATES/**',
-    ['The current states of the replicas on instance {instance}, grouped by session.', '{instance} 上各副本的状态，按会话存放。'],
+    [
+      'The current states of the replicas on instance {instance}, grouped by session.',
+      '{instance} 上各副本的状态，按会话存放。',
+    ],
   ],
   ['INSTANCES/**', ['The messages, states, errors and history of each instance.', '各实例的消息、状态、错误和历史。']],
   [
     'CONFIGS/PARTICIPANT/{instance}',
-    ['The configuration of instance {instance}, including its address, its tags and whether it is enabled.', '实例 {instance} 的配置，包括地址、标签和启用状态。'],
+    [
+      'The configuration of instance {instance}, including its address, its tags and whether it is enabled.',
+      '实例 {instance} 的配置，包括地址、标签和启用状态。',
+    ],
   ],
   ['CONFIGS/**', ['The configuration of the cluster, its instances and its resources.', '集群、实例和资源的配置。']],
   [
     'STATEMODELDEFS/**',
-    ['State model definitions, which list the states of a replica and the allowed transitions.', '状态模型定义，包括副本的各种状态及状态间的转换。'],
+    [
+      'State model definitions, which list the states of a replica and the allowed transitions.',
+      '状态模型定义，包括副本的各种状态及状态间的转换。',
+    ],
   ],
   [
     'PROPERTYSTORE/**',
@@ -75,5 +99,8 @@ export const HELIX_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
       '上层应用的数据。Pinot 在此保存 Schema、表配置和 Segment 元数据。',
     ],
   ],
-  ['STATUS/**', ['Records whether the cluster is running normally, paused or frozen.', '记录集群的状态：正常、暂停或冻结。']],
+  [
+    'STATUS/**',
+    ['Records whether the cluster is running normally, paused or frozen.', '记录集群的状态：正常、暂停或冻结。'],
+  ],
 ];

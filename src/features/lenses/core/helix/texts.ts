@@ -134,7 +134,10 @@ export const HELIX_FINDING_TEXTS = {
     ],
     text: ['A state transition of {name} failed on {instance}.', '{name} 在 {instance} 上的状态转换失败。'],
     steps: [
-      ['Find the exception in the log of {instance}, and fix its cause.', '请在 {instance} 的日志中查找异常并排除故障。'],
+      [
+        'Find the exception in the log of {instance}, and fix its cause.',
+        '请在 {instance} 的日志中查找异常并排除故障。',
+      ],
       [
         // A reset is not always needed. Helix 1.4.3 drops and recreates a failed replica of a CUSTOMIZED resource. In
         // other rebalance modes, the replica stays in ERROR.
@@ -148,8 +151,16 @@ export const HELIX_FINDING_TEXTS = {
     tone: 'risky',
     confidence: 'confirmed',
     title: ['Instance {names} is down | {n} instances are down', '{n} 个实例已宕机'],
-    text: ['Instance {name} is enabled, but has had no ZooKeeper session for {age}.', '实例 {name} 处于启用状态，但已有 {age}没有 ZooKeeper 会话。'],
-    steps: [['Start the instance. If you stopped the instance on purpose, disable it instead.', '请启动该实例。如果是有意停机，请禁用该实例。']],
+    text: [
+      'Instance {name} is enabled, but has had no ZooKeeper session for {age}.',
+      '实例 {name} 处于启用状态，但已有 {age}没有 ZooKeeper 会话。',
+    ],
+    steps: [
+      [
+        'Start the instance. If you stopped the instance on purpose, disable it instead.',
+        '请启动该实例。如果是有意停机，请禁用该实例。',
+      ],
+    ],
   },
   underReplicated: {
     tone: 'risky',
@@ -197,7 +208,10 @@ export const HELIX_FINDING_TEXTS = {
     tone: 'note',
     confidence: 'confirmed',
     title: ['Instance {names} is disabled | {n} instances are disabled', '{n} 个实例已禁用'],
-    text: ['When an instance is disabled, Helix takes its replicas offline.', '实例禁用后，Helix 会下线该实例上的副本。'],
+    text: [
+      'When an instance is disabled, Helix takes its replicas offline.',
+      '实例禁用后，Helix 会下线该实例上的副本。',
+    ],
     steps: [
       [
         'To bring {name} back into service, enable it.',
@@ -210,7 +224,10 @@ export const HELIX_FINDING_TEXTS = {
     tone: 'note',
     confidence: 'confirmed',
     title: ['Resource {names} is disabled | {n} resources are disabled', '{n} 个资源已禁用'],
-    text: ['When a resource is disabled, Helix takes all its replicas offline.', '资源禁用后，Helix 会下线该资源的所有副本。'],
+    text: [
+      'When a resource is disabled, Helix takes all its replicas offline.',
+      '资源禁用后，Helix 会下线该资源的所有副本。',
+    ],
     steps: [
       [
         'To bring {name} back into service, enable it.',

@@ -19,7 +19,10 @@ export const KAFKA_FINDING_TEXTS = {
       '该 Broker 上有 {held}的副本，但 brokers/ids 下没有对应的节点。',
     ],
     steps: [
-      ['Check the broker’s server.log, and start the broker again.', '查看该 Broker 的 server.log，然后重新启动该 Broker。'],
+      [
+        'Check the broker’s server.log, and start the broker again.',
+        '查看该 Broker 的 server.log，然后重新启动该 Broker。',
+      ],
       [
         'If the broker’s disks are lost, start an empty broker with broker.id={name}. The new broker copies each partition from its leader. Do this only while no partition is offline. If you replace the last in-sync replica of a partition, all messages in that partition are lost.',
         '如果该 Broker 的磁盘数据已丢失，请用 broker.id={name} 启动一个空的 Broker，新 Broker 会从 Leader 同步各分区。务必先确认没有离线分区：如果替换的是某个分区 ISR 中的最后一个副本，该分区的消息将全部丢失。',
@@ -208,7 +211,11 @@ export const KAFKA_FINDING_TEXTS = {
         '检查是否有日志目录报错。如有，请修复该目录并重启对应的 Broker。',
         'kafka-log-dirs.sh --bootstrap-server {server} --describe --topic-list {name}',
       ],
-      ['Check whether the topic’s partitions are being reassigned.', '检查该 Topic 是否正在进行分区重分配。', LIST_REASSIGNMENTS],
+      [
+        'Check whether the topic’s partitions are being reassigned.',
+        '检查该 Topic 是否正在进行分区重分配。',
+        LIST_REASSIGNMENTS,
+      ],
     ],
   },
   deletionPending: {
@@ -232,7 +239,11 @@ export const KAFKA_FINDING_TEXTS = {
       '所有目标副本（包括 Broker {gone} 上的副本）都完成同步后，重分配才会结束。',
     ],
     steps: [
-      ['List the reassignments, and start broker {gone}.', '列出进行中的重分配任务，然后启动 Broker {gone}。', LIST_REASSIGNMENTS],
+      [
+        'List the reassignments, and start broker {gone}.',
+        '列出进行中的重分配任务，然后启动 Broker {gone}。',
+        LIST_REASSIGNMENTS,
+      ],
       [
         'Alternatively, cancel the reassignment. Replace FILE with the JSON file that started the reassignment. The replication throttles remain, because Kafka cannot remove them from a stopped broker.',
         '也可以取消重分配。请将 FILE 替换为发起重分配时使用的 JSON 文件。限流配置会保留，因为 Kafka 无法清除已停止的 Broker 上的限流。',

@@ -32,7 +32,10 @@ export const KAFKA_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     ],
   ],
   ['brokers', ['Contains the broker registrations and the topic metadata.', '存放 Broker 注册信息和 Topic 元数据。']],
-  ['brokers/ids', ['Contains one ephemeral znode for each running broker.', '每个运行中的 Broker 在此注册一个临时节点。']],
+  [
+    'brokers/ids',
+    ['Contains one ephemeral znode for each running broker.', '每个运行中的 Broker 在此注册一个临时节点。'],
+  ],
   [
     'brokers/ids/{id}',
     [
@@ -42,7 +45,10 @@ export const KAFKA_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ],
   [
     'brokers/seqid',
-    ['Kafka uses the data version of this znode to generate broker IDs.', 'Kafka 利用该节点的数据版本号自动生成 Broker ID。'],
+    [
+      'Kafka uses the data version of this znode to generate broker IDs.',
+      'Kafka 利用该节点的数据版本号自动生成 Broker ID。',
+    ],
   ],
   ['brokers/topics', ['Contains one znode for each topic.', '每个 Topic 对应一个子节点。']],
   [
@@ -66,7 +72,13 @@ export const KAFKA_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
       'Topic {topic} 的分区。各分区的 Leader 记录在 state 子节点中。',
     ],
   ],
-  ['config/changes/**', ['Notifications that tell the brokers to reload a changed configuration.', '配置变更通知，Broker 收到后会重新加载配置。']],
+  [
+    'config/changes/**',
+    [
+      'Notifications that tell the brokers to reload a changed configuration.',
+      '配置变更通知，Broker 收到后会重新加载配置。',
+    ],
+  ],
   [
     'config/users/{user}/**',
     ['The quotas and SCRAM credentials of user {user}.', '用户 {user} 的配额和 SCRAM 凭据。'],
@@ -124,11 +136,17 @@ export const KAFKA_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ],
   [
     'log_dir_event_notification/**',
-    ['Notifications from brokers to the controller that a log directory has failed.', 'Broker 发给 Controller 的日志目录故障通知。'],
+    [
+      'Notifications from brokers to the controller that a log directory has failed.',
+      'Broker 发给 Controller 的日志目录故障通知。',
+    ],
   ],
   [
     'consumers/{group}/offsets/{topic}/{index}',
-    ['The offset of the legacy consumer group {group} in partition {topic}-{index}.', '旧版消费者组 {group} 在分区 {topic}-{index} 上的消费位移（offset）。'],
+    [
+      'The offset of the legacy consumer group {group} in partition {topic}-{index}.',
+      '旧版消费者组 {group} 在分区 {topic}-{index} 上的消费位移（offset）。',
+    ],
   ],
   [
     'consumers/**',
@@ -137,7 +155,13 @@ export const KAFKA_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
       '仅旧版消费者使用。新版消费者组的位移保存在内部 Topic __consumer_offsets 中。',
     ],
   ],
-  ['kafka-acl*-changes/**', ['Notifications that tell the brokers to reload a changed Kafka ACL.', 'ACL 变更通知，Broker 收到后会重新加载 Kafka ACL。']],
+  [
+    'kafka-acl*-changes/**',
+    [
+      'Notifications that tell the brokers to reload a changed Kafka ACL.',
+      'ACL 变更通知，Broker 收到后会重新加载 Kafka ACL。',
+    ],
+  ],
   [
     '{kafka-acl,kafka-acl-extended}/**',
     [

@@ -16,10 +16,7 @@ export const KAFKA_LABELS = {
     'A leader is recorded for {n} scanned partition | A leader is recorded for {n} scanned partitions',
     '已读取的分区中，{n} 个有 Leader 记录',
   ],
-  outdated: [
-    'The cluster state in ZooKeeper may be out of date',
-    'ZooKeeper 中的集群状态可能已过时',
-  ],
+  outdated: ['The cluster state in ZooKeeper may be out of date', 'ZooKeeper 中的集群状态可能已过时'],
   kraftController: ['KRaft controller {id}, registered {age} ago', 'KRaft Controller {id}，注册于 {age}前'],
   controls: ['broker {id}, elected {age} ago', 'Broker {id}，{age}前当选'],
   clusterId: [

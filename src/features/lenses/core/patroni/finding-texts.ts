@@ -212,7 +212,13 @@ const FINDINGS = {
     confidence: 'confirmed',
     title: ['A switchover to {to} is scheduled', '已计划切换到 {to}'],
     text: ['The switchover is scheduled for {at}.', '计划切换时间为 {at}。'],
-    steps: [['To cancel the switchover, run this command.', '如需取消切换，请执行以下命令。', 'patronictl flush {cluster} switchover']],
+    steps: [
+      [
+        'To cancel the switchover, run this command.',
+        '如需取消切换，请执行以下命令。',
+        'patronictl flush {cluster} switchover',
+      ],
+    ],
   },
   pendingRestart: {
     tone: 'note',

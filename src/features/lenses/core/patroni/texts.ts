@@ -89,7 +89,13 @@ export const PATRONI_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
       'Leader 锁，记录当前主库所在的成员。如需切换主库，请使用 patronictl switchover。',
     ],
   ],
-  ['members', ['Contains one ephemeral znode for each running Patroni member.', '每个运行中的 Patroni 成员在此注册一个临时节点。']],
+  [
+    'members',
+    [
+      'Contains one ephemeral znode for each running Patroni member.',
+      '每个运行中的 Patroni 成员在此注册一个临时节点。',
+    ],
+  ],
   [
     'members/{member}',
     [
@@ -113,7 +119,10 @@ export const PATRONI_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ],
   [
     'failover',
-    ['The pending switchover or failover request. This znode is empty if there is no request.', '待执行的主备切换或故障转移请求，没有请求时为空。'],
+    [
+      'The pending switchover or failover request. This znode is empty if there is no request.',
+      '待执行的主备切换或故障转移请求，没有请求时为空。',
+    ],
   ],
   [
     'sync',

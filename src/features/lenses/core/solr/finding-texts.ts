@@ -7,7 +7,10 @@ export const SOLR_FINDING_TEXTS = {
   nodeGone: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['Solr node {nodes} is not in live_nodes | Solr nodes {nodes} are not in live_nodes', 'Solr 节点 {nodes} 不在 live_nodes 中'],
+    title: [
+      'Solr node {nodes} is not in live_nodes | Solr nodes {nodes} are not in live_nodes',
+      'Solr 节点 {nodes} 不在 live_nodes 中',
+    ],
     text: [
       'The replicas on an offline Solr node are unavailable, even if their published state is still “active”. Replicas that are still published as active: {active} of {replicas}.',
       '离线 Solr 节点上的 {replicas} 个副本均不可用，尽管有 {active} 个副本记录的状态仍为 active。',
@@ -33,7 +36,10 @@ export const SOLR_FINDING_TEXTS = {
   nodeRestarting: {
     tone: 'note',
     confidence: 'inferred',
-    title: ['Solr node {nodes} may be restarting | Solr nodes {nodes} may be restarting', 'Solr 节点 {nodes} 可能正在重启'],
+    title: [
+      'Solr node {nodes} may be restarting | Solr nodes {nodes} may be restarting',
+      'Solr 节点 {nodes} 可能正在重启',
+    ],
     text: [
       'The Solr node is not in live_nodes, and appears to have shut down cleanly less than {grace} ago. If it stays offline, this finding becomes an error. | The Solr nodes are not in live_nodes, and appear to have shut down cleanly less than {grace} ago. If they stay offline, this finding becomes an error.',
       '该 Solr 节点不在 live_nodes 中，推测是在最近 {grace}内正常关闭的。如果一直未恢复，此项会升级为错误。',
@@ -99,7 +105,10 @@ export const SOLR_FINDING_TEXTS = {
   noConfig: {
     tone: 'wrong',
     confidence: 'confirmed',
-    title: ['The configset of collection {names} is missing | The configsets of collections {names} are missing', 'Collection {names} 的配置集不存在'],
+    title: [
+      'The configset of collection {names} is missing | The configsets of collections {names} are missing',
+      'Collection {names} 的配置集不存在',
+    ],
     text: [
       'Configset {config} does not exist under {configs}, so the collection’s cores will fail the next time they load. The configset may have been uploaded without Solr’s chroot. Ignore this finding if Solr stores its configsets on disk.',
       '{configs} 下没有配置集 {config}，相关 Core 下次加载时会失败。可能是上传配置集时漏掉了 Solr 的 chroot。如果 Solr 的配置集存放在本地磁盘上，可忽略此项。',
@@ -194,6 +203,9 @@ export const SOLR_FINDING_TEXTS = {
       'No collection uses the configset {names} | No collection uses the configsets {names}',
       '配置集 {names} 未被任何 Collection 使用',
     ],
-    text: ['Changes to an unused configset do not affect any existing collection.', '修改未使用的配置集不会影响任何现有 Collection。'],
+    text: [
+      'Changes to an unused configset do not affect any existing collection.',
+      '修改未使用的配置集不会影响任何现有 Collection。',
+    ],
   },
 } as const;

@@ -55,7 +55,12 @@ export const SOLR_TABLE_TEXTS = {
     key: 'replicas',
     title: ['Replicas', '副本'],
     subsets: { down: ['Not active', '非 active'] },
-    columns: { core: ['Core', 'Core', 'mono'], on: ['Solr node', 'Solr 节点', 'mono'], type: ['Type', '类型', 'text'], state },
+    columns: {
+      core: ['Core', 'Core', 'mono'],
+      on: ['Solr node', 'Solr 节点', 'mono'],
+      type: ['Type', '类型', 'text'],
+      state,
+    },
   },
   collections: {
     key: 'collections',
@@ -70,7 +75,13 @@ export const SOLR_TABLE_TEXTS = {
 } as const;
 
 export const SOLR_ZNODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
-  ['', ['The root znode of a SolrCloud cluster (the chroot in ZK_HOST).', 'SolrCloud 集群的根节点，即 ZK_HOST 中的 chroot 路径。']],
+  [
+    '',
+    [
+      'The root znode of a SolrCloud cluster (the chroot in ZK_HOST).',
+      'SolrCloud 集群的根节点，即 ZK_HOST 中的 chroot 路径。',
+    ],
+  ],
   [
     'live_nodes/**',
     [
@@ -118,27 +129,51 @@ export const SOLR_ZNODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
       'Collection {name} 各副本的 term，用于判断数据的新旧。只有 term 最大的副本才能成为 Leader。',
     ],
   ],
-  ['collections/{name}/counter', ['The counter that Solr uses to number the replicas of collection {name}.', '用于为 Collection {name} 的副本生成编号的计数器。']],
+  [
+    'collections/{name}/counter',
+    [
+      'The counter that Solr uses to number the replicas of collection {name}.',
+      '用于为 Collection {name} 的副本生成编号的计数器。',
+    ],
+  ],
   [
     'collections/{name}/collectionprops.json',
-    ['The properties of collection {name}, which the COLLECTIONPROP command sets.', 'Collection {name} 的属性，通过 COLLECTIONPROP 命令设置。'],
+    [
+      'The properties of collection {name}, which the COLLECTIONPROP command sets.',
+      'Collection {name} 的属性，通过 COLLECTIONPROP 命令设置。',
+    ],
   ],
   [
     'configs/{name}/**',
-    ['The configset {name}. After you edit the configset, reload the collections that use it.', '配置集 {name}。修改后，请重新加载使用该配置集的 Collection。'],
+    [
+      'The configset {name}. After you edit the configset, reload the collections that use it.',
+      '配置集 {name}。修改后，请重新加载使用该配置集的 Collection。',
+    ],
   ],
-  ['configs', ['The configsets, each of which contains a schema and solrconfig.xml.', '配置集，包含 Schema 和 solrconfig.xml。']],
+  [
+    'configs',
+    ['The configsets, each of which contains a schema and solrconfig.xml.', '配置集，包含 Schema 和 solrconfig.xml。'],
+  ],
   [
     'overseer_elect/leader',
-    ['Identifies the Overseer, which is the Solr node that writes the cluster state.', '记录当前的 Overseer。集群状态由 Overseer 负责写入。'],
+    [
+      'Identifies the Overseer, which is the Solr node that writes the cluster state.',
+      '记录当前的 Overseer。集群状态由 Overseer 负责写入。',
+    ],
   ],
   [
     'overseer_elect/**',
-    ['The Overseer election queue. The Solr node with the lowest sequence number is first.', 'Overseer 的选举队列，序号最小的 Solr 节点优先。'],
+    [
+      'The Overseer election queue. The Solr node with the lowest sequence number is first.',
+      'Overseer 的选举队列，序号最小的 Solr 节点优先。',
+    ],
   ],
   [
     'overseer/*queue*/**',
-    ['A queue of tasks for the Overseer. In a healthy cluster, the queue is almost empty.', '等待 Overseer 处理的任务队列，正常情况下几乎为空。'],
+    [
+      'A queue of tasks for the Overseer. In a healthy cluster, the queue is almost empty.',
+      '等待 Overseer 处理的任务队列，正常情况下几乎为空。',
+    ],
   ],
   [
     'overseer/**',
@@ -157,9 +192,18 @@ export const SOLR_ZNODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ],
   ['aliases.json', ['The collection aliases.', 'Collection 的别名。']],
   ['clusterprops.json', ['The cluster properties, such as urlScheme.', '集群属性，例如 urlScheme。']],
-  ['clusterstate.json', ['The state of all collections, in the legacy single-file format.', '旧版格式的集群状态，所有 Collection 共用此文件。']],
+  [
+    'clusterstate.json',
+    [
+      'The state of all collections, in the legacy single-file format.',
+      '旧版格式的集群状态，所有 Collection 共用此文件。',
+    ],
+  ],
   [
     '{roles.json,node_roles}/**',
-    ['The roles of the Solr nodes, which determine where data is stored and which Solr nodes are preferred as the Overseer.', 'Solr 节点的角色配置，决定哪些节点存放数据、哪些节点优先担任 Overseer。'],
+    [
+      'The roles of the Solr nodes, which determine where data is stored and which Solr nodes are preferred as the Overseer.',
+      'Solr 节点的角色配置，决定哪些节点存放数据、哪些节点优先担任 Overseer。',
+    ],
   ],
 ];

@@ -81,7 +81,14 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
       'The quota applies again if a znode is created at that path. You also cannot set a quota on an ancestor or descendant of that path.',
       '在该路径重新创建节点后，配额会再次生效。此外，该路径的祖先节点和子孙节点都无法再设置配额。',
     ],
-    steps: [['To delete the quota, run this command in zkCli.', '如需删除该配额，请在 zkCli 中执行以下命令。', 'delquota {name}', 'destructive']],
+    steps: [
+      [
+        'To delete the quota, run this command in zkCli.',
+        '如需删除该配额，请在 zkCli 中执行以下命令。',
+        'delquota {name}',
+        'destructive',
+      ],
+    ],
   },
   noSpare: {
     tone: 'risky',
@@ -95,7 +102,10 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
   evenVoters: {
     tone: 'note',
     confidence: 'confirmed',
-    title: ['{voters} voting members tolerate no more failures than {fewer} voting members', '{voters} 个投票成员的容错能力与 {fewer} 个相同'],
+    title: [
+      '{voters} voting members tolerate no more failures than {fewer} voting members',
+      '{voters} 个投票成员的容错能力与 {fewer} 个相同',
+    ],
     text: ['A quorum requires more than half of the voting members.', '集群需要过半的投票成员在线才能工作。'],
   },
   // The confidence of this finding is "inferred", not "confirmed". The problem occurs only if reconfig is enabled, and

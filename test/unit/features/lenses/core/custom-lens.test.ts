@@ -38,16 +38,16 @@ async function readWithLens(text: string, tree: TreeFixture, root: string, optio
 }
 
 test.each([
-  ['the manual', EXAMPLE],
-  ['version 1', readFileSync('test/vectors/stored/b32e56d/lenses/canal.json', 'utf8')],
-])('the lens from %s produces its table, answer and finding', async (_name, text) => {
+  ['the manual', EXAMPLE, 'No server is running destination stock'],
+  ['version 1', readFileSync('test/vectors/stored/b32e56d/lenses/canal.json', 'utf8'), 'Nobody runs stock'],
+])('the lens from %s produces its table, answer and finding', async (_name, text, title) => {
   expect(await readWithLens(text, CANAL_TREE, '/otter/canal')).toMatchObject({
     name: 'Canal',
     certain: true,
     answers: [{ answer: '10.0.6.1:11111' }],
     findings: [
       {
-        title: 'Nobody runs stock',
+        title,
         paths: ['/otter/canal/destinations/stock'],
         steps: [{ command: 'tail logs/stock/stock.log' }],
       },
@@ -94,25 +94,29 @@ test('values are decompressed and decoded, large numbers keep their digits, and 
 });
 
 test.each([
-  ['{\r\n"version": 1\r\n"name": "x"}', 'line 3 is no JSON: comma expected'],
-  ['', 'line 1 is no JSON'],
+  ['{\r\n"version": 1\r\n"name": "x"}', 'invalid JSON in line 3: comma expected'],
+  ['', 'invalid JSON in line 1'],
   ['['.repeat(100_000), 'nested too deeply'],
+  ['1', 'the top-level value must be an object'],
   [lensWith({ version: 2 }), 'version must be 1'],
   [lensWith({ recognise: undefined }), 'recognise is missing'],
-  [lensWith({ tabels: [] }), 'tabels is not known; here may stand version, name'],
-  [lensWith({ questions: [{ ask: '?', path: '/a', show: 'name' }] }), 'questions[0].path lies below the root'],
+  [lensWith({ tabels: [] }), 'unknown field tabels. The valid fields are version, name'],
+  [lensWith({ questions: [{ ask: '?', path: '/a', show: 'name' }] }), 'questions[0].path must be relative'],
   [
     lensWith({ questions: [{ ask: '?', path: 'a/**', show: 'host' }] }),
-    'may have ** only in "nodes"; questions[0].show must be one of name',
+    'allowed only in the "nodes" section; questions[0].show must be one of name',
   ],
   [
     lensWith({ findings: [{ tone: 'note', title: 'x', path: 'a', where: 'size >' }] }),
-    'findings[0].where is no filter',
+    'invalid filter in findings[0].where',
   ],
-  [lensWith({ findings: [{ tone: 'note', title: 'x', path: 'a', where: 'not acl world' }] }), 'cannot ask for ACLs'],
-  [lensWith({ findings: [{ tone: 'note', title: '{job}', path: 'a/{id}' }] }), 'findings[0] uses {job}'],
+  [lensWith({ findings: [{ tone: 'note', title: 'x', path: 'a', where: 'not acl world' }] }), 'cannot test ACLs'],
+  [
+    lensWith({ findings: [{ tone: 'note', title: '{job}', path: 'a/{id}' }] }),
+    'findings[0] uses the placeholder {job}',
+  ],
 ])('an invalid lens file reports the location of the error (case %#)', (text, problem) =>
-  expect(parseCustomLensFile(text)).toContain(problem),
+  expect(parseCustomLensFile(text)).toMatchObject({ problem: { text: expect.stringContaining(problem) } }),
 );
 
 test('lens files load in common encodings, and an invalid file does not affect the others', async () => {
