@@ -240,6 +240,6 @@ test('inserts into 10,200 partitions leave a long log, many parts and many parti
   }
   for (const code of ['longLog', 'manyParts', 'manyPartitions']) await waitForFinding(recorder, code);
   expect((await waitForFinding(recorder, 'longLog')).steps).toMatchObject([
-    { text: { en: expect.stringContaining('furthest behind, ch2') } },
+    { text: { en: expect.stringContaining('replica ch2, which has the largest lag') } },
   ]);
 });

@@ -231,7 +231,9 @@ test('a hung node blocks the overseer election, and its replica is replaced afte
   await solr.call('DELETESTATUS', 'flush=true');
   await recorder.waitForProblems(['nodeGone']);
   await record('crashed', ['nodeGone']);
-  expect(getFindingByCode(await read(), 'nodeGone').text).toMatchObject({ en: expect.stringContaining('(1 of 1)') });
+  expect(getFindingByCode(await read(), 'nodeGone').text).toMatchObject({
+    en: expect.stringContaining('active: 1 of 1'),
+  });
 
   await solr.start(2);
   for (const command of listCommandsOfFinding(await read(), 'nodeGone')) await solr.runCommand(command);

@@ -16,8 +16,9 @@ import {
 
 /**
  * Text in both languages, or a plain string that needs no translation. It may contain untrusted znode names and values.
+ * `json` is the value that a table cell has in `--json` output, if that differs from the English text.
  */
-const LocalizedText = v.union([v.string(), v.object({ en: v.string(), zh: v.string() })]);
+const LocalizedText = v.union([v.string(), v.object({ en: v.string(), zh: v.string(), json: v.optional(v.string()) })]);
 export type LocalizedText = v.InferOutput<typeof LocalizedText>;
 
 const DetectedProduct = v.object({

@@ -3,7 +3,7 @@
 import type { LensCell, ReplicaSyncState, LensTable } from '../../contract.ts';
 import { getZnodeName } from '../../../../core/model/znode-path.ts';
 import { countExpectedNamesFound, type Lens } from '../kit/lens.ts';
-import { renderBilingualTemplate } from '../kit/phrases.ts';
+import { renderBilingualTemplate, renderCellLabel } from '../kit/phrases.ts';
 import {
   createLensQuestionAndAnswer,
   formatNamesOrNone,
@@ -147,9 +147,11 @@ function formatReplicaState(replica: ClickHouseReplica): LensCell {
   if (replica.isCloning) return renderBilingualTemplate(CLICKHOUSE_LABELS.cloning);
   if (replica.isLost) return createHighlightedCell('wrong', CLICKHOUSE_LABELS.lost);
   if (replica.active == null)
-    return replica.active === null ? createHighlightedCell('wrong', CLICKHOUSE_LABELS.inactive) : null;
+    return replica.active === null
+      ? { tone: 'wrong', text: renderCellLabel(CLICKHOUSE_LABELS.inactive, 'not active') }
+      : null;
   return isReplicaBehind(replica)
-    ? createHighlightedCell('risky', CLICKHOUSE_LABELS.behind)
+    ? { tone: 'risky', text: renderCellLabel(CLICKHOUSE_LABELS.behind, 'behind') }
     : renderBilingualTemplate(CLICKHOUSE_LABELS.active);
 }
 

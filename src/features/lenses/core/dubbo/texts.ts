@@ -164,7 +164,7 @@ export const DUBBO_FINDING_TEXTS = {
       '{n} 个提供者宕机后不会自动注销',
     ],
     text: [
-      'Provider {address} registered {name} with a persistent znode {age} ago. A persistent znode does not show whether the provider is running.',
+      'The provider registered {name} at {address} with a persistent znode {age} ago. A persistent znode does not show whether the provider is running.',
       '{address} 在 {age}前以持久节点注册了 {name}。无法根据持久节点判断提供者是否仍在运行。',
     ],
     steps: [

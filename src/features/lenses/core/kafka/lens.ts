@@ -4,7 +4,12 @@ import type { LensCell, ReplicaSyncState, LensQuestionAndAnswer, LensTable, Loca
 import { SECRET_MASK } from '../../../../core/values/secrets.ts';
 import { asInteger, asStringOrEmpty, flattenToDisplayFields, maskAndTruncateValue } from '../kit/fields.ts';
 import { countExpectedNamesFound, type Lens } from '../kit/lens.ts';
-import { formatLocalizedCounts, renderBilingualTemplate, formatLocalizedDuration } from '../kit/phrases.ts';
+import {
+  formatLocalizedCounts,
+  renderBilingualTemplate,
+  renderCellLabel,
+  formatLocalizedDuration,
+} from '../kit/phrases.ts';
 import {
   createLensQuestionAndAnswer,
   groupByKeys,
@@ -129,8 +134,8 @@ function buildAnswers({
 }
 
 function formatBrokerState({ name, node, owner }: KafkaBroker, { controller }: KafkaClusterState): LensCell {
-  if (node == null) return node === null ? createHighlightedCell('wrong', KAFKA_LABELS.gone) : null;
-  if (owner?.connected === false) return createHighlightedCell('wrong', KAFKA_LABELS.silent);
+  if (node == null) return node === null ? { tone: 'wrong', text: renderCellLabel(KAFKA_LABELS.gone, 'gone') } : null;
+  if (owner?.connected === false) return { tone: 'wrong', text: renderCellLabel(KAFKA_LABELS.silent, 'not connected') };
   return asStringOrEmpty(controller?.json['brokerid']) === name
     ? createHighlightedCell('leads', KAFKA_LABELS.controller)
     : renderBilingualTemplate(KAFKA_LABELS.registered);

@@ -37,6 +37,17 @@ export const renderBilingualTemplate = (
   zh: fillTemplate(zh, params, 'zh'),
 });
 
+/** Fills in the label of a table cell. `json` is the cell's released value in `--json` output, which scripts may match. */
+export const renderCellLabel = (
+  template: BilingualTemplate,
+  json: string,
+  params: LensTemplateParams = {},
+): LocalizedText => ({
+  en: fillTemplate(template[0], params, 'en'),
+  zh: fillTemplate(template[1], params, 'zh'),
+  json,
+});
+
 /** Joins texts with each language's separator. */
 export const joinLocalizedTexts = (
   parts: readonly LocalizedText[],

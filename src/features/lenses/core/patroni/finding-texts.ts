@@ -211,7 +211,7 @@ const FINDINGS = {
     tone: 'note',
     confidence: 'confirmed',
     title: ['A switchover to {to} is scheduled', '已计划切换到 {to}'],
-    text: ['The switchover is scheduled for {at}.', '计划切换时间为 {at}。'],
+    text: ['The scheduled time is {at}.', '计划切换时间为 {at}。'],
     steps: [
       [
         'To cancel the switchover, run this command.',

@@ -1,9 +1,9 @@
 /** Defines the lens for SolrCloud: Solr nodes, shards and their leaders, the overseer, and config sets. */
 
-import type { ReplicaSyncState, LensTable } from '../../contract.ts';
+import type { LensCell, ReplicaSyncState, LensTable } from '../../contract.ts';
 import { asObjectOrEmpty, flattenToDisplayFields } from '../kit/fields.ts';
 import { countExpectedNamesFound, type Lens } from '../kit/lens.ts';
-import { formatLocalizedCounts, renderBilingualTemplate } from '../kit/phrases.ts';
+import { formatLocalizedCounts, renderBilingualTemplate, renderCellLabel } from '../kit/phrases.ts';
 import { compareNamesNaturally } from '../kit/reader.ts';
 import {
   createLensQuestionAndAnswer,
@@ -114,11 +114,12 @@ function buildNodesTable(cloud: SolrCloudState, allReplicas: readonly SolrReplic
     (name) => {
       const node = live?.get(name);
       const nodeReplicas = replicasByNode.get(name) ?? [];
-      const role =
+      const role: LensCell =
         name === getOverseerName(cloud)
-          ? createHighlightedCell('leads', SOLR_LABELS.overseer)
+          ? { tone: 'leads', text: renderCellLabel(SOLR_LABELS.overseer, 'overseer') }
           : renderBilingualTemplate(SOLR_LABELS.live);
-      const state = live && (live.has(name) ? role : createHighlightedCell('wrong', SOLR_LABELS.gone));
+      const state: LensCell | undefined =
+        live && (live.has(name) ? role : { tone: 'wrong', text: renderCellLabel(SOLR_LABELS.gone, 'gone') });
       return {
         path: node?.path ?? null,
         session: node?.session,
@@ -166,7 +167,9 @@ function buildTables(cloud: SolrCloudState, shards: readonly SolrShard[]): LensT
           core: name,
           on: node,
           type,
-          state: isGone ? createHighlightedCell('wrong', SOLR_LABELS.goneBut, { state }) : published,
+          state: isGone
+            ? { tone: 'wrong' as const, text: renderCellLabel(SOLR_LABELS.goneBut, `gone, says ${state}`, { state }) }
+            : published,
         },
       };
     }),

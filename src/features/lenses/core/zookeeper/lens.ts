@@ -8,7 +8,12 @@ import { parseQuotaLimitsPath, parseQuota, QUOTA_ROOT, getQuotaStatsPath } from 
 import { WILDCARD_HOSTS, parseMemberConfigLine, type EnsembleMember } from '../../../../core/model/server-address.ts';
 import { CONFIG_NODE_PATH, joinPath } from '../../../../core/model/znode-path.ts';
 import type { Lens } from '../kit/lens.ts';
-import { formatLocalizedCounts, renderBilingualTemplate, formatByteSizeInSiUnits } from '../kit/phrases.ts';
+import {
+  formatLocalizedCounts,
+  renderBilingualTemplate,
+  renderCellLabel,
+  formatByteSizeInSiUnits,
+} from '../kit/phrases.ts';
 import {
   createLensQuestionAndAnswer,
   createLensFindingFactory,
@@ -117,7 +122,7 @@ export const zooKeeperLens: Lens = {
             path,
             cells: {
               of: name,
-              measure: renderBilingualTemplate(ZOOKEEPER_LENS_LABELS[measure]),
+              measure: renderCellLabel(ZOOKEEPER_LENS_LABELS[measure], measure === 'count' ? 'nodes' : 'bytes'),
               kind: renderBilingualTemplate(isHard ? ZOOKEEPER_LENS_LABELS.hard : ZOOKEEPER_LENS_LABELS.soft),
               used,
               limit: maxValue,

@@ -72,7 +72,7 @@ describe('recognition', () => {
     );
     expect(formatLocksTable(report)).toMatch(/^\/locks\/a +lock \[inferred\] /m);
     expect(formatLockFindingsAndWarnings(report)).toMatch(
-      /^\/locks\/a\/job-0000000001 is persistent.* \[inferred\]\n$/,
+      /^\/locks\/a\/job-0000000001 is a persistent znode.* \[inferred\]\n$/,
     );
     expect(toLockJson(report.found[0]!, report.findings)).toMatchObject({
       confidence: 'inferred',

@@ -152,7 +152,7 @@ it('measures a log that is too long to list without its cversion (ClickHouse/Cli
     [`${EVENTS}/replicas/ch1/log_pointer`]: createPersistentZnodeFixture('21000'),
     [`${CH2}/log_pointer`]: createPersistentZnodeFixture('6'),
   });
-  expect(says['longLog']).toMatch(/has 21,000 entries.*furthest behind, ch2/);
+  expect(says['longLog']).toMatch(/has 21,000 entries.*replica ch2, which has the largest lag/);
   const replicas = rows('replicas').filter(({ table }) => table === 'default.events');
   expect([whole, Object.fromEntries(replicas.map((row) => [row['replica'], row['toCopy']]))]).toEqual([
     true,
@@ -166,7 +166,7 @@ it('shows what accounts for the znodes (ClickHouse/ClickHouse#54968)', async () 
     createSequentialZnodeFixtures(`${EVENTS}/replicas/ch1/parts/all_`, 10_000),
     createSequentialZnodeFixtures(`${EVENTS}/block_numbers/`, 1_100),
   );
-  expect(says['manyPartitions']).toMatch(/has had 1,101 partitions.*by month/);
+  expect(says['manyPartitions']).toMatch(/has 1,101 partitions.*per month/);
   expect(says['manyParts']).toContain('default.events (ch1) has 10,002 parts');
   expect(answers[2]).toMatchObject({ answer: expect.stringContaining('default.events: 11,109'), path: EVENTS });
 });
@@ -175,7 +175,7 @@ it('reports a mutation that is unfinished after a day, without advising to kill 
   const { findings } = await readLensReportSummary('clickhouse', BROKEN, { atMs: FIXTURE_NOW_MS + 48 * HOUR_MS });
   expect(findings.find(({ code }) => code === 'oldMutation')).toMatchObject({
     confidence: 'inferred',
-    text: expect.stringContaining('waiting for ch2'),
+    text: expect.stringContaining('has not finished on ch2'),
     steps: [{ command: 'SELECT * FROM system.mutations WHERE NOT is_done' }],
   });
 });

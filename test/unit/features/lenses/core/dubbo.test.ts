@@ -24,18 +24,18 @@ test.each([
   [
     'apache/dubbo 2972: the znode of a provider is lost',
     'noProvider',
-    /StockService has consumers and no provider\. Calls from orders fail/,
+    /StockService has consumers but no provider\. Calls from orders fail/,
   ],
   [
     'apache/dubbo 3920: a killed provider stays registered',
     'static',
-    /10\.0\.3\.17:20880 stays registered when it dies.*dynamic=true/,
+    /10\.0\.3\.17:20880 will stay registered if it crashes.*dynamic=true/,
   ],
   ['apache/dubbo 3785: a provider is registered twice', 'twice', /10\.0\.3\.17:20880 is registered twice/],
   [
     'a consumer requests another version',
     'mismatch',
-    /Requested by mobile: version 2\.0\.0\. Offered: version 1\.0\.0 over dubbo/,
+    /\(mobile\) request version 2\.0\.0\. The providers offer version 1\.0\.0 over dubbo/,
   ],
 ])('the Dubbo lens reports the problem: %s', async (_name, code, text) =>
   expect((await readLensReportSummary('dubbo', BROKEN_PRODUCT_TREES.dubbo)).says[code]).toMatch(text),
@@ -86,9 +86,9 @@ describe('application-level registration', () => {
 
   test('a mapping alone does not count as a provider', async () => {
     const report = await readLensReportSummary('dubbo', loadProductRecording('dubbo-unexported-local').scene);
-    expect(report.headline).toBe('1 interface has a provider, 1 interface has a running application');
+    expect(report.headline).toBe('1 interface has a provider, 1 interface is mapped to a running application');
     expect(report.findings).toMatchObject([{ code: 'unverified', tone: 'note', confidence: 'unknown' }]);
-    expect(report.answers[1]?.answer).toBe('not known');
+    expect(report.answers[1]?.answer).toBe('unknown');
   });
 
   test('a registry group is recognised by its instances, which are not counted as interfaces', async () => {

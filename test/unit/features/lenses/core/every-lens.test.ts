@@ -62,7 +62,7 @@ describe.each(IDS)('the %s lens', (id) => {
   test('finds no problem in a healthy tree, and answers every question', async () => {
     const { codes, certain, whole, answers } = await readLensReportSummary(id, HEALTHY_PRODUCT_TREES[id]);
     expect({ codes, certain, whole }).toEqual({ codes: [], certain: true, whole: true });
-    expect(answers.map(({ answer }) => answer)).not.toContain('not known');
+    expect(answers.map(({ answer }) => answer)).not.toContain('unknown');
   });
 
   test('reports no false problem for an unreadable znode, an exhausted budget or a file without ephemerals', async () => {
@@ -254,6 +254,18 @@ test('a tree rebuilt from logs alone is reported as partial, without other findi
     whole: false,
   });
 });
+
+test.each([
+  ['kafka', 'brokers', 'gone', /^2 +offline /m],
+  ['solr', 'nodes', 'gone', / offline /],
+] as const)(
+  'the %s table "%s" keeps its released JSON state beside the displayed label',
+  async (id, key, json, shown) => {
+    const report = (await readFixtureReport(id, BROKEN_PRODUCT_TREES[id]))!;
+    expect(toLensReportJson(report).tables[key]?.map(({ cells }) => cells['state'])).toContain(json);
+    expect(formatFullLensTable(report.tables.find((table) => table.key === key)!)).toMatch(shown);
+  },
+);
 
 test('a lens read rejects when it is cancelled', async () => {
   const abort = new AbortController();

@@ -39,8 +39,10 @@ describe('HDFS', () => {
     expect(says).toEqual(states);
     expect(await readLensReportSummary('hdfs', scene)).toMatchObject({
       headline: 'Automatic failover is not working in lake',
-      answers: [{ answer: 'not known' }],
-      says: { noSuccessor: expect.stringMatching(/was nn1 \(localhost:\d+\)\. It is still active if only/) },
+      answers: [{ answer: 'unknown' }],
+      says: {
+        noSuccessor: expect.stringMatching(/was nn1 \(localhost:\d+\)\. If only .* that NameNode is still active/),
+      },
     });
   });
 
@@ -60,7 +62,7 @@ describe('HDFS', () => {
     const [finding] = (await readLensReportSummary('hdfs', loadProductRecording('hdfs-fencing').scene)).findings;
     expect(finding?.title).toMatch(/^nn2 .* holds the lock of nameservice lake, but has not fenced nn1/);
     expect(finding?.steps.filter(({ destructive }) => destructive)).toMatchObject([
-      { text: expect.stringMatching(/Only if the edit log is on JournalNodes/) },
+      { text: expect.stringMatching(/only if the edit log is stored on JournalNodes/) },
     ]);
   });
 
@@ -219,6 +221,6 @@ describe('YARN', () => {
     const partial = await readFixtureReport('yarn', scene, {
       denied: (path) => path === `${YARN_APP_ROOT}/HIERARCHIES/2`,
     });
-    expect(partial?.answers.at(-1)?.answer).toMatchObject({ en: 'not known' });
+    expect(partial?.answers.at(-1)?.answer).toMatchObject({ en: 'unknown' });
   });
 });

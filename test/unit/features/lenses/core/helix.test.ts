@@ -66,7 +66,9 @@ test.each(['healthy', 'broken'])(
 test('findings name the replica, and only a pending transition is inferred', async () => {
   const { says, findings } = await readLensReportSummary('helix', BROKEN_PRODUCT_TREES.helix);
   expect(says['errorState']).toContain('--zkSvr HOST:2181 --resetPartition helix-shop node1_7000 stock stock_0');
-  expect(says['stuckMessage']).toContain('node2_7000 has not moved segment5 from OFFLINE to ONLINE in 5 min');
+  expect(says['stuckMessage']).toContain(
+    'node2_7000 has not completed the transition of segment5 from OFFLINE to ONLINE after 5 min',
+  );
   expect(findings.filter(({ confidence }) => confidence !== 'confirmed')).toMatchObject([{ code: 'stuckMessage' }]);
 });
 

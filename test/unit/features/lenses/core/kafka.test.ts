@@ -103,7 +103,7 @@ describe('restarts', () => {
   test('a broker id that is held by a disconnected session names the session and its expiry', async () => {
     const owners = new Map([[2n, { address: null, connected: false, expiresAtMs: FIXTURE_NOW_MS + 12_000 }]]);
     const { says, findings } = await readLensReportSummary('kafka', HEALTHY_PRODUCT_TREES.kafka, { owners });
-    expect(says['staleSession']).toMatch(/^Broker id 2 .*NodeExists until the session expires, in 12 s/);
+    expect(says['staleSession']).toMatch(/^Broker ID 2 .*The session expires in 12 s.*NodeExists/);
     expect(findings).toMatchObject([{ session: 2n, paths: ['/kafka/brokers/ids/2'] }]);
   });
 });
@@ -216,7 +216,7 @@ describe('destructive steps', () => {
     const { says, headline } = await readLensReportSummary('kafka', BROKEN_PRODUCT_TREES.kafka);
     expect(headline).toBe('1 of 16 partitions has no leader');
     expect(says['offline']).toMatch(
-      /Last in sync for orders-1: broker 2\..*10\.0\.4\.11:9093 --election-type UNCLEAN --topic orders --partition 1/,
+      /Last in-sync replicas \(ISR\) of orders-1: broker 2\..*10\.0\.4\.11:9093 --election-type UNCLEAN --topic orders --partition 1/,
     );
     expect(await listDestructiveFindings(load('stopped'))).toEqual([]);
     expect(await listDestructiveFindings(load('offline'), { hasEphemerals: false })).toEqual([]);
@@ -254,7 +254,7 @@ describe('migration to KRaft', () => {
       ...load('migrated'),
       ...createKafkaTopicTree('t', [[[1, 2], -1, [1]]]),
     });
-    expect(report?.headline).toMatchObject({ en: 'ZooKeeper may no longer have the current state of this cluster' });
+    expect(report?.headline).toMatchObject({ en: 'The cluster state in ZooKeeper may be out of date' });
     expect(report?.findings[0]).toMatchObject({ code: 'offline', confidence: 'inferred' });
   });
 });

@@ -90,7 +90,7 @@ describe('the Patroni lens on recordings', () => {
 
   it('explains why no replica is promoted (patroni/patroni#2151)', async () => {
     expect((await readRecording('behind')).says['nobodyFit']).toMatch(
-      /pg1 is [\d.]+ MB behind, and maximum_lag_on_failover allows 1.05 MB.*start pg2.*patronictl failover orders --candidate pg1/,
+      /pg1 is [\d.]+ MB behind the leader, but maximum_lag_on_failover is 1.05 MB.*start pg2.*patronictl failover orders --candidate pg1/,
     );
   });
 
@@ -102,7 +102,7 @@ describe('the Patroni lens on recordings', () => {
 
   it('names the scheduled switchover and the synchronous standby', async () => {
     const { says, answers, rows } = await readRecording('scheduled');
-    expect(says['scheduled']).toMatch(/A switchover to pg\d is scheduled\. It is due at 2099/);
+    expect(says['scheduled']).toMatch(/A switchover to pg\d is scheduled\. The scheduled time is 2099/);
     expect(answers[1]?.answer).toBe(rows('members').find(({ role }) => role === 'Sync Standby')?.['member']);
   });
 

@@ -11,10 +11,14 @@ import { readLensReportSummary } from './support.ts';
 
 describe('the /zookeeper lens', () => {
   test.each([
-    ['apache/zookeeper 934: a quota stops nobody', 'softLimit', /\/app has 6 of 4 nodes\. Servers only log/],
-    ['apache/zookeeper 938: a quota outlives its node', 'orphanQuota', /left on \/old.*delquota \/old/],
-    ['bitnami/bitnami-docker-zookeeper 34: no quorum with 0.0.0.0', 'anyAddress', /^Server 1 has a wildcard/],
-    ['pravega/zookeeper-operator 66: a member stays observer', 'noSpare', /Voters: 2 of 3/],
+    ['apache/zookeeper 934: a quota stops nobody', 'softLimit', /\/app uses 6 of 4 znodes\. The servers only log/],
+    ['apache/zookeeper 938: a quota outlives its node', 'orphanQuota', /still set on \/old.*delquota \/old/],
+    [
+      'bitnami/bitnami-docker-zookeeper 34: no quorum with 0.0.0.0',
+      'anyAddress',
+      /^Server 1 is configured with a wildcard/,
+    ],
+    ['pravega/zookeeper-operator 66: a member stays observer', 'noSpare', /3 members, of which 2 can vote/],
   ])('reports the problem of %s', async (_name, code, pattern) =>
     expect((await readLensReportSummary('zookeeper', BROKEN_PRODUCT_TREES.zookeeper)).says[code]).toMatch(pattern),
   );

@@ -100,7 +100,9 @@ describe('restarts', () => {
   });
 
   test('a crashed node is an error immediately, because its replicas are still marked as active', async () => {
-    expect((await readLensReportSummary('solr', load('crashed'))).says['nodeGone']).toContain('still active (1 of 1)');
+    expect((await readLensReportSummary('solr', load('crashed'))).says['nodeGone']).toContain(
+      'still published as active: 1 of 1',
+    );
   });
 
   test.each([

@@ -33,7 +33,7 @@ test.each([
 });
 
 test.each([
-  ['no problems', [], 'No problems as of 09:23', 'Not scanned since 09:23'],
+  ['no problems', [], 'No problems as of 09:23', 'Last scan: 09:23'],
   ['a problem', [{ tone: 'wrong' }], '1 finding as of 09:23', '1 finding as of 09:23'],
 ])('a check that found %s shows its time and becomes stale', async (_result, findings, fresh, stale) => {
   const atMs = new Date(2026, 11, 26, 9, 23).getTime();
