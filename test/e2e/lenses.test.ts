@@ -49,23 +49,27 @@ const WIDE_NODES = {
 };
 const EXPECTED_FINDINGS = {
   ClickHouse: [
-    'Metadata of default.drafts is missing',
-    'The log of default.events has 10,001 entries',
-    'has had 1,101 partitions',
+    'The metadata of default.drafts is missing',
+    'The replication log of default.events has 10,001 entries',
+    'has 1,101 partitions',
     'default.visits (ch2) is marked as lost',
   ],
-  Dubbo: ['StockService has consumers and no provider', 'stays registered when it dies', 'is registered twice'],
-  Solr: ['Shard reviews/shard1 has no leader', 'is not among the live nodes', 'The config set of reviews is missing'],
-  HDFS: [
-    'No failover controller holds the lock of nameservice lake',
-    'but has not fenced nn1',
-    'No failover controller has joined the election of nameservice new',
+  Dubbo: ['StockService has consumers but no provider', 'will stay registered if it crashes', 'is registered twice'],
+  Solr: [
+    'Shard reviews/shard1 has no leader',
+    'is not in live_nodes',
+    'The configset of collection reviews is missing',
   ],
-  YARN: ['No ResourceManager holds the lock', 'takes 950 kB in the state store'],
-  HBase: ['but tables cannot be changed', 'which is not registered', 'Replication peer dr is disabled'],
-  Patroni: ['No member is healthy enough to be promoted', 'maximum_lag_on_failover allows'],
-  Helix: ['stock_0 has a replica in ERROR'],
-  ZooKeeper: ['The soft quota of /app is exceeded', 'A quota is left on /old'],
+  HDFS: [
+    'No failover controller (ZKFC) holds the election lock of nameservice lake',
+    'but has not fenced nn1',
+    'No failover controller (ZKFC) has joined the election of nameservice new',
+  ],
+  YARN: ['No ResourceManager holds the election lock', 'uses 950 kB in the state store'],
+  HBase: ['you cannot alter tables', 'which is not registered', 'Replication peer dr is disabled'],
+  Patroni: ['No member is healthy enough to be promoted', 'but maximum_lag_on_failover is'],
+  Helix: ['stock_0 has a replica in the ERROR state'],
+  ZooKeeper: ['The soft quota of /app is exceeded', 'A quota is still set on /old'],
 };
 
 const view = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
@@ -111,9 +115,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     await getViewSummary(page, '1 of 16 partitions has no leader').waitFor();
     await thirdBroker.kill();
     await page.locator('.page > header').getByRole('button', { name: 'Refresh' }).click();
-    await page.getByText('NodeExists until the session expires').waitFor();
+    await page.getByText('with the same ID fails with NodeExists').waitFor();
     expect(await view(page, 'Kafka').innerText()).toMatch(
-      /Broker 2 is not registered.*Broker id 3 is held by a session without a connection.*carts-v1 has been marked.*SCRAM-SHA-512\s+•/s,
+      /Broker 2 is not registered.*Broker ID 3 is held by a disconnected session.*carts-v1 has been marked.*SCRAM-SHA-512\s+•/s,
     );
     await captureScreenshotVariants(app, page, 'lens-kafka');
     await page.getByRole('listitem').filter({ hasText: 'orders-1 is offline' }).getByRole('button').click();
@@ -128,7 +132,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
       .getByRole('button', { name: /state$/ })
       .click();
     expect(await page.getByRole('note', { name: 'About this znode' }).innerText()).toMatch(
-      /leader -1 means offline.*orders-1 is offline/s,
+      /leader of -1 means that the partition is offline.*orders-1 is offline/s,
     );
     await page.getByRole('tree').getByRole('img', { name: 'Partition orders-1 is offline' }).waitFor();
     await captureScreenshotVariants(app, page, 'lens-node');
@@ -153,13 +157,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     await page.reload();
     await page.getByText(/^Brokers? 2.* not registered$/).waitFor();
     await navigateToNode(page, '/kafka/config/users/billing');
-    await page.getByText('Its data is secret.').waitFor();
+    await page.getByText('This znode contains sensitive data.').waitFor();
     await page.getByText('••••••', { exact: true }).waitFor();
     await navigateToNode(page, '/hadoop-ha/lake/ActiveBreadCrumb');
     await page.getByText('nn1.lake.internal').first().waitFor();
     await getTreeRow(page, '/hadoop-ha/lake/ActiveBreadCrumb').click();
     await page.keyboard.press('Delete');
-    await page.getByRole('dialog').getByText('two could be active').waitFor();
+    await page.getByRole('dialog').getByText('two NameNodes could be active').waitFor();
     await captureScreenshotVariants(app, page, 'lens-delete');
   });
 
@@ -171,7 +175,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
       /```json\n(.*?)```/s.exec(readFileSync('docs/writing-a-lens.md', 'utf8'))![1]!,
     );
     writeFileSync(join(app.home, 'lenses', 'half.json'), '{"version": 1}');
-    for (const [name, findings] of Object.entries({ ...EXPECTED_FINDINGS, Canal: ['Nobody runs stock'] })) {
+    for (const [name, findings] of Object.entries({
+      ...EXPECTED_FINDINGS,
+      Canal: ['No server is running destination stock'],
+    })) {
       await showApplications(page);
       await view(page, 'Detected applications').getByRole('button', { name, exact: true }).click();
       for (const finding of findings) await view(page, name).getByText(finding).waitFor();
@@ -179,12 +186,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
       await captureScreenshotVariants(app, page, `lens-${name.toLowerCase()}`);
     }
     await showApplications(page);
-    await page.getByText('name is missing; recognise is missing').waitFor();
+    await page.getByText('the required field name is missing; the required field recognise is missing').waitFor();
     await captureScreenshotVariants(app, page, 'lens-products');
     await button(page, 'Patroni').click();
     const scenesByFinding = {
       'waiting for leader to bootstrap': loadProductRecording('patroni-wiped').scene,
-      'No replica could replace the leader': loadProductRecording('patroni-strict').scene,
+      'No replica can be promoted if the leader fails': loadProductRecording('patroni-strict').scene,
       'No member is healthy enough': BROKEN_PRODUCT_TREES.patroni,
     };
     for (const [finding, scene] of Object.entries(scenesByFinding)) {
@@ -216,20 +223,20 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
       out: expect.stringContaining('patronictl failover orders --candidate pg1'),
     });
     expect((await cli('lens', server(), '/hadoop-ha/lake/ActiveBreadCrumb', '--explain')).out).toMatch(
-      /^HDFS in \/hadoop-ha: The NameNode that was last active in lake.*hostname: nn1.lake.internal/s,
+      /^HDFS at \/hadoop-ha: The NameNode that was last active in lake.*hostname: nn1.lake.internal/s,
     );
     expect(await cli('lens', server(), '/fake')).toMatchObject({
       code: 1,
       out: '',
-      err: expect.stringContaining('nothing at /fake is recognised'),
+      err: expect.stringContaining('no application detected at /fake'),
     });
     await cli('export', server(), '/kafka', '-o', join(home, 'kafka.jsonl'));
     const fileResult = await cli('lens', '--file', join(home, 'kafka.jsonl'));
     expect(fileResult).toMatchObject({
       code: 1,
-      out: expect.stringMatching(/orders-1 is offline.*no ephemeral nodes/s),
+      out: expect.stringMatching(/orders-1 is offline.*no ephemeral znodes/s),
     });
-    expect(fileResult.out).not.toContain('gone');
+    expect(fileResult.out).not.toMatch(/\(offline\)|^\d+ +offline |not registered/m);
     expect(await cli('lens', suite.server.dataDir, '/kafka')).toMatchObject({
       code: 0,
       out: expect.stringMatching(/Brokers? 2.* not registered/),
@@ -250,16 +257,16 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     );
     const { page, app } = await suite.open(`${server()}/odd`, {}, VIEWPORT);
     await waitUntilConnected(page);
-    await sidebar(page, 'Find applications…').click();
-    await view(page, 'Detected applications').getByText('Scanned the usual paths').waitFor();
+    await sidebar(page, 'Scan for applications…').click();
+    await view(page, 'Detected applications').getByText('Scanned common paths').waitFor();
     // Only an application with a lens is "Not scanned". The look-alike znodes may count as plain locks or services.
     expect(await view(page, 'Detected applications').getByText('Not scanned').count()).toBe(0);
     await captureScreenshotVariants(app, page, 'lens-none');
     await navigateToNode(page, '/eu/kafka/controller_epoch');
     await sidebar(page, 'Kafka').click();
-    await button(page, 'Read all').waitFor();
+    await button(page, 'Read all znodes').waitFor();
     await captureScreenshotVariants(app, page, 'lens-partly');
-    await button(page, 'Read all').click();
+    await button(page, 'Read all znodes').click();
     await getViewSummary(page, 'All 5,104 partitions have a leader').waitFor();
     await page.getByRole('searchbox', { name: 'Filter tables' }).fill('RETENTION');
     await retryUntilPasses(async () =>
@@ -271,7 +278,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     for (const name of ['cluster', 'controller_epoch', 'isr_change_notification'])
       await suite.other.delete(`/odd/eu/kafka/${name}`, { recursive: true });
     await page.locator('.page > header').getByRole('button', { name: 'Refresh' }).click();
-    await page.getByText('is not detected at /eu/kafka').waitFor();
+    await page.getByText('was not detected at /eu/kafka').waitFor();
     await captureScreenshotVariants(app, page, 'lens-gone');
   });
 });

@@ -127,14 +127,16 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the Locks
     await page.getByText('nightly-report is held by a disconnected client').waitFor();
     await page.getByRole('button', { name: '/locks/nightly-report' }).click();
     const detail = page.getByRole('complementary', { name: 'nightly-report' });
-    await detail.getByText('No connection to any server').waitFor();
+    await detail.getByText('Not connected to any server', { exact: true }).waitFor();
     await captureScreenshotVariants(app, page, 'locks');
     expect(await findLowContrastTexts(page)).toEqual([]);
     expect(await findAxeViolations(page)).toEqual([]);
     // When the holder's session ends, the next waiter acquires the lock without any user action.
     await kazoo.run(END_SESSION_SCRIPT, { hosts: server.connectString, session: victimSession });
     await detail.getByRole('button', { name: /^worker-4 holds the lock/ }).waitFor();
-    await page.getByText(/^Possible deadlock: worker-\d and worker-\d wait for each other\s*Inferred$/).waitFor();
+    await page
+      .getByText(/^Possible deadlock: worker-\d and worker-\d are waiting for each other\s*Inferred$/)
+      .waitFor();
   });
 
   test('shows a deadlock as a cycle, and breaks a lock through the usual delete preview', async () => {
@@ -167,7 +169,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the Locks
       .getByRole('button', { name: '/jobs/export-lock' })
       .click();
     const detail = page.getByRole('complementary', { name: 'export-lock' });
-    await detail.getByText('These znodes only resemble this recipe').waitFor();
+    await detail.getByText('The type was inferred from the znode names').waitFor();
     expect(await detail.getByRole('button', { name: 'Force release…' }).count()).toBe(0);
     await captureScreenshotVariants(app, page, 'locks-inferred');
   });
@@ -178,7 +180,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the Locks
     await page.keyboard.type('Show services');
     await page.keyboard.press('Enter');
     await getViewSummary(page, '3 services, 3 instances').waitFor();
-    await page.getByText('inventory has no instance').waitFor();
+    await page.getByText('inventory has no instances').waitFor();
     await page.getByRole('button', { name: /9f2c41d0/ }).click();
     const detail = page.getByRole('complementary', { name: 'payment' });
     await detail.getByText('eu-west-1b').waitFor();
@@ -189,11 +191,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the Locks
     await page.getByRole('button', { name: 'Register…', exact: true }).click();
     await page.getByRole('dialog').getByLabel('Address').fill('10.0.3.17:8443');
     await page.keyboard.press('Enter');
-    await page.getByText('payment has 10.0.3.17:8443 registered 2 times').waitFor();
+    await page.getByText('10.0.3.17:8443 is registered 2 times for payment').waitFor();
     await kazoo.run(`
 zk.create('/dubbo/com.shop.Cart/consumers/consumer%3A%2F%2F10.0.3.40%2Fcom.shop.Cart', ephemeral=True, makepath=True)
 zk.create('/dubbo/mapping/com.shop.Cart', b'catalogue', makepath=True)`);
-    await page.getByText('It is unknown whether com.shop.Cart has a provider').waitFor();
+    await page.getByText('Cannot determine whether com.shop.Cart has a provider').waitFor();
     await page.getByRole('row', { name: /1 instance of catalogue/ }).waitFor();
     await captureScreenshotVariants(app, page, 'services-dubbo');
     await kazoo.delete('/dubbo', { recursive: true });

@@ -26,7 +26,7 @@ export const lensFileTranslations: BackendTranslations<typeof lensFileMessages> 
     tooManyEntries: '{field} 不能超过 {limit} 项',
     tooLong: '{field} 不能超过 {limit} 个字符',
     unclosedBracket: '{field} 中的括号未闭合',
-    recursiveWildcard: '{field} 不能包含 **，该通配符只能用在 nodes 中',
+    recursiveWildcard: '{field} 不能包含 **，该通配符只能用在 "nodes" 字段中',
     absolutePath: '{field} 必须是相对于应用根节点的路径。请去掉开头的斜杠',
     notPlainPath: '{field} 必须是普通路径，不能包含通配符或占位符',
     notChildName: '{field} 必须是子节点的名称，不能包含斜杠',
