@@ -167,7 +167,7 @@ it('shows what accounts for the znodes (ClickHouse/ClickHouse#54968)', async () 
     createSequentialZnodeFixtures(`${EVENTS}/block_numbers/`, 1_100),
   );
   expect(says['manyPartitions']).toMatch(/has 1,101 partitions.*per month/);
-  expect(says['manyParts']).toContain('default.events (ch1) has 10,002 parts');
+  expect(says['manyParts']).toContain('default.events (ch1) has 10,002 data parts');
   expect(answers[2]).toMatchObject({ answer: expect.stringContaining('default.events: 11,109'), path: EVENTS });
 });
 
