@@ -266,7 +266,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
       .first()
       .click();
     await page.getByRole('button', { name: '/mine/scheduler' }).click();
-    await page.getByText(/^Its session is connected to 127\.0\.0\.1:\d+$/).waitFor();
+    await page.getByText(/^Session connected to 127\.0\.0\.1:\d+$/).waitFor();
     await captureScreenshot(page, 'own-lock');
   });
 
