@@ -31,7 +31,7 @@ function checkNode() {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
   const [lowestMajor, lowestMinor] = NODE_LOWEST;
   if (major > lowestMajor || (major === lowestMajor && minor >= lowestMinor)) return;
-  fail(`this needs Node ${NODE_LOWEST.join('.')} or newer; this is ${process.versions.node}`);
+  fail(`Node ${NODE_LOWEST.join('.')} or later is required, but this is Node ${process.versions.node}. Upgrade Node`);
 }
 
 checkNode();
@@ -40,8 +40,8 @@ if (existsSync(at('src'))) {
   await buildAppIfStale();
 } else if (!existsSync(at('out/main/cli.js'))) {
   fail(
-    `the package in ${fileURLToPath(at('.'))} came without the built app, as it does from a git address when npm may run no scripts. ` +
-      'Install it again without --ignore-scripts (docs/install.md)',
+    `the package in ${fileURLToPath(at('.'))} does not contain the built app. This happens when npm installs from a git URL with scripts disabled. ` +
+      'Reinstall Zooscope without --ignore-scripts (see docs/install.md)',
   );
 }
 const starter = STARTERS.get(process.argv[2] ?? 'open');

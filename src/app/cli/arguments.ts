@@ -52,7 +52,7 @@ export function parseSourceArgument(text: string): string {
 export function parsePathArgument(text: string): string {
   const path = unescapeDisplayText(text);
   const problem = describeInvalidPath(path);
-  if (problem !== null) throw new InvalidArgumentError(`'${text}': ${problem}.`);
+  if (problem !== null) throw new InvalidArgumentError(`invalid path '${text}': ${problem}.`);
   return path;
 }
 
@@ -66,7 +66,9 @@ export function parseAuthArguments(texts: readonly string[]): readonly AuthArgum
     const at = text.indexOf(':');
     const scheme = text.slice(0, at);
     if (at < 1 || !/^[A-Za-z0-9._-]+$/.test(scheme))
-      throw new InvalidArgumentError('It must be SCHEME:CREDENTIALS, as in digest:user:password.');
+      throw new InvalidArgumentError(
+        'Credentials must have the form SCHEME:CREDENTIALS, for example digest:user:password.',
+      );
     return { scheme, credentials: text.slice(at + 1) };
   });
 }
@@ -82,13 +84,13 @@ export function readAuthFromEnv(
 ): readonly AuthArgument[] {
   const value = env[name] ?? '';
   const file = env[`${name}_FILE`] ?? '';
-  const lines = value !== '' || file === '' ? value.split(/\r?\n/) : readAuthFile(file);
+  const lines = value !== '' || file === '' ? value.split(/\r?\n/) : readAuthFile(file, `${name}_FILE`);
   return parseAuthArguments(lines.filter((line) => line !== ''));
 }
 
-function readAuthFile(file: string): readonly string[] {
+function readAuthFile(file: string, variable: string): readonly string[] {
   try {
-    return readPasswordFileLines(file, 'the file that it names');
+    return readPasswordFileLines(file, variable);
   } catch (error) {
     throw new InvalidArgumentError(getErrorMessage(error));
   }
@@ -102,7 +104,7 @@ function readAuthFile(file: string): readonly string[] {
 export function parseRateArgument(text: string): number {
   const rate = Number(text);
   if (!/^\d{1,9}(\.\d+)?$/.test(text) || rate <= 0)
-    throw new InvalidArgumentError('It must be a number of nodes a second, above 0.');
+    throw new InvalidArgumentError('The rate must be a positive number of znodes per second.');
   return rate;
 }
 
@@ -114,7 +116,7 @@ export function parseRateArgument(text: string): number {
 export function parseSecondsToMs(text: string): number {
   const seconds = Number(text);
   if (!/^\d{1,6}(\.\d+)?$/.test(text) || seconds < 0.1)
-    throw new InvalidArgumentError('It must be a number of seconds.');
+    throw new InvalidArgumentError('The value must be a number of seconds, at least 0.1.');
   return Math.round(seconds * 1000);
 }
 
@@ -126,7 +128,7 @@ export function parseSecondsToMs(text: string): number {
 export function parseByteLimitArgument(text: string): number {
   const bytes = Number(text);
   if (!/^\d{1,10}$/.test(text) || bytes < 1024 || bytes > MAX_REQUEST_BYTES)
-    throw new InvalidArgumentError(`It must be a number of bytes from 1024 to ${MAX_REQUEST_BYTES}.`);
+    throw new InvalidArgumentError(`The size must be a number of bytes from 1024 to ${MAX_REQUEST_BYTES}.`);
   return bytes;
 }
 
@@ -137,6 +139,7 @@ export function parseByteLimitArgument(text: string): number {
  */
 export function parsePort(text: string): number {
   const port = Number(text);
-  if (!/^\d{1,5}$/.test(text) || port > 65_535) throw new InvalidArgumentError('It must be a number from 0 to 65535.');
+  if (!/^\d{1,5}$/.test(text) || port > 65_535)
+    throw new InvalidArgumentError('The port must be a number from 0 to 65535.');
   return port;
 }

@@ -15,6 +15,7 @@ import { parseConnectString } from '../../core/client/connect-string.ts';
 import { sendFourLetterCommand } from '../../core/client/four-letter.ts';
 import { createPlainTcpAccessSettings, type AccessSettings } from '../contract/access.ts';
 import type { ConnectionProfile } from '../contract/connections.ts';
+import { networkMessages } from '../../core/messages/network.ts';
 import { isKeeperError, ZooError } from '../../core/model/errors.ts';
 import { toSingleLine } from '../../core/model/display-escape.ts';
 import { nodeJsClock } from '../../platform/runtime/node-clock.ts';
@@ -38,10 +39,13 @@ import type { EnsembleConnectionArguments } from './one-ensemble-options.ts';
 
 const SESSION_TIMEOUT_MS = 30_000;
 const LOGIN_PROBE_TIMEOUT_MS = 3_000;
-const LOGIN_REQUIRED_MESSAGE = 'the servers demand a login: say --sasl USER, --kerberos or --auth';
-/** Matches the error messages that the client reports when a server closes the connection without giving a reason. */
-const CONNECTION_DROPPED_PATTERN =
-  /: the (?:server closed the connection|connection was (?:reset|closed while sending))$/;
+const LOGIN_REQUIRED_MESSAGE = 'the servers require authentication. Use --sasl USER, --kerberos or --auth';
+/** The reasons that the client reports when a server closes the connection without an explanation. */
+const CONNECTION_DROPPED_REASONS = [
+  networkMessages.closedByServer(),
+  networkMessages.reset(),
+  networkMessages.brokenPipe(),
+];
 
 export interface CliEnsembleConnection {
   /** The connect string, from the command line or from the saved connection. */
@@ -78,11 +82,11 @@ export interface OpenEnsembleDeps {
 
 /** Returns the message that all commands print when no session could be established. */
 export function describeSessionFailure(ensemble: CliEnsembleConnection): string {
-  const reason = ensemble.describeFailure() ?? 'no server answered';
+  const reason = ensemble.describeFailure() ?? 'no server responded';
   if (ensemble.lacksLogin === true) return reason;
   return ensemble.client.state === 'authFailed'
-    ? `the login failed: ${reason}`
-    : `${ensemble.connect} cannot be reached: ${reason}`;
+    ? `authentication failed: ${reason}`
+    : `cannot connect to ${ensemble.connect}: ${reason}`;
 }
 
 /**
@@ -234,8 +238,8 @@ async function resolveTarget(
 }
 
 const withLikelyCause = (failure: string | null): string | null =>
-  failure !== null && CONNECTION_DROPPED_PATTERN.test(failure)
-    ? `${failure} (a server does so while it has no leader, and when this machine has used up maxClientCnxns)`
+  failure !== null && CONNECTION_DROPPED_REASONS.some(({ text }) => failure.endsWith(`: ${text}`))
+    ? `${failure} (the ensemble may have no leader, or this machine may have reached the maxClientCnxns limit)`
     : failure;
 
 function createServerQueryContext(

@@ -49,12 +49,12 @@ export const createEnsembleConnectionOptions = (): Option[] => [
   // may contain a password. It is validated later.
   new Option(
     '--auth <scheme:credentials>',
-    'such as digest:user:password; may be given again; or ZOOSCOPE_AUTH, one a line',
+    'credentials to add, such as digest:user:password (repeatable; default: the lines of $ZOOSCOPE_AUTH)',
   ).argParser((text: string, earlier: readonly string[] = []) => [...earlier, text]),
   ...createConnectionCliOptions(false),
   createPointInTimeOption(),
-  new Option('--timeout <seconds>', 'how long to wait for a connection (10)').argParser(parseSecondsToMs),
-  new Option('--json', 'print JSON, one object a line'),
+  new Option('--timeout <seconds>', 'connection timeout (default: 10)').argParser(parseSecondsToMs),
+  new Option('--json', 'print one JSON object per line'),
 ];
 
 /**

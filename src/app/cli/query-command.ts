@@ -14,7 +14,7 @@ import {
 import { looksLikeDataDirPath } from './server-files/data-dir-arguments.ts';
 
 const HELP_FOOTER =
-  '\nNothing is changed. Exit codes: 0 told, 1 not known, 2 wrong use, 130 interrupted. More in docs/';
+  '\nThis command is read-only.\nExit codes: 0 success, 1 not found or query failed, 2 usage error, 130 interrupted.\nDocumentation: docs/';
 
 export interface ReadOnlySubcommandDefinition<Options, Task> {
   readonly name: string;
@@ -54,7 +54,7 @@ export function addReadOnlySubcommand<Options extends RawEnsembleConnectionOptio
     .command(`${name} ${usesSavedConnection ? '' : '<connect> '}${argument}`.trim())
     .description(query.description)
     .allowExcessArguments(false)
-    .addHelpText('after', `${HELP_FOOTER}${query.page}.\n`);
+    .addHelpText('after', `${HELP_FOOTER}${query.page}\n`);
   addHelpExamples(command, query.examples ?? []);
   for (const option of [...query.options, ...createEnsembleConnectionOptions()])
     if (acceptsFiles || option.long !== '--at') command.addOption(option);
@@ -65,7 +65,9 @@ export function addReadOnlySubcommand<Options extends RawEnsembleConnectionOptio
       : command.args;
     try {
       if (!acceptsFiles && looksLikeDataDirPath(connect))
-        throw new InvalidArgumentError(`${name} asks running servers; of files, zooscope log tells who did what.`);
+        throw new InvalidArgumentError(
+          `${name} requires a running ensemble. To see session activity in a data directory, use "zooscope log".`,
+        );
       onParsed(query.readTask(argumentText, options), parseEnsembleConnectionArguments(connect, options, env));
     } catch (error) {
       if (error instanceof InvalidArgumentError) command.error(`error: ${error.message}`);

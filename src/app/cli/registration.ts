@@ -6,9 +6,9 @@ import type { CliRunContext } from './run-context.ts';
 
 /** The headings in `zooscope --help` that several features share. A feature may also use a heading of its own. */
 export const HELP_GROUPS = {
-  app: 'The app and the console:',
-  contents: 'What is there, and whose it is:',
-  localServers: 'Servers on this machine:',
+  app: 'App and console:',
+  contents: 'Inspection:',
+  localServers: 'Local servers:',
 } as const;
 
 /** The result of parsing a command line: plain data, with nothing opened yet. */

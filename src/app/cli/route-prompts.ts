@@ -27,8 +27,8 @@ async function promptOnTerminal(
   { kind, through, text, refused }: RoutePromptRequest,
   signal: CancelSignal,
 ): Promise<RoutePromptAnswer | null> {
-  const retryPrefix = refused ? 'This was not accepted. ' : '';
-  const prompt = `${retryPrefix}SSH to ${through} asks:\n${text} `;
+  const retryPrefix = refused ? 'Authentication failed. Try again.\n' : '';
+  const prompt = `${retryPrefix}SSH prompt from ${through}:\n${text} `;
   const answer =
     kind === 'hostKey' || kind === 'confirm'
       ? await terminal.prompt(prompt, signal)
@@ -41,7 +41,7 @@ async function promptOnTerminal(
  * continues.
  */
 function showNotice(terminal: Terminal, { through, text }: RoutePromptRequest, signal: CancelSignal): Promise<null> {
-  terminal.print(`SSH to ${through}: ${text}\n`);
+  terminal.print(`SSH message from ${through}: ${text}\n`);
   return new Promise((resolve) => {
     onCancel(signal, () => resolve(null));
   });

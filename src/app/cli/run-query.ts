@@ -51,7 +51,7 @@ export async function runQueryCommand<Ensemble extends CliEnsembleConnection>(
     const ensemble = await query.open();
     try {
       if (query.readsNodes && (await isChrootMissing(ensemble, signal))) {
-        printMessage(`the chroot ${escapeForDisplay(ensemble.client.chroot)} does not exist`);
+        printMessage(`the chroot ${escapeForDisplay(ensemble.client.chroot)} does not exist (NoNode)`);
         return EXIT_QUERY_FAILED;
       }
       const exitCode = await query.answer(ensemble, printMessage);
@@ -66,7 +66,7 @@ export async function runQueryCommand<Ensemble extends CliEnsembleConnection>(
     const { path } = query;
     printMessage(
       error instanceof KeeperError && error.code === 'NoNode' && path !== null
-        ? `${escapeForDisplay(path)} does not exist`
+        ? `znode ${escapeForDisplay(path)} does not exist (NoNode)`
         : error.message,
     );
     return error instanceof UsageError ? EXIT_USAGE : EXIT_QUERY_FAILED;

@@ -9,9 +9,9 @@ export function formatCount(count: number): string {
     .replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
-/** Formats a number of znodes, for example `1 node` or `2 nodes`. */
+/** Formats a number of znodes, for example `1 znode` or `2 znodes`. */
 export function formatNodeCount(count: number): string {
-  return `${formatCount(count)} ${count === 1 ? 'node' : 'nodes'}`;
+  return `${formatCount(count)} ${count === 1 ? 'znode' : 'znodes'}`;
 }
 
 /** Formats a size in powers of 1000, for example `512 bytes` or `1.5 MB`. */

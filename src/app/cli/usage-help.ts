@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import { formatConnectStringProblem } from '../../core/model/connect-string.ts';
 import { toSingleLine } from '../../core/model/display-escape.ts';
 import { PASSWORD_INPUT_HELP_TEXT } from './access/access-options.ts';
+import { suggestCommands, suggestOptionsBySynonym } from './command-suggestions.ts';
 import type { CommandSyntax, ParsedCommand } from './registration.ts';
 
 const LOGIN_PROBLEM = formatConnectStringProblem({ what: 'login', entry: '' });
@@ -19,30 +20,47 @@ export function groupCommandsInHelp(program: Command, syntaxes: readonly Command
   }
   program
     .configureHelp({ subcommandTerm: (command) => command.name() })
-    .addHelpText('after', '\n"zooscope help COMMAND" tells of one.');
+    .addHelpText('after', '\nRun "zooscope help COMMAND" for details and examples.');
 }
 
+const formatSuggestion = (names: readonly string[]): string => `Did you mean ${names.join(' or ')}?`;
+
 /**
- * Formats the error for an unknown command, with a suggestion or the list of valid commands.
+ * Formats the error for an unknown command, with a suggestion if there is one.
  *
  * @param known The syntax of every registered command.
  */
 export function formatUnknownCommandError(name: string, known: readonly CommandSyntax<ParsedCommand>[]): string {
   const [alternative] = known.flatMap((syntax) => syntax.suggestAlternative?.(name) ?? []);
-  const advice = alternative ?? `there are ${known.flatMap(({ names }) => names).join(', ')}`;
-  return `zooscope: unknown command '${toSingleLine(name)}'; ${advice}\n`;
+  const similar = suggestCommands(
+    name,
+    known.flatMap(({ names }) => names),
+  ).map((each) => `"${each}"`);
+  const advice =
+    alternative ?? (similar.length > 0 ? formatSuggestion(similar) : 'Run "zooscope --help" to list the commands.');
+  return `zooscope: unknown command '${toSingleLine(name)}'. ${advice}\n`;
+}
+
+/** Adds a suggestion to the error for an unknown option. A synonym takes precedence over a similar spelling. */
+function addOptionSuggestion(command: Command, parserError: string): string {
+  const [, problem, typed = ''] = /^(error: unknown option '(--[\w-]+)[^\n]*')/.exec(parserError) ?? [];
+  const names = command
+    .createHelp()
+    .visibleOptions(command)
+    .flatMap(({ long }) => long ?? []);
+  const synonyms = suggestOptionsBySynonym(typed, names);
+  if (synonyms.length > 0) return `${problem}. ${formatSuggestion(synonyms)}\n`;
+  return parserError.replace(/\n\((Did you mean .*)\)/, '. $1');
 }
 
 /**
  * Formats a parser error as one line. If arguments are missing or there are too many, the command's usage is appended.
  */
 export function formatUsageError(command: Command, parserError: string): string {
-  const text = redactPasswordOption(parserError)
-    .replace(/^error: /, 'zooscope: ')
-    .replace('\n(Did', ' (did');
+  const text = addOptionSuggestion(command, redactPasswordOption(parserError)).replace(/^error: /, 'zooscope: ');
   if (text.includes(LOGIN_PROBLEM)) return `${text.trimEnd()} ${LOGIN_ADVICE}\n`;
   if (!/^zooscope: (?:missing required|too many) argument/.test(text)) return text;
-  return `${text.replace(/\.?\n$/, '')}; usage: ${command.createHelp().commandUsage(command)}\n`;
+  return `${text.replace(/\.?\n$/, '')}. Usage: ${command.createHelp().commandUsage(command)}\n`;
 }
 
 /**

@@ -14,9 +14,9 @@ type Environment = Readonly<Record<string, string | undefined>>;
 /** The shell that is probably at the other end of a pipe on Windows. */
 export type WindowsShellKind = 'powershell5' | 'powershell7' | 'unknown';
 
-const OVERRIDE_HINT = 'Set ZOOSCOPE_RAW_PIPES=1 if the pipe keeps bytes unchanged';
+const OVERRIDE_HINT = 'If your shell passes bytes unchanged, set ZOOSCOPE_RAW_PIPES=1';
 const OUTPUT_WARNING =
-  'the output is not ASCII, and PowerShell may garble it. Write it to a file with -o FILE, use --json, or run the command in cmd';
+  'the output is not ASCII, and PowerShell may corrupt it. Use -o FILE or --json, or run the command in cmd';
 const LOST_CHARACTERS = 'Windows PowerShell replaces non-ASCII characters in a pipe with "?"';
 
 /**
@@ -99,16 +99,16 @@ export async function* checkPipedInput(
     // If any non-ASCII byte arrives, the shell is not replacing non-ASCII characters with "?".
     mayBeLossy &&= isAscii(chunk);
     if (mayBeLossy && chunk.includes('??')) {
-      const advice = `Pass the file by name instead. ${OVERRIDE_HINT}`;
+      const advice = `Pass the file name instead of using a pipe. ${OVERRIDE_HINT}`;
       throw new UsageError('FileFailed', `standard input contains "??", and ${LOST_CHARACTERS}. ${advice}`);
     }
     if (mayBeLossy && shouldWarn && chunk.includes('?')) {
-      warn(`standard input contains "?", and ${LOST_CHARACTERS}. Pass the file by name instead`);
+      warn(`standard input contains "?", and ${LOST_CHARACTERS}. Pass the file name instead of using a pipe`);
       shouldWarn = false;
     }
     last = chunk;
     yield chunk;
   }
   if (kind === 'value' && shell !== null && shell !== 'unknown' && last?.subarray(-2).toString() === '\r\n')
-    warn('the value ends with CR LF, which PowerShell adds to piped text. Use @FILE to store exact bytes');
+    warn('the data ends with CR LF, which PowerShell adds to piped text. Use @FILE to store exact bytes');
 }

@@ -43,11 +43,11 @@ const unavailable = (what: string): DesktopLaunchResult => ({ kind: 'missing', w
 /** Runs the desktop app until it exits, or returns why it cannot be run. */
 export async function runDesktopApp(options: DesktopLaunchOptions): Promise<DesktopLaunchResult> {
   const { machine, files, signal } = options;
-  if (!hasDisplay(machine)) return unavailable('there is no display for a window');
+  if (!hasDisplay(machine)) return unavailable('no display is available');
   if (!existsSync(files.desktopEntry)) return unavailable('the desktop app is not built');
   const isPackaged = basename(files.root) === 'app.asar';
   if (!isPackaged && !existsSync(join(files.root, 'node_modules', 'electron')))
-    return unavailable('the desktop app is not in this package (docs/install.md)');
+    return unavailable('the desktop app is not included in this package (see docs/install.md)');
   const executable = isPackaged
     ? process.execPath
     : (findElectronBinary(files, machine.env) ?? (await fetchElectron(options)));

@@ -28,13 +28,13 @@ export interface ElectronDownloadOptions {
 const DEFAULT_LIMITS: ElectronDownloadLimits = { progressIntervalMs: 5_000, stallMs: 60_000, totalMs: 1_200_000 };
 
 const HINT =
-  'to download from a mirror, set ELECTRON_MIRROR (docs/install.md); to skip the download, set ELECTRON_SKIP_BINARY_DOWNLOAD=1';
+  'to download from a mirror, set ELECTRON_MIRROR (see docs/install.md). To skip the download, set ELECTRON_SKIP_BINARY_DOWNLOAD=1';
 
 /** Runs the installer until it exits. If it fails, the reason is printed. */
 export async function downloadElectron(options: ElectronDownloadOptions): Promise<void> {
   const { machine, installer, print, signal, limits = DEFAULT_LIMITS } = options;
   const mirror = machine.env['ELECTRON_MIRROR'] ?? '';
-  print(`downloading Electron (about 120 MB, only once)${mirror === '' ? '' : ' from ELECTRON_MIRROR'}`);
+  print(`downloading Electron (about 120 MB, first run only)${mirror === '' ? '' : ' from ELECTRON_MIRROR'}`);
   if (mirror === '') print(HINT);
   // The installer does not report progress. Give it a new temporary directory, and measure the size of that directory
   // instead.
@@ -56,8 +56,8 @@ export async function downloadElectron(options: ElectronDownloadOptions): Promis
     });
     if (code === 0 || signal.aborted) return;
     const reason = progress.abandoned.aborted ? String(progress.abandoned.reason) : describeFailure(stderr);
-    print(`the download of Electron failed: ${reason}`);
-    print(mirror === '' ? HINT : 'check ELECTRON_MIRROR (docs/install.md)');
+    print(`cannot download Electron: ${reason}`);
+    print(mirror === '' ? HINT : 'check ELECTRON_MIRROR (see docs/install.md)');
   } finally {
     progress.stop();
     rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
@@ -82,8 +82,8 @@ function watchProgress(
       last = { bytes, atMs: nowMs };
       if (downloaded > 0) print(`downloaded ${(downloaded / 1e6).toFixed(1)} MB`);
     }
-    if (nowMs - last.atMs >= stallMs) abort.abort(`no data arrived for ${stallMs / 1_000} s`);
-    else if (nowMs - startMs >= totalMs) abort.abort(`it did not finish within ${totalMs / 1_000} s`);
+    if (nowMs - last.atMs >= stallMs) abort.abort(`no data received for ${stallMs / 1_000} s`);
+    else if (nowMs - startMs >= totalMs) abort.abort(`the download timed out after ${totalMs / 1_000} s`);
   }, progressIntervalMs);
   return { abandoned: abort.signal, stop: () => clearInterval(timer) };
 }
@@ -104,6 +104,6 @@ function measureDirectory(directory: string): number {
 
 /** Extracts the error message from the first line of the stack trace that the installer prints. */
 function describeFailure(stderr: string): string {
-  const message = /^\w*Error: (.+)/m.exec(stderr)?.[1] ?? 'the installer gave no reason';
-  return message === 'fetch failed' ? 'the server is unreachable' : message;
+  const message = /^\w*Error: (.+)/m.exec(stderr)?.[1] ?? 'the installer failed without an error message';
+  return message === 'fetch failed' ? 'the download server is unreachable' : message;
 }

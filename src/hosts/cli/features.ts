@@ -13,8 +13,7 @@ import { sessionsCli } from '../../features/sessions/cli/register.ts';
 import { transferCli } from '../../features/transfer/cli/register.ts';
 
 /**
- * The CLI registrations of all features. The order of this array determines how the "unknown command" error lists the
- * commands. The help text is sorted by each registration's `order` field instead.
+ * The CLI registrations of all features. The help text is sorted by each registration's `order` field.
  */
 export const CLI_FEATURES = [
   localEnsembleCli,

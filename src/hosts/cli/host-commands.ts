@@ -15,6 +15,7 @@ import {
   type ConnectionAccessArguments,
 } from '../../app/cli/access/access-options.ts';
 import { parseConnectArgument, parsePort } from '../../app/cli/arguments.ts';
+import { addHelpExamples } from '../../app/cli/help-examples.ts';
 import { createOperatingSystemAdapter } from '../../app/cli/host-system.ts';
 import { HELP_GROUPS, type CliCommandRegistration, type CommandSyntax } from '../../app/cli/registration.ts';
 import { createTerminationSignal } from '../../app/cli/run-context.ts';
@@ -91,12 +92,16 @@ export const serverCommandSyntax: CommandSyntax<ParsedServerCommand> = {
 };
 
 function addOpenCommand(program: Command, onParsed: (command: ParsedOpenCommand) => void): void {
-  program
+  const open = program
     .command('open', { isDefault: true })
-    .description('open the app: in its own window where that can be, else in the browser (the default)')
-    .argument('[file]', "an export or a server's data directory to look into")
+    .description('open the desktop app, or the browser version if the desktop app cannot start (default command)')
+    .argument('[file]', 'an export file or a ZooKeeper data directory to browse')
     .allowExcessArguments(false)
     .action((file?: string) => onParsed({ kind: 'open', ...(file === undefined ? {} : { file }) }));
+  addHelpExamples(open, [
+    ['Open the app', 'zooscope open'],
+    ['Browse an export file', 'zooscope open app.jsonl.gz'],
+  ]);
 }
 
 /**
@@ -107,21 +112,21 @@ function addOpenCommand(program: Command, onParsed: (command: ParsedOpenCommand)
 function resolveFileArgument(argument: string | undefined): { readonly file?: string } {
   if (argument === undefined) return {};
   const file = resolve(argument);
-  if (!existsSync(file)) throw new UsageError('FileFailed', `${argument}: there is no such file`);
+  if (!existsSync(file)) throw new UsageError('FileFailed', `cannot open ${argument}: no such file or directory`);
   return { file };
 }
 
 function addServeCommand(program: Command, onParsed: (command: ParsedServeCommand) => void): void {
   const serve = program
     .command('serve')
-    .description('serve the app to browsers, and print its address')
-    .option('--host <host>', 'name or address to listen on', parseHostArgument, '127.0.0.1')
-    .option('--port <port>', 'port to listen on; 0 for any free one', parsePort)
-    .option('--connect <hosts>', 'open this ensemble at start: host:port,host:port/chroot', parseConnectArgument)
+    .description('serve the app for use in a browser, and print its URL')
+    .option('--host <host>', 'host name or IP address to listen on', parseHostArgument, '127.0.0.1')
+    .option('--port <port>', 'port to listen on, or 0 for any free port (default: 7181 if free)', parsePort)
+    .option('--connect <hosts>', 'connection string of an ensemble to open at startup', parseConnectArgument)
     .addOption(
       new Option(
-        '--environment <which>',
-        'what it is marked as when it is new (production, unless it is on this machine)',
+        '--environment <name>',
+        'environment of the connection that --connect creates (default: production for remote servers)',
       ).choices(PROFILE_ENVIRONMENTS),
     )
     .allowExcessArguments(false)
@@ -136,6 +141,9 @@ function addServeCommand(program: Command, onParsed: (command: ParsedServeComman
         ...parseServeAccess(serve, connect, options),
       });
     });
+  addHelpExamples(serve, [
+    ['Serve the app on port 8080 and connect to an ensemble', 'zooscope serve --port 8080 --connect zk-1:2181'],
+  ]);
   for (const option of createConnectionCliOptions(false)) serve.addOption(option);
 }
 
@@ -148,11 +156,9 @@ function parseServeAccess(
     const access = parseConnectionCliOptions(options, '');
     if (access === null) return {};
     if (access.connection === null && connect === undefined)
-      throw new InvalidArgumentError(
-        '--tls, --ca, --cert, --key, --sasl and --ssh go with --connect, as do the options for Kerberos and Kubernetes.',
-      );
+      throw new InvalidArgumentError('the TLS, SASL, Kerberos, SSH and Kubernetes options require --connect.');
     if (access.connection !== null && connect !== undefined)
-      throw new InvalidArgumentError('--connection stands in place of --connect.');
+      throw new InvalidArgumentError('--connection and --connect cannot be combined.');
     return { access };
   } catch (error) {
     if (error instanceof InvalidArgumentError) serve.error(`error: ${error.message}`);
@@ -162,6 +168,7 @@ function parseServeAccess(
 
 function parseHostArgument(text: string): string {
   const host = text.replace(/^\[(.*)\]$/, '$1');
-  if (!/^[A-Za-z0-9_.:%-]+$/.test(host)) throw new InvalidArgumentError('It must be a host name or an address.');
+  if (!/^[A-Za-z0-9_.:%-]+$/.test(host))
+    throw new InvalidArgumentError('The value must be a host name or an IP address.');
   return host;
 }

@@ -30,7 +30,7 @@ export async function runOpenCommand(options: OpenCommandOptions): Promise<numbe
   const print = (line: string): void => stderr(`zooscope: ${line}\n`);
   const end = await runDesktopApp({ machine, files, print, signal, file: options.file });
   if (end.kind === 'ended') return end.exitCode;
-  print(`${end.what}: serving to the browser instead`);
+  print(`${end.what}. Starting the browser version instead`);
   try {
     return await runServeCommand({
       ...options,
@@ -52,7 +52,7 @@ export async function runOpenCommand(options: OpenCommandOptions): Promise<numbe
 async function addRunningAddress(error: UsageError, { dataDirectory, file }: OpenCommandOptions): Promise<UsageError> {
   const address = await readWebAppAddressFile(dataDirectory);
   if (address === null) return error;
-  const fileHint = file === undefined ? '' : `; choose "Open a file…" there for ${file}`;
+  const fileHint = file === undefined ? '' : `. To open ${file}, use "Open file…" in the running app`;
   return new UsageError(error.code, `Zooscope is already running at ${address}${fileHint}`);
 }
 

@@ -54,13 +54,13 @@ export interface ServeCommandOptions {
 export const DEFAULT_WEB_PORT = 7181;
 
 const FIRST_RUN_MESSAGE =
-  'zooscope: this is the first start: three servers with a sample tree are started, for you to explore. They stop with Zooscope, and later start only when you open them\n';
+  'zooscope: first run: starting a local ensemble of three servers with sample data. The ensemble stops when Zooscope exits, and starts again only when you open it\n';
 
 const LISTEN_ERROR_MESSAGES: Readonly<Record<string, string>> = {
-  EADDRINUSE: 'the port is taken',
-  EACCES: 'this port needs more rights',
-  EADDRNOTAVAIL: 'this machine does not have that address',
-  ENOTFOUND: 'that host name is not known',
+  EADDRINUSE: 'the port is already in use (EADDRINUSE). Choose another port with --port',
+  EACCES: 'permission denied (EACCES). Choose a port above 1023',
+  EADDRNOTAVAIL: 'the address does not belong to this machine (EADDRNOTAVAIL)',
+  ENOTFOUND: 'host name not found (ENOTFOUND)',
 };
 
 /**
@@ -86,7 +86,7 @@ export async function runServeCommand(options: ServeCommandOptions): Promise<num
     try {
       if (!isLoopback(options.host)) {
         options.stderr(
-          `zooscope: warning: ${options.host} can be reached from other machines, and what passes is not encrypted\n`,
+          `zooscope: warning: ${options.host} is reachable from other machines, and the traffic is not encrypted\n`,
         );
       }
       // Wait until the initial connection or file has been selected, but stop waiting if a shutdown is requested.
@@ -140,7 +140,7 @@ async function listen(
   } catch (error) {
     const reason = LISTEN_ERROR_MESSAGES[getSystemErrorCode(error)] ?? getErrorMessage(error);
     options.stderr(
-      `zooscope: cannot serve on ${host}${options.port === null ? '' : `, port ${options.port}`}: ${reason}\n`,
+      `zooscope: cannot listen on ${host}${options.port === null ? '' : `, port ${options.port}`}: ${reason}\n`,
     );
     return null;
   }

@@ -49,7 +49,7 @@ export function parsePointInTimeArgument(text: string): PointInTimeArgument {
   const atMs = parseTimeInput(text, Date.now(), getUtcOffsetMinutes);
   if (atMs === null)
     throw new InvalidArgumentError(
-      "It must be a zxid (0x100000abc) or a time: '2026-01-31 14:05', 14:05, yesterday, '2h ago'.",
+      "The value must be a zxid (such as 0x100000abc) or a time (such as '2026-01-31 14:05', 14:05, yesterday or '2h ago').",
     );
   return { atMs };
 }
@@ -61,15 +61,15 @@ export function parsePointInTimeArgument(text: string): PointInTimeArgument {
  */
 export function parseSessionIdArgument(text: string): bigint {
   const session = parseHexId(text.trim().toLowerCase());
-  if (session === null) throw new InvalidArgumentError('It must be a session id, such as 0x1000a1f3c5e0003.');
+  if (session === null) throw new InvalidArgumentError('The value must be a session ID, such as 0x1000a1f3c5e0003.');
   return session;
 }
 
 /** Creates the `--at` option, which all read commands share. */
 export const createPointInTimeOption = (): Option =>
   new Option(
-    '--at <moment>',
-    'with a data directory (./data) in place of <connect>: the tree at this zxid or time',
+    '--at <zxid|time>',
+    'read the tree as of this zxid or time (only if <connect> is a data directory)',
   ).argParser(parsePointInTimeArgument);
 
 /**
@@ -80,6 +80,6 @@ export const createPointInTimeOption = (): Option =>
 export function requireDataDirForOption(option: string, value: unknown, connect: string): void {
   if (value !== undefined && !isDataDirConnectArgument(connect))
     throw new InvalidArgumentError(
-      `${option} goes with a data directory in place of the connect string, written as a path: ./data.`,
+      `${option} requires a data directory instead of a connection string. Give the directory as a path, such as ./data.`,
     );
 }

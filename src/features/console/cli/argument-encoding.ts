@@ -4,12 +4,12 @@ import { isUtf8 } from 'node:buffer';
 import { readFile } from 'node:fs/promises';
 import { UsageError } from '../../../core/model/errors.ts';
 
-const ENCODING_ADVICE = 'Use UTF-8, or read the value from a file with @FILE or from standard input with @-';
+const ENCODING_ADVICE = 'Use UTF-8, or read the data from a file with @FILE or from standard input with @-';
 
 /** Returns whether the text contains U+FFFD, the character that replaces undecodable input. */
 export const hasReplacementCharacter = (text: string): boolean => text.includes('\ufffd');
 
-export const REPLACEMENT_CHARACTER_WARNING = `Warning: the command contains U+FFFD, so its input may not be UTF-8. ${ENCODING_ADVICE}.`;
+export const REPLACEMENT_CHARACTER_WARNING = `Warning: the command contains the replacement character U+FFFD, so the input may not be UTF-8. ${ENCODING_ADVICE}.`;
 
 /**
  * Rejects command-line arguments that are not valid UTF-8. Only Linux exposes the original bytes, so on other systems

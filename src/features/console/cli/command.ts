@@ -4,6 +4,7 @@ import { InvalidArgumentError, Option, type Command } from 'commander';
 import { hasConnectionOption } from '../../../app/cli/access/access-options.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
 import { SAVED_CONNECTION_PLACEHOLDER } from '../../../app/cli/arguments.ts';
+import { addHelpExamples, type HelpExample } from '../../../app/cli/help-examples.ts';
 import {
   parseEnsembleConnectionArguments,
   createEnsembleConnectionOptions,
@@ -61,33 +62,35 @@ const CONSOLE_COMMANDS = [
   'ruok',
 ];
 
-const HELP_FOOTER = `
-  zooscope sh zk-1:2181                       type commands; "help" lists them
-  zooscope sh zk-1:2181 get /a                one command; results on standard output
-  zooscope sh zk-1:2181 get -o a.bin /a       save a value to a file
-  zooscope sh zk-1:2181 -c "set /a @a.bin"    read a value from a file; @- is standard input
-  zooscope sh zk-1:2181 -f script.zk          run a script; without -f, from standard input
-  zooscope sh zk-1:2181 --zkcli -f script.zk  a script that was written for zkCli
+const EXAMPLES: readonly HelpExample[] = [
+  ['Start an interactive console', 'zooscope sh zk-1:2181'],
+  ['Run one command', 'zooscope sh zk-1:2181 get /app/config'],
+  ["Save a znode's data to a file", 'zooscope sh zk-1:2181 get -o config.bin /app/config'],
+  ["Set a znode's data from a file", 'zooscope sh zk-1:2181 -c "set /app/config @config.bin"'],
+  ['Run a script that was written for zkCli', 'zooscope sh zk-1:2181 --zkcli -f script.zk'],
+];
 
-Exit codes: 0 done, 1 refused or not all done, 2 wrong use, 3 not reached, 130 interrupted. More in docs/console.md.
+const HELP_FOOTER = `
+Exit codes: 0 success, 1 command failed or incomplete, 2 usage error, 3 connection failed, 130 interrupted.
+Documentation: docs/console.md
 `;
 
 const createOptions = (): Option[] => [
-  new Option('-c, --command <text>', 'run these commands and end; may be given again').argParser(
+  new Option('-c, --command <text>', 'run these commands and exit (repeatable)').argParser(
     (text: string, previous: readonly string[] = []) => [...previous, text],
   ),
-  new Option('-f, --file <script>', 'run the commands of a file'),
-  new Option('--read-only', 'refuse every write'),
-  new Option('-y, --yes', 'ask nothing; a script needs it for writes on subtrees'),
-  new Option('--dry-run', 'show what each write would do, and send none'),
-  new Option('-k, --keep-going', 'go on with the next line after one that failed'),
+  new Option('-f, --file <script>', 'run the commands in a script file'),
+  new Option('--read-only', 'reject all write commands'),
+  new Option('-y, --yes', 'skip confirmation prompts (required for recursive writes in scripts)'),
+  new Option('--dry-run', 'preview write commands without changing anything'),
+  new Option('-k, --keep-going', 'continue with the next line when a command fails'),
   new Option('--zkcli', 'split each line into arguments exactly as zkCli does'),
   ...createEnsembleConnectionOptions(),
 ];
 
 /** Returns a hint to use `zooscope sh` if the argument is a zkCli command, as in `zooscope ls`. */
 export const suggestShellForZkCliCommand = (argument: string): string | undefined =>
-  CONSOLE_COMMANDS.includes(argument) ? `the console has it: zooscope sh <connect> ${argument}` : undefined;
+  CONSOLE_COMMANDS.includes(argument) ? `To run this zkCli command, use: zooscope sh <connect> ${argument}` : undefined;
 
 /**
  * Translates option aliases, and inserts `--` before a console command that is given as arguments. The flags of that
@@ -121,8 +124,9 @@ export function addShellSubcommand(
 ): void {
   const sh = program
     .command('sh [connect] [command...]')
-    .description('a console with the commands of zkCli and zk_shell, for people and for pipes')
+    .description('run zkCli and zk_shell commands, interactively or from a script')
     .addHelpText('after', HELP_FOOTER);
+  addHelpExamples(sh, EXAMPLES);
   for (const option of createOptions()) sh.addOption(option);
   sh.action(() => {
     const [connect = DEFAULT_CONNECT, ...words] = hasConnectionOption(argv)
@@ -139,7 +143,7 @@ export function addShellSubcommand(
     try {
       if ([texts.length > 0, words.length > 0, file !== null].filter(Boolean).length > 1) {
         throw new InvalidArgumentError(
-          'commands come from one of -c, -f and the arguments. Put the whole text of -c in quotes.',
+          '-c, -f and command arguments cannot be combined. If you use -c, put the whole command in quotes.',
         );
       }
       const index = parseEnsembleConnectionArguments(connect, sh.opts(), env);

@@ -9,7 +9,7 @@ import { UsageError } from '../../../core/model/errors.ts';
 import { decodeUnicodeFile } from '../../../core/values/editable-text.ts';
 
 const NOT_UTF8_MESSAGE =
-  'the editor did not save the value as UTF-8, so nothing was written; set its encoding to UTF-8';
+  'the editor did not save the file as UTF-8, so nothing was written. Set the editor encoding to UTF-8';
 
 /**
  * Returns a function that opens text in the user's editor and saves the result.
@@ -34,13 +34,13 @@ export const createExternalEditor =
       if (code !== 0)
         throw new UsageError(
           'FileFailed',
-          `${editor} did not end well, so nothing was written; EDITOR names another editor`,
+          `the editor ${editor} exited with an error, so nothing was written. To use another editor, set VISUAL or EDITOR`,
         );
       const edited = decodeUnicodeFile(await readFile(file));
       if (edited === null) throw new UsageError('FileFailed', NOT_UTF8_MESSAGE);
       await save(edited);
     } catch (error) {
-      print(`The text stays in ${file}\n`);
+      print(`Your text is saved in ${file}\n`);
       throw error;
     }
     await rm(folder, { recursive: true, force: true });

@@ -35,9 +35,10 @@ async function* readScriptLines(name: string, chunks: AsyncIterable<Uint8Array>)
     } catch (error) {
       if (!(error instanceof TypeError)) throw error;
     }
-    const progress = linesRead === 0 ? 'Nothing was run' : `It was run only up to line ${linesRead}`;
-    const advice = 'Save it as UTF-8. To write a value in another encoding, read it from its own file with @FILE';
-    throw new UsageError('FileFailed', `${name} is not in the encoding UTF-8. ${progress}. ${advice}`);
+    const progress = linesRead === 0 ? 'No commands were run' : `The script was run only up to line ${linesRead}`;
+    const advice =
+      'Save the script as UTF-8. To write data in another encoding, load the data from a separate file with @FILE';
+    throw new UsageError('FileFailed', `${name} is not valid UTF-8. ${progress}. ${advice}`);
   };
   for await (const chunk of chunks) {
     const text = decode(chunk);
@@ -46,7 +47,10 @@ async function* readScriptLines(name: string, chunks: AsyncIterable<Uint8Array>)
     pending = lines.pop() ?? '';
     endedWithCarriageReturn = text.endsWith('\r');
     if (pending.length > MAX_CONSOLE_INPUT_LENGTH)
-      throw new UsageError('FileFailed', `${name} has a line of more than ${MAX_CONSOLE_INPUT_LENGTH} characters`);
+      throw new UsageError(
+        'FileFailed',
+        `${name} contains a line that exceeds the limit of ${MAX_CONSOLE_INPUT_LENGTH} characters`,
+      );
     yield* lines;
     linesRead += lines.length;
   }
@@ -144,7 +148,7 @@ export async function* readInteractiveCommands(
     last = await prompt(
       shell,
       output,
-      pending === '' ? label() : `${tokenizeCommands(pending).open ?? '\\'} is open, Ctrl+C gives up> `,
+      pending === '' ? label() : `unclosed ${tokenizeCommands(pending).open ?? '\\'} (Ctrl+C to cancel)> `,
       last.rest,
       signal,
     );
@@ -153,7 +157,7 @@ export async function* readInteractiveCommands(
     const printNote = (text: string): void => output.line({ kind: 'note', parts: [{ text }] });
     const discardPastedLines = (): void => {
       const discarded = waiting.splice(0).filter((line) => line.trim() !== '');
-      if (discarded.length > 0) printNote(`Not run:\n${discarded.join('\n')}`);
+      if (discarded.length > 0) printNote(`These lines were not run:\n${discarded.join('\n')}`);
     };
     for (let line = waiting.shift(); line !== undefined; line = waiting.shift()) {
       const text: string = pending + line;

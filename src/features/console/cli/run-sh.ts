@@ -60,7 +60,12 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
   let input: Promise<Uint8Array> | undefined;
   const readInput = (maxBytes: number): Promise<Uint8Array> =>
     (input ??= readsCommandsFromStdin(command)
-      ? Promise.reject(new UsageError('FileFailed', 'standard input has the commands: for @- give them by -c or -f'))
+      ? Promise.reject(
+          new UsageError(
+            'FileFailed',
+            'cannot use @- while commands are read from standard input. Pass the commands with -c or -f',
+          ),
+        )
       : readStreamWithLimit(
           'standard input',
           checkPipedInput(addAbortSignal(signal, process.stdin), 'value'),
@@ -120,7 +125,7 @@ class InterruptHandler {
     setMaxListeners(Infinity, this.signal);
     process.stdout.on('error', (error: NodeJS.ErrnoException) => {
       if (error.code !== 'EPIPE' && !this.signal.aborted)
-        process.stderr.write(`zooscope: standard output: ${error.message}\n`);
+        process.stderr.write(`zooscope: cannot write to standard output: ${error.message}\n`);
       this.#end(error.code === 'EPIPE' ? EXIT_BROKEN_PIPE : EXIT_CODES.failed);
     });
   }
@@ -151,8 +156,8 @@ async function runInteractive(
   const failure = session.getConnectError?.() ?? null;
   const text =
     failure === null
-      ? '"help" lists the commands, Tab completes, Ctrl+D ends.'
-      : `No session yet: ${failure}. "srvr --all" asks each server how it is.`;
+      ? 'Type "help" to list the commands. Press Tab to complete, or Ctrl+D to exit.'
+      : `Not connected yet: ${failure}. Run "srvr --all" to check each server.`;
   output.line({ kind: failure === null ? 'note' : 'error', parts: [{ text }] });
   let name = '';
   const updatePromptName = async (): Promise<void> => {
@@ -206,7 +211,7 @@ async function runScript(
     if (shell.state.ended || signal.aborted) break;
     if (outcome === 'done' || keepGoing) continue;
     if (texts.length === 0 && !at.json)
-      stderr(`zooscope: stopped at line ${line} of ${name}; --keep-going goes on after a failure\n`);
+      stderr(`zooscope: stopped at line ${line} of ${name}. Use --keep-going to continue after errors\n`);
     break;
   }
   return firstFailure;

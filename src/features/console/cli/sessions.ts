@@ -85,7 +85,7 @@ export function createConsoleSessionOpener(
       getConnectError: () =>
         ensemble.isSessionEstablished || (client.sessionId !== 0n && client.state !== 'authFailed')
           ? null
-          : (ensemble.describeFailure() ?? 'no server answered'),
+          : (ensemble.describeFailure() ?? 'no server responded'),
     };
   };
 }

@@ -94,7 +94,7 @@ async function du(call: CommandInvocation): Promise<void> {
     const { total, subtrees } = await measureSpaceUsage(context, call.path(), call.args.integer(0, '--depth') ?? 1);
     if (!call.args.has('--top', '--depth')) return call.printResult(String(total.bytes), { ...total });
     if (!call.output.piped)
-      call.printResult([{ text: `${'Bytes'.padStart(12)} ${'Nodes'.padStart(9)}  Path`, strong: true }], null);
+      call.printResult([{ text: `${'Bytes'.padStart(12)} ${'Znodes'.padStart(9)}  Path`, strong: true }], null);
     for (const each of [total, ...subtrees.toSorted((a, b) => b.bytes - a.bytes).slice(0, top)]) {
       call.printResult(
         [`${String(each.bytes).padStart(12)} ${String(each.nodes).padStart(9)}  `, toZnodeLinkSegment(each.path)],
