@@ -127,7 +127,7 @@ function testLinuxCommand(): void {
     expect(output()).toContain('missing.jsonl: there is no such file');
   });
 
-  test('serves the app to a browser if there is no display', async () => {
+  test('serves the app to a browser if no display is available', async () => {
     const env = {
       ...createEnvironment(),
       ZOOSCOPE_HOME: createDataDirectoryWithProfile(session, '127.0.0.1:1'),
@@ -139,7 +139,7 @@ function testLinuxCommand(): void {
       expect(address, output()).toBeDefined();
       return new URL(address!);
     }, 60_000);
-    expect(output()).toContain('there is no display');
+    expect(output()).toContain('no display is available');
     const login = await fetch(url, { redirect: 'manual' });
     const cookie = login.headers.getSetCookie().map((header) => header.split(';')[0]);
     const page = await fetch(url.origin, { headers: { cookie: cookie.join('; ') } });

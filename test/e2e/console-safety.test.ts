@@ -83,7 +83,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'safe writ
     const input = page.getByRole('textbox', { name: 'Command', exact: true });
     await input.fill(`create /panel ${PATTERN}`);
     await input.press('Enter');
-    await page.getByText('zkCli would store a different value in /panel').waitFor();
+    await page.getByText('zkCli would store different data in /panel').waitFor();
     await page.locator('.prompt .directory').waitFor();
     await input.fill(`quoting zkcli\nset /panel ${PATTERN}\ncreate /panel/a it's`);
     await input.press('Enter');

@@ -62,7 +62,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the conso
     expect(await sh(['deleteall', '/pipe'])).toMatchObject({
       code: 2,
       out: '',
-      err: expect.stringMatching(/Deletes 2 nodes[^]*--yes/),
+      err: expect.stringMatching(/will delete 2 znodes[^]*--yes/),
     });
     const { err } = await sh(['deleteall', '/pipe', '--yes']);
     expect(await sh(['-c', `${/"(undo \w+)"/.exec(err)![1]}; ls /pipe`])).toMatchObject({ code: 0, out: '[bin]\n' });
@@ -110,14 +110,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the conso
   test('in a terminal, supports prompts, the editor and Ctrl+C, and keeps passwords out of the history', async () => {
     const steps = [
       ['/> ', 'addauth digest ann:hunter2'],
-      ['session only[^>]*/> ', 'create -p /terminal/name old'],
+      ['only to the console.s session[^>]*/> ', 'create -p /terminal/name old'],
       ['Created[^>]*/> ', 'edit /terminal/name'],
-      ['Version 1[^>]*/> ', 'rmr /terminal'],
+      ['Saved as version 1[^>]*/> ', 'rmr /terminal'],
       ['y/N', 'n'],
       ['Nothing was written[^>]*/> ', 'tail /'],
-      ['Following', '\u0003'],
+      ['Watching /', '\u0003'],
       ['Cancelled[^>]*/> ', 'cd /none\rset /terminal/name pasted'],
-      ['Not run[^>]*/> ', 'quit'],
+      ['were not run[^>]*/> ', 'quit'],
     ];
     const { code, out } = await run('python3', [
       TERMINAL_DRIVER,
@@ -144,7 +144,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the conso
     await waitUntilConnected(page);
     await page.keyboard.press('ControlOrMeta+Shift+Y');
     const input = page.getByRole('textbox', { name: 'Command', exact: true });
-    const log = page.getByRole('log', { name: 'Output of the console' });
+    const log = page.getByRole('log', { name: 'Console output' });
     const submitCommand = async (text: string): Promise<void> => {
       await input.fill(text);
       await input.press('Enter');
@@ -160,7 +160,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the conso
     await log.getByRole('link', { name: '/config/checkout/db.properties' }).click();
     await getZnodeDetailPane(page, '/config/checkout/db.properties').waitFor();
     await submitCommand('json_set features.json newCheckout true');
-    await page.getByRole('alert').getByText('orders-prod is production. Write? [y/N]').waitFor();
+    await page.getByRole('alert').getByText('orders-prod is a production ensemble. Apply this change? [y/N]').waitFor();
     expect(await log.locator('.removed, .added').allTextContents()).toEqual([
       '-   "newCheckout": false,',
       '+   "newCheckout": true,',
@@ -171,7 +171,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the conso
     await page.locator('.prompt .directory').waitFor();
     expect(await readValue('/config/checkout/features.json')).toContain('"newCheckout":true');
     await submitCommand('undo --yes; get -o ../outside features.json');
-    await log.getByText('in a browser the console reaches only the files in').waitFor();
+    await log.getByText('In a browser, the console can access only files in').waitFor();
     expect(await readValue('/config/checkout/features.json')).toContain('"newCheckout":false');
     await input.fill('get db');
     await page.locator('.mirror', { hasText: 'get db.properties' }).waitFor();

@@ -92,7 +92,8 @@ describe('usage errors exit with code 2 and print one line', () => {
 });
 
 /** On the first start, the command tells the user that it also starts a local ensemble. */
-const FIRST_START_MESSAGE = /^zooscope: this is the first start: three servers with a sample tree are started[^\n]*\n$/;
+const FIRST_START_MESSAGE =
+  /^zooscope: first run: starting a local ensemble of three servers with sample data[^\n]*\n$/;
 
 describe('serve', () => {
   test('prints one line, serves a local ensemble on the first run, and stops its servers on exit', async () => {
@@ -139,7 +140,7 @@ describe('serve', () => {
     const port = await pickFreePort();
     const run = start(['serve', '--host', '0.0.0.0', '--port', String(port), '--connect', '127.0.0.1:1']);
     expect(new URL(await waitForUrl(run)).port).toBe(String(port));
-    expect(run.err()).toMatch(/^zooscope: warning: 0\.0\.0\.0 can be reached from other machines[^\n]*\n$/);
+    expect(run.err()).toMatch(/^zooscope: warning: 0\.0\.0\.0 is reachable from other machines[^\n]*\n$/);
     run.child.kill('SIGINT');
     expect(await run.ended).toBe(0);
   });
@@ -154,16 +155,18 @@ describe('serve', () => {
     const other = spawnCli(join(home, 'other'), ['serve', '--port', String(port)]);
     runs.push(other);
     expect(await other.ended).toBe(1);
-    expect(other.err()).toMatch(/^zooscope: cannot serve on 127\.0\.0\.1, port \d+: the port is taken\n$/);
+    expect(other.err()).toMatch(
+      /^zooscope: cannot listen on 127\.0\.0\.1, port \d+: the port is already in use[^\n]*\n$/,
+    );
   });
 });
 
 describe('open', () => {
-  test('falls back to the browser and prints the reason when there is no display', async () => {
+  test('falls back to the browser and prints the reason when no display is available', async () => {
     const run = start(['open']);
     await waitForUrl(run);
     const [reason, ...otherLines] = run.err().split(/(?<=\n)/);
-    expect(reason).toBe('zooscope: there is no display for a window: serving to the browser instead\n');
+    expect(reason).toBe('zooscope: no display is available. Starting the browser version instead\n');
     expect(otherLines.join('')).toMatch(FIRST_START_MESSAGE);
     run.child.kill('SIGTERM');
     expect(await run.ended).toBe(0);
@@ -173,7 +176,7 @@ describe('open', () => {
   test('is the default when no subcommand is given', async () => {
     const run = start([]);
     await waitForUrl(run);
-    expect(run.err()).toContain('there is no display');
+    expect(run.err()).toContain('no display is available');
   });
 });
 
@@ -193,7 +196,7 @@ test('open starts a browser with a single-use URL when there is a display but no
   const address = await waitForUrl(run);
   await vi.waitFor(() => expect(existsSync(opened)).toBe(true), { timeout: 10_000 });
   const [reason, ...otherLines] = run.err().split(/(?<=\n)/);
-  expect(reason).toBe('zooscope: Electron is not installed: serving to the browser instead\n');
+  expect(reason).toBe('zooscope: Electron is not installed. Starting the browser version instead\n');
   expect(otherLines.join('')).toMatch(FIRST_START_MESSAGE);
   const [, url = ''] = /^--app=(\S+)\n$/.exec(readFileSync(opened, 'utf8')) ?? [];
   expect(new URL(url).origin).toBe(new URL(address).origin);

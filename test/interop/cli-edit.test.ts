@@ -69,7 +69,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'editing values on the
     await otherClient.create('/utf8', Buffer.from('name=a'));
     writeFileSync(join(home, 'saved'), encodeGbk('name=订单服务'));
     const result = await runAtTerminal('edit /utf8', `cp "${join(home, 'saved')}"`);
-    expect(result).toMatchObject({ failed: true, shown: expect.stringContaining('did not save the value as UTF-8') });
+    expect(result).toMatchObject({ failed: true, shown: expect.stringContaining('did not save the file as UTF-8') });
     expect((await read('/utf8')).toString()).toBe('name=a');
   });
 

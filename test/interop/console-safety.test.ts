@@ -59,7 +59,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
 
   test('cp -f warns before it replaces a stricter ACL', async () => {
     await main.ok('create /open x; create /strict y ip:127.0.0.0/8:cdrwa');
-    expect((await main.type('cp -f /open /strict --dry-run')).notes).toContain('Access widens on /strict');
+    expect((await main.type('cp -f /open /strict --dry-run')).notes).toContain('more permissive on /strict');
   });
 
   test('cp from a file warns that the new znode is open under a protected parent', async () => {
@@ -70,8 +70,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
 
   test('cp names the source znode whose ACL is masked', async () => {
     await main.ok('create /mask; create /mask/a x world:anyone:r,username_password:ann:pw:cdrwa');
-    expect((await main.type('cp /mask/a /maskcp')).error).toContain('the ACL of /mask/a cannot');
-    expect((await main.type('cp -r /mask /maskcp')).error).toContain('the ACL of /mask/a cannot');
+    expect((await main.type('cp /mask/a /maskcp')).error).toContain('cannot read the full ACL of /mask/a');
+    expect((await main.type('cp -r /mask /maskcp')).error).toContain('cannot read the full ACL of /mask/a');
   });
 
   test.each([
@@ -91,7 +91,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
     await main.ok('create /doomed; create -e /doomed/e');
     await main.ok('create /doomed/masked x world:anyone:r,username_password:ann:pw:cdrwa');
     const { notes } = await main.type('deleteall /doomed --yes');
-    expect(notes).toMatch(/cannot restore 1 node.*\/doomed\/masked[^]*1 ephemeral node[^]*Deleted 3 nodes/);
+    expect(notes).toMatch(/cannot restore 1 znode.*\/doomed\/masked[^]*1 ephemeral znode[^]*Deleted 3 znodes/);
   });
 
   test('a lost reply is reported as a possible write only if a write was sent, which is not repeated', async () => {
@@ -107,7 +107,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
       await pollUntilValueAvailable('the write', async () => (await main.ok('get /lost'))[0] === '{"list":[1]}');
       proxy.cut();
       await proxy.heal();
-      expect((await appending).error).toContain('may have taken effect');
+      expect((await appending).error).toContain('may have been applied');
       expect(await lossy.ok('get /lost')).toEqual(['{"list":[1]}']);
 
       proxy.blackhole('toClient');

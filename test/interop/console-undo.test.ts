@@ -67,7 +67,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'undo in the console', () => {
     await sending;
     const { notes, error } = await lossy.type('undo', 'y');
     expect(notes).toContain('Not undone: /lost');
-    expect(error).toMatch(/^A reply was lost, so it is unknown whether this command created 1 node/);
+    expect(error).toMatch(
+      /^A reply from the server was lost, so it is unknown whether this command created the 1 znode/,
+    );
     await lossy.ok(/undo --overwrite \w+/.exec(error ?? '')?.[0] ?? '');
     expect((await main.type('get /lost')).error).toContain('Node does not exist');
   });

@@ -93,8 +93,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     expect((await type('cp /guarded /half true true', 'y')).error).toContain('Nothing was written');
     expect((await type('stat /half')).error).toContain('does not exist');
     for (const command of ['create /guarded/y', 'delete /guarded/z'])
-      expect((await type(command)).notes).toContain('ACL of the parent');
-    expect((await type('deleteall /guarded', 'y')).notes).toContain('Deleted 0 nodes');
+      expect((await type(command)).notes).toContain('ACL of its parent');
+    expect((await type('deleteall /guarded', 'y')).notes).toContain('Deleted 0 znodes');
     expect(await ok('undo --list /guarded')).toEqual([
       expect.stringContaining('setAcl'),
       expect.stringContaining('create'),
@@ -106,10 +106,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     await ok('create -p -s /line/n-; create -s /line/n- password=x');
     expect((await type('cp -r /line /line2', 'y')).notes).not.toContain('Sequence');
     expect((await type('delete /line/n-0000000000; cp -r /line /line3', 'y')).notes).toContain(
-      'new sequential nodes below /line3',
+      'New sequential znodes under /line3',
     );
     expect((await type('create -s /line3/n-')).error).toContain('already exists');
-    expect((await type(`cp -r /line json://${folder}/line.jsonl`)).notes).toContain('secrets, in /line/n-0000000001.');
+    expect((await type(`cp -r /line json://${folder}/line.jsonl`)).notes).toContain('secrets in /line/n-0000000001.');
   });
 
   test("supports zk_shell's navigation, search, count and scripting commands", async () => {
@@ -185,15 +185,15 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     expect((await ok('undo --list /j/c'))[0]).toMatch(/setData .* \/j\/c$/);
     expect(
       (await type(`create -b /j/huge ${gzipSync(Buffer.alloc(5_000_000, 'a')).toString('base64')}; grep /j aaa`)).notes,
-    ).toContain('too large; the first is /j/huge');
+    ).toContain('too large), starting with /j/huge');
     expect(await ok('json_cat /j/a')).toContain('  "id": 9007199254740993,');
     expect(await type('set /j/a plain')).toMatchObject({
-      notes: expect.stringContaining('The stored value is gzip'),
+      notes: expect.stringContaining('The stored data is encoded as gzip'),
       error: 'Nothing was written.',
     });
     expect(await type('set --encode /j/a plain; get /j/a')).toMatchObject({
       data: ['plain'],
-      notes: expect.stringContaining('gzip, '),
+      notes: expect.stringContaining('Decoded from gzip'),
     });
   });
 
@@ -225,7 +225,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
       const { notes, error } = await type('undo', 'y');
       expect({ error, state: await state() }, notes).toEqual({ error: null, state: before });
     }
-    expect((await type('undo')).error).toContain('no write to take back');
+    expect((await type('undo')).error).toContain('no changes to undo');
   });
 
   test("does not overwrite another client's change made after a read, a prompt, a preview or a write", async () => {
@@ -243,13 +243,13 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     await ok('create -p /v/a old; create /v/b; get /v/a');
     await other.ok('set /v/a theirs');
     expect((await type('set /v/a mine')).notes).toMatch(
-      /version 0 then, 1 now.\n- theirs\n\+ mine\n.*\n.* is production/,
+      /version changed from 0 to 1.\n- theirs\n\+ mine\n.*\n.* is a production ensemble/,
     );
     expect((await type('set --yes /v/a mine')).error).toContain('Nothing was written');
     const overwriteThenAnswer = (answer: string) => () => other.ok('set /v/a later').then(() => answer);
     expect((await type('set /v/a mine', overwriteThenAnswer('y'))).error).toContain('version No is not valid');
     expect((await type('deleteall /v', 'y')).error).toBe('Nothing was written.');
-    expect((await type('deleteall /v', overwriteThenAnswer('v'))).error).toContain('2 nodes');
+    expect((await type('deleteall /v', overwriteThenAnswer('v'))).error).toContain('2 znodes');
     expect(await ok('ls /v; get /v/a; set /v/a mine')).toEqual(['[a]', 'later']);
     await other.ok('set /v/a last');
     const { error } = await type('undo', 'y');
@@ -313,19 +313,19 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
   });
 
   test.each([
-    ['deleteall /zookeeper/', 'is no path'],
-    ['deleteall ""', 'is no path'],
+    ['deleteall /zookeeper/', 'Invalid path'],
+    ['deleteall ""', 'Invalid path'],
     ['cd /none; create /never', 'Node does not exist: /none'],
-    ['set /a two words', 'goes in quotes'],
+    ['set /a two words', 'Put quotes around'],
     ["create /a it's", "ends within '"],
-    ['create /a x world:anyone:xyz', 'an ACL is expected'],
-    ['ls / | wc', 'has no "|"'],
-    ['gte /a', 'Similar: get'],
+    ['create /a x world:anyone:xyz', 'Invalid ACL'],
+    ['ls / | wc', 'does not support "|"'],
+    ['gte /a', 'Similar commands: get'],
     ['create -t 5 /a', 'extendedTypesEnabled'],
-    ['setquota -n 1 /zookeeper', 'belongs to ZooKeeper'],
+    ['setquota -n 1 /zookeeper', 'system znode'],
     ['create /a @none', 'none'],
-    ['connect 127.0.0.1:1', 'reaches only'],
-    ['wchs', 'No answer'],
+    ['connect 127.0.0.1:1', 'can connect only to'],
+    ['wchs', 'did not respond'],
     ['fill /a x 99999999999', 'jute.maxbuffer'],
   ])('rejects %s', async (text, message) => {
     expect((await other.type(text)).error).toContain(message);
@@ -346,7 +346,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     ]);
     expect(await type('set /f/a x; diff /f/a /f/back')).toMatchObject({
       data: ['+- .', '++ c'],
-      error: 'They differ in 2 nodes.',
+      error: 'The subtrees differ in 2 znodes.',
     });
   });
 
@@ -393,7 +393,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     await app.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'ann', secret: 'pw' });
     expect(await ok('get /locked')).toEqual(['secret']);
     await type('addauth nonsense x');
-    expect((await type('ls /')).error).toContain('"connect" opens a new one');
+    expect((await type('ls /')).error).toContain('Run "connect" to open a new session');
     expect((await app.call('node.stat', { connectionId, path: '/own' }))?.stat.numChildren).toBe(0);
     await ok('connect; create -e /own/e');
     await app.call('connections.close', { connectionId });

@@ -217,7 +217,7 @@ wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
       expect(await runCli(home, 'locks', group.connectString, '/nowhere')).toMatchObject({
         code: 1,
         out: '',
-        err: 'zooscope: /nowhere does not exist\n',
+        err: 'zooscope: znode /nowhere does not exist (NoNode)\n',
       });
     } finally {
       removeTemporaryDirectory(home);

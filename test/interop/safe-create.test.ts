@@ -204,12 +204,16 @@ describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
 
     test('create -p names the masked administrator who would lose access before it asks', async () => {
       const { notes } = await bob.type('create -p /shared/x/y x auth::cdrwa', 'n');
-      expect(notes).toMatch(/lose it on the missing parents: digest:alice[^]*ACL cannot be changed/);
+      expect(notes).toMatch(
+        /will not have that access to the new parent znodes: digest:alice[^]*ACL cannot be changed/,
+      );
       expect((await admin.type('stat /shared/x')).error).toContain('does not exist');
     });
 
     test('create -p leaves the parents of a protected znode open below an open ancestor, and warns', async () => {
-      expect((await bob.type('create -p /team/app/secret x auth::cdrwa')).notes).toContain('let other clients delete');
+      expect((await bob.type('create -p /team/app/secret x auth::cdrwa')).notes).toContain(
+        'allows other clients to delete',
+      );
       expect(await readAcl('/team')).toBe('world,anyone:cdrwa');
     });
 
@@ -224,7 +228,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
       proxy.loseNext('reply');
       const printed = await bob.type('create -s /jobs/j x');
       expect(printed).toMatchObject({ data: ['Created /jobs/j0000000000'], error: null });
-      expect(printed.notes).toContain('The reply was lost');
+      expect(printed.notes).toContain('reply was lost');
       await undoLast();
       expect(await admin.ok('ls /jobs')).toEqual(['[]']);
     });
@@ -233,7 +237,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
       await admin.ok('create /busy');
       proxy.loseNext('reply', () => admin.ok('create -s /busy/j x'));
       const { error, notes } = await bob.type('create -s /busy/j x');
-      expect(error).toContain('may have taken effect');
+      expect(error).toContain('may have been applied');
       expect(notes).toContain('may create a duplicate');
     });
   });

@@ -142,7 +142,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the sessions and who commands'
     );
     expect(await runCommand('who', permissiveServer.connectString, '/nothing')).toMatchObject({
       exitCode: 1,
-      err: 'zooscope: /nothing does not exist\n',
+      err: 'zooscope: znode /nothing does not exist (NoNode)\n',
     });
     expect(await runCommand('who', permissiveServer.connectString, '0x77')).toMatchObject({
       exitCode: 1,

@@ -54,7 +54,10 @@ describeWithPrerequisites(['wine'], 'shells on Windows', () => {
       raw`cp -r /b json://C:\out\#b.jsonl`,
       raw`create /c @C:\out\_16.txt`,
     );
-    expect(result).toMatchObject({ code: 0, stderr: expect.stringContaining(raw`@C:\out\_16.txt is UTF-16`) });
+    expect(result).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining(raw`@C:\out\_16.txt is encoded as UTF-16`),
+    });
     const files = fs.readdirSync(wine.hostPath(raw`C:\out`)).sort();
     expect(files).toEqual(['#b.jsonl', '(1).txt', '.unc', '_16.txt', '_v.txt']);
     expect(fs.readFileSync(wine.hostPath(raw`C:\out\(1).txt`), 'utf8')).toBe('D:_v');
@@ -78,7 +81,7 @@ describeWithPrerequisites(['wine'], 'shells on Windows', () => {
     const { stdout, stderr } = await runInPowerShell(['sh', hosts, '-c', 'ls --json /copy; get /copy/配置']);
     expect(stdout).toContain(raw`["\u914d\u7f6e"]`);
     expect(stdout.split('\n')[1]).toBe('数据库😀');
-    expect(stderr).toContain('PowerShell may garble it');
+    expect(stderr).toContain('PowerShell may corrupt it');
   });
 
   test('a script whose characters PowerShell 5.1 has replaced is not run', async () => {

@@ -40,7 +40,7 @@ test('the console warns before deleting an ephemeral znode, and its undo fails a
   expect((await simulation.runConsole('delete /t/e')).output).toMatch(/cannot be undone\.[^]*\[y\/N\] y$/);
   const { failed, output } = await simulation.runConsole('undo');
   expect(failed).toBe(true);
-  expect(output).toContain('Not undone: /t/e (it was ephemeral)');
+  expect(output).toContain('Not undone: /t/e (the znode was ephemeral)');
 });
 
 test('a znode whose ACL was masked is not recreated, and neither is a parent for its children', async () => {
@@ -186,7 +186,7 @@ test('a set without a version succeeds with a warning on a znode that changes co
   };
   const { failed, output } = await simulation.runConsole('set /t new');
   expect(failed).toBe(false);
-  expect(output).toContain('changes faster than History can record');
+  expect(output).toContain('is changing too quickly to record');
   expect(simulation.tree.get('/t')?.data).toBe('new');
 });
 

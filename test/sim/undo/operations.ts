@@ -56,7 +56,7 @@ function createConsoleOperation(
 ): UndoScenarioWrite {
   const run = async () => {
     const { failed, output } = await simulation.runConsole(title);
-    return { succeeded: !failed && !output.includes('Left as it is'), output };
+    return { succeeded: !failed && !output.includes('Skipped /'), output };
   };
   return { title, promised: expectedZnodes, run };
 }

@@ -200,7 +200,7 @@ class Scenario {
       const describes = (key: string): boolean => isConsoleTextKey(key) && formatConsoleText('en', key) === text;
       addReason(report, path, REASONS.find((reason) => describes(`undoReason.${reason}`)) ?? text);
     }
-    for (const [, count] of output.matchAll(/^(?:Put back|Deleted) (\d+)/gm)) {
+    for (const [, count] of output.matchAll(/^(?:Restored|Deleted) (\d+)/gm)) {
       report.writes += Number(count);
     }
   }

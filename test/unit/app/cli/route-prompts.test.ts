@@ -51,11 +51,11 @@ test('a password prompt hides its input, a host key prompt does not, and prompts
   const first = ask(createPrompt('password', { refused: true }), signal);
   const second = ask(createPrompt('hostKey'), signal);
   await nextTick();
-  expect(output).toStrictEqual(['hidden: This was not accepted. SSH to bastion asks:\npassword? ']);
+  expect(output).toStrictEqual(['hidden: Authentication failed. Try again.\nSSH prompt from bastion:\npassword? ']);
   answer('secret');
   expect(await first).toStrictEqual({ text: 'secret', keep: false });
   await nextTick();
-  expect(output.at(-1)).toBe('shown: SSH to bastion asks:\nhostKey? ');
+  expect(output.at(-1)).toBe('shown: SSH prompt from bastion:\nhostKey? ');
   answer(null);
   expect(await second).toBeNull();
 });
@@ -73,9 +73,9 @@ test('an aborted prompt lets the next one start, and a notice does not block oth
   answer('secret');
   expect((await next)?.text).toBe('secret');
   expect(output).toStrictEqual([
-    'said: SSH to bastion: notice?\n',
-    'hidden: SSH to bastion asks:\ncode? ',
-    'hidden: SSH to bastion asks:\npassword? ',
+    'said: SSH message from bastion: notice?\n',
+    'hidden: SSH prompt from bastion:\ncode? ',
+    'hidden: SSH prompt from bastion:\npassword? ',
   ]);
 });
 

@@ -36,7 +36,7 @@ test('JSON output becomes ASCII, and text and raw values stay unchanged with one
   expect([filter('plain\n'), warnings]).toEqual(['plain\n', []]);
   const value = Buffer.from('{"a":"中"}');
   expect([filter(value), filter('[中]\n')]).toEqual([value, '[中]\n']);
-  expect(warnings).toEqual([expect.stringContaining('PowerShell may garble it')]);
+  expect(warnings).toEqual([expect.stringContaining('PowerShell may corrupt it')]);
 });
 
 async function pipe(text: string, kind: 'text' | 'value', peer: WindowsShellKind | null): Promise<string[]> {
@@ -47,7 +47,7 @@ async function pipe(text: string, kind: 'text' | 'value', peer: WindowsShellKind
 }
 
 test('piped input from PowerShell 5.1 is rejected for consecutive question marks, and warned about for a single one', async () => {
-  await expect(pipe('set /a ??\r\n', 'text', 'powershell5')).rejects.toThrow('Pass the file by name');
+  await expect(pipe('set /a ??\r\n', 'text', 'powershell5')).rejects.toThrow('Pass the file name');
   expect(await pipe('set /a caf?\r\n', 'text', 'powershell5')).toEqual([expect.stringContaining('contains "?"')]);
   expect(await pipe('set /a 中??\r\n', 'text', 'powershell5')).toEqual([]);
   for (const peer of ['powershell7', 'unknown', null] as const) expect(await pipe('??\r\n', 'text', peer)).toEqual([]);

@@ -68,7 +68,7 @@ test('installs Electron from the mirror', async () => {
   await download(({ url }, response) => {
     response.writeHead(url === `/electron/v45.0.0/${ARCHIVE_NAME}` ? 200 : 404).end(ARCHIVE);
   });
-  expect(lines[0]).toBe('downloading Electron (about 120 MB, only once) from ELECTRON_MIRROR');
+  expect(lines[0]).toBe('downloading Electron (about 120 MB, first run only) from ELECTRON_MIRROR');
   expect(readFileSync(join(directory, 'dist/version'), 'utf8')).toBe('v45.0.0');
   expect(lines.join('\n')).not.toContain('failed');
 });
@@ -86,15 +86,15 @@ test('prints the progress while data arrives, and reports a wrong checksum', asy
     },
   );
   expect(lines).toContain('downloaded 1.5 MB');
-  expect(lines.at(-2)).toMatch(/^the download of Electron failed: .*checksum/);
+  expect(lines.at(-2)).toMatch(/^cannot download Electron: .*checksum/);
 });
 
 test.each<[string, RequestListener, Partial<ElectronDownloadLimits>, RegExp]>([
   ['lacks the release', (_request, response) => void response.writeHead(404).end(), {}, /Response code 404/],
-  ['drops the connection', ({ socket }) => void socket.destroy(), {}, /the server is unreachable$/],
-  ['sends nothing', () => undefined, { stallMs: 200 }, /no data arrived for 0.2 s$/],
-  ['is too slow', () => undefined, { totalMs: 200 }, /it did not finish within 0.2 s$/],
+  ['drops the connection', ({ socket }) => void socket.destroy(), {}, /the download server is unreachable$/],
+  ['sends nothing', () => undefined, { stallMs: 200 }, /no data received for 0.2 s$/],
+  ['is too slow', () => undefined, { totalMs: 200 }, /the download timed out after 0.2 s$/],
 ])('gives the reason and the next step if the mirror %s', async (_what, serve, limits, reason) => {
   await download(serve, limits);
-  expect(lines.slice(-2)).toEqual([expect.stringMatching(reason), 'check ELECTRON_MIRROR (docs/install.md)']);
+  expect(lines.slice(-2)).toEqual([expect.stringMatching(reason), 'check ELECTRON_MIRROR (see docs/install.md)']);
 });

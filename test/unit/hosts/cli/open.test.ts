@@ -154,7 +154,7 @@ describe('the desktop app', () => {
     expect(await run(machine)).toStrictEqual({ kind: 'ended', exitCode: 0 });
     expect(machine.ran.map(([, script]) => script)).toStrictEqual([electronFile('install.js'), files.desktopEntry]);
     expect(printed).toStrictEqual([
-      'downloading Electron (about 120 MB, only once)',
+      'downloading Electron (about 120 MB, first run only)',
       expect.stringContaining('set ELECTRON_MIRROR'),
     ]);
   });
@@ -182,11 +182,16 @@ describe('the desktop app', () => {
   test.each<[string, string, FakeMachineOptions, () => void]>([
     [
       'without a display, and fetches nothing',
-      'there is no display for a window',
+      'no display is available',
       { env: {} },
       () => touch(electronFile('install.js')),
     ],
-    ['without its package', 'the desktop app is not in this package (docs/install.md)', {}, () => undefined],
+    [
+      'without its package',
+      'the desktop app is not included in this package (see docs/install.md)',
+      {},
+      () => undefined,
+    ],
     [
       'when it cannot be fetched',
       'Electron is not installed',

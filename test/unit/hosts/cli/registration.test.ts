@@ -45,9 +45,11 @@ test('a registration rewrites the arguments of its own commands only', () => {
   expect(parseCommandLineArguments(syntaxes, ['b', 'old'], '1', {})).toEqual({ kind: 'b', text: 'old' });
 });
 
-test('an unknown command gets the suggested alternative, or else the list of commands', () => {
+test('an unknown command gets the suggested alternative, or else a pointer to the help', () => {
   const suggestAlternative = (word: string) => (word === 'ls' ? 'try a' : undefined);
   const syntaxes = [createSyntax('b', 'All:', 2), { ...createSyntax('a', 'All:', 1), suggestAlternative }];
-  expect(formatUnknownCommandError('ls', syntaxes)).toBe("zooscope: unknown command 'ls'; try a\n");
-  expect(formatUnknownCommandError('x', syntaxes)).toBe("zooscope: unknown command 'x'; there are b, a\n");
+  expect(formatUnknownCommandError('ls', syntaxes)).toBe("zooscope: unknown command 'ls'. try a\n");
+  expect(formatUnknownCommandError('x', syntaxes)).toBe(
+    `zooscope: unknown command 'x'. Run "zooscope --help" to list the commands.\n`,
+  );
 });

@@ -104,7 +104,7 @@ test('a script reads the same with any line ending, Unicode encoding and chunkin
     for (const bytes of [Buffer.from(saved), Buffer.from(saved, 'utf16le'), Buffer.from(saved, 'utf16le').swap16()])
       expect(await read(bytes)).toEqual(expected);
   }
-  await expect(read(Buffer.from(text, 'latin1'))).rejects.toThrow('not in the encoding UTF-8');
+  await expect(read(Buffer.from(text, 'latin1'))).rejects.toThrow('not valid UTF-8');
 });
 
 test('a command on the command line keeps its flags, and the options of other ZooKeeper shells are accepted', () => {

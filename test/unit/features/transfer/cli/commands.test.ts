@@ -159,7 +159,7 @@ test('credentials can come from the environment, one per line, and the command l
   expect(bad).toMatchObject({
     kind: 'end',
     exitCode: 2,
-    err: expect.stringMatching(/^zooscope: ZOOSCOPE_AUTH: It must be SCHEME:CREDENTIALS/),
+    err: expect.stringMatching(/^zooscope: ZOOSCOPE_AUTH: Credentials must have the form SCHEME:CREDENTIALS/),
   });
   expect(JSON.stringify(bad)).not.toContain('secretword');
 });
@@ -174,7 +174,7 @@ describe('a usage error', () => {
     [['import', 'f', 'a', '/x', 'y'], /too many arguments/],
     [['import', 'f', 'a', '/x', '--policy', 'ask'], /one of skip, unchanged, overwrite, stop/],
     [['import', 'f', 'a', '/x', '--remove-extra'], /--remove-extra goes with --policy unchanged or overwrite/],
-    [['copy', 'a', '/x', 'b', '/y', '--rate', '0'], /above 0/],
+    [['copy', 'a', '/x', 'b', '/y', '--rate', '0'], /positive number/],
     [['copy', 'a', '/x', 'b', '/y', '--resume', '--anew'], /cannot be used with/],
     [['copy', 'a', '/x', 'b', '/y', '--timeout', 'x'], /number of seconds/],
     [['delete', 'a', '/x'], /say --recursive/],
@@ -192,7 +192,7 @@ describe('a usage error', () => {
     const result = parse(['export', 'a', '/x', '-o', 'f', '--auth', 'topsecret']);
     expect(result).toMatchObject({
       exitCode: 2,
-      err: expect.stringMatching(/^zooscope: --auth: It must be SCHEME:CREDENTIALS/),
+      err: expect.stringMatching(/^zooscope: --auth: Credentials must have the form SCHEME:CREDENTIALS/),
     });
     expect(JSON.stringify(result)).not.toContain('topsecret');
   });
