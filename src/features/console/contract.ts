@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { defineCommand } from '../../app/contract/define.ts';
-import { CountSchema } from '../../app/contract/shapes.ts';
+import { KeyedMessageSchema, CountSchema } from '../../app/contract/shapes.ts';
 
 /** The maximum number of characters in one typed or pasted input. */
 export const MAX_CONSOLE_INPUT_LENGTH = 2_000_000;
@@ -10,6 +10,8 @@ export const MAX_CONSOLE_INPUT_LENGTH = 2_000_000;
 /** A segment of an output line. A segment with a `path` is a link to that znode. */
 export const ConsoleLineSegment = v.object({
   text: v.string(),
+  /** Present if `text` is a backend message in English, which the view must translate. */
+  textKeyed: v.optional(KeyedMessageSchema),
   path: v.optional(v.string()),
   strong: v.optional(v.literal(true)),
 });

@@ -5,6 +5,7 @@ import { homedir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
 import { concatBytes } from '../../../core/base/bytes.ts';
 import { UsageError } from '../../../core/model/errors.ts';
+import { consoleErrorMessages } from '../core/messages.ts';
 import type { ConsoleEnvironment } from '../service/ports.ts';
 import { makeDirectoryRecursive } from '../../../platform/files/make-directory.ts';
 import { formatLocalDateTimeWithOffset, getUtcOffsetMinutes } from '../../../platform/runtime/local-time.ts';
@@ -43,10 +44,7 @@ export async function readStreamWithLimit(
   for await (const chunk of chunks) {
     bytes += chunk.length;
     if (bytes > maxBytes)
-      throw new UsageError(
-        'FileFailed',
-        `${name}: it has more than ${maxBytes} bytes, which is more than the servers take (jute.maxbuffer)`,
-      );
+      throw new UsageError('FileFailed', consoleErrorMessages.fileTooLarge({ name, bytes: maxBytes }));
     parts.push(chunk);
   }
   return concatBytes(parts);
@@ -57,7 +55,7 @@ export function createNodeJsConsoleEnvironment(options: ConsoleEnvironmentOption
   const locate = (name: string): string => {
     const file = resolve(folder, name.replace(/^~(?=[/\\])/, homedir));
     if (confined && !file.startsWith(resolve(folder) + sep))
-      throw new UsageError('FileFailed', `${name}: in a browser the console reaches only the files in ${folder}`);
+      throw new UsageError('FileFailed', consoleErrorMessages.outsideFolder({ name, folder }));
     return file;
   };
   const withFile = async <T>(name: string, work: (file: string) => Promise<T>): Promise<T> => {

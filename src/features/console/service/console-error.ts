@@ -1,12 +1,16 @@
 /** The errors of console commands, and their conversion to messages for the user. */
 
+import { getErrorText } from '../../../core/base/keyed-message.ts';
 import { UnsupportedError } from '../../../core/model/capabilities.ts';
 import { KeeperError, ZooError } from '../../../core/model/errors.ts';
 import { maskCredentials } from '../../../core/model/mask-credentials.ts';
 import { CONFIG_NODE_PATH } from '../../../core/model/znode-path.ts';
 import { ValueError } from '../../../core/values/value-error.ts';
+import type { ConsoleLineSegment } from '../contract.ts';
 import {
   isConsoleTextKey,
+  formatConsoleSegments,
+  toBackendMessageSegment,
   formatConsoleText,
   type ConsoleLanguage,
   type ConsoleTextKey,
@@ -46,6 +50,8 @@ export interface CommandErrorDescription {
   /** The machine-readable error code in JSON output. */
   readonly code: string;
   readonly message: string;
+  /** The segments of `message`, for the console's output. */
+  readonly parts: ConsoleLineSegment[];
 }
 
 /**
@@ -59,29 +65,34 @@ export function describeCommandError(
   language: ConsoleLanguage,
   writeStarted = false,
 ): CommandErrorDescription {
+  const describe = (outcome: CommandOutcome, code: string, parts: ConsoleLineSegment[]): CommandErrorDescription => ({
+    outcome,
+    code,
+    message: parts.map(({ text }) => text).join(''),
+    parts,
+  });
   if (error instanceof ConsoleError) {
-    return {
-      outcome: error.outcome,
-      code: error.key.replace(/^./, (first) => first.toUpperCase()),
-      message: formatConsoleText(language, error.key, error.params),
-    };
+    const code = error.key.replace(/^./, (first) => first.toUpperCase());
+    return describe(error.outcome, code, formatConsoleSegments(language, error.key, error.params));
   }
-  if (error instanceof ValueError) return { outcome: 'failed', code: 'BadValue', message: error.message };
+  const message = getErrorText(error);
+  const backendParts = [toBackendMessageSegment(language, message)];
+  if (error instanceof ValueError) return describe('failed', 'BadValue', backendParts);
   if (!(error instanceof ZooError)) throw error;
-  const { code, kind, message, retrySafe } = error;
-  if (kind === 'cancelled') return { outcome: 'cancelled', code, message: formatConsoleText(language, 'cancelled') };
-  if (kind === 'weather' || code === 'Unreachable') {
+  const { code, category, retrySafe } = error;
+  if (category === 'cancelled') return describe('cancelled', code, formatConsoleSegments(language, 'cancelled'));
+  if (category === 'transient' || code === 'Unreachable') {
     const mayHaveWritten = writeStarted && !retrySafe;
-    const text = mayHaveWritten ? formatConsoleText(language, 'outcomeUnknown', { message }) : message;
-    return { outcome: 'unreached', code, message: text };
+    const parts = mayHaveWritten ? formatConsoleSegments(language, 'outcomeUnknown', { message }) : backendParts;
+    return describe('unreached', code, parts);
   }
   if (error instanceof UnsupportedError)
-    return { outcome: 'failed', code, message: describeUnsupported(error, language) };
-  const description =
+    return describe('failed', code, [{ text: describeUnsupported(error, language) }]);
+  const parts =
     error instanceof KeeperError && isConsoleTextKey(code)
-      ? formatConsoleText(language, code, { path: error.path ?? CONFIG_NODE_PATH })
-      : message;
-  return { outcome: kind === 'usage' ? 'usage' : 'failed', code, message: description };
+      ? formatConsoleSegments(language, code, { path: error.path ?? CONFIG_NODE_PATH })
+      : backendParts;
+  return describe(category === 'usage' ? 'usage' : 'failed', code, parts);
 }
 
 /**

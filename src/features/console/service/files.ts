@@ -13,6 +13,6 @@ export async function saveValueToFile(call: CommandInvocation, file: string, dat
     await call.host.machine.writeFile(file, data);
   } catch (error) {
     const isDiskFailure = error instanceof UsageError && /\((?:ENOSPC|EDQUOT|EFBIG|EIO)\)$/.test(error.message);
-    throw isDiskFailure ? createCommandError('fileFailed', { message: error.message }) : error;
+    throw isDiskFailure ? createCommandError('fileFailed', { message: error.text }) : error;
   }
 }

@@ -9,6 +9,7 @@ import type { ServerAddress } from '../../../core/client/transport.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { isLoopback, isSameServer } from '../../../core/model/server-address.ts';
 import type { JobSessionProvider } from '../../../core/transfer/endpoint.ts';
+import { consoleErrorMessages } from '../core/messages.ts';
 
 export const createProviderForExistingSession = (
   client: ZooKeeper,
@@ -18,7 +19,7 @@ export const createProviderForExistingSession = (
   open: () =>
     client.failure === null && client.state !== 'closed'
       ? Promise.resolve(client)
-      : Promise.reject(new UsageError('Unreachable', client.failure?.message ?? 'the session was closed')),
+      : Promise.reject(new UsageError('Unreachable', client.failure?.text ?? consoleErrorMessages.sessionClosed())),
   close: () => Promise.resolve(),
 });
 

@@ -119,7 +119,7 @@ export class ConsoleShellState {
         reason: connectError,
       });
     if (client.state !== 'connecting')
-      throw new ConsoleError('unreached', 'sessionOver', { reason: client.failure?.message ?? client.state });
+      throw new ConsoleError('unreached', 'sessionOver', { reason: client.failure?.text ?? client.state });
     const isConnected = await withTimeout(
       this.host.clock,
       CONNECT_TIMEOUT_MS,

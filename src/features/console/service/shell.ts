@@ -165,11 +165,11 @@ export class ConsoleShell implements CommandInterpreter {
       await work();
       return 'done';
     } catch (error) {
-      const { outcome, code, message } = describeCommandError(error, language, this.state.writeStarted);
+      const { outcome, code, message, parts } = describeCommandError(error, language, this.state.writeStarted);
       if (outcome === 'cancelled' && output.piped) return outcome;
       output.line({
         kind: 'error',
-        parts: [{ text: flags.json ? formatJsonLine({ error: code, message }) : message }],
+        parts: flags.json ? [{ text: formatJsonLine({ error: code, message }) }] : parts,
       });
       if (!flags.json && error instanceof ConsoleError && SYNTAX_ERROR_KEYS.includes(error.key))
         this.#showUsage(error.key);

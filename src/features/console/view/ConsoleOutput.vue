@@ -8,16 +8,16 @@ import type { ConsoleLineWithRenderKey } from './store.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
 const { connectionId, lines } = defineProps<{ connectionId: string; lines: readonly ConsoleLineWithRenderKey[] }>();
-const { t } = useText();
+const { t, cause } = useText();
 const workbench = useWorkbenchStore();
 </script>
 
 <template>
   <div role="log" :aria-label="t('console.output')">
     <div v-for="line in lines" :key="line.key" v-memo="[line]" class="line" :class="line.kind">
-      <template v-for="({ text, path, strong }, at) in line.parts" :key="at">
+      <template v-for="({ text, textKeyed, path, strong }, at) in line.parts" :key="at">
         <span v-if="path" role="link" class="link" @click="workbench.openNode(connectionId, path)">{{ text }}</span>
-        <span v-else :class="{ strong }">{{ text }}</span>
+        <span v-else :class="{ strong }">{{ textKeyed ? cause(textKeyed) : text }}</span>
       </template>
     </div>
   </div>

@@ -1,8 +1,9 @@
 /** Registers the messages of this feature as `console.*`. */
 
+import { registerBackendTranslations } from '../../../app/view/i18n/backend-messages.ts';
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
 import { consolePanelMessages as en } from './en.ts';
-import { consolePanelMessages as zhCn } from './zh-cn.ts';
+import { consolePanelMessages as zhCn, consoleErrorTranslations } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {
@@ -11,3 +12,4 @@ declare module '../../../app/view/i18n/messages.ts' {
 }
 
 registerMessages('console', { en, 'zh-CN': zhCn });
+registerBackendTranslations(consoleErrorTranslations);

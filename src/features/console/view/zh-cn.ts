@@ -2,6 +2,8 @@
  * Messages for the console panel. Command output is translated in the console service, because the CLI prints it too.
  */
 
+import type { BackendTranslations } from '../../../app/view/i18n/backend-messages.ts';
+import type { consoleErrorMessages } from '../core/messages.ts';
 import type * as en from './en.ts';
 import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 
@@ -15,5 +17,15 @@ export const consolePanelMessages: TranslationOf<typeof en.consolePanelMessages>
   dropped: '更早的 {n} 行未显示。',
   view: {
     console: { name: '控制台', show: '显示控制台' },
+  },
+};
+
+export const consoleErrorTranslations: BackendTranslations<typeof consoleErrorMessages> = {
+  area: 'console',
+  messages: {
+    busy: '控制台正在执行其他命令，请等待执行完成或先停止该命令',
+    sessionClosed: '会话已关闭',
+    fileTooLarge: '{name} 超过了 jute.maxbuffer 上限（{bytes} 字节）',
+    outsideFolder: '无法访问 {name}。在浏览器中，控制台只能访问 {folder} 下的文件',
   },
 };

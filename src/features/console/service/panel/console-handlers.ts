@@ -11,6 +11,7 @@ import type { ConnectionsService } from '../../../../app/service/connections/con
 import type { CallingRenderer, CommandHandlersFor, ServiceEventEmitFn } from '../../../../app/service/context.ts';
 import type { UndoJournal } from '../../../../app/service/history/journal.ts';
 import { toAuthInfo, type AuthCredentials } from '../../../../app/service/profiles/credentials.ts';
+import { consoleErrorMessages } from '../../core/messages.ts';
 import { ConsoleShell } from '../shell.ts';
 import { ConsolePanelOutput } from './panel-output.ts';
 import { openConsolePanelSession, type ConsolePanelDeps } from './panel-session.ts';
@@ -76,7 +77,7 @@ export class ConsoleService {
       shell: { state },
       output,
     } = panel;
-    if (panel.running !== null) throw new UsageError('DuplicateCall', 'this console runs a command already');
+    if (panel.running !== null) throw new UsageError('DuplicateCall', consoleErrorMessages.busy());
     const running = createCancelSource(signal);
     panel.running = running;
     state.language = language;

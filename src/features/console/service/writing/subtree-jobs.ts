@@ -269,7 +269,7 @@ export async function deleteAndReportNodes(
   for (const path of unconfirmed.slice(0, MAX_LISTED_PATHS)) call.warn('deleteUnconfirmed', { path });
   if (unconfirmed.length > MAX_LISTED_PATHS) call.note('andMore', { count: unconfirmed.length - MAX_LISTED_PATHS });
   for (const { path, failure } of skippedCount.slice(0, MAX_LISTED_PATHS))
-    call.note('leftNode', { path, reason: failure.message });
+    call.note('leftNode', { path, reason: failure.messageKeyed ?? failure.message });
   call.printResult(null, { path: operationInfo.path, deleted, left: planned.length - deleted });
   call.note('deletedMany', { nodes: deleted });
   return {
@@ -278,7 +278,7 @@ export async function deleteAndReportNodes(
       throwIfCancelled(signal);
       if (stopped !== null)
         throw new ConsoleError(stopped.kind === 'weather' ? 'unreached' : 'failed', 'stopped', {
-          reason: stopped.message,
+          reason: stopped.messageKeyed ?? stopped.message,
         });
       if (leftCount > 0) throw createCommandError('notAll', { nodes: leftCount });
     },
