@@ -9,8 +9,10 @@ import { expect, test } from 'vitest';
 import { locateAppFiles } from '../../src/app/node/app-files.ts';
 import { parseCliArguments } from '../../src/hosts/cli/command-line.ts';
 import { englishMessages } from '../support/messages.ts';
+import { extractZooscopeCalls } from '../support/manual/command-help.ts';
 import { findManualCommandPrefix, MANUAL_COMMAND_EXPECTATIONS } from '../support/manual/expected.ts';
 import {
+  GENERATED_PAGES_FOLDER,
   MANUAL_CODE_BLOCKS,
   extractShellCommands,
   MANUAL_PAGES,
@@ -52,17 +54,9 @@ test('every relative link points to an existing file and heading', () => {
   ).toEqual([]);
 });
 
-test('the table of contents lists every page, and the command reference lists every command', () => {
-  const listed = listLinks('docs/README.md').map(({ file }) => file);
+test('the table of contents lists every page, directly or through the command reference', () => {
+  const listed = ['docs/README.md', `${GENERATED_PAGES_FOLDER}/README.md`].flatMap(listLinks).map(({ file }) => file);
   expect(MANUAL_PAGES.filter((page) => !listed.includes(page))).toEqual(['README.md', 'docs/README.md']);
-  const subcommands = listCodeSpans('docs/reference/command-line.md').map(
-    (span) => span.replace('zooscope ', '').split(' ')[0],
-  );
-  expect(
-    getParserOutput(['--help'])
-      .out.match(/(?<=^ {2})[a-z]+/gm)
-      ?.filter((subcommand) => !subcommands.includes(subcommand)),
-  ).toEqual([]);
 });
 
 test('every code block has a language, every example command has an expectation, and no expectation is unused', () => {
@@ -84,15 +78,9 @@ test('every code block has a language, every example command has an expectation,
 });
 
 test('every example command parses exactly as it is written', () => {
-  const calls = COMMANDS.flatMap(({ line }) => line.match(/(?<=(^|\| |\()zooscope )('.*?'|[^|<>)\n])+/gm) ?? []);
+  const calls = COMMANDS.flatMap(({ line }) => extractZooscopeCalls(line));
   expect(calls.length).toBeGreaterThan(50);
-  for (const call of calls)
-    expect
-      .soft(
-        getParserOutput(call.match(/'.*?'|".*?"|\S+/g)!.map((word) => word.replace(/^(['"])(.*)\1$/, '$2'))).err,
-        call,
-      )
-      .toBe('');
+  for (const args of calls) expect.soft(getParserOutput(args).err, args.join(' ')).toBe('');
 });
 
 test('every option in an inline command or synopsis exists for that command', () => {

@@ -5,6 +5,9 @@ import { join, sep } from 'node:path';
 import { lexer, walkTokens, type MarkedToken } from 'marked';
 
 export const REPOSITORY_ROOT = join(import.meta.dirname, '../../..');
+/** The pages in this folder are generated from the help. test/tooling/cli-reference.test.ts checks their examples. */
+export const GENERATED_PAGES_FOLDER = 'docs/reference/cli';
+export const isGeneratedPage = (page: string): boolean => page.startsWith(`${GENERATED_PAGES_FOLDER}/`);
 export const MANUAL_PAGES = [
   'README.md',
   'README.zh-CN.md',
@@ -45,7 +48,9 @@ export interface ManualCodeBlock {
   readonly text: string;
 }
 
-export const MANUAL_CODE_BLOCKS: readonly ManualCodeBlock[] = MANUAL_PAGES.flatMap((page) =>
+export const MANUAL_CODE_BLOCKS: readonly ManualCodeBlock[] = MANUAL_PAGES.filter(
+  (page) => !isGeneratedPage(page),
+).flatMap((page) =>
   readMarkdownTokens(page, 'code').map(({ lang = '', text }) => ({ page, language: lang, text: `${text}\n` })),
 );
 

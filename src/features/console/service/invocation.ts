@@ -14,7 +14,12 @@ import { formatZkCliStat } from './formats.ts';
 import { resolveConsolePath, resolveConsoleWritePath } from './paths.ts';
 import type { ConsolePlatformDeps, ConsoleOutput, ConsoleSession, JsonResultFields } from './ports.ts';
 import type { ConsoleShellState } from './shell-state.ts';
-import { formatConsoleText, type ConsoleTextKey, type ConsoleTextParams } from './texts/texts.ts';
+import {
+  formatConsoleSegments,
+  formatConsoleText,
+  type ConsoleTextKey,
+  type ConsoleTextParams,
+} from './texts/texts.ts';
 
 export interface ConsoleCommand extends CommandUsage {
   readonly aliases?: readonly string[];
@@ -179,7 +184,7 @@ export class CommandInvocation {
   }
 
   note(key: ConsoleTextKey, values?: ConsoleTextParams): void {
-    this.print('note', this.text(key, values));
+    this.print('note', formatConsoleSegments(this.state.language, key, values));
   }
 
   /** Prints a note that must not be overlooked. */

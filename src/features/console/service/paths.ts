@@ -1,7 +1,7 @@
 /** Resolves the znode paths that the user types in the console. */
 
 import { unescapeDisplayText } from '../../../core/model/display-escape.ts';
-import { describeInvalidPath } from '../../../core/model/znode-path.ts';
+import { getInvalidPathText } from '../../../core/model/znode-path.ts';
 import { createUsageError } from './console-error.ts';
 
 /**
@@ -16,7 +16,7 @@ export function resolveConsolePath(directory: string, typed: string): string {
     else if (name !== '' && name !== '.') names.push(name);
   }
   const path = `/${names.join('/')}`;
-  const problem = describeInvalidPath(path);
+  const problem = getInvalidPathText(path);
   if (problem !== null) throw createUsageError('badPath', { path: typed, problem });
   return path;
 }
@@ -27,7 +27,7 @@ export function resolveConsolePath(directory: string, typed: string): string {
  */
 export function resolveConsoleWritePath(directory: string, typed: string): string {
   const rest = typed.startsWith('/') ? typed : `/${typed}`.replace(/^(?:\/\.\.?(?=\/|$))+/, '/x');
-  const problem = describeInvalidPath(typed === '' ? '' : unescapeDisplayText(rest));
+  const problem = getInvalidPathText(typed === '' ? '' : unescapeDisplayText(rest));
   if (problem !== null) throw createUsageError('badPath', { path: typed, problem });
   return resolveConsolePath(directory, typed);
 }
