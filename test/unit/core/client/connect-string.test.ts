@@ -56,12 +56,12 @@ test.each([
   ['[::1]x', 'in brackets'],
   ['[a]:1', 'in brackets'],
   ['[]:1', 'in brackets'],
-  ['a b:1', 'no host name'],
-  [':2181', 'no host name'],
+  ['a b:1', 'not a valid host name'],
+  [':2181', 'not a valid host name'],
   ['a@b', 'cannot contain a user name or password'],
   ['http://a', 'not a URL'],
   ['a/x//y', 'empty name'],
-  ['a/../y', 'name ..'],
+  ['a/../y', "name '..'"],
 ])('parseConnectString rejects %j with "%s"', (text, reason) => {
   const parse = (): unknown => parseConnectString(text);
   expect(parse).toThrow(UsageError);

@@ -324,7 +324,7 @@ describe('a connection', () => {
       'an unasked reply to credentials',
       (link: ReturnType<FakeClientTransport['links']['at']>) => link!.reply(-4, 0n, 0),
       ConnectionLostError,
-      /credentials/,
+      /unexpected authentication response/,
     ],
   ])('is dropped after %s', async (_name, misbehave, type, message) => {
     const { zk, net, accept } = createClientFixture();
@@ -504,7 +504,7 @@ describe('watch event delivery', () => {
     await Promise.all(reads);
     await flushPromises();
     expect(notified).toEqual(['other', '/a']);
-    expect(logs).toContain('error a listener threw');
+    expect(logs).toContain('error an event listener threw an error');
   });
 
   test('includes the zxid of an event if the server sends one', async () => {
