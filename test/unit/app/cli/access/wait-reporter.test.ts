@@ -122,7 +122,7 @@ test.each([['locks'], ['who', '/a']])('%s reports a chroot that does not exist',
   const server = await startReplyingServer(() => ErrorCode.NoNode);
   expect(await runQuery([verb, `${server}/app`, ...rest])).toEqual({
     exitCode: 1,
-    said: expect.stringContaining('zooscope: the chroot /app does not exist\n'),
+    said: expect.stringContaining('zooscope: the chroot /app does not exist (NoNode)\n'),
   });
 });
 
@@ -178,5 +178,5 @@ test('the wait reporter prints each connection loss and its outcome', async () =
 
 test('the error suggests maxClientCnxns when the server closes the connection immediately', async () => {
   const server = await listen((socket) => socket.destroy());
-  expect((await runQuery(['locks', server, '--timeout', '1'])).said).toMatch(/cannot be reached: .*maxClientCnxns/);
+  expect((await runQuery(['locks', server, '--timeout', '1'])).said).toMatch(/cannot connect to .*maxClientCnxns/);
 });
