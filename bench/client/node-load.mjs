@@ -34,7 +34,7 @@ async function openZooscopeClient() {
   const library = await import(
     process.env['ZOOSCOPE_CLIENT'] ?? new URL('../../out/main/client.js', import.meta.url).href
   );
-  const client = await library.connect(server, { sessionTimeoutMs: SESSION_TIMEOUT_MS, inFlightMax: 256 });
+  const client = await library.connect(server, { sessionTimeoutMs: SESSION_TIMEOUT_MS, maxInFlight: 256 });
   return {
     get: (path, done) => () => client.getData(path).then(() => done(), done),
     set: (path, done) => () => client.setData(path, value, -1).then(() => done(), done),

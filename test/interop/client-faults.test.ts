@@ -76,7 +76,7 @@ for (const topology of SERVER_TOPOLOGIES.filter((each) => each.serverCount === 1
 
     test('after a disconnect, pending requests fail, the session and its ephemerals survive, and watches fire once', async () => {
       await using proxy = await startProxy();
-      const zk = await connectTestClient(proxy.connectString, { inFlightMax: 1 });
+      const zk = await connectTestClient(proxy.connectString, { maxInFlight: 1 });
       const writer = await connectTestClient(connectString);
       const path = nextPath();
       await zk.create(path, null, { mode: CreateMode.EPHEMERAL });

@@ -499,7 +499,7 @@ for (const topology of SERVER_TOPOLOGIES) {
 
     describe('cancellation', () => {
       test('removes a queued request, and discards the reply of a sent one', async () => {
-        const zk = await connectTestClient(connectString, { inFlightMax: 1 });
+        const zk = await connectTestClient(connectString, { maxInFlight: 1 });
         const path = nextPath();
         await zk.create(path, toUtf8Bytes('0'));
         const controller = new AbortController();

@@ -108,7 +108,7 @@ export async function createCliSessionProvider(
     getPermanentFailure: () => permanentFailure,
     async open() {
       if (permanentFailure !== null) throw new UsageError('Unreachable', permanentFailure);
-      const client = connectZooKeeper({ ...clientOptions, requestBytesMax, inFlightMax: MAX_IN_FLIGHT });
+      const client = connectZooKeeper({ ...clientOptions, requestBytesMax, maxInFlight: MAX_IN_FLIGHT });
       // Retrying only helps with transient errors. After a permanent failure, close the client so that the next `open`
       // throws.
       void diagnostics.permanentFailure.then(async (failure) => {

@@ -39,7 +39,7 @@ export interface ClientOptions {
    */
   readonly canBeReadOnly?: boolean;
   /** The maximum number of outstanding requests. Defaults to 128. */
-  readonly inFlightMax?: number;
+  readonly maxInFlight?: number;
   /** The maximum number of requests that wait to be sent. Further requests are rejected. Defaults to 100,000. */
   readonly queuedMax?: number;
   /** The server's jute.maxbuffer. The client rejects a larger request without sending it. Defaults to 1,048,575. */

@@ -20,7 +20,7 @@ export function connectZooKeeper(options: ClientOptions): ZooKeeper {
   const requestBytesMax = options.requestBytesMax ?? DEFAULT_JUTE_MAX_BUFFER;
   checkRange('sessionTimeoutMs', options.sessionTimeoutMs, 1, 0x7fff_ffff);
   checkRange('connectTimeoutMs', options.connectTimeoutMs, 1, 0x7fff_ffff);
-  checkRange('inFlightMax', options.inFlightMax, 1, 1_000_000);
+  checkRange('maxInFlight', options.maxInFlight, 1, 1_000_000);
   checkRange('queuedMax', options.queuedMax, 1, 10_000_000);
   checkRange('requestBytesMax', requestBytesMax, 1_024, 0x7fff_ffff);
   for (const info of options.auth ?? []) checkAuthArgument(info);

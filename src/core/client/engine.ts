@@ -112,7 +112,7 @@ export class ClientEngine {
     );
     this.exchange = new RequestPipeline({
       limits: {
-        inFlightMax: options.inFlightMax ?? DEFAULT_MAX_IN_FLIGHT,
+        maxInFlight: options.maxInFlight ?? DEFAULT_MAX_IN_FLIGHT,
         queuedMax: options.queuedMax ?? DEFAULT_MAX_QUEUED_REQUESTS,
       },
       chroot: target.chroot,

@@ -15,7 +15,7 @@ const MAX_XID = 0x7fff_ffff;
 const MAX_CANCELLED_IN_QUEUE = 256;
 
 export interface PendingCallLimits {
-  readonly inFlightMax: number;
+  readonly maxInFlight: number;
   readonly queuedMax: number;
 }
 
@@ -43,7 +43,7 @@ export class PendingCalls {
 
   /** The number of queued calls that can be sent now without exceeding the in-flight limit. */
   get sendable(): number {
-    return Math.max(0, Math.min(this.queued, this.#limits.inFlightMax - this.inFlight));
+    return Math.max(0, Math.min(this.queued, this.#limits.maxInFlight - this.inFlight));
   }
 
   /** @throws UsageError (QueueFull) if the queue is at its limit. */
@@ -56,7 +56,7 @@ export class PendingCalls {
 
   /** Returns the next call that may be sent now, without removing it from the queue. */
   peekNext(): ClientCall | null {
-    while (this.#queued.length > 0 && this.#sent.length < this.#limits.inFlightMax) {
+    while (this.#queued.length > 0 && this.#sent.length < this.#limits.maxInFlight) {
       const call = this.#queued.peek() as ClientCall;
       if (!call.settled) return call;
       this.#queued.shift();

@@ -115,7 +115,7 @@ export async function connect(
     clock: nodeJsClock,
     random: cryptoRandomGenerator,
     logger: processWarningLogger,
-    ...(maxInFlight === undefined ? {} : { inFlightMax: maxInFlight }),
+    ...(maxInFlight === undefined ? {} : { maxInFlight }),
     ...options,
   });
   const reasons: string[] = [];

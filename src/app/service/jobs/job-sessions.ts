@@ -45,7 +45,7 @@ export async function createJobSessionProvider(
     const client = openClient({
       ...toClientOptions({ ...ports, transport: route.transport }, profile, credentials),
       sasl: createSaslLogin(ports, settings),
-      inFlightMax: MAX_IN_FLIGHT,
+      maxInFlight: MAX_IN_FLIGHT,
     });
     routes.set(client, route);
     return client;

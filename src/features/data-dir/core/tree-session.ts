@@ -56,7 +56,7 @@ export function openReplayedTreeForJobs(
           connectZooKeeper({
             connectString: 'files',
             sessionTimeoutMs: SESSION_TIMEOUT_MS,
-            inFlightMax: 512,
+            maxInFlight: 512,
             knownServer: { product: 'zookeeper', version: '3.9' },
             transport,
             clock,

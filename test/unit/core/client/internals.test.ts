@@ -157,7 +157,7 @@ describe('PendingCalls', () => {
     );
 
   test('writes the xid into the frame and wraps to 1 after 2^31 - 1', () => {
-    const pending = new PendingCalls({ inFlightMax: 9, queuedMax: 9 }, 0x7fff_fffe);
+    const pending = new PendingCalls({ maxInFlight: 9, queuedMax: 9 }, 0x7fff_fffe);
     for (let i = 0; i < 2; i++) pending.add(call());
     const frames = [pending.takeNext()!, pending.takeNext()!].map(({ frame }) => Buffer.from(frame).readInt32BE(4));
     expect(frames).toEqual([0x7fff_ffff, 1]);
@@ -165,7 +165,7 @@ describe('PendingCalls', () => {
   });
 
   test('accepts replies in order and throws WireError for any other xid', () => {
-    const pending = new PendingCalls({ inFlightMax: 9, queuedMax: 9 });
+    const pending = new PendingCalls({ maxInFlight: 9, queuedMax: 9 });
     pending.add(call());
     pending.add(call());
     const first = pending.takeNext()!;
@@ -177,7 +177,7 @@ describe('PendingCalls', () => {
   });
 
   test('bounds both queues, and frees the slots of cancelled calls immediately', () => {
-    const pending = new PendingCalls({ inFlightMax: 2, queuedMax: 1_000 });
+    const pending = new PendingCalls({ maxInFlight: 2, queuedMax: 1_000 });
     const calls = Array.from({ length: 1_000 }, () => call());
     for (const each of calls) pending.add(each);
     expect(() => pending.add(call())).toThrow(UsageError);
@@ -199,7 +199,7 @@ describe('PendingCalls', () => {
 
   test('never hands out or settles a call twice', () => {
     const log: string[] = [];
-    const pending = new PendingCalls({ inFlightMax: 9, queuedMax: 9 });
+    const pending = new PendingCalls({ maxInFlight: 9, queuedMax: 9 });
     const one = call(log, 'one');
     pending.markSent(one);
     expect(() => pending.markSent(one)).toThrow(InvariantError);

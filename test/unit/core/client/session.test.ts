@@ -151,7 +151,7 @@ describe('connecting', () => {
 
   test('throws immediately for invalid options', () => {
     expect(() => createClientFixture({ connectString: '' })).toThrow(UsageError);
-    expect(() => createClientFixture({ inFlightMax: 0 })).toThrow('inFlightMax must be an integer from 1');
+    expect(() => createClientFixture({ maxInFlight: 0 })).toThrow('maxInFlight must be an integer from 1');
     expect(() => createClientFixture({ sessionTimeoutMs: 1.5 })).toThrow('sessionTimeoutMs');
     expect(() => createClientFixture({ requestBytesMax: 10 })).toThrow('requestBytesMax');
   });
@@ -273,7 +273,7 @@ describe('a connection', () => {
   });
 
   test('rejects its requests when lost, reporting whether each was sent, and queues later requests', async () => {
-    const { clock, zk, net, accept } = createClientFixture({ inFlightMax: 2 });
+    const { clock, zk, net, accept } = createClientFixture({ maxInFlight: 2 });
     const link = await accept();
     const calls = ['/1', '/2', '/3'].map((path) => catchError(zk.getData(path)));
     await clock.advance(1_000);
@@ -352,7 +352,7 @@ describe('a connection', () => {
   });
 
   test('batches requests into few writes and respects the in-flight limit', async () => {
-    const { zk, accept } = createClientFixture({ inFlightMax: 50 });
+    const { zk, accept } = createClientFixture({ maxInFlight: 50 });
     const link = await accept();
     const before = link.writes;
     const all = Array.from({ length: 120 }, () => zk.getData('/a'));
@@ -571,7 +571,7 @@ describe('session termination', () => {
   });
 
   test('close waits for sent requests, rejects queued ones, then closes the session', async () => {
-    const { clock, zk, accept, changes } = createClientFixture({ inFlightMax: 1 });
+    const { clock, zk, accept, changes } = createClientFixture({ maxInFlight: 1 });
     const link = await accept();
     const sent = zk.getData('/sent');
     const unsent = catchError(zk.getData('/unsent'));

@@ -62,7 +62,7 @@ class SimulationRun {
       transport: this.net,
       clock: this.clock,
       random: this.random,
-      inFlightMax: MAX_IN_FLIGHT,
+      maxInFlight: MAX_IN_FLIGHT,
       sessionTimeoutMs: TIMEOUT_MS,
     });
   }
