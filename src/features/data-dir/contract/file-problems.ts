@@ -4,94 +4,94 @@
  */
 
 export const DATA_DIR_PROBLEM_MESSAGES = {
-  snapshotDamaged: { code: 'snapshotDamaged', text: '{file} is damaged' },
-  logDamaged: { code: 'logDamaged', text: '{file} is damaged' },
+  snapshotDamaged: { code: 'snapshotDamaged', text: 'Snapshot {file} is corrupt' },
+  logDamaged: { code: 'logDamaged', text: 'Transaction log {file} is corrupt' },
   logUnknownEntry: {
     code: 'logDamaged',
-    text: '{file} has an entry with a valid checksum that Zooscope cannot decode. If a newer release or a fork wrote it, start that server',
+    text: '{file} contains an entry that has a valid checksum but that Zooscope cannot decode. If a newer ZooKeeper release or a fork wrote the file, start the server with that version',
   },
   notALog: {
     code: 'logDamaged',
-    text: '{file} is named like a log, but is compressed or is a snapshot. A server cannot read it as a log',
+    text: '{file} is named like a transaction log, but is a compressed file or a snapshot. A server cannot read this file',
   },
-  logEmpty: { code: 'logEmpty', text: '{file} has no header and no transactions. Move it out of version-2' },
+  logEmpty: { code: 'logEmpty', text: '{file} has no header and no transactions. Move the file out of version-2' },
   lastLogEmpty: {
     code: 'logEmpty',
-    text: '{file} has no header and no transactions, as after a full disk. Recent releases delete it; older ones do not start until you move it out of version-2',
+    text: '{file} has no header and no transactions, which can happen when the disk is full. Recent ZooKeeper releases delete such a file. Older releases do not start until you move it out of version-2',
   },
   logTorn: {
     code: 'logTorn',
-    text: '{file} ends in an incomplete transaction, which a server ignores. That is normal after a crash, but an incomplete copy looks the same',
+    text: '{file} ends with an incomplete transaction, which a server ignores. This is normal after a crash, but can also mean that the file was not copied completely',
   },
-  logTornRejected: { code: 'logTorn', text: '{file} ends in a partly written transaction that a server rejects' },
+  logTornRejected: { code: 'logTorn', text: '{file} ends with a partly written transaction, which a server rejects at startup' },
   checkEntry: {
     code: 'unsupportedEntry',
-    text: '{file} has a check outside a multi, which Apache ZooKeeper cannot replay ("Unsupported Txn")',
+    text: '{file} contains a check operation outside a multi, which Apache ZooKeeper cannot replay ("Unsupported Txn")',
   },
   tooLarge: {
     code: 'tooLarge',
-    text: '{file} has a record of {bytes} bytes. A server fails with "Unreasonable length" unless jute.maxbuffer is raised: start every server with -Djute.maxbuffer={bytes} or more',
+    text: '{file} contains a record of {bytes} bytes. A server fails with "Unreasonable length" unless jute.maxbuffer is raised. Start every server with -Djute.maxbuffer={bytes} or higher',
   },
   mayBeTooLarge: {
     code: 'tooLarge',
-    text: '{file} has a record of {bytes} bytes. Whether a server reads it depends on its release and on jute.maxbuffer; -Djute.maxbuffer={bytes} or more is enough',
+    text: '{file} contains a record of {bytes} bytes, which a server may reject, depending on its release and on jute.maxbuffer. To be safe, set -Djute.maxbuffer={bytes} or higher',
   },
-  gap: { code: 'gap', text: 'Transactions are missing' },
-  gapBeforeSnapshot: { code: 'gap', text: 'Older transactions are missing from the logs. A server does not need them' },
-  noSnapshot: { code: 'noSnapshot', text: 'There is no valid snapshot' },
+  gap: { code: 'gap', text: 'Transactions are missing from the logs' },
+  gapBeforeSnapshot: { code: 'gap', text: 'Some older transactions are missing from the logs. A server does not need them to start' },
+  noSnapshot: { code: 'noSnapshot', text: 'No valid snapshot was found' },
   noSnapshotFullLog: {
     code: 'noSnapshot',
-    text: 'No snapshot was found, but the logs begin with the first transaction. 3.4 starts on them; later releases need -Dzookeeper.snapshot.trust.empty=true for one start',
+    text: 'No snapshot was found, but the logs begin with the first transaction. ZooKeeper 3.4 can start from these logs. Later releases must be started once with -Dzookeeper.snapshot.trust.empty=true',
   },
   snapshotsElsewhere: {
     code: 'noSnapshot',
-    text: 'No snapshot was opened, and from 3.5 on a server needs one. If dataDir is elsewhere, open zoo.cfg or the folder above dataDir and dataLogDir',
+    text: 'The opened files include no snapshot, which ZooKeeper 3.5 and later require. If dataDir is in another location, open zoo.cfg or the common parent folder of dataDir and dataLogDir',
   },
   noLogs: {
     code: 'noLogs',
-    text: 'No transaction log was opened. If dataLogDir is elsewhere, open zoo.cfg or the folder above dataDir and dataLogDir',
+    text: 'The opened files include no transaction log. If dataLogDir is in another location, open zoo.cfg or the common parent folder of dataDir and dataLogDir',
   },
-  logsEndEarly: { code: 'inexact', text: '{file} has parts of transactions that are not in the logs' },
+  logsEndEarly: { code: 'inexact', text: '{file} contains partly applied transactions that are missing from the logs' },
   digestMismatch: {
     code: 'inexact',
-    text: 'The tree from {file} and the logs does not match the digest of the last transaction. A server starts anyway, possibly with wrong data: compare it with the other servers',
+    text: 'The tree rebuilt from {file} and the logs does not match the digest of the last transaction. A server still starts, but its data may be wrong. Compare its data with the other servers',
   },
-  unverified: { code: 'inexact', text: 'The files cannot show whether the tree of {file} is complete' },
-  epoch: { code: 'epoch', text: '{file} does not fit the data' },
+  unverified: { code: 'inexact', text: 'Zooscope cannot verify that the tree in {file} is complete' },
+  epoch: { code: 'epoch', text: 'The epoch in {file} is invalid or does not match the data' },
   epochInterrupted: {
     code: 'epoch',
-    text: 'An update of {file} was interrupted. Most releases complete it when they start',
+    text: 'An update of {file} was interrupted. Most ZooKeeper releases complete the update at startup',
   },
-  myid: { code: 'myid', text: '{file} must hold the server id and nothing else, not even a space' },
+  myid: { code: 'myid', text: '{file} must contain only the server ID, without spaces' },
   misplaced: {
     code: 'misplaced',
-    text: '{file} is in the wrong folder: logs belong in dataLogDir, and snapshots in dataDir. Move the files, or correct zoo.cfg',
+    text: '{file} is in the wrong folder. Transaction logs belong in dataLogDir, and snapshots belong in dataDir. Move the files, or correct zoo.cfg',
   },
-  notRead: { code: 'fileName', text: 'A server needs {file}, but does not read it under that name. Rename it' },
+  notRead: { code: 'fileName', text: 'A server needs {file}, but does not recognise the file name. Rename the file' },
   originalNameNeeded: {
     code: 'fileName',
-    text: 'A server does not load {file} under that name. Restore its original name: the zxid in it says where to replay the logs from, and a guess can lose changes',
+    text: 'A server does not load a snapshot named {file}. Restore the original file name. Do not guess it, because the zxid in the name determines where log replay starts, and a wrong zxid can lose data',
   },
-  misnamed: { code: 'fileName', text: 'The name of {file} does not match its first transaction' },
+  misnamed: { code: 'fileName', text: 'The name of {file} does not match the zxid of its first transaction' },
   shadowed: {
     code: 'fileName',
-    text: 'A server needs {file}, but skips it, because the name of a later log suggests that the snapshot covers it',
+    text: 'A server needs {file} but skips it, because the name of a later log implies that the snapshot already contains its transactions',
   },
   conflictRead: {
     code: 'strayLog',
-    text: 'A server would replay {file}, which contradicts another log. Find out which of them belongs to this server before you start it',
+    text: 'A server would replay {file}, which conflicts with another transaction log. Before you start the server, find out which log belongs to it',
   },
   duplicateRead: {
     code: 'strayLog',
-    text: 'A server may replay {file} as well as, or instead of, the log that contains it. Keep only the longer one in version-2',
+    text: 'The transactions in {file} are also in a longer log, so a server may replay them twice or replay the wrong file. Keep only the longer log in version-2',
   },
   otherHistory: {
     code: 'strayLog',
-    text: "{file} may be from another server or ensemble: the root znode's cversion goes back between it and another log",
+    text: '{file} may be from another server or ensemble, because the cversion of the root znode decreases between this log and another log',
   },
   datesGoBack: {
     code: 'strayLog',
-    text: '{file} begins more than a day before the previous log ends. The clock was set back, or one of them is from another ensemble',
+    text: '{file} begins more than a day before the previous log ends. Either the clock was set back, or one of the logs is from another ensemble',
   },
 } as const;
 export type DataDirProblemReason = keyof typeof DATA_DIR_PROBLEM_MESSAGES;
@@ -99,27 +99,27 @@ export type DataDirProblemReason = keyof typeof DATA_DIR_PROBLEM_MESSAGES;
 /** The messages that explain why a file in a data directory was skipped. */
 export const SKIPPED_FILE_MESSAGES = {
   conflict:
-    'Skipped {name}: it has other transactions than {other} at the same zxids, and fits the remaining files less well. It may be from another ensemble; open it by itself to read it',
-  duplicate: 'Skipped {name}: {other} has the same transactions',
+    'Skipped {name}, which has different transactions from {other} at the same zxids and is a worse match for the other files. The file may be from another ensemble. To read it, open it separately',
+  duplicate: 'Skipped {name}, because {other} contains the same transactions',
   extraSnapshot:
-    'Skipped {name}: it is a snapshot, but not one that a server would load from this folder. Open it by itself to read it',
-  compressedLog: 'Skipped {name}: it is a compressed transaction log. Decompress it first',
-  otherFolder: 'Skipped {name}: it is not in the folder that a server reads',
-  unrecognised: 'Skipped {name}: it is neither a snapshot nor a transaction log',
-  empty: 'Skipped {name}: it is empty',
-  unreadable: 'Skipped {name}: it cannot be opened. Check its permissions',
+    'Skipped {name}, because a server would not load this snapshot from this folder. To read the snapshot, open it separately',
+  compressedLog: 'Skipped {name}, because the transaction log is compressed. Decompress the file first',
+  otherFolder: 'Skipped {name}, because the file is outside the folder that a server reads',
+  unrecognised: 'Skipped {name}, because the file is not a snapshot or a transaction log',
+  empty: 'Skipped {name}, because the file is empty',
+  unreadable: 'Skipped {name}, because the file cannot be opened. Check its permissions',
 } as const;
 export type FileSkipReason = keyof typeof SKIPPED_FILE_MESSAGES;
 
 /** The recovery steps that may be recommended when a server cannot start. */
 export const RECOVERY_ADVICE_MESSAGES = {
   resync:
-    'If the other servers have a quorum without this one: stop it, move version-2 out of both dataDir and dataLogDir, keep myid, and start it. It copies all data from the leader.',
-  restoreSnapshot: 'Without such a quorum, add a valid snapshot and its logs from a backup or from another server.',
+    'If the other servers have a quorum without this server, resync it from the leader. Stop the server, move version-2 out of both dataDir and dataLogDir, keep myid, and start the server again.',
+  restoreSnapshot: 'If the other servers have no quorum, copy a valid snapshot and its transaction logs from a backup or from another server.',
   repairedCopy:
-    'For a standalone server, or if no other server has the data, write the last recoverable state as a repaired copy. These files stay as they are.',
+    'If the server is standalone, or no other server has the data, write a repaired copy of the last recoverable state. The original files are not modified.',
 } as const;
 export type RecoveryAdvice = keyof typeof RECOVERY_ADVICE_MESSAGES;
 
 export const STARTUP_PREDICTION_DISCLAIMER =
-  'This assumes the ZooKeeper release and settings that wrote the files. File permissions and other settings were not checked.';
+  'This result assumes that the server uses the same ZooKeeper release and settings as when it wrote the files. File permissions and other settings were not checked.';

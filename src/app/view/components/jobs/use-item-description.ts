@@ -23,7 +23,7 @@ export function useZnodeJobResultFormatter(): (item: DescribedItem) => string {
     if (action !== 'leave' && action !== 'fail')
       return [...differenceTexts, ...reasonTexts, ...warningTexts].join(', ');
     return reason === 'exists' && differenceTexts.length > 0
-      ? t('jobs.items.differsIn', { why: reasonTexts.join(), what: differenceTexts.join(', ') })
+      ? t('jobs.items.differsIn', { what: differenceTexts.join(', ') })
       : reasonTexts.join();
   };
 }

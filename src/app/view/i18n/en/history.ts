@@ -2,14 +2,14 @@
 
 export const historyMessages = {
   noneText:
-    'Zooscope keeps a local record of the znodes that you create, change or delete, so that you can undo the change.',
+    'Zooscope records the znodes that you create, change or delete, so that you can undo your changes. The records are stored on this computer.',
   noneOfNode: 'No changes to this znode have been recorded',
   kinds: {
     create: 'Create',
     setData: 'Set data',
     setAcl: 'Set ACL',
     delete: 'Delete',
-    deleteBelow: 'Delete selected',
+    deleteBelow: 'Delete selected znodes',
     rename: 'Rename',
     transfer: 'Job',
     undo: 'Undo',
@@ -27,21 +27,20 @@ export const historyMessages = {
   undoTitle: 'Undo: {path}',
   undoText: 'Restores {n} znode to its previous state. | Restores {n} znodes to their previous state.',
   undoCreated:
-    'Deletes the created znode, unless it has children. | Deletes {n} created znodes, except those with other children.',
+    'Deletes the created znode, unless it has children. | Deletes the {n} created znodes, except for znodes that now have additional children.',
   undoMixed:
-    'Reverts {n} change: restores what was overwritten or deleted, and deletes what was created. | ' +
-    'Reverts {n} changes: restores what was overwritten or deleted, and deletes what was created.',
+    'Reverts {n} change. Overwritten and deleted znodes are restored, and created znodes are deleted. | Reverts {n} changes. Overwritten and deleted znodes are restored, and created znodes are deleted.',
   obstacles: {
-    notRecorded: '{action}; cannot be undone: not recorded',
-    ephemeral: '{action}; cannot be undone: ephemeral',
-    aclMasked: '{action}; cannot be undone: ACL was hidden',
+    notRecorded: '{action} (cannot be undone, because no backup was recorded)',
+    ephemeral: '{action} (cannot be undone, because the znode was ephemeral)',
+    aclMasked: '{action} (cannot be undone, because the ACL could not be read in full)',
   },
-  damaged: '{n} entry is damaged and cannot be undone. | {n} entries are damaged and cannot be undone.',
-  conflicts: 'If modified since',
+  damaged: '{n} change cannot be undone, because its record is corrupt. | {n} changes cannot be undone, because their records are corrupt.',
+  conflicts: 'On conflict with later changes',
   conflictChoices: { leave: 'Skip', overwrite: 'Overwrite', delete: 'Delete anyway' },
   readOnly: 'This connection is read-only.',
   limits:
-    'Recreated znodes get new versions, zxids and times. Ephemeral znodes are not restored. Container and TTL znodes are restored as persistent znodes.',
+    'Recreated znodes get new versions, zxids and timestamps. Ephemeral znodes are not restored. Container and TTL znodes are restored as persistent znodes.',
   notConnected: 'Connect to {name} to undo this change.',
   failed: 'Could not load the history',
   undoFailed: 'Could not start the undo',
@@ -58,6 +57,6 @@ export const historyMessages = {
     leave: 'Skip',
     fail: 'Fail',
   },
-  previewCut: 'Previewed {checked} of {total} changes. The others are checked during the undo.',
+  previewCut: 'The preview covers {checked} of {total} changes. The remaining changes are checked during the undo.',
   previewFailed: 'Could not preview the undo',
 };
