@@ -22,9 +22,9 @@ export function getJobWarningMessageParams({ kind, path, others = [], more }: Jo
 
 /** The English warning messages, which the console and the CLI share. */
 export const ENGLISH_JOB_WARNING_MESSAGES = {
-  'caution.secrets': 'The file holds what looks like secrets, in {paths}. It is not encrypted: mind who gets it.',
+  'caution.secrets': 'The export may contain secrets in {paths}. The file is not encrypted, so store it securely.',
   'caution.moreSecrets':
-    'The file holds what looks like secrets, in {paths} and in more nodes. It is not encrypted: mind who gets it.',
+    'The export may contain secrets in {paths} and other znodes. The file is not encrypted, so store it securely.',
   'caution.sequence':
-    'Sequence counters cannot be copied: new sequential nodes below {paths}, and parents like it, will sort before the copied ones or clash with them.',
+    'Sequence counters cannot be copied. New sequential znodes under {paths} and similar parents will sort before the copied znodes or conflict with their names.',
 };

@@ -3,6 +3,7 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { TXN_CHANGE_KINDS, type TxnChangeKind, type TxnSearchFilter } from '../contract.ts';
 import { parseByteLimitArgument, parsePathArgument } from '../../../app/cli/arguments.ts';
+import { addHelpExamples, type HelpExample } from '../../../app/cli/help-examples.ts';
 import {
   parsePointInTimeArgument,
   parseSessionIdArgument,
@@ -50,41 +51,49 @@ interface LogOptions extends Partial<Omit<LogCommandArguments, 'verb' | 'query'>
   readonly json?: boolean;
 }
 
-const FILES_ARGUMENT_HELP = 'a dataDir, a zoo.cfg, one snapshot or log, or a tar or zip of them';
+const FILES_ARGUMENT_HELP = 'a data directory, a zoo.cfg file, a snapshot, a transaction log, or a tar or zip archive';
 const formatHelpFooter = (codes: string): string =>
-  `\nThe files are only read. Exit codes: ${codes}, 2 wrong use or not readable, 130 interrupted. More in docs/recovery.md.\n`;
+  `\nThis command does not modify the server's files.\nExit codes: ${codes},\n2 usage error or unreadable files, 130 interrupted.\nDocumentation: docs/recovery.md\n`;
+
+const LOG_EXAMPLES: readonly HelpExample[] = [
+  ['Find out which client deleted znodes, and when', 'zooscope log ./data --deletions'],
+  ['Show every version of one znode', 'zooscope log ./data --node /app/config --values'],
+];
+const INSPECT_EXAMPLES: readonly HelpExample[] = [
+  ['Find out why a server does not start', 'zooscope inspect ./data'],
+  ['Write a repaired copy of the data directory', 'zooscope inspect ./data --repair-to ./data-repaired'],
+];
 
 /** Registers the `log` and `inspect` commands with the commander program. */
 export function addDataDirCommands(program: Command, onParsed: (command: DataDirCommand) => void): void {
-  program
-    .command('log')
-    .description("search a server's transaction logs: who changed or deleted what, and when")
+  addHelpExamples(program.command('log'), LOG_EXAMPLES)
+    .description("search a server's transaction logs for changes and deletions")
     .argument('<files>', FILES_ARGUMENT_HELP)
-    .option('--deletions', 'list what was deleted, the largest first, and how to put it back')
-    .option('--path <path>', 'changes at or below this node', parsePathArgument)
+    .option('--deletions', 'list the largest deletions, and print a command to restore the deleted znodes')
+    .option('--path <path>', 'show only changes to this znode and its descendants', parsePathArgument)
     .addOption(
-      new Option('--node <path>', 'the life of this node alone')
+      new Option('--node <path>', 'show only changes to this znode, without its descendants')
         .argParser(parsePathArgument)
         .conflicts(['path', 'deletions']),
     )
     .option(
       '--since <moment>',
-      "a zxid or a time: '2026-01-31 14:05', 14:05, yesterday, '2h ago'",
+      "show only changes since this zxid or time, such as '2026-01-31 14:05', 14:05, yesterday, '2h ago'",
       parsePointInTimeArgument,
     )
-    .option('--until <moment>', 'the same', parsePointInTimeArgument)
-    .option('--session <id>', 'changes by this session', parseSessionIdArgument)
+    .option('--until <moment>', 'show only changes up to this zxid or time', parsePointInTimeArgument)
+    .option('--session <id>', 'show only changes by this session', parseSessionIdArgument)
     .addOption(
-      new Option('--kind <kinds>', `of ${TXN_CHANGE_KINDS.join(', ')}; commas between them`)
+      new Option('--kind <kinds>', `show only these comma-separated transaction types: ${TXN_CHANGE_KINDS.join(', ')}`)
         .argParser(parseKindsArgument)
         .conflicts('deletions'),
     )
-    .addOption(new Option('--values', 'print the values too, secrets and all').conflicts('deletions'))
-    .addOption(new Option('--reverse', 'the newest first').conflicts('deletions'))
-    .option('--limit <count>', 'stop after so many', parseLimitArgument)
-    .option('--json', 'print JSON, one object a line')
+    .addOption(new Option('--values', 'also print znode data, including any secrets').conflicts('deletions'))
+    .addOption(new Option('--reverse', 'show the newest transactions first').conflicts('deletions'))
+    .option('--limit <count>', 'show at most this many results', parseLimitArgument)
+    .option('--json', 'print JSON, one object per line')
     .allowExcessArguments(false)
-    .addHelpText('after', formatHelpFooter('0 gone through'))
+    .addHelpText('after', formatHelpFooter('0 search completed (with or without results)'))
     .action((path: string, options: LogOptions) => {
       const { deletions = false, values = false, reverse = false, limit = Infinity, json = false } = options;
       onParsed({
@@ -94,19 +103,18 @@ export function addDataDirCommands(program: Command, onParsed: (command: DataDir
         task: { verb: 'log', query: toChangeQuery(options), deletions, values, reverse, limit },
       });
     });
-  program
-    .command('inspect')
-    .description("check a server's snapshots and logs: what they cover, and whether it would start on them")
+  addHelpExamples(program.command('inspect'), INSPECT_EXAMPLES)
+    .description('check whether a server can start from its snapshots and transaction logs')
     .argument('<files>', FILES_ARGUMENT_HELP)
-    .option('--repair-to <folder>', 'write the last recoverable state into this new folder, for a server to start on')
+    .option('--repair-to <folder>', 'write the last recoverable state to this new data directory')
     .option(
       '--jute-maxbuffer <bytes>',
-      "the server's jute.maxbuffer, which the files do not show",
+      "specify the server's jute.maxbuffer setting, if it differs from the default",
       parseByteLimitArgument,
     )
     .option('--json', 'print JSON')
     .allowExcessArguments(false)
-    .addHelpText('after', formatHelpFooter('0 a server starts on them (or the copy is written), 1 it does not'))
+    .addHelpText('after', formatHelpFooter('0 a server can start, or the repaired copy was written,\n1 a server cannot start or would miss data'))
     .action((path: string, { repairTo, juteMaxbuffer, json = false }: InspectOptions) =>
       onParsed({
         kind: 'dataDir',
@@ -136,13 +144,13 @@ function parseKindsArgument(text: string, previous: readonly TxnChangeKind[] = [
       .split(',')
       .map((name) => {
         const kind = TXN_CHANGE_KINDS.find((each) => each.toLowerCase() === name.trim().replace(/^set$/, 'setdata'));
-        if (kind === undefined) throw new InvalidArgumentError(`There are ${TXN_CHANGE_KINDS.join(', ')}.`);
+        if (kind === undefined) throw new InvalidArgumentError(`The valid transaction types are ${TXN_CHANGE_KINDS.join(', ')}.`);
         return kind;
       }),
   ];
 }
 
 function parseLimitArgument(text: string): number {
-  if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('It must be a whole number from 1 on.');
+  if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('The limit must be a positive integer.');
   return Number(text);
 }

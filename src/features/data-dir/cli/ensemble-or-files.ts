@@ -54,7 +54,7 @@ async function openDataDirAsEnsemble(
   const { source } = wrapReplayedTreeAsLiveSubtree(connect, past, '/');
   const client = await source.open();
   await client.ready();
-  const ask = (): Promise<string> => Promise.reject(new UsageError('NoServers', 'files have no servers to ask'));
+  const ask = (): Promise<string> => Promise.reject(new UsageError('NoServers', 'this command needs a running server, but the source is a data directory'));
   const serverQueries: ServerQueryDeps = {
     clock: nodeJsClock,
     servers: [],

@@ -13,7 +13,7 @@ import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { formatByteSize, formatCount, formatNodeCount } from '../../../app/cli/text-format.ts';
 import { formatTextTable } from '../../../app/cli/table.ts';
-import { formatZxidWithTime, formatContiguousTxnRanges } from './format-log.ts';
+import { formatZxidWithTime, formatContiguousTxnRanges, formatTxnCount } from './format-log.ts';
 
 const MAX_SKIPPED_FILES_SHOWN = 20;
 
@@ -30,7 +30,7 @@ export function formatSkippedFiles(skipped: readonly SkippedFile[]): string {
     );
   const more = skipped.length - lines.length;
   return (
-    lines.join('') + (more === 0 ? '' : `Skipped ${formatCount(more)} more; zooscope inspect --json lists them all\n`)
+    lines.join('') + (more === 0 ? '' : `Skipped ${formatCount(more)} more ${more === 1 ? 'file' : 'files'}. Run zooscope inspect --json to list all skipped files\n`)
   );
 }
 
@@ -46,11 +46,11 @@ export function formatForeignTxnLogWarning(log: SuspectTxnLog, text: keyof typeo
 }
 
 function formatVerdict({ starts, confidence }: DataDirInspection): string {
-  if (confidence === 'unknown') return 'It is unknown whether a server starts: these may be only some of its files.\n';
+  if (confidence === 'unknown') return 'Cannot determine whether a server can start, because some of its files may be missing.\n';
   const label = formatConfidenceLabel(confidence);
   return starts
-    ? `A server starts on these files.${label}\n${STARTUP_PREDICTION_DISCLAIMER}\n`
-    : `A server does not start on these files, or starts with changes missing.${label}\n`;
+    ? `A server can start from these files.${label}\n${STARTUP_PREDICTION_DISCLAIMER}\n`
+    : `A server cannot start from these files, or would start with missing data.${label}\n`;
 }
 
 function formatProblem({
@@ -72,9 +72,9 @@ export function formatDataDirInspection(inspection: DataDirInspection, spans: re
   const rows = files.map(({ name, kind, bytes, sound, count, lastZxid }) => [
     escapeForDisplay(name),
     formatByteSize(bytes),
-    kind === 'log' ? `${formatCount(count)} transactions` : formatNodeCount(count),
+    kind === 'log' ? formatTxnCount(count) : formatNodeCount(count),
     lastZxid === null ? '' : formatHexId(lastZxid),
-    sound ? 'valid' : 'DAMAGED',
+    sound ? 'valid' : 'CORRUPT',
   ]);
   return [
     formatVerdict(inspection),
@@ -82,9 +82,9 @@ export function formatDataDirInspection(inspection: DataDirInspection, spans: re
     formatSkippedFiles(skipped),
     `\n${formatTextTable(['FILE', 'SIZE', 'CONTENT', 'LAST ZXID', 'CHECKSUMS'], rows)}\n${formatContiguousTxnRanges(spans)}`,
     whole === null
-      ? 'The files give no recoverable state.\n'
-      : `The last recoverable state is ${formatZxidWithTime(whole)}, with ${formatNodeCount(whole.nodes)}.\n`,
-    whole === null || whole.lost === 0 ? '' : `${formatCount(whole.lost)} later transactions cannot be applied.\n`,
+      ? 'No state can be recovered from these files.\n'
+      : `The last recoverable state is at zxid ${formatZxidWithTime(whole)} and has ${formatNodeCount(whole.nodes)}.\n`,
+    whole === null || whole.lost === 0 ? '' : `${formatTxnCount(whole.lost)} after that state cannot be applied.\n`,
   ].join('');
 }
 

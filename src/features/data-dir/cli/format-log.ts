@@ -12,6 +12,9 @@ import { formatTextTable } from '../../../app/cli/table.ts';
 export const formatZxidWithTime = ({ zxid, atMs }: { readonly zxid: bigint; readonly atMs: number }): string =>
   `${formatHexId(zxid)}${atMs === 0 ? '' : ` (${formatLocalIsoTime(atMs)})`}`;
 
+/** Formats a number of transactions, for example `1 transaction` or `2 transactions`. */
+export const formatTxnCount = (count: number): string => `${formatCount(count)} ${count === 1 ? 'transaction' : 'transactions'}`;
+
 type ClientIdentity = Pick<LoggedSessionDetails, 'who' | 'address'>;
 
 /** Formats a client's identity and address. Returns an empty string if both are unknown. */
@@ -23,18 +26,18 @@ export const formatContiguousTxnRanges = (spans: readonly ContiguousTxnRange[]):
   spans
     .map(
       ({ firstZxid, firstMs, lastZxid, lastMs, count }) =>
-        `${formatCount(count)} transactions from ${formatZxidWithTime({ zxid: firstZxid, atMs: firstMs })} to ${formatZxidWithTime({ zxid: lastZxid, atMs: lastMs })}\n`,
+        `${formatTxnCount(count)} from ${formatZxidWithTime({ zxid: firstZxid, atMs: firstMs })} to ${formatZxidWithTime({ zxid: lastZxid, atMs: lastMs })}\n`,
     )
     .join('');
 
 /**
- * Formats a table of deletions. The BEFORE column shows the last zxid at which all the deleted znodes still existed.
+ * Formats a table of deletions. ZXID BEFORE shows the last zxid at which all the deleted znodes still existed.
  */
 export const formatDeletionsTable = (
   bursts: readonly (DeletionBurst & ClientIdentity & { readonly suspectLog?: string })[],
 ): string =>
   formatTextTable(
-    ['NODES', 'AT OR BELOW', 'WHEN', 'TOOK', 'SESSION', 'CLIENT', 'BEFORE', 'NOTE'],
+    ['ZNODES', 'SUBTREE', 'TIME', 'DURATION', 'SESSION', 'CLIENT', 'ZXID BEFORE', 'NOTE'],
     bursts.map((burst) => [
       formatCount(burst.nodes),
       escapeForDisplay(burst.path),
@@ -43,13 +46,13 @@ export const formatDeletionsTable = (
       formatHexId(burst.session),
       formatClientIdentity(burst),
       formatHexId(burst.firstZxid - 1n),
-      burst.suspectLog === undefined ? '' : `${escapeForDisplay(burst.suspectLog)} may be foreign [inferred]`,
+      burst.suspectLog === undefined ? '' : `${escapeForDisplay(burst.suspectLog)} may be from another server or ensemble [inferred]`,
     ]),
   );
 
 /** Formats a summary of a session's changes, with one line for each kind of change. */
 export const formatSessionChangeCounts = (session: bigint, { kinds, more }: SessionChangeCounts): string =>
-  `\nWhat ${formatHexId(session)} did${more ? ' last' : ''} (--session and --kind list it):\n${kinds.map(({ kind, count, path }) => `  ${formatCount(count)} ${kind} at or below ${escapeForDisplay(path)}\n`).join('')}`;
+  `\n${more ? 'Latest changes' : 'Changes'} by session ${formatHexId(session)} (use --session and --kind to list them):\n${kinds.map(({ kind, count, path }) => `  ${formatCount(count)} ${kind} in ${escapeForDisplay(path)}\n`).join('')}`;
 
 /**
  * Formats a hint with the command that restores the deleted znodes.
@@ -64,11 +67,11 @@ export function formatRestoreHint(
 ): string {
   const args = `${quoteFileArgument(files)} ${quoteZnodePath(path)} HOST:PORT ${quoteZnodePath(path)} --undo-session ${formatHexId(session)} --at ${formatHexId(firstZxid - 1n)}`;
   const restore = `
-To see what putting the first back would do (without --dry-run it is done):
+To restore the first deletion in the table, preview it with this command, then run the command without --dry-run:
   zooscope copy ${args} --policy skip --dry-run
 `;
   if (!mayOverwrite) return restore;
-  return `${restore}To undo all that the session did, also where others have written since:
+  return `${restore}To undo all changes by the session, overwriting later writes by other clients:
   zooscope copy ${quoteFileArgument(files)} / HOST:PORT / --undo-session ${formatHexId(session)} --policy overwrite --remove-extra --dry-run
 `;
 }

@@ -49,8 +49,8 @@ export async function withDataDir<T>(
   const files = await createDataDirFileSystemWithIndexCache(dataDirectory).open(path, signal);
   const readOptions: DataDirReadOptions = {
     signal,
-    onNodes: (nodes) => printProgress(`reading a snapshot: ${formatNodeCount(nodes)}`),
-    onPart: (fraction) => printProgress(`reading logs: ${Math.floor(fraction * 100)}%`),
+    onNodes: (nodes) => printProgress(`reading snapshot: ${formatNodeCount(nodes)}`),
+    onPart: (fraction) => printProgress(`reading transaction logs: ${Math.floor(fraction * 100)}%`),
   };
   const dir = await DataDir.open(files, signal);
   if (!listsSkipped && dir.skipped.length > 0) stderr(formatSkippedFiles(dir.skipped));
@@ -86,14 +86,14 @@ export function readTreeFromDataDir(
       : rebuildTreeAtZxid(dir, await resolvePointInTimeToZxid(dir, at, readOptions), readOptions));
     const notes = {
       exact: '',
-      about: '; approximate: the files do not confirm this tree',
-      partial: '; only nodes that the logs name, since no snapshot leads there',
+      about: '. The tree is approximate, because it cannot be verified from the files',
+      partial: '. No snapshot is available for this point in time, so the tree contains only the znodes that appear in the logs',
     };
     deps.stderr(`${escapeForDisplay(path)} as of ${formatZxidWithTime(tree)}${notes[tree.precision]}\n`);
     const suspect = tree.findSuspectSource(dir);
     if (suspect !== undefined) deps.stderr(formatForeignTxnLogWarning(suspect, 'tree'));
     if (at === undefined && (await countTransactionsAfter(dir, tree.zxid, readOptions)) > 0)
-      deps.stderr('later transactions follow a gap or a damaged entry and were not applied: run zooscope inspect\n');
+      deps.stderr('the transactions after a gap or a corrupt log entry were not applied. Run zooscope inspect for details\n');
     return tree;
   });
 }

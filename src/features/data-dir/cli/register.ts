@@ -7,7 +7,7 @@ import { addDataDirCommands, DATA_DIR_COMMAND_NAMES, type DataDirCommand } from 
 export const dataDirCli: CliCommandRegistration<DataDirCommand> = {
   kind: 'dataDir',
   names: DATA_DIR_COMMAND_NAMES,
-  group: "A server's files:",
+  group: 'Snapshots and transaction logs:',
   order: 500,
   define: addDataDirCommands,
   async run(command, { deps }) {

@@ -103,7 +103,7 @@ export async function runDataDirCommand(options: RunDataDirOptions): Promise<num
     if (/:\d+(?:\/|$)/.test(path) && !existsSync(path))
       throw new UsageError(
         'BadDataDirectory',
-        `${task.verb} reads a server's files, not its port: name its dataDir, or a copy of it`,
+        `zooscope ${task.verb} reads a server's files and does not accept a connection string. Specify the server's dataDir, or a copy of it`,
       );
     return await withDataDir(path, { ...options, listsSkipped: task.verb === 'inspect' }, async (dir, readOptions) => {
       const run = {
@@ -117,12 +117,12 @@ export async function runDataDirCommand(options: RunDataDirOptions): Promise<num
       if (dir.logs.length + dir.unusedLogs.length === 0)
         throw new UsageError(
           'BadDataDirectory',
-          `${path} has no transaction log: if dataLogDir is elsewhere, name zoo.cfg or the folder above dataDir and dataLogDir`,
+          `no transaction log was found in ${path}. If dataLogDir is in another location, specify zoo.cfg or the common parent folder of dataDir and dataLogDir`,
         );
       const found = await (task.deletions ? listDeletions(task, run) : listChanges(task, run));
       if (found === 0)
         stderr(
-          `nothing found in\n${formatContiguousTxnRanges(await listContiguousTxnRanges(dir, readOptions)) || '0 transactions\n'}`,
+          `no matches found. The logs contain:\n${formatContiguousTxnRanges(await listContiguousTxnRanges(dir, readOptions)) || '0 transactions\n'}`,
         );
       if (found < task.limit) await reportLogGaps(task.query, run);
       return 0;
@@ -165,7 +165,7 @@ async function reportLogGaps(
     lastSeenZxid = block.lastZxid;
   }
   if (lastZxid === MAX_ZXID && (await countTransactionsAfter(dir, lastSeenZxid ?? firstZxid, readOptions)) > 0)
-    stderr('later transactions follow a damaged entry and were not searched: run zooscope inspect\n');
+    stderr('the transactions after a corrupt log entry were not searched. Run zooscope inspect for details\n');
 }
 
 async function inspect(
@@ -185,10 +185,10 @@ async function inspect(
     dir.files.path,
   );
   stderr(
-    `\nWritten to ${escapeForDisplay(repairTo)}. Stop the server, make its user the owner of that folder, set it as dataDir and dataLogDir, and start the server. Keep the old files.\n`,
+    `\nThe repaired copy was written to ${escapeForDisplay(repairTo)}. Stop the server, make the server's user the owner of this folder, set dataDir and dataLogDir to this folder, and start the server. Keep the old files.\n`,
   );
   if (report.confidence === 'unknown' || report.skipped.some(({ reason }) => reason === 'conflict'))
-    stderr('warning: the copy lacks the changes in any file that was skipped or not opened\n');
+    stderr('warning: the repaired copy does not include changes from files that were skipped or not opened\n');
   return 0;
 }
 
@@ -215,10 +215,10 @@ async function listDeletions(
   );
   if (runs[0].toldBy === null)
     stderr(
-      "transactions carry no client address: name a folder that also has the server's audit log (audit.enable=true, from 3.6). From 3.5 on, the ordinary server log does not list every session\n",
+      "transaction logs do not record client addresses. To identify the client, specify a folder that also contains the server's audit log (audit.enable=true, ZooKeeper 3.6 and later). Since 3.5, the regular server log does not list every session\n",
     );
   if (runs.length < all.length)
-    stderr('there are smaller ones: --path and --since narrow the list, --limit makes it longer\n');
+    stderr('smaller deletions are not shown. Use --limit to show more, or --path and --since to narrow the search\n');
   if (command.json) return runs.length;
   const suspect = findSuspectLogInZxidRange(dir.suspectLogs, runs[0].firstZxid, runs[0].lastZxid);
   stderr(
@@ -258,7 +258,7 @@ async function listChanges(
   await print(text);
   for (const session of json || seen.size > MAX_IDENTIFIED_SESSIONS || found === limit ? [] : seen) {
     const client = formatClientIdentity(await sessions.identify(session, readOptions));
-    if (client !== '') stderr(`${formatHexId(session)} was ${client}\n`);
+    if (client !== '') stderr(`session ${formatHexId(session)} belonged to ${client}\n`);
   }
   return found;
 }

@@ -26,6 +26,7 @@ import {
 } from '../../../app/cli/access/access-options.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
 import { applyPointInTimeOptions } from './data-dir-sides.ts';
+import { addTransferHelp } from './help.ts';
 import type { TransferCommand, TransferCommandSettings, TransferOperationAndOperands } from './parsed-command.ts';
 import type { RawTransferOptions } from './raw-options.ts';
 import { insertConnectionPlaceholders } from './connection-placeholders.ts';
@@ -41,10 +42,6 @@ type OnParsed = (command: TransferCommand) => void;
 
 export const TRANSFER_COMMAND_NAMES = ['export', 'import', 'copy', 'move', 'delete', 'diff'] as const;
 
-const HELP_FOOTER =
-  '\nExit codes: 0 all done (diff: equal), 1 something differs, was left or failed, 2 wrong use,\n3 stopped and can be gone on with (--resume), 4 stopped, 130 interrupted. More in docs/transfer.md.\n';
-const TWO_ENSEMBLES_HELP =
-  '\nWhat says how an ensemble is reached (--tls to --connection) holds for both; with -from or -to behind it, as in --ca-to, for one.\n';
 const DEFAULT_SESSION_TIMEOUT_MS = 30_000;
 
 /**
@@ -68,8 +65,8 @@ export function addTransferCommands(
     const command = program
       .command(named ? `${verb} [words...]` : spec.usage)
       .description(spec.description)
-      .allowExcessArguments(false)
-      .addHelpText('after', spec.hasTwoEnsembles ? TWO_ENSEMBLES_HELP + HELP_FOOTER : HELP_FOOTER);
+      .allowExcessArguments(false);
+    addTransferHelp(command, spec.hasTwoEnsembles);
     for (const option of [...spec.options, ...createSharedOptions(spec)]) command.addOption(option);
     command.action((...values: unknown[]) => {
       // Commander passes the positional arguments, then the options, then the command itself.
@@ -112,29 +109,29 @@ function addReadCommands(add: AddCommand): void {
   add(
     {
       usage: 'export <connect> <path>',
-      description: 'write a subtree to a file',
+      description: 'export a subtree to a file',
       hasTwoEnsembles: false,
       isResumable: true,
       options: [
-        new Option('-o, --output <file>', 'the file; - for standard output').makeOptionMandatory(),
-        new Option('--gzip', 'compress it (the default when its name ends with .gz)'),
+        new Option('-o, --output <file>', 'write the export to this file, or to standard output if it is -').makeOptionMandatory(),
+        new Option('--gzip', 'compress with gzip (default if the file name ends with .gz)'),
         new Option(
           '--zstd',
-          'compress it with zstd (the default when its name ends with .zst); needs Node 22.15',
+          'compress with zstd (default if the file name ends with .zst, requires Node.js 22.15 or later)',
         ).conflicts('gzip'),
         new Option(
           '--format <format>',
-          'zkui: lines of path=name=value, to be edited; it holds text alone, no ACLs and kinds',
+          'write editable path=name=value lines, without binary data, ACLs or create modes',
         ).choices(['zkui']),
-        new Option('--overwrite-file', 'replace the file if it is there'),
-        new Option('--ephemerals', 'take ephemeral nodes along'),
+        new Option('--overwrite-file', 'overwrite the output file if it exists'),
+        new Option('--ephemerals', 'include ephemeral znodes'),
         createDataDirOption(),
         createPointInTimeOption(),
       ],
     },
     ([connect = '', path = ''], { output = '', gzip, zstd, overwriteFile, format, json }) => {
       if (output === '-' && json === true)
-        throw new InvalidArgumentError('--json does not go with -o -: standard output is the export.');
+        throw new InvalidArgumentError('--json cannot be used with -o -, because the export is written to standard output');
       return {
         verb: 'export',
         from: parseEnsembleSubtreeArguments(connect, path),
@@ -148,13 +145,13 @@ function addReadCommands(add: AddCommand): void {
   add(
     {
       usage: 'diff <sides...>',
-      description: 'compare two sides, each a FILE or a <connect> <path>',
+      description: 'compare two subtrees or export files, each given as <connect> <path> or FILE',
       hasTwoEnsembles: true,
       isResumable: false,
       options: [
-        createPartOption('of files, only this part of them'),
+        createPartOption('compare only this subtree of each export file'),
         createEditedOption(),
-        new Option('--ephemerals', 'compare ephemeral nodes, too'),
+        new Option('--ephemerals', 'include ephemeral znodes'),
         createDataDirOption(),
         createPointInTimeOption(),
         createAtToOption(),
@@ -175,20 +172,20 @@ function selectCompression(file: string, gzip: boolean, zstd: boolean): ExportCo
 function addWriteCommands(add: AddCommand): void {
   const policy = new Option(
     '--policy <policy>',
-    'for nodes that are there and differ: skip, unchanged, overwrite or stop',
+    'action when a target znode exists and differs: stop, skip, overwrite, or unchanged, which overwrites the znode only if it has not changed since the export (default: stop)',
   ).argParser(parseConflictPolicy);
-  const inheritAcl = new Option('--inherit-acl', "ignore the source's ACLs; new znodes inherit their parent's ACL");
+  const inheritAcl = new Option('--inherit-acl', "give new znodes their parent's ACL instead of the source's ACL");
   const removeExtra = new Option(
     '--remove-extra',
-    'remove nodes that only the target has (with unchanged or overwrite)',
+    'delete znodes that exist only in the target (requires --policy overwrite or unchanged)',
   );
   add(
     {
       usage: 'import <file> <connect> <path>',
-      description: "write a file's nodes to a subtree; - reads standard input",
+      description: 'import a subtree from an export file (- for standard input)',
       hasTwoEnsembles: false,
       isResumable: true,
-      options: [policy, removeExtra, inheritAcl, createPartOption('only this part of the file'), createEditedOption()],
+      options: [policy, removeExtra, inheritAcl, createPartOption('import only this subtree of the file'), createEditedOption()],
     },
     ([file = '', connect = '', path = ''], options) => ({
       verb: 'import',
@@ -200,7 +197,7 @@ function addWriteCommands(add: AddCommand): void {
   add(
     {
       usage: 'copy <connect> <path> <to-connect> <to-path>',
-      description: 'copy a subtree',
+      description: 'copy a subtree to another path or ensemble',
       hasTwoEnsembles: true,
       isResumable: true,
       options: [
@@ -222,7 +219,7 @@ function addWriteCommands(add: AddCommand): void {
   add(
     {
       usage: 'move <connect> <path> <to-connect> <to-path>',
-      description: 'copy a subtree, check it, then delete its source',
+      description: 'copy a subtree, verify the copy, then delete the source',
       hasTwoEnsembles: true,
       isResumable: true,
       options: [policy, inheritAcl, createDataDirOption()],
@@ -240,18 +237,18 @@ function addDeleteCommand(add: AddCommand): void {
   add(
     {
       usage: 'delete <connect> <path>',
-      description: 'delete a subtree',
+      description: 'delete a znode and all its descendants',
       hasTwoEnsembles: false,
       isResumable: true,
       options: [
-        new Option('-r, --recursive', 'with everything below it (needed)'),
-        new Option('-y, --yes', 'do not ask'),
-        new Option('--ephemerals', 'delete ephemeral nodes, too'),
+        new Option('-r, --recursive', 'delete all descendants of the znode (required)'),
+        new Option('-y, --yes', 'do not ask for confirmation'),
+        new Option('--ephemerals', 'also delete ephemeral znodes'),
       ],
     },
     ([connect = '', path = ''], { recursive, yes }) => {
       if (recursive !== true)
-        throw new InvalidArgumentError('It deletes a node with everything below it: say --recursive.');
+        throw new InvalidArgumentError('delete requires --recursive, because it deletes the znode and all its descendants');
       return { verb: 'delete', at: parseEnsembleSubtreeArguments(connect, path), yes: yes === true };
     },
   );
@@ -260,17 +257,17 @@ function addDeleteCommand(add: AddCommand): void {
 const createDataDirOption = (): Option =>
   new Option(
     '--data-dir <folder>',
-    'the data directory of a server of the (first) ensemble: tells containers and TTL nodes',
+    'identify container and TTL znodes from this data directory of a source server',
   );
 const createAtToOption = (): Option =>
-  new Option('--at-to <moment>', 'the same for the second of two data directories').argParser(parsePointInTimeArgument);
+  new Option('--at-to <moment>', 'read the second data directory as of this zxid or time').argParser(parsePointInTimeArgument);
 const createUndoSessionOption = (): Option =>
   new Option(
     '--undo-session <id>',
-    'from a data directory: only nodes that this session changed (after --at), each as it was before',
+    'restore only the znodes that this session changed after --at, each to its previous state (the source must be a data directory)',
   ).argParser(parseSessionIdArgument);
 const createEditedOption = (): Option =>
-  new Option('--allow-edited', 'take a file that was changed on purpose: its checksum and counts need not fit');
+  new Option('--allow-edited', 'accept an edited export file, even if its checksum and counts do not match');
 const createPartOption = (what: string): Option =>
   new Option('--subpath <path>', what).argParser(parseExportSubtreePath);
 
@@ -279,7 +276,7 @@ function parseConflictOptions({ policy = 'stop', removeExtra }: RawTransferOptio
   removeExtra: boolean;
 } {
   if (removeExtra === true && (policy === 'skip' || policy === 'stop')) {
-    throw new InvalidArgumentError('--remove-extra goes with --policy unchanged or overwrite.');
+    throw new InvalidArgumentError('--remove-extra requires --policy overwrite or --policy unchanged');
   }
   return { policy, removeExtra: removeExtra === true };
 }
@@ -291,28 +288,28 @@ function createSharedOptions({ hasTwoEnsembles, isResumable }: CommandSpec): Opt
   return [
     ...(isResumable
       ? [
-          new Option('--dry-run', 'write nothing; say what would be done'),
-          new Option('--resume', 'go on with an interrupted run of the same command'),
-          new Option('--restart', 'begin again, although an interrupted run could be gone on with').conflicts('resume'),
+          new Option('--dry-run', 'preview the result without writing anything'),
+          new Option('--resume', 'resume an interrupted run of the same command'),
+          new Option('--restart', 'discard an interrupted run and start over').conflicts('resume'),
         ]
       : []),
-    new Option('--rate <nodes>', 'nodes a second at most').argParser(parseRateArgument),
+    new Option('--rate <znodes>', 'process at most this many znodes per second').argParser(parseRateArgument),
     auth(
       '--auth <scheme:credentials>',
-      'such as digest:user:password; may be given again; or ZOOSCOPE_AUTH, one a line',
+      'authenticate with credentials such as digest:user:password (repeatable, env: ZOOSCOPE_AUTH with one entry per line)',
     ),
     ...(hasTwoEnsembles
       ? [
-          auth('--auth-from <scheme:credentials>', 'for the first ensemble only; or ZOOSCOPE_AUTH_FROM'),
-          auth('--auth-to <scheme:credentials>', 'for the second ensemble only; or ZOOSCOPE_AUTH_TO'),
+          auth('--auth-from <scheme:credentials>', 'add credentials for the first ensemble only (env: ZOOSCOPE_AUTH_FROM)'),
+          auth('--auth-to <scheme:credentials>', 'add credentials for the second ensemble only (env: ZOOSCOPE_AUTH_TO)'),
         ]
       : []),
     ...createConnectionCliOptions(hasTwoEnsembles),
-    new Option('--no-acl', 'ignore ACLs; new znodes are open to everyone'),
-    new Option('--timeout <seconds>', 'session timeout to ask for (30)').argParser(parseSecondsToMs),
-    new Option('--jute-maxbuffer <bytes>', "the servers' jute.maxbuffer (1048575)").argParser(parseByteLimitArgument),
-    new Option('--json', 'print JSON, one object a line'),
-    new Option('-q, --quiet', 'no progress and no warnings'),
+    new Option('--no-acl', 'do not read, write or compare ACLs (new znodes get world:anyone:cdrwa)'),
+    new Option('--timeout <seconds>', 'request this ZooKeeper session timeout, which does not limit the run time (default: 30)').argParser(parseSecondsToMs),
+    new Option('--jute-maxbuffer <bytes>', "specify the servers' jute.maxbuffer setting (default: 1048575)").argParser(parseByteLimitArgument),
+    new Option('--json', 'print JSON, one object per line'),
+    new Option('-q, --quiet', 'do not print progress or warnings'),
   ];
 }
 

@@ -102,8 +102,8 @@ function rejectRedundantConnectString(
       !startsWithSlash(connect),
   );
   if (givenArgs === undefined) return;
-  const hint = hasTwoEnsembles ? ' (--connection-from and --connection-to are for one ensemble of two)' : '';
+  const hint = hasTwoEnsembles ? ', or use --connection-from or --connection-to for only one ensemble' : '';
   throw new InvalidArgumentError(
-    `--connection stands in place of the connect string '${givenArgs}': leave one of them out${hint}.`,
+    `--connection cannot be used with the connection string '${givenArgs}'. Remove one of the two${hint}`,
   );
 }

@@ -52,7 +52,7 @@ export function applyPointInTimeOptions(
   const dataDirSide = written.find(({ connect }) => isDataDirConnectArgument(connect));
   if (dataDirSide !== undefined)
     throw new InvalidArgumentError(
-      `'${dataDirSide.connect}' is no connect string, and a data directory is only read: export, copy and diff take from it.`,
+      `cannot write to '${dataDirSide.connect}': data directories are read-only. Specify a connection string instead`,
     );
   if (task.verb !== 'export' && task.verb !== 'copy') return task;
   requireDataDirForOption('--at', at, task.from.connect);

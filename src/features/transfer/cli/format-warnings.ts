@@ -11,12 +11,12 @@ import type { TransferCommand } from './parsed-command.ts';
  */
 const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: string) => string>> = {
   lockout: (nodes, paths) =>
-    `the new ACLs lock this session out of ${nodes}: ${paths}. To keep access, log in as a user that they name.`,
+    `the new ACLs lock this session out of ${nodes}: ${paths}. To keep access, authenticate as a user listed in the ACLs.`,
   possibleLockout: (nodes, paths) =>
-    `the new ACLs may lock this session out of ${nodes}: ${paths}. Check that they name one of your identities.`,
-  widensAccess: (nodes, paths) => `the source's ACLs widen access to ${nodes} that the target already has: ${paths}.`,
+    `the new ACLs may lock this session out of ${nodes}: ${paths}. Check that the ACLs list one of your identities.`,
+  widensAccess: (nodes, paths) => `the source's ACLs grant wider access to ${nodes} already in the target: ${paths}.`,
   temporaryAcl: (nodes, paths) =>
-    `a temporary ACL may remain on ${nodes}: ${paths}. Run the command again with --resume to replace it.`,
+    `a temporary ACL may remain on ${nodes}: ${paths}. Run the command again with --resume to set the final ACLs.`,
 };
 
 export function listPrintableJobWarnings({ warnings = [] }: JobResult): JobWarning[] {
@@ -31,9 +31,9 @@ export function formatCliJobWarning(warning: JobWarning): string {
 export function listWarningsBeforeTransferWrites({ task, settings }: TransferCommand): string[] {
   if (task.verb === 'export' || task.verb === 'diff') return [];
   const notices: string[] = [];
-  if (!settings.dryRun) notices.push(`this ${task.verb} is not recorded in History and cannot be undone`);
+  if (!settings.dryRun) notices.push(`this ${task.verb} is not recorded in Activity and cannot be undone`);
   if (!settings.acl && !settings.inheritAcl && task.verb !== 'delete') {
-    notices.push("with --no-acl, new znodes are open to everyone; use --inherit-acl to give them their parent's ACL");
+    notices.push("with --no-acl, new znodes are open to everyone (world:anyone:cdrwa). Use --inherit-acl to give them their parent's ACL");
   }
   return notices;
 }

@@ -140,7 +140,7 @@ async function createLiveSideOpeners(sides: TransferSourceAndTarget, deps: OpenD
  */
 async function rejectExistingFile(file: string): Promise<void> {
   if ((await stat(file).catch(() => null))?.isFile() !== true) return;
-  throw new UsageError('FileExists', `${file} is there already; --overwrite-file replaces it`);
+  throw new UsageError('FileExists', `${file} already exists. Use --overwrite-file to overwrite it`);
 }
 
 async function openFileSide({ file, part, edited }: ExportFileArgument): Promise<ExportFileSubtreeRef> {

@@ -42,7 +42,7 @@ export async function readNodeKindsFromDataDir(folder: string): Promise<NodeKind
   const zxid = await loadNewestSnapshot(versionFolder, selectSnapshotFiles(names).reverse(), kinds);
   const logs = selectTxnLogFiles(names);
   if (zxid === null && logs.length === 0)
-    return throwBadDataDirectory(folder, 'neither a snapshot nor a log is there that can be read');
+    return throwBadDataDirectory(folder, 'no readable snapshot or transaction log was found');
   for (const { name } of selectLogsWithTxnsAfterZxid(logs, zxid ?? 0n)) await replay(versionFolder, name, kinds);
   return kinds;
 }

@@ -94,7 +94,7 @@ const PHASE_LABELS: Readonly<Record<JobProgress['phase'], string>> = {
   checking: 'checking',
   running: '',
   verifying: 'verifying',
-  removing: 'removing the source',
+  removing: 'deleting the source',
   finished: '',
 };
 
@@ -123,10 +123,10 @@ function formatProgress(progress: JobProgress, failure: string | null, silentMs 
     `${formatNodeCount(nodes)}${share}`,
     `${formatCount(nodesPerSecond)}/s`,
     bytes > 0 ? formatByteSize(bytes) : '',
-    remainingMs === null || phase === 'finished' ? '' : `${formatElapsedTime(remainingMs)} left`,
-    counts.leave > 0 ? `${formatCount(counts.leave)} left out` : '',
+    remainingMs === null || phase === 'finished' ? '' : `${formatElapsedTime(remainingMs)} remaining`,
+    counts.leave > 0 ? `${formatCount(counts.leave)} skipped` : '',
     counts.fail > 0 ? `${formatCount(counts.fail)} failed` : '',
-    state === 'running' && silentMs >= REPORT_SILENCE_AFTER_MS ? `no answer for ${formatElapsedTime(silentMs)}` : '',
+    state === 'running' && silentMs >= REPORT_SILENCE_AFTER_MS ? `no response for ${formatElapsedTime(silentMs)}` : '',
     state === 'waiting' ? 'waiting for the ensemble' : state === 'paused' ? 'paused' : '',
   ];
   return parts.filter((text) => text !== '').join(', ');

@@ -41,8 +41,8 @@ export async function readDataDirAsTransferSource(
         });
   if (requireCompleteTree) throwIfPartialTree(past);
   if (requireCompleteTree && !past.tree.has(path)) {
-    const advice = touched === null ? 'zooscope log --node tells when it was, and --at goes there' : 'name its parent';
-    throw new UsageError('NoNode', `${path} is not there at ${formatHexId(past.zxid)}: ${advice}`);
+    const advice = touched === null ? 'Run zooscope log --node to find out when the znode existed, then pass that zxid to --at' : 'Specify the parent path instead';
+    throw new UsageError('NoNode', `${path} does not exist at zxid ${formatHexId(past.zxid)} (NoNode). ${advice}`);
   }
   return {
     side: wrapReplayedTreeAsLiveSubtree(connect, past, path),

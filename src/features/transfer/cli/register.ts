@@ -9,7 +9,7 @@ import type { TransferCommand } from './parsed-command.ts';
 export const transferCli: CliCommandRegistration<TransferCommand> = {
   kind: 'transfer',
   names: TRANSFER_COMMAND_NAMES,
-  group: 'Subtrees:',
+  group: 'Backup and transfer:',
   order: 200,
   define: addTransferCommands,
   async run(command, { deps, env }) {

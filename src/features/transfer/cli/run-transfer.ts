@@ -105,18 +105,18 @@ async function confirmIfDeleting({ command: { task, settings }, terminal }: Tran
   if (!terminal.isTty)
     throw new UsageError(
       'NotConfirmed',
-      'a deletion needs --yes where nobody can be asked (--dry-run shows what would go)',
+      'cannot ask for confirmation without a terminal. Use --yes to delete the subtree, or --dry-run to preview the deletion',
     );
   const { connect, path } = task.at;
   if (!(await confirmSubtreeDeletion(terminal, connect, path)))
-    throw new UsageError('NotConfirmed', 'that is not its name: nothing was deleted');
+    throw new UsageError('NotConfirmed', 'the name does not match, so nothing was deleted');
 }
 
 /** Warns about what the zkui format cannot store, before anything is written. */
 function warnAboutFormatLimits({ command: { task, settings }, stderr }: TransferCliRunOptions): void {
   if (task.verb !== 'export' || task.format !== 'zkui' || settings.quiet) return;
   stderr(
-    `zooscope: zkui's format has no ACLs and kinds, and null is empty in it; values that are no text are left out${settings.dryRun ? '' : ' (--dry-run lists them)'}\n`,
+    `zooscope: the zkui format does not store ACLs or create modes, and stores null data as empty. Znodes with binary data are skipped${settings.dryRun ? '' : ' (use --dry-run to list them)'}\n`,
   );
 }
 
@@ -137,12 +137,12 @@ async function applyResumeOption(
   folder: TransferJobFolder,
 ): Promise<void> {
   if (settings.resume === 'go-on' && !folder.interrupted)
-    stderr('zooscope: no interrupted run of this command is left: it begins anew\n');
+    stderr('zooscope: no interrupted run of this command was found. Starting from the beginning\n');
   if (!folder.interrupted || settings.resume === 'go-on') return;
   if (settings.resume === 'none') {
     throw new UsageError(
       'Interrupted',
-      'an earlier run of this command did not come to its end: --resume goes on with it, --anew begins again',
+      'an earlier run of this command was interrupted. Use --resume to continue, or --restart to start over',
     );
   }
   await folder.log.replace([]);
@@ -180,23 +180,21 @@ async function addMissingChrootHint(jobResult: JobResult, sides: TransferSourceA
 /** If a command-line option can fix the job's failure, appends a hint about that option to the error message. */
 function addOptionHint(jobResult: JobResult, isExport: boolean): JobResult {
   const { failure } = jobResult;
-  if (failure?.code === 'BadExport' && failure.message === 'empty')
-    return { ...jobResult, failure: new UsageError(failure.code, 'the file is empty: it is no export') };
   if (!(failure instanceof UsageError)) return jobResult;
   if (failure.code === 'FileExists') {
-    return { ...jobResult, failure: new UsageError(failure.code, `${failure.message}; --overwrite-file replaces it`) };
+    return { ...jobResult, failure: new UsageError(failure.code, `${failure.message}. Use --overwrite-file to overwrite it`) };
   }
   if (isExport && failure.reason?.key === 'reason.file.device')
     return {
       ...jobResult,
-      failure: new UsageError(failure.code, `${failure.message} (-o - writes to standard output)`, failure.reason),
+      failure: new UsageError(failure.code, `${failure.message}. Use -o - to write to standard output`, failure.reason),
     };
   if (failure.reason?.key !== EXPORT_WAS_EDITED_MESSAGE_KEY) return jobResult;
   return {
     ...jobResult,
     failure: new UsageError(
       failure.code,
-      `${failure.message}. If it was changed on purpose, --edited takes it as it is`,
+      `${failure.message}. If you edited the file on purpose, use --allow-edited`,
       failure.reason,
     ),
   };
@@ -305,7 +303,7 @@ async function runJob(
   });
   const interruption = listenForTerminationSignals(options, idleTimer, () => {
     progressDisplay.clear();
-    stderr('zooscope: ending when what is under way is finished (again: at once)\n');
+    stderr('zooscope: stopping after the outstanding requests complete. Press Ctrl+C again to exit immediately\n');
     sides.cancelPrompts();
     job.cancel();
   });
@@ -313,7 +311,7 @@ async function runJob(
     const ended = await Promise.race([job.run(), interruption.drainTimedOut]);
     const interrupted = interruption.exitCode();
     if (ended === null) {
-      stderr('zooscope: no answer comes any more: ending without it\n');
+      stderr('zooscope: the server is not responding. Exiting without waiting for the outstanding requests\n');
       return { exitCode: interrupted ?? EXIT_USAGE, keep: folder !== null && (await folder.hasProgress()) };
     }
     const jobResult = await addFailureHints(ended, sides, task);

@@ -30,10 +30,13 @@ export interface TextTransferReportOptions {
 /** Znodes skipped for these reasons are counted but not listed. */
 const UNLISTED_SKIP_REASONS = ['ephemeral', 'system', 'vanished'];
 
+const ACTION_LABELS = { create: 'create', change: 'update', remove: 'delete' } as const;
+const DIFFERENCE_LABELS = { data: 'data', acl: 'acl', kind: 'create mode' } as const;
+
 const ITEM_WARNINGS: Partial<Record<JobWarningKind, string>> = {
   lockout: 'locks this session out',
   possibleLockout: 'may lock this session out',
-  widensAccess: 'widens access',
+  widensAccess: 'more permissive ACL',
 };
 
 /** Creates a report that writes plain text lines. */
@@ -59,9 +62,9 @@ function formatItem(item: JobNodeResult, task: TransferOperationAndOperands, dry
   const name = escapeForDisplay(toAbsolutePath(getReportRoot(task), path));
   if (action === 'fail') return `failed   ${name}  ${formatReason(reason, message)}`;
   if (action === 'leave')
-    return UNLISTED_SKIP_REASONS.includes(reason ?? '') ? null : `left     ${name}  ${formatReason(reason, message)}`;
+    return UNLISTED_SKIP_REASONS.includes(reason ?? '') ? null : `skipped  ${name}  ${formatReason(reason, message)}`;
   if (action === 'same') return null;
-  const detail = [differences.join(', '), kind === 'persistent' ? '' : kind, reason ?? '', ...listItemWarnings(item)]
+  const detail = [differences.map((each) => DIFFERENCE_LABELS[each]).join(', '), kind === 'persistent' ? '' : kind, reason ?? '', ...listItemWarnings(item)]
     .filter((text) => text !== '')
     .join('; ');
   const suffix = detail === '' ? '' : `  ${detail}`;
@@ -69,8 +72,9 @@ function formatItem(item: JobNodeResult, task: TransferOperationAndOperands, dry
     const label = { create: 'only in B', remove: 'only in A', change: 'differs' }[action];
     return `${label.padEnd(9)}  ${name}${suffix}`;
   }
-  if (!dryRun) return reason === null ? null : `${action.padEnd(7)}  ${name}  ${formatReason(reason, message)}`;
-  return `${action.padEnd(7)}  ${name}  ${formatByteSize(dataLength)}${suffix}`;
+  const label = ACTION_LABELS[action].padEnd(7);
+  if (!dryRun) return reason === null ? null : `${label}  ${name}  ${formatReason(reason, message)}`;
+  return `${label}  ${name}  ${formatByteSize(dataLength)}${suffix}`;
 }
 
 function listItemWarnings({ warnings = [] }: JobNodeResult): string[] {
@@ -100,25 +104,25 @@ function formatSummary(
   const { progress, state, changed, zxidBefore, zxidAfter } = end;
   const { counts, leftOut, nodes, bytes, elapsedMs, sessionsLost } = progress;
   const rate = elapsedMs > 0 ? `, ${formatCount((nodes * 1000) / elapsedMs)}/s` : '';
-  const noCounts = state === 'done' ? 'nothing to do' : 'no node was processed';
+  const noCounts = state === 'done' ? 'nothing to do' : 'no znodes were processed';
   const lines = [
-    `${formatTitle(task)}: ${dryRun ? 'dry run, nothing was written: ' : ''}${dryRun && hasStoppedOnConflict(end) ? 'it would not come to its end' : state}`,
+    `${formatTitle(task)}: ${dryRun && hasStoppedOnConflict(end) ? 'would stop at a conflict' : state}${dryRun ? ' (dry run, nothing was written)' : ''}`,
     `  ${formatNodeCount(nodes)}, ${formatByteSize(bytes)}, in ${formatElapsedTime(elapsedMs)}${rate}`,
     `  ${formatCounts(task, counts, state === 'done' && !dryRun) || noCounts}`,
   ];
   const reasons = Object.entries(leftOut).filter(([, count]) => count > 0);
   if (reasons.length > 0)
-    lines.push(`  left: ${reasons.map(([reason, count]) => `${formatCount(count)} ${reason}`).join(', ')}`);
+    lines.push(`  skipped: ${reasons.map(([reason, count]) => `${formatCount(count)} ${reason === 'vanished' ? 'deleted during the run' : reason}`).join(', ')}`);
   if (zxidBefore !== null && zxidAfter !== null)
     lines.push(`  read from zxid ${formatHexId(zxidBefore)} to ${formatHexId(zxidAfter)}`);
   if (changed > 0)
-    lines.push(`  ${formatNodeCount(changed)} changed while being read: this is not the state of one moment`);
-  if (sessionsLost > 0) lines.push(`  sessions lost on the way: ${formatCount(sessionsLost)}`);
+    lines.push(`  ${formatNodeCount(changed)} changed during the run, so the result is not a consistent snapshot`);
+  if (sessionsLost > 0) lines.push(`  sessions expired during the run: ${formatCount(sessionsLost)}`);
   if (hasStoppedOnConflict(end))
     lines.push(
-      `  ${task.verb === 'move' ? '' : '--policy skip leaves nodes that differ, '}--policy overwrite overwrites them`,
+      `  use --policy overwrite to overwrite conflicting znodes${task.verb === 'move' ? '' : ', or --policy skip to skip them'}`,
     );
-  if (isResumable) lines.push('  the same command with --resume goes on');
+  if (isResumable) lines.push('  to continue, run the same command with --resume');
   return lines;
 }
 
@@ -136,19 +140,19 @@ function formatCounts(
   const labelledCounts: readonly (readonly [number, string])[] =
     task.verb === 'diff'
       ? [
-          [counts.same, 'same'],
-          [counts.change, 'differ'],
+          [counts.same, 'identical'],
+          [counts.change, 'different'],
           [counts.remove, 'only in A'],
           [counts.create, 'only in B'],
-          [counts.leave, 'left out'],
+          [counts.leave, 'skipped'],
           [counts.fail, 'failed'],
         ]
       : [
           [counts.create, task.verb === 'export' ? exported : 'created'],
-          [counts.change, 'changed'],
-          [counts.remove, 'removed'],
-          [counts.same, 'the same'],
-          [counts.leave, 'left'],
+          [counts.change, 'updated'],
+          [counts.remove, 'deleted'],
+          [counts.same, 'identical'],
+          [counts.leave, 'skipped'],
           [counts.fail, 'failed'],
         ];
   const shown = labelledCounts.filter(([count]) => count > 0).map(([count, label]) => `${formatCount(count)} ${label}`);

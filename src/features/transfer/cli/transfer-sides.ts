@@ -238,7 +238,7 @@ function rejectReadOnlyTargets(
   if (readOnlyProfile)
     throw new UsageError(
       'ReadOnlyConnection',
-      `the connection '${readOnlyProfile.name}' is read-only: it can be changed in the app`,
+      `the connection '${readOnlyProfile.name}' is read-only. To allow writes, edit the connection in the app`,
     );
 }
 

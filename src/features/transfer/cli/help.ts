@@ -1,0 +1,46 @@
+/** The examples and notes in the help of the transfer commands. */
+
+import type { Command } from 'commander';
+import { addHelpExamples, type HelpExample } from '../../../app/cli/help-examples.ts';
+
+const EXAMPLES: Readonly<Record<string, readonly HelpExample[]>> = {
+  export: [
+    ['Back up /app to a compressed file', 'zooscope export zk-1:2181 /app -o app.jsonl.gz'],
+    ['Export an earlier state from a data directory', 'zooscope export ./data /app -o app.jsonl --at yesterday'],
+  ],
+  import: [
+    ['Preview an import', 'zooscope import app.jsonl.gz zk-1:2181 /app --policy overwrite --dry-run'],
+    ['Restore only the missing znodes', 'zooscope import app.jsonl.gz zk-1:2181 /app --policy skip'],
+  ],
+  copy: [
+    ['Copy /app to another ensemble', 'zooscope copy zk-1:2181 /app zk-9:2181 /app'],
+    ['Restore deleted znodes from a data directory', 'zooscope copy ./data /app zk-1:2181 /app --at 14:05 --policy skip'],
+  ],
+  move: [['Rename /app to /app-old', 'zooscope move zk-1:2181 /app zk-1:2181 /app-old']],
+  delete: [['List the znodes that would be deleted', 'zooscope delete zk-1:2181 /app-old --recursive --dry-run']],
+  diff: [
+    ['Compare /app on two ensembles', 'zooscope diff zk-1:2181 /app zk-9:2181 /app'],
+    ['Compare a backup with the live subtree', 'zooscope diff app.jsonl.gz zk-1:2181 /app'],
+  ],
+};
+
+const TWO_ENSEMBLES_NOTE = `
+Connection options (--tls to --connection) apply to both ensembles. To set an
+option for only one ensemble, append -from or -to, as in --ca-to.
+`;
+
+const EXIT_CODES = `Exit codes: 0 success, 1 some znodes failed or were skipped unexpectedly,
+2 usage error, 3 stopped early (continue with --resume), 4 stopped and cannot be
+resumed, 130 interrupted.`;
+
+const DIFF_EXIT_CODES = `Exit codes: 0 no differences, 1 differences found or some znodes could not be
+compared, 2 usage error, 4 stopped early, 130 interrupted.`;
+
+/** Adds the examples, the exit codes and the link to the manual to a transfer command's help. */
+export function addTransferHelp(command: Command, hasTwoEnsembles: boolean): void {
+  const exitCodes = command.name() === 'diff' ? DIFF_EXIT_CODES : EXIT_CODES;
+  addHelpExamples(command, EXAMPLES[command.name()] ?? []).addHelpText(
+    'after',
+    `${hasTwoEnsembles ? TWO_ENSEMBLES_NOTE : ''}\n${exitCodes}\nDocumentation: docs/transfer.md\n`,
+  );
+}
