@@ -3,6 +3,8 @@
  * transient errors. It never retries writes, because only the caller can determine whether a write took effect.
  */
 
+import { getErrorText, type MessageText } from '../base/keyed-message.ts';
+import { jobMessages } from '../messages/jobs.ts';
 import type { Clock } from '../base/clock.ts';
 import type { CancelSignal } from '../base/signal.ts';
 import type { ZooKeeper } from '../client/api.ts';
@@ -165,7 +167,7 @@ export class TransferEnsembleConnection {
    */
   sendImmediately<T>(kind: RequestLatencyClass, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
     const client = this.ready;
-    if (client === null) return Promise.reject(new ConnectionLostError('there is no connection', false));
+    if (client === null) return Promise.reject(new ConnectionLostError(jobMessages.notConnected(), false));
     return this.#send(client, kind, request);
   }
 
@@ -232,7 +234,7 @@ export class TransferEnsembleConnection {
 
   async #connect(): Promise<ZooKeeper> {
     const deadlineMs = this.clock.monotonicMs() + this.#reconnectTimeoutMs;
-    let lastFailure = 'no server answered';
+    let lastFailure: MessageText = jobMessages.noResponse();
     this.#onWaiting(true);
     try {
       for (;;) {
@@ -250,7 +252,7 @@ export class TransferEnsembleConnection {
           // If the session provider refused to open a session, throw its error. If an existing session has ended, wait
           // and then open a new one.
           if (error.kind === 'usage' && this.#client === null) throw error;
-          lastFailure = error.message;
+          lastFailure = getErrorText(error);
           await cancellableSleep(this.clock, RETRY_DELAY_MS, this.signal);
         }
       }
@@ -259,7 +261,11 @@ export class TransferEnsembleConnection {
     }
     throw new UsageError(
       'Unreachable',
-      `${this.source.name}: not reached within ${Math.round(this.#reconnectTimeoutMs / 1000)} s: ${lastFailure}`,
+      jobMessages.unreachable({
+        name: this.source.name,
+        seconds: Math.round(this.#reconnectTimeoutMs / 1000),
+        cause: lastFailure,
+      }),
     );
   }
 

@@ -4,6 +4,7 @@
  * the log does not depend on the size of the subtree.
  */
 
+import { jobMessages } from '../messages/jobs.ts';
 import { UsageError } from '../model/errors.ts';
 import { formatHexId, parseHexId } from '../model/zxid.ts';
 import type { JobNodeResult, JobPhase } from './api.ts';
@@ -194,10 +195,8 @@ export class JobResumeLog {
   }
 
   #checkHeader(line: LogLine): void {
-    if (!('job' in line) || line.job !== LOG_VERSION)
-      throw new UsageError('LogMismatch', 'this is not the log of a job');
-    if (line.work !== this.#fingerprint)
-      throw new UsageError('LogMismatch', 'the interrupted job was another: it cannot be gone on with by this one');
+    if (!('job' in line) || line.job !== LOG_VERSION) throw new UsageError('LogMismatch', jobMessages.invalidLog());
+    if (line.work !== this.#fingerprint) throw new UsageError('LogMismatch', jobMessages.otherJobLog());
   }
 
   /**
@@ -260,7 +259,7 @@ function parseLine(text: string): LogLine {
   } catch {
     // The line is not valid JSON. Fall through to the UsageError below.
   }
-  throw new UsageError('LogMismatch', 'the log of the interrupted job cannot be read');
+  throw new UsageError('LogMismatch', jobMessages.invalidLog());
 }
 
 /** Captures the versions of a znode just before the job changes it. */

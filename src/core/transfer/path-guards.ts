@@ -1,5 +1,7 @@
 /** Checks by path, before anything is read or written, that a job does not touch a forbidden subtree. */
 
+import type { MessageText } from '../base/keyed-message.ts';
+import { jobMessages } from '../messages/jobs.ts';
 import type { ZooKeeper } from '../client/api.ts';
 import { UsageError } from '../model/errors.ts';
 import { isInSubtree } from '../model/znode-path.ts';
@@ -18,7 +20,7 @@ export function isSystemPath(client: ClientChrootAndCapabilities, path: string):
  */
 export function throwIfSystemPath(client: ClientChrootAndCapabilities, path: string): void {
   if (isSystemPath(client, path)) {
-    throw new UsageError('SystemPath', `${path} belongs to the servers themselves: it is not written to`);
+    throw new UsageError('SystemPath', jobMessages.systemPath({ path }));
   }
 }
 
@@ -27,8 +29,9 @@ export function throwIfSystemPath(client: ClientChrootAndCapabilities, path: str
  *
  * @throws UsageError RootRefused if the path is `/`.
  */
-export function throwIfRootPath(path: string, action: string): void {
-  if (path === '/') throw new UsageError('RootRefused', `the root cannot be ${action}: choose the nodes below it`);
+export function throwIfRootPath(path: string, action: 'deleted' | 'moved'): void {
+  if (path === '/')
+    throw new UsageError('RootRefused', action === 'deleted' ? jobMessages.deleteRoot() : jobMessages.moveRoot());
 }
 
 /** The location of a subtree: a client's servers and chroot, and a path. */
@@ -54,12 +57,15 @@ export const getPathWithChroot = ({ client, path }: SubtreeLocation): string =>
  * @param removes Whether the job deletes znodes. If so, the source must not be inside the destination either.
  * @returns A description of the overlap, or null if there is none.
  */
-export function describeSubtreeOverlap(from: SubtreeLocation, to: SubtreeLocation, removes: boolean): string | null {
+export function describeSubtreeOverlap(
+  from: SubtreeLocation,
+  to: SubtreeLocation,
+  removes: boolean,
+): MessageText | null {
   const source = getPathWithChroot(from);
   const target = getPathWithChroot(to);
-  if (target === source) return `${to.path} is the source itself`;
-  if (isInSubtree(target, source)) return `${to.path} is below the source ${from.path}`;
-  if (removes && isInSubtree(source, target))
-    return `the source ${from.path} is below ${to.path}, where nodes would be removed`;
+  if (target === source) return jobMessages.targetIsSource({ target: to.path });
+  if (isInSubtree(target, source)) return jobMessages.targetInSource({ source: from.path, target: to.path });
+  if (removes && isInSubtree(source, target)) return jobMessages.sourceInTarget({ source: from.path, target: to.path });
   return null;
 }

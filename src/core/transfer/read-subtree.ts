@@ -1,5 +1,6 @@
 /** Reads the source or target of a job as a stream of znodes. */
 
+import { exportFileMessages } from '../messages/export-file.ts';
 import { CancelledError, UsageError } from '../model/errors.ts';
 import type { SelectedTransferZnode, ExportFileSubtreeRef, LiveSubtreeRef, SubtreeRef } from './api.ts';
 import { validateExportFile } from './format/open.ts';
@@ -110,7 +111,7 @@ export async function* extractSubtreeEntries(
     }
     if (out.length > 0) yield out;
   }
-  if (!found) throw new UsageError('NotInFile', `${below}: the file has no such node`);
+  if (!found) throw new UsageError('NotInFile', exportFileMessages.notInFile({ path: `/${below}` }));
 }
 
 /** Filters a stream to the selected znodes. A null selection keeps everything. */

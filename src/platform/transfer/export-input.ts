@@ -3,6 +3,7 @@
 import type { FileHandle } from 'node:fs/promises';
 import { Readable, type Transform } from 'node:stream';
 import { createGunzip } from 'node:zlib';
+import { exportFileMessages } from '../../core/messages/export-file.ts';
 import { skipLeadingBytes } from '../../core/base/bytes.ts';
 import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
@@ -78,11 +79,12 @@ async function* readZstdMembers(handle: FileHandle): AsyncGenerator<Uint8Array> 
   let end = 0;
   for await (const member of listCompressedChunks(zstdExportFrameFormat, handle)) {
     const bytes = await decompressChunk(zstdExportFrameFormat, handle, member);
-    if (bytes === null) throw new UsageError('BadExport', `edited: its zstd is broken behind byte ${member.offset}`);
+    if (bytes === null) throw new UsageError('BadExport', exportFileMessages.corruptZstd({ offset: member.offset }));
     yield bytes;
     end = member.offset + member.compressedBytes;
   }
-  if (end < (await handle.stat()).size) throw new UsageError('BadExport', 'truncated: its zstd ends too early');
+  if (end < (await handle.stat()).size)
+    throw new UsageError('BadExport', exportFileMessages.truncatedCompression({ format: 'zstd' }));
 }
 
 /**
@@ -125,11 +127,12 @@ async function* decompressStream(
     }
   } catch (error) {
     const code = getSystemErrorCode(error);
-    if (code === 'Z_BUF_ERROR') throw new UsageError('BadExport', `truncated: its ${name} ends too early`);
+    if (code === 'Z_BUF_ERROR')
+      throw new UsageError('BadExport', exportFileMessages.truncatedCompression({ format: name }));
     if (/^(Z_|ZSTD_)/.test(code))
       throw new UsageError(
         'BadExport',
-        `edited: its ${name} is broken (${error instanceof Error ? error.message : code})`,
+        exportFileMessages.corruptCompression({ format: name, detail: error instanceof Error ? error.message : code }),
       );
     throw error;
   } finally {

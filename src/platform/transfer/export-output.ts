@@ -8,6 +8,7 @@
 
 import { link, open, rm, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
+import { exportFileMessages } from '../../core/messages/export-file.ts';
 import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import type { ExportCompression, ExportOutput } from '../../core/transfer/ports.ts';
@@ -106,7 +107,8 @@ class FileExportOutput implements ExportOutput {
       this.#handle = handle;
       if (bytes === 0) await syncDirectory(dirname(this.#file));
       const cut = await this.#codec.findResumePoint(handle, bytes);
-      if (cut === null) throw new UsageError('FileFailed', `${this.#partialPath}: holds less than is to be kept of it`);
+      if (cut === null)
+        throw new UsageError('FileFailed', exportFileMessages.partialTooShort({ file: this.#partialPath }));
       await handle.truncate(cut.fileBytes);
       this.#offset = cut.fileBytes;
       this.#addToBatch(cut.bytesToRewrite);
@@ -164,7 +166,7 @@ class FileExportOutput implements ExportOutput {
     this.#hasContent = true;
     this.#writing = this.#codec.encode(parts).then(async (bytes) => {
       const handle = this.#handle;
-      if (handle === null) throw new UsageError('FileFailed', `${this.name}: not begun`);
+      if (handle === null) throw new UsageError('FileFailed', `the export file ${this.name} has not been opened`);
       await writeFullyAt(handle, this.#offset, bytes);
       this.#offset += bytes.length;
     });
@@ -191,13 +193,13 @@ class FileExportOutput implements ExportOutput {
       () => true,
       () => false,
     );
-    if (existing) throw new UsageError('FileExists', `${this.name} is there already`);
+    if (existing) throw new UsageError('FileExists', exportFileMessages.exists({ file: this.name }));
   }
 
   /** Throws if another export to the same target has replaced the `.part` file. */
   async #rejectConcurrentExport(): Promise<void> {
     if (!(await this.#ownsPartialFile()))
-      throw new UsageError('FileFailed', `${this.name}: another export writes to it, too`);
+      throw new UsageError('FileFailed', exportFileMessages.concurrentExport({ file: this.name }));
   }
 
   async #ownsPartialFile(): Promise<boolean> {
@@ -212,7 +214,10 @@ class FileExportOutput implements ExportOutput {
       await link(this.#partialPath, this.#file);
     } catch (error) {
       if (getSystemErrorCode(error) === 'EEXIST')
-        throw new UsageError('FileExists', `${this.name} has come to be meanwhile; the export is ${this.#partialPath}`);
+        throw new UsageError(
+          'FileExists',
+          exportFileMessages.createdMeanwhile({ file: this.name, partial: this.#partialPath }),
+        );
       if (!NO_HARD_LINK_CODES.includes(getSystemErrorCode(error))) throw error;
       await this.#rejectExistingFile();
       await renameWithRetry(this.#partialPath, this.#file);
@@ -226,7 +231,7 @@ class FileExportOutput implements ExportOutput {
       await work();
     } catch (error) {
       const part = this.#file === resolve(this.name) ? getPartialExportPath(this.name) : this.#partialPath;
-      const note = this.#hasContent ? `${part} holds what was written so far` : '';
+      const note = this.#hasContent ? exportFileMessages.partialKept({ file: part }) : '';
       throw toFileError(this.name, error, note);
     }
   }

@@ -17,7 +17,7 @@ const LOG_NAME_PATTERN = /^[A-Za-z0-9][A-Za-z0-9.-]*$/;
  */
 export function createLogFolderOnDisk(folder: string): LogFolder {
   const getLogPath = (name: string): string => {
-    if (!LOG_NAME_PATTERN.test(name)) throw new UsageError('FileFailed', `${name}: no name for a log`);
+    if (!LOG_NAME_PATTERN.test(name)) throw new UsageError('FileFailed', `invalid log file name: ${name}`);
     return join(folder, name);
   };
   return {

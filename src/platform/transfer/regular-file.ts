@@ -50,7 +50,7 @@ export async function resolveOutputFileSymlinks(file: string, name: string): Pro
   const problem = process.platform === 'win32' ? findWindowsNameProblem(file) : null;
   if (problem !== null) {
     const reason = { key: 'reason.file.windowsName', params: { file: name } };
-    throw new UsageError('FileFailed', `${name}: ${problem}. Choose another name.`, reason);
+    throw new UsageError('FileFailed', `${name}: ${problem}. Use another file name`, reason);
   }
   const existing = await stat(file).catch(nullIfMissing);
   if (existing !== null) {
@@ -76,13 +76,13 @@ function nullIfMissing(error: unknown): null {
 function assertRegularFile(file: string, stats: Stats): void {
   if (stats.isFile()) return;
   const fileType = stats.isDirectory() ? 'folder' : 'device';
-  throw new UsageError('FileFailed', `${file}: ${MESSAGES_BY_FILE_TYPE[fileType]}`, {
+  throw new UsageError('FileFailed', `${file} ${MESSAGES_BY_FILE_TYPE[fileType]}`, {
     key: `reason.file.${fileType}`,
     params: { file },
   });
 }
 
 const MESSAGES_BY_FILE_TYPE = {
-  folder: 'it is a folder (EISDIR)',
-  device: 'it is a pipe or a device, not a file',
+  folder: 'is a folder, not a file (EISDIR)',
+  device: 'is a pipe or a device, not a regular file',
 } as const;

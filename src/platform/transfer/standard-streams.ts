@@ -73,6 +73,6 @@ export function createStreamExportOutput(to: Writable, compression: ExportCompre
 function toOutputError(error: Error): UsageError {
   const isBrokenPipe = 'code' in error && error.code === 'EPIPE';
   return isBrokenPipe
-    ? new UsageError('FileFailed', `${OUTPUT_NAME}: nobody reads it any more`)
+    ? new UsageError('FileFailed', `cannot write to ${OUTPUT_NAME}: the reader closed the pipe (EPIPE)`)
     : toFileError(OUTPUT_NAME, error);
 }

@@ -7,6 +7,7 @@
 import { promisify } from 'node:util';
 import * as zlib from 'node:zlib';
 import type { Transform } from 'node:stream';
+import { exportFileMessages } from '../../core/messages/export-file.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { getChunkHeaderSize, type CompressedChunkFormat } from './compressed-members.ts';
 
@@ -48,9 +49,9 @@ export function requireNodeZstd(purpose: 'read' | 'write'): NodeZstd {
     Record<string, (...args: never) => void>
   >;
   if (zstdCompress === undefined || zstdDecompress === undefined || createZstdDecompress === undefined) {
-    const requirement = `zstd needs Node 22.15 or newer (this is ${process.versions.node})`;
-    if (purpose === 'read') throw new UsageError('BadExport', `${requirement}: unpack the file first, or use gzip`);
-    throw new UsageError('FileFailed', `${requirement}: use gzip`);
+    const version = process.versions.node;
+    if (purpose === 'read') throw new UsageError('BadExport', exportFileMessages.cannotReadZstd({ version }));
+    throw new UsageError('FileFailed', exportFileMessages.cannotWriteZstd({ version }));
   }
   return {
     compress: promisify(zstdCompress) as NodeZstd['compress'],

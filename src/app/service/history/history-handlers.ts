@@ -1,5 +1,6 @@
 /** Handles the `history.*` calls. */
 
+import { jobMessages } from '../../../core/messages/jobs.ts';
 import { operationAffectsPath, type historyCommands, type UndoRequest } from '../../contract/history.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
@@ -60,7 +61,7 @@ export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<key
           stat,
         };
       }
-      throw new UsageError('UnknownOperation', `the operation has no entry ${index}`);
+      throw new UsageError('UnknownOperation', jobMessages.unknownEntry({ index }));
     },
     'history.undo': (params) => startUndo(deps, params),
     'history.previewUndo': async (request, { signal }) => {
@@ -81,7 +82,7 @@ async function resolveUndoRequest({ connections, journal }: HistoryDeps, { conne
   const { operation } = await journal.get(operationId);
   const connection = connections.get(connectionId);
   if (connection.profile.id !== operation.profileId) {
-    throw new UsageError('OtherEnsemble', `this was done on ${operation.ensemble}: undo it on that connection`);
+    throw new UsageError('OtherEnsemble', jobMessages.otherConnection({ name: operation.ensemble }));
   }
   return { operation, connection };
 }

@@ -4,6 +4,7 @@
  */
 
 import * as v from 'valibot';
+import { jobMessages } from '../../../core/messages/jobs.ts';
 import { computeCrc32OfText } from '../../../core/base/checksum.ts';
 import { AclSchema } from '../../contract/shapes.ts';
 import { UsageError } from '../../../core/model/errors.ts';
@@ -84,7 +85,7 @@ export function formatJournalEntry(image: JournalEntry, base64: Base64Codec): st
  * @throws UsageError HistoryDamaged if the line is malformed or its checksum is wrong.
  */
 export function parseJournalEntry(text: string, base64: Base64Codec): JournalEntry {
-  const damaged = (): UsageError => new UsageError('HistoryDamaged', 'the journal of this operation cannot be read');
+  const damaged = (): UsageError => new UsageError('HistoryDamaged', jobMessages.corruptHistory());
   const checksumAt = text.lastIndexOf(CHECKSUM_FIELD);
   const checksum = text.slice(checksumAt + CHECKSUM_FIELD.length, -1);
   if (checksumAt >= 0 && checksum !== String(computeCrc32OfText(text.slice(0, checksumAt)))) throw damaged();

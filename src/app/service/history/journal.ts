@@ -6,6 +6,7 @@
  */
 
 import * as v from 'valibot';
+import { jobMessages } from '../../../core/messages/jobs.ts';
 import type { Clock } from '../../../core/base/clock.ts';
 import type { Logger } from '../../../core/base/logger.ts';
 import type { Random } from '../../../core/base/random.ts';
@@ -115,8 +116,7 @@ export class UndoJournal {
   async get(operationId: string): Promise<{ readonly operation: Operation; readonly undone: ReadonlySet<number> }> {
     await this.#load();
     const indexed = this.#operations.get(operationId);
-    if (indexed === undefined)
-      throw new UsageError('UnknownOperation', 'History does not have this operation any more');
+    if (indexed === undefined) throw new UsageError('UnknownOperation', jobMessages.unknownOperation());
     return indexed;
   }
 
@@ -207,7 +207,7 @@ export class UndoJournal {
       await (nodes === 0 ? this.forget([operationId]) : this.#evictOldOperations());
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
-      this.#deps.logger.log('warn', 'the end of an operation could not be written to History', {
+      this.#deps.logger.log('warn', 'cannot write the result of an operation to the undo history', {
         reason: error.message,
       });
     }
@@ -239,7 +239,7 @@ export class UndoJournal {
     for await (const text of this.#index.read()) {
       this.#indexLines++;
       const line = parseIndexLine(text);
-      if (line === null) this.#deps.logger.log('warn', 'a line of the history index cannot be read');
+      if (line === null) this.#deps.logger.log('warn', 'skipping an unreadable line in the undo history index');
       else this.#applyIndexLine(line);
     }
     for (const [operationId, indexed] of this.#operations)
@@ -252,7 +252,10 @@ export class UndoJournal {
       await this.#recount(operationId, indexed);
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
-      this.#deps.logger.log('warn', 'an operation of History cannot be read', { operationId, reason: error.message });
+      this.#deps.logger.log('warn', 'cannot read an operation in the undo history', {
+        operationId,
+        reason: error.message,
+      });
     }
   }
 
@@ -262,7 +265,7 @@ export class UndoJournal {
       return parseJournalEntry(line, this.#deps.base64);
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
-      this.#deps.logger.log('warn', 'a line of an operation of History cannot be read', { operationId });
+      this.#deps.logger.log('warn', 'skipping an unreadable entry in the undo history', { operationId });
       return null;
     }
   }
@@ -340,7 +343,7 @@ export class UndoJournal {
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       // The uncompacted index is still complete, so the write that triggered the compaction must not fail.
-      this.#deps.logger.log('warn', 'the history index could not be compacted', { reason: error.message });
+      this.#deps.logger.log('warn', 'cannot compact the undo history index', { reason: error.message });
     }
   }
 

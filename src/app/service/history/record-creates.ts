@@ -54,7 +54,7 @@ export async function saveJournalEntriesAfterWrite(
     await operation.save(images);
   } catch (error) {
     if (!(error instanceof ZooError)) throw error;
-    journal.logger.log('warn', 'created znodes could not be recorded in History', { reason: error.message });
+    journal.logger.log('warn', 'cannot record the created znodes in the undo history', { reason: error.message });
   }
 }
 

@@ -282,7 +282,7 @@ class UndoJob implements JobHandle {
   }
 
   #reportDamage(entries: number): void {
-    const message = `Damaged entries in History: ${entries}`;
+    const message = `the undo history has ${entries} corrupt ${entries === 1 ? 'entry' : 'entries'} for this change`;
     const outcome = { action: 'fail', reason: 'HistoryDamaged', message } as const;
     this.#report.add({ path: '', differences: [], kind: 'persistent', dataLength: 0, ...outcome });
   }

@@ -1,5 +1,6 @@
 /** Records a single znode in the undo journal before it is overwritten. */
 
+import { jobMessages } from '../../../core/messages/jobs.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { Acl } from '../../../core/model/acl.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
@@ -80,7 +81,7 @@ export function createJournaledWriter(journal: UndoJournal, tools: TransferPlatf
         // If the session cannot read the ACL, it lacks ADMIN permission. The server would then reject setACL too, so
         // throw the same NoAuth error.
         if (change.action === 'setAcl') throw new KeeperError(ErrorCode.NoAuth, path);
-        throw new UsageError('NotUndoable', `${path} cannot be read, so History cannot record its value`);
+        throw new UsageError('NotUndoable', jobMessages.notUndoable({ path }));
       }
       if (!matchesExpectedVersion(change, image.stat)) throw new OtherNode(path);
       const after = change.action === 'setData' ? hashNodeData(tools, change.data) : hashAcl(tools, change.acl);

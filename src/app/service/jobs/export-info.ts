@@ -1,5 +1,6 @@
 /** Reads the metadata of export files, and suggests names for new ones. */
 
+import { exportFileMessages } from '../../../core/messages/export-file.ts';
 import type { ExportFileSummary } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { ExportFileSystem, TransferStorageAdapters } from '../ports.ts';
@@ -21,7 +22,7 @@ export async function readExportFileMetadata(
   { files, tools }: TransferStorageAdapters,
   file: string,
 ): Promise<ExportFileSummary> {
-  if (!files.isAbsolute(file)) throw new UsageError('BadFileName', `${file} is no absolute path`);
+  if (!files.isAbsolute(file)) throw new UsageError('BadFileName', exportFileMessages.notAbsolute({ file }));
   const bytes = await files.bytes(file);
   const input = { ...files.input(file), edited: true };
   // Accept a file that was modified after the export. The modification is reported later, when a job reads the file and
@@ -64,7 +65,7 @@ export async function suggestExportFileName(
     const file = `${name}${i === 1 ? '' : `-${i}`}.jsonl.gz`;
     if (!(await files.exists(file))) return file;
   }
-  throw new UsageError('FileExists', `${name}: a thousand exports of this name are there already`);
+  throw new UsageError('FileExists', exportFileMessages.noFreeName({ name }));
 }
 
 /** Replaces the characters that some file systems do not allow in a name. */

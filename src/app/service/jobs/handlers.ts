@@ -35,14 +35,17 @@ export function createJobHandlers(
     'jobs.read': ({ work, dryRun, nodesPerSecondMax = null }) => {
       const reads = work.kind === 'export' || work.kind === 'compare';
       if (!reads && !dryRun)
-        throw new UsageError('InvalidParams', `dryRun: a ${work.kind} writes, and is started by jobs.write`);
+        throw new UsageError(
+          'InvalidParams',
+          `dryRun: ${work.kind} jobs modify znodes and must be started with jobs.write`,
+        );
       return service.start(sources.resolveJobSides(work), dryRun, nodesPerSecondMax);
     },
     'jobs.write': ({ connectionId, work, nodesPerSecondMax }) => {
       if (work.kind === 'export' || work.kind === 'compare')
-        throw new UsageError('InvalidParams', `work: a ${work.kind} is started by jobs.read`);
+        throw new UsageError('InvalidParams', `work: ${work.kind} jobs must be started with jobs.read`);
       if (work.connectionId !== connectionId)
-        throw new UsageError('InvalidParams', 'connectionId: not the connection that the work writes to');
+        throw new UsageError('InvalidParams', 'connectionId: must be the connection that the job writes to');
       return service.start(sources.resolveJobSides(work), false, nodesPerSecondMax);
     },
     'jobs.list': () => service.list(),

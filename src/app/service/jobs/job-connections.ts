@@ -1,5 +1,6 @@
 /** Looks up, checks and reopens the connections that a job reads from and writes to. */
 
+import { jobMessages } from '../../../core/messages/jobs.ts';
 import type { AnyTransferJobSpec, TransferJobSpec } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
@@ -49,7 +50,7 @@ export function mapJobConnectionsToProfiles(
 export function assertJobTargetsWritable(connections: ConnectionsService, work: AnyTransferJobSpec): void {
   for (const connectionId of listConnectionIdsModifiedByJob(work)) {
     const { readOnly, profile } = connections.get(connectionId);
-    if (readOnly) throw new UsageError('ReadOnlyConnection', `${profile.name} is read-only: nothing is written there`);
+    if (readOnly) throw new UsageError('ReadOnlyConnection', jobMessages.readOnly({ name: profile.name }));
   }
 }
 

@@ -1,5 +1,7 @@
 /** Builds the entries that report a finished job in the event feed of each connection that the job used. */
 
+import { toTextFields } from '../../../core/base/keyed-message.ts';
+import { jobMessages } from '../../../core/messages/jobs.ts';
 import { getTransferJobKind, countWrittenNodes, type TransferJob } from '../../contract/jobs.ts';
 import type { EventFeedEntryInput } from '../connections/activity-feed.ts';
 import { getJobConnectionIds } from './job-work.ts';
@@ -14,13 +16,17 @@ export function createEventFeedEntriesForJob(job: TransferJob): [connectionId: s
   const kind = getTransferJobKind(work);
   const path = 'path' in work ? work.path : '/';
   const wrote = !dryRun && work.kind !== 'compare' && countWrittenNodes(job) > 0;
-  const detail = (nodes: number): string =>
-    `${kind}${dryRun ? ' (preview)' : ''}: ${nodes} nodes, ${job.requests} requests, ${job.state}`;
+  const label = dryRun ? jobMessages.preview({ kind: jobMessages[kind]() }) : jobMessages[kind]();
+  const detailFields = (n: number) =>
+    toTextFields(
+      'detail',
+      jobMessages.summary({ kind: label, n, requests: job.requests, state: jobMessages[job.state]() }),
+    );
   const write = (type: string, at: string): EventFeedEntryInput => ({
     kind: 'write',
     type,
     path: at,
-    detail: detail(countWrittenNodes(job)),
+    ...detailFields(countWrittenNodes(job)),
   });
   const isComplete = job.state === 'done' && job.counts.leave + job.counts.fail === 0;
   return [...new Set([from, to])]
@@ -32,6 +38,6 @@ export function createEventFeedEntriesForJob(job: TransferJob): [connectionId: s
           write(kind === 'delete' && !isComplete ? 'deleteBelow' : kind === 'setAcl' ? 'setACL' : kind, path),
         ];
       if (wrote && work.kind === 'move' && job.counts.remove > 0) return [id, write(kind, work.from.path)];
-      return [id, { kind: 'session', type: 'transfer', path, detail: detail(job.nodes) }];
+      return [id, { kind: 'session', type: 'transfer', path, ...detailFields(job.nodes) }];
     });
 }

@@ -3,6 +3,8 @@
  * It saves data for undo before overwriting it, and can be resumed after an app restart.
  */
 
+import { getErrorText, KeyedError } from '../../../core/base/keyed-message.ts';
+import { jobMessages } from '../../../core/messages/jobs.ts';
 import type {
   AnyTransferJobSpec,
   TransferAction,
@@ -175,7 +177,7 @@ export class JobService {
     if (this.#closed) throw appClosingError();
     const running = [...this.#entries.values()].filter(({ job }) => job !== null).length + this.#startingCount;
     if (running >= MAX_RUNNING_JOBS) {
-      throw new UsageError('TooManyJobs', `${running} jobs are running: wait for one of them, or cancel it`, {
+      throw new UsageError('TooManyJobs', jobMessages.tooManyJobs({ n: running }), {
         key: 'reason.limit.jobs',
         params: { most: MAX_RUNNING_JOBS },
       });
@@ -221,7 +223,7 @@ export class JobService {
   async #run(entry: JobEntry, job: JobHandle): Promise<void> {
     const { ports, emit, notices } = this.#deps;
     const end = await job.run().catch((error: unknown): JobResult => {
-      ports.logger.log('error', 'a transfer failed by a bug', { error });
+      ports.logger.log('error', 'a job failed with an internal error', { error });
       return {
         state: 'stopped',
         failure: null,
@@ -235,12 +237,12 @@ export class JobService {
     entry.job = null;
     entry.record = withJobResult(entry.record, end, ports.clock.wallMs());
     if (end.state === 'stopped' && end.failure === null)
-      entry.record = { ...entry.record, failure: toFailure(new TypeError('see the log')) };
+      entry.record = { ...entry.record, failure: toFailure(new KeyedError(jobMessages.internalError())) };
     try {
       await this.#recordResult(entry);
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
-      notices.add('error', error.code, `What became of a transfer could not be written down: ${error.message}`);
+      notices.add('error', error.code, jobMessages.resultNotSaved({ cause: getErrorText(error) }));
     }
     for (const [connectionId, feedEntry] of createEventFeedEntriesForJob(entry.record))
       this.#deps.connections.find(connectionId)?.feed.add(feedEntry);
@@ -268,7 +270,7 @@ export class JobService {
   async #resume(entry: JobEntry): Promise<void> {
     const { record, profiles } = entry;
     if (!record.resumable || record.work.kind === 'undo')
-      throw new UsageError('NotResumable', 'this job cannot be gone on with');
+      throw new UsageError('NotResumable', jobMessages.notResumable());
     const { work } = record;
     // Update the record before the first await, so that a second resume request is rejected.
     entry.record = { ...record, state: 'running', phase: 'running', endedAtMs: null, failure: null, resumable: false };
@@ -325,7 +327,7 @@ export class JobService {
   async #entry(jobId: string): Promise<JobEntry> {
     await this.#load();
     const entry = this.#entries.get(jobId);
-    if (entry === undefined) throw new UsageError('UnknownJob', 'there is no such job any more');
+    if (entry === undefined) throw new UsageError('UnknownJob', jobMessages.unknownJob());
     return entry;
   }
 
@@ -355,7 +357,7 @@ export class JobService {
   async #forget(entry: JobEntry): Promise<void> {
     const { jobId } = entry.record;
     const isStarting = entry.record.endedAtMs === null && entry.record.state !== 'interrupted';
-    if (entry.job !== null || isStarting) throw new UsageError('JobRuns', 'the job is running: cancel it first');
+    if (entry.job !== null || isStarting) throw new UsageError('JobRuns', jobMessages.stillRunning());
     this.#entries.delete(jobId);
     if (isPersisted(entry.record)) await this.#store.remove(jobId);
     this.#deps.emit('jobs.forgotten', { jobId });
@@ -376,7 +378,7 @@ export class JobService {
   }
 }
 
-const appClosingError = (): UsageError => new UsageError('Closed', 'the app is closing');
+const appClosingError = (): UsageError => new UsageError('Closed', jobMessages.shuttingDown());
 
 /** Whether a job is saved to disk. Previews and comparisons are not, because they change nothing. */
 function isPersisted({ dryRun, work }: TransferJob): boolean {

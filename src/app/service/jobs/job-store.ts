@@ -34,7 +34,7 @@ export class JobStore {
       let job: StoredJob | null = null;
       for await (const line of log.read()) job = parseStoredJob(line) ?? job;
       await log.close();
-      if (job === null) this.#logger.log('warn', 'the record of a transfer cannot be read', { name });
+      if (job === null) this.#logger.log('warn', 'cannot read the record of a job', { name });
       else jobs.push({ ...job, record: markInterruptedIfUnfinished(job.record) });
     }
     return jobs;

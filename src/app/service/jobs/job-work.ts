@@ -1,5 +1,6 @@
 /** Converts a job request from the UI into the input of the job engine: sessions, files and options. */
 
+import { exportFileMessages } from '../../../core/messages/export-file.ts';
 import type { AnyTransferJobSpec, TransferSourceOrTarget, TransferJobSpec } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { ActiveEnsembleConnection } from '../connections/open-connection.ts';
@@ -148,5 +149,5 @@ export async function toTransferEngineJobSpec(
 
 function requireAbsolutePath(files: ExportFileSystem, file: string): string {
   if (files.isAbsolute(file)) return file;
-  throw new UsageError('BadFileName', `${file} is no absolute path: it has to begin at the root of the disk`);
+  throw new UsageError('BadFileName', exportFileMessages.notAbsolute({ file }));
 }

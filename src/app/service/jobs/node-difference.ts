@@ -1,5 +1,6 @@
 /** Reads both versions of one znode in a comparison or preview, on demand. */
 
+import { exportFileMessages } from '../../../core/messages/export-file.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { TransferJob, TransferZnodeDetails, TransferSourceOrTarget } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
@@ -82,7 +83,7 @@ async function readFromFile(
   file: string,
   path: string,
 ): Promise<TransferZnodeDetails | null> {
-  if (!files.isAbsolute(file)) throw new UsageError('BadFileName', `${file} is no absolute path`);
+  if (!files.isAbsolute(file)) throw new UsageError('BadFileName', exportFileMessages.notAbsolute({ file }));
   // Accept the export file even if it was edited after the export, because the job has already accepted this file.
   const checked = await validateExportFile({ ...files.input(file), edited: true }, tools, () => undefined);
   for await (const batch of checked.records()) {

@@ -22,10 +22,10 @@ const LOST_QUOTE = /(?:[^\0-\x7f]|":")[?\ufffd](?:,"\w+":|\}$)/;
 
 const EXPLANATIONS = {
   codePage:
-    'the text was garbled by a conversion to a Windows code page, as happens in a PowerShell pipe or redirection. Export again with -o FILE',
+    'the text was garbled by a conversion to a Windows code page, probably in a PowerShell pipe or redirection. Export again with -o FILE',
   questionMarks:
-    'non-ASCII characters seem to have been replaced with "?", as happens in a PowerShell pipe. Pass the original file by name, or export again with -o FILE',
-  notUtf8: 'not UTF-8. Save the file as UTF-8, or export again with -o FILE',
+    'non-ASCII characters seem to have been replaced with "?", probably in a PowerShell pipe. Pass the original file by name, or export again with -o FILE',
+  notUtf8: 'the text is not valid UTF-8. Save the file as UTF-8, or export again with -o FILE',
 } as const;
 
 function createError(kind: keyof typeof EXPLANATIONS, line: number): UsageError {

@@ -4,6 +4,7 @@
  * changed and the znode is no longer at its indexed position.
  */
 
+import { exportFileMessages } from '../../messages/export-file.ts';
 import { skipLeadingBytes } from '../../base/bytes.ts';
 import type { CancelSignal } from '../../base/signal.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
@@ -83,7 +84,7 @@ async function indexZooscopeExport(
       if (index.size + part.nodes.length > MAX_INDEXED_NODES) {
         throw new UsageError(
           'TooManyNodes',
-          `${input.name}: more than ${MAX_INDEXED_NODES} nodes, the most that can be browsed; it can be imported`,
+          exportFileMessages.tooManyToBrowse({ file: input.name, limit: MAX_INDEXED_NODES }),
         );
       }
       part.nodes.forEach((node, i) => index.add(node, part.positions[i] as number));
@@ -169,7 +170,7 @@ async function readLineAt(
     if (record?.path === path) return record;
     break;
   }
-  throw new UsageError('BadExport', `${name} was changed since it was opened: open it again`);
+  throw new UsageError('BadExport', exportFileMessages.changedSinceOpened({ file: name }));
 }
 
 /** @returns Null if the line is not a valid znode line. */

@@ -4,6 +4,8 @@
  * before it.
  */
 
+import { exportFileMessages } from '../../messages/export-file.ts';
+import type { KeyedMessage, MessageText } from '../../base/keyed-message.ts';
 import { UsageError } from '../../model/errors.ts';
 
 export const EXPORT_FORMAT_NAME = 'zooscope-export';
@@ -74,10 +76,10 @@ export interface ExportTrailer {
 export const EXPORT_WAS_EDITED_MESSAGE_KEY = 'reason.editedExport';
 
 /** Creates the error for a file whose lines are valid, but whose order or trailer shows that it was edited. */
-export function createEditedExportError(line: number, cause: string): UsageError {
-  return new UsageError('BadExport', `line ${line}: ${cause}`, {
+export function createEditedExportError(line: number, problem: KeyedMessage): UsageError {
+  return new UsageError('BadExport', exportFileMessages.atLine({ line, problem }), {
     key: EXPORT_WAS_EDITED_MESSAGE_KEY,
-    params: { line, cause },
+    params: { line, cause: problem.text },
   });
 }
 
@@ -86,6 +88,6 @@ export function createEditedExportError(line: number, cause: string): UsageError
  *
  * @param line The line number, starting at 1. Use 0 if the error concerns no particular line.
  */
-export function createBadExportError(line: number, reason: string): UsageError {
-  return new UsageError('BadExport', line === 0 ? reason : `line ${line}: ${reason}`);
+export function createBadExportError(line: number, problem: MessageText): UsageError {
+  return new UsageError('BadExport', line === 0 ? problem : exportFileMessages.atLine({ line, problem }));
 }

@@ -1,5 +1,6 @@
 /** Splits byte chunks into lines of limited length. A line that lies within one chunk is not copied. */
 
+import { exportFileMessages } from '../../messages/export-file.ts';
 import { concatBytes } from '../../base/bytes.ts';
 import { createBadExportError, MAX_EXPORT_LINE_BYTES } from './layout.ts';
 
@@ -53,7 +54,7 @@ export class LineSplitter {
       this.#pendingChunks.push(chunk.slice(start));
       this.#pendingBytes += chunk.length - start;
       if (this.#pendingBytes > this.#maxLineBytes)
-        throw createBadExportError(this.#lines + 1, `longer than ${this.#maxLineBytes} bytes`);
+        throw createBadExportError(this.#lines + 1, exportFileMessages.lineTooLong({ bytes: this.#maxLineBytes }));
     }
     return out;
   }

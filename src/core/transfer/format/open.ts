@@ -3,6 +3,7 @@
  * before it is used.
  */
 
+import { exportFileMessages } from '../../messages/export-file.ts';
 import { concatBytes } from '../../base/bytes.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
 import { readThirdPartyExport } from '../third-party/third-party-export.ts';
@@ -78,20 +79,16 @@ export async function detectExportFormat(input: ExportInput): Promise<ExportFile
     length += chunk.length;
     if (length >= SNIFFED_BYTES) break;
   }
-  if (length === 0) throw createBadExportError(0, 'empty');
+  if (length === 0) throw createBadExportError(0, exportFileMessages.empty());
   const text = decodeUtf8(concatBytes(parts)).trimStart();
   // zk_shell writes an object whose first key is a path. The header of a Zooscope export starts with a different key.
   if (/^\{\s*("\/|\}?$|\})/.test(text)) return 'zk_shell';
   // ZooNavigator writes a list of trees, which may be empty.
   if (/^\[\s*(\{|\]|$)/.test(text)) return 'zoonavigator';
-  if (/^\{\n[^]*"zooscope-export"/.test(text))
-    throw createBadExportError(1, 'an export that was laid out: each object needs one line (jq -c writes it so)');
+  if (/^\{\n[^]*"zooscope-export"/.test(text)) throw createBadExportError(1, exportFileMessages.prettyPrinted());
   if (text.startsWith('{')) return 'zooscope';
   if (/^(#|\/[^\n]*=|-\/)/.test(text)) return 'zkui';
-  throw createBadExportError(
-    1,
-    'neither an export of Zooscope nor one of zk_shell or ZooNavigator (JSON), or zkui (path=name=value)',
-  );
+  throw createBadExportError(1, exportFileMessages.unknownFormat());
 }
 
 async function validateZooscopeExport(
@@ -112,7 +109,7 @@ async function validateZooscopeExport(
       bytes = part.trailer.bytes;
     }
   }
-  if (info === null) throw createBadExportError(0, 'empty');
+  if (info === null) throw createBadExportError(0, exportFileMessages.empty());
   return { facts: info, nodes, bytes, records: () => readZooscopeRecords(input, tools) };
 }
 

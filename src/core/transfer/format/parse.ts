@@ -1,5 +1,7 @@
 /** Parses the lines of an export into records. Anything that violates the format is rejected with a specific reason. */
 
+import { prefixMessage, type MessageText } from '../../base/keyed-message.ts';
+import { exportFileMessages } from '../../messages/export-file.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { OPEN_ACL, parseAcl, type Acl } from '../../model/acl.ts';
 import { MAX_TTL_MS } from '../../model/create-mode.ts';
@@ -15,16 +17,16 @@ import { EXPORT_FORMAT_NAME, EXPORT_FORMAT_VERSION, type ExportHeader, type Expo
  * line number.
  */
 export class ExportLineProblem {
-  readonly reason: string;
+  readonly reason: MessageText;
 
-  constructor(reason: string) {
+  constructor(reason: MessageText) {
     this.reason = reason;
   }
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-function rejectLine(reason: string): never {
+function rejectLine(reason: MessageText): never {
   // oxlint-disable-next-line typescript/only-throw-error -- never leaves this folder
   throw new ExportLineProblem(reason);
 }
@@ -35,27 +37,25 @@ export function parseExportLineJson(text: string): Fields {
   try {
     value = JSON.parse(text);
   } catch {
-    return rejectLine('no JSON object');
+    return rejectLine(exportFileMessages.notJsonObject());
   }
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return rejectLine('no JSON object');
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    return rejectLine(exportFileMessages.notJsonObject());
   return value as Fields;
 }
 
 /** Parses the first line. A newer format version is rejected before any other field is checked. */
 export function parseExportHeader(fields: Fields): ExportHeader {
-  if (fields['format'] !== EXPORT_FORMAT_NAME)
-    rejectLine(
-      'not the header of an export. A file becomes the value of one node by `create PATH @FILE` in zooscope sh',
-    );
+  if (fields['format'] !== EXPORT_FORMAT_NAME) rejectLine(exportFileMessages.noHeader());
   const version = parseNonNegativeInteger(fields['version'], 'version');
   if (version > EXPORT_FORMAT_VERSION)
-    rejectLine(`format version ${version}; this program reads up to ${EXPORT_FORMAT_VERSION}: use a newer one`);
-  if (version < 1) rejectLine(`format version ${version}`);
+    rejectLine(exportFileMessages.newerVersion({ version, supported: EXPORT_FORMAT_VERSION }));
+  if (version < 1) rejectLine(exportFileMessages.invalidVersion({ version }));
   const root = text(fields['root'], 'root');
   const problem = describeInvalidPath(root);
-  if (problem !== null) rejectLine(`root: ${problem}`);
+  if (problem !== null) rejectLine(prefixMessage('root', problem));
   const options = fields['options'];
-  if (typeof options !== 'object' || options === null) rejectLine('options: missing');
+  if (typeof options !== 'object' || options === null) rejectLine(exportFileMessages.missingField({ name: 'options' }));
   const { ephemerals, acl, kinds } = options as Fields;
   return {
     version,
@@ -75,9 +75,10 @@ export function parseExportHeader(fields: Fields): ExportHeader {
 export function parseExportNode(fields: Fields, base64: Base64Codec): NodeRecord {
   const path = text(fields['path'], 'path');
   const problem = path === '' ? null : describeInvalidPath(`/${path}`);
-  if (problem !== null) rejectLine(`path: ${problem}`);
+  if (problem !== null) rejectLine(prefixMessage('path', problem));
   const kind = fields['kind'] === undefined ? 'persistent' : fields['kind'];
-  if (!NODE_KINDS.includes(kind as NodeKind)) rejectLine(`kind: ${JSON.stringify(kind)} is none`);
+  if (!NODE_KINDS.includes(kind as NodeKind))
+    rejectLine(exportFileMessages.invalidKind({ kind: JSON.stringify(kind) }));
   const data = parseData(fields, base64);
   return {
     path,
@@ -94,7 +95,7 @@ export function parseExportNode(fields: Fields, base64: Base64Codec): NodeRecord
 /** Parses the last line. It returns the checksum, but does not verify it. */
 export function parseExportTrailer(fields: Fields): ExportTrailer & { readonly sha256: string } {
   const left = fields['left'];
-  if (typeof left !== 'object' || left === null) rejectLine('left: missing');
+  if (typeof left !== 'object' || left === null) rejectLine(exportFileMessages.missingField({ name: 'left' }));
   const count = (name: string): number => parseNonNegativeInteger((left as Fields)[name] ?? 0, `left.${name}`);
   return {
     nodes: parseNonNegativeInteger(fields['nodes'], 'nodes'),
@@ -116,26 +117,29 @@ function parseData(fields: Fields, base64: Base64Codec): Uint8Array | null {
     Number(fields['data'] !== undefined) +
     Number(fields['text'] !== undefined) +
     Number(fields['base64'] !== undefined);
-  if (present !== 1) rejectLine('one of data, text and base64 must be there');
+  if (present !== 1) rejectLine(exportFileMessages.oneDataField());
   if (fields['text'] !== undefined) return encodeUtf8(text(fields['text'], 'text'));
   if (fields['base64'] !== undefined)
-    return base64.decode(text(fields['base64'], 'base64')) ?? rejectLine('base64: not base64');
-  return fields['data'] === null ? null : rejectLine('data: only null can stand there');
+    return (
+      base64.decode(text(fields['base64'], 'base64')) ?? rejectLine(exportFileMessages.notBase64({ name: 'base64' }))
+    );
+  return fields['data'] === null ? null : rejectLine(exportFileMessages.notNull({ name: 'data' }));
 }
 
 function parseTtl(value: unknown, isTtl: boolean): bigint | null {
-  if (!isTtl) return value === undefined ? null : rejectLine('ttlMs: the node is no TTL node');
+  if (!isTtl) return value === undefined ? null : rejectLine(exportFileMessages.unexpectedTtl());
   const ttl = parseNonNegativeInteger(value, 'ttlMs');
-  if (ttl < 1 || BigInt(ttl) > MAX_TTL_MS) rejectLine(`ttlMs: ${ttl} is no time to live`);
+  if (ttl < 1 || BigInt(ttl) > MAX_TTL_MS) rejectLine(exportFileMessages.invalidTtl({ ttl }));
   return BigInt(ttl);
 }
 
 function parseAclField(value: unknown): readonly Acl[] | null {
   if (value === null) return null;
-  if (!Array.isArray(value)) return rejectLine('acl: no list of entries');
+  if (!Array.isArray(value)) return rejectLine(exportFileMessages.notArray({ name: 'acl' }));
   return value.map((entry: unknown) => {
-    if (typeof entry === 'string') return parseAcl(entry) ?? rejectLine(`acl: ${entry} is no entry`);
-    if (typeof entry !== 'object' || entry === null) return rejectLine('acl: no entry');
+    if (typeof entry === 'string') return parseAcl(entry) ?? rejectLine(exportFileMessages.invalidAclEntry({ entry }));
+    if (typeof entry !== 'object' || entry === null)
+      return rejectLine(exportFileMessages.invalidAclEntry({ entry: String(entry) }));
     const { perms, scheme, id } = entry as Fields;
     return { perms: parsePermsField(perms), id: { scheme: text(scheme, 'scheme'), id: text(id, 'id') } };
   });
@@ -148,17 +152,17 @@ function parseAclField(value: unknown): readonly Acl[] | null {
 function parsePermsField(value: unknown): number {
   return Number.isInteger(value) && ((value as number) | 0) === value
     ? (value as number)
-    : rejectLine('acl: perms: no 32-bit number');
+    : rejectLine(exportFileMessages.invalidPerms());
 }
 
 /** Parses an optional boolean field, which is false if it is absent. */
 function parseFlag(value: unknown, name: string): boolean {
-  if (value !== undefined && typeof value !== 'boolean') return rejectLine(`${name}: neither true nor false`);
+  if (value !== undefined && typeof value !== 'boolean') return rejectLine(exportFileMessages.notBoolean({ name }));
   return value === true;
 }
 
 function parseStat(value: unknown, dataLength: number): Stat {
-  if (!Array.isArray(value) || value.length !== 10) return rejectLine('stat: not ten values');
+  if (!Array.isArray(value) || value.length !== 10) return rejectLine(exportFileMessages.statLength());
   const [czxid, mzxid, ctime, mtime, version, cversion, aversion, owner, numChildren, pzxid] = value as unknown[];
   const created = parseStatId(czxid);
   return {
@@ -177,7 +181,8 @@ function parseStat(value: unknown, dataLength: number): Stat {
   };
 }
 
-const parseStatId = (value: unknown): bigint => parseNullableId(value, 'stat') ?? rejectLine('stat: no id');
+const parseStatId = (value: unknown): bigint =>
+  parseNullableId(value, 'stat') ?? rejectLine(exportFileMessages.invalidId({ name: 'stat' }));
 
 function parseTime(value: unknown): bigint {
   if (typeof value === 'string' && /^-?\d{1,19}$/.test(value)) return BigInt(value);
@@ -185,20 +190,20 @@ function parseTime(value: unknown): bigint {
 }
 
 function parseInteger(value: unknown): number {
-  return Number.isSafeInteger(value) ? (value as number) : rejectLine('stat: no whole number');
+  return Number.isSafeInteger(value) ? (value as number) : rejectLine(exportFileMessages.statInteger());
 }
 
 function parseNonNegativeInteger(value: unknown, name: string): number {
   return Number.isSafeInteger(value) && (value as number) >= 0
     ? (value as number)
-    : rejectLine(`${name}: no whole number`);
+    : rejectLine(exportFileMessages.notCount({ name }));
 }
 
 function text(value: unknown, name: string): string {
-  return typeof value === 'string' ? value : rejectLine(`${name}: no text`);
+  return typeof value === 'string' ? value : rejectLine(exportFileMessages.notString({ name }));
 }
 
 function parseNullableId(value: unknown, name: string): bigint | null {
   if (value === null || value === undefined) return null;
-  return parseHexId(text(value, name)) ?? rejectLine(`${name}: no id`);
+  return parseHexId(text(value, name)) ?? rejectLine(exportFileMessages.invalidId({ name }));
 }

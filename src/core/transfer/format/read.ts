@@ -3,6 +3,8 @@
  * reaches the end without throwing, the content is exactly what was written.
  */
 
+import type { MessageText } from '../../base/keyed-message.ts';
+import { exportFileMessages } from '../../messages/export-file.ts';
 import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
 import { UsageError } from '../../model/errors.ts';
 import { decodeExportLine } from '../third-party/bytes.ts';
@@ -62,7 +64,7 @@ export async function validateExport(
     if (part.kind === 'header') header = part.header;
     if (part.kind === 'trailer') trailer = part.trailer;
   }
-  if (header === null || trailer === null) throw createBadExportError(0, 'empty');
+  if (header === null || trailer === null) throw createBadExportError(0, exportFileMessages.empty());
   return { header, trailer };
 }
 
@@ -157,17 +159,20 @@ export class ExportReader {
       return this.push(LINE_END);
     if (this.#ended) return [];
     const at = this.#line + 1;
-    if (this.#header === null && this.#lines.pendingBytes === 0) throw createBadExportError(0, 'empty');
+    if (this.#header === null && this.#lines.pendingBytes === 0)
+      throw createBadExportError(0, exportFileMessages.empty());
     // Even an edited export needs a trailer. Without one, a file that was cut off between two lines would look
     // complete.
     throw createBadExportError(
       at,
-      `truncated: the export ends here without its trailer${this.#edited ? `; where that was taken away on purpose, a last line ${EXPORT_TRAILER_PREFIX}} stands for it` : ''}`,
+      this.#edited
+        ? exportFileMessages.noTrailerAfterEdit({ trailer: `${EXPORT_TRAILER_PREFIX}}` })
+        : exportFileMessages.noTrailer(),
     );
   }
 
   #consumeLine(line: Uint8Array): ExportStreamItem | { readonly kind: 'node'; readonly node: NodeRecord } {
-    if (this.#ended) throw createBadExportError(this.#line, 'something stands behind the trailer');
+    if (this.#ended) throw createBadExportError(this.#line, exportFileMessages.afterTrailer());
     // If the file was edited, reject invalid UTF-8 here. The checksum of an edited file is not verified, so no other
     // check would notice that the file was saved in a legacy code page.
     const text = this.#edited
@@ -213,14 +218,15 @@ export class ExportReader {
   #checkOrder(path: string): void {
     const last = this.#last;
     if (last === null) {
-      if (path !== '') throw createBadExportError(this.#line, 'the first node is not the root of the export');
+      if (path !== '') throw createBadExportError(this.#line, exportFileMessages.rootNotFirst());
     } else {
-      if (last === path) throw createBadExportError(this.#line, `${path}: out of order, it is there twice`);
-      if (compareInTraversalOrder(last, path) > 0) throw createEditedExportError(this.#line, `${path}: out of order`);
+      if (last === path) throw createBadExportError(this.#line, exportFileMessages.duplicate({ path: `/${path}` }));
+      if (compareInTraversalOrder(last, path) > 0)
+        throw createEditedExportError(this.#line, exportFileMessages.outOfOrder({ path: `/${path}` }));
       // Znodes arrive in traversal order. So the parent has been read if and only if the previous znode is the parent
       // or a descendant of the parent.
       if (!isInRelativeSubtree(last, getRelativeParent(path) ?? ''))
-        throw createBadExportError(this.#line, `${path}: its parent is missing`);
+        throw createBadExportError(this.#line, exportFileMessages.parentMissing({ path: `/${path}` }));
     }
     this.#last = path;
   }
@@ -245,16 +251,16 @@ export class ExportReader {
     // edited, so lost bytes prove nothing. In that case, look only for code page damage.
     const damage =
       trailer.nodes === nodes ? this.#damage.explainMismatch(trailer.bytes - bytes) : this.#damage.findCodePageDamage();
-    throw damage ?? createEditedExportError(this.#line, `edited: ${mismatch}`);
+    throw damage ?? createEditedExportError(this.#line, exportFileMessages.modified({ mismatch }));
   }
 
-  #findMismatch(text: string, trailer: ExportTrailer, sha256: string): string | null {
-    if (!text.endsWith(`${TRAILER_CHECKSUM_PREFIX}${sha256}"}`)) return 'the trailer does not end with its checksum';
+  #findMismatch(text: string, trailer: ExportTrailer, sha256: string): MessageText | null {
+    if (!text.endsWith(`${TRAILER_CHECKSUM_PREFIX}${sha256}"}`)) return exportFileMessages.checksumNotLast();
     for (const name of ['nodes', 'bytes', 'changed'] as const) {
       if (trailer[name] !== this[name])
-        return `the trailer says ${name}: ${trailer[name]}, what stands above amounts to ${this[name]}`;
+        return exportFileMessages.countMismatch({ name, expected: trailer[name], actual: this[name] });
     }
-    return this.#hasValidChecksum(text) ? null : 'the checksum does not match what stands above';
+    return this.#hasValidChecksum(text) ? null : exportFileMessages.checksumMismatch();
   }
 
   /** Whether the trailer's checksum is correct. This finalizes the hash, so it may be called only once. */

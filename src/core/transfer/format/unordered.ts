@@ -4,6 +4,7 @@
  * parent or a duplicate path is rejected.
  */
 
+import { exportFileMessages } from '../../messages/export-file.ts';
 import { UsageError } from '../../model/errors.ts';
 import { enforceStreamSizeLimit } from '../third-party/bytes.ts';
 import { ExportNodeSorter } from '../third-party/node-sorter.ts';
@@ -42,7 +43,8 @@ export async function readUnsortedExport(
   reader.end();
   const records = await nodes.toSortedRecords();
   const missing = records.find(({ implied }) => implied === true);
-  if (missing !== undefined) throw createBadExportError(0, `${missing.path} is missing, and there are nodes below it`);
+  if (missing !== undefined)
+    throw createBadExportError(0, exportFileMessages.onlyDescendants({ path: `/${missing.path}` }));
   // The cast is safe. The whole file was read without an error, so it has a header.
   return { header: reader.header as ExportHeader, records };
 }

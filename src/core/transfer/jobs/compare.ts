@@ -1,5 +1,6 @@
 /** Compares two subtrees znode by znode. Each may be live or in a file. Nothing is written. */
 
+import { getErrorText, prefixMessage } from '../../base/keyed-message.ts';
 import { UsageError } from '../../model/errors.ts';
 import type { JobNodeResult, SubtreeRef, JobSpec } from '../api.ts';
 import { isInRelativeSubtree } from '../relative-path.ts';
@@ -46,7 +47,7 @@ export async function runCompareJob(
 /** Adds the file name to a BadExport error, so that the user knows which of two compared files is invalid. */
 function addFileNameToError(side: SubtreeRef, error: unknown): unknown {
   if (side.kind !== 'file' || !(error instanceof UsageError) || error.code !== 'BadExport') return error;
-  return new UsageError(error.code, `${side.input.name}: ${error.message}`, error.reason);
+  return new UsageError(error.code, prefixMessage(side.input.name, getErrorText(error)), error.reason);
 }
 
 /** Compares pairs of znodes, which must be passed in traversal order. */

@@ -39,7 +39,7 @@ export async function runMoveJob(
       only: null,
       from,
     });
-    if (run.options.dryRun && missing.nodes > 0) throw createMoveIncompleteError(missing, spec.from.path, 'would be');
+    if (run.options.dryRun && missing.nodes > 0) throw createMoveIncompleteError(missing, spec.from.path, true);
   }
   if (run.options.dryRun) return;
   if (phase !== 'removing') {
@@ -99,19 +99,17 @@ async function verifyCopy(run: TransferJobRun, from: LiveSubtreeRef, to: LiveSub
   }
   if (missing.nodes === 0) return;
   resetCheckpointToCopy(run);
-  throw createMoveIncompleteError(missing, from.path, 'was');
+  throw createMoveIncompleteError(missing, from.path, false);
 }
 
-function createMoveIncompleteError(
-  { nodes, first }: UncopiedNodeSummary,
-  root: string,
-  verb: 'was' | 'would be',
-): UsageError {
-  const where = first === '' || first === null ? 'the root of it' : first;
-  const are = verb === 'was' ? 'are not' : 'would not be';
-  const message = `${nodes} nodes ${are} at the target as they are at the source, the first: ${where}; nothing ${verb} removed`;
-  const key = verb === 'was' ? 'reason.moveIncomplete' : 'reason.moveWouldNot';
-  return new UsageError('MoveIncomplete', message, { key, params: { nodes, path: toAbsolutePath(root, first ?? '') } });
+function createMoveIncompleteError({ nodes, first }: UncopiedNodeSummary, root: string, isDryRun: boolean): UsageError {
+  const path = toAbsolutePath(root, first ?? '');
+  const znodes = nodes === 1 ? path : `${path} and ${nodes - 1} other ${nodes === 2 ? 'znode' : 'znodes'}`;
+  const message = isDryRun
+    ? `the move would be incomplete, because ${znodes} would be missing or different in the target. The source would not be deleted`
+    : `the move is incomplete, because ${znodes} ${nodes === 1 ? 'is' : 'are'} missing or different in the target. The source was not deleted`;
+  const key = isDryRun ? 'reason.moveWouldNot' : 'reason.moveIncomplete';
+  return new UsageError('MoveIncomplete', message, { key, params: { nodes, path } });
 }
 
 /**
@@ -161,7 +159,10 @@ function createRemovalStrategy(run: TransferJobRun): NodeWriteStrategy {
       if (choice === null || choice.decision.action !== 'remove') return choice;
       if (comparer.compare({ path, a: node, b: copy as ZnodeRecordOrSkippedEntry | null })?.action === 'same')
         return choice;
-      return { decision: createSkipDecision('changed', 'it is not what was copied', false), want: null };
+      return {
+        decision: createSkipDecision('changed', 'the source znode differs from its copy, so it was not deleted', false),
+        want: null,
+      };
     },
   };
 }

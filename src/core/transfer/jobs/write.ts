@@ -105,10 +105,14 @@ async function assertParentExists(run: TransferJobRun, to: LiveSubtreeRef): Prom
   const parent = getParentPath(to.path);
   if (parent === null) return;
   if (await run.endpoint(to).read('read', (client) => znodeExists(client, parent))) return;
-  throw new UsageError('NoNode', `${parent} does not exist, so that nothing can be put below it: create it first`, {
-    key: 'reason.noParent',
-    params: { path: parent },
-  });
+  throw new UsageError(
+    'NoNode',
+    `the parent of the target, ${parent}, does not exist (NoNode). Create the parent first`,
+    {
+      key: 'reason.noParent',
+      params: { path: parent },
+    },
+  );
 }
 
 export function openSubtreeToCopyFrom(

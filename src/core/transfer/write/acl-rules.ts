@@ -40,17 +40,19 @@ export interface NodeWriteRefusal {
 
 const UNKNOWN_ACL: NodeWriteRefusal = {
   reason: 'aclMasked',
-  message: 'its ACL is not known, and this session has no login that could own it; log in and try again',
+  message: 'the source ACL is unknown, and this session has no identity to put in a new ACL. Add credentials and retry',
 };
 
 const NEEDS_LOGIN: NodeWriteRefusal = {
   reason: 'needsLogin',
-  message: 'its ACL would not let this session create its children; log in (any digest user will do) and try again',
+  message:
+    "the znode's ACL would not allow this session to create children. Add credentials for any digest user and retry",
 };
 
 export const DATA_EXPOSURE_REFUSAL: NodeWriteRefusal = {
   reason: 'wouldExpose',
-  message: 'more clients can read it than the source, and its ACL could not be set, so its data was not written',
+  message:
+    'the data was not written, because the target ACL allows more readers than the source ACL and cannot be changed',
 };
 
 /**

@@ -22,12 +22,14 @@ interface Ancestor {
 
 const UNKNOWN_PARENT_ACL: NodeWriteRefusal = {
   reason: 'parentAclUnknown',
-  message: "it would inherit its parent's ACL, which this session cannot read in full; log in with ADMIN on the parent",
+  message:
+    "the znode would inherit its parent's ACL, which this session cannot read in full. Add credentials with ADMIN permission on the parent",
 };
 
 const DISJOINT_ACLS: NodeWriteRefusal = {
   reason: 'parentAclDisjoint',
-  message: "it is only needed as a parent, and its ACL shares no access with its own parent's; select it explicitly",
+  message:
+    "the znode is needed only as an ancestor, and its ACL has no permissions in common with its parent's ACL. Select the znode explicitly",
 };
 
 /** During a depth-first tree walk, tracks the ACLs of the current znode's ancestors. All paths are absolute. */

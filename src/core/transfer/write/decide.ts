@@ -50,12 +50,11 @@ export function decideZnodeWriteAction(
       ? null
       : createSkipDecision(desired.left, desired.message, true);
   if (isEphemeralKind(desired))
-    return createSkipDecision('ephemeral', 'an ephemeral node belongs to the session that made it', true);
+    return createSkipDecision('ephemeral', 'an ephemeral znode belongs to the session that created it', true);
   if (current === null)
     return { action: 'create', differences: [], reason: null, message: null, blocks: false, stops: false };
   if (isSkippedEntry(current)) {
-    if (current.left === 'ephemeral')
-      return createSkipDecision('kindDiffers', 'the target has an ephemeral node there', true);
+    if (current.left === 'ephemeral') return createSkipDecision('kindDiffers', 'the target znode is ephemeral', true);
     // If the znode is unreadable, skip only the znode and not its descendants. The session may still be allowed to
     // create its children.
     return createSkipDecision(current.left, current.message, current.left !== 'unreadable');
@@ -66,7 +65,7 @@ export function decideZnodeWriteAction(
 function decideForTargetOnly(current: ZnodeRecordOrSkippedEntry): NodeWriteDecision {
   if (isSkippedEntry(current)) return createSkipDecision(current.left, current.message, true);
   if (isEphemeralKind(current))
-    return createSkipDecision('ephemeral', 'an ephemeral node belongs to the session that made it', true);
+    return createSkipDecision('ephemeral', 'an ephemeral znode belongs to the session that created it', true);
   return { action: 'remove', differences: [], reason: null, message: null, blocks: false, stops: false };
 }
 
@@ -80,8 +79,7 @@ function decideForExisting(
   // is nothing to compare.
   if (desired.implied === true)
     return { action: 'same', differences: [], reason: null, message: null, blocks: false, stops: false };
-  if (isEphemeralKind(current))
-    return createSkipDecision('kindDiffers', 'the target has an ephemeral node there', true);
+  if (isEphemeralKind(current)) return createSkipDecision('kindDiffers', 'the target znode is ephemeral', true);
   const carriesAcl = rules.acl && desired.defaultAcl !== true;
   const masked = carriesAcl && (desired.acl === null || desired.aclMasked || current.aclMasked);
   // An ACL is masked if the server has hidden its digests. A masked ACL cannot be written, so ignore differences in it.
@@ -90,7 +88,7 @@ function decideForExisting(
   );
   const kindDiffers = differences.includes('kind');
   const reason = kindDiffers ? 'kindDiffers' : masked ? 'aclMasked' : null;
-  const message = kindDiffers ? `a node's kind cannot be changed: it is ${current.kind}, not ${desired.kind}` : null;
+  const message = kindDiffers ? `the create mode cannot be changed from ${current.kind} to ${desired.kind}` : null;
   const decision = { differences, reason, message, blocks: false, stops: false };
   if (differences.length === 0) return { ...decision, action: 'same' };
   if (differences.every((each) => each === 'kind')) return { ...decision, action: 'leave' };
@@ -125,12 +123,18 @@ function decideWithoutOverwrite(
   if (differences.length === 0) return { ...decision, differences, action: 'same' };
   if (differences.every((each) => each === 'kind')) return { ...decision, differences, action: 'leave' };
   if (policy === 'unchanged')
-    return { ...decision, differences, action: 'leave', reason: 'changed', message: 'it was changed since the export' };
+    return {
+      ...decision,
+      differences,
+      action: 'leave',
+      reason: 'changed',
+      message: 'the znode has changed since the export',
+    };
   const existing = {
     ...decision,
     differences,
     reason: 'exists',
-    message: `it is there already, and ${describeDifferences(differences)}`,
+    message: `the znode already exists with ${describeDifferences(differences)}`,
   };
   return policy === 'stop' ? { ...existing, action: 'fail', stops: true } : { ...existing, action: 'leave' };
 }
@@ -144,15 +148,15 @@ export function createConflictError(path: string, differences: readonly NodeDiff
   const data = differences.includes('data');
   const acl = differences.includes('acl');
   const key = data && acl ? 'reason.existsBoth' : acl ? 'reason.existsAcl' : 'reason.existsData';
-  return new UsageError('Exists', `${path} is there already, and ${describeDifferences(differences)}`, {
+  return new UsageError('Exists', `${path} already exists with ${describeDifferences(differences)}`, {
     key,
     params: { path },
   });
 }
 
 function describeDifferences(differences: readonly NodeDifference[]): string {
-  const names = { data: 'its data', acl: 'its ACL', kind: 'its kind' };
-  return `${differences.map((each) => names[each]).join(' and ')} ${differences.length === 1 ? 'differs' : 'differ'}`;
+  const names = { data: 'different data', acl: 'a different ACL', kind: 'a different create mode' };
+  return differences.map((each) => names[each]).join(' and ');
 }
 
 /** Whether the target znode is the one that was exported, and has not been modified since. */

@@ -50,14 +50,15 @@ export function createReportOnlyStep(
 
 export const CREATED_WITH_MASKED_ACL_REASON = {
   reason: 'aclMasked',
-  message: "its ACL is only partly known, so it was created with the known entries and this session's logins",
+  message:
+    "the source ACL is only partly known, so the znode was created with the known entries and this session's identities",
 } as const;
 
 export const ACL_REPAIR_DECISION: NodeWriteDecision = {
   action: 'change',
   differences: ['acl'],
   reason: 'aclRepaired',
-  message: 'an interrupted job had left a temporary ACL entry on it',
+  message: 'the znode had a temporary ACL entry from an interrupted job',
   blocks: false,
   stops: false,
 };

@@ -113,7 +113,7 @@ async function writeIfSameNode(
       return removes ? WRITE_SUCCEEDED : { kind: 'again', error: new KeeperError(ErrorCode.NoNode, path) };
     if (stat !== undefined && stat.czxid !== czxid) {
       return removes
-        ? skipped('changed', 'it was deleted and made anew meanwhile')
+        ? skipped('changed', 'the znode was deleted and recreated during the job')
         : { kind: 'again', error: new KeeperError(ErrorCode.BadVersion, path) };
     }
   } catch (error) {
@@ -144,7 +144,8 @@ async function create(
   } catch (error) {
     // Another client created the znode first. The job must read that znode and decide again what to write.
     if (hasErrorCode(error, ErrorCode.NodeExists)) return { kind: 'again', error };
-    if (hasErrorCode(error, ErrorCode.NoNode)) return { ...refused('NoNode', 'its parent is not there'), blocks: true };
+    if (hasErrorCode(error, ErrorCode.NoNode))
+      return { ...refused('NoNode', 'the parent znode does not exist'), blocks: true };
     const outcome = classifyWriteError(error);
     return outcome.kind === 'refused' ? { ...outcome, blocks: true } : outcome;
   }
@@ -158,8 +159,8 @@ async function remove(endpoint: TransferEnsembleConnection, path: string, versio
     // The znode is already gone, which is the desired result.
     if (hasErrorCode(error, ErrorCode.NoNode)) return WRITE_SUCCEEDED;
     if (hasErrorCode(error, ErrorCode.NotEmpty))
-      return skipped('hasChildren', 'it has children that were left, or that came meanwhile');
-    if (hasErrorCode(error, ErrorCode.BadVersion)) return skipped('changed', 'it was changed meanwhile');
+      return skipped('hasChildren', 'the znode has children that were skipped or were created during the job');
+    if (hasErrorCode(error, ErrorCode.BadVersion)) return skipped('changed', 'the znode was modified during the job');
     return classifyWriteError(error);
   }
 }

@@ -333,7 +333,7 @@ export class WritePipeline {
     } else if (pending.lossesAlone >= MAX_ISOLATED_LOSSES) {
       pending.outcome = createConnectionKillerOutcome(step);
     } else if (pending.rereads > MAX_RECHECKS) {
-      const message = 'it changed again and again while it was written';
+      const message = 'the write failed repeatedly, because the znode kept changing';
       pending.outcome = {
         kind: 'refused',
         action: 'fail',
@@ -342,7 +342,7 @@ export class WritePipeline {
         blocks: step.act.kind === 'create',
       };
     } else {
-      invariant(recheck.act !== null, `nothing to do for ${step.path}, and not done`);
+      invariant(recheck.act !== null, `the recheck of ${step.path} returned neither an outcome nor an operation`);
       pending.outcome = null;
       step.act = recheck.act;
       step.note = recheck.note;
@@ -354,7 +354,10 @@ export class WritePipeline {
 }
 
 /** The outcome of a step that was held back during recovery and has not been sent yet. */
-const NOT_SENT: JobWriteOutcome = { kind: 'again', error: new ConnectionLostError('not sent yet', false) };
+const NOT_SENT: JobWriteOutcome = {
+  kind: 'again',
+  error: new ConnectionLostError('the request has not been sent yet', false),
+};
 
 function mayBeApplied({ lost, partial = false, outcome }: PendingStep): boolean {
   return lost || partial || (outcome?.kind === 'again' && isRetryableError(outcome.error) && !outcome.error.retrySafe);
@@ -376,6 +379,6 @@ function markSuspect(first: PendingStep | undefined, alone: boolean): void {
 }
 
 function createConnectionKillerOutcome({ path, act }: WriteStep): JobWriteOutcome {
-  const message = `the connection ended each time that it was sent (${computeWriteRequestBytes(path, act)} bytes): it may be over the servers' jute.maxbuffer`;
+  const message = `the connection was lost each time this request was sent. The request (${computeWriteRequestBytes(path, act)} bytes) may exceed the servers' jute.maxbuffer`;
   return { kind: 'refused', action: 'fail', reason: 'ConnectionLoss', message, blocks: act.kind === 'create' };
 }

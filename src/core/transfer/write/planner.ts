@@ -224,7 +224,7 @@ export class TransferWritePlanner {
       out.steps.push(
         createReportOnlyStep(
           relative,
-          { ...note, action: 'leave', reason: 'system', message: 'the root stays' },
+          { ...note, action: 'leave', reason: 'system', message: 'the root znode cannot be deleted' },
           true,
           false,
         ),
@@ -332,7 +332,7 @@ export class TransferWritePlanner {
     const { client, root, requestBytesMax } = this.#options;
     const bytes = computeWriteRequestBytes(`${client.chroot}${toAbsolutePath(root, relative)}`, act);
     if (bytes <= requestBytesMax) return false;
-    const message = `the request has ${bytes} bytes; the target takes at most ${requestBytesMax} (jute.maxbuffer)`;
+    const message = `the request (${bytes} bytes) exceeds the target's jute.maxbuffer of ${requestBytesMax} bytes`;
     this.#fail(out, relative, { ...note, action: 'fail', reason: 'tooBig', message });
     return true;
   }
@@ -363,7 +363,12 @@ export class TransferWritePlanner {
     }
     if (waiting.blocked) {
       this.#stack.blockAll();
-      const left = { ...note, action: 'leave' as const, reason: 'hasChildren', message: 'something below it is left' };
+      const left = {
+        ...note,
+        action: 'leave' as const,
+        reason: 'hasChildren',
+        message: 'some descendants were not deleted',
+      };
       out.steps.push(createReportOnlyStep(relative, left, false, false));
     } else if (this.#options.dryRun) out.steps.push(createReportOnlyStep(relative, note, false, false));
     else

@@ -59,7 +59,7 @@ export function decideWriteRetry(
         kind: 'refused',
         action: 'leave',
         reason: 'changed',
-        message: 'it was changed meanwhile',
+        message: 'the znode was modified during the job',
         blocks: false,
       },
     };
@@ -94,7 +94,8 @@ export function decideWriteRetry(
   };
 }
 
-const OVERWRITTEN = 'the reply was lost and another client has changed it since, so the write was not repeated';
+const OVERWRITTEN =
+  'the write was not retried, because its reply was lost and another client has since modified the znode';
 
 /** Whether a write whose reply was lost may have been applied, and then overwritten by another client. */
 function mayBeOverwritten(

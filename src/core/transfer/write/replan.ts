@@ -32,7 +32,7 @@ export function replanWrite(
   const { decision } = choice;
   if (decision.action === 'create' && act.kind === 'create') return { decision, act };
   if (decision.action === 'create' && act.kind === 'change') {
-    const message = 'it was removed meanwhile';
+    const message = 'the znode was deleted during the job';
     return { decision: { ...decision, action: 'leave', reason: 'changed', message }, act: null };
   }
   if (decision.action !== 'change' || current?.stat == null || choice.want === null) return { decision, act: null };

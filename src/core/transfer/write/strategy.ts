@@ -88,11 +88,13 @@ function decideUnreadableRemoval(
   if (head === undefined && !allowUnknownKind)
     return createSkipDecision(
       left,
-      'it does not show whether it is ephemeral: it goes when ephemerals are deleted, too',
+      'the znode is unreadable and may be ephemeral. To delete it, include ephemeral znodes',
       true,
     );
   const removalMessage =
-    head === undefined ? 'it shows no version: it is removed as it is now' : 'it is removed unread';
+    head === undefined
+      ? 'the znode is unreadable, so it is deleted without a version check'
+      : 'the znode is deleted although its data is unreadable';
   return { ...createDecision('remove'), reason: left, message: removalMessage };
 }
 
@@ -116,14 +118,18 @@ export function createAclChangeStrategy(
       if (isSkippedEntry(b)) return { decision: createSkipDecision(b.left, b.message, false), want: null };
       if (b.acl === null || b.aclMasked) {
         return {
-          decision: createSkipDecision('aclMasked', 'its ACL cannot be read whole: this session has no ADMIN', false),
+          decision: createSkipDecision(
+            'aclMasked',
+            'the ACL cannot be read in full, because this session does not have ADMIN permission',
+            false,
+          ),
           want: null,
         };
       }
       const wanted = applyAclChange(b.acl, acl, mode);
       if (wanted === null) {
         return {
-          decision: { ...createDecision('fail'), reason: 'InvalidAcl', message: 'nothing would be left of its ACL' },
+          decision: { ...createDecision('fail'), reason: 'InvalidAcl', message: 'the resulting ACL would be empty' },
           want: null,
         };
       }
@@ -131,12 +137,16 @@ export function createAclChangeStrategy(
         toCanonicalAclKey(knowsAllLogins(session) ? expandAuthSchemeAclEntries(wanted, session) : wanted) ===
         toCanonicalAclKey(b.acl);
       if (!same && hasMaskedDigest(wanted)) {
-        const message = 'the new ACL contains a masked digest (user:x); enter the full hash instead';
+        const message = 'the new ACL contains a masked digest (user:x). Enter the full hash instead';
         return { decision: { ...createDecision('fail'), reason: 'aclMasked', message }, want: null };
       }
       if (!same && approved?.has(toCanonicalAclKey(b.acl)) === false) {
         return {
-          decision: createSkipDecision('aclChanged', 'its current ACL was not in the preview', false),
+          decision: createSkipDecision(
+            'aclChanged',
+            'the current ACL of the znode was not included in the preview',
+            false,
+          ),
           want: null,
         };
       }

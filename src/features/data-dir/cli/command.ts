@@ -114,7 +114,12 @@ export function addDataDirCommands(program: Command, onParsed: (command: DataDir
     )
     .option('--json', 'print JSON')
     .allowExcessArguments(false)
-    .addHelpText('after', formatHelpFooter('0 a server can start, or the repaired copy was written,\n1 a server cannot start or would miss data'))
+    .addHelpText(
+      'after',
+      formatHelpFooter(
+        '0 a server can start, or the repaired copy was written,\n1 a server cannot start or would miss data',
+      ),
+    )
     .action((path: string, { repairTo, juteMaxbuffer, json = false }: InspectOptions) =>
       onParsed({
         kind: 'dataDir',
@@ -144,7 +149,8 @@ function parseKindsArgument(text: string, previous: readonly TxnChangeKind[] = [
       .split(',')
       .map((name) => {
         const kind = TXN_CHANGE_KINDS.find((each) => each.toLowerCase() === name.trim().replace(/^set$/, 'setdata'));
-        if (kind === undefined) throw new InvalidArgumentError(`The valid transaction types are ${TXN_CHANGE_KINDS.join(', ')}.`);
+        if (kind === undefined)
+          throw new InvalidArgumentError(`The valid transaction types are ${TXN_CHANGE_KINDS.join(', ')}.`);
         return kind;
       }),
   ];

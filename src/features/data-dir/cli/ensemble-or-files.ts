@@ -54,7 +54,10 @@ async function openDataDirAsEnsemble(
   const { source } = wrapReplayedTreeAsLiveSubtree(connect, past, '/');
   const client = await source.open();
   await client.ready();
-  const ask = (): Promise<string> => Promise.reject(new UsageError('NoServers', 'this command needs a running server, but the source is a data directory'));
+  const ask = (): Promise<string> =>
+    Promise.reject(
+      new UsageError('NoServers', 'this command needs a running server, but the source is a data directory'),
+    );
   const serverQueries: ServerQueryDeps = {
     clock: nodeJsClock,
     servers: [],

@@ -30,7 +30,10 @@ export function formatSkippedFiles(skipped: readonly SkippedFile[]): string {
     );
   const more = skipped.length - lines.length;
   return (
-    lines.join('') + (more === 0 ? '' : `Skipped ${formatCount(more)} more ${more === 1 ? 'file' : 'files'}. Run zooscope inspect --json to list all skipped files\n`)
+    lines.join('') +
+    (more === 0
+      ? ''
+      : `Skipped ${formatCount(more)} more ${more === 1 ? 'file' : 'files'}. Run zooscope inspect --json to list all skipped files\n`)
   );
 }
 
@@ -46,7 +49,8 @@ export function formatForeignTxnLogWarning(log: SuspectTxnLog, text: keyof typeo
 }
 
 function formatVerdict({ starts, confidence }: DataDirInspection): string {
-  if (confidence === 'unknown') return 'Cannot determine whether a server can start, because some of its files may be missing.\n';
+  if (confidence === 'unknown')
+    return 'Cannot determine whether a server can start, because some of its files may be missing.\n';
   const label = formatConfidenceLabel(confidence);
   return starts
     ? `A server can start from these files.${label}\n${STARTUP_PREDICTION_DISCLAIMER}\n`

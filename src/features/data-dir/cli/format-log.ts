@@ -13,7 +13,8 @@ export const formatZxidWithTime = ({ zxid, atMs }: { readonly zxid: bigint; read
   `${formatHexId(zxid)}${atMs === 0 ? '' : ` (${formatLocalIsoTime(atMs)})`}`;
 
 /** Formats a number of transactions, for example `1 transaction` or `2 transactions`. */
-export const formatTxnCount = (count: number): string => `${formatCount(count)} ${count === 1 ? 'transaction' : 'transactions'}`;
+export const formatTxnCount = (count: number): string =>
+  `${formatCount(count)} ${count === 1 ? 'transaction' : 'transactions'}`;
 
 type ClientIdentity = Pick<LoggedSessionDetails, 'who' | 'address'>;
 
@@ -46,7 +47,9 @@ export const formatDeletionsTable = (
       formatHexId(burst.session),
       formatClientIdentity(burst),
       formatHexId(burst.firstZxid - 1n),
-      burst.suspectLog === undefined ? '' : `${escapeForDisplay(burst.suspectLog)} may be from another server or ensemble [inferred]`,
+      burst.suspectLog === undefined
+        ? ''
+        : `${escapeForDisplay(burst.suspectLog)} may be from another server or ensemble [inferred]`,
     ]),
   );
 

@@ -87,13 +87,16 @@ export function readTreeFromDataDir(
     const notes = {
       exact: '',
       about: '. The tree is approximate, because it cannot be verified from the files',
-      partial: '. No snapshot is available for this point in time, so the tree contains only the znodes that appear in the logs',
+      partial:
+        '. No snapshot is available for this point in time, so the tree contains only the znodes that appear in the logs',
     };
     deps.stderr(`${escapeForDisplay(path)} as of ${formatZxidWithTime(tree)}${notes[tree.precision]}\n`);
     const suspect = tree.findSuspectSource(dir);
     if (suspect !== undefined) deps.stderr(formatForeignTxnLogWarning(suspect, 'tree'));
     if (at === undefined && (await countTransactionsAfter(dir, tree.zxid, readOptions)) > 0)
-      deps.stderr('the transactions after a gap or a corrupt log entry were not applied. Run zooscope inspect for details\n');
+      deps.stderr(
+        'the transactions after a gap or a corrupt log entry were not applied. Run zooscope inspect for details\n',
+      );
     return tree;
   });
 }

@@ -23,7 +23,10 @@ export const DATA_DIR_PROBLEM_MESSAGES = {
     code: 'logTorn',
     text: '{file} ends with an incomplete transaction, which a server ignores. This is normal after a crash, but can also mean that the file was not copied completely',
   },
-  logTornRejected: { code: 'logTorn', text: '{file} ends with a partly written transaction, which a server rejects at startup' },
+  logTornRejected: {
+    code: 'logTorn',
+    text: '{file} ends with a partly written transaction, which a server rejects at startup',
+  },
   checkEntry: {
     code: 'unsupportedEntry',
     text: '{file} contains a check operation outside a multi, which Apache ZooKeeper cannot replay ("Unsupported Txn")',
@@ -37,7 +40,10 @@ export const DATA_DIR_PROBLEM_MESSAGES = {
     text: '{file} contains a record of {bytes} bytes, which a server may reject, depending on its release and on jute.maxbuffer. To be safe, set -Djute.maxbuffer={bytes} or higher',
   },
   gap: { code: 'gap', text: 'Transactions are missing from the logs' },
-  gapBeforeSnapshot: { code: 'gap', text: 'Some older transactions are missing from the logs. A server does not need them to start' },
+  gapBeforeSnapshot: {
+    code: 'gap',
+    text: 'Some older transactions are missing from the logs. A server does not need them to start',
+  },
   noSnapshot: { code: 'noSnapshot', text: 'No valid snapshot was found' },
   noSnapshotFullLog: {
     code: 'noSnapshot',
@@ -115,7 +121,8 @@ export type FileSkipReason = keyof typeof SKIPPED_FILE_MESSAGES;
 export const RECOVERY_ADVICE_MESSAGES = {
   resync:
     'If the other servers have a quorum without this server, resync it from the leader. Stop the server, move version-2 out of both dataDir and dataLogDir, keep myid, and start the server again.',
-  restoreSnapshot: 'If the other servers have no quorum, copy a valid snapshot and its transaction logs from a backup or from another server.',
+  restoreSnapshot:
+    'If the other servers have no quorum, copy a valid snapshot and its transaction logs from a backup or from another server.',
   repairedCopy:
     'If the server is standalone, or no other server has the data, write a repaired copy of the last recoverable state. The original files are not modified.',
 } as const;

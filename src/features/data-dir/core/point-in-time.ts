@@ -1,5 +1,6 @@
 /** Rebuilds the tree at a point in time, by choosing a snapshot and replaying the logs from it. */
 
+import { dataDirErrors } from '../contract/errors.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { getZxidCounter, formatHexId } from '../../../core/model/zxid.ts';
 import { findFirstTransaction } from './log-search.ts';
@@ -24,11 +25,7 @@ async function findZxidAtOrBefore(dir: DataDir, zxid: bigint, readOptions: DataD
  */
 export async function findZxidAtTime(dir: DataDir, atMs: number, readOptions: DataDirReadOptions): Promise<bigint> {
   const found = await findFirstTransaction(dir, { untilMs: atMs, back: true }, readOptions);
-  if (found === null)
-    throw new UsageError(
-      'NoSuchMoment',
-      'the logs have no transaction that early: the line of time and zooscope inspect tell when they begin',
-    );
+  if (found === null) throw new UsageError('NoSuchMoment', dataDirErrors.beforeFirstTxn());
   return found.header.zxid;
 }
 
@@ -46,10 +43,7 @@ export async function rebuildLatestTree(dir: DataDir, readOptions: DataDirReadOp
   if (replayed === null) {
     const first = await dir.blocks(0n, MAX_ZXID, false, readOptions).next();
     if (first.done === true)
-      throw new UsageError(
-        'BadDataDirectory',
-        `${dir.files.path}: there is no valid snapshot and no readable transaction; run zooscope inspect to see what is wrong with each file`,
-      );
+      throw new UsageError('BadDataDirectory', dataDirErrors.nothingReadable({ path: dir.files.path }));
     replayed = ReplayedTree.createEmptyBefore(first.value[0].firstZxid);
   }
   await replayed.advance(dir, MAX_ZXID, readOptions);
@@ -97,7 +91,9 @@ export async function rebuildTreeAtZxid(
 function createZxidNotFoundError(wanted: bigint, nearest: bigint | null): UsageError {
   return new UsageError(
     'NoSuchMoment',
-    `the files do not have ${formatHexId(wanted)}${nearest === null ? '' : `; the last before it is ${formatHexId(nearest)}`}`,
+    nearest === null
+      ? dataDirErrors.zxidNotFound({ zxid: formatHexId(wanted) })
+      : dataDirErrors.zxidNotFoundAfter({ zxid: formatHexId(wanted), nearest: formatHexId(nearest) }),
   );
 }
 
@@ -108,8 +104,5 @@ function createZxidNotFoundError(wanted: bigint, nearest: bigint | null): UsageE
  */
 export function throwIfPartialTree({ precision, zxid }: ReplayedTree): void {
   if (precision === 'partial')
-    throw new UsageError(
-      'NoSuchMoment',
-      `no snapshot leads to ${formatHexId(zxid)}, so values and ACLs are missing: add an older snapshot with its logs`,
-    );
+    throw new UsageError('NoSuchMoment', dataDirErrors.partialTree({ zxid: formatHexId(zxid) }));
 }

@@ -29,5 +29,6 @@ export const SUSPECT_TXN_LOG_MESSAGES = {
   reason:
     '{name} ({first} to {last}) may be from another server or ensemble, because the cversion of the root znode decreases between this log and {other}. Zooscope still reads the log. To exclude it, open a copy of the folder without this file',
   tree: 'This tree includes transactions from {name}, which may be from another server or ensemble',
-  restore: '{name} may be from another server or ensemble. Check where the file came from before you restore this change',
+  restore:
+    '{name} may be from another server or ensemble. Check where the file came from before you restore this change',
 } as const;

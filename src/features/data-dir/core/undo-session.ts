@@ -3,6 +3,7 @@
  * it.
  */
 
+import { dataDirErrors } from '../contract/errors.ts';
 import type { SessionChangeSelector } from '../../../app/contract/jobs.ts';
 import type { DataTree } from '../../../server/tree/data-tree.ts';
 import { UsageError } from '../../../core/model/errors.ts';
@@ -47,7 +48,7 @@ export async function rebuildStateBeforeSessionChanges(
   const last = await findFirstTransaction(dir, { ...query, back: true }, readOptions);
   const noChangesError = new UsageError(
     'NothingToPutBack',
-    `in these logs the session ${formatHexId(sessionChanges.session)} changed no persistent node at or below ${sessionChanges.path}`,
+    dataDirErrors.noSessionChanges({ session: formatHexId(sessionChanges.session), path: sessionChanges.path }),
   );
   if (first === null || last === null) throw noChangesError;
   const running = await rebuildTreeAtZxid(dir, first.header.zxid - 1n, readOptions);
@@ -77,10 +78,7 @@ export async function rebuildStateBeforeSessionChanges(
     }
   });
   if (running.zxid !== last.header.zxid)
-    throw new UsageError(
-      'NoSuchMoment',
-      `the logs have a hole after ${formatHexId(running.zxid)}, while that session was at work`,
-    );
+    throw new UsageError('NoSuchMoment', dataDirErrors.gapInSession({ zxid: formatHexId(running.zxid) }));
   if (touched.size === 0) throw noChangesError;
   return { past, touched };
 }

@@ -1,6 +1,7 @@
 /** Opens servers' data directories for the app and the CLI, which share the same index cache. */
 
 import { join, resolve } from 'node:path';
+import { dataDirErrors } from '../contract/errors.ts';
 import { parseJavaProperties } from '../../../server/config/java-properties.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { DataDirFileSystem } from '../core/ports.ts';
@@ -20,6 +21,6 @@ async function readConfiguredFolders(zooCfg: string): Promise<readonly string[]>
   const folders = ['dataDir', 'dataLogDir']
     .map((key) => properties.get(key)?.trim() ?? '')
     .filter((folder) => folder !== '');
-  if (folders.length === 0) throw new UsageError('BadDataDirectory', `${zooCfg} names no dataDir`);
+  if (folders.length === 0) throw new UsageError('BadDataDirectory', dataDirErrors.noDataDirSetting({ file: zooCfg }));
   return [...new Set(folders.map((folder) => resolve(folder)))];
 }

@@ -12,6 +12,7 @@ import { promisify } from 'node:util';
 import { createGunzip } from 'node:zlib';
 import { extract } from 'tar-stream';
 import yauzl from 'yauzl';
+import { dataDirErrors } from '../contract/errors.ts';
 import { concatBytes, EMPTY_BYTES } from '../../../core/base/bytes.ts';
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import { CancelledError, UsageError } from '../../../core/model/errors.ts';
@@ -86,14 +87,11 @@ export async function unpackServerArchive(
         content.kind !== 'other' || isServerFileName(basename(name)) || /^(?:log|snapshot)\./.test(basename(name));
       if (!isUsed && found.length >= MAX_UNRECOGNIZED_FILES_TO_EXAMINE) return;
       if (found.push({ displayPath, file, bytes, modifiedMs, content }) > MAX_ARCHIVE_FILES)
-        throw new UsageError('BadDataDirectory', `${archive} has more than ${MAX_ARCHIVE_FILES} files`);
+        throw new UsageError('BadDataDirectory', dataDirErrors.tooManyFiles({ archive, limit: MAX_ARCHIVE_FILES }));
       if (!isUsed) return;
       const { bavail, bsize } = await statfs(folder);
       if (bytes + MIN_FREE_DISK_BYTES > bavail * bsize)
-        throw new UsageError(
-          'FileFailed',
-          `there is no room in ${folder} for ${name}: unpack ${archive} elsewhere, and open that folder`,
-        );
+        throw new UsageError('FileFailed', dataDirErrors.noDiskSpace({ folder, name, archive }));
       await pipeline(all, createWriteStream(file, { mode: 0o600 }), { signal: abort.signal });
     },
   };
@@ -103,9 +101,7 @@ export async function unpackServerArchive(
     await (isZip ? unzip(archive, unpacker) : untar(archive, compression === 'gz', unpacker, abort.signal));
     return found;
   } catch (error) {
-    throw signal.aborted
-      ? new CancelledError()
-      : toFileError(archive, error, 'unpack it yourself, and open that folder');
+    throw signal.aborted ? new CancelledError() : toFileError(archive, error, dataDirErrors.extractManually());
   } finally {
     abort.abort();
     release();
@@ -127,13 +123,7 @@ function untar(archive: string, isGzipped: boolean, unpacker: Unpacker, signal: 
           .unpack(name, size, stream)
           .then(() => finished(stream.resume()))
           .then(() => next(), fail);
-      } else
-        fail(
-          new UsageError(
-            'FileFailed',
-            `${archive} has ${name} as a sparse file or a link: unpack it yourself, and open that folder`,
-          ),
-        );
+      } else fail(new UsageError('FileFailed', dataDirErrors.sparseOrLink({ archive, name })));
     });
     entries.on('error', fail).on('finish', done);
     const file = createReadStream(archive, { signal }).on('error', fail);

@@ -6,6 +6,7 @@
 import { createReadStream } from 'node:fs';
 import { readdir, rm, rmdir, stat } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { dataDirErrors } from '../contract/errors.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import type { DataDirFileSystem, DataDirFile, DataDirFileSet, DataDirContentByPath } from '../core/ports.ts';
 import { getLocalServerPaths } from '../../local-ensemble/node/layout.ts';
@@ -111,17 +112,11 @@ export function createLocalDataDirFileSystem(
     },
     async write(folder, files, original) {
       if (join(resolve(folder), '/').startsWith(join(original, '/')))
-        throw new UsageError(
-          'BadFileName',
-          `${folder} lies within ${original}, where nothing is written: name a folder outside it`,
-        );
+        throw new UsageError('BadFileName', dataDirErrors.outputInOriginal({ folder, original }));
       if (/[\\/]version-2(?:[\\/]|$)/.test(resolve(folder)))
-        throw new UsageError(
-          'BadFileName',
-          `${folder}: name a new dataDir outside any version-2; its own is made in it`,
-        );
+        throw new UsageError('BadFileName', dataDirErrors.outputInVersion2({ folder }));
       if ((await readdir(folder).catch(() => [])).length > 0)
-        throw new UsageError('FileExists', `${folder} is not empty: name a new folder`);
+        throw new UsageError('FileExists', dataDirErrors.outputNotEmpty({ folder }));
       await writeAll(folder, files);
     },
     seed: (directory, files) => writeAll(getLocalServerPaths(directory, 1).dataDir, files),

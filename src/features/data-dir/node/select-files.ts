@@ -1,6 +1,7 @@
 /** Selects the files that belong to one server from all the files that were found. */
 
 import { basename, dirname, join } from 'node:path';
+import { dataDirErrors } from '../contract/errors.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import {
   SNAPSHOT_OR_LOG_NAME_PATTERN,
@@ -48,7 +49,7 @@ function selectFolder(path: string, kind: Kind, found: readonly DataDirFileEntry
   if (preferred !== undefined || all.length <= 1) return preferred ?? all[0] ?? null;
   throw new UsageError(
     'BadDataDirectory',
-    `${path} has the files of several servers; name one of them: ${all.sort().slice(0, 7).join(', ')}`,
+    dataDirErrors.severalServers({ path, folders: all.sort().slice(0, 7).join(', ') }),
   );
 }
 
@@ -70,11 +71,7 @@ export function selectFilesOfOneServer(
     log: selectFolder(path, 'log', found, homes.log),
   };
   const selected = [folders.snapshot, folders.log].filter((folder) => folder !== null);
-  if (selected.length === 0)
-    throw new UsageError(
-      'BadDataDirectory',
-      `${path} has no snapshot and no transaction log: they are in version-2, below the dataDir and dataLogDir of zoo.cfg`,
-    );
+  if (selected.length === 0) throw new UsageError('BadDataDirectory', dataDirErrors.noFiles({ path }));
   const result: SelectedServerFiles = { files: [], texts: [], elsewhere: [], misplaced: [] };
   for (const file of found) {
     const folder = dirname(file.displayPath);

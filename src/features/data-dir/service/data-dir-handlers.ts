@@ -1,5 +1,7 @@
 /** The handlers of `dataDir.*`. */
 
+import { exportFileMessages } from '../../../core/messages/export-file.ts';
+import { dataDirErrors } from '../contract/errors.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { CommandResult } from '../../../app/contract/contract.ts';
 import type { dataDirCommands, LoggedTransaction } from '../contract.ts';
@@ -52,7 +54,7 @@ export function createDataDirHandlers(deps: DataDirDeps): CommandHandlersFor<key
   sources.files.registerProvider(provider);
   const getOpenDataDir = (connectionId: string): OpenedDataDir => {
     const open = provider.find(connectionId);
-    if (open === undefined) throw new UsageError('UnknownConnection', 'no such data directory is open');
+    if (open === undefined) throw new UsageError('UnknownConnection', dataDirErrors.notOpen());
     return open;
   };
   const withProgress = (connectionId: string, signal: CancelSignal): DataDirReadOptions => ({
@@ -112,7 +114,7 @@ function createNewDataDirHandlers(
   return {
     async 'dataDir.repair'({ connectionId, folder }, call) {
       if (!ports.transfer.files.isAbsolute(folder))
-        throw new UsageError('BadFileName', `${folder} is no absolute path: it has to begin at the root of the disk`);
+        throw new UsageError('BadFileName', exportFileMessages.notAbsolute({ file: folder }));
       const { dir } = getOpenDataDir(connectionId);
       await provider.dataDisk.write(
         folder,

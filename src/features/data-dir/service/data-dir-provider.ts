@@ -1,5 +1,6 @@
 /** Opens ZooKeeper data directories so that the app can browse their znodes, and tracks which directories are open. */
 
+import { dataDirErrors } from '../contract/errors.ts';
 import type { ConnectionState } from '../../../app/contract/connections.ts';
 import type { SessionChangeSelector } from '../../../app/contract/jobs.ts';
 import type { LogFolder, PlatformAdapters } from '../../../app/service/ports.ts';
@@ -44,8 +45,7 @@ export class DataDirSourceProvider implements OfflineSourceProvider {
    * @throws UsageError BadDataDirectory if the app runs without such an adapter.
    */
   get dataDisk(): DataDirFileSystem {
-    if (this.#ports.dataDisk === undefined)
-      throw new UsageError('BadDataDirectory', 'data directories cannot be read here');
+    if (this.#ports.dataDisk === undefined) throw new UsageError('BadDataDirectory', dataDirErrors.unsupported());
     return this.#ports.dataDisk;
   }
 

@@ -3,6 +3,7 @@
  * and how to treat existing ones.
  */
 
+import { dataDirErrors } from '../contract/errors.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { znodeExists } from '../../../core/client/znode-existence.ts';
 import type { CommandResult } from '../../../app/contract/contract.ts';
@@ -33,15 +34,15 @@ export async function planRestoreFromDataDir(
   const { past, touched } = await open.borrowTree(at, readOptions);
   throwIfPartialTree(past);
   if (request.what === 'node' && !past.tree.has(request.path))
-    throw new UsageError('NothingToPutBack', `${request.path} was not there at ${formatHexId(request.zxid)}`);
+    throw new UsageError(
+      'NothingToPutBack',
+      dataDirErrors.noZnode({ path: request.path, zxid: formatHexId(request.zxid) }),
+    );
   const paths = request.what === 'node' ? new Set([request.path]) : touched;
   const sharedAncestor = [...paths].reduce(getCommonAncestorPath);
   const chroot = target.client.chroot || '/';
   if (!isInSubtree(sharedAncestor, chroot))
-    throw new UsageError(
-      'BadPath',
-      `${sharedAncestor} does not lie within ${chroot}, the chroot of that connection: use one without a chroot`,
-    );
+    throw new UsageError('BadPath', dataDirErrors.outsideChroot({ path: sharedAncestor, chroot }));
   // A job requires that the parent of its root exists on the target ensemble, but ancestors of the restored znodes may
   // have been deleted. So walk down toward `sharedAncestor`, and use the first missing znode as the root. If none is
   // missing, use `sharedAncestor`.
@@ -85,9 +86,6 @@ export async function planRestoreFromDataDir(
       ],
     };
   if (only.length > MAX_ZNODES_PER_RESTORE_JOB)
-    throw new UsageError(
-      'TooManyNodes',
-      `that session changed more than ${MAX_ZNODES_PER_RESTORE_JOB} nodes: zooscope copy --undo-session takes any number`,
-    );
+    throw new UsageError('TooManyNodes', dataDirErrors.tooManyZnodes({ limit: MAX_ZNODES_PER_RESTORE_JOB }));
   return { ...jobSpec, policy: 'overwrite', removeExtra: true, only };
 }

@@ -21,7 +21,7 @@ import TxnHistogram from './TxnHistogram.vue';
 import { parsePointInTime } from './parse-point-in-time.ts';
 
 const { connectionId, source } = defineProps<{ connectionId: string; source: OfflineSourceMetadata }>();
-const { t } = useText();
+const { t, cause } = useText();
 const { time, date } = useFormat();
 const dataDirs = useDataDirStore();
 const workbench = useWorkbenchStore();
@@ -105,7 +105,9 @@ function goToEnteredTime(): void {
         />
       </div>
     </div>
-    <p v-if="state.summary.failure" class="note selectable">{{ escapeForDisplay(state.summary.failure.message) }}</p>
+    <p v-if="state.summary.failure" class="note selectable">
+      {{ cause(state.summary.failure.messageKeyed ?? state.summary.failure.message) }}
+    </p>
     <p v-else-if="!state.summary.value" class="note numeric">
       <Spinner />{{ t('dataDir.indexing', { part: Math.floor(100 * state.part) }) }}
     </p>

@@ -32,8 +32,10 @@ export const dataDirMessages = {
   startLocalText: 'Starts a local server with a copy of the data at the selected point in time',
   notStarted: 'Could not start the local server',
   precision: {
-    about: 'This tree is approximate, because it cannot be verified from the files. The snapshot may contain partly applied transactions.',
-    partial: 'No snapshot is available for this point in time. The tree contains only the znodes that appear in the transaction logs.',
+    about:
+      'This tree is approximate, because it cannot be verified from the files. The snapshot may contain partly applied transactions.',
+    partial:
+      'No snapshot is available for this point in time. The tree contains only the znodes that appear in the transaction logs.',
   },
   since: {
     gone: 'now deleted',

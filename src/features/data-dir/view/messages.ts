@@ -1,7 +1,9 @@
 /** Registers the messages of this feature as `dataDir.*`. */
 
+import { registerBackendTranslations } from '../../../app/view/i18n/backend-messages.ts';
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
 import { dataDirMessages as en } from './en.ts';
+import { dataDirTranslations } from './errors-zh-cn.ts';
 import { dataDirMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
@@ -11,3 +13,4 @@ declare module '../../../app/view/i18n/messages.ts' {
 }
 
 registerMessages('dataDir', { en, 'zh-CN': zhCn });
+registerBackendTranslations(dataDirTranslations);

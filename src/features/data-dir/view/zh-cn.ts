@@ -149,7 +149,8 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     session: '撤销此会话的全部变更…',
     sessionText: '仅恢复该会话改动过的节点。其他客户端此后对这些节点的写入会被覆盖。',
     within: '恢复范围仅限于 {path} 及其子树。',
-    didMoreText: '该会话还有其他变更。恢复被删除的节点时，会跳过已重新创建的节点；撤销该会话的全部变更时，还会覆盖其他客户端此后的写入。',
+    didMoreText:
+      '该会话还有其他变更。恢复被删除的节点时，会跳过已重新创建的节点；撤销该会话的全部变更时，还会覆盖其他客户端此后的写入。',
     deletionText: '仅恢复本次删除的节点，不撤销该会话的其他变更。已重新创建的节点会被跳过。',
   },
   health: {
@@ -199,7 +200,8 @@ export const dataDirMessages: TranslationOf<typeof en> = {
         '未找到快照，但日志从第一个事务开始记录。ZooKeeper 3.4 可以直接启动；更高版本需要加上 -Dzookeeper.snapshot.trust.empty=true 启动一次',
       snapshotsElsewhere:
         '打开的文件中没有快照，而 ZooKeeper 3.5 及以上版本需要快照才能启动。如果 dataDir 位于其他位置，请打开 zoo.cfg，或 dataDir 与 dataLogDir 的共同上级文件夹',
-      noLogs: '打开的文件中没有事务日志。如果 dataLogDir 位于其他位置，请打开 zoo.cfg，或 dataDir 与 dataLogDir 的共同上级文件夹',
+      noLogs:
+        '打开的文件中没有事务日志。如果 dataLogDir 位于其他位置，请打开 zoo.cfg，或 dataDir 与 dataLogDir 的共同上级文件夹',
       logsEndEarly: '{file} 中有只应用了一部分的事务，而日志中缺少这些事务',
       digestMismatch:
         '根据 {file} 和日志重建的节点树与最后一个事务的摘要（digest）不一致。服务器仍能启动，但数据可能有误，请与其他服务器的数据进行比较',
@@ -214,7 +216,8 @@ export const dataDirMessages: TranslationOf<typeof en> = {
       misnamed: '{file} 的文件名与第一个事务的 zxid 不一致',
       shadowed: '服务器需要 {file}，却会跳过该文件：根据后一个日志的文件名，服务器会误认为快照已包含这些事务',
       conflictRead: '服务器会重放 {file}，但该文件与另一个事务日志冲突。启动前请先确认哪个日志属于该服务器',
-      duplicateRead: '{file} 中的事务也存在于另一个更长的日志中，服务器可能重复重放或读错文件。请在 version-2 中只保留较长的日志',
+      duplicateRead:
+        '{file} 中的事务也存在于另一个更长的日志中，服务器可能重复重放或读错文件。请在 version-2 中只保留较长的日志',
       otherHistory: '{file} 可能来自其他服务器或集群：与另一个日志相比，根节点的 cversion 出现了回退',
       datesGoBack: '{file} 的开始时间比前一个日志的结束时间早一天以上。可能是时钟被回拨，或其中一个日志来自其他集群',
     },

@@ -37,7 +37,8 @@ export function parseExportSubtreePath(text: string): string {
  */
 export function parseConflictPolicy(text: string): ConflictPolicy {
   const policy = CONFLICT_POLICIES.find((each) => each === text);
-  if (policy === undefined) throw new InvalidArgumentError(`The policy must be one of ${CONFLICT_POLICIES.join(', ')}.`);
+  if (policy === undefined)
+    throw new InvalidArgumentError(`The policy must be one of ${CONFLICT_POLICIES.join(', ')}.`);
   return policy;
 }
 
@@ -72,7 +73,8 @@ export function parseDiffOperands(
   if (args.length === 2) return [file(first), file(second)];
   if (args.length === 4)
     return [parseEnsembleSubtreeArguments(first, second), parseEnsembleSubtreeArguments(third, fourth)];
-  if (args.length !== 3) throw new InvalidArgumentError('diff requires two operands. Specify each operand as FILE or as <connect> <path>');
+  if (args.length !== 3)
+    throw new InvalidArgumentError('diff requires two operands. Specify each operand as FILE or as <connect> <path>');
   const beginsWithExport = /\.(?:jsonl?|txt)(?:\.gz|\.zst)?$/i.test(first) && looksLikeDataDirPath(second);
   return second.startsWith('/') && !beginsWithExport
     ? [parseEnsembleSubtreeArguments(first, second), file(third)]

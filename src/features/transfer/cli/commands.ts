@@ -113,7 +113,10 @@ function addReadCommands(add: AddCommand): void {
       hasTwoEnsembles: false,
       isResumable: true,
       options: [
-        new Option('-o, --output <file>', 'write the export to this file, or to standard output if it is -').makeOptionMandatory(),
+        new Option(
+          '-o, --output <file>',
+          'write the export to this file, or to standard output if it is -',
+        ).makeOptionMandatory(),
         new Option('--gzip', 'compress with gzip (default if the file name ends with .gz)'),
         new Option(
           '--zstd',
@@ -131,7 +134,9 @@ function addReadCommands(add: AddCommand): void {
     },
     ([connect = '', path = ''], { output = '', gzip, zstd, overwriteFile, format, json }) => {
       if (output === '-' && json === true)
-        throw new InvalidArgumentError('--json cannot be used with -o -, because the export is written to standard output');
+        throw new InvalidArgumentError(
+          '--json cannot be used with -o -, because the export is written to standard output',
+        );
       return {
         verb: 'export',
         from: parseEnsembleSubtreeArguments(connect, path),
@@ -185,7 +190,13 @@ function addWriteCommands(add: AddCommand): void {
       description: 'import a subtree from an export file (- for standard input)',
       hasTwoEnsembles: false,
       isResumable: true,
-      options: [policy, removeExtra, inheritAcl, createPartOption('import only this subtree of the file'), createEditedOption()],
+      options: [
+        policy,
+        removeExtra,
+        inheritAcl,
+        createPartOption('import only this subtree of the file'),
+        createEditedOption(),
+      ],
     },
     ([file = '', connect = '', path = ''], options) => ({
       verb: 'import',
@@ -248,19 +259,20 @@ function addDeleteCommand(add: AddCommand): void {
     },
     ([connect = '', path = ''], { recursive, yes }) => {
       if (recursive !== true)
-        throw new InvalidArgumentError('delete requires --recursive, because it deletes the znode and all its descendants');
+        throw new InvalidArgumentError(
+          'delete requires --recursive, because it deletes the znode and all its descendants',
+        );
       return { verb: 'delete', at: parseEnsembleSubtreeArguments(connect, path), yes: yes === true };
     },
   );
 }
 
 const createDataDirOption = (): Option =>
-  new Option(
-    '--data-dir <folder>',
-    'identify container and TTL znodes from this data directory of a source server',
-  );
+  new Option('--data-dir <folder>', 'identify container and TTL znodes from this data directory of a source server');
 const createAtToOption = (): Option =>
-  new Option('--at-to <moment>', 'read the second data directory as of this zxid or time').argParser(parsePointInTimeArgument);
+  new Option('--at-to <moment>', 'read the second data directory as of this zxid or time').argParser(
+    parsePointInTimeArgument,
+  );
 const createUndoSessionOption = (): Option =>
   new Option(
     '--undo-session <id>',
@@ -300,14 +312,25 @@ function createSharedOptions({ hasTwoEnsembles, isResumable }: CommandSpec): Opt
     ),
     ...(hasTwoEnsembles
       ? [
-          auth('--auth-from <scheme:credentials>', 'add credentials for the first ensemble only (env: ZOOSCOPE_AUTH_FROM)'),
-          auth('--auth-to <scheme:credentials>', 'add credentials for the second ensemble only (env: ZOOSCOPE_AUTH_TO)'),
+          auth(
+            '--auth-from <scheme:credentials>',
+            'add credentials for the first ensemble only (env: ZOOSCOPE_AUTH_FROM)',
+          ),
+          auth(
+            '--auth-to <scheme:credentials>',
+            'add credentials for the second ensemble only (env: ZOOSCOPE_AUTH_TO)',
+          ),
         ]
       : []),
     ...createConnectionCliOptions(hasTwoEnsembles),
     new Option('--no-acl', 'do not read, write or compare ACLs (new znodes get world:anyone:cdrwa)'),
-    new Option('--timeout <seconds>', 'request this ZooKeeper session timeout, which does not limit the run time (default: 30)').argParser(parseSecondsToMs),
-    new Option('--jute-maxbuffer <bytes>', "specify the servers' jute.maxbuffer setting (default: 1048575)").argParser(parseByteLimitArgument),
+    new Option(
+      '--timeout <seconds>',
+      'request this ZooKeeper session timeout, which does not limit the run time (default: 30)',
+    ).argParser(parseSecondsToMs),
+    new Option('--jute-maxbuffer <bytes>', "specify the servers' jute.maxbuffer setting (default: 1048575)").argParser(
+      parseByteLimitArgument,
+    ),
     new Option('--json', 'print JSON, one object per line'),
     new Option('-q, --quiet', 'do not print progress or warnings'),
   ];

@@ -33,7 +33,9 @@ export function listWarningsBeforeTransferWrites({ task, settings }: TransferCom
   const notices: string[] = [];
   if (!settings.dryRun) notices.push(`this ${task.verb} is not recorded in Activity and cannot be undone`);
   if (!settings.acl && !settings.inheritAcl && task.verb !== 'delete') {
-    notices.push("with --no-acl, new znodes are open to everyone (world:anyone:cdrwa). Use --inherit-acl to give them their parent's ACL");
+    notices.push(
+      "with --no-acl, new znodes are open to everyone (world:anyone:cdrwa). Use --inherit-acl to give them their parent's ACL",
+    );
   }
   return notices;
 }

@@ -14,7 +14,10 @@ const EXAMPLES: Readonly<Record<string, readonly HelpExample[]>> = {
   ],
   copy: [
     ['Copy /app to another ensemble', 'zooscope copy zk-1:2181 /app zk-9:2181 /app'],
-    ['Restore deleted znodes from a data directory', 'zooscope copy ./data /app zk-1:2181 /app --at 14:05 --policy skip'],
+    [
+      'Restore deleted znodes from a data directory',
+      'zooscope copy ./data /app zk-1:2181 /app --at 14:05 --policy skip',
+    ],
   ],
   move: [['Rename /app to /app-old', 'zooscope move zk-1:2181 /app zk-1:2181 /app-old']],
   delete: [['List the znodes that would be deleted', 'zooscope delete zk-1:2181 /app-old --recursive --dry-run']],

@@ -38,7 +38,11 @@ export interface TransferJobFolder {
 export async function openTransferJobFolder(home: string, command: TransferCommand): Promise<TransferJobFolder> {
   const folder = join(home, 'transfers', await computeJobKey(command));
   const lock = await acquireInstanceLock(folder);
-  if (lock === null) throw new UsageError('AlreadyRunning', 'the same command is already running in another process. Wait for that process to finish');
+  if (lock === null)
+    throw new UsageError(
+      'AlreadyRunning',
+      'the same command is already running in another process. Wait for that process to finish',
+    );
   const log = createAppendOnlyLogFile(join(folder, 'job.log'));
   return {
     folder,

@@ -41,7 +41,10 @@ export async function readDataDirAsTransferSource(
         });
   if (requireCompleteTree) throwIfPartialTree(past);
   if (requireCompleteTree && !past.tree.has(path)) {
-    const advice = touched === null ? 'Run zooscope log --node to find out when the znode existed, then pass that zxid to --at' : 'Specify the parent path instead';
+    const advice =
+      touched === null
+        ? 'Run zooscope log --node to find out when the znode existed, then pass that zxid to --at'
+        : 'Specify the parent path instead';
     throw new UsageError('NoNode', `${path} does not exist at zxid ${formatHexId(past.zxid)} (NoNode). ${advice}`);
   }
   return {

@@ -128,7 +128,7 @@ async function openFolderIfResumable({
   const { task, settings } = command;
   if (settings.dryRun || task.verb === 'diff' || exportsToStdout(task)) return null;
   return openTransferJobFolder(dataDirectory, command).catch((error: unknown) => {
-    throw toFileError(dataDirectory, error, 'set ZOOSCOPE_HOME to a writable folder');
+    throw toFileError(dataDirectory, error, 'Set ZOOSCOPE_HOME to a writable folder');
   });
 }
 
@@ -182,7 +182,10 @@ function addOptionHint(jobResult: JobResult, isExport: boolean): JobResult {
   const { failure } = jobResult;
   if (!(failure instanceof UsageError)) return jobResult;
   if (failure.code === 'FileExists') {
-    return { ...jobResult, failure: new UsageError(failure.code, `${failure.message}. Use --overwrite-file to overwrite it`) };
+    return {
+      ...jobResult,
+      failure: new UsageError(failure.code, `${failure.message}. Use --overwrite-file to overwrite it`),
+    };
   }
   if (isExport && failure.reason?.key === 'reason.file.device')
     return {

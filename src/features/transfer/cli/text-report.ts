@@ -64,7 +64,12 @@ function formatItem(item: JobNodeResult, task: TransferOperationAndOperands, dry
   if (action === 'leave')
     return UNLISTED_SKIP_REASONS.includes(reason ?? '') ? null : `skipped  ${name}  ${formatReason(reason, message)}`;
   if (action === 'same') return null;
-  const detail = [differences.map((each) => DIFFERENCE_LABELS[each]).join(', '), kind === 'persistent' ? '' : kind, reason ?? '', ...listItemWarnings(item)]
+  const detail = [
+    differences.map((each) => DIFFERENCE_LABELS[each]).join(', '),
+    kind === 'persistent' ? '' : kind,
+    reason ?? '',
+    ...listItemWarnings(item),
+  ]
     .filter((text) => text !== '')
     .join('; ');
   const suffix = detail === '' ? '' : `  ${detail}`;
@@ -112,7 +117,9 @@ function formatSummary(
   ];
   const reasons = Object.entries(leftOut).filter(([, count]) => count > 0);
   if (reasons.length > 0)
-    lines.push(`  skipped: ${reasons.map(([reason, count]) => `${formatCount(count)} ${reason === 'vanished' ? 'deleted during the run' : reason}`).join(', ')}`);
+    lines.push(
+      `  skipped: ${reasons.map(([reason, count]) => `${formatCount(count)} ${reason === 'vanished' ? 'deleted during the run' : reason}`).join(', ')}`,
+    );
   if (zxidBefore !== null && zxidAfter !== null)
     lines.push(`  read from zxid ${formatHexId(zxidBefore)} to ${formatHexId(zxidAfter)}`);
   if (changed > 0)

@@ -21,7 +21,8 @@ export const transferMessages = {
     compressions: { gzip: 'gzip', zstd: 'zstd (smaller and faster)', none: 'None' },
     overwriteFile: 'Overwrite existing file',
     acl: 'Include ACLs',
-    aclHint: 'If ACLs are not included, new znodes inherit their parent’s ACL, which may be more permissive than the source’s.',
+    aclHint:
+      'If ACLs are not included, new znodes inherit their parent’s ACL, which may be more permissive than the source’s.',
     ephemerals: 'Include ephemeral znodes',
     ephemeralsHint: 'Ephemeral znodes are always skipped on import.',
     connection: 'Connection',

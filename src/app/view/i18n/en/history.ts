@@ -35,7 +35,8 @@ export const historyMessages = {
     ephemeral: '{action} (cannot be undone, because the znode was ephemeral)',
     aclMasked: '{action} (cannot be undone, because the ACL could not be read in full)',
   },
-  damaged: '{n} change cannot be undone, because its record is corrupt. | {n} changes cannot be undone, because their records are corrupt.',
+  damaged:
+    '{n} change cannot be undone, because its record is corrupt. | {n} changes cannot be undone, because their records are corrupt.',
   conflicts: 'On conflict with later changes',
   conflictChoices: { leave: 'Skip', overwrite: 'Overwrite', delete: 'Delete anyway' },
   readOnly: 'This connection is read-only.',

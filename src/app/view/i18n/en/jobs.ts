@@ -16,7 +16,8 @@ export const transferMessages = {
   form: {
     to: 'To',
     file: 'File on this machine',
-    fileHintDownload: 'Enter a path on the machine that runs Zooscope. Files in the suggested folder can be downloaded.',
+    fileHintDownload:
+      'Enter a path on the machine that runs Zooscope. Files in the suggested folder can be downloaded.',
     fileHint: 'Enter a path on the machine that runs Zooscope.',
     browse: 'Browse…',
     upload: 'Upload…',
@@ -70,7 +71,8 @@ export const transferMessages = {
       'The ACL of {n} znode locks this session out: {paths}. To keep access and be able to undo, authenticate as a user listed in the ACL. | The ACLs of {n} znodes lock this session out: {paths}. To keep access and be able to undo, authenticate as a user listed in the ACLs.',
     possibleLockout:
       'The ACL of {n} znode may lock this session out: {paths}. Check that the ACL lists one of your identities. | The ACLs of {n} znodes may lock this session out: {paths}. Check that the ACLs list one of your identities.',
-    widensAccess: '{n} existing znode gets a more permissive ACL: {paths}. | {n} existing znodes get a more permissive ACL: {paths}.',
+    widensAccess:
+      '{n} existing znode gets a more permissive ACL: {paths}. | {n} existing znodes get a more permissive ACL: {paths}.',
     temporaryAcl:
       'A temporary ACL may remain on {n} znode: {paths}. Resume the job to set the final ACL. | A temporary ACL may remain on {n} znodes: {paths}. Resume the job to set the final ACLs.',
     notUndoable:
@@ -90,8 +92,10 @@ export const transferMessages = {
     aclRepaired: 'replaces the temporary ACL from an interrupted job',
     needsLogin: 'The znode’s ACL would not allow this session to create children. Add credentials first.',
     parentAclUnknown: 'The parent’s ACL cannot be read in full. Add credentials with ADMIN permission on the parent.',
-    parentAclDisjoint: 'The znode’s ACL and its parent’s ACL have no permissions in common. Select the znode explicitly.',
-    wouldExpose: 'The data was not written, because the target’s ACL allows more readers than the source’s and cannot be changed.',
+    parentAclDisjoint:
+      'The znode’s ACL and its parent’s ACL have no permissions in common. Select the znode explicitly.',
+    wouldExpose:
+      'The data was not written, because the target’s ACL allows more readers than the source’s and cannot be changed.',
     unconfirmed: 'The reply to the create request was lost, so another client may have created this znode.',
     parentMissing: 'The parent does not exist. Restore the parent first.',
     sourceNotRestored: 'The copy was not deleted, because the original znode could not be restored.',

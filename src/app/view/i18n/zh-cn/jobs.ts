@@ -50,10 +50,12 @@ export const transferMessages: TranslationOf<typeof enTransfer> = {
   cautions: {
     secrets: '导出文件中的 {paths} 可能包含敏感信息。文件未加密，请妥善保管。',
     moreSecrets: '导出文件中的 {paths} 等节点可能包含敏感信息。文件未加密，请妥善保管。',
-    sequence: '顺序节点的计数器无法复制。在 {paths} 等父节点下新建的顺序节点会排在已复制的节点之前，或与已复制的节点重名。',
+    sequence:
+      '顺序节点的计数器无法复制。在 {paths} 等父节点下新建的顺序节点会排在已复制的节点之前，或与已复制的节点重名。',
   },
   warnings: {
-    lockout: '{n} 个节点的 ACL 会使当前会话失去访问权限：{paths}。如需保留访问权限并能够撤销，请使用 ACL 中的用户进行认证。',
+    lockout:
+      '{n} 个节点的 ACL 会使当前会话失去访问权限：{paths}。如需保留访问权限并能够撤销，请使用 ACL 中的用户进行认证。',
     possibleLockout: '{n} 个节点的 ACL 可能使当前会话失去访问权限：{paths}。请确认 ACL 中包含您的身份。',
     widensAccess: '{n} 个已有节点的访问权限将被放宽：{paths}。',
     temporaryAcl: '{n} 个节点上可能残留临时 ACL：{paths}。继续执行任务即可设置最终的 ACL。',

@@ -3,6 +3,7 @@
  * server appends after that are ignored.
  */
 
+import { dataDirErrors } from '../../contract/errors.ts';
 import { concatBytes, EMPTY_BYTES } from '../../../../core/base/bytes.ts';
 import type { CancelSignal } from '../../../../core/base/signal.ts';
 import { parseLogEntries, type LogCorruption } from '../../../../server/log/log-format.ts';
@@ -97,7 +98,7 @@ export class IndexedTxnLog {
     );
     if (txns.at(-1)?.header.zxid === block.lastZxid) return txns;
     await this.file.saveCachedIndex(EMPTY_BYTES);
-    throw new UsageError('FileFailed', `${this.file.name} has changed since it was indexed: open the files again`);
+    throw new UsageError('FileFailed', dataDirErrors.changedSinceIndexed({ file: this.file.name }));
   }
 
   async #load(signal: CancelSignal): Promise<TxnLogIndex> {
@@ -138,7 +139,7 @@ export class IndexedTxnLog {
       return {
         file: file.name,
         offset: 0,
-        what: 'it does not begin as a transaction log does',
+        what: 'invalid transaction log header',
         torn: false,
         entriesAfter: 0,
       };

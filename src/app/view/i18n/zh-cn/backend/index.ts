@@ -4,6 +4,8 @@ import { registerBackendTranslations } from '../../backend-messages.ts';
 import { client } from './client.ts';
 import { connectionFile } from './connection-files.ts';
 import { connectionTest } from './connection-test.ts';
+import { exportFile } from './export-file.ts';
+import { job } from './jobs.ts';
 import { feed } from './feed.ts';
 import { file } from './files.ts';
 import { kerberos } from './kerberos.ts';
@@ -36,3 +38,4 @@ registerBackendTranslations(
   syntax,
   tls,
 );
+registerBackendTranslations(exportFile, job);
