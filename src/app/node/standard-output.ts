@@ -22,7 +22,7 @@ export function monitorStdoutWriteErrors(): (exitCode: number) => Promise<number
   let failure: Error | null = null;
   let isReported = false;
   const report = (): void => {
-    const { message } = toFileError('standard output', failure, 'the output is incomplete');
+    const { message } = toFileError('standard output', failure, 'The output is incomplete');
     if (!isReported) stderr.write(`zooscope: ${message}\n`);
     isReported = true;
   };

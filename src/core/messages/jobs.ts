@@ -16,7 +16,6 @@ export const jobMessages = defineMessages('job', {
   sourceInTarget:
     'the source {source} is inside the target {target}, where the job would delete znodes. Select another target',
   tooManyJobs: '{n} jobs are already running. Wait for a job to finish, or cancel one',
-  internalError: 'the job failed with an internal error. See the Zooscope log for details',
   resultNotSaved: 'Could not save the result of a job: {cause}',
   notResumable: 'this job cannot be resumed. Start a new job',
   unknownJob: 'the job no longer exists',

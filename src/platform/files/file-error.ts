@@ -1,5 +1,6 @@
 /** Converts file system errors to messages for the user. */
 
+import { joinMessages, type MessageText } from '../../core/base/keyed-message.ts';
 import { getErrorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
 import { UsageError, type TranslatableMessage } from '../../core/model/errors.ts';
 
@@ -32,14 +33,15 @@ const REASON_KEYS_BY_CODE: Readonly<Record<string, string>> = {
  * Converts a file system error to a UsageError with code FileFailed. A UsageError is returned unchanged.
  *
  * @param name The file name to show to the user.
- * @param suffix An optional clause to append, such as advice or the state in which the work was left.
+ * @param suffix An optional sentence to append, such as advice or the state in which the work was left.
  */
-export function toFileError(name: string, error: unknown, suffix = ''): UsageError {
+export function toFileError(name: string, error: unknown, suffix: MessageText = ''): UsageError {
   if (error instanceof UsageError) return error;
   const code = getSystemErrorCode(error);
   const reason = MESSAGES_BY_CODE[code] ?? getErrorMessage(error);
   const detail = code === '' || MESSAGES_BY_CODE[code] === undefined ? reason : `${reason} (${code})`;
   const key = REASON_KEYS_BY_CODE[code];
   const why: TranslatableMessage | null = key === undefined || suffix !== '' ? null : { key, params: { file: name } };
-  return new UsageError('FileFailed', `${name}: ${detail}${suffix === '' ? '' : `; ${suffix}`}`, why);
+  const message = `${name}: ${detail}`;
+  return new UsageError('FileFailed', suffix === '' ? message : joinMessages('sentence', [message, suffix]), why);
 }

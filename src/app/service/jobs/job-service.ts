@@ -3,7 +3,7 @@
  * It saves data for undo before overwriting it, and can be resumed after an app restart.
  */
 
-import { getErrorText, KeyedError } from '../../../core/base/keyed-message.ts';
+import { getErrorText } from '../../../core/base/keyed-message.ts';
 import { jobMessages } from '../../../core/messages/jobs.ts';
 import type {
   AnyTransferJobSpec,
@@ -237,7 +237,7 @@ export class JobService {
     entry.job = null;
     entry.record = withJobResult(entry.record, end, ports.clock.wallMs());
     if (end.state === 'stopped' && end.failure === null)
-      entry.record = { ...entry.record, failure: toFailure(new KeyedError(jobMessages.internalError())) };
+      entry.record = { ...entry.record, failure: toFailure(new Error('the job failed unexpectedly. See the Zooscope log for details')) };
     try {
       await this.#recordResult(entry);
     } catch (error) {

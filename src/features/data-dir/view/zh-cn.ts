@@ -4,7 +4,7 @@ import type { dataDirMessages as en } from './en.ts';
 import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 
 export const dataDirMessages: TranslationOf<typeof en> = {
-  title: '{span} 内共 {n} 个事务',
+  title: '{span}内共 {n} 个事务',
   covers: '{from} 至 {to}',
   noHole: '未发现事务缺失',
   holes: '{n} 处事务缺失',
@@ -105,7 +105,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
   deletions: {
     title: '规模最大的删除操作',
     none: '事务日志中没有删除持久节点的记录。',
-    one: '{span} 内删除了 {n} 个节点',
+    one: '{span}内删除了 {n} 个节点',
     search: '搜索全部删除操作',
     list: '列出被删除的节点',
   },

@@ -16,7 +16,6 @@ export const job: BackendTranslations<typeof jobMessages> = {
     targetInSource: '目标 {target} 位于源 {source} 之内，请选择源子树之外的目标',
     sourceInTarget: '源 {source} 位于目标 {target} 之内，而任务会删除目标中的节点。请选择其他目标',
     tooManyJobs: '已有 {n} 个任务正在运行。请等待任务完成，或取消其中一个',
-    internalError: '任务因内部错误而失败，详情请查看 Zooscope 日志',
     resultNotSaved: '无法保存任务结果：{cause}',
     notResumable: '此任务无法继续，请新建任务',
     unknownJob: '该任务已不存在',
