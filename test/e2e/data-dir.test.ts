@@ -55,13 +55,13 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     const { page, app } = await suite.open();
     await waitUntilConnected(page);
     await openDataDirectory(page, suite.server.dataDir);
-    await page.getByText('A server could start from these files').waitFor();
+    await page.getByText('A server can start from these files').waitFor();
     await clickButton(page, '/catalogue');
     await page
       .getByRole('complementary', { name: /41 znodes deleted/ })
       .getByText('10.0.1.44')
       .waitFor();
-    await page.getByRole('button', { name: 'Undo all that the session did…' }).waitFor();
+    await page.getByRole('button', { name: 'Undo all changes by this session…' }).waitFor();
     // The dot between the items of the subtitle must be positioned absolutely. Otherwise it would indent an item that
     // wraps to a new line.
     expect(
@@ -69,23 +69,26 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     ).toBe('absolute');
     await captureScreenshotVariants(app, page, 'data-dir-overview');
     expect(await findAxeViolations(page)).toEqual([]);
-    await clickButton(page, 'Show tree before');
-    await getTreeRow(page, '/catalogue').getByText('deleted since').waitFor();
+    await clickButton(page, 'Show tree before change');
+    await getTreeRow(page, '/catalogue').getByText('now deleted').waitFor();
     await navigateToNode(page, '/catalogue/7');
     await waitForEditorText(page, '/catalogue/7', '"price": 11');
-    await page.getByRole('region', { name: 'Point in time' }).getByText('This znode', { exact: true }).click();
+    await page
+      .getByRole('region', { name: 'Point in time' })
+      .getByText('Change to this znode', { exact: true })
+      .click();
     await retryUntilPasses(async () => {
       await clickButton(page, 'Step back');
       await waitForEditorText(page, '/catalogue/7', '"price": 12', 1_000);
     });
-    await selectNodeTab(page, 'Node history');
-    await page.getByText('Data: price').click();
+    await selectNodeTab(page, 'Znode history');
+    await page.getByText('Data updated: price').click();
     await page.getByText(/^Before: /).waitFor();
     await captureScreenshotVariants(app, page, 'data-dir-life');
-    await clickButton(page, 'Restore all 41…');
+    await clickButton(page, 'Restore all 41 znodes…');
     await page.getByRole('button', { name: 'Restore 41 znodes' }).waitFor();
-    const warning = await page.getByText('Not atomic. On conflict: Skip.').boundingBox();
-    const list = await page.getByRole('listbox', { name: 'Znodes of this job' }).boundingBox();
+    const warning = await page.getByText('The job is not atomic. Conflict policy: Skip.').boundingBox();
+    const list = await page.getByRole('listbox', { name: 'Znodes in this job' }).boundingBox();
     expect(warning!.y).toBeLessThan(list!.y);
     await captureScreenshotVariants(app, page, 'data-dir-preview');
     await clickButton(page, 'Restore 41 znodes');
@@ -116,12 +119,12 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     await page.getByText('log.100000001 (0x100000001 to 0x100000001) may be from another server').waitFor();
     await page.getByText('This tree includes transactions from log.1,').waitFor();
     await clickButton(page, '/catalogue');
-    await page.getByText('Before you restore this, check the origin of log.1:').waitFor();
+    await page.getByText('log.1 may be from another server or ensemble. Check where the file came from').waitFor();
     await page
       .getByRole('complementary', { name: /41 znodes deleted/ })
       .getByText('10.0.1.44')
       .waitFor();
-    expect(await page.getByRole('button', { name: 'Undo all that the session did…' }).count()).toBe(0);
+    expect(await page.getByRole('button', { name: 'Undo all changes by this session…' }).count()).toBe(0);
     await captureScreenshotVariants(app, page, 'data-dir-suspect');
   }, 180_000);
 
@@ -133,11 +136,11 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     await writeFile(join(copy, 'version-2/log.ffff'), '');
     await cp(join(copy, 'version-2/snapshot.0'), join(copy, 'version-2/nightly.bin'));
     await openDataDirectory(page, copy);
-    await page.getByText('Skipped nightly.bin: it is a snapshot').waitFor();
+    await page.getByText('Skipped nightly.bin, because a server would not load this snapshot').waitFor();
     await page.getByText('log.ffff has no header').waitFor();
     await captureScreenshotVariants(app, page, 'data-dir-damaged');
-    await clickButton(page, 'Write the repaired copy');
-    await page.getByText(`Written to ${copy}-repaired`).waitFor();
+    await clickButton(page, 'Write repaired copy');
+    await page.getByText(`The repaired copy was written to ${copy}-repaired`).waitFor();
     await page.getByRole('slider', { name: 'Timeline' }).press('Home');
     await getTreeRow(page, '/catalogue').waitFor({ state: 'detached' });
     const timeline = (await page.getByRole('slider', { name: 'Timeline' }).boundingBox()) ?? {
@@ -151,7 +154,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     await page.mouse.up();
     await getTreeRow(page, '/catalogue').waitFor();
     await clickButton(page, 'Changes');
-    await selectDropdownOption(page, 'Type', 'Data set');
+    await selectDropdownOption(page, 'Type', 'Data updated');
     await getViewSummary(page, /^1 change$/).waitFor();
     await page.getByRole('cell', { name: '/catalogue/7' }).click();
     await page.getByText(/^Before: /).waitFor();
@@ -171,8 +174,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     await captureScreenshotVariants(app, page, 'data-dir-value');
     await selectDropdownOption(page, 'Type', 'Deleted');
     await getViewSummary(page, /^1 change$/).waitFor();
-    await page.getByText('multi, 41 parts').click();
-    await clickButton(page, 'Show tree before');
+    await page.getByText('multi (41 operations)').click();
+    await clickButton(page, 'Show tree before change');
     await getTreeRow(page, '/cleaner').waitFor();
     await captureScreenshotVariants(app, page, 'data-dir-changes');
     await page.getByRole('button', { name: 'Overview' }).first().click();

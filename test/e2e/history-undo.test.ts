@@ -102,11 +102,11 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     expect((await countReads()) - before).toBeLessThan(2);
     await history.getByRole('button', { name: 'Undo…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Undo: kept' });
-    await dialog.getByRole('list', { name: 'Undo preview' }).getByText('modified by another write').waitFor();
+    await dialog.getByRole('list', { name: 'Undo preview' }).getByText('modified in the meantime').waitFor();
     expect(await dialog.getByRole('button', { name: 'Undo 0 changes' }).isDisabled()).toBe(true);
     await captureScreenshot(page, 'history-conflict');
     expect(await readValue('/kept')).toBe('theirs');
-    await selectDropdownOption(dialog, 'If modified since', 'Overwrite');
+    await selectDropdownOption(dialog, 'On conflict with later changes', 'Overwrite');
     await dialog.getByRole('button', { name: 'Undo 1 change' }).click();
     await waitForJobAndOpenDetail(page, 'Undo');
     expect(await readValue('/kept')).toBe('first');
@@ -126,11 +126,11 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     await openActivity(page);
     await getActivityRows(page, 'Create /new').getByRole('button', { name: 'Undo…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Undo: new' });
-    await dialog.getByText('Deletes 3 created znodes').waitFor();
+    await dialog.getByText('Deletes the 3 created znodes').waitFor();
     await captureScreenshotVariants(app, page, 'history-undo-create');
     await dialog.getByRole('button', { name: /^Undo [\d,]+ change/ }).click();
     await getJobTab(page, 'Undo')
-      .getByRole('listbox', { name: 'Znodes of this job' })
+      .getByRole('listbox', { name: 'Znodes in this job' })
       .getByText('has children')
       .waitFor();
     await getJobTab(page, 'Undo').getByText('Incomplete', { exact: true }).waitFor();
@@ -150,7 +150,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     await openActivity(page);
     await getActivityRows(page, 'Delete /lock').getByText('2 znodes deleted').click();
     await page.getByRole('button', { name: 'Show changes' }).click();
-    await page.getByRole('option', { name: /cannot be undone: ephemeral/ }).waitFor();
+    await page.getByRole('option', { name: /cannot be undone, because the znode was ephemeral/ }).waitFor();
     await captureScreenshotVariants(app, page, 'history-obstacle');
   });
 

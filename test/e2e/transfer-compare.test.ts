@@ -197,7 +197,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
     await job.getByLabel('Rate limit (znodes/s)').press('Enter');
     await job.getByText('Completed', { exact: true }).waitFor();
     const changedMessage = await job.getByText(/^\d+ znodes? changed during the scan\.$/).textContent();
-    await job.getByText(/The file marks these znodes/).waitFor();
+    await job.getByText(/The changed znodes are marked in the file/).waitFor();
     await captureScreenshot(page, 'transfer-changed');
     const marked = gunzipSync(readFileSync(file))
       .toString('utf8')

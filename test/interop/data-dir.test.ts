@@ -69,11 +69,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "a server's data direc
       /\/app\/old\/late .* marta, 10\.0\.0\.9/,
     );
     expect((await run('log', dataCopy, '--deletions', '--path', '/app/old/late')).err).toContain(
-      '1 setData at or below /app/db',
+      '1 setData in /app/db',
     );
-    expect((await run('log', dataCopy, '--node', '/app/db')).err).toContain('was marta, 10.0.0.9');
+    expect((await run('log', dataCopy, '--node', '/app/db')).err).toContain('belonged to marta, 10.0.0.9');
     expect(await run('diff', dataCopy, '/app', group.connectString, '/app')).toMatchObject({ code: 0 });
-    expect((await run('move', dataCopy, '/app', group.connectString, '/b')).err).toContain('only read');
+    expect((await run('move', dataCopy, '/app', group.connectString, '/b')).err).toContain('read-only');
     await truncate(join(home, 'a.tgz'), 400);
     expect((await run('inspect', join(home, 'a.tgz'))).err).toMatch(/^zooscope: .*a\.tgz: .*\n$/);
     expect((await readdir(join(home, 'indexes'))).filter((name) => name.startsWith('unpacked'))).toEqual([]);

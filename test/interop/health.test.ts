@@ -271,7 +271,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health ch
     writeFileSync(join(folder, 'currentEpoch'), '0');
     const inspect = spawnCli(home, ['inspect', apache.dataDir, '--repair-to', join(home, 'repaired')]);
     await inspect.ended;
-    expect(inspect.out()).toContain('currentEpoch does not fit the data');
+    expect(inspect.out()).toContain('The epoch in currentEpoch is invalid or does not match the data');
     expect(
       ['myid', 'version-2/acceptedEpoch'].map((name) => readFileSync(join(home, 'repaired', name), 'utf8')),
     ).toEqual(['1\n', accepted]);

@@ -178,7 +178,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
       const full = await runCliCommand(options, 'export', connect, '/large', '-o', target, ...gzip);
       expect(full.code, full.out).toBe(3);
       expect(full.err).toMatch(/the disk is full \(ENOSPC\)|longer than a file may be here \(EFBIG\)/);
-      expect(full.err).toContain('.part holds what was written so far');
+      expect(full.err).toMatch(/The partial export is in .*\.part/);
       expect(existsSync(target)).toBe(false);
       expect(statSync(`${target}.part`).size).toBeGreaterThan(0);
     }
@@ -232,7 +232,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
       expect(progress.leftOut['unreadable']).toBeGreaterThan(0);
       expect(progress.counts['create']).toBeGreaterThan(NODES / 2);
       const text = await runCliCommand({ home, auth: null }, 'diff', file, connect, '/ugly');
-      expect(text.out).toMatch(/left {5}\/\S.* unreadable/);
+      expect(text.out).toMatch(/skipped {2}\/\S.* unreadable/);
     });
 
     test('delete removes znodes that it may delete but not read', async () => {
@@ -355,7 +355,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
           ['import', written],
           ['delete', deleted],
         ] as const) {
-          if (result.code === 1) expect(result.out, line).toMatch(/^(failed|left) /m);
+          if (result.code === 1) expect(result.out, line).toMatch(/^(failed|skipped) /m);
         }
         rmSync(join(home, 'transfers'), { recursive: true, force: true });
         await runCliExpectingSuccess({ home }, 'import', file, connect, '/fought', '--policy', 'overwrite');
@@ -379,7 +379,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
       const second = await runCliCommand({ home }, 'import', file, connect, '/once');
       first.child.kill('SIGINT');
       first.child.kill('SIGCONT');
-      expect(second).toMatchObject({ code: 2, err: expect.stringContaining('running already') });
+      expect(second).toMatchObject({ code: 2, err: expect.stringContaining('already running') });
       const interrupted = await first.ended;
       expect(interrupted).toMatchObject({ code: 130 });
       expect(parseFinalJsonReport(interrupted)).toMatchObject({ state: 'cancelled', resumable: true });

@@ -62,7 +62,7 @@ for path, data in (('/app/db', b'host=db-7\\n'), ('/app/bytes', bytes(range(256)
     await runCliExpectingSuccess({ home }, 'diff', connect, '/piped', connect, '/named');
     await runCliExpectingSuccess({ home }, 'diff', file, connect, '/piped');
     expect(runShell(`(${zooscope} export "$2" /app -o -; echo "ended with $?" >&2) | true`).stderr).toMatch(
-      /nobody reads it any more[^]*ended with 4/,
+      /the reader closed the pipe[^]*ended with 4/,
     );
   });
 
@@ -70,7 +70,7 @@ for path, data in (('/app/db', b'host=db-7\\n'), ('/app/bytes', bytes(range(256)
     const edited = join(home, 'edited.jsonl');
     writeFileSync(edited, readFileSync(file, 'utf8').replace('db-7', 'db-number-8'));
     const refused = await runCliCommand({ home }, 'import', edited, connect, '/edited');
-    expect(refused).toMatchObject({ code: 2, err: expect.stringContaining('--edited takes it as it is') });
+    expect(refused).toMatchObject({ code: 2, err: expect.stringContaining('use --allow-edited') });
     await runCliExpectingSuccess({ home }, 'import', edited, connect, '/edited', '--edited');
     expect((await zk.get('/edited/db')).data.toString()).toBe('host=db-number-8\n');
     const compared = await runCliCommand({ home }, 'diff', file, edited);

@@ -148,7 +148,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a tree of edge cases 
   describe('reports on individual znodes', () => {
     test('a dry run of a delete lists the znodes and deletes nothing', async () => {
       const dry = await runCliExpectingSuccess({ home }, 'delete', connect, '/ugly/kinds', '--recursive', '--dry-run');
-      expect(dry.out).toMatch(/remove {3}\/ugly\/kinds\/container 0\/child/);
+      expect(dry.out).toMatch(/delete {3}\/ugly\/kinds\/container 0\/child/);
       expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/ugly'))).toStrictEqual([]);
     });
 
@@ -179,7 +179,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a tree of edge cases 
       await runCliExpectingSuccess({ home }, 'export', member, '/small', '-o', file);
       await expect(runCliCommand({ home }, 'export', member, '/small', '-o', file)).resolves.toMatchObject({
         code: 2,
-        err: expect.stringContaining('there already'),
+        err: expect.stringContaining('already exists'),
       });
       await zk.set('/small/a', 'two');
       await zk.create('/small/extra', 'x');
@@ -202,7 +202,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a tree of edge cases 
         runCliCommand({ home }, 'import', file, member, '/small', '--policy', 'unchanged'),
       ).resolves.toMatchObject({
         code: 1,
-        out: expect.stringContaining('left     /small/a  changed'),
+        out: expect.stringContaining('skipped  /small/a  changed'),
       });
       await runCliExpectingSuccess(
         { home },
@@ -268,8 +268,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a tree of edge cases 
       await runCliExpectingSuccess({ home }, 'export', connect, '/ugly/kinds', '-o', file);
       const text = readFileSync(file, 'utf8');
       for (const [damaged, reason] of [
-        [text.slice(0, -100), /line \d+: truncated/],
-        [text.replace('"version":1', '"version":9'), /line 1: format version 9/],
+        [text.slice(0, -100), /line \d+: the file is truncated/],
+        [text.replace('"version":1', '"version":9'), /line 1: the file has format version 9/],
         [text.replace('container 0', 'container 9'), /line \d+:/],
       ] as const) {
         writeFileSync(file, damaged);

@@ -237,7 +237,10 @@ export class JobService {
     entry.job = null;
     entry.record = withJobResult(entry.record, end, ports.clock.wallMs());
     if (end.state === 'stopped' && end.failure === null)
-      entry.record = { ...entry.record, failure: toFailure(new Error('the job failed unexpectedly. See the Zooscope log for details')) };
+      entry.record = {
+        ...entry.record,
+        failure: toFailure(new Error('the job failed unexpectedly. See the Zooscope log for details')),
+      };
     try {
       await this.#recordResult(entry);
     } catch (error) {

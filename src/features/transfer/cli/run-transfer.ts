@@ -162,7 +162,10 @@ function isWithoutAcl({ action, reason }: JobNodeResult): boolean {
  */
 function addConnectionFailure(jobResult: JobResult, connectionFailure: string | null): JobResult {
   if (connectionFailure === null || jobResult.failure?.code !== 'Unreachable') return jobResult;
-  return { ...jobResult, failure: new UsageError('Unreachable', `${jobResult.failure.message}; ${connectionFailure}`) };
+  return {
+    ...jobResult,
+    failure: new UsageError('Unreachable', `${jobResult.failure.message}. Last error: ${connectionFailure}`),
+  };
 }
 
 /**

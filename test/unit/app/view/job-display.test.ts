@@ -72,7 +72,7 @@ describe('the description of a job item', () => {
 
   test('lists the differences, followed by the reason', () => {
     expect(describeWith({})).toBe('data, ACL');
-    expect(describeWith({ reason: 'changed' })).toBe('data, ACL, modified by another write');
+    expect(describeWith({ reason: 'changed' })).toBe('data, ACL, modified in the meantime');
   });
 
   test('translates skip reasons and server error codes, and falls back to the raw message', () => {

@@ -141,14 +141,14 @@ describe('a deliberately edited export', () => {
     [
       'cut off between two lines',
       `${lines.slice(0, 3).join('\n')}\n`,
-      /truncated.*a last line \{"end":true\} stands for it/,
+      /truncated.*add \{"end":true\} as the last line/,
     ],
     ['cut off within a line', text.slice(0, text.indexOf('"two"')), /truncated/],
-    ['no JSON any more', text.replace('"text":"one"', '"text":"one'), /line 2: no JSON object/],
+    ['no JSON any more', text.replace('"text":"one"', '"text":"one'), /line 2: expected a JSON object/],
     [
       'a node whose parent went',
       [lines[0], lines[1], '{"path":"c/d","text":""}', lines[3], ''].join('\n'),
-      /its parent is missing/,
+      /the parent of znode \S+ is missing/,
     ],
   ])('is still rejected if it is damaged: %s', async (_what, changed, message) => {
     await expect(edited(changed)).rejects.toMatchObject({
@@ -161,7 +161,7 @@ describe('a deliberately edited export', () => {
   test('is rejected if it was saved in a code page, which would corrupt its characters', async () => {
     const bytes = Buffer.from(text.replace('"two"', '"zo\u00eb"'), 'latin1');
     await expect(validateExport({ ...createInMemoryExportInput(bytes), edited: true }, tools)).rejects.toStrictEqual(
-      badExportAt(3, /not UTF-8/),
+      badExportAt(3, /not valid UTF-8/),
     );
   });
 
@@ -169,7 +169,7 @@ describe('a deliberately edited export', () => {
     const prettyPrinted = lines.map((line) => JSON.stringify(JSON.parse(line), null, 2)).join('\n');
     await expect(
       validateExportFile(createInMemoryExportInput(encodeUtf8(prettyPrinted)), tools, () => undefined),
-    ).rejects.toStrictEqual(badExportAt(1, /an export that was laid out/));
+    ).rejects.toStrictEqual(badExportAt(1, /the export is pretty-printed/));
   });
 
   describe('with renamed znodes', () => {
@@ -181,7 +181,7 @@ describe('a deliberately edited export', () => {
 
     test('is rejected with a hint, and sorted when edits are allowed', async () => {
       await expect(open(hosts, false)).rejects.toMatchObject({
-        message: 'line 5: db2: out of order',
+        message: 'line 5: znode /db2 is out of order',
         reason: { key: 'reason.editedExport' },
       });
       const file = await open(hosts);
@@ -192,7 +192,7 @@ describe('a deliberately edited export', () => {
     });
 
     test.each([
-      ['a node twice', hosts.replace('db2/port', 'pg1'), 6, /.pg1 is there twice/],
+      ['a node twice', hosts.replace('db2/port', 'pg1'), 6, /.pg1 appears twice/],
       ['a missing parent', hosts.replace('db2/port', 'db3/port'), 0, /db3 is missing/],
       ['cut off', hosts.slice(0, hosts.indexOf('{"end"')), 7, /truncated/],
     ])('is still checked for damage after the edit: %s', async (_what, changed, line, message) => {
@@ -256,21 +256,21 @@ describe('a damaged export is rejected', () => {
       createNodeRecord('a', { data: encodeUtf8('two') }),
     ]);
     await expect(check(two.replace('"one"', '"eno"'))).rejects.toStrictEqual(
-      badExportAt(4, /edited: the checksum does not match/),
+      badExportAt(4, /modified after the export: the checksum does not match/),
     );
     await expect(check(two.replace('"one"', '"four"'))).rejects.toStrictEqual(
-      badExportAt(4, /edited: the trailer says bytes: 6, what stands above amounts to 7/),
+      badExportAt(4, /modified after the export: "bytes" is 6 in the trailer, but the actual count is 7/),
     );
     await expect(check(two.replace('"nodes":2', '"nodes":3'))).rejects.toStrictEqual(
-      badExportAt(4, /edited: the trailer says nodes: 3/),
+      badExportAt(4, /modified after the export: "nodes" is 3 in the trailer/),
     );
     await expect(check(two.replace('"vanished":2', '"vanished":1'))).rejects.toStrictEqual(
-      badExportAt(4, /edited: the checksum/),
+      badExportAt(4, /modified after the export: the checksum/),
     );
     await expect(check(two.replace(/"\}\n$/, '","more":1}\n'))).rejects.toStrictEqual(
-      badExportAt(4, /edited: the trailer does not end with its checksum/),
+      badExportAt(4, /modified after the export: the trailer does not end with the checksum/),
     );
-    await expect(check(`${two}x\n`)).rejects.toStrictEqual(badExportAt(5, /something stands behind the trailer/));
+    await expect(check(`${two}x\n`)).rejects.toStrictEqual(badExportAt(5, /unexpected content after the trailer/));
   });
 
   test.each([
@@ -278,10 +278,10 @@ describe('a damaged export is rejected', () => {
       'a newer version',
       [formatExportHeaderLine({ ...SAMPLE_EXPORT_HEADER, version: 2 })],
       1,
-      /format version 2; this program reads up to 1: use a newer one/,
+      /format version 2, but this release supports only versions up to 1\. Upgrade/,
     ],
-    ['another thing', ['{"format":"other"}\n'], 1, /not the header of an export/],
-    ['no JSON', ['nonsense\n'], 1, /no JSON object/],
+    ['another thing', ['{"format":"other"}\n'], 1, /does not start with an export header/],
+    ['no JSON', ['nonsense\n'], 1, /expected a JSON object/],
     [
       'a root that is no path',
       [formatExportHeaderLine({ ...SAMPLE_EXPORT_HEADER, root: '/a//b' })],
@@ -292,7 +292,7 @@ describe('a damaged export is rejected', () => {
       'no root node',
       [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"a","data":null}\n'],
       2,
-      /the first node is not the root of the export/,
+      /the first znode must be the root of the export/,
     ],
     [
       'out of order',
@@ -301,7 +301,7 @@ describe('a damaged export is rejected', () => {
         ...['', 'b', 'a'].map((path) => `{"path":"${path}","data":null}\n`),
       ],
       4,
-      /a: out of order/,
+      /znode \/a is out of order/,
     ],
     [
       'the same node twice',
@@ -310,7 +310,7 @@ describe('a damaged export is rejected', () => {
         ...['', 'b', 'b'].map((path) => `{"path":"${path}","data":null}\n`),
       ],
       4,
-      /b: out of order/,
+      /znode \/b appears twice/,
     ],
     [
       'a missing parent',
@@ -319,7 +319,7 @@ describe('a damaged export is rejected', () => {
         ...['', 'b', 'c/d'].map((path) => `{"path":"${path}","data":null}\n`),
       ],
       4,
-      /c\/d: its parent is missing/,
+      /the parent of znode \/c\/d is missing/,
     ],
     [
       'a path with an empty name',
@@ -331,55 +331,55 @@ describe('a damaged export is rejected', () => {
       'no data',
       [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":""}\n'],
       2,
-      /one of data, text and base64 must be there/,
+      /exactly one of the fields "data", "text" and "base64"/,
     ],
     [
       'two kinds of data',
       [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","text":"a","base64":""}\n'],
       2,
-      /one of data, text and base64 must be there/,
+      /exactly one of the fields "data", "text" and "base64"/,
     ],
     [
       'broken base64',
       [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","base64":"AAE"}\n'],
       2,
-      /base64: not base64/,
+      /"base64" is not valid base64/,
     ],
     [
       'loose base64',
       [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","base64":"AA\\nE="}\n'],
       2,
-      /base64: not base64/,
+      /"base64" is not valid base64/,
     ],
     [
       'an unknown kind',
       [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","data":null,"kind":"sequential"}\n'],
       2,
-      /kind: "sequential" is none/,
+      /unknown znode kind "sequential"/,
     ],
     [
       'a TTL node without its time',
       [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","data":null,"kind":"ttl"}\n'],
       2,
-      /ttlMs: no whole number/,
+      /"ttlMs" must be a non-negative integer/,
     ],
     [
       'a broken ACL',
       [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","data":null,"acl":["world:anyone:x"]}\n'],
       2,
-      /acl: world:anyone:x is no entry/,
+      /invalid ACL entry world:anyone:x/,
     ],
     [
       'a broken stat',
       [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","data":null,"stat":[1]}\n'],
       2,
-      /stat: not ten values/,
+      /"stat" must be an array of 10 values/,
     ],
     [
       'a mark that is none',
       [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","data":null,"changed":1}\n'],
       2,
-      /changed: neither true nor false/,
+      /"changed" must be true or false/,
     ],
   ] as const)('with the line number for %s', async (_what, lines, line, reason) => {
     await expect(check(lines.join(''))).rejects.toStrictEqual(badExportAt(line, reason));
@@ -387,7 +387,9 @@ describe('a damaged export is rejected', () => {
 
   test('when a line exceeds the length limit', async () => {
     const endless = createInMemoryExportInput(new Uint8Array(80 * 1024 * 1024).fill(0x20), 1024 * 1024);
-    await expect(validateExport(endless, tools)).rejects.toStrictEqual(badExportAt(1, /longer than 67108864 bytes/));
+    await expect(validateExport(endless, tools)).rejects.toStrictEqual(
+      badExportAt(1, /exceeds the limit of 67108864 bytes/),
+    );
   });
 
   test('by checkFile, which then returns no records', async () => {

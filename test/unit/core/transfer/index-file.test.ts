@@ -130,7 +130,7 @@ test('damage is reported with its line number when the file is opened', async ()
     open(createInMemoryExportInput(encodeUtf8(text.replace('"path":"a"', '"path":"c"')))),
   ).rejects.toMatchObject({
     code: 'BadExport',
-    message: expect.stringMatching(/^line 4: b: out of order/),
+    message: expect.stringMatching(/^line 4: znode \/b is out of order/),
   });
   await expect(open(createInMemoryExportInput(encodeUtf8(text.slice(0, -40))))).rejects.toMatchObject({
     code: 'BadExport',

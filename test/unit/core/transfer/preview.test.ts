@@ -93,7 +93,7 @@ describe.each(CONFLICT_POLICIES)('with the policy %s', (policy) => {
       const summarizeEnd = ({ end }: typeof run): unknown => [
         end.state,
         end.failure?.code,
-        end.failure?.message.replace(/ (would not be|are not|would be|was) /g, ' - '),
+        end.failure?.message.replace(/ (would not be|was not|would be|is|are) /g, ' - '),
       ];
       expect(summarizeEnd(run), `seed ${seed}`).toEqual(summarizeEnd(preview));
       expect(run.end.progress.counts.create, `seed ${seed}`).toBe(preview.end.progress.counts.create);
@@ -122,15 +122,15 @@ describe.each(CONFLICT_POLICIES)('with the policy %s', (policy) => {
 });
 
 test.each<[string, (ensemble: FakeTransferEnsemble) => void, string]>([
-  ['data', (ensemble) => ensemble.set('/b', Uint8Array.of(1)), '/b is there already, and its data differs'],
-  ['an ACL', (ensemble) => ensemble.setAcl('/b', READ_ONLY), '/b is there already, and its ACL differs'],
+  ['data', (ensemble) => ensemble.set('/b', Uint8Array.of(1)), '/b already exists with different data'],
+  ['an ACL', (ensemble) => ensemble.setAcl('/b', READ_ONLY), '/b already exists with a different ACL'],
   [
     'both',
     (ensemble) => {
       ensemble.set('/b', Uint8Array.of(1));
       ensemble.setAcl('/b', READ_ONLY);
     },
-    '/b is there already, and its data and its ACL differ',
+    '/b already exists with different data and a different ACL',
   ],
 ])(
   'with the policy "stop", the preview reports that a difference in %s of the root ends the job',

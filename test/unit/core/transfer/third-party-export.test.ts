@@ -54,14 +54,17 @@ describe('a zk_shell file', () => {
   });
 
   test.each([
-    ['{\n"/a": {"content": "?"}}', /^line 2: \/a: content: not base64$/],
-    ['{\n\n"/\\u914d": {"content": 1}}', /^line 3: \/配: content: neither text nor null$/],
+    ['{\n"/a": {"content": "?"}}', /^line 2: \/a: "content" is not valid base64$/],
+    ['{\n\n"/\\u914d": {"content": 1}}', /^line 3: \/配: "content" must be a string or null$/],
     ['{"/a": {"content": null},\n "/a/": {"content": null}}', /^line 2: \/a\/: a path must not end with \/$/],
-    ['{"/a": {"content": null, "acls": [{"perms": "all"}]}}', /^line 1: \/a: acls: perms: no 32-bit number$/],
-    ['{"/a": null}', /^line 1: \/a: no object$/],
-    ['{\n"/a": {"content": null', /^line 2: truncated: its JSON ends too early$/],
-    ['{\n"/a": {"content": null}\n; }', /^line 3: no JSON$/],
-    ['{}', /^line 1: no node in it$/],
+    [
+      '{"/a": {"content": null, "acls": [{"perms": "all"}]}}',
+      /^line 1: \/a: "perms" in an ACL entry must be a 32-bit integer$/,
+    ],
+    ['{"/a": null}', /^line 1: \/a: expected a JSON object$/],
+    ['{\n"/a": {"content": null', /^line 2: the file is truncated: unexpected end of JSON$/],
+    ['{\n"/a": {"content": null}\n; }', /^line 3: invalid JSON$/],
+    ['{}', /^line 1: the file contains no znodes$/],
   ])('is rejected if it is %j', async (text, message) => {
     await expect(open(text)).rejects.toMatchObject({ code: 'BadExport', message: expect.stringMatching(message) });
   });
@@ -104,13 +107,13 @@ describe('a ZooNavigator file', () => {
   });
 
   test.each([
-    ['[{"h": {"path": "/a", "data": "", "acl": []}, "t": [\n', /^line 2: truncated/],
-    ['[\n{"h": {"path": "/a", "data": "?", "acl": []}, "t": []}]', /^line 2: \/a: data: not base64$/],
+    ['[{"h": {"path": "/a", "data": "", "acl": []}, "t": [\n', /^line 2: the file is truncated/],
+    ['[\n{"h": {"path": "/a", "data": "?", "acl": []}, "t": []}]', /^line 2: \/a: "data" is not valid base64$/],
     [
       '[{"h": {"path": "/a", "data": "", "acl": [{"scheme": "ip", "id": "", "permissions": ["fly"]}]}, "t": []}]',
-      /^line 1: \/a: acl: fly is no permission$/,
+      /^line 1: \/a: unknown ACL permission fly$/,
     ],
-    ['[]', /^line 1: no node in it$/],
+    ['[]', /^line 1: the file contains no znodes$/],
   ])('is rejected if it is %j', async (text, message) => {
     await expect(open(text)).rejects.toMatchObject({ code: 'BadExport', message: expect.stringMatching(message) });
   });
@@ -161,22 +164,22 @@ describe('the zkui format', () => {
   });
 
   test.each([
-    ['/a=b=c\n-/a/b', /^line 2: a deletion/],
-    ['#x\n/a=b', /^line 2: not path=name=value$/],
-    ['/a=b=c\n/a=b=d', /^line 2: \/a\/b is there twice$/],
+    ['/a=b=c\n-/a/b', /^line 2: zkui deletion lines/],
+    ['#x\n/a=b', /^line 2: expected a line of the form path=name=value$/],
+    ['/a=b=c\n/a=b=d', /^line 2: znode \/a\/b appears twice$/],
     ['/a/../b=c=d', /^line 1: \/a\/..\/b\/c: a path must not contain the relative name '\.\.'$/],
-    ['# nothing\n', /^no node in it$/],
+    ['# nothing\n', /^the file contains no znodes$/],
   ])('rejects %j', async (text, message) => {
     await expect(open(text)).rejects.toMatchObject({ code: 'BadExport', message: expect.stringMatching(message) });
   });
 });
 
 test.each([
-  ['', /^empty$/],
-  ['hello', /^line 1: neither an export of Zooscope nor one of zk_shell or ZooNavigator/],
+  ['', /^the export file is empty$/],
+  ['hello', /^line 1: unrecognised file format\. .*Zooscope, zk_shell, ZooNavigator/],
   [
     '{"a": 1}\n',
-    /^line 1: not the header of an export\. A file becomes the value of one node by `create PATH @FILE` in zooscope sh$/,
+    /^line 1: the file does not start with an export header\. To store a file as the data of one znode, run `create PATH @FILE` in zooscope sh$/,
   ],
 ])('a file that is not an export is rejected: %j', async (text, message) => {
   await expect(open(text)).rejects.toMatchObject({ code: 'BadExport', message: expect.stringMatching(message) });
@@ -203,7 +206,7 @@ test.each([
 
 test('invalid UTF-8 is rejected with its line number', async () => {
   const bytes = Uint8Array.from([...encodeUtf8('/a=b=c\n/a=d='), 0xff, 0x0a]);
-  await expect(open(bytes)).rejects.toMatchObject({ message: 'line 2: not UTF-8' });
+  await expect(open(bytes)).rejects.toMatchObject({ message: 'line 2: the text is not valid UTF-8' });
 });
 
 test('a third-party file that exceeds the size limit is rejected', async () => {
@@ -213,6 +216,6 @@ test('a third-party file that exceeds the size limit is rejected', async () => {
   };
   await expect(readAll()).rejects.toMatchObject({
     code: 'BadExport',
-    message: expect.stringContaining('longer than 10 bytes'),
+    message: expect.stringContaining('exceeds the limit of 10 bytes'),
   });
 });

@@ -237,7 +237,7 @@ describe('an export input', () => {
     writeFileSync(path, compressed);
     await expect(readAll(createFileExportInput(path).chunks())).rejects.toMatchObject({
       code: 'BadExport',
-      message: expect.stringMatching(/gzip is broken/),
+      message: expect.stringMatching(/gzip data is corrupt/),
     });
   });
 
@@ -251,7 +251,7 @@ describe('an export input', () => {
 
   describe('zstd', () => {
     const hasZstd = compressions.includes('zstd');
-    const needsNewerNode = expect.stringContaining('zstd needs Node 22.15') as string;
+    const needsNewerNode = expect.stringContaining('zstd requires Node.js 22.15') as string;
 
     test("is read from another tool's file if Node supports it, and otherwise fails with the required Node version", async () => {
       const path = join(folder, 'x');
@@ -286,7 +286,7 @@ describe('an export input', () => {
       writeFileSync(path, compressed);
       await expect(readAll(createFileExportInput(path).chunks())).rejects.toMatchObject({
         code: 'BadExport',
-        message: expect.stringMatching(/zstd is broken/),
+        message: expect.stringMatching(/zstd data is corrupt/),
       });
     });
   });

@@ -85,7 +85,7 @@ test('an entry round-trips with every byte and all 64 bits of its ids, and an in
     '{"path":"/a"}',
     formatJournalEntry(createImage('/a'), base64).replace('"AP8K"', '"?"'),
   ]) {
-    expect(() => parseJournalEntry(text, base64)).toThrow(/cannot be read/);
+    expect(() => parseJournalEntry(text, base64)).toThrow(/is corrupt/);
   }
 });
 
@@ -160,7 +160,7 @@ test('the oldest operations are evicted when the journal is full, but never a ru
   expect(events.forgotten.flat()).toContain(ids[0]);
   expect(await journal.bytesOnDisk()).toBeLessThanOrEqual(2_000);
   expect([...folder.files.keys()].filter((name) => name !== 'index.log').length).toBe(remainingPaths.length);
-  await expect(journal.get(ids[0] as string)).rejects.toThrow(/does not have this operation/);
+  await expect(journal.get(ids[0] as string)).rejects.toThrow(/no longer in the undo history/);
 });
 
 test('undo state survives a restart, and clearing the journal is permanent', async () => {

@@ -119,7 +119,7 @@ test('log --deletions labels a deletion from a suspect log, and suggests no rest
   writeMixedDirectory();
   const foreign = await listDeletions(false, '/cfg');
   expect(foreign.exitCode).toBe(0);
-  expect(foreign.out).toMatch(/\/cfg .*log\.1 may be foreign \[inferred\]/);
+  expect(foreign.out).toMatch(/\/cfg .*log\.1 may be from another server or ensemble \[inferred\]/);
   expect(foreign.err).toMatch(/^warning: log\.1 \(0x1 to 0x4\) .*cversion.*log\.100000001.*\[inferred\]\n/);
   expect(foreign.err).not.toContain('zooscope copy');
   expect(JSON.parse((await listDeletions(true, '/cfg')).out)).toMatchObject({

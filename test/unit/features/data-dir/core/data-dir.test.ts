@@ -168,9 +168,9 @@ it('replay stops at a log gap, and a tree after the gap is partial', async () =>
     starts: false,
     whole: { zxid: 0x800n, lost: 0x300 },
   });
-  await expect(rebuildTreeAtZxid(dir, 0x880n, cancelOptions)).rejects.toThrow('the last before it is 0x800');
+  await expect(rebuildTreeAtZxid(dir, 0x880n, cancelOptions)).rejects.toThrow('The closest earlier zxid is 0x800');
   const afterGap = await rebuildTreeAtZxid(dir, 0xa00n, cancelOptions);
-  expect(() => createDataDirFiles(afterGap)).toThrow('no snapshot leads to 0xa00');
+  expect(() => createDataDirFiles(afterGap)).toThrow('no snapshot is available for zxid 0xa00');
   expect(await inspectDataDir(await openWithout(/log\.101/), cancelOptions)).toMatchObject({
     starts: true,
     problems: [{ code: 'gap', fatal: false }],

@@ -164,7 +164,7 @@ test('zooscope log names a skipped file on standard error and in its JSON', asyn
   const lines = out.trim().split('\n');
   expect([exitCode, lines.length]).toEqual([0, 48]);
   expect(JSON.parse(lines[0] ?? '')).toMatchObject({ zxid: '0x100000001', skipped: [{ name: 'log.100000005' }] });
-  expect(err).toMatch(/^Skipped log\.100000005: .*another ensemble.*\[inferred\]\n$/);
+  expect(err).toMatch(/^Skipped log\.100000005, .*another ensemble.*\[inferred\]\n$/);
 });
 
 test.each([

@@ -46,7 +46,7 @@ test.each(DATA_DIR_DAMAGE_CASES)('$title: $expected', async ({ damage, expected 
 test('a known jute.maxbuffer settles the verdict on a large record', async () => {
   files.append({ type: -11, paths: [`/${'e'.repeat(2_400_000)}`] });
   expect(formatDataDirInspection(await inspect(), [])).toMatch(
-    /missing\. \[inferred\]\nerror: .*-Djute\.maxbuffer=24000\d\d /,
+    /missing data\. \[inferred\]\nerror: .*-Djute\.maxbuffer=24000\d\d /,
   );
   expect(summarizeDataDirInspection(await inspect(files.dataDir, 1_048_575))).toBe(
     'fails confirmed tooLarge > repairedCopy',
@@ -64,7 +64,7 @@ test('a record of 1.5 MB is flagged only if 3.4 may have written the files', asy
 test('an incomplete set of files gives an unknown verdict, and no advice to discard data', async () => {
   const single = await inspect(files.pathOf(FIXTURE_TXN_LOG_NAMES[1]));
   expect(summarizeDataDirInspection(single)).toBe('fails unknown snapshotsElsewhere');
-  expect(formatDataDirInspection(single, [])).toMatch(/^It is unknown whether a server starts.*\nnote: /);
+  expect(formatDataDirInspection(single, [])).toMatch(/^Cannot determine whether a server can start.*\nnote: /);
   expect(formatRecommendedDataDirRepairs(single)).toBe('');
 
   files.remove(FIXTURE_TXN_LOG_NAMES[0]);

@@ -173,13 +173,13 @@ describe('a usage error', () => {
     [['import', 'f', 'a'], /missing required argument 'path'/],
     [['import', 'f', 'a', '/x', 'y'], /too many arguments/],
     [['import', 'f', 'a', '/x', '--policy', 'ask'], /one of skip, unchanged, overwrite, stop/],
-    [['import', 'f', 'a', '/x', '--remove-extra'], /--remove-extra goes with --policy unchanged or overwrite/],
+    [['import', 'f', 'a', '/x', '--remove-extra'], /--remove-extra requires --policy overwrite or --policy unchanged/],
     [['copy', 'a', '/x', 'b', '/y', '--rate', '0'], /positive number/],
     [['copy', 'a', '/x', 'b', '/y', '--resume', '--anew'], /cannot be used with/],
     [['copy', 'a', '/x', 'b', '/y', '--timeout', 'x'], /number of seconds/],
-    [['delete', 'a', '/x'], /say --recursive/],
-    [['diff', 'f'], /Two sides are needed/],
-    [['diff', 'a', '/x', 'b', '/y', 'z'], /Two sides are needed/],
+    [['delete', 'a', '/x'], /requires --recursive/],
+    [['diff', 'f'], /requires two operands/],
+    [['diff', 'a', '/x', 'b', '/y', 'z'], /requires two operands/],
     [['diff', 'f', '/x', 'g', '/y/'], /must not end with \//],
     [['diff', 'f', 'g', '--resume'], /unknown option '--resume'/],
   ])('exits with code 2 and prints one line for %j', (argv, message) => {
@@ -203,7 +203,7 @@ test('the help of each transfer command lists the exit codes', () => {
     expect(parse([verb, '--help'])).toMatchObject({
       kind: 'end',
       exitCode: 0,
-      out: expect.stringMatching(/Exit codes: 0 all done/),
+      out: expect.stringMatching(/Exit codes: 0 (success|no differences)/),
     });
   }
 });

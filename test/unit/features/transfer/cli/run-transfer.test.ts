@@ -189,7 +189,7 @@ describe('the exit code', () => {
       onItems([leave, leave]);
       return createJobResult({ progress: progress({ counts: { ...NO_COUNTS, leave: 2 }, leftOut: { exists: 2 } }) });
     });
-    expect(result).toMatchObject({ code: 0, out: expect.stringContaining('left     /y/a/b  exists') });
+    expect(result).toMatchObject({ code: 0, out: expect.stringContaining('skipped  /y/a/b  exists') });
   });
 });
 
@@ -236,7 +236,7 @@ describe('a recursive delete', () => {
       print: () => undefined,
     };
     expect((await run(DELETE, () => createJobResult(), { terminal })).code).toBe(code);
-    expect(prompt).toContain('Type its name (old)');
+    expect(prompt).toContain("Type the znode's name (old)");
   });
 });
 
@@ -252,7 +252,10 @@ describe('an interrupted run', () => {
   };
 
   test('is resumed or restarted only with the matching flag', async () => {
-    expect(await run(COPY, stop)).toMatchObject({ code: 3, out: expect.stringContaining('--resume goes on') });
+    expect(await run(COPY, stop)).toMatchObject({
+      code: 3,
+      out: expect.stringContaining('run the same command with --resume'),
+    });
     expect(await run(COPY, () => createJobResult())).toMatchObject({
       code: 2,
       work: null,
@@ -289,7 +292,7 @@ describe('an interrupted run', () => {
     expect(await run([...COPY, '--no-acl'], () => createJobResult())).toMatchObject({ code: 0 });
     expect(await run(['move', 'a:1', '/x', 'b:2', '/y', '--resume'], () => createJobResult())).toMatchObject({
       code: 0,
-      err: expect.stringContaining('begins anew'),
+      err: expect.stringContaining('Starting from the beginning'),
     });
   });
 
@@ -318,7 +321,7 @@ describe('an interrupted run', () => {
     const result = await run(COPY, async () => {
       expect(await run(COPY, () => createJobResult())).toMatchObject({
         code: 2,
-        err: expect.stringContaining('running already'),
+        err: expect.stringContaining('already running'),
       });
       return createJobResult();
     });
@@ -343,7 +346,7 @@ test('the first signal cancels the job cleanly, and the second exits immediately
     code: 130,
     cancelled: 1,
     exits: [130],
-    err: expect.stringContaining('ending when what is under way is finished'),
+    err: expect.stringContaining('stopping after the outstanding requests complete'),
   });
   expect(readdirSync(join(home, 'transfers'))).toHaveLength(1);
 });
@@ -375,12 +378,12 @@ test('the report lists the failures and a summary', async () => {
 create   /y/a/b  aclMasked
 copy a:1 /x to b:2 /y: stopped
   12,345 nodes, 2.5 MB, in 1:01, 202/s
-  12,000 created, 344 left, 1 failed
-  left: 344 ephemeral
+  12,000 created, 344 skipped, 1 failed
+  skipped: 344 ephemeral
   read from zxid 0x1 to 0x10
-  2 nodes changed while being read: this is not the state of one moment
-  sessions lost on the way: 1
-  the same command with --resume goes on
+  2 nodes changed during the run, so the result is not a consistent snapshot
+  sessions expired during the run: 1
+  to continue, run the same command with --resume
 `);
 });
 
@@ -395,7 +398,7 @@ test('a dry run and a diff list every znode that differs', async () => {
     return createJobResult();
   };
   expect((await run([...COPY, '--dry-run'], runJob)).out).toContain(
-    'create   /y/a/b  3 bytes\nchange   /y/c  3 bytes  data, acl\nremove   /y  3 bytes  ttl\ncopy',
+    'create   /y/a/b  3 bytes\nupdate   /y/c  3 bytes  data, acl\ndelete   /y  3 bytes  ttl\ncopy',
   );
   expect((await run(['diff', 'f', 'a', '/x'], runJob)).out).toContain(
     'only in B  /a/b\ndiffers    /c  data, acl\nonly in A  /  ttl\ndiff A f, B a /x: done',
@@ -441,13 +444,13 @@ test('progress overwrites one line on a terminal, is sparse elsewhere, and is of
   };
   const onTerminal = await run(COPY, runJob, { columns: 60 });
   expect(
-    onTerminal.err.includes('cannot be undone\n\r1,234 nodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 left\u001b[K'),
+    onTerminal.err.includes('cannot be undone\n\r1,234 nodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 remaining\u001b[K'),
   ).toBe(true);
   expect(onTerminal.err).toContain('verifying');
   expect(onTerminal.err.endsWith('\r\u001b[K')).toBe(true);
   expect((await run(COPY, runJob)).err).toBe(
-    'zooscope: this copy is not recorded in History and cannot be undone\n' +
-      'zooscope: verifying, 1,234 nodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 left, waiting for the ensemble\n',
+    'zooscope: this copy is not recorded in Activity and cannot be undone\n' +
+      'zooscope: verifying, 1,234 nodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 remaining, waiting for the ensemble\n',
   );
   expect((await run([...COPY, '--quiet'], runJob, { columns: 80 })).err).not.toContain('nodes');
 });
@@ -466,10 +469,10 @@ describe('an unreachable ensemble', () => {
     const { code, err, out } = await run(['export', server, '/x', '-o', join(home, 'f')], unusedJob, shortTimeout);
     expect(code).toBe(3);
     expect(err).toBe(
-      `zooscope: waiting: ${refused}\nzooscope: ${server}: not reached within 4 s: no server answered; ${refused}\n`,
+      `zooscope: waiting: ${refused}\nzooscope: cannot connect to ${server} within 4 s: no server responded. Last error: ${refused}\n`,
     );
-    expect(out).toContain('no node was processed');
-    expect(out).not.toContain('not reached');
+    expect(out).toContain('no znodes were processed');
+    expect(out).not.toContain('cannot connect');
   }, 15_000);
 
   test('is identified as the first or the second ensemble', async () => {
