@@ -244,7 +244,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'CL
       /^2 .*Did you mean 'orders'/,
     );
     expect(await runExpectingFailure(['export', secureAddress, '/x', '-o', file, '--connection', 'orders'])).toMatch(
-      /^2 .*leave one of them out/,
+      /^2 .*Remove one of the two/,
     );
     expect(await runExpectingFailure(['serve', '--connection', 'paymnets'])).toMatch(
       /^1 .*Did you mean 'shop\/payments'/,

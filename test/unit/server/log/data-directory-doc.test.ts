@@ -172,9 +172,7 @@ async function getRecoveryError(snapshots: MemoryDisk, logs: MemoryDisk): Promis
 }
 
 describe('the documented recovery errors', () => {
-  const documented = rowsBelow('What is refused, and what to do').map(
-    ([quoted]) => extractCodeSpans(quoted)[0] as string,
-  );
+  const documented = rowsBelow('Startup errors').map(([quoted]) => extractCodeSpans(quoted)[0] as string);
   /** The server host reports the dataDir and myid errors before recovery starts, so they are excluded. */
   const recoveryErrors = documented.filter((quoted) => !/^dataDir=|myid/.test(quoted));
 

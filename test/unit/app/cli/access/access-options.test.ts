@@ -129,7 +129,7 @@ test.each([
     kind: 'end',
     exitCode: 2,
     err: expect.stringMatching(
-      /^zooscope: --connection stands in place of the connect string 'a:1': leave one of them out[^\n]*\n$/,
+      /^zooscope: --connection cannot be used with the connection string 'a:1'\. Remove one of the two[^\n]*\n$/,
     ),
   });
 });

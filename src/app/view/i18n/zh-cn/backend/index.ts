@@ -5,9 +5,9 @@ import { client } from './client.ts';
 import { connectionFile } from './connection-files.ts';
 import { connectionTest } from './connection-test.ts';
 import { exportFile } from './export-file.ts';
-import { job } from './jobs.ts';
 import { feed } from './feed.ts';
 import { file } from './files.ts';
+import { job } from './jobs.ts';
 import { kerberos } from './kerberos.ts';
 import { keyFile } from './key-files.ts';
 import { kubernetes } from './kubernetes.ts';
@@ -24,8 +24,10 @@ registerBackendTranslations(
   client,
   connectionFile,
   connectionTest,
+  exportFile,
   feed,
   file,
+  job,
   kerberos,
   keyFile,
   kubernetes,
@@ -38,4 +40,3 @@ registerBackendTranslations(
   syntax,
   tls,
 );
-registerBackendTranslations(exportFile, job);
