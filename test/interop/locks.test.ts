@@ -177,14 +177,17 @@ wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
       const all = await runCli(home, 'locks', group.connectString);
       // /jobs is not one of the well-known lock paths. The command still finds the locks there, because it scans this
       // small tree.
-      expect(all).toMatchObject({ code: 0, err: expect.stringMatching(/^deadlock: .* at \/jobs\/.*\[inferred\]\n$/) });
+      expect(all).toMatchObject({
+        code: 0,
+        err: expect.stringMatching(/^possible deadlock: .* on the locks \/jobs\/.*\[inferred\]\n$/),
+      });
       expect(all.out).toMatch(/^\/locks\/rw +read-write lock +a and 1 more +127\.0\.0\.1:\d+ +\d+ s +1 +\d+ s$/m);
       // Search the whole tree below a chroot.
       const jobs = await runCli(home, 'locks', `${group.connectString}/jobs`, '/', '--json');
       expect(jobs).toMatchObject({
         code: 0,
         err: expect.stringMatching(
-          /^going through 9 nodes below \/\n.*deadlock: . and . wait for each other at \/\w+\/1, \/\w+\/1 \[inferred\]$/ms,
+          /^scanning 9 znodes under \/\n.*deadlock: . and . are waiting for each other on the locks \/\w+\/1, \/\w+\/1 \[inferred\]$/ms,
         ),
       });
       const [orders, stock] = jobs.out
@@ -212,7 +215,7 @@ wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
       });
       const result = await runCli(home, 'locks', group.connectString, '/locks/rw');
       expect(result.out).toMatch(
-        /^\/locks\/rw: read-write lock\nPLACE .*\nhas it +a +read .*\nhas it +b +read .*\n1 +c +write /,
+        /^\/locks\/rw: read-write lock\nPOSITION .*\nholder +a +read .*\nholder +b +read .*\n1 +c +write /,
       );
       expect(await runCli(home, 'locks', group.connectString, '/nowhere')).toMatchObject({
         code: 1,

@@ -140,7 +140,7 @@ const RUNNERS: Readonly<Record<string, BlockRunner>> = {
   'json docs/writing-a-lens.md': createFileRunner(
     'home/lenses/canal.json',
     listCodeSpans('docs/writing-a-lens.md').find((span) => span.includes('--lens canal'))!,
-    /Nobody runs/,
+    /No server is running destination/,
   ),
   'json docs/sharing-connections.md': createFileRunner(
     'a.json',

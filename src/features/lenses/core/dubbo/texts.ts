@@ -14,7 +14,7 @@ export const DUBBO_LABELS = {
   overProtocol: ['{variant} over {protocol}', '{variant}（{protocol} 协议）'],
   partlyDisabled: ['disabled for some consumers', '对部分消费者禁用'],
   version: ['version {version}', '版本 {version}'],
-  versionInGroup: ['version {version} in group {group}', '分组 {group} 的版本 {version}'],
+  versionInGroup: ['version {version} in group {group}', '版本 {version}（分组 {group}）'],
   registered: ['registered', '已注册'],
   static: ['static', '静态注册'],
   disabled: ['disabled', '已禁用'],
@@ -188,7 +188,7 @@ export const DUBBO_FINDING_TEXTS = {
     title: ['Provider {address} has just restarted | {n} providers have just restarted', '{n} 个提供者刚刚重启'],
     text: [
       'The previous znode of {address} for {name} disappears when its session expires.',
-      '{address} 在 {name} 下的旧节点会在其会话过期后消失。',
+      '{address} 在 {name} 下的旧节点会在会话过期后消失。',
     ],
   },
   disabled: {

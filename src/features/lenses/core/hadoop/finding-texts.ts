@@ -176,7 +176,7 @@ export const HADOOP_FINDING_TEXTS = {
     confidence: 'inferred',
     title: [
       '{name} uses {size} in the state store | {names} each use up to {size} in the state store',
-      '{names} 在状态存储中占用多达 {size}',
+      '{names} 在状态存储中占用较大，单个最多 {size}',
     ],
     text: [
       'This size is close to the default limit of 1 MiB (yarn.resourcemanager.zk-max-znode-size.bytes). The stored application is not affected, but YARN rejects the submission of an application that exceeds the limit.',

@@ -11,7 +11,7 @@ export const HADOOP_LABELS = {
   recovering: ['A ResourceManager is loading the state store', 'ResourceManager 正在加载状态存储'],
   recoveryFails: ['No ResourceManager has loaded the state store', '没有 ResourceManager 成功加载状态存储'],
   activationFails: ['No ResourceManager has become active', '没有 ResourceManager 成功切换为 Active'],
-  takingOver: ['{who} is taking over', '{who} 正在接管'],
+  takingOver: ['{who} is becoming active', '{who} 正在切换为 Active'],
   since: ['{who}, elected {age} ago', '{who}，{age}前当选'],
   none: ['none', '无'],
   unknown: ['unknown', '未知'],

@@ -45,7 +45,7 @@ const FINDINGS = {
     tone: 'wrong',
     confidence: 'confirmed',
     title: [
-      'Members without data are “waiting for leader to bootstrap”',
+      'Members that have no data are stuck in the state “waiting for leader to bootstrap”',
       '没有数据的成员处于“waiting for leader to bootstrap”状态',
     ],
     text: [
@@ -133,7 +133,7 @@ const FINDINGS = {
     confidence: 'confirmed',
     title: [
       '{names} runs as a primary without the leader lock | {names} run as primaries without the leader lock',
-      '{names} 未持有 leader 锁，却以主库身份运行',
+      '{names} 未持有 Leader 锁，却以主库身份运行',
     ],
     text: [
       'Writes to {name} do not reach the leader and will be lost. Do not let clients connect to {name}. Patroni demotes this member unless the cluster is paused.',

@@ -168,7 +168,7 @@ export const SOLR_FINDING_TEXTS = {
   longQueue: {
     tone: 'risky',
     confidence: 'confirmed',
-    title: ['{count} messages are waiting in the Overseer queue', '{count} 条消息在等待 overseer 处理'],
+    title: ['{count} messages are waiting in the Overseer queue', 'Overseer 队列积压了 {count} 条消息'],
     text: [
       'The Overseer has a backlog in {path}, so state changes or Collections API requests are delayed.',
       'Overseer 队列 {path} 有积压，状态变更或 Collections API 请求会延迟处理。',

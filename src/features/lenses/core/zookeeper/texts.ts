@@ -70,7 +70,7 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
   nearLimit: {
     tone: 'risky',
     confidence: 'confirmed',
-    title: ['{names} is close to its quota limit', '{names} 的配额即将用尽'],
+    title: ['The quota of {names} has almost been reached', '{names} 的配额即将用尽'],
     text: ['{name} uses {use}.', '{name} 已使用 {use}。'],
   },
   orphanQuota: {
