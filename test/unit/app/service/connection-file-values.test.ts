@@ -7,7 +7,11 @@ test('a connection with a misspelled environment is refused, and the note lists 
     {
       name: 'orders',
       settings: null,
-      notes: ['the setting environment must be one of: production, staging, development, local'],
+      notes: [
+        expect.objectContaining({
+          text: 'the setting environment must be one of: production, staging, development, local',
+        }),
+      ],
     },
   ]);
 });

@@ -50,7 +50,7 @@ test('a PrettyZoo import reads tunnel targets and older entries, and an invalid 
       },
       {
         passwords: 2,
-        notes: [expect.stringContaining('/home/ann/.ssh/orders')],
+        notes: [{ text: expect.stringContaining('/home/ann/.ssh/orders') }],
         draft: {
           connectString: 'zk-1.orders.test:2181',
           environment: 'production',
@@ -140,7 +140,7 @@ describe('a ZooNavigator import', () => {
   test('omits credentials that would make the server close the session', () => {
     const text = 'CONNECTION_A_CONN=a:2181\nCONNECTION_A_AUTH_1_SCHEME=sasl\nCONNECTION_A_AUTH_1_ID=user@EXAMPLE.COM';
     expect(plan(text).entries).toMatchObject([
-      { notes: [expect.stringContaining('scheme sasl')], draft: { auth: [] } },
+      { notes: [{ text: expect.stringContaining('sasl credentials') }], draft: { auth: [] } },
     ]);
   });
 
@@ -168,7 +168,7 @@ test.each(SAMPLES)('%s never leaks a password in a message when it is truncated 
   const collectMessages = (content: string): string => {
     try {
       return plan(content)
-        .entries.flatMap(({ notes }) => notes)
+        .entries.flatMap(({ notes }) => notes.map(({ text }) => text))
         .join();
     } catch (error) {
       if (error instanceof UsageError) return error.message;
@@ -184,7 +184,7 @@ test.each(SAMPLES)('%s never leaks a password in a message when it is truncated 
 test('an import skips connections that are already saved, and numbers duplicate names', () => {
   const saved = [createProfile({ connectString: 'localhost:2181' })];
   expect(plan(readSample('prettyZoo.cfg'), saved).entries.slice(0, 2)).toMatchObject([
-    { state: 'saved', notes: ['already saved as orders'] },
+    { state: 'saved', notes: [{ text: 'already saved as orders' }] },
     { draft: { name: 'orders (2)' } },
   ]);
 });
@@ -230,7 +230,7 @@ test('a team file contains the shared settings, but no secrets, ids or home path
 test.each(
   [
     ['tickTime=2000', 'no connections were found'],
-    ['{"servers":[]}', 'this file of PrettyZoo has no connections'],
+    ['{"servers":[]}', 'the PrettyZoo file contains no connections'],
     ['{"format":"zooscope-connections","version":2}', 'Update Zooscope'],
     [`hosts=${'a:1 '.repeat(1_001)}`, 'limit of 1000 connections'],
     [' '.repeat(2 ** 21 + 1), 'limit of 2097152 bytes'],

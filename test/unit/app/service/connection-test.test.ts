@@ -81,7 +81,7 @@ describe('the connection test', () => {
 
   test.each([
     ['refuse', 'SocketFailed', 'connection refused'],
-    ['silent', 'SocketTimeout', 'in 1000 ms'],
+    ['silent', 'SocketTimeout', 'after 1000 ms'],
   ] as const)('fails at the socket step when the socket\'s behaviour is "%s"', async (behaviour, code, message) => {
     const h = createServiceHarness();
     h.sockets.set('zk1:2181', behaviour);

@@ -39,7 +39,7 @@ describe('finding a profile by name', () => {
     ['ORDERS', /several/],
     ['paymnets', /Did you mean 'shop\/payments' \(127\.0\.0\.1:2181\) or 'bank\/payments'/],
     ['order', /Did you mean 'Orders'/],
-    ['something else', /there are 'Orders'/],
+    ['something else', /Saved connections: 'Orders'/],
   ])('rejects %j and lists the candidates', (name, message) => {
     expect(() => getProfileByName(saved, name)).toThrow(message);
   });

@@ -52,7 +52,10 @@ describe('importing a manually written connection', () => {
 
   test('skipping a production entry warns that the existing saved connection is not marked as production', () => {
     const entry = importEntry({ environment: 'production' }, [createProfile({ connectString: 'zk1:2181' })]);
-    expect(entry?.notes).toEqual(['already saved as a', expect.stringContaining('not marked as production')]);
+    expect(entry?.notes.map(({ text }) => text)).toEqual([
+      'already saved as a',
+      expect.stringContaining('not marked as production'),
+    ]);
   });
 });
 

@@ -230,7 +230,7 @@ describe('the vault with a passphrase', () => {
     const vault = open({ readPassphrase: () => Promise.resolve('other'), logger: { log } });
     answerPrompts(vault, 'first');
     expect(await vault.get('a')).toBe('x');
-    expect(log).toHaveBeenCalledWith('warn', expect.stringContaining('environment'));
+    expect(log).toHaveBeenCalledWith('warn', expect.stringContaining('ZOOSCOPE_PASSPHRASE'));
   });
 
   test('chooses passphrase storage for a new vault if the environment provides a passphrase', async () => {

@@ -177,7 +177,7 @@ test('every command that takes a connect string has the access options', () => {
     'du',
     'lens',
     'check',
-    'watch',
+    'monitor',
   ]);
   for (const option of [
     '--tls',

@@ -26,7 +26,7 @@ test('the source and the target can have separate Kerberos and Kubernetes option
 test.each([
   [['--kerberos', '--sasl', 'ann'], '--sasl cannot be combined with'],
   [['--kubernetes', '--ssh', 'bastion'], '--ssh cannot be combined with'],
-  [['--kube-context', ''], '--kube-context is empty'],
+  [['--kube-context', ''], '--kube-context must not be empty'],
   [['--kube-namespace', 'Orders'], 'lowercase letters'],
   [['--server-principal', 'zk/a b'], 'SERVICE[/HOST][@REALM]'],
 ])('the options %j are rejected with a usage error', (options, message) => {
