@@ -15,7 +15,7 @@ const capitalise = (text: string): string => text.replace(/^./, (first) => first
 
 /** Escapes the characters that Markdown would interpret, and turns the names of manual pages into links. */
 const toMarkdown = (text: string): string =>
-  text.replace(/[\\<*[$]|(?<!\w)_/g, '\\$&').replace(/docs\/([\w/-]+\.md)(#[\w-]+)?/g, '[$1](../../$1$2)');
+  text.replace(/[\\<*[$]|(?<!\w)_/g, '\\$&').replace(/docs\/([\w/-]+\.md)(#[\w-]+)?/g, '[$&](../../$1$2)');
 
 function renderTable(heading: string, rows: readonly Row[], renderTerm = (term: string) => `\`${term}\``): string {
   const lines = rows.map(({ term, description }) =>
@@ -27,9 +27,14 @@ function renderTable(heading: string, rows: readonly Row[], renderTerm = (term: 
 /** Groups the shared options by the heading under which the help lists them. */
 function findSharedOptions(commands: readonly CommandHelp[]): HelpList[] {
   const lists = commands.flatMap((command) => command.lists);
-  const keys = lists.flatMap(({ rows }) => rows.map(getRowKey));
+  const options = lists.flatMap(({ rows }) => rows).filter(({ term }) => term.startsWith('-'));
+  const countUses = (row: Row): number => options.filter((each) => getRowKey(each) === getRowKey(row)).length;
+  // If commands describe one flag in different ways, only the most common description is shared.
+  const mostCommon = new Map(
+    options.toSorted((a, b) => countUses(a) - countUses(b)).map((row) => [getFlag(row), getRowKey(row)]),
+  );
   const isShared = (row: Row): boolean =>
-    row.term.startsWith('-') && keys.filter((key) => key === getRowKey(row)).length >= MIN_COMMANDS_FOR_SHARED_OPTION;
+    mostCommon.get(getFlag(row)) === getRowKey(row) && countUses(row) >= MIN_COMMANDS_FOR_SHARED_OPTION;
   return [...new Set(lists.map(({ heading }) => heading))]
     .map((heading) => {
       const rows = lists.filter((list) => list.heading === heading).flatMap((list) => list.rows.filter(isShared));
@@ -39,6 +44,8 @@ function findSharedOptions(commands: readonly CommandHelp[]): HelpList[] {
 }
 
 function renderList({ heading, rows: allRows }: HelpList, sharedLists: readonly HelpList[]): string[] {
+  if (allRows.every(({ description }) => description === ''))
+    return [`${heading}:`, `\`\`\`text\n${allRows.map(({ term }) => term).join('\n')}\n\`\`\``];
   const sharedKeys = sharedLists.find((list) => list.heading === heading)?.rows.map(getRowKey) ?? [];
   const link = `${SHARED_PAGE}#${heading.toLowerCase().replaceAll(' ', '-')}`;
   if (heading !== 'Options' && allRows.map(getRowKey).join() === sharedKeys.join())

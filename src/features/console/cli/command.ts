@@ -123,7 +123,9 @@ export function addShellSubcommand(
   env: EnvironmentVariables,
 ): void {
   const sh = program
-    .command('sh [connect] [command...]')
+    .command('sh')
+    .argument('[connect]', `connection string or data directory (default: ${DEFAULT_CONNECT})`)
+    .argument('[command...]', 'a console command to run (default: read commands from standard input)')
     .description('run zkCli and zk_shell commands, interactively or from a script')
     .addHelpText('after', HELP_FOOTER);
   addHelpExamples(sh, EXAMPLES);
