@@ -149,14 +149,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'CL
       expect(await run([verb, connectString])).toMatchObject({
         code: 1,
         out: '',
-        err: expect.stringContaining('demand a login: say --sasl'),
+        err: expect.stringContaining('require authentication. Use --sasl'),
       });
     const wrong = { ZOOSCOPE_SASL_PASSWORD: 'another' };
     expect(await runExpectingFailure(['du', connectString, '--sasl', 'ann'], wrong)).toContain(
-      'zooscope: the login failed: ',
+      'zooscope: authentication failed: ',
     );
     expect(await runExpectingFailure(['sh', '--sasl', 'ann', connectString, 'ls', '/'], wrong)).toContain(
-      'The login failed: ',
+      'Authentication failed: ',
     );
   });
 
@@ -277,7 +277,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'CL
         ['SASL user ann', SASL_PASSWORD],
         ['password for .*pem', KEY_PASSWORD],
         ['Enter passphrase for key', 'wrong'],
-        ['not accepted', BASTION_KEY_PASSPHRASE],
+        ['Try again', BASTION_KEY_PASSPHRASE],
       ],
       ['diff', secureAddress, '/zookeeper', secureAddress, '/zookeeper', ...options],
     );

@@ -16,6 +16,7 @@ const EXCEPTIONS: readonly { files: RegExp; phrase: RegExp; reason: string }[] =
   { files: /./, phrase: /\bNode(\.js)?\b(?! (does|already|history))/g, reason: 'the JavaScript runtime' },
   { files: /lenses/, phrase: /\b(Solr|live) nodes?\b|\bNODE\b/g, reason: "Solr's term for its servers" },
   { files: /lenses/, phrase: /"nodes"/g, reason: 'a field of lens files' },
+  { files: /console/, phrase: /\bNode (does not exist|already exists)/g, reason: "zkCli's messages" },
 ];
 
 const avoided = readMarkdownTokens('TERMINOLOGY.md', 'table')

@@ -28,6 +28,7 @@ export const DEPRECATED_OPTIONS: readonly DeprecatedOption[] = [
     current: '--jute-maxbuffer',
     commands: [...RESUMABLE_COMMANDS, 'diff', 'check', 'monitor', 'rules'],
   },
+  { deprecated: '--story', current: '--timeline', commands: ['lab'] },
 ];
 
 /** For each option, maps its deprecated values to their replacements. */

@@ -11,7 +11,7 @@ interface LabOptions {
   readonly json?: boolean;
   readonly junit?: string;
   readonly events?: string;
-  readonly story?: boolean;
+  readonly timeline?: boolean;
 }
 
 export interface LabCommand extends LabOptions {
@@ -58,7 +58,7 @@ export function addLabCommand(program: Command, onParsed: (command: LabCommand) 
       ),
     )
     .option('--zookeeper <folder>', 'Apache ZooKeeper installation directory (default: auto-detect)')
-    .option('--story', 'print the full event timeline, even if all steps pass')
+    .option('--timeline', 'print the full event timeline, even if all steps pass')
     .option('--json', 'print the report as JSON')
     .option('--junit <file>', 'write the report to a file as JUnit XML')
     .option('--events <file>', 'write the events to a file as JSON Lines')

@@ -166,8 +166,8 @@ async function runAndReport(
     story: timeline.map((line) => ({ ms: line.ms, text: line.text })),
   };
   const crashed = events.some(({ kind }) => kind === 'crashed');
-  const shown = command.story === true || crashed ? timeline : ok ? [] : trimTimelineForFailureReport(timeline);
-  const heading = shown === timeline ? 'Timeline' : 'Recent events (use --story for the full timeline)';
+  const shown = command.timeline === true || crashed ? timeline : ok ? [] : trimTimelineForFailureReport(timeline);
+  const heading = shown === timeline ? 'Timeline' : 'Recent events (use --timeline for the full timeline)';
   // Escape everything outside printable ASCII. Terminal output passes through a filter for control characters, which
   // would otherwise change values in the JSON.
   const json = JSON.stringify(report).replace(

@@ -216,8 +216,8 @@ test.each([
   [['copy', '/x', '--connection', 'o'], /missing required argument 'to-connect'/],
   [['export', 'a', '/x', '/y', '-o', 'f', '--connection', 'o'], /too many arguments/],
   [['export', 'a', '/x', '-o', 'f', '--tls-from'], /unknown option '--tls-from'/],
-  [['serve', '--tls'], /go with --connect/],
-  [['serve', '--connect', 'a', '--connection', 'o'], /in place of --connect/],
+  [['serve', '--tls'], /require --connect/],
+  [['serve', '--connect', 'a', '--connection', 'o'], /and --connect cannot be combined/],
 ])('a usage error exits with code 2: %j', (argv, err) => {
   expect(parse(...argv)).toMatchObject({ kind: 'end', exitCode: 2, err: expect.stringMatching(err) });
 });
