@@ -65,7 +65,7 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope ensemble --exec': { says: /\[zookeeper\]/ },
   'npx --no zooscope ensemble': { says: /\[zookeeper\]/ },
   'HOSTS=$(zooscope ensemble --detach': { says: /\[zookeeper\]/ },
-  'zooscope demo 127.0.0.1:2181': { stays: true, says: /Small clients live/ },
+  'zooscope demo 127.0.0.1:2181': { stays: true, says: /Sample clients are running/ },
   'zooscope server --events events.ndjson': { stays: true, says: /serving on/, check: 'grep started events.ndjson' },
   'zooscope server --events tcp:9000': { stays: true, says: /serving on/ },
   "curl -H 'Authorization: digest super:secret' http://localhost:8080": { check: 'head -c 4 snapshot', says: /ZKSN/ },
