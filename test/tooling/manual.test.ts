@@ -34,7 +34,7 @@ const listAnchors = (page: string): string[] =>
   readMarkdownTokens(page, 'heading').map(({ text }) =>
     text
       .toLowerCase()
-      .replace(/[^\w -]/g, '')
+      .replace(/[^\p{L}\p{N} _-]/gu, '')
       .replaceAll(' ', '-'),
   );
 
@@ -56,7 +56,11 @@ test('every relative link points to an existing file and heading', () => {
 
 test('the table of contents lists every page, directly or through the command reference', () => {
   const listed = ['docs/README.md', `${GENERATED_PAGES_FOLDER}/README.md`].flatMap(listLinks).map(({ file }) => file);
-  expect(MANUAL_PAGES.filter((page) => !listed.includes(page))).toEqual(['README.md', 'docs/README.md']);
+  expect(MANUAL_PAGES.filter((page) => !listed.includes(page))).toEqual([
+    'README.md',
+    'README.zh-CN.md',
+    'docs/README.md',
+  ]);
 });
 
 test('every code block has a language, every example command has an expectation, and no expectation is unused', () => {

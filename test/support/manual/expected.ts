@@ -41,6 +41,10 @@ const KERBEROS: SkippedManualCommand = {
   why: 'the embedded server has no Kerberos',
   by: 'test/interop/kerberos.test.ts',
 };
+const ON_APACHE: SkippedManualCommand = {
+  why: "it needs Apache's server in the state that the guide describes",
+  by: 'test/interop/troubleshooting-guides.test.ts',
+};
 
 export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandExpectation | SkippedManualCommand>> = {
   'npm ci': { why: 'it replaces the packages under the tests', by: '.ci/run' },
@@ -52,6 +56,14 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
     why: 'the tests have no container engine',
     by: 'test/unit/app/service/connection-files.test.ts',
   },
+  "printf 'super:": ON_APACHE,
+  'export ZOOSCOPE_AUTH=digest:super': ON_APACHE,
+  'zooscope sh prod-zk': ON_APACHE,
+  'zooscope du prod-zk': ON_APACHE,
+  'zooscope who prod-zk': ON_APACHE,
+  'zooscope export prod-zk': ON_APACHE,
+  'zooscope delete prod-zk': ON_APACHE,
+  'zooscope inspect /etc/zk/': ON_APACHE,
   'kinit anna': KERBEROS,
   'zooscope du zk1.example.com': KERBEROS,
   'zooscope export zk1.example.com': KERBEROS,
