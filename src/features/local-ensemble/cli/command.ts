@@ -104,7 +104,7 @@ export function addEnsembleCommand(program: Command, onParsed: (command: Ensembl
     ['Run three servers on ports 2181 to 2183', 'zooscope ensemble'],
     ['Run tests against a temporary ensemble', 'zooscope ensemble --exec "npm test"'],
     ['Start an ensemble in the background', 'zooscope ensemble --detach --dir ./zk'],
-    ['Stop that ensemble', 'zooscope ensemble --stop --dir ./zk'],
+    ['Stop the ensemble that is running in ./zk', 'zooscope ensemble --stop --dir ./zk'],
   ]);
   command.action(() => {
     const options = command.opts<RawOptions>();
