@@ -83,7 +83,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
     await captureScreenshotVariants(app, page, 'status-paused-overview');
     const cluster = await openClusterView(page);
     await getClusterServerRow(page, paused.connectString)
-      .getByText('It accepts connections but does not reply.')
+      .getByText('The server accepts connections but does not reply.')
       .waitFor();
     await getStatusLine(page).getByText(sentence).waitFor();
     await cluster.getByText(sentence).waitFor();

@@ -76,7 +76,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
       page.getByRole('menuitem', { name: 'Paths, one per line' }).click(),
     ]);
     expect(readFileSync(await download.path(), 'utf8')).toBe(`${PATHS.join('\n')}\n`);
-    await search.getByRole('checkbox', { name: 'Choose all' }).click();
+    await search.getByRole('checkbox', { name: 'Select all' }).click();
     await captureScreenshotVariants(app, page, 'search-results');
     expect(await findAxeViolations(page)).toEqual([]);
 
@@ -88,20 +88,20 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await captureScreenshotVariants(app, page, 'search-delete');
     await dialog.getByRole('button', { name: 'Cancel' }).click();
     await search.getByRole('button', { name: 'Change values…' }).click();
-    await dialog.getByRole('radio', { name: 'Set a property' }).click();
+    await dialog.getByRole('radio', { name: 'Set property' }).click();
     await dialog.getByLabel('Key, such as').fill('db.host');
     await dialog.getByLabel('New value').fill('db-8');
-    const confirmButton = dialog.getByRole('button', { name: 'Change 30 nodes' });
+    const confirmButton = dialog.getByRole('button', { name: 'Change 30 znodes' });
     expect(await confirmButton.isDisabled()).toBe(true);
     await dialog.getByLabel('Type “orders” to confirm').fill('orders');
     const before = PATHS.map((_, index) => (index === 11 ? `${ORIGINAL_VALUE}pool = 9\r\n` : ORIGINAL_VALUE));
     await suite.other.set(PATHS[11]!, before[11]!);
     await confirmButton.click();
-    await dialog.getByText('1 node was changed since it was shown').waitFor();
+    await dialog.getByText('1 znode changed after the preview').waitFor();
     expect(await readValues(PATHS)).toEqual(before);
     await captureScreenshotVariants(app, page, 'search-change');
     await confirmButton.click();
-    await getToast(page, 'Changed 30 nodes').waitFor();
+    await getToast(page, 'Changed 30 znodes').waitFor();
     await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).click();
     expect(await readValues(PATHS)).toEqual(before.map((value) => value.replace('db-7', 'db-8')));
     expect(await suite.other.run('result = len({zk.exists(path).mzxid for path in args})', PATHS)).toBe(1);
@@ -119,27 +119,27 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await page.getByRole('option', { name: 'Toggle favourite' }).click();
     await getTreeRow(page, '/blobs/b.json').click({ modifiers: ['ControlOrMeta'] });
     await clickTreeRowMenuItem(page, '/blobs/b.json', 'Change values…');
-    await dialog.getByRole('radio', { name: 'Set a JSON field' }).click();
+    await dialog.getByRole('radio', { name: 'Set JSON field' }).click();
     await dialog.getByLabel('Field, such as').fill('port');
     await dialog.getByLabel('New value').fill('2');
-    await dialog.getByRole('button', { name: 'Change 2 nodes' }).click();
+    await dialog.getByRole('button', { name: 'Change 2 znodes' }).click();
     await dialog.waitFor({ state: 'detached' });
     expect(await readValues(['/blobs/a.json', '/blobs/b.json'])).toEqual(['{"port": 2}', '{"port":2}']);
     await page
-      .getByRole('toolbar', { name: /chosen rows/ })
+      .getByRole('toolbar', { name: /selected rows/ })
       .getByRole('button', { name: 'More actions' })
       .click();
     await page.getByRole('menuitem', { name: 'Set ACL…' }).click();
     await dialog.getByRole('checkbox', { name: /write/i }).click();
     await captureScreenshotVariants(app, page, 'many-acl');
-    await dialog.getByRole('button', { name: 'Change 2 nodes' }).click();
+    await dialog.getByRole('button', { name: 'Change 2 znodes' }).click();
     await dialog.waitFor({ state: 'detached' });
     expect((await suite.other.getAcl('/blobs/b.json')).acl).toMatchObject([{ perms: 29 }]);
     await clickTreeRowMenuItem(page, '/blobs/b.json', 'Change values…');
     await dialog.getByLabel('Find').fill('port');
-    await dialog.getByRole('button', { name: 'Change 2 nodes' }).click();
-    await dialog.getByText('1 node was refused and is left out').waitFor();
-    await dialog.getByRole('button', { name: 'Change 1 node' }).waitFor();
+    await dialog.getByRole('button', { name: 'Change 2 znodes' }).click();
+    await dialog.getByText('The server rejected the change to 1 znode').waitFor();
+    await dialog.getByRole('button', { name: 'Change 1 znode' }).waitFor();
     await captureScreenshotVariants(app, page, 'many-refused');
     await dialog.getByRole('button', { name: 'Cancel' }).click();
     await dialog.waitFor({ state: 'detached' });
@@ -171,10 +171,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await space.getByRole('button', { name: '/blobs', exact: true }).click();
     await captureScreenshotVariants(app, page, 'space');
     await space.getByRole('button', { name: 'Quota of /blobs…' }).click();
-    await dialog.getByLabel('Bytes, hard limit').fill('1 MB');
+    await dialog.getByLabel('Hard limit (bytes)').fill('1 MB');
     await captureScreenshotVariants(app, page, 'quota');
     await dialog.getByRole('button', { name: 'Save' }).click();
-    await space.getByText('900 kB of 1 MB, hard').waitFor();
+    await space.getByText('900 kB of 1 MB (hard limit)').waitFor();
     await space
       .getByRole('row', { name: /^\/blobs/ })
       .getByRole('button', { name: 'Drill down' })

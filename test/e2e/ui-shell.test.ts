@@ -209,7 +209,7 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     const english = await page
       .locator('main')
       .evaluate((main) => (main as HTMLElement).innerText.match(/[A-Za-z]{3,} [a-z]{3,}/g) ?? []);
-    expect(english.filter((words) => !/Local ensemble|Apache ZooKeeper/.test(words))).toEqual([]);
+    expect(english.filter((words) => !/Apache ZooKeeper/.test(words))).toEqual([]);
     await page.getByRole('button', { name: '设置' }).click();
     await page.getByRole('menuitemcheckbox', { name: 'English' }).click();
     await page.getByRole('heading', { name: 'Local servers' }).waitFor();
