@@ -168,7 +168,10 @@ it('shows what accounts for the znodes (ClickHouse/ClickHouse#54968)', async () 
   );
   expect(says['manyPartitions']).toMatch(/has 1,101 partitions.*per month/);
   expect(says['manyParts']).toContain('default.events (ch1) has 10,002 data parts');
-  expect(answers[2]).toMatchObject({ answer: expect.stringContaining('default.events: 11,109'), path: EVENTS });
+  expect(answers[2]).toMatchObject({
+    answer: expect.stringContaining('default.events, with 11,109 znodes'),
+    path: EVENTS,
+  });
 });
 
 it('reports a mutation that is unfinished after a day, without advising to kill it', async () => {
