@@ -75,5 +75,5 @@ test('a listener that throws does not prevent other listeners from being called'
   await flushPromises();
   link.reply(1, 1n, 0);
   expect(notified).toEqual(['stateChanges', 'watchEvents', 'requests']);
-  expect(logs.filter((line) => line === 'error a listener threw')).toHaveLength(3);
+  expect(logs.filter((line) => line === 'error an event listener threw an error')).toHaveLength(3);
 });
