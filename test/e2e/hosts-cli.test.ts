@@ -151,7 +151,7 @@ describe('serve', () => {
     await waitForUrl(first);
     const same = start(['serve', '--port', '0']);
     expect(await same.ended).toBe(1);
-    expect(same.err()).toMatch(/^zooscope: Zooscope is already running on [^\n]+\n$/);
+    expect(same.err()).toMatch(/^zooscope: Zooscope is already running with the data folder [^\n]+\n$/);
     const other = spawnCli(join(home, 'other'), ['serve', '--port', String(port)]);
     runs.push(other);
     expect(await other.ended).toBe(1);

@@ -119,7 +119,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     const copyDialog = page.getByRole('dialog', { name: 'Copy plan' });
     await copyDialog.getByRole('combobox', { name: 'Path' }).fill('/onto');
     await copyDialog.getByRole('button', { name: 'Preview' }).click();
-    await copyDialog.getByText('/onto/features is there already, and its data differs.').waitFor();
+    await copyDialog.getByText('/onto/features already exists with different data.').waitFor();
     await copyDialog.getByText('already exists with different data').waitFor();
     expect(await copyDialog.getByRole('button', { name: 'Copy 21 znodes' }).isDisabled()).toBe(true);
     await captureScreenshotVariants(app, page, 'transfer-preview-stops');
@@ -132,7 +132,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     await copyDialog.getByRole('button', { name: 'Copy 63 znodes' }).waitFor();
     await suite.other.create('/onto/features', 'theirs');
     await copyDialog.getByRole('button', { name: 'Copy 63 znodes' }).click();
-    await getJobTab(page, 'Copy').getByText('/onto/features is there already, and its data differs.').waitFor();
+    await getJobTab(page, 'Copy').getByText('/onto/features already exists with different data.').waitFor();
     await captureScreenshotVariants(app, page, 'transfer-stopped');
     expect(await readValue('/onto/features')).toBe('theirs');
     await getJobTab(page, 'Copy').getByRole('button', { name: 'Skip conflicts…' }).click();

@@ -71,7 +71,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
   test('rejected credentials are reported in the workbench and in the connection test', async () => {
     const auth = [{ id: null, scheme: 'nosuchscheme', user: '', secret: 'x' }];
     const { page } = await suite.open(undefined, { auth });
-    const alert = page.getByRole('alert').filter({ hasText: 'The server refused the credentials' });
+    const alert = page.getByRole('alert').filter({ hasText: 'Authentication failed (AuthFailed)' });
     await alert.waitFor();
     await captureScreenshot(page, 'trouble-auth-failed');
     await alert.getByRole('button', { name: 'Edit connection…' }).click();
@@ -94,8 +94,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
     await dialog.getByRole('button', { name: 'Test' }).click();
     await dialog.getByText(/^Connection failed at step/).waitFor();
     const region = dialog.getByRole('region', { name: 'Test' });
-    expect(await region.getByText('The host name is not known').count()).toBe(1);
-    expect(await region.getByText('Nothing answers at this address').count()).toBe(1);
+    expect(await region.getByText('Host name not found').count()).toBe(1);
+    expect(await region.getByText('Cannot connect to this address').count()).toBe(1);
     await captureScreenshot(page, 'trouble-unreachable-test');
   });
 

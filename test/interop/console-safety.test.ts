@@ -115,7 +115,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
       await main.ok('sync /');
       proxy.cut();
       await proxy.heal();
-      expect((await reading).error).toMatch(/^the connection was lost(?!.*write)/);
+      expect((await reading).error).toMatch(/^connection lost(?!.*write)/);
     } finally {
       await proxy.close();
     }
