@@ -1,7 +1,9 @@
 /** Tests the UI in Chinese, in the dark theme, and without a mouse. */
 
+import { once } from 'node:events';
+import { createServer, type AddressInfo } from 'node:net';
 import type { Page } from 'playwright-core';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { englishMessages, chineseMessages } from '../support/messages.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { isSoakTestRun } from '../support/soak.ts';
@@ -112,6 +114,20 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
     await retryUntilPasses(async () =>
       expect(await page.evaluate(() => document.documentElement.dataset['theme'])).toBe('dark'),
     );
+  });
+
+  test('a connection error from the backend is shown in Chinese', async () => {
+    const server = createServer((socket) =>
+      socket
+        .on('error', () => undefined)
+        .resume()
+        .end(),
+    );
+    onTestFinished(() => void server.close());
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const { page } = await suite.open(address, {}, { language: 'zh-CN' });
+    await page.getByText(`${address}：服务器关闭了连接`).first().waitFor();
   });
 
   test.each(['light', 'dark'] as const)(

@@ -1,22 +1,29 @@
 /** Converts file system errors to messages for the user. */
 
-import { joinMessages, type MessageText } from '../../core/base/keyed-message.ts';
-import { getErrorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
+import { getSystemErrorCode } from '../../core/base/error-info.ts';
+import {
+  getErrorText,
+  joinMessages,
+  prefixMessage,
+  type KeyedMessage,
+  type MessageText,
+} from '../../core/base/keyed-message.ts';
+import { fileMessages } from '../../core/messages/files.ts';
 import { UsageError, type TranslatableMessage } from '../../core/model/errors.ts';
 
-const MESSAGES_BY_CODE: Readonly<Record<string, string>> = {
-  ENOSPC: 'the disk is full',
-  EDQUOT: 'the disk quota is used up',
-  EFBIG: 'longer than a file may be here',
-  EACCES: 'no right to it',
-  EPERM: 'no right to it',
-  EROFS: 'the file system is read-only',
-  ENOENT: 'no such file or folder',
-  ENOTDIR: 'a folder in its path is none',
-  EEXIST: 'a folder in its path is none',
-  EISDIR: 'it is a folder',
-  EIO: 'the disk failed',
-  EMFILE: 'too many open files',
+const MESSAGES_BY_CODE: Readonly<Record<string, () => KeyedMessage>> = {
+  ENOSPC: fileMessages.diskFull,
+  EDQUOT: fileMessages.quotaExceeded,
+  EFBIG: fileMessages.tooLargeForSystem,
+  EACCES: fileMessages.denied,
+  EPERM: fileMessages.denied,
+  EROFS: fileMessages.readOnly,
+  ENOENT: fileMessages.notFound,
+  ENOTDIR: fileMessages.parentNotFolder,
+  EEXIST: fileMessages.parentNotFolder,
+  EISDIR: fileMessages.isFolder,
+  EIO: fileMessages.ioError,
+  EMFILE: fileMessages.tooManyOpen,
 };
 
 /** The translation keys for errors that the user can fix by choosing another file or changing its permissions. */
@@ -38,10 +45,12 @@ const REASON_KEYS_BY_CODE: Readonly<Record<string, string>> = {
 export function toFileError(name: string, error: unknown, suffix: MessageText = ''): UsageError {
   if (error instanceof UsageError) return error;
   const code = getSystemErrorCode(error);
-  const reason = MESSAGES_BY_CODE[code] ?? getErrorMessage(error);
-  const detail = code === '' || MESSAGES_BY_CODE[code] === undefined ? reason : `${reason} (${code})`;
+  const cause = MESSAGES_BY_CODE[code]?.();
+  const problem = prefixMessage(
+    name,
+    cause === undefined ? getErrorText(error) : fileMessages.withCode({ cause, code }),
+  );
   const key = REASON_KEYS_BY_CODE[code];
   const why: TranslatableMessage | null = key === undefined || suffix !== '' ? null : { key, params: { file: name } };
-  const message = `${name}: ${detail}`;
-  return new UsageError('FileFailed', suffix === '' ? message : joinMessages('sentence', [message, suffix]), why);
+  return new UsageError('FileFailed', suffix === '' ? problem : joinMessages('sentence', [problem, suffix]), why);
 }

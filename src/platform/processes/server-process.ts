@@ -160,7 +160,11 @@ export function spawnServerProcess(
     while (!(await isLoopbackPortOpen(server.port))) {
       const exit = exitInfo as ServerProcessExit | null;
       if (exit !== null)
-        throw createProcessError(`it ended with ${exit.signal ?? `exit code ${exit.code ?? '?'}`}`, exit.logTail, exit);
+        throw createProcessError(
+          `the process exited with ${exit.signal ?? `code ${exit.code ?? '?'}`}`,
+          exit.logTail,
+          exit,
+        );
       if (performance.now() > deadline) {
         await stop();
         throw createProcessError(

@@ -64,7 +64,7 @@ test('includes the end of the log in the error when a server fails to start', as
   );
   await expect(started).rejects.toMatchObject({
     name: 'ProcessFailedError',
-    message: expect.stringMatching(/^it ended with exit code 2: line [^]*bad dataDir$/),
+    message: expect.stringMatching(/^the process exited with code 2: line [^]*bad dataDir$/),
   });
   expect(exits).toHaveLength(1);
   expect(exits[0]?.logTail.length).toBeLessThanOrEqual(4_096);

@@ -2,12 +2,12 @@
 
 import {
   fillTemplate,
+  toEnglish,
   type CatalogSource,
   type MessageParam,
   type MessageSeparator,
   type Placeholders,
 } from '../../../core/base/keyed-message.ts';
-import { translateErrorCause } from './causes.ts';
 import type { Language } from './message-types.ts';
 
 /** A string that contains each of the placeholders. A translation need not repeat the English plural forms. */
@@ -59,7 +59,5 @@ function toChinese(message: MessageParam): string {
 
 /** Returns a backend message in `language`. */
 export function translateBackendMessage(language: Language, message: MessageParam): string {
-  if (typeof message === 'string') return translateErrorCause(language, message);
-  if (typeof message === 'number') return String(message);
-  return language === 'en' ? message.text : toChinese(message);
+  return language === 'en' ? toEnglish(message) : toChinese(message);
 }

@@ -208,7 +208,7 @@ export const errorHintMessages = {
   makeParent: 'Create the parent znode first, or use another path.',
   checkDisk: 'Check the free disk space and your write permission.',
   keepOtherwise: 'To store passwords in another way, click “Change…” below the credentials or on the start page.',
-  localServer: 'To see the cause, select “Log and configuration” in the server’s menu.',
+  localServer: 'To see the cause, select “Show log and configuration” in the server’s menu.',
   notServing: 'A leader election is in progress, or too few servers are running to form a quorum.',
   appLost: 'Zooscope reconnects automatically. If the problem persists, restart Zooscope.',
   report: 'This is a bug in Zooscope. Please copy this error and report it.',
