@@ -177,7 +177,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
     ): Promise<void> {
       const full = await runCliCommand(options, 'export', connect, '/large', '-o', target, ...gzip);
       expect(full.code, full.out).toBe(3);
-      expect(full.err).toMatch(/the disk is full \(ENOSPC\)|longer than a file may be here \(EFBIG\)/);
+      expect(full.err).toMatch(/no space left on the disk \(ENOSPC\)|file too large \(EFBIG\)/);
       expect(full.err).toMatch(/The partial export is in .*\.part/);
       expect(existsSync(target)).toBe(false);
       expect(statSync(`${target}.part`).size).toBeGreaterThan(0);
@@ -220,7 +220,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
   describe('permissions', () => {
     test('an export does not start if the server rejects the credentials', async () => {
       const refused = await runCliCommand({ home, auth: 'nonsense:x' }, 'export', connect, '/ugly', '-o', file);
-      expect(refused).toMatchObject({ code: 3, err: expect.stringContaining('refused the credentials') });
+      expect(refused).toMatchObject({ code: 3, err: expect.stringContaining('rejected the credentials') });
       expect(refused.out).not.toContain('--resume');
       expect(existsSync(file)).toBe(false);
     });

@@ -79,7 +79,7 @@ describe('the description of a job item', () => {
     expect(describeWith({ action: 'leave', differences: ['kind'], reason: 'kindDiffers' })).toBe(
       'the create mode cannot be changed',
     );
-    expect(describeWith({ action: 'fail', reason: 'NoAuth' })).toBe('No permission');
+    expect(describeWith({ action: 'fail', reason: 'NoAuth' })).toBe('Permission denied (NoAuth)');
     expect(describeWith({ action: 'fail', reason: 'Strange', message: 'a strange thing' })).toBe('a strange thing');
   });
 
