@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { DEPRECATED_COMMANDS, DEPRECATED_OPTIONS } from '../../../../src/app/cli/deprecated-aliases.ts';
 import { parseCliArguments } from '../../../../src/hosts/cli/command-line.ts';
-import { extractZooscopeCalls, readCommandHelp } from '../../../support/manual/command-help.ts';
+import { readCommandHelp } from '../../../support/manual/command-help.ts';
 
 const parse = (...argv: string[]) => parseCliArguments(argv, '1');
 
-/** The required arguments of the commands. For a command that is not listed, its first example is used. */
+/** The required arguments of the commands. */
 const ARGUMENTS: Readonly<Record<string, string>> = {
   export: 'zk1 /a -o a.jsonl',
   import: 'a.jsonl zk1 /a',
@@ -19,13 +19,11 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
   sessions: 'zk1',
   check: 'zk1',
   monitor: 'zk1',
+  lab: 'run a.lab',
 };
 const VALUES: Readonly<Record<string, string>> = { '--interval': '7', '--subpath': '/b', '--jute-maxbuffer': '2048' };
 
-const getArguments = (command: string): string[] =>
-  ARGUMENTS[command] === undefined
-    ? readCommandHelp(command).examples.flatMap(extractZooscopeCalls)[0]!
-    : [command, ...ARGUMENTS[command].split(' ')];
+const getArguments = (command: string): string[] => `${command} ${ARGUMENTS[command] ?? ''}`.trim().split(' ');
 
 test.each(DEPRECATED_OPTIONS.flatMap(({ commands, ...names }) => commands.map((command) => ({ command, ...names }))))(
   '$command $deprecated works like $current, and only $current is in the help',

@@ -97,7 +97,8 @@ async function runCheck(...args: string[]): Promise<{ exitCode: number; checks: 
 }
 
 test('check prints the severity of each result, and --fail-on sets the lowest severity that fails', async () => {
-  await using keeper = await startFakeKeeper('new');
+  // A server that allows only some four-letter commands causes an info finding.
+  await using keeper = await startFakeKeeper('new', { commands: ['srvr', 'mntr', 'ruok'] });
   const { checks } = await runCheck(keeper.connectString);
   const severities = new Map<string, string>(LEVELS);
   for (const { state, severity, findings } of checks) {

@@ -26,7 +26,7 @@ test.each(['acquireLock', 'joinElection'] as const)('%s reports "suspended" as "
     const changes: string[] = [];
     lock.onStateChange((state) => changes.push(`state ${state} ${lock.state}`));
     lock.onChange((hold) => changes.push(`hold ${hold} ${lock.hold}`));
-    await proxy.reset();
+    proxy.cut();
     await vi.waitFor(() => expect(changes).not.toEqual([]), 5_000);
     expect(changes.slice(0, 2)).toEqual(['state suspended suspended', 'hold unsure unsure']);
   } finally {

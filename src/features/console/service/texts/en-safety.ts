@@ -40,7 +40,7 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     'inherited; pass --acl to restrict it.',
   parentsAcl: 'The new parent znodes get the ACL {acl}.',
   parentsStayOpen:
-    'Warning: the ACL of the new parent znodes allows other clients to delete {path}, even though the ACL of {path} is more restrictive.',
+    'Warning: the ACL of the new parent znodes allows other clients to delete {path}, even though that znode has a more restrictive ACL.',
   parentsDropUsers:
     'Warning: these users have access to {parent}, but will not have that access to the new parent znodes: {users}',
   parentsLackAdmin:
@@ -48,7 +48,7 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   parentsLackDelete:
     'Warning: no client will have DELETE permission on the new parent znodes, so {path} cannot be deleted later. To avoid this, create each parent with --acl.',
   parentAclUnknown:
-    'The missing parents of {path} cannot inherit the ACL of {parent}, because this session cannot read the full ACL. Authenticate as a user with ADMIN permission on {parent}, or create each parent with --acl.',
+    'The missing parents of {path} cannot inherit the ACL of {parent}, because this session cannot read the full ACL. Authenticate as a user with ADMIN permission on that znode, or create each parent with --acl.',
   willCreateParents:
     'This will create {path}. This session cannot read the full ACL of {parent}, so the new parent znodes get the ACL {acl}, which may lock out other users.',
   createRecovered:

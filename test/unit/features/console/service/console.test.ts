@@ -87,7 +87,7 @@ test('both languages use the same placeholders, and the manual names every comma
   const listPlaceholders = (texts: Record<string, string>) =>
     Object.entries(texts).map(([key, text]) => [key, text.match(/\{\w+/g)?.sort()]);
   expect(listPlaceholders(CONSOLE_TEXTS_ZH_CN)).toEqual(listPlaceholders(CONSOLE_TEXTS_EN));
-  const manual = readFileSync(join(import.meta.dirname, '../../../../../docs/console.md'), 'utf8');
+  const manual = readFileSync(join(import.meta.dirname, '../../../../../docs/reference/console.md'), 'utf8');
   expect(ALL_CONSOLE_COMMANDS.map(({ name }) => name).filter((name) => !manual.includes(`\`${name}\``))).toEqual([]);
 });
 
