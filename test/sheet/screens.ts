@@ -215,7 +215,7 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
       waitForVisibleText(englishMessages.dataDir.health.starts),
     ],
     changes: [runCommand(englishMessages.dataDir.view.changes.show), clickFirstRow],
-    life: [openNode(SAMPLE_NODE_PATH), openTab('Node history')],
+    life: [openNode(SAMPLE_NODE_PATH), openTab('Znode history')],
   },
   bare: {
     overview: [

@@ -139,7 +139,6 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
 
   'zooscope log ./data --deletions': { says: /^22 .*zooscope copy .*--undo-session/ms },
   'zooscope copy ./data': { says: /create +\/catalogue\/item-1/ },
-  'zooscope inspect ./data': { check: 'zooscope sh ./data-repaired ls /app', says: /\[config\]/ },
   'zooscope export ./data': EXPORT_EXPECTATION,
   'zooscope diff ./data': { exitCode: 1, says: /only in A +\/old/ },
   'zooscope find ./data': { says: /^\/config\/db\.properties$/m },
@@ -149,11 +148,13 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
 
   'zooscope diff /backup/app.jsonl': {
     given: `${IMPORT_CONNECTIONS_COMMAND}; ${EXPORT_COMMAND}`,
-    says: /same|equal|no diff/i,
+    says: /\d identical/,
   },
   'zooscope diff /app /app-new': { exitCode: 1, says: /only in B +\/log/ },
   'zooscope diff zk1': { exitCode: 1 },
   'zooscope copy zk1': {},
+  'zooscope export zk1 /app -o app-backup.jsonl.gz': { says: /\d written/ },
+  'zooscope import app-backup.jsonl.gz': { check: 'zooscope sh zk1 get /app-restored/config', says: /"port": 8080/ },
   'zooscope export zk1 /app -o -': { check: 'zooscope sh zk9 get /app/config', says: /"port": 8080/ },
   'zooscope import app.jsonl zk1:2181 /app --resume': {
     // This setup runs an import that stops at a conflicting znode. It then deletes that znode, so that the import can

@@ -143,7 +143,7 @@ describe('a deliberately edited export', () => {
       `${lines.slice(0, 3).join('\n')}\n`,
       /truncated.*add \{"end":true\} as the last line/,
     ],
-    ['cut off within a line', text.slice(0, text.indexOf('"two"')), /truncated/],
+    ['cut off within a line', text.slice(0, text.indexOf('"two"')), /the file is truncated/],
     ['no JSON any more', text.replace('"text":"one"', '"text":"one'), /line 2: expected a JSON object/],
     [
       'a node whose parent went',
@@ -161,7 +161,7 @@ describe('a deliberately edited export', () => {
   test('is rejected if it was saved in a code page, which would corrupt its characters', async () => {
     const bytes = Buffer.from(text.replace('"two"', '"zo\u00eb"'), 'latin1');
     await expect(validateExport({ ...createInMemoryExportInput(bytes), edited: true }, tools)).rejects.toStrictEqual(
-      badExportAt(3, /not valid UTF-8/),
+      badExportAt(3, /the text is not valid UTF-8/),
     );
   });
 
@@ -192,9 +192,9 @@ describe('a deliberately edited export', () => {
     });
 
     test.each([
-      ['a node twice', hosts.replace('db2/port', 'pg1'), 6, /.pg1 appears twice/],
-      ['a missing parent', hosts.replace('db2/port', 'db3/port'), 0, /db3 is missing/],
-      ['cut off', hosts.slice(0, hosts.indexOf('{"end"')), 7, /truncated/],
+      ['a node twice', hosts.replace('db2/port', 'pg1'), 6, /znode \/pg1 appears twice/],
+      ['a missing parent', hosts.replace('db2/port', 'db3/port'), 0, /znode \/db3 is missing/],
+      ['cut off', hosts.slice(0, hosts.indexOf('{"end"')), 7, /the file is truncated/],
     ])('is still checked for damage after the edit: %s', async (_what, changed, line, message) => {
       await expect(open(changed)).rejects.toStrictEqual(badExportAt(line, message));
     });
@@ -221,7 +221,8 @@ describe('a damaged export is rejected', () => {
     for (let length = 0; length < bytes.length - 1; length += step) {
       const truncated = bytes.slice(0, length);
       const lines = truncated.filter((byte) => byte === 0x0a).length;
-      const expected = length === 0 ? badExportAt(0, /empty/) : badExportAt(lines + 1, /truncated/);
+      const expected =
+        length === 0 ? badExportAt(0, /the export file is empty/) : badExportAt(lines + 1, /the file is truncated/);
       await expect(check(truncated), `at ${length}`).rejects.toStrictEqual(expected);
     }
   });
@@ -256,19 +257,19 @@ describe('a damaged export is rejected', () => {
       createNodeRecord('a', { data: encodeUtf8('two') }),
     ]);
     await expect(check(two.replace('"one"', '"eno"'))).rejects.toStrictEqual(
-      badExportAt(4, /modified after the export: the checksum does not match/),
+      badExportAt(4, /the file was modified after the export: the checksum does not match/),
     );
     await expect(check(two.replace('"one"', '"four"'))).rejects.toStrictEqual(
-      badExportAt(4, /modified after the export: "bytes" is 6 in the trailer, but the actual count is 7/),
+      badExportAt(4, /the file was modified after the export: "bytes" is 6 in the trailer, but the actual count is 7/),
     );
     await expect(check(two.replace('"nodes":2', '"nodes":3'))).rejects.toStrictEqual(
-      badExportAt(4, /modified after the export: "nodes" is 3 in the trailer/),
+      badExportAt(4, /the file was modified after the export: "nodes" is 3 in the trailer/),
     );
     await expect(check(two.replace('"vanished":2', '"vanished":1'))).rejects.toStrictEqual(
-      badExportAt(4, /modified after the export: the checksum/),
+      badExportAt(4, /the file was modified after the export: the checksum/),
     );
     await expect(check(two.replace(/"\}\n$/, '","more":1}\n'))).rejects.toStrictEqual(
-      badExportAt(4, /modified after the export: the trailer does not end with the checksum/),
+      badExportAt(4, /the file was modified after the export: the trailer does not end with the checksum/),
     );
     await expect(check(`${two}x\n`)).rejects.toStrictEqual(badExportAt(5, /unexpected content after the trailer/));
   });
@@ -278,9 +279,9 @@ describe('a damaged export is rejected', () => {
       'a newer version',
       [formatExportHeaderLine({ ...SAMPLE_EXPORT_HEADER, version: 2 })],
       1,
-      /format version 2, but this release supports only versions up to 1\. Upgrade/,
+      /the file has format version 2, but this release supports only versions up to 1\. Upgrade/,
     ],
-    ['another thing', ['{"format":"other"}\n'], 1, /does not start with an export header/],
+    ['another thing', ['{"format":"other"}\n'], 1, /the file does not start with an export header/],
     ['no JSON', ['nonsense\n'], 1, /expected a JSON object/],
     [
       'a root that is no path',
@@ -331,13 +332,13 @@ describe('a damaged export is rejected', () => {
       'no data',
       [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":""}\n'],
       2,
-      /exactly one of the fields "data", "text" and "base64"/,
+      /a znode must have exactly one of the fields "data", "text" and "base64"/,
     ],
     [
       'two kinds of data',
       [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","text":"a","base64":""}\n'],
       2,
-      /exactly one of the fields "data", "text" and "base64"/,
+      /a znode must have exactly one of the fields "data", "text" and "base64"/,
     ],
     [
       'broken base64',
@@ -388,7 +389,7 @@ describe('a damaged export is rejected', () => {
   test('when a line exceeds the length limit', async () => {
     const endless = createInMemoryExportInput(new Uint8Array(80 * 1024 * 1024).fill(0x20), 1024 * 1024);
     await expect(validateExport(endless, tools)).rejects.toStrictEqual(
-      badExportAt(1, /exceeds the limit of 67108864 bytes/),
+      badExportAt(1, /the line exceeds the limit of 67108864 bytes/),
     );
   });
 

@@ -134,7 +134,7 @@ test('damage is reported with its line number when the file is opened', async ()
   });
   await expect(open(createInMemoryExportInput(encodeUtf8(text.slice(0, -40))))).rejects.toMatchObject({
     code: 'BadExport',
-    message: expect.stringMatching(/^line 5: truncated/),
+    message: expect.stringMatching(/^line 5: the file is truncated/),
   });
 });
 

@@ -377,11 +377,11 @@ test('the report lists the failures and a summary', async () => {
   expect(result.out).toBe(`failed   /y/a/b  NoAuth: not authorised | at all
 create   /y/a/b  aclMasked
 copy a:1 /x to b:2 /y: stopped
-  12,345 nodes, 2.5 MB, in 1:01, 202/s
+  12,345 znodes, 2.5 MB, in 1:01, 202/s
   12,000 created, 344 skipped, 1 failed
   skipped: 344 ephemeral
   read from zxid 0x1 to 0x10
-  2 nodes changed during the run, so the result is not a consistent snapshot
+  2 znodes changed during the run, so the result is not a consistent snapshot
   sessions expired during the run: 1
   to continue, run the same command with --resume
 `);
@@ -444,13 +444,13 @@ test('progress overwrites one line on a terminal, is sparse elsewhere, and is of
   };
   const onTerminal = await run(COPY, runJob, { columns: 60 });
   expect(
-    onTerminal.err.includes('cannot be undone\n\r1,234 nodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 remaining\u001b[K'),
+    onTerminal.err.includes('cannot be undone\n\r1,234 znodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 remaining\u001b[K'),
   ).toBe(true);
   expect(onTerminal.err).toContain('verifying');
   expect(onTerminal.err.endsWith('\r\u001b[K')).toBe(true);
   expect((await run(COPY, runJob)).err).toBe(
     'zooscope: this copy is not recorded in Activity and cannot be undone\n' +
-      'zooscope: verifying, 1,234 nodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 remaining, waiting for the ensemble\n',
+      'zooscope: verifying, 1,234 znodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 remaining, waiting for the ensemble\n',
   );
   expect((await run([...COPY, '--quiet'], runJob, { columns: 80 })).err).not.toContain('nodes');
 });
