@@ -61,7 +61,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     await getActivityRows(page, 'Export /away').getByRole('button', { name: 'Open' }).click();
     await getJobTab(page, 'Export').getByText('Completed', { exact: true }).waitFor();
     await getJobTab(page, 'Export').getByText('64 znodes').waitFor();
-    await getJobTab(page, 'Export').getByText('Consistent snapshot').waitFor();
+    await getJobTab(page, 'Export').getByText('The result is a consistent snapshot').waitFor();
     await captureScreenshot(page, 'transfer-exported');
 
     await suite.other.delete('/away', { recursive: true });
@@ -75,7 +75,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     const damaged = join(app.home, 'damaged.jsonl');
     writeFileSync(damaged, '{"format":"zooscope-export","version":7}\n');
     await importDialog.getByLabel('File on this machine').fill(damaged);
-    await importDialog.getByText(/line 1: format version 7/).waitFor();
+    await importDialog.getByText(/line 1: the file has format version 7/).waitFor();
     await captureScreenshot(page, 'transfer-import-refused');
     const fileChooser = page.waitForEvent('filechooser');
     await importDialog.getByRole('button', { name: 'Upload…' }).click();
@@ -90,7 +90,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     // between the two.
     await retryUntilPasses(async () => expect(await target.inputValue()).toBe('/away'));
     await captureScreenshotVariants(app, page, 'transfer-import');
-    await importDialog.getByRole('button', { name: 'Selected parent: /back/away' }).click();
+    await importDialog.getByRole('button', { name: 'Under the selected znode: /back/away' }).click();
     expect(await target.inputValue()).toBe('/back/away');
     await importDialog.getByRole('button', { name: 'Original path: /away' }).click();
     await selectDropdownOption(importDialog, 'On conflict', 'Overwrite');
@@ -120,7 +120,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     await copyDialog.getByRole('combobox', { name: 'Path' }).fill('/onto');
     await copyDialog.getByRole('button', { name: 'Preview' }).click();
     await copyDialog.getByText('/onto/features already exists with different data.').waitFor();
-    await copyDialog.getByText('already exists with different data').waitFor();
+    await copyDialog.getByText('already exists with different data', { exact: true }).waitFor();
     expect(await copyDialog.getByRole('button', { name: 'Copy 21 znodes' }).isDisabled()).toBe(true);
     await captureScreenshotVariants(app, page, 'transfer-preview-stops');
 
@@ -181,7 +181,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     // The znode that only the target has is deleted only on request.
     await applyDialog.getByRole('button', { name: 'Copy 2 znodes', exact: true }).waitFor();
     await applyDialog.getByRole('checkbox', { name: 'Delete 1 selected znode that exists only in /right' }).click();
-    const apply = applyDialog.getByRole('button', { name: 'Copy 2 znodes and delete 1' });
+    const apply = applyDialog.getByRole('button', { name: 'Copy 2 znodes and delete 1 znode' });
     await apply.waitFor();
     await captureScreenshot(page, 'transfer-apply');
     expect(await readValue('/right/features/n-3')).toBe('changed');
