@@ -126,7 +126,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
     onTestFinished(() => void server.close());
     await once(server.listen(0, '127.0.0.1'), 'listening');
     const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
-    const { page } = await suite.open(address, {}, { language: 'zh-CN' });
+    const { page } = await suite.open(address);
+    await page.getByText(`${address}: the server closed the connection`).first().waitFor();
+    await page.getByRole('button', { name: 'Settings', exact: true }).click();
+    await page.getByRole('menuitemcheckbox', { name: '简体中文' }).click();
     await page.getByText(`${address}：服务器关闭了连接`).first().waitFor();
   });
 

@@ -17,6 +17,7 @@ const EXCEPTIONS: readonly { files: RegExp; phrase: RegExp; reason: string }[] =
   { files: /lenses/, phrase: /\b(Solr|live) nodes?\b|\bNODE\b/g, reason: "Solr's term for its servers" },
   { files: /lenses/, phrase: /"nodes"/g, reason: 'a field of lens files' },
   { files: /console/, phrase: /\bNode (does not exist|already exists)/g, reason: "zkCli's messages" },
+  { files: /charsets/, phrase: /你/g, reason: 'a table of frequent Chinese characters' },
 ];
 
 const avoided = readMarkdownTokens('TERMINOLOGY.md', 'table')

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { ServerStatus } from '../../../../src/app/contract/cluster.ts';
 import { parseEnsembleConfig } from '../../../../src/app/service/cluster/parse-config.ts';
 import { parseMntr, parseSrvr } from '../../../../src/app/service/cluster/parse-srvr.ts';
-import { ResponseTimeoutError, ConnectionLostError } from '../../../../src/core/model/errors.ts';
+import { ResponseTimeoutError } from '../../../../src/core/model/errors.ts';
 import { flushAsyncWork } from './fake-clock.ts';
 import { createServiceHarness, type ServiceHarness } from './service-harness.ts';
 
