@@ -10,6 +10,7 @@ import { findLastLoggedZxid } from '../core/timeline/server-history.ts';
 import { isZxidLowerOnlyDueToNewEpoch, countTransactionsBehind, isServerIsolated } from '../core/cluster-state.ts';
 import type { LabEvent } from '../../../core/model/server-events.ts';
 import { getZxidCounter, getZxidEpoch, formatHexId } from '../../../core/model/zxid.ts';
+import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
 import Button from '../../../app/view/components/base/Button.vue';
@@ -27,6 +28,7 @@ const { state, session, events } = defineProps<{
 }>();
 const emit = defineEmits<{ line: [line: string]; write: [id: number] }>();
 const { t } = useText();
+const { milliseconds } = useFormat();
 const app = useAppStore();
 const serverIdToRemove = ref<number | null>(null);
 
@@ -57,7 +59,9 @@ const linkArcs = computed(() => {
       const inset = 0.3 / (to - from);
       const height = (level + 0.6) * ARC_LEVEL_HEIGHT_PX;
       const toPercent = (columns: number): string => `${(100 * columns) / servers.length}%`;
-      const note = [delayMs > 0 && `${delayMs} ms`, lossPercent > 0 && `${lossPercent}%`].filter(Boolean).join(' ');
+      const note = [delayMs > 0 && milliseconds(delayMs), lossPercent > 0 && `${lossPercent}%`]
+        .filter(Boolean)
+        .join(' ');
       const label = t(cut ? 'lab.mendLine' : 'lab.cutLine', { a, b });
       return {
         ends: `${a} ${b}`,
