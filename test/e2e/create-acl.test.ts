@@ -63,7 +63,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     expect(await submit(dialog).isEnabled()).toBe(true);
     await captureScreenshotVariants(app, page, 'create-widens');
     await selectDropdownOption(dialog, 'ACL', 'Creator only (auth::cdrwa)');
-    await dialog.getByText('lose it on the missing parents: digest:alice').waitFor();
+    await dialog.getByText('will not have the same access to the missing parents: digest:alice').waitFor();
     await dialog.getByText('No client will have ADMIN permission on the missing parents').waitFor();
     await captureScreenshotVariants(app, page, 'create-drops-admin');
 
