@@ -167,11 +167,11 @@ export interface HealthReportFormatter {
 }
 
 export const HEALTH_REPORT_HEADINGS = {
-  wrong: 'Wrong',
-  risky: 'Risky',
-  note: 'To know',
-  unknown: 'Could not be checked',
-  fine: 'Fine',
+  wrong: 'Errors',
+  risky: 'Warnings',
+  note: 'Info',
+  unknown: 'Not checked',
+  fine: 'Passed',
 };
 
 /** Explains in English why the result of a check is unknown. */
@@ -181,7 +181,7 @@ export const formatUnknownCheckReason = (reason: keyof typeof HEALTH_CHECK_UNKNO
 const ENGLISH_FORMATTER: HealthReportFormatter = {
   heading: (state) => HEALTH_REPORT_HEADINGS[state],
   point: (checkName) => HEALTH_CHECK_TITLES[checkName],
-  notKnown: (checkName, reason, needs) => `Not known whether ${checkName}: ${formatUnknownCheckReason(reason, needs)}`,
+  notKnown: (checkName, reason, needs) => `Cannot verify that ${checkName}: ${formatUnknownCheckReason(reason, needs)}`,
   confidence: formatConfidenceLabel,
   finding: formatHealthFinding,
 };

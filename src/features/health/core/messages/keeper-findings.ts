@@ -2,25 +2,43 @@
 
 export const KEEPER_FINDING_TEXT_OVERRIDES = {
   noLeader: {
-    next: 'Start the servers that are down. If a majority runs, check that they reach each other on their Raft ports.',
+    next: 'Start the servers that are down. If a majority is already running, check that the servers can reach each other on their Raft ports.',
   },
   twoLeaders: {
-    next: 'Compare raft_configuration on each server, and check that the connect string names one cluster.',
+    next: 'Compare raft_configuration on each server, and check that all servers in the connection string belong to the same cluster.',
   },
-  hangs: { next: 'Check for a paused process, swapping or a stuck disk.' },
+  hangs: {
+    next: 'Check for a paused process, swapping or a stalled disk.',
+  },
   closes: {
-    next: 'Check that it runs, whether its port needs TLS, and that four_letter_word_white_list includes srvr.',
+    next: 'Check whether the server is running, whether its port requires TLS, and whether four_letter_word_white_list includes srvr.',
   },
-  outside: { next: 'Read its log. Often its Raft port is blocked, or it is still loading a snapshot.' },
-  elections: { next: 'Look for slow disks and lost connections in the logs of the former leaders.' },
-  outstanding: { why: 'Requests arrive faster than it answers them (limit {limit}).' },
-  latency: { next: 'Check for a slow disk or a busy client.' },
-  lag: { why: 'Its clients read old data.' },
-  probeFailed: { next: 'Check that it still accepts sessions, and read its log.' },
-  data: { why: 'Every server keeps it in memory (limit {limit}).' },
-  disk: { next: 'Check snapshots_to_keep and reserved_log_items in coordination_settings.' },
+  outside: {
+    next: 'Check the server’s log. Often the Raft port is blocked, or the server is still loading a snapshot.',
+  },
+  elections: {
+    next: 'Check the logs of the previous leaders for slow disk writes and lost connections.',
+  },
+  outstanding: {
+    why: 'Requests arrive faster than the server can process them (threshold: {limit}).',
+  },
+  latency: {
+    next: 'Check for a slow disk or a busy client.',
+  },
+  lag: {
+    why: 'Clients of this server read stale data.',
+  },
+  probeFailed: {
+    next: 'Check that the server still accepts new sessions, and check its log.',
+  },
+  data: {
+    why: 'Every server keeps all data in memory (threshold: {limit}).',
+  },
+  disk: {
+    next: 'Check snapshots_to_keep and reserved_log_items in coordination_settings.',
+  },
   words: {
-    why: 'Lag, watches, data size, open files and settings need more four-letter commands than it allows.',
-    next: 'Add these to four_letter_word_white_list: {setting}',
+    why: 'The disabled commands are needed to read replication lag, watches, data size, file descriptors and settings.',
+    next: 'Add these commands to four_letter_word_white_list: {setting}',
   },
 };

@@ -48,7 +48,7 @@ const pathColumn = computed<TableColumn<{ path: string }>>(() => ({
 }));
 const subtreeColumns = computed<TableColumn<SubtreeSize>[]>(() => [
   pathColumn.value,
-  { key: 'share', label: t('search.space.share'), width: '48px' },
+  { key: 'share', label: t('search.space.share'), width: '80px' },
   createNumericColumn('bytes'),
   createNumericColumn('nodes'),
   createNumericColumn('ephemerals'),
