@@ -15,24 +15,36 @@ export const CLI_FILTER_OPTION_DEFINITIONS: readonly (readonly [
   help: string,
   words: (text: string) => string,
 ])[] = [
-  ['--name <glob>', "the whole name, such as '*.json'", (text) => `name like ${quoteFilterText(text)}`],
+  [
+    '--name <glob>',
+    "match the znode name against this glob, such as '*.json'",
+    (text) => `name like ${quoteFilterText(text)}`,
+  ],
   [
     '--path <glob>',
-    'the whole path; * within a name, ** through names',
+    'match the full path against this glob (* matches within one name, ** matches any number of levels)',
     (text) => `path like ${quoteFilterText(text)}`,
   ],
-  ['--value <text>', 'the value has this text', (text) => `value ${quoteFilterText(text)}`],
+  ['--value <text>', 'match znodes whose data contains this text', (text) => `value ${quoteFilterText(text)}`],
   [
     '--regex <expression>',
-    'the value has a match of this regular expression',
+    'match znodes whose data matches this regular expression',
     (text) => `value ~ ${quoteFilterText(text)}`,
   ],
-  ['--kind <kind>', 'persistent, ephemeral or sequential', (text) => `kind ${text}`],
-  ['--size <bytes>', 'of the value: +100kB more, -10 less, 0 exactly', toComparisonCondition('size')],
-  ['--children <count>', 'the same for the number of children', toComparisonCondition('children')],
+  ['--kind <kind>', 'match znodes of this type: persistent, ephemeral or sequential', (text) => `kind ${text}`],
   [
-    '--owner <who>',
-    'ephemeral nodes of a session, or of the clients at an IP address',
+    '--size <bytes>',
+    'match by data size: +100kB (larger than), -10 (smaller than) or 0 (exactly)',
+    toComparisonCondition('size'),
+  ],
+  [
+    '--children <count>',
+    'match by number of children: +100 (more than), -10 (fewer than) or 0 (exactly)',
+    toComparisonCondition('children'),
+  ],
+  [
+    '--owner <owner>',
+    'match the ephemeral znodes of this session ID, or of the clients at this IP address',
     (text) => `owner ${quoteFilterText(text)}`,
   ],
 ];

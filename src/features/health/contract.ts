@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
 import { defineCommand } from '../../app/contract/define.ts';
 import { Finding } from '../../app/contract/finding.ts';
-import { CountSchema } from '../../app/contract/shapes.ts';
+import { CountSchema, KeyedMessageSchema } from '../../app/contract/shapes.ts';
 
 /**
  * A finding about the listed servers, or about the whole ensemble if `servers` is empty. `facts.unit` is the unit of
@@ -13,6 +13,8 @@ import { CountSchema } from '../../app/contract/shapes.ts';
 export const HealthFinding = v.object({
   ...v.pick(Finding, ['code', 'tone', 'confidence', 'facts', 'paths']).entries,
   servers: v.array(v.string()),
+  /** The keyed form of the fact `reason`, which the UI translates. It is not stored. */
+  reasonKeyed: v.optional(KeyedMessageSchema),
 });
 export type HealthFinding = v.InferOutput<typeof HealthFinding>;
 
@@ -103,8 +105,14 @@ export const HealthMonitorState = v.object({
   unmeasured: v.array(v.string()),
   /** The alert rules, in the format of a rules file. */
   rules: v.string(),
-  /** The failures of the monitoring itself. `reason` is not translated. */
-  troubles: v.array(v.object({ part: v.picklist(['history', 'rules', 'delivery']), reason: v.string() })),
+  /** The failures of the monitoring itself. */
+  troubles: v.array(
+    v.object({
+      part: v.picklist(['history', 'rules', 'delivery']),
+      reason: v.string(),
+      reasonKeyed: v.optional(KeyedMessageSchema),
+    }),
+  ),
 });
 export type HealthMonitorState = v.InferOutput<typeof HealthMonitorState>;
 
@@ -178,7 +186,11 @@ export const healthCommands = {
    */
   'health.saveRules': defineCommand('admin', v.object({ connectionId, rules: v.string() }), v.null()),
   /** Sends a test notification to the receivers in these rules. Returns the errors, untranslated. */
-  'health.testDelivery': defineCommand('admin', v.object({ connectionId, rules: v.string() }), v.array(v.string())),
+  'health.testDelivery': defineCommand(
+    'admin',
+    v.object({ connectionId, rules: v.string() }),
+    v.array(KeyedMessageSchema),
+  ),
   /** Silences an alert for `forMs`. Zero ends the silence. */
   'health.silence': defineCommand('admin', v.object({ connectionId, key: v.string(), forMs: CountSchema }), v.null()),
 };

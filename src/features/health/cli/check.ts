@@ -36,7 +36,7 @@ const formatCheckResultJson = ({ point, state, confidence, reason, needs, findin
     checks: HEALTH_CHECK_TITLES[point as HealthCheckName],
     reason: reason === undefined ? null : formatUnknownCheckReason(reason, needs),
     source: findings[0] === undefined ? getHealthCheckDocsUrl(point) : getFindingDocsUrl(point, findings[0]),
-    findings: findings.map((finding) => ({
+    findings: findings.map(({ reasonKeyed: _forTheUi, ...finding }) => ({
       ...finding,
       severity: SEVERITY_BY_TONE[finding.tone],
       ...formatHealthFinding(finding),
@@ -62,12 +62,12 @@ export async function runCheckCommand(
   );
   const points = checkup.points.filter(({ point }) => !skip.includes(point));
   const count = (wanted: HealthCheckResult['state']): number => points.filter(({ state }) => state === wanted).length;
-  const summary = `${count('wrong')} wrong, ${count('risky')} risky, ${count('note')} to know, ${count('unknown')} not checked, ${count('fine')} fine`;
+  const summary = `Errors: ${count('wrong')}, warnings: ${count('risky')}, info: ${count('note')}, not checked: ${count('unknown')}, passed: ${count('fine')}`;
   const visiblePoints = points.filter(({ state }) => !isUnreachable || state !== 'unknown');
   stdout.write(
     json
       ? points.map(formatCheckResultJson).join('')
-      : `${formatHealthCheckReport({ ...checkup, points: visiblePoints })}\n${summary}; ${checkup.requests} requests\n`,
+      : `${formatHealthCheckReport({ ...checkup, points: visiblePoints })}\n${summary}. Requests sent: ${checkup.requests}\n`,
   );
   if (isUnreachable) return EXIT_CODES.unreachable;
   if (count('wrong') > 0) return EXIT_CODES.wrong;

@@ -1,5 +1,6 @@
 /** Defines the command-line syntax of `zooscope check`, `monitor` and `rules` and the result of parsing it. */
 
+import { addHelpExamples, type HelpExample } from '../../../app/cli/help-examples.ts';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { splitAddress, type HostPort } from '../../../core/model/server-address.ts';
 import { HEALTH_CHECK_NAMES } from '../core/messages/health-checks.ts';
@@ -41,6 +42,24 @@ export type HealthCommand = { readonly kind: 'monitoring'; readonly options: Hea
   { readonly verb: 'rules' } | { readonly verb: 'check' | 'monitor'; readonly at: EnsembleConnectionArguments }
 );
 
+const HELP_EXAMPLES: Readonly<Record<HealthCommand['verb'], readonly HelpExample[]>> = {
+  check: [
+    ['Check an ensemble of three servers', 'zooscope check zk-1:2181,zk-2:2181,zk-3:2181'],
+    ['Skip two checks, and fail only on errors', 'zooscope check zk-1:2181 --skip acl,version --fail-on error'],
+  ],
+  monitor: [
+    [
+      'Send alerts to a webhook',
+      'zooscope monitor zk-1:2181,zk-2:2181,zk-3:2181 --webhook https://chat.example.com/hooks/abc',
+    ],
+    ['Serve metrics for Prometheus', 'zooscope monitor zk-1:2181,zk-2:2181,zk-3:2181 --listen 9141'],
+  ],
+  rules: [
+    ['Print the default rules', 'zooscope rules'],
+    ['Print Prometheus alerting rules for ZooKeeper 3.8', 'zooscope rules --for prometheus --release 3.8'],
+  ],
+};
+
 function throwInvalidArgument(message: string): never {
   throw new InvalidArgumentError(message);
 }
@@ -50,28 +69,37 @@ function parseListenArgument(text: string): HostPort {
   const isPort = port !== null && /^\d{1,5}$/.test(port) && Number(port) <= 65_535;
   return isPort
     ? { host: host || '0.0.0.0', port: Number(port) }
-    : throwInvalidArgument('It must be a port, or an address with one, such as 0.0.0.0:9141.');
+    : throwInvalidArgument('Expected a port or host:port, such as 9141 or 0.0.0.0:9141.');
 }
 
 function parsePointsArgument(text: string, previous: readonly string[] = []): string[] {
   const toPointName = (name: string): string =>
     HEALTH_CHECK_NAMES.find((each) => each === name.trim().toLowerCase()) ??
-    throwInvalidArgument(`The points are ${HEALTH_CHECK_NAMES.join(', ')}.`);
+    throwInvalidArgument(`Valid check names are ${HEALTH_CHECK_NAMES.join(', ')}.`);
   return [...previous, ...text.split(',').map(toPointName)];
 }
 
 function parseIntervalArgument(text: string): number {
   const seconds = Number(text.replace(/\s*s$/, ''));
-  return seconds >= 1 && seconds <= 120 ? seconds * 1000 : throwInvalidArgument('It must be from 1 to 120 seconds.');
+  return seconds >= 1 && seconds <= 120
+    ? seconds * 1000
+    : throwInvalidArgument('The interval must be between 1 and 120 seconds.');
 }
 
 const createRuleOptions = (): Option[] => [
-  new Option('--rules <file>', 'other limits, path rules and receivers; "zooscope rules" prints one to begin with'),
-  new Option('--jute-maxbuffer <bytes>', "the servers' jute.maxbuffer (1048575)").argParser(parseByteLimitArgument),
+  new Option(
+    '--rules <file>',
+    'read thresholds, path rules and notification settings from this file ("zooscope rules" prints a template)',
+  ),
+  new Option('--jute-maxbuffer <bytes>', "the servers' jute.maxbuffer setting (default: 1048575)").argParser(
+    parseByteLimitArgument,
+  ),
 ];
 
 const createCheckOptions = (): Option[] => [
-  new Option('--skip <points>', 'leave these out, such as acl,version').argParser(parsePointsArgument),
+  new Option('--skip <checks>', 'skip these checks (comma-separated), such as acl,version').argParser(
+    parsePointsArgument,
+  ),
   new Option('--fail-on <severity>', 'lowest severity that causes a non-zero exit code (default: warning)').choices([
     'error',
     'warning',
@@ -80,38 +108,45 @@ const createCheckOptions = (): Option[] => [
 ];
 
 const createMonitorOptions = (): Option[] => [
-  new Option('--interval <seconds>', 'between two readings (5)').argParser(parseIntervalArgument),
-  new Option('--count <readings>', 'end after so many').argParser((text) =>
-    /^[1-9]\d*$/.test(text) ? Number(text) : throwInvalidArgument('It must be a number from 1.'),
+  new Option('--interval <seconds>', 'polling interval in seconds (default: 5)').argParser(parseIntervalArgument),
+  new Option('--count <polls>', 'exit after this number of polls').argParser((text) =>
+    /^[1-9]\d*$/.test(text) ? Number(text) : throwInvalidArgument('The count must be a positive integer.'),
   ),
   new Option(
     '--probe [path]',
-    'write to an ephemeral node below this one through each server, and wait for the notification',
+    'test watch event delivery on each server by writing to an ephemeral znode under this path',
   )
     .preset('/')
     .argParser(parsePathArgument),
-  new Option('--name <name>', 'what alarms call the ensemble (its connect string)'),
-  new Option('--webhook <url>', 'post each alert and its resolution to this URL'),
-  new Option('--webhook-format <format>', 'the body that --webhook sends (json); to sign it, use --rules').choices(
-    WEBHOOK_FORMATS,
+  new Option('--name <name>', 'name of the ensemble in alerts (default: the connection string)'),
+  new Option('--webhook <url>', 'send an HTTP POST to this URL when an alert fires or is resolved'),
+  new Option(
+    '--webhook-format <format>',
+    'message format for --webhook (default: json); signed webhooks must be set in a --rules file',
+  ).choices(WEBHOOK_FORMATS),
+  new Option(
+    '--exec <command>',
+    'run this shell command when an alert fires or is resolved; the command receives JSON on standard input and a summary in $ZOOSCOPE_ALERT_TEXT',
   ),
-  new Option('--exec <command>', 'run this in a shell for each: JSON on its input, a sentence in $ZOOSCOPE_ALARM_TEXT'),
-  new Option('--test', 'send a test to the webhooks and commands, and end'),
+  new Option('--test', 'send a test alert to all webhooks and commands, then exit'),
   new Option(
     '--listen <[host:]port>',
-    'serve /metrics for Prometheus: lag, probe, path rules, alarms (on 127.0.0.1)',
+    'serve Prometheus metrics at /metrics on this address (default host: 127.0.0.1)',
   ).argParser(parseListenArgument),
 ];
 
 const createExportOptions = (): Option[] => [
-  new Option('--for <tool>', "as Prometheus' alerting rules, or as a Grafana dashboard").choices([
+  new Option('--for <tool>', 'print Prometheus alerting rules or a Grafana dashboard instead of a rules file').choices([
     'prometheus',
     'grafana',
   ]),
-  new Option('--release <version>', "the servers' release, which decides the names of metrics (3.9)").argParser(
-    (text) => (/^\d+\.\d+(\.\d+)?$/.test(text) ? text : throwInvalidArgument('It must be a release such as 3.8.')),
+  new Option(
+    '--release <version>',
+    'ZooKeeper version of the servers, which determines the metric names (default: 3.9)',
+  ).argParser((text) =>
+    /^\d+\.\d+(\.\d+)?$/.test(text) ? text : throwInvalidArgument('Expected a ZooKeeper version, such as 3.8.'),
   ),
-  new Option('--job <name>', 'the job that scrapes the servers (zookeeper)'),
+  new Option('--job <name>', 'name of the Prometheus job that scrapes the servers (default: zookeeper)'),
 ];
 
 /**
@@ -134,6 +169,7 @@ export function addHealthCommands(
   ): void => {
     const command = program.command(verb === 'rules' || hasConnectionOption(argv) ? verb : `${verb} <connect>`);
     command.description(description).allowExcessArguments(false).addHelpText('after', `\n${helpFooter}\n`);
+    addHelpExamples(command, HELP_EXAMPLES[verb]);
     for (const option of [
       ...commandOptions,
       ...createRuleOptions(),
@@ -144,7 +180,9 @@ export function addHealthCommands(
       const options = command.opts<HealthCommandOptions & Parameters<typeof parseEnsembleConnectionArguments>[1]>();
       try {
         if (looksLikeDataDirPath(command.args[0] ?? ''))
-          throw new InvalidArgumentError(`${verb} asks running servers; zooscope inspect checks their files.`);
+          throw new InvalidArgumentError(
+            `"zooscope ${verb}" requires running servers. To check a data directory, use "zooscope inspect"`,
+          );
         onParsed({
           kind: 'monitoring',
           options,
@@ -163,20 +201,20 @@ export function addHealthCommands(
   };
   add(
     'check',
-    'tell what is wrong, risky and fine with an ensemble, and how to mend it',
+    'run health checks on an ensemble and suggest fixes',
     createCheckOptions(),
-    'Nothing is changed. Exit codes: 0 fine, 1 risky, 2 wrong use, 3 wrong, 4 no server answers, 130 interrupted. More in docs/health.md.',
+    'This command is read-only.\nExit codes: 0 no problems, 1 warnings, 2 usage error, 3 errors, 4 no server responds, 130 interrupted.\nDocumentation: docs/health.md',
   );
   add(
     'monitor',
-    "follow an ensemble's health, and raise alarms",
+    'monitor the health of an ensemble continuously and send alerts',
     createMonitorOptions(),
-    'Only the probe writes. Exit codes: 0 ended, 1 a test was not delivered, 2 wrong use. More in docs/health.md.',
+    'This command is read-only unless the probe is enabled.\nExit codes: 0 success, 1 a test alert was not delivered, 2 usage error.\nDocumentation: docs/health.md',
   );
   add(
     'rules',
-    'print the rules for alarms: as a file to edit, for Prometheus or for Grafana',
+    'print the alert rules as an editable file, as Prometheus rules or as a Grafana dashboard',
     createExportOptions(),
-    'More in docs/reference/alert-rules.md.',
+    'Documentation: docs/reference/alert-rules.md',
   );
 }

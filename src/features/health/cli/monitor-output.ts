@@ -32,45 +32,45 @@ const MAX_BUFFERED_OUTPUT_BYTES = 1 << 20;
 const STATUS_LINE_METRICS: readonly (readonly [HealthMetricName, string])[] = [
   ['latency', 'latency'],
   ['requests', 'requests/s'],
-  ['outstanding', 'waiting'],
+  ['outstanding', 'outstanding'],
   ['lag', 'lag'],
   ['probe', 'probe'],
   ['connections', 'connections'],
-  ['nodes', 'nodes'],
+  ['nodes', 'znodes'],
 ];
 
 function formatEvent(event: HealthEvent): string | null {
   switch (event.kind) {
     case 'down':
-      return `${event.server} stopped answering`;
+      return `${event.server} stopped responding`;
     case 'back':
-      return `${event.server} answers again`;
+      return `${event.server} is responding again`;
     case 'rejoined':
-      return `${event.server} has restarted or joined anew`;
+      return `${event.server} restarted or rejoined the ensemble`;
     case 'majorityLost':
-      return `the majority is lost: nothing can be written${formatConfidenceLabel(event.confidence)}`;
+      return `the ensemble lost its quorum and cannot accept writes${formatConfidenceLabel(event.confidence)}`;
     case 'election':
-      return `${event.server || 'another server'} leads now${event.leaderlessMs === null ? '' : `, after ${formatMetricValue(event.leaderlessMs, 'ms')} without a leader`}`;
+      return `${event.server || 'another server'} was elected leader${event.leaderlessMs === null ? '' : ` after ${formatMetricValue(event.leaderlessMs, 'ms')} without a leader`}`;
     default:
       return null;
   }
 }
 
-function formatAlert({ state, tone, confidence, title, why, next, sinceMs, atMs }: AlertMessage): string {
-  if (state === 'resolved') return `OVER after ${formatMetricValue(atMs - sinceMs, 'ms')}: ${title}`;
-  return `ALARM (${tone}) since ${formatLocalDateTime(sinceMs).slice(11)}: ${title}${formatConfidenceLabel(confidence)}\n    ${why}\n    ${next}`;
+function formatAlert({ state, severity, confidence, title, why, next, sinceMs, atMs }: AlertMessage): string {
+  if (state === 'resolved') return `RESOLVED after ${formatMetricValue(atMs - sinceMs, 'ms')}: ${title}`;
+  return `ALERT (${severity}) since ${formatLocalDateTime(sinceMs).slice(11)}: ${title}${formatConfidenceLabel(confidence)}\n    ${why}\n    ${next}`;
 }
 
 function formatUpCount({ verdict, confidence, up, all }: EnsembleHealth): string {
   switch (verdict) {
     case 'mute':
-      return `${up} of ${all} answer, state unknown`;
+      return `${up} of ${all} responding, state unknown`;
     case 'singleMute':
-      return '1 of 1 answer, state unknown';
+      return '1 of 1 responding, state unknown';
     case 'member':
-      return 'up, other members unknown';
+      return 'online, other members unknown';
     default:
-      return `${verdict === 'atLeast' ? 'at least ' : ''}${up} of ${all} up${formatConfidenceLabel(confidence)}`;
+      return `${verdict === 'atLeast' ? 'at least ' : ''}${up} of ${all} online${formatConfidenceLabel(confidence)}`;
   }
 }
 
@@ -86,7 +86,7 @@ function formatEnsembleState({ health, states, sample }: AlertRuleInput, { firin
   const unhealthy = [...states].filter(([, state]) => state !== 'up' && state !== 'unknown');
   return [
     formatUpCount(health),
-    ...(firing.length === 0 ? ['no alarm'] : formatRuleList('alarms', firing)),
+    ...(firing.length === 0 ? ['no alerts'] : formatRuleList('alerts', firing)),
     ...formatRuleList('pending', pending),
     ...unhealthy.map(([server, state]) => `${server} ${SERVER_STATE_LABELS[state]}`),
     ...leader,

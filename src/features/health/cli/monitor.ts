@@ -59,10 +59,13 @@ function createReceivers({ rules, options: { exec }, dataDirectory }: HealthMoni
 export async function sendTestAlert(ensemble: string, deps: HealthMonitorCommandDeps): Promise<number> {
   const receivers = createReceivers(deps);
   if (receivers.length === 0)
-    throw new UsageError('InvalidParams', '--test needs --webhook, --exec, or rules that name a webhook or command');
+    throw new UsageError(
+      'InvalidParams',
+      '--test requires --webhook, --exec, or a rules file that contains a webhook or command',
+    );
   const failures = await sendTestAlerts(receivers, ensemble, nodeJsClock.wallMs());
-  for (const failure of failures) deps.printMessage(failure);
-  deps.printMessage(`the test reached ${receivers.length - failures.length} of ${receivers.length}`);
+  for (const failure of failures) deps.printMessage(failure.text);
+  deps.printMessage(`test alerts delivered: ${receivers.length - failures.length} of ${receivers.length}`);
   return failures.length === 0 ? 0 : 1;
 }
 
@@ -79,7 +82,10 @@ export async function runHealthMonitor(ensemble: MonitoredEnsemble, deps: Health
     signal,
   } = deps;
   if (rules.probe !== null && ensemble.readOnly)
-    throw new UsageError('InvalidParams', `the probe writes, and ${ensemble.name} is saved as read-only`);
+    throw new UsageError(
+      'InvalidParams',
+      `cannot run the probe, because the connection ${ensemble.name} is read-only. Turn off the probe, or use a connection that allows writes`,
+    );
   const monitor = new HealthMonitor(() => ensemble, rules, deps.logger);
   const output = new HealthMonitorOutput(deps.stdout, deps.json, ensemble);
   const printMessage = (message: string): void => {
@@ -88,7 +94,7 @@ export async function runHealthMonitor(ensemble: MonitoredEnsemble, deps: Health
   };
   const outbox = new AlertOutbox(
     nodeJsClock,
-    (_receiver, failure) => failure !== null && printMessage(`an alarm was not delivered: ${failure}`),
+    (_receiver, failure) => failure !== null && printMessage(`failed to deliver an alert to ${failure.text}`),
   );
   const metricsServer = listen === undefined ? null : await startMetricsServer(listen, monitor, printMessage);
   const reportedCodes = new Set<string>();
@@ -105,7 +111,9 @@ export async function runHealthMonitor(ensemble: MonitoredEnsemble, deps: Health
       }
       const unmeasured = monitor.unmeasured.filter((rule) => !reportedUnmeasuredRules.has(rule));
       if (unmeasured.length > 0)
-        printMessage(`no server reports the metrics for these rules, so they cannot fire: ${unmeasured.join(', ')}`);
+        printMessage(
+          `these alert rules cannot fire, because no server reports the required metrics: ${unmeasured.join(', ')}`,
+        );
       for (const rule of unmeasured) reportedUnmeasuredRules.add(rule);
       for (const change of outcome.news) outbox.send(createReceivers(deps), toAlertMessage(ensemble.name, change));
       output.print(outcome, monitor.alarms, count !== Infinity);
@@ -158,16 +166,16 @@ export async function startMetricsServer(
   const server = createServer(({ url = '' }, response) => {
     const { rules, last, alarms } = monitor;
     response.setHeader('content-type', 'text/plain; version=0.0.4; charset=utf-8');
-    if (url.split('?')[0] !== '/metrics') response.writeHead(404).end('The figures are at /metrics\n');
-    else if (last === null) response.writeHead(503).end('The servers have not been read yet\n');
+    if (url.split('?')[0] !== '/metrics') response.writeHead(404).end('Not found. Metrics are served at /metrics\n');
+    else if (last === null) response.writeHead(503).end('No metrics have been collected yet\n');
     else response.end(formatHealthMetricsPage(rules, last, alarms.firing));
   });
   const port = await listenExclusively(server, { host: address.host, port: address.port }).catch((error: unknown) => {
     throw new UsageError(
       'PortTaken',
-      `cannot listen on ${formatAddress(address)} (${(error as NodeJS.ErrnoException).code}): give --listen another port or address`,
+      `cannot listen on ${formatAddress(address)} (${(error as NodeJS.ErrnoException).code}). Specify a different port or address with --listen`,
     );
   });
-  printMessage(`figures for Prometheus at http://${formatAddress({ ...address, port })}/metrics`);
+  printMessage(`serving Prometheus metrics at http://${formatAddress({ ...address, port })}/metrics`);
   return server;
 }

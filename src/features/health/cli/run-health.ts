@@ -31,7 +31,7 @@ import { MonitoredEnsemble } from './monitored-ensemble.ts';
  */
 const MAX_SIGNAL_LISTENERS = 1_000;
 const RULE_EXAMPLES = `
-# "off" in place of a limit ends a rule. What else a line can say (docs/reference/alert-rules.md):
+# To disable a rule, write "off" after its name. More examples (see docs/reference/alert-rules.md):
 # in /brokers/ids at least 3 for 2 min
 # in / only name like {kafka,config,locks}
 # below /config never size > 100 kB
@@ -70,7 +70,9 @@ export async function runHealthCommand(run: HealthCommandDeps): Promise<number> 
     const opened = await connectEnsembleAndCheckLogin(command.at, run);
     const ensemble = new MonitoredEnsemble(opened, options, signal);
     if (!opened.isSessionEstablished)
-      printMessage(`no session, so no node can be read: ${opened.describeFailure() ?? 'no server took one in time'}`);
+      printMessage(
+        `cannot read znodes, because no session could be established: ${opened.describeFailure() ?? 'the connection timed out'}`,
+      );
     return await (command.verb === 'check' ? runCheckCommand : runHealthMonitor)(ensemble, deps).finally(() =>
       ensemble.close(),
     );
@@ -95,11 +97,11 @@ async function loadRules({
   webhookFormat,
 }: HealthCommandOptions): Promise<AlertRulesConfig> {
   if (url !== undefined && !isWebhookUrl(url))
-    throw new UsageError('InvalidParams', '--webhook: expected a URL that begins with https:// or http://');
+    throw new UsageError('InvalidParams', '--webhook: expected a URL that starts with https:// or http://');
   if (url === undefined && webhookFormat !== undefined)
     throw new UsageError(
       'InvalidParams',
-      '--webhook-format needs --webhook. In a rules file, add the format after the URL.',
+      '--webhook-format requires --webhook. In a rules file, add the format after the URL',
     );
   const webhook = url === undefined ? undefined : formatWebhook({ url, format: webhookFormat ?? 'json', secret: null });
   const rules = file === undefined ? DEFAULT_ALERT_RULES : await readRulesFile(file);
@@ -115,7 +117,7 @@ async function readRulesFile(file: string): Promise<AlertRulesConfig> {
     throw toFileError(file, error);
   });
   if (bytes.length > MAX_RULES_FILE_BYTES)
-    throw new UsageError('FileFailed', `${file}: rules take at most ${MAX_RULES_FILE_BYTES / 1000} kB`);
+    throw new UsageError('FileFailed', `the rules file ${file} exceeds the limit of ${MAX_RULES_FILE_BYTES / 1000} kB`);
   const {
     rules,
     problems: [first, ...others],
@@ -124,7 +126,7 @@ async function readRulesFile(file: string): Promise<AlertRulesConfig> {
   const more =
     others.length === 0
       ? ''
-      : `; see also line ${others
+      : `. Other invalid lines: ${others
           .slice(0, 10)
           .map(({ line }) => line)
           .join(', ')}`;

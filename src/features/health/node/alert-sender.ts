@@ -6,6 +6,8 @@
 import { spawn } from 'node:child_process';
 import { createHmac } from 'node:crypto';
 import { join } from 'node:path';
+import { KeyedError, prefixMessage, type MessageText } from '../../../core/base/keyed-message.ts';
+import { healthErrors } from '../core/messages/errors.ts';
 import type { AlertSender } from '../service/ports.ts';
 import { killChildProcess } from '../../../platform/processes/windows-command.ts';
 import { CRYPTO_RUNTIME_LABEL } from '../../../platform/runtime/crypto-library.ts';
@@ -15,22 +17,23 @@ const POST_TIMEOUT_MS = 10_000;
 const RUN_TIMEOUT_MS = 30_000;
 const MAX_STDERR_CHARS = 200;
 
-class AlertDeliveryError extends Error {}
+class AlertDeliveryError extends KeyedError {}
 
-function describePostError({ code, message }: NodeJS.ErrnoException): string {
-  if (/handshake.failure/i.test(message))
-    return `the TLS handshake failed; the server may need a client certificate, or a cipher suite or certificate type that ${CRYPTO_RUNTIME_LABEL} does not support`;
+function describePostError({ code, message }: NodeJS.ErrnoException): MessageText {
+  if (/handshake.failure/i.test(message)) return healthErrors.tlsHandshake({ runtime: CRYPTO_RUNTIME_LABEL });
   // Node reports a TLS error during a write as EPROTO, and gives the reason only in the message.
   const tlsReason = /SSL routines:[^:]*:([^:]+)/.exec(message)?.[1];
-  return `it cannot be reached (${tlsReason ?? code ?? message})`;
+  return healthErrors.unreachable({ cause: tlsReason ?? code ?? message });
 }
 
 async function post(address: string, json: string): ReturnType<AlertSender['post']> {
-  if (!URL.canParse(address)) throw new AlertDeliveryError('the URL is invalid');
+  if (!URL.canParse(address)) throw new AlertDeliveryError(healthErrors.invalidUrl());
   const signal = AbortSignal.timeout(POST_TIMEOUT_MS);
   return postJson(new URL(address), json, signal).catch((error: unknown) => {
     throw new AlertDeliveryError(
-      signal.aborted ? `it did not respond within ${POST_TIMEOUT_MS / 1000} s` : describePostError(error as Error),
+      signal.aborted
+        ? healthErrors.responseTimeout({ seconds: POST_TIMEOUT_MS / 1000 })
+        : describePostError(error as Error),
     );
   });
 }
@@ -54,7 +57,7 @@ export function runProgramWithStdin(
       windowsHide: true,
     });
     let stderrTail = '';
-    const end = (problem: string | null): void => {
+    const end = (problem: MessageText | null): void => {
       clearTimeout(timer);
       child.stderr.destroy();
       if (problem === null) resolve();
@@ -62,18 +65,24 @@ export function runProgramWithStdin(
     };
     const timer = setTimeout(() => {
       killChildProcess(child, 'SIGKILL');
-      end(`it did not end within ${RUN_TIMEOUT_MS / 1000} s`);
+      end(healthErrors.programTimeout({ seconds: RUN_TIMEOUT_MS / 1000 }));
     }, RUN_TIMEOUT_MS);
     child.stderr
       .setEncoding('utf8')
       .on('data', (text: string) => (stderrTail = (stderrTail + text).slice(-MAX_STDERR_CHARS)));
     child.on('error', ({ code }: NodeJS.ErrnoException) =>
-      end(`${program} ${code === 'ENOENT' ? 'does not exist' : `is not executable (${code})`}`),
+      end(
+        code === 'ENOENT'
+          ? healthErrors.programMissing({ program })
+          : healthErrors.programNotExecutable({ program, code: String(code) }),
+      ),
     );
     child.on('exit', (code) => code === 0 && end(null));
-    child.on('close', (code, signal) =>
-      end(`it ended with ${code ?? signal}${stderrTail === '' ? '' : `: ${stderrTail.trim()}`}`),
-    );
+    child.on('close', (code, signal) => {
+      const exit =
+        code === null ? healthErrors.programKilled({ signal: String(signal) }) : healthErrors.programExited({ code });
+      end(stderrTail === '' ? exit : prefixMessage(exit, stderrTail.trim()));
+    });
     // Ignore write errors, because the program does not have to read its input.
     child.stdin.on('error', () => undefined).end(`${input}\n`);
   });

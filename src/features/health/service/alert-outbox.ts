@@ -3,8 +3,8 @@
  * the others, and every failure is reported.
  */
 
+import { getErrorText, KeyedError, prefixMessage, type KeyedMessage } from '../../../core/base/keyed-message.ts';
 import type { Clock } from '../../../core/base/clock.ts';
-import { getErrorMessage } from '../../../core/base/error-info.ts';
 import type { AlertTransition } from '../contract.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
 import { toSingleLine } from '../../../core/model/display-escape.ts';
@@ -27,7 +27,7 @@ const RETRY_DELAYS_MS = [5 * MS_PER_SECOND, 30 * MS_PER_SECOND, 2 * MS_PER_MINUT
 const MAX_QUEUE_LENGTH = 100;
 const CLOSE_GRACE_MS = 3 * MS_PER_SECOND;
 
-class DeliveryError extends Error {}
+class DeliveryError extends KeyedError {}
 
 /**
  * Builds the documented JSON payload that receivers get for an alert. Slack and Mattermost display its `text` field.
@@ -38,7 +38,7 @@ export function toAlertMessage(ensemble: string, { state, atMs, alarm: alert }: 
   const duration = formatMetricValue(Math.max(0, atMs - sinceMs), 'ms');
   const summary =
     state === 'resolved'
-      ? `over after ${duration}: ${title}`
+      ? `Resolved after ${duration}: ${title}`
       : `${title}${formatConfidenceLabel(confidence)}${atMs > sinceMs ? ` (for ${duration})` : ''}. ${why} ${next}`;
   // Replace `<` with a similar character. Chat services treat <...> as a mention or link, and the text may contain
   // znode names, which are untrusted input.
@@ -118,7 +118,7 @@ export function createAlertReceivers(
       .flatMap((text) => parseWebhook(text) ?? [])
       .map((webhook, index) => {
         // Number the webhooks to tell them apart. Several webhooks can share a host, and the rest of the URL is secret.
-        const position = webhooks.length > 1 ? `${index + 1} at ` : '';
+        const position = webhooks.length > 1 ? `#${index + 1} ` : '';
         return createWebhookReceiver(`webhook ${position}${getWebhookHost(webhook)}`, webhook, messenger, clock);
       }),
     ...commands.map((id): AlertReceiver => ({
@@ -134,10 +134,10 @@ export function createAlertReceivers(
  *
  * @returns The reason why delivery failed, or null on success.
  */
-const sendOnce = (receiver: AlertReceiver, message: AlertMessage): Promise<string | null> =>
+const sendOnce = (receiver: AlertReceiver, message: AlertMessage): Promise<KeyedMessage | null> =>
   receiver.send(message).then(
     () => null,
-    (error: unknown) => toSingleLine(`${receiver.name}: ${getErrorMessage(error)}`),
+    (error: unknown) => prefixMessage(receiver.name, getErrorText(error)),
   );
 
 /**
@@ -149,7 +149,7 @@ export async function sendTestAlerts(
   receivers: readonly AlertReceiver[],
   ensemble: string,
   atMs: number,
-): Promise<string[]> {
+): Promise<KeyedMessage[]> {
   const alert = {
     ...createHealthFinding('test', 'note'),
     key: 'test',
@@ -166,13 +166,13 @@ export async function sendTestAlerts(
 /** Keeps a queue of alerts for each receiver, and makes up to four attempts to deliver each alert. */
 export class AlertOutbox {
   readonly #clock: Clock;
-  readonly #onAttempt: (receiver: AlertReceiver, failure: string | null) => void;
+  readonly #onAttempt: (receiver: AlertReceiver, failure: KeyedMessage | null) => void;
   readonly #queues = new Map<string, AlertMessage[]>();
   readonly #cancel = createCancelSource();
   #drained = Promise.resolve();
 
   /** @param onAttempt Called after each delivery attempt, with null if it succeeded. */
-  constructor(clock: Clock, onAttempt: (receiver: AlertReceiver, failure: string | null) => void) {
+  constructor(clock: Clock, onAttempt: (receiver: AlertReceiver, failure: KeyedMessage | null) => void) {
     this.#clock = clock;
     this.#onAttempt = onAttempt;
   }

@@ -91,7 +91,8 @@ export class BackgroundHealthChecks {
     this.#dueMs.set(name, Infinity);
     void work(signal)
       .catch((error: unknown) => {
-        if (!(error instanceof CancelledError)) this.#logger.log('error', `monitoring failed at: ${name}`, { error });
+        if (!(error instanceof CancelledError))
+          this.#logger.log('error', `background health check failed: ${name}`, { error });
       })
       .then(() => signal.aborted || this.#dueMs.set(name, nowMs + CHECK_INTERVAL_MS[name]));
   }

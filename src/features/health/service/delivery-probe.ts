@@ -4,6 +4,7 @@
  * crashes.
  */
 
+import { healthErrors } from '../core/messages/errors.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
@@ -52,9 +53,12 @@ export class WatchDeliveryProbe {
     const result = await withTimeout(this.#target().asking.clock, TIMEOUT_MS, signal, work, FAILED).catch(
       (error: unknown): WriteProbeResult => {
         if (error instanceof CancelledError || !(error instanceof ZooError)) throw error;
-        if (isKeeperError(error, 'NoNode')) return { kind: 'refused', reason: `${parent} does not exist` };
+        if (isKeeperError(error, 'NoNode'))
+          return { kind: 'refused', reason: healthErrors.probeParentMissing({ path: parent }) };
         const isRefusal = error.kind === 'answer' || error instanceof AuthFailedError;
-        return isRefusal ? { kind: 'refused', reason: `${error.code}, ${parent}` } : FAILED;
+        return isRefusal
+          ? { kind: 'refused', reason: healthErrors.probeRejected({ path: parent, code: error.code }) }
+          : FAILED;
       },
     );
     if (result.kind === 'failed') await this.#closeSession(server);

@@ -1,5 +1,7 @@
 /** Monitors each connection while it is open, using the status polls of the cluster service. */
 
+import { prefixMessage } from '../../../core/base/keyed-message.ts';
+import { healthErrors } from '../core/messages/errors.ts';
 import type { Event } from '../../../core/base/emitter.ts';
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
 import { formatConnectString } from '../../../core/client/connect-string.ts';
@@ -45,7 +47,8 @@ function parseRulesOrThrow(text: string): AlertRulesConfig {
     rules,
     problems: [problem],
   } = parseAlertRules(text);
-  if (problem !== undefined) throw new UsageError('InvalidParams', `the rules, ${formatRuleParseProblem(problem)}`);
+  if (problem !== undefined)
+    throw new UsageError('InvalidParams', prefixMessage(healthErrors.invalidRules(), formatRuleParseProblem(problem)));
   return rules;
 }
 
@@ -208,4 +211,4 @@ export class HealthService {
 }
 
 const createNotMonitoredError = (connectionId: string): UsageError =>
-  new UsageError('UnknownConnection', `no connection ${connectionId} is monitored`);
+  new UsageError('UnknownConnection', healthErrors.notMonitored({ connectionId }));

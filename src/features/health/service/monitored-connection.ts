@@ -3,9 +3,9 @@
  * alerts. Alerts are sent even if the disk fails.
  */
 
+import { getErrorText, toTextFields } from '../../../core/base/keyed-message.ts';
 import type { Clock } from '../../../core/base/clock.ts';
 import type { Logger } from '../../../core/base/logger.ts';
-import { getErrorMessage } from '../../../core/base/error-info.ts';
 import type { ClusterStatus } from '../../../app/contract/cluster.ts';
 import type { HealthMonitorState } from '../contract.ts';
 import { CancelledError } from '../../../core/model/errors.ts';
@@ -63,7 +63,7 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
     this.stored = new StoredHealthTimeline(deps.folder, deps.key);
     this.#outbox = new AlertOutbox(deps.clock, ({ id }, reason) => {
       if (reason === null) this.#problems.delete(`to ${id}`);
-      else this.#problems.set(`to ${id}`, { part: 'delivery', reason });
+      else this.#problems.set(`to ${id}`, { part: 'delivery', ...toTextFields('reason', reason) });
       this.emitState();
     });
     this.loaded = previousClosed.then(() =>
@@ -124,7 +124,7 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
         );
       }
     } catch (error) {
-      if (!(error instanceof CancelledError)) logger.log('error', 'a round could not be judged', { error });
+      if (!(error instanceof CancelledError)) logger.log('error', 'cannot evaluate the alert rules', { error });
     } finally {
       this.#busy = false;
     }
@@ -168,6 +168,6 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
   }
 
   #recordProblem(part: MonitorProblem['part']): (error: unknown) => void {
-    return (error) => void this.#problems.set(part, { part, reason: getErrorMessage(error) });
+    return (error) => void this.#problems.set(part, { part, ...toTextFields('reason', getErrorText(error)) });
   }
 }

@@ -3,6 +3,8 @@
  * limits on its number of znodes and on its rate. The result reports whether the scan was incomplete.
  */
 
+import { getErrorText, type MessageText } from '../../../core/base/keyed-message.ts';
+import { healthErrors } from '../core/messages/errors.ts';
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import { createEmptyScanCounts } from '../../../app/contract/scan.ts';
 import { listFilterConditions, type NodeFilter } from '../../../core/filter/filter.ts';
@@ -42,7 +44,7 @@ export async function checkPathAlertRule(
   signal: CancelSignal,
 ): Promise<PathRuleCheckResult | null> {
   if (!isClientConnected(target.client)) return null;
-  const result = { found: 0, paths: [] as string[], unchecked: null as string | null, nodes: 1 };
+  const result = { found: 0, paths: [] as string[], unchecked: null as MessageText | null, nodes: 1 };
   try {
     const { stat } = await target.client.exists(rule.path, { signal });
     // Report a missing znode as a problem. Otherwise a rule with a mistyped path would always pass.
@@ -56,7 +58,7 @@ export async function checkPathAlertRule(
   } catch (error) {
     if (error instanceof CancelledError || !(error instanceof ZooError)) throw error;
     if (!isClientConnected(target.client) || isKeeperError(error, 'NoNode')) return null;
-    result.unchecked = error.message;
+    result.unchecked = getErrorText(error);
   }
   return result;
 }
@@ -64,7 +66,7 @@ export async function checkPathAlertRule(
 async function scanForRule(
   target: HealthMonitorTarget,
   rule: PathAlertRule,
-  result: { found: number; paths: string[]; unchecked: string | null; nodes: number },
+  result: { found: number; paths: string[]; unchecked: MessageText | null; nodes: number },
   signal: CancelSignal,
 ): Promise<void> {
   const { client, asking, name, packetBytesMax } = target;
@@ -90,7 +92,7 @@ async function scanForRule(
     if (counts.nodes > MAX_NODES_PER_PATH_RULE + 1)
       throw new UsageError(
         'InvalidParams',
-        `there are more than ${formatMetricValue(MAX_NODES_PER_PATH_RULE, 'count')} nodes`,
+        healthErrors.tooManyZnodes({ limit: formatMetricValue(MAX_NODES_PER_PATH_RULE, 'count') }),
       );
   };
   const endpoint = new TransferEnsembleConnection(source, asking.clock, control.signal, {
@@ -110,8 +112,9 @@ async function scanForRule(
       // no matches.
       if (!isKeeperError(error, 'NoNode')) throw error;
     });
-    if (counts.ownerUnknown) result.unchecked = `no server lists the owner of ${counts.ownerUnknown.path}`;
-    if (counts.unreadable > 0) result.unchecked = `${counts.unreadablePaths[0]} may not be read`;
+    if (counts.ownerUnknown) result.unchecked = healthErrors.ownerUnknown({ path: counts.ownerUnknown.path });
+    if (counts.unreadable > 0)
+      result.unchecked = healthErrors.unreadable({ path: counts.unreadablePaths[0] ?? rule.path });
   } finally {
     control.cancel();
     release();

@@ -44,7 +44,7 @@ const EXAMPLES =
 
 const { connection, rules } = defineProps<{ connection: ConnectionState; rules: AlertRulesConfig }>();
 const emit = defineEmits<{ close: [] }>();
-const { t } = useText();
+const { t, cause } = useText();
 const healthStore = useHealthStore();
 const cluster = useClusterStore();
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
@@ -95,7 +95,8 @@ const save = withValidRules((enteredRules) =>
   healthStore.saveRules(connection.connectionId, formatAlertRules(enteredRules, false)).then(() => emit('close')),
 );
 const sendTest = withValidRules(async (enteredRules) => {
-  errorMessages.value = await healthStore.testDelivery(connection.connectionId, formatAlertRules(enteredRules, false));
+  const failures = await healthStore.testDelivery(connection.connectionId, formatAlertRules(enteredRules, false));
+  errorMessages.value = failures.map(cause);
   tested.value = errorMessages.value.length === 0;
 });
 

@@ -17,7 +17,7 @@ import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import HealthFindingAdvice from './HealthFindingAdvice.vue';
 
 const { state, servers } = defineProps<{ state: HealthMonitorState; servers: readonly string[] }>();
-const { t } = useText();
+const { t, cause } = useText();
 const { shortTime, time } = useFormat();
 const healthStore = useHealthStore();
 const ensembleStatus = useEnsembleStatusStore();
@@ -80,11 +80,11 @@ function toggleSilence({ key, silentUntilMs }: HealthAlert): void {
     />
     <FindingRow v-if="unmeasured" tone="note" :title="t('health.alarms.unmeasured')" :text="unmeasured" />
     <FindingRow
-      v-for="({ part, reason }, index) in state.troubles"
+      v-for="({ part, reason, reasonKeyed }, index) in state.troubles"
       :key="index"
       tone="risky"
       :title="t(`health.troubles.${part}`)"
-      :text="reason"
+      :text="cause(reasonKeyed ?? reason)"
     />
   </ul>
 </template>

@@ -1,9 +1,8 @@
 /** Formats a health event as a short localized text. */
 
 import type { HealthEvent } from '../contract.ts';
-import { formatMetricValue } from '../core/units.ts';
 import { getShortServerName } from '../../../app/core/cluster/server-names.ts';
-import { formatConfidenceLabelSuffix, localizeHealthFinding } from './finding-text.ts';
+import { formatConfidenceLabelSuffix, localizeHealthFinding, localizeMetricValue } from './finding-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 
 /**
@@ -23,6 +22,6 @@ export function formatHealthEvent(event: HealthEvent, servers: readonly string[]
     );
   const server = getShortServerName(event.server, servers) || '?';
   if (event.kind === 'election' && event.leaderlessMs !== null)
-    return t('health.events.leaderless', { server, time: formatMetricValue(event.leaderlessMs, 'ms') });
+    return t('health.events.leaderless', { server, time: localizeMetricValue(event.leaderlessMs, 'ms') });
   return t(`health.events.${event.kind}`, { server });
 }

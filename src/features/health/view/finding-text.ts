@@ -1,12 +1,19 @@
 /** Formats health findings and errors in alert rules in the current UI language. */
 
+import { formatMetricValue, type MetricUnit } from '../core/units.ts';
 import type { Confidence } from '../../../core/model/confidence.ts';
 import { getShortServerName } from '../../../app/core/cluster/server-names.ts';
 import type { AlertRuleParseProblem } from '../core/rules/rules-file.ts';
 import { getFindingTemplateParams, type HealthFindingText } from '../core/messages/format-findings.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 
-const { t, any } = useText();
+const { t, any, cause } = useText();
+
+/** Like `formatMetricValue`, but with the duration units of the UI language. */
+export function localizeMetricValue(value: number, unit: MetricUnit): string {
+  const text = formatMetricValue(value, unit);
+  return unit === 'ms' ? text.replace(/[a-z]+$/, (symbol) => any(`health.durationUnits.${symbol}`) ?? symbol) : text;
+}
 
 /**
  * Returns the title, explanation and suggested action of a finding.
@@ -17,7 +24,12 @@ export function localizeHealthFinding(
   finding: Parameters<typeof getFindingTemplateParams>[0],
   servers: readonly string[],
 ): HealthFindingText {
-  const params = getFindingTemplateParams(finding, (server) => getShortServerName(server, servers));
+  const params = getFindingTemplateParams(
+    finding,
+    (server) => getShortServerName(server, servers),
+    localizeMetricValue,
+  );
+  if (finding.reasonKeyed !== undefined) params['reason'] = cause(finding.reasonKeyed);
   const translateField = (name: keyof HealthFindingText): string =>
     (params['product'] === 'keeper' ? any(`health.keeperFindings.${finding.code}.${name}`, params) : undefined) ??
     any(`health.findings.${finding.code}.${name}`, params) ??

@@ -1,5 +1,7 @@
 /** Registers the messages of this feature as `health.*`. */
 
+import { registerBackendTranslations } from '../../../app/view/i18n/backend-messages.ts';
+import { healthErrorTranslations } from './messages/errors-zh-cn.ts';
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
 import { healthMessages as en } from './en.ts';
 import { healthMessages as zhCn } from './zh-cn.ts';
@@ -11,3 +13,4 @@ declare module '../../../app/view/i18n/messages.ts' {
 }
 
 registerMessages('health', { en, 'zh-CN': zhCn });
+registerBackendTranslations(healthErrorTranslations);

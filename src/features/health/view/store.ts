@@ -3,6 +3,7 @@
  * desktop notifications.
  */
 
+import type { KeyedMessage } from '../../../core/base/keyed-message.ts';
 import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
 import type { EventPayload } from '../../../app/contract/contract.ts';
@@ -90,7 +91,7 @@ export const useHealthStore = defineStore('monitoring', () => {
     ): Promise<HealthTimeSeries> => getBackend().call('health.span', { connectionId, fromMs, toMs, pointsMax }),
     saveRules: (connectionId: string, rules: string): Promise<null> =>
       getBackend().call('health.saveRules', { connectionId, rules }),
-    testDelivery: (connectionId: string, rules: string): Promise<string[]> =>
+    testDelivery: (connectionId: string, rules: string): Promise<KeyedMessage[]> =>
       getBackend().call('health.testDelivery', { connectionId, rules }),
     silence: (connectionId: string, key: string, forMs: number): Promise<null> =>
       getBackend().call('health.silence', { connectionId, key, forMs }),

@@ -1,5 +1,6 @@
 /** Defines the command-line syntax of `zooscope find` and `zooscope du` and the result of parsing it. */
 
+import { addHelpExamples } from '../../../app/cli/help-examples.ts';
 import { InvalidArgumentError, type Command } from 'commander';
 import { FILTER_KEYWORD_EXAMPLES } from '../../../core/filter/filter.ts';
 import { CLI_FILTER_OPTION_DEFINITIONS, joinFilterArguments } from '../../../core/filter/find-options.ts';
@@ -41,7 +42,7 @@ export interface SearchCommand {
 }
 
 const HELP_FOOTER =
-  '\nNothing is changed. Exit codes: 0 gone through, 1 not reached or not all readable, 2 wrong use, 130 interrupted. More in docs/search.md.\n';
+  '\nThis command is read-only.\nExit codes: 0 scan completed, 1 connection failed or some znodes could not be read, 2 usage error, 130 interrupted.\nDocumentation: docs/search.md\n';
 const MAX_TOP = 1_000;
 
 const createIntegerParser =
@@ -49,7 +50,7 @@ const createIntegerParser =
   (text: string): number => {
     if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
     throw new InvalidArgumentError(
-      `It must be a whole number from ${min}${max === Number.MAX_SAFE_INTEGER ? ' on' : ` to ${max}`}.`,
+      `Expected an integer ${max === Number.MAX_SAFE_INTEGER ? `of at least ${min}` : `between ${min} and ${max}`}.`,
     );
   };
 
@@ -69,10 +70,10 @@ export function addSearchCommands(
     command
       .allowExcessArguments(false)
       .addHelpText('after', HELP_FOOTER)
-      .option('--file <export>', 'go through an export; it stands in place of <connect>')
-      .option('--allow-edited', 'the export was changed on purpose')
-      .option('--rate <nodes>', 'nodes a second at most', parseRateArgument)
-      .option('-q, --quiet', 'say nothing of cost and progress');
+      .option('--file <export>', 'scan this export file instead of an ensemble (omit <connect>)')
+      .option('--allow-edited', 'accept an export file that was edited by hand')
+      .option('--rate <count>', 'maximum number of znodes to read per second', parseRateArgument)
+      .option('-q, --quiet', 'do not print notices or progress');
     for (const option of createEnsembleConnectionOptions()) command.addOption(option);
     command.action(() => {
       const {
@@ -113,14 +114,18 @@ function addFindCommand(program: Command, positionals: string, finish: FinishCom
   const filters: string[] = [];
   const find = program
     .command(`find ${positionals} [filter...]`)
-    .description('print the path of each node that fits: by name, value, size, age, owner, ACL')
+    .description('find znodes by name, data, size, age, owner or ACL, and print their paths')
     .addHelpText(
       'after',
-      `\nA filter is one argument, such as 'name *.json value db-7 not kind ephemeral' (docs/reference/filter.md):\n  ${Object.values(FILTER_KEYWORD_EXAMPLES).join('\n  ')}`,
+      `\nQuote the filter as one argument, such as 'name *.json value db-7 not kind ephemeral'.\nFilter conditions (see docs/reference/filter.md):\n  ${Object.values(FILTER_KEYWORD_EXAMPLES).join('\n  ')}`,
     );
   for (const [flags, help, filterArgs] of CLI_FILTER_OPTION_DEFINITIONS)
     find.option(flags, help, (text: string) => filters.push(filterArgs(text)));
-  find.option('--limit <hits>', 'stop after so many', createIntegerParser(1));
+  find.option('--limit <count>', 'stop after this number of matches', createIntegerParser(1));
+  addHelpExamples(find, [
+    ['Find the znodes under /config whose data contains db-7', 'zooscope find zk-1:2181 /config --value db-7'],
+    ['Find large znodes', "zooscope find zk-1:2181 / 'size > 512 kB or children > 10000'"],
+  ]);
   finish(find, (filterArgs) => ({
     verb: 'find',
     filters: [...filters, joinFilterArguments(filterArgs)],
@@ -131,11 +136,19 @@ function addFindCommand(program: Command, positionals: string, finish: FinishCom
 function addDuCommand(program: Command, positionals: string, finish: FinishCommand): void {
   const du = program
     .command(`du ${positionals}`)
-    .description('tell what fills the tree: the largest subtrees, and what is near jute.maxbuffer')
-    .option('--depth <levels>', 'list subtrees down to so many levels below the path', createIntegerParser(0), 1)
-    .option('--top <count>', 'list so many of the largest', createIntegerParser(1, MAX_TOP), 30);
-  du.addOption(du.createOption('--by <what>', 'what counts as large').choices(['bytes', 'nodes']).default('bytes'));
-  du.option('--sample', 'estimate from a few thousand nodes');
+    .description('show the largest subtrees, and znodes that are close to jute.maxbuffer')
+    .option('--depth <levels>', 'list subtrees up to this number of levels below the path', createIntegerParser(0), 1)
+    .option('--top <count>', 'maximum number of subtrees to list', createIntegerParser(1, MAX_TOP), 30);
+  du.addOption(
+    du
+      .createOption('--by <measure>', 'sort subtrees by data size or by znode count')
+      .choices(['bytes', 'nodes'])
+      .default('bytes'),
+  );
+  du.option('--sample', 'estimate the sizes from a sample of a few thousand znodes');
+  addHelpExamples(du, [
+    ['Show the largest subtrees up to three levels below /app', 'zooscope du zk-1:2181 /app --depth 3'],
+  ]);
   finish(du, () => {
     const { depth, top, by, sample = false } = du.opts<Omit<DiskUsageCommandArguments, 'sample'> & { sample?: true }>();
     return { verb: 'du', depth, top, by, sample };

@@ -20,7 +20,7 @@ export function parseSearchFilters(path: string, texts: readonly string[]): Node
   for (const text of texts) {
     const { filter, problem } = parseFilter(text);
     if (filter === null)
-      return `zooscope: in the filter, ${problem.message}\n  ${text}\n  ${' '.repeat(problem.start)}${'^'.repeat(Math.max(1, problem.end - problem.start))}\n`;
+      return `zooscope: invalid filter: ${problem.message}\n  ${text}\n  ${' '.repeat(problem.start)}${'^'.repeat(Math.max(1, problem.end - problem.start))}\n`;
     filters.push(filter);
   }
   return { on: 'all', of: filters };
@@ -47,7 +47,7 @@ export function formatSpaceReport(
       .map((row) => toJsonOutputLine({ ...row, estimated }))
       .join('');
   return formatTextTable(
-    ['SIZE', 'NODES', 'EPHEMERAL', 'PATH'],
+    ['SIZE', 'ZNODES', 'EPHEMERAL', 'PATH'],
     [total, ...rows].map(({ bytes, nodes, ephemerals, path }) => [
       formatByteSize(bytes),
       formatCount(nodes),
@@ -76,17 +76,19 @@ export function formatSpaceUsageFootnotes(
       .filter((item, at) => at === 0 || isNearLimit(item))
       .map(
         (item, at) =>
-          `${at === 0 ? 'largest' : 'large'} ${label}: ${escapeForDisplay(item.path)}, ${formatDetail(item)}${formatByteSize(item.bytes)}${isNearLimit(item) ? `: ${Math.round((100 * item.bytes) / juteMaxBuffer)}% of jute.maxbuffer` : ''}`,
+          `${at === 0 ? 'largest' : 'large'} ${label}: ${escapeForDisplay(item.path)}, ${formatDetail(item)}${formatByteSize(item.bytes)}${isNearLimit(item) ? ` (${Math.round((100 * item.bytes) / juteMaxBuffer)}% of jute.maxbuffer)` : ''}`,
       );
   return [
     ...(estimated
       ? [
-          `estimated from ${formatNodeCount(counts.nodes)}: where a few values are far larger than the rest, sizes can be several times too high or too low`,
+          `estimated from a sample of ${formatNodeCount(counts.nodes)}. If a few znodes are much larger than the others, the sizes can be several times too high or too low`,
         ]
       : []),
-    ...(subtrees.length > top ? ['smaller subtrees are in the total, and not listed: --top lists more'] : []),
-    ...describeLargest(values, 'value', () => ''),
-    ...describeLargest(lists, 'list of children', ({ children }) => `${formatNodeCount(children)} in `),
+    ...(subtrees.length > top
+      ? ['smaller subtrees are included in the total but not listed. Increase --top to list more']
+      : []),
+    ...describeLargest(values, 'znode', () => ''),
+    ...describeLargest(lists, 'child list', ({ children }) => `${formatNodeCount(children)}, `),
   ]
     .map((line) => `${line}\n`)
     .join('');
@@ -95,4 +97,4 @@ export function formatSpaceUsageFootnotes(
 export const formatUnreadableNodesNote = ({ unreadable, unreadablePaths }: SubtreeScanCounters): string =>
   unreadable === 0
     ? ''
-    : `zooscope: ${formatNodeCount(unreadable)} could not be read (--auth gives credentials): ${unreadablePaths.map(escapeForDisplay).join(', ')}${unreadable > unreadablePaths.length ? ', ...' : ''}\n`;
+    : `zooscope: cannot read ${formatNodeCount(unreadable)}: ${unreadablePaths.map(escapeForDisplay).join(', ')}${unreadable > unreadablePaths.length ? ', ...' : ''}. Use --auth to provide credentials\n`;

@@ -119,7 +119,7 @@ export async function runSearchCommand(options: RunSearchOptions): Promise<numbe
     // closed the pipe.
     if (error instanceof CancelledError) return 0;
     stderr(
-      `zooscope: ${isKeeperError(error, 'NoNode') ? `${escapeForDisplay(getFilterRootPath(filter))} does not exist` : toSingleLine(error.message)}\n`,
+      `zooscope: ${isKeeperError(error, 'NoNode') ? `${escapeForDisplay(getFilterRootPath(filter))} does not exist (NoNode)` : toSingleLine(error.message)}\n`,
     );
     return EXIT_INCOMPLETE;
   }
@@ -173,16 +173,16 @@ async function scanAndPrint(
     const { unopened, ownerUnknown } = counts;
     if (ownerUnknown !== undefined)
       stderr(
-        `skipped ${formatNodeCount(ownerUnknown.count)} whose owner no server lists; the first is ${escapeForDisplay(ownerUnknown.path)}. Run zooscope who on it for the reason\n`,
+        `skipped ${formatNodeCount(ownerUnknown.count)} because no server lists the owner session (first: ${escapeForDisplay(ownerUnknown.path)}). Run "zooscope who" on that path to see why\n`,
       );
     if (unopened !== undefined)
       stderr(
-        `not searched inside the packed values of ${formatNodeCount(unopened.count)}, damaged or too large; the first is ${escapeForDisplay(unopened.path)}\n`,
+        `did not search the compressed data of ${formatNodeCount(unopened.count)} because the data is corrupt or too large (first: ${escapeForDisplay(unopened.path)})\n`,
       );
     const wider = suggestBroaderFilter(filter);
     if (counts.found === 0 && !quiet)
       stderr(
-        `nothing found in ${formatNodeCount(counts.nodes)}${wider === null ? '' : `; to look within values: ${wider}`}\n`,
+        `no matches in ${formatNodeCount(counts.nodes)}${wider === null ? '' : `. To search znode data instead of names, use the filter: ${wider}`}\n`,
       );
   } else {
     const report = await (task.sample
@@ -210,12 +210,14 @@ async function createProgressReporter(
   const total = (await endpoint?.countSubtree(root)) ?? 0;
   if (total >= MIN_NODES_FOR_COST_NOTICE)
     stderr(
-      `going through ${formatNodeCount(total)} at ${escapeForDisplay(root)}, a small request each; --rate slows it down\n`,
+      `scanning ${formatNodeCount(total)} under ${escapeForDisplay(root)} with one request per znode. Use --rate to limit the load\n`,
     );
   let lastProgressMs = nodeJsClock.monotonicMs();
   return () => {
     if (nodeJsClock.monotonicMs() - lastProgressMs < PROGRESS_INTERVAL_MS) return;
     lastProgressMs = nodeJsClock.monotonicMs();
-    stderr(`${formatNodeCount(counts.nodes)}${counts.found > 0 ? `, ${formatCount(counts.found)} found` : ''}\n`);
+    stderr(
+      `scanned ${formatNodeCount(counts.nodes)}${counts.found > 0 ? `, ${formatCount(counts.found)} found` : ''}\n`,
+    );
   };
 }

@@ -3,6 +3,7 @@
  * the name, stat and ACL. The znode's data is read only if the result still depends on it.
  */
 
+import { searchErrors } from '../core/errors.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { SearchHit } from '../contract.ts';
 import { listFilterConditions, filterNeedsZnodeData, type NodeFilter } from '../../../core/filter/filter.ts';
@@ -42,13 +43,10 @@ export async function findMatchingNodes(
     !source.kinds &&
     conditions.some((each) => each.on === 'kind' && (each.kind === 'container' || each.kind === 'ttl'))
   ) {
-    throw new UsageError(
-      'KindsUnknown',
-      'servers show containers and TTL nodes as persistent ones: search an export that was made with --data-dir',
-    );
+    throw new UsageError('KindsUnknown', searchErrors.kindsUnknown());
   }
   const acl = conditions.some(({ on }) => on === 'acl');
-  if (acl && !source.acls) throw new UsageError('NotInFile', 'the file has no ACLs');
+  if (acl && !source.acls) throw new UsageError('NotInFile', searchErrors.noAcls());
   const root = getFilterRootPath(filter);
   const values = filterNeedsZnodeData(filter);
   await scanSubtree(

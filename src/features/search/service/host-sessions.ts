@@ -3,6 +3,7 @@
  * which host that session connects from.
  */
 
+import { searchErrors } from '../core/errors.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { listFilterConditions, type NodeFilter } from '../../../core/filter/filter.ts';
 import type { FilterEvaluationContext } from '../../../core/filter/matcher.ts';
@@ -27,11 +28,7 @@ export async function findSessionIdsForFilteredHosts(
 ): Promise<Pick<FilterEvaluationContext, 'sessionsOf' | 'listedSessions'>> {
   const hosts = listFilterConditions(filter).flatMap((each) => (each.on === 'machine' ? [each.address] : []));
   if (hosts.length === 0) return { sessionsOf: new Map() };
-  if (queryContext === null)
-    throw new UsageError(
-      'ClientsUnknown',
-      'a file does not know the machines of sessions: name the owner by its session',
-    );
+  if (queryContext === null) throw new UsageError('ClientsUnknown', searchErrors.noAddressesInFile());
   const snapshot = await queryEnsembleClients(queryContext, false, signal);
   const unlistedServers = snapshot.servers.filter(({ toldBy }) => toldBy === null);
   if (
@@ -40,7 +37,7 @@ export async function findSessionIdsForFilteredHosts(
   ) {
     throw new UsageError(
       'ClientsUnknown',
-      `${unlistedServers.map(({ server }) => server).join(', ')}: add cons to 4lw.commands.whitelist, or name the owner by its session`,
+      searchErrors.consDisabled({ servers: unlistedServers.map(({ server }) => server).join(', ') }),
     );
   }
   const connected = [...indexConnectionsBySession(snapshot)];

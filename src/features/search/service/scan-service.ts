@@ -3,6 +3,8 @@
  * uses its own session, so that it does not slow down browsing. A scan stops when the view that started it is closed.
  */
 
+import { prefixMessage } from '../../../core/base/keyed-message.ts';
+import { searchErrors } from '../core/errors.ts';
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import type { CommandParams } from '../../../app/contract/contract.ts';
 import { MAX_SEARCH_HITS, type SearchHit } from '../contract.ts';
@@ -73,7 +75,10 @@ export class TreeScanService {
       } = this.#deps;
       const { filter, problem } = parseFilter(params.filter);
       if (filter === null)
-        throw new UsageError('InvalidParams', `the filter, at character ${problem.start + 1}: ${problem.message}`);
+        throw new UsageError(
+          'InvalidParams',
+          prefixMessage(searchErrors.invalidFilter({ position: problem.start + 1 }), problem.message),
+        );
       const connection = connections.find(params.connectionId);
       return this.#runScan(params, signal, async (context, onHit) => {
         const owners = await findSessionIdsForFilteredHosts(
@@ -126,7 +131,7 @@ export class TreeScanService {
     } = this.#deps;
     const side = sources.get(request.connectionId).toTransferSide('/');
     if ([...this.#running.keys()].filter(({ cancelled }) => !cancelled).length >= MAX_CONCURRENT_SCANS) {
-      throw new UsageError('TooManyJobs', `${MAX_CONCURRENT_SCANS} searches and measurings run already: stop one`);
+      throw new UsageError('TooManyJobs', searchErrors.tooManyScans({ limit: MAX_CONCURRENT_SCANS }));
     }
     const control = new JobController(clock, request.nodesPerSecondMax, () => undefined);
     const counts = createEmptyScanCounts();

@@ -1,5 +1,7 @@
 /** Registers the messages of this feature as `search.*`. */
 
+import { registerBackendTranslations } from '../../../app/view/i18n/backend-messages.ts';
+import { searchErrorTranslations } from './messages/errors-zh-cn.ts';
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
 import { searchMessages as en } from './en.ts';
 import { searchMessages as zhCn } from './zh-cn.ts';
@@ -11,3 +13,4 @@ declare module '../../../app/view/i18n/messages.ts' {
 }
 
 registerMessages('search', { en, 'zh-CN': zhCn });
+registerBackendTranslations(searchErrorTranslations);

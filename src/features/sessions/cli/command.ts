@@ -51,15 +51,16 @@ export function addSessionsCommands(
     onParsed({ kind: 'look', task, at });
   const everything = new Option(
     '--all-ephemerals',
-    'ask for all ephemeral nodes although there are very many: the leader feels it',
+    'list the owners of ephemeral znodes even if there are more than 20,000 (adds load to the leader)',
   );
   const further = new Option(
     '--deep',
-    'where servers do not tell who owns what: read a few thousand nodes for it, not only well-known paths',
+    'if the servers do not list ephemeral znodes, scan up to 5,000 znodes to find them instead of only commonly used paths',
   );
   addReadOnlySubcommand<RawOptions, SessionsOrWhoArguments>(program, chooseTask, argv, env, {
     name: 'sessions',
-    description: 'list the clients of all servers: who, from where, since when, what is theirs',
+    examples: [['List the sessions of an ensemble', 'zooscope sessions zk-1:2181,zk-2:2181,zk-3:2181']],
+    description: 'list the client sessions on all servers',
     page: 'sessions.md',
     options: [createWatchesOption(), everything, further],
     readTask: (_argument, options) => ({
@@ -71,8 +72,12 @@ export function addSessionsCommands(
   });
   addReadOnlySubcommand<RawOptions, SessionsOrWhoArguments>(program, chooseTask, argv, env, {
     name: 'who',
+    examples: [
+      ['Show the client that owns a lock znode', 'zooscope who zk-1:2181 /locks/invoices/lock-0000000412'],
+      ['Show the details of a session', 'zooscope who zk-1:2181 0x1000a1f3c5e0003'],
+    ],
     argument: '<path-or-session>',
-    description: 'tell whose a node is, or who a session is: machine, server, what else it has',
+    description: 'show the owner of an ephemeral znode, or the details of a session',
     page: 'sessions.md',
     options: [createWatchesOption()],
     readTask: (argument, { watches }) => ({ verb: 'who', of: parsePathOrSession(argument), watches: watches === true }),
@@ -80,7 +85,7 @@ export function addSessionsCommands(
 }
 
 const createWatchesOption = (): Option =>
-  new Option('--watches', 'also ask who watches what: with many watches this slows the servers down');
+  new Option('--watches', 'also list watches (can slow down servers that have many watches)');
 
 /**
  * Parses the argument of `zooscope who`.
@@ -91,6 +96,8 @@ function parsePathOrSession(argument: string): { readonly path: string } | { rea
   if (argument.startsWith('/')) return { path: parsePathArgument(argument) };
   const session = parseHexId(argument);
   if (session === null)
-    throw new InvalidArgumentError(`'${argument}' is neither a path (/app/lock) nor a session (0x1000a1f3c5e0003).`);
+    throw new InvalidArgumentError(
+      `'${argument}' is not a znode path (such as /app/lock) or a session ID (such as 0x1000a1f3c5e0003)`,
+    );
   return { session };
 }

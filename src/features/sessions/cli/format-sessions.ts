@@ -15,24 +15,24 @@ import { formatTextTable } from '../../../app/cli/table.ts';
 
 const SESSION_TABLE_HEADERS = [
   'SESSION',
-  'WHO',
   'CLIENT',
+  'ADDRESS',
   'SERVER',
   'CREATED ON',
-  'SINCE',
-  'LAST',
+  'AGE',
+  'LAST OP',
   'REQUESTS',
-  'NODES',
+  'EPHEMERALS',
   'WATCHES',
   'TIMEOUT',
-  'ENDS',
+  'EXPIRES',
 ];
 const formatOrEmpty = <T>(value: T | null, text: (value: T) => string): string => (value === null ? '' : text(value));
 
 /** Formats the expiry time of a disconnected session. Connected sessions show none, because they keep renewing it. */
 const formatExpiry = ({ connected, expiresAtMs }: ClientSession, nowMs: number): string => {
   if (connected !== false) return '';
-  return expiresAtMs === null ? 'at its timeout' : `in ${formatCoarseDuration(expiresAtMs - nowMs)}`;
+  return expiresAtMs === null ? 'after the session timeout' : `in ${formatCoarseDuration(expiresAtMs - nowMs)}`;
 };
 
 export function formatSessionsTable({ sessions, atMs }: Pick<SessionsReport, 'sessions' | 'atMs'>): string {
@@ -63,16 +63,17 @@ const formatClientName = ({ who, whoFromPath }: Pick<ClientSession, 'who' | 'who
  * record does not say how the name was determined.
  */
 export const formatSessionLastSeen = ({ address, who, server, atMs }: SessionLastSeen): string =>
-  `${address}${who === null ? '' : ` (${formatClientName({ who, whoFromPath: true })})`} on ${server} until ${new Date(atMs).toISOString()}`;
+  `${address}${who === null ? '' : ` (${formatClientName({ who, whoFromPath: true })})`} to ${server} until ${new Date(atMs).toISOString()}`;
 
 const formatClientAddress = ({ address, says }: ClientSession): string =>
   address ?? (says === null ? '' : `${escapeForDisplay(says)} (from znode data)`);
 
 const GAP_REASONS: Readonly<Record<IncompleteConnectionListReason, string>> = {
-  noList: 'a server did not return a readable list of its connections',
-  otherPort: 'cons lists only the port that was queried, and a server may have clients on another port',
+  noList: 'a server did not return a valid list of its connections',
+  otherPort: 'cons lists only the connections on the queried port, and a server may have clients on another port',
   membersUnknown: "the ensemble's member list could not be read",
-  membersMissing: 'a member is missing from the connect string, or could not be identified by its address or by conf',
+  membersMissing:
+    'an ensemble member is missing from the connection string, or could not be identified by its address or its conf output',
 };
 
 /**
@@ -80,7 +81,7 @@ const GAP_REASONS: Readonly<Record<IncompleteConnectionListReason, string>> = {
  * empty if `gap` is null, which means that the servers listed all their connections.
  */
 export const explainIncompleteConnectionList = (gap: IncompleteConnectionListReason | null): string[] =>
-  gap === null ? [] : [`unlisted sessions may still be connected: ${GAP_REASONS[gap]}`];
+  gap === null ? [] : [`sessions that no server lists may still be connected, because ${GAP_REASONS[gap]}`];
 
 /** Formats notes for standard error that say what the table lacks and how to get it. */
 export function formatSessionTableNotes({
@@ -99,17 +100,19 @@ export function formatSessionTableNotes({
   return [
     ...(unlistedServers.length === 0
       ? []
-      : [`no list of connections from ${unlistedServers.map(({ server }) => server).join(', ')}`]),
-    ...(unlistedServers.length > 0 && known.length > 0 ? [`connections: ${known.join(', ')}`] : []),
+      : [`cannot list the connections of ${unlistedServers.map(({ server }) => server).join(', ')}`]),
+    ...(unlistedServers.length > 0 && known.length > 0 ? [`connections per server: ${known.join(', ')}`] : []),
     ...(unlistedServers.length === 0 ? explainIncompleteConnectionList(gap) : []),
     ...(nodesBy === 'reading'
       ? [
-          `known through their nodes below ${looked.length === 0 ? 'no well-known path' : looked.map(escapeForDisplay).join(', ')} (--further looks at more)`,
+          `${looked.length === 0 ? 'none of the paths that commonly hold ephemeral znodes exists' : `sessions were found by scanning for ephemeral znodes under ${looked.map(escapeForDisplay).join(', ')}`}. Use --deep to scan more paths`,
         ]
       : []),
-    ...(dumpLeft ? ['there are very many ephemeral nodes: --everything asks for them'] : []),
-    ...(more > 0 ? [`${formatCount(more)} more sessions are left out`] : []),
-    ...(setting === null ? [] : [`to see all, in zoo.cfg of each server: ${setting}`]),
+    ...(dumpLeft
+      ? ['ephemeral znodes are not listed, because there are too many. Use --all-ephemerals to list them']
+      : []),
+    ...(more > 0 ? [`${formatCount(more)} more ${more === 1 ? 'session is' : 'sessions are'} not shown`] : []),
+    ...(setting === null ? [] : [`to see the missing information, add this line to each server's zoo.cfg: ${setting}`]),
   ]
     .map((line) => `${line}\n`)
     .join('');
@@ -124,14 +127,14 @@ export function formatSessionDetails(
 ): string {
   const fields: readonly (readonly [label: string, text: string])[] = [
     ['session', formatHexId(clientSession.session)],
-    ['who', formatClientName(clientSession)],
-    ['client', formatClientAddress(clientSession)],
+    ['client', formatClientName(clientSession)],
+    ['address', formatClientAddress(clientSession)],
     ['server', formatServer(clientSession, nowMs)],
-    ['was', clientSession.last === null ? '' : formatSessionLastSeen(clientSession.last)],
-    ['last', clientSession.lastOperation ?? ''],
+    ['last seen', clientSession.last === null ? '' : formatSessionLastSeen(clientSession.last)],
+    ['last op', clientSession.lastOperation ?? ''],
     ['requests', formatOrEmpty(clientSession.requests, formatCount)],
     ['timeout', formatOrEmpty(clientSession.timeoutMs, formatCoarseDuration)],
-    ['ends', formatExpiry(clientSession, nowMs)],
+    ['expires', formatExpiry(clientSession, nowMs)],
     ...nodes.map((path, at) => [at === 0 ? 'owns' : '', escapeForDisplay(path)] as const),
     [nodes.length === 0 ? 'owns' : '', describeUnlistedNodes(clientSession, nodes.length)],
     ...(watched ?? []).map((path, at) => [at === 0 ? 'watches' : '', escapeForDisplay(path)] as const),
@@ -143,14 +146,15 @@ export function formatSessionDetails(
 }
 
 function describeUnlistedNodes({ ephemerals, countsAllEphemerals }: ClientSession, listed: number): string {
-  if (!countsAllEphemerals) return listed === 0 ? 'unknown' : "(may be incomplete: the leader's dump was not read)";
+  if (!countsAllEphemerals)
+    return listed === 0 ? 'unknown' : "(may be incomplete, because the leader's dump output was not available)";
   return ephemerals !== null && ephemerals > listed ? `(and ${formatCount(ephemerals - listed)} more)` : '';
 }
 
 function formatServer({ server, beganOn, sinceMs, connected }: ClientSession, nowMs: number): string {
   if (server !== null)
     return `${server}${sinceMs === null ? '' : `, since ${new Date(sinceMs).toISOString()} (${formatCoarseDuration(nowMs - sinceMs)})`}`;
-  const origin = beganOn === null ? '' : `created on ${beganOn}`;
+  const origin = beganOn === null ? '' : `session created on ${beganOn}`;
   if (connected === false) return ['not connected to any server', origin].filter((text) => text !== '').join('; ');
   return origin === '' ? 'unknown' : `unknown; ${origin}`;
 }
@@ -169,11 +173,11 @@ export function formatNodeOwnerAndWatchers(
   const lines =
     owner === null
       ? [
-          `${escapeForDisplay(path)} is persistent: it belongs to no session, and ZooKeeper does not keep who made it`,
-          `  created   ${created}, changed ${new Date(Number(stat.mtime)).toISOString()}`,
+          `${escapeForDisplay(path)} is persistent, so no session owns it. ZooKeeper does not record which client created it`,
+          `  created   ${created}, modified ${new Date(Number(stat.mtime)).toISOString()}`,
         ]
       : [
-          `${escapeForDisplay(path)} is ephemeral, made ${created} by its owner:`,
+          `${escapeForDisplay(path)} is ephemeral. It was created at ${created} by this session:`,
           formatSessionDetails(owner, nodes, null, nowMs).trimEnd(),
         ];
   const watcherLines = (watchers ?? []).map(
@@ -181,13 +185,13 @@ export function formatNodeOwnerAndWatchers(
       `  ${(at === 0 ? 'watched by' : '').padEnd(10)} ${[formatClientAddress(clientSession), formatClientName(clientSession), formatHexId(clientSession.session)].filter((text) => text !== '').join('  ')}`,
   );
   if (watchers !== null && !listsAllWatchers)
-    watcherLines.push('  there may be other watchers: not every server listed its watches');
-  else if (watchers?.length === 0) watcherLines.push('  no session watches its data');
+    watcherLines.push('  some servers did not list their watches, so there may be other watchers');
+  else if (watchers?.length === 0) watcherLines.push('  no session has a data watch on this znode');
   return [
     ...lines,
     ...watcherLines,
     ...explainIncompleteConnectionList(gap),
-    ...(setting === null ? [] : [`to see more, in zoo.cfg of each server: ${setting}`]),
+    ...(setting === null ? [] : [`to see the missing information, add this line to each server's zoo.cfg: ${setting}`]),
     '',
   ].join('\n');
 }

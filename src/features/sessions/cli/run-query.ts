@@ -98,7 +98,9 @@ async function printSessions(
     return EXIT_QUERY_FAILED;
   }
   if (!ensemble.isSessionEstablished)
-    printMessage(`no session, so no node can be read: ${ensemble.describeFailure() ?? 'no server took one in time'}`);
+    printMessage(
+      `cannot read znodes, because no session could be established: ${ensemble.describeFailure() ?? 'the connection timed out'}`,
+    );
   if (command.at.json) for (const session of report.sessions) stdout(toJsonOutputLine({ ...session }));
   else if (report.sessions.length > 0) stdout(formatSessionsTable(report));
   stderr(formatSessionTableNotes(report));
@@ -157,7 +159,7 @@ async function printSession(
     stdout(
       command.at.json
         ? toJsonOutputLine({ session, connected, last })
-        : `${formatHexId(session)} was ${formatSessionLastSeen(last)}\n`,
+        : `session ${formatHexId(session)} was connected from ${formatSessionLastSeen(last)}\n`,
     );
     if (connected === null) stderr(formatSessionTableNotes(report));
     return EXIT_OK;
@@ -165,8 +167,8 @@ async function printSession(
   if (found === undefined) {
     printMessage(
       report.listsAllSessions
-        ? `there is no session ${formatHexId(session)}: it has ended`
-        : `no server lists the session ${formatHexId(session)}; whether it has ended is unknown`,
+        ? `session ${formatHexId(session)} not found. The session has expired or was closed`
+        : `no server lists session ${formatHexId(session)}. The session may still exist, because the servers' lists may be incomplete`,
     );
     stderr(formatSessionTableNotes(report));
     return EXIT_QUERY_FAILED;

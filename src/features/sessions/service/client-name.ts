@@ -38,7 +38,7 @@ const CLIENT_PATH_PATTERNS: readonly (readonly [path: RegExp, name: string])[] =
   [/\/live_nodes\/([^/]+?)_[^/]*$/, 'Solr $1'],
   [/^\/hbase[^/]*\/rs\/([^/,]+)[^/]*$/, 'HBase region server $1'],
   [/^\/hbase[^/]*\/master$/, 'HBase master'],
-  [/\/ActiveStandbyElectorLock$/, 'Hadoop, active'],
+  [/\/ActiveStandbyElectorLock$/, 'Active Hadoop service'],
   [/\/(?:ledgers|bookies)\/available\/([^/]+)$/, 'BookKeeper $1'],
   [/\/(?:services?|discovery|registry)\/([^/]+)\/[^/]+$/, '$1'],
   [/\/(?:members?|instances|workers)\/([^/]+)$/, '$1'],

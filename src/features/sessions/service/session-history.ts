@@ -173,7 +173,7 @@ export class SessionHistory {
 
   #logFailure(error: unknown): void {
     if (!(error instanceof ZooError)) throw error;
-    this.#deps.logger.log('warn', 'sessions are not remembered', { reason: error.message });
+    this.#deps.logger.log('warn', 'cannot save the session history', { reason: error.message });
   }
 }
 

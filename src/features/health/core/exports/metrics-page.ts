@@ -35,42 +35,52 @@ export function formatHealthMetricsPage(
   const checked = rules.paths.filter(({ text }) => current.has(text));
   const serves = status.servers.some(({ reach }) => reach === 'up');
   return [
-    formatGauge('reading_timestamp_seconds', 'When the servers were read last.', [[{}, sample.atMs / MS_PER_SECOND]]),
+    formatGauge('reading_timestamp_seconds', 'Time of the most recent poll, in seconds since the Unix epoch.', [
+      [{}, sample.atMs / MS_PER_SECOND],
+    ]),
     formatGauge(
       'up',
-      'Whether the server serves clients.',
+      'Whether the server is serving clients.',
       [...states].map(([server, state]) => [{ server }, state === 'unknown' ? NaN : Number(state === 'up')]),
     ),
     formatGauge(
       'role',
-      'What the server says it is.',
+      'Role reported by the server.',
       status.servers.flatMap(({ server, role }): GaugeSample[] => (role === null ? [] : [[{ server, role }, 1]])),
     ),
-    formatGauge('has_leader', 'Whether the ensemble takes writes.', [
+    formatGauge('has_leader', 'Whether the ensemble has a leader and accepts writes.', [
       [{}, sample.leader === null ? 0 : serves ? 1 : NaN],
     ]),
-    formatGauge('epoch', 'Rises with each new leader.', [[{}, sample.epoch ?? NaN]]),
+    formatGauge('epoch', 'Current epoch, which increases with each new leader.', [[{}, sample.epoch ?? NaN]]),
     formatGauge(
       'lag_transactions',
-      'What the server lacks of what the ensemble had one reading ago.',
+      'Number of transactions that the ensemble had at the previous poll and the server does not have yet.',
       perServer('lag'),
     ),
-    formatGauge('latency_seconds', 'The mean between the last two readings.', perServer('latency', MS_PER_SECOND)),
-    formatGauge('disk_bytes', 'Snapshots and transaction logs.', perServer('disk')),
+    formatGauge(
+      'latency_seconds',
+      'Average request latency between the last two polls.',
+      perServer('latency', MS_PER_SECOND),
+    ),
+    formatGauge('disk_bytes', 'Disk space used by snapshots and transaction logs.', perServer('disk')),
     formatGauge(
       'probe_success',
-      'Whether a write came back as a notification.',
+      'Whether the last probe write produced a watch event.',
       [...probes].map(([server, { kind }]) => [{ server }, kind === 'refused' ? NaN : Number(kind === 'delivered')]),
     ),
-    formatGauge('probe_seconds', 'From the write to its notification.', perServer('probe', MS_PER_SECOND)),
+    formatGauge(
+      'probe_seconds',
+      'Time between the probe write and its watch event.',
+      perServer('probe', MS_PER_SECOND),
+    ),
     formatGauge(
       'busiest_client_requests_per_second',
-      'While a server is beyond the limit of the flood rule.',
+      'Request rate of the busiest client. Reported only while a server exceeds the threshold of the flood rule.',
       busiest === null ? [] : [[{ server: busiest.server, client: busiest.client }, busiest.perSecond]],
     ),
     formatGauge(
       'path_rule_broken',
-      'Whether the rule is broken, or cannot be checked.',
+      'Whether the path rule is violated or cannot be evaluated.',
       checked.map((rule) => [
         { rule: rule.text },
         Number(getFindingForPathAlertRule(rule, paths.get(rule.text)) !== null),
@@ -78,13 +88,13 @@ export function formatHealthMetricsPage(
     ),
     formatGauge(
       'path_rule_nodes',
-      'Nodes that count for the rule, or offend it.',
+      'Number of znodes that the path rule counts or that violate the rule.',
       [...current].map(([rule, { found }]) => [{ rule }, found]),
     ),
-    formatGauge('alarms', 'How many alarms there are.', [[{}, alerts.length]]),
+    formatGauge('alarms', 'Number of firing alerts.', [[{}, alerts.length]]),
     formatGauge(
       'alarm',
-      'One line for each alarm.',
+      'Has the value 1 for each firing alert.',
       alerts.map(({ key, rule, tone }) => [{ key, rule, tone }, 1]),
     ),
   ].join('');

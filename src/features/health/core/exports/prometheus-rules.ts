@@ -178,7 +178,8 @@ export function formatPrometheusRules(rules: AlertRulesConfig, target: Prometheu
   const builtIn = ALERT_RULE_NAMES.filter((rule) => rules.settings[rule].on).flatMap((rule) => {
     const { limit, forMs } = rules.settings[rule];
     const alerts = buildAlertExpressions(rule, limit, target);
-    if (alerts.length === 0) return [`# ${rule}: this release has no figure for it`];
+    if (alerts.length === 0)
+      return [`# ${rule}: omitted, because this ZooKeeper version does not report the required metric`];
     return alerts.flatMap(([code, expr]) =>
       formatAlertLines(
         code,
@@ -190,8 +191,8 @@ export function formatPrometheusRules(rules: AlertRulesConfig, target: Prometheu
     );
   });
   const pathRuleText = {
-    title: 'A path rule is broken: {{ $labels.rule }}',
-    next: 'zooscope check with the same rules names the nodes.',
+    title: 'A path rule is violated: {{ $labels.rule }}',
+    next: 'Run zooscope check with the same rules file to list the znodes.',
   };
   const pathAlerts = rules.paths.flatMap(({ text, forMs }, index) =>
     formatAlertLines(
@@ -203,8 +204,8 @@ export function formatPrometheusRules(rules: AlertRulesConfig, target: Prometheu
     ),
   );
   const monitorDownText = {
-    title: 'zooscope watch does not answer',
-    next: 'Start it again: lag, probe and path rules are not known meanwhile.',
+    title: 'zooscope monitor is not responding',
+    next: 'Restart zooscope monitor. Replication lag, the probe and path rules are not monitored while it is down.',
   };
   const monitorDownAlert = formatAlertLines(
     'unmonitored',
@@ -215,7 +216,7 @@ export function formatPrometheusRules(rules: AlertRulesConfig, target: Prometheu
   );
   return [
     `# For ZooKeeper ${quote(target.release)}, scraped by the job ${quote(target.job)}.`,
-    `# zooscope_* comes from "zooscope watch --listen", scraped by the job ${quote(`${target.job}-zooscope`)}.`,
+    `# The zooscope_* metrics come from "zooscope monitor --listen", scraped by the job ${quote(`${target.job}-zooscope`)}.`,
     'groups:',
     `  - name: ${quote(target.job)}`,
     '    rules:',

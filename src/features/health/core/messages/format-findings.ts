@@ -28,11 +28,12 @@ const formatList = (names: readonly string[]): string =>
 export function getFindingTemplateParams(
   { facts, servers, paths }: HealthFinding,
   formatServerName = (server: string): string => server,
+  formatValue = formatMetricValue,
 ): Record<string, string> {
   const unit = (facts['unit'] ?? 'count') as MetricUnit;
   const params = Object.entries(facts).map(([name, fact]): [string, string] => [
     name,
-    typeof fact === 'string' ? fact : formatMetricValue(fact, name === 'value' || name === 'limit' ? unit : 'count'),
+    typeof fact === 'string' ? fact : formatValue(fact, name === 'value' || name === 'limit' ? unit : 'count'),
   ]);
   const server = formatServerName(servers[0] ?? '') + (servers.length > 1 ? ` (+${servers.length - 1})` : '');
   return {

@@ -1,5 +1,6 @@
 /** Finds the alert rules that are violated in one sample. `AlertTracker` tracks how long the violations last. */
 
+import { toEnglish, type MessageText } from '../../../../core/base/keyed-message.ts';
 import type { ClusterStatus, ServerStatus } from '../../../../app/contract/cluster.ts';
 import type { HealthFinding } from '../../contract.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
@@ -32,7 +33,7 @@ export interface AlertRuleViolation {
 export type WriteProbeResult =
   | { readonly kind: 'delivered'; readonly ms: number }
   | { readonly kind: 'failed' }
-  | { readonly kind: 'refused'; readonly reason: string };
+  | { readonly kind: 'refused'; readonly reason: MessageText };
 
 /**
  * The result of evaluating an alert rule about the znodes at or below a path. `found` is the number of znodes that the
@@ -47,7 +48,7 @@ export interface PathRuleResult {
    * stays in its current state.
    */
   readonly stale?: true;
-  readonly unchecked: string | null;
+  readonly unchecked: MessageText | null;
   /** Set if the znode at the rule's path does not exist. */
   readonly missing?: true;
 }
@@ -107,6 +108,13 @@ export function createHealthFinding(
   const confidence = INFERRED_CODES.has(code) ? 'inferred' : 'confirmed';
   return { code, tone, confidence, servers: [...servers], facts, paths: [] };
 }
+
+/** Adds the fact `reason` in English, and its keyed form for the UI. */
+const withReason = (finding: HealthFinding, reason: MessageText): HealthFinding => ({
+  ...finding,
+  facts: { ...finding.facts, reason: toEnglish(reason) },
+  ...(typeof reason !== 'string' && { reasonKeyed: reason }),
+});
 
 /**
  * Marks a finding as being about ClickHouse Keeper if the ensemble runs Keeper. The finding's texts then avoid settings
@@ -281,7 +289,7 @@ function checkWriteProbe(limit: number, input: AlertRuleInput): HealthFinding[] 
     .filter(([, { kind }]) => kind === 'failed')
     .map(([server]) => createHealthFinding('probeFailed', 'wrong', [server]));
   if (refusal !== undefined)
-    return [...failed, createHealthFinding('probeRefused', 'risky', [], { reason: refusal.reason })];
+    return [...failed, withReason(createHealthFinding('probeRefused', 'risky'), refusal.reason)];
   return [...failed, ...checkThreshold('probeSlow', BUILT_IN_ALERT_RULES.delivery, limit, input)];
 }
 
@@ -339,6 +347,9 @@ export function getFindingForPathAlertRule(
   if (demand !== 'at least' && found > count)
     return { ...createHealthFinding('forbidden', 'wrong', [], facts), paths: [...paths] };
   if (unchecked !== null)
-    return { ...createHealthFinding('unchecked', 'risky', [], { rule: text, path, reason: unchecked }), paths: [path] };
+    return {
+      ...withReason(createHealthFinding('unchecked', 'risky', [], { rule: text, path }), unchecked),
+      paths: [path],
+    };
   return demand === 'at least' ? { ...createHealthFinding('tooFew', 'wrong', [], facts), paths: [path] } : null;
 }

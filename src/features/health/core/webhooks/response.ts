@@ -2,6 +2,8 @@
  * Determines whether a webhook accepted an alert. Several chat services respond with status 200 even if they reject it.
  */
 
+import { joinMessages, prefixMessage, type KeyedMessage } from '../../../../core/base/keyed-message.ts';
+import { healthErrors } from '../messages/errors.ts';
 import { toSingleLine } from '../../../../core/model/display-escape.ts';
 import { getWebhookHost, type Webhook, type WebhookFormat } from './webhook.ts';
 
@@ -50,16 +52,25 @@ function findMessage(json: JsonObject): string {
   return candidates.find((each) => typeof each === 'string') ?? '';
 }
 
-function describeError(code: unknown, json: JsonObject): string {
-  const hasCode = typeof code === 'number' || typeof code === 'string';
-  return [hasCode ? `error ${code}` : 'an error', findMessage(json)].filter((part) => part !== '').join(': ');
+/** A failed delivery. `detail` is the service's own message, which may quote credentials. */
+interface DeliveryProblem {
+  readonly summary: KeyedMessage;
+  readonly detail: string;
+}
+
+function describeError(code: unknown, json: JsonObject): DeliveryProblem {
+  const isCode = typeof code === 'number' || (typeof code === 'string' && /^-?\d{1,7}$/.test(code));
+  if (isCode) return { summary: healthErrors.serviceErrorCode({ code }), detail: findMessage(json) };
+  // Any other code is free text from the service, so it must be masked and truncated like the message.
+  const parts = [typeof code === 'string' ? code : '', findMessage(json)];
+  return { summary: healthErrors.serviceError(), detail: parts.filter((part) => part !== '').join(': ') };
 }
 
 /**
  * Looks for an error in the response of an unknown webhook service. Services report success with many different codes,
  * such as 1, 200 or 10000. So a response counts as an error only if it clearly indicates one.
  */
-function findGenericError(json: JsonObject): string | null {
+function findGenericError(json: JsonObject): DeliveryProblem | null {
   const code = json['errcode'] ?? (typeof json['msg'] === 'string' ? json['code'] : undefined);
   const isErrorCode = typeof code === 'number' && (code < 0 || code >= 400);
   const saysSuccess = /^(ok|succe)|^\S{0,4}(?<![不未])成功/i.test(findMessage(json));
@@ -67,22 +78,17 @@ function findGenericError(json: JsonObject): string | null {
   return isError ? describeError(code, json) : null;
 }
 
-function findProblem(format: WebhookFormat, { status, body }: WebhookResponse): string | null {
+function findProblem(format: WebhookFormat, { status, body }: WebhookResponse): DeliveryProblem | null {
   const json = parseBody(body);
-  if (status < 200 || status > 299) {
-    const message = findMessage(json);
-    return `it responded with HTTP status ${status}${message === '' ? '' : `: ${message}`}`;
-  }
+  if (status < 200 || status > 299) return { summary: healthErrors.httpStatus({ status }), detail: findMessage(json) };
   // The older Teams connectors report errors as plain text.
-  if (body.includes('Microsoft Teams endpoint returned HTTP error')) return `it responded with an error: ${body}`;
+  if (body.includes('Microsoft Teams endpoint returned HTTP error'))
+    return { summary: healthErrors.serviceError(), detail: body };
   const fields = CODE_FIELDS[format];
-  if (fields === undefined) {
-    const error = findGenericError(json);
-    return error === null ? null : `it responded with ${error}`;
-  }
+  if (fields === undefined) return findGenericError(json);
   const code = fields.map((field) => json[field]).find((value) => value !== undefined);
-  if (code === undefined) return `delivery is unknown, because the response is not in the ${format} format`;
-  return code === 0 || code === '0' ? null : `it responded with ${describeError(code, json)}`;
+  if (code === undefined) return { summary: healthErrors.unknownFormat({ format }), detail: '' };
+  return code === 0 || code === '0' ? null : describeError(code, json);
 }
 
 /** Masks the webhook's secret and URL tokens, because a service may quote the request in its error message. */
@@ -95,15 +101,17 @@ function maskCredentials(text: string, webhook: Webhook): string {
   );
 }
 
-function suggestFormat(webhook: Webhook): string {
+function suggestFormat(webhook: Webhook): KeyedMessage[] {
   const hostName = getWebhookHost(webhook).replace(/:\d+$/, '').toLowerCase();
   const format = FORMATS_BY_HOST.find(([pattern]) => pattern.test(hostName))?.[1] ?? webhook.format;
-  return format === webhook.format ? '' : `. Add "${format}" after the URL, or use --webhook-format ${format}`;
+  return format === webhook.format ? [] : [healthErrors.suggestFormat({ format })];
 }
 
 /** Returns why the delivery failed, as one line without credentials, or null if it succeeded. */
-export function findWebhookDeliveryFailure(webhook: Webhook, response: WebhookResponse): string | null {
+export function findWebhookDeliveryFailure(webhook: Webhook, response: WebhookResponse): KeyedMessage | null {
   const problem = findProblem(webhook.format, response);
   if (problem === null) return null;
-  return toSingleLine(maskCredentials(problem, webhook).slice(0, MAX_MESSAGE_LENGTH)) + suggestFormat(webhook);
+  const detail = toSingleLine(maskCredentials(problem.detail, webhook).slice(0, MAX_MESSAGE_LENGTH));
+  const failure = detail === '' ? problem.summary : prefixMessage(problem.summary, detail);
+  return joinMessages('sentence', [failure, ...suggestFormat(webhook)]);
 }

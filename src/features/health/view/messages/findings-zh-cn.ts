@@ -256,7 +256,7 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
     next: '请检查 zoo.cfg 是否设置了 autopurge.purgeInterval，或是否配置了清理任务。',
   },
   oldSnapshot: {
-    title: '{server} 长达 {value} 未生成快照',
+    title: '{server} 长达 {value}未生成快照',
     why: '如果只备份快照，备份中会缺少上次快照之后的所有变更。',
     next: '请同时备份事务日志，或调低 snapCount。',
   },
