@@ -119,8 +119,8 @@ async function measureMonth() {
   await page.getByRole('button', { name: 'Health' }).click();
   await page.getByRole('slider').waitFor();
   const times = {
-    Month: /** @type {number[]} */ ([]),
-    Day: /** @type {number[]} */ ([]),
+    '1 month': /** @type {number[]} */ ([]),
+    '1 day': /** @type {number[]} */ ([]),
     '6 h': /** @type {number[]} */ ([]),
   };
   for (let turn = 0; turn < 9; turn++)

@@ -56,8 +56,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
 
     const diverged = spawnCli(folder, ['check', ensemble.connectString, '--fail-on', 'wrong']);
     expect(await diverged.ended, diverged.out()).toBe(3);
-    expect(diverged.out()).toMatch(/^Wrong\n +consistency +Servers hold different data at the same zxid\n/);
-    await page.getByRole('region', { name: 'Findings' }).getByText('Servers hold different data').waitFor();
+    expect(diverged.out()).toMatch(/^Errors\n +consistency +Servers have different data at the same zxid\n/);
+    await page.getByRole('region', { name: 'Findings' }).getByText('Servers have different data').waitFor();
     await getStatusLine(page).getByText('3 of 3 servers online. 1 alert.').waitFor();
     expect(await page.locator('.health.good, .tab-health.good').count()).toBe(0);
 
@@ -99,10 +99,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
     await captureScreenshotVariants(app, page, 'status-paused-health');
 
     expect(await Promise.all([watch.ended, check.ended])).toEqual([0, 3]);
-    expect(watch.out()).toContain('2 of 3 up [inferred]');
+    expect(watch.out()).toContain('2 of 3 online [inferred]');
     expect(watch.out()).toContain(`${paused.connectString} not responding`);
     expect(check.out()).toMatch(
-      new RegExp(`${paused.connectString} takes connections and does not answer\\n.* 2 of 3 voters`),
+      new RegExp(`${paused.connectString} accepts connections but does not respond\\n.* Voting members online: 2 of 3`),
     );
     expect(await (await ensemble.leader()).fourLetterWord('mntr')).toContain('zk_synced_followers\t2');
     expect(complaints).toEqual([]);

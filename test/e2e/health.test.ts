@@ -67,9 +67,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the Health view', 
     await page.getByText('4lw.commands.whitelist=').waitFor({ state: 'detached' });
 
     await click('Alert rules…');
-    await page.getByLabel('Above: Latency').fill('2 s');
+    await page.getByLabel('Threshold: Latency').fill('2 s');
     await captureScreenshotVariants(app, page, 'health-rules');
-    expect(String(await downloadFromMenu('Import and export', 'Rules for Prometheus'))).toMatch(
+    expect(String(await downloadFromMenu('Import and export', 'Export Prometheus rules'))).toMatch(
       /readlatency_sum.* > 2000'/,
     );
     await page.getByText('Paths and probe').click();
@@ -81,25 +81,31 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the Health view', 
 
     await showSection('Checks');
     await click('Run checks');
-    await page.getByRole('listitem').filter({ hasText: 'One server holds everything' }).getByRole('button').click();
-    await page.getByText('run three servers on three hosts').waitFor();
+    await page
+      .getByRole('listitem')
+      .filter({ hasText: 'A single server provides no fault tolerance' })
+      .getByRole('button')
+      .click();
+    await page.getByText('run three servers on three separate hosts').waitFor();
     await retryUntilPasses(
       async () =>
         expect(await page.evaluate('notified')).toEqual([
-          expect.stringContaining('orders: Alert: Too few nodes below /zookeeper: 2 of 3'),
+          expect.stringContaining('orders: Alert: Too few znodes under /zookeeper: found 2, expected at least 3'),
         ]),
       30_000,
     );
-    await page.getByText('Could not be checked').click();
-    await page.getByText('Unknown whether disks confirm writes quickly: a server did not report the value').waitFor();
+    await page.getByText(/^Not checked: \d+$/).click();
+    await page
+      .getByText('Cannot verify that the average fsync time is below the threshold: a server rejected mntr')
+      .waitFor();
     await captureScreenshotVariants(app, page, 'health-checks');
     await showSection('Alerts');
     await page
       .getByText(/^\(first seen \d\d:\d\d\)$/)
       .first()
       .waitFor();
-    await click('Silence 1 h');
-    await page.getByText('Silenced until').waitFor();
+    await click('Silence for 1 hour');
+    await page.getByText('Unsilence (silenced until').waitFor();
     expect(await findAxeViolations(page)).toEqual([]);
     await captureScreenshotVariants(app, page, 'health-alarm');
 
@@ -127,7 +133,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the Health view', 
     await page.getByRole('slider').press('+');
     await click('Zoom out');
     await click('Overview');
-    await page.getByRole('region', { name: 'Findings' }).getByText('Too few nodes below /zookeeper').waitFor();
+    await page.getByRole('region', { name: 'Findings' }).getByText('Too few znodes under /zookeeper').waitFor();
     expect(complaints).toEqual([]);
   }, 120_000);
 });

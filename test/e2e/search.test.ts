@@ -153,7 +153,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await page.keyboard.press('ControlOrMeta+p');
     await getPathField(page).and(page.locator(':focus')).fill('db-7');
     await page.keyboard.press('Enter');
-    await view(page, 'Search').getByText('No znode name matches').waitFor({ timeout: 60_000 });
+    await view(page, 'Search').getByText('No znodes with a matching name').waitFor({ timeout: 60_000 });
     await view(page, 'Search').getByText('Only names were searched.', { exact: true }).waitFor();
     await captureScreenshotVariants(app, page, 'search-none');
     await page.getByRole('button', { name: 'Search in data' }).click();
@@ -167,7 +167,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await dialog.getByRole('combobox').fill('Show size analysis');
     await page.keyboard.press('Enter');
     const space = view(page, 'Size analysis');
-    await space.getByText('/blobs/catalogue holds 900 kB: 86% of jute.maxbuffer').waitFor();
+    await space.getByText('The data of /blobs/catalogue is 900 kB, which is 86% of jute.maxbuffer').waitFor();
     await space.getByRole('button', { name: '/blobs', exact: true }).click();
     await captureScreenshotVariants(app, page, 'space');
     await space.getByRole('button', { name: 'Quota of /blobs…' }).click();

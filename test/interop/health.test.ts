@@ -105,26 +105,28 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health ch
       Object.fromEntries(points.map(({ point, findings }) => [point, findings.map(({ title }) => title)])),
     ).toMatchObject({
       path: [
-        'Too few nodes below /app: 2 of 3',
-        'Not allowed below /app: /app/a/deep',
-        'Too many nodes below /app: 3',
-        'A rule on /secret cannot be checked',
+        'Too few znodes under /app: found 2, expected at least 3',
+        'Znodes under /app violate a path rule: /app/a/deep',
+        'Too many znodes under /app: found 3',
+        'Cannot evaluate a path rule for /secret',
         '/typo does not exist',
       ],
-      acl: ['Everybody may change /, /app'],
-      hosts: ['3 voters run on 127.0.0.1'],
+      acl: ['Anyone can modify /, /app'],
+      hosts: ['3 voting members run on the same host, 127.0.0.1'],
       voters: [],
       words: [],
       leader: [],
     });
-    expect(lenient.out()).not.toContain('Everybody');
+    expect(lenient.out()).not.toContain('Anyone can modify');
   });
 
   test('check reports a failed login as an error, and lists what it could not check', async () => {
     const run = spawnCli(home, ['check', group.connectString, '--auth', 'unknown:ann']);
     expect(await run.ended, run.err()).toBe(3);
-    expect(run.out()).toMatch(/^Wrong\n +login +The login failed/);
-    expect(run.out()).toContain('Not known whether strangers cannot change the top of the tree: there is no session');
+    expect(run.out()).toMatch(/^Errors\n +login +Authentication failed/);
+    expect(run.out()).toContain(
+      'Cannot verify that the root znode and its children are not world-writable: znodes cannot be read without a session',
+    );
   });
 
   test('promtool accepts the exported rules for each release', () => {
@@ -214,7 +216,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health ch
 
     await pollUntilValueAvailable(
       'the alarm of the probe',
-      () => titles.includes(`${proxyAddress} says it serves, and delivers nothing`),
+      () => titles.includes(`${proxyAddress} appears to be online but does not deliver watch events`),
       40_000,
     );
     const page = await (await fetch(/http:\S+/.exec(run.err())?.[0] ?? '')).text();
@@ -229,15 +231,15 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health ch
       'the alarm of the leader',
       () =>
         readFileSync(join(home, 'paged'), 'utf8').includes(`:${leader.clientPort} is down`) &&
-        run.out().includes('leads now'),
+        run.out().includes('was elected leader'),
       40_000,
     );
     await leader.start();
-    await pollUntilValueAvailable('its return', () => run.out().includes('answers again'));
+    await pollUntilValueAvailable('its return', () => run.out().includes('is responding again'));
     run.child.kill('SIGTERM');
     expect(await run.ended).toBe(0);
     expect(readFileSync(join(home, 'executed'), 'utf8')).toMatch(
-      /^orders: Not allowed below \/app.* \{"version":1,"ensemble":"orders",.*\}$/m,
+      /^orders: Znodes under \/app violate.* \{"version":1,"ensemble":"orders",.*\}$/m,
     );
     await pollUntilValueAvailable(
       'no node of a probe',

@@ -103,7 +103,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the sessions and who commands'
     );
     expect(err).toContain('4lw.commands.whitelist=srvr,ruok,mntr,cons,dump,wchs');
     expect((await runCommand('who', defaultServer.connectString, '/locks/lock-1')).out).toContain(
-      `unknown; created on ${defaultServer.connectString}`,
+      `unknown; session created on ${defaultServer.connectString}`,
     );
   });
 
@@ -138,7 +138,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the sessions and who commands'
 
   test('explain a znode without an owner, a missing znode and an ended session', async () => {
     expect((await runCommand('who', permissiveServer.connectString, '/locks')).out).toContain(
-      'does not keep who made it',
+      'does not record which client created it',
     );
     expect(await runCommand('who', permissiveServer.connectString, '/nothing')).toMatchObject({
       exitCode: 1,
@@ -146,7 +146,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the sessions and who commands'
     });
     expect(await runCommand('who', permissiveServer.connectString, '0x77')).toMatchObject({
       exitCode: 1,
-      err: 'zooscope: there is no session 0x77: it has ended\n',
+      err: 'zooscope: session 0x77 not found. The session has expired or was closed\n',
     });
   });
 });

@@ -40,18 +40,20 @@ async function sendTestAlert(keyType: CertificateKeyType, { trusted = true, tls 
 describeWithPrerequisites(['openssl'], 'a webhook over HTTPS', () => {
   test.each<CertificateKeyType>(['P-521', 'Ed25519'])('reaches a server with a %s certificate', async (keyType) => {
     const { messages, credentials } = await sendTestAlert(keyType);
-    expect(messages).toContain('the test reached 1 of 1');
+    expect(messages).toContain('test alerts delivered: 1 of 1');
     expect(credentials).toEqual([`Basic ${btoa('bob:p@ss')}`]);
   });
 
   test('sends nothing to a server that is not trusted', async () => {
     const { messages, credentials } = await sendTestAlert('P-256', { trusted: false });
-    expect(messages).toMatch(/it cannot be reached \(UNABLE_TO_/);
+    expect(messages).toMatch(/cannot connect \(UNABLE_TO_/);
     expect(credentials).toEqual([]);
   });
 
   test('explains a handshake without a common cipher suite', async () => {
     const tls = { maxVersion: 'TLSv1.2', ciphers: 'ECDHE-RSA-AES128-GCM-SHA256' } as const;
-    expect((await sendTestAlert('P-256', { tls })).messages).toContain('the TLS handshake failed; the server may need');
+    expect((await sendTestAlert('P-256', { tls })).messages).toContain(
+      'the TLS handshake failed. The server may require',
+    );
   });
 });

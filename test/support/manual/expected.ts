@@ -121,9 +121,9 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope who zk1:2181': {},
 
   // The health check warns that there is only one server, so the exit code is 1.
-  'zooscope check "zk1,zk2,zk3"': { exitCode: 1, says: /risky/i },
-  'zooscope check zk1,zk2,zk3 --skip': { says: /risky/i },
-  'zooscope watch zk1,zk2,zk3': { plus: '--count 1', says: /\/metrics/ },
+  'zooscope check "zk1,zk2,zk3"': { exitCode: 1, says: /^Warnings$/m },
+  'zooscope check zk1,zk2,zk3 --skip': { says: /^Warnings$/m },
+  'zooscope monitor zk1,zk2,zk3': { plus: '--count 1', says: /\/metrics/ },
   'zooscope rules >': { check: 'zooscope rules --rules orders.rules', says: /^down for 1 min/m },
   'zooscope rules --rules orders.rules --for prometheus': {
     check: 'cat alerts.yml',

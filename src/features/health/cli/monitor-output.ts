@@ -1,5 +1,5 @@
 /**
- * Prints the output of `zooscope watch`: events and alerts as they occur, and a status line. With `--json`, everything
+ * Prints the output of `zooscope monitor`: events and alerts as they occur, and a status line. With `--json`, everything
  * is printed as JSON lines.
  */
 

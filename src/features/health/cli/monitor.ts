@@ -1,5 +1,5 @@
 /**
- * Runs `zooscope watch`. The command polls the servers until the user stops it, and keeps polling while the servers are
+ * Runs `zooscope monitor`. The command polls the servers until the user stops it, and keeps polling while the servers are
  * down.
  */
 

@@ -1,5 +1,5 @@
 /**
- * Provides the ensemble that `zooscope check` and `zooscope watch` poll. An expired session is replaced with a new one.
+ * Provides the ensemble that `zooscope check` and `zooscope monitor` poll. An expired session is replaced with a new one.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';

@@ -1,4 +1,4 @@
-/** Registers `zooscope check`, `watch` and `rules`. */
+/** Registers `zooscope check`, `monitor` and `rules`. */
 
 import type { CliCommandRegistration } from '../../../app/cli/registration.ts';
 import { createClientCommandDeps, createTerminationSignal } from '../../../app/cli/run-context.ts';

@@ -1,4 +1,4 @@
-/** Runs `zooscope check`, `watch` or `rules`. */
+/** Runs `zooscope check`, `monitor` or `rules`. */
 
 import { setMaxListeners } from 'node:events';
 import { createReadStream } from 'node:fs';
@@ -46,7 +46,7 @@ export interface HealthCommandDeps extends OpenEnsembleDeps {
   readonly signal: AbortSignal;
 }
 
-/** Runs `zooscope check`, `watch` or `rules` and returns the exit code. */
+/** Runs `zooscope check`, `monitor` or `rules` and returns the exit code. */
 export async function runHealthCommand(run: HealthCommandDeps): Promise<number> {
   const {
     command,

@@ -5,7 +5,8 @@ import type { HealthTimeSeries } from '../contract.ts';
 import { DOWNSAMPLE_INTERVAL_MS } from '../core/history/timeline.ts';
 import { HEALTH_METRICS } from '../core/metrics.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
-import { MS_PER_DAY, formatMetricValue, MS_PER_MINUTE } from '../core/units.ts';
+import { MS_PER_DAY, MS_PER_MINUTE } from '../core/units.ts';
+import { localizeMetricValue } from './finding-text.ts';
 import { getShortServerName } from '../../../app/core/cluster/server-names.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -153,7 +154,7 @@ const atMs = computed(() => times.value[at.value] ?? span.toMs);
 /** Returns a row's overall value, plus a note with one server's value or yesterday's value. */
 function readOut({ metric, top, limit }: HealthChartRow, index: number): { value: string; note: string; bad: boolean } {
   const text = (value = NaN): string =>
-    Number.isNaN(value) ? '–' : formatMetricValue(value, HEALTH_METRICS[metric].unit);
+    Number.isNaN(value) ? '–' : localizeMetricValue(value, HEALTH_METRICS[metric].unit);
   const { each, overall } = getMetricValuesAt(span, metric, at.value);
   const y = (pointer.value?.y ?? -1) - HEALTH_CHART_LAYOUT.head - index * HEALTH_CHART_LAYOUT.row;
   const server =

@@ -3,7 +3,7 @@
 import { computed } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { HEALTH_METRICS } from '../core/metrics.ts';
-import { formatMetricValue } from '../core/units.ts';
+import { localizeMetricValue } from './finding-text.ts';
 import {
   CHART_LINE_STYLES,
   HEALTH_CHART_LAYOUT,
@@ -23,7 +23,7 @@ const { t } = useText();
 const valueTicks = computed(() =>
   [0, row.top / 2, row.top].map((value) => ({
     y: valueToChartY(row.top, value),
-    text: formatMetricValue(value, HEALTH_METRICS[row.metric].unit),
+    text: localizeMetricValue(value, HEALTH_METRICS[row.metric].unit),
   })),
 );
 </script>

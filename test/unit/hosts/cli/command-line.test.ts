@@ -113,7 +113,7 @@ describe('the read-only query commands', () => {
   ])('%j', (argv, task) => expect(parseCliArguments(argv, '1')).toMatchObject({ kind: 'locks', task }));
 
   test.each([
-    [['who', 'zk1', 'worker'], /neither a path .* nor a session/],
+    [['who', 'zk1', 'worker'], /not a znode path .* or a session ID/],
     [['who', 'zk1'], /missing required argument/],
     [['sessions', 'zk1', '/a'], /too many arguments/],
     [['locks', 'zk1', 'a'], /'a': /],

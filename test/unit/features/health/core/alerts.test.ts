@@ -60,15 +60,15 @@ test('each loss of the quorum is one event', async () => {
 });
 
 test.each([
-  [{ state: 'hangs' }, '65 firing: zk-1:2181 takes connections and does not answer'],
-  [{ state: 'timesOut' }, '65 firing: zk-1:2181 does not answer'],
-  [{ state: 'looking' }, '65 firing: zk-1:2181 runs and has not joined the others'],
-  [{ fsyncMs: 400, latencyMs: 500, outstanding: 200 }, '125 firing: zk-1:2181 writes slowly to its disk'],
-  [{ perSecond: 30_000, outstanding: 900 }, '130 firing: 10.0.5.17:40112 sends 30,000 requests a second'],
-  [{ latencyMs: 148 }, '185 firing: zk-1:2181 takes 148 ms to answer'],
-  [{ figures: { digest_mismatches_count: 1 } }, '5 firing: zk-1:2181 reports damaged data or a fatal error'],
-  [{ figures: { open_file_descriptor_count: 4_000 } }, '65 firing: zk-1:2181 uses 98% of its file descriptors'],
-  [{ figures: { stale_sessions_expired: 80 } }, '5 firing: 80 sessions expired in 15 minutes'],
+  [{ state: 'hangs' }, '65 firing: zk-1:2181 accepts connections but does not respond'],
+  [{ state: 'timesOut' }, '65 firing: zk-1:2181 is not responding'],
+  [{ state: 'looking' }, '65 firing: zk-1:2181 is running but has not joined the quorum'],
+  [{ fsyncMs: 400, latencyMs: 500, outstanding: 200 }, '125 firing: Slow disk writes on zk-1:2181'],
+  [{ perSecond: 30_000, outstanding: 900 }, '130 firing: 10.0.5.17:40112 is sending 30,000 requests per second'],
+  [{ latencyMs: 148 }, '185 firing: Average latency on zk-1:2181 is 148 ms'],
+  [{ figures: { digest_mismatches_count: 1 } }, '5 firing: zk-1:2181 reports data corruption or a fatal error'],
+  [{ figures: { open_file_descriptor_count: 4_000 } }, '65 firing: zk-1:2181 is using 98% of its file descriptors'],
+  [{ figures: { stale_sessions_expired: 80 } }, '5 firing: Frequent session expiry: 80 in 15 minutes'],
 ])('the server condition %j fires exactly one alert', async (changes, alarm) => {
   const { told: reported, set } = await createMonitoredEnsemble();
   set(1, changes);
@@ -79,7 +79,7 @@ test('with only srvr allowed, a slow disk shows as latency, and mntr is retried 
   const { servers, told: reported, set, monitor } = await createMonitoredEnsemble();
   servers.allowed = ['srvr'];
   set(3, { fsyncMs: 400, latencyMs: 500 });
-  expect(await reported(200)).toEqual(['185 firing: zk-3:2181 takes 500 ms to answer']);
+  expect(await reported(200)).toEqual(['185 firing: Average latency on zk-3:2181 is 500 ms']);
   servers.allowed = null;
   servers.at(1).restart();
   await reported(10);
@@ -93,7 +93,7 @@ test('a growing znode fires an alert, but a single large write does not', async 
   set(3, { figures: { max_client_response_size: 800_000 } });
   await reported(60);
   set(3, { figures: { max_client_response_size: 850_000 } });
-  expect(await reported(60)).toEqual(['5 firing: A write or reply has reached 85% of jute.maxbuffer']);
+  expect(await reported(60)).toEqual(['5 firing: A write or response has reached 85% of jute.maxbuffer']);
 });
 
 test('a day with a rolling restart, snapshots and a nightly batch fires no alert', async () => {
@@ -129,14 +129,14 @@ test("a leader's slow disk suppresses the latency alerts of its followers", asyn
   const { told: reported, set } = await createMonitoredEnsemble();
   set(3, { fsyncMs: 300 });
   set(1, { latencyMs: 300 });
-  expect(await reported(300)).toEqual(['125 firing: zk-3:2181 writes slowly to its disk']);
+  expect(await reported(300)).toEqual(['125 firing: Slow disk writes on zk-3:2181']);
 });
 
 test('a lost quorum fires within seconds, without an alert for the remaining server', async () => {
   const { told: reported, set } = await createMonitoredEnsemble();
   ['looking', 'down', 'down'].forEach((state, index) => set(index + 1, { state }));
   expect(await reported(300)).toEqual([
-    '20 firing: There is no leader',
+    '20 firing: The ensemble has no leader',
     '65 firing: zk-2:2181 is down',
     '65 firing: zk-3:2181 is down',
   ]);
@@ -147,7 +147,7 @@ test('the alert for a single leaderless server says that it is running', async (
   set(1, { state: 'looking' });
   await read(5_000);
   expect((await read(20_000)).news.map(({ alarm }) => formatHealthFinding(alarm).why)).toEqual([
-    expect.stringMatching(/^1 of 1 servers run/),
+    expect.stringMatching(/^Servers running: 1 of 1\./),
   ]);
 });
 
@@ -158,7 +158,7 @@ test('an alert does not resolve while its server is unreachable', async () => {
   set(1, { fsyncMs: 0 });
   expect(await reported(120)).toEqual([]);
   for (const id of [1, 2, 3]) set(id, { state: 'down' });
-  expect(await reported(1_800)).toEqual(['65 firing: No server answers']);
+  expect(await reported(1_800)).toEqual(['65 firing: No server responds']);
 });
 
 test('a stopped local ensemble fires no alert and resolves its existing ones', async () => {
@@ -170,7 +170,7 @@ test('a stopped local ensemble fires no alert and resolves its existing ones', a
   expect(await reported(600)).toEqual(['5 resolved: zk-1:2181 is down']);
   expect(monitor.alarms.pending).toEqual([]);
   Object.assign(target, { stopped: false });
-  expect(await reported(600)).toEqual(['65 firing: No server answers']);
+  expect(await reported(600)).toEqual(['65 firing: No server responds']);
 });
 
 test('after the machine sleeps, the history has a gap, no rate spans it, and alert durations restart', async () => {

@@ -33,7 +33,7 @@ describe('servers with different znode counts', () => {
   test('fail the health check at the same zxid, with only srvr allowed', async () => {
     const { results, text } = await simulateHealthCheck(diverged());
     expect(results).toMatchObject({ consistency: 'wrong', errors: 'unknown untold mntr' });
-    expect(text).toContain('At zxid 0x100000001 their znode counts are 20000 (zk-1:2181), 19999 (zk-2:2181)');
+    expect(text).toContain('At zxid 0x100000001, the znode counts are 20000 (zk-1:2181), 19999 (zk-2:2181)');
   });
 
   test('are only inferred to have diverged if there were writes between the polls', async () => {
@@ -91,7 +91,7 @@ describe('a reply that cannot be parsed', () => {
 
 test('a server that closes connections is not reported as hung', async () => {
   const { text } = await simulateHealthCheck(createServers((each) => (each.at(2).answers = { srvr: '' })));
-  expect(text).toContain('zk-2:2181 closes connections without a reply [inferred]');
+  expect(text).toContain('zk-2:2181 closes connections without responding [inferred]');
 });
 
 test.each([[[1]], [[3]], [[1, 2]]])(
@@ -174,7 +174,7 @@ test('advisories cover the listed releases, and say nothing about others', () =>
 
 test('no advice says to restart one server, resynchronise it or purge its files', () => {
   const risky = Object.entries(HEALTH_FINDING_TEXTS).filter(([, { next }]) =>
-    /restart it|sync anew|zkCleanup|^Delete/.test(next),
+    /restart (it|the server)|resync|zkCleanup|^Delete/.test(next),
   );
   expect(risky).toEqual([]);
 });

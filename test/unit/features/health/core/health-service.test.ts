@@ -81,13 +81,17 @@ test('an alert is delivered despite a full disk and an initial webhook failure, 
   await harness.clock.advance(70_000);
   expect((await state()).troubles).toMatchObject([
     { part: 'history' },
-    { part: 'delivery', reason: 'webhook chat.example: it responded with HTTP status 500' },
+    {
+      part: 'delivery',
+      reason: 'webhook chat.example: the service responded with HTTP status 500',
+      reasonKeyed: expect.anything(),
+    },
   ]);
   folder.failFrom = Infinity;
   webhook.fails = false;
   await harness.clock.advance(5 * MS_PER_MINUTE);
   expect(webhook.texts).toEqual([
-    expect.stringContaining('orders: zk-1:2181 is down (for 1 min). 2 of 3 voters are left'),
+    expect.stringContaining('orders: zk-1:2181 is down (for 1 min). Voting members online: 2 of 3'),
   ]);
   expect((await state()).troubles).toEqual([]);
 });
@@ -150,12 +154,12 @@ test('the health check finds misconfigurations, and marks checks without data as
   servers.at(1).answers = { conf: 'maxClientCnxns=1\n', dirs: 'datadir_size: 40000000000\nlogdir_size: 40000000000\n' };
   servers.at(3).figures = { uptime: 30 * MS_PER_DAY, stale_sessions_expired: 90_000 };
   expect((await check()).titles).toEqual([
-    '10.0.5.17 has 1 of 1 connections to zk-1:2181',
-    'Sessions expire often',
-    'Servers differ in maxClientCnxns',
-    'Everybody may change /',
-    'Nothing seems to delete old logs on zk-1:2181',
-    'zk-3:2181 goes 30 d without a snapshot',
+    '10.0.5.17 is using 1 of 1 allowed connections to zk-1:2181',
+    'Sessions expire frequently',
+    'maxClientCnxns differs between servers',
+    'Anyone can modify /',
+    'Old transaction logs on zk-1:2181 do not appear to be purged',
+    'zk-3:2181 has gone 30 d without taking a snapshot',
   ]);
   servers.allowed = ['srvr'];
   expect((await check()).states).toMatchObject({

@@ -47,7 +47,7 @@ test('a healthy Keeper gets no ZooKeeper-only check, and only read-only commands
     ...Object.fromEntries(fine.split(' ').map((each) => [each, 'fine'])),
   });
   expect(sent).toEqual(['conf', 'dirs', 'lgif', 'mntr', 'srvr']);
-  expect(text).toContain('Everybody may change /clickhouse\n');
+  expect(text).toContain('Anyone can modify /clickhouse\n');
   expect(text).not.toMatch(/zoo\.cfg|apache/i);
 });
 
@@ -82,14 +82,16 @@ test('lag comes from lgif, zxids have no epoch, and a new leader is an election'
   useKeeperReplies(servers).at(1).answers['lgif'] = 'last_committed_log_idx\t100\nleader_committed_log_idx\t600\n';
   expect((await read(5_000)).events).toMatchObject([{ kind: 'election', server: 'zk-2:2181' }]);
   expect((await read(120_000)).news.map(({ alarm }) => formatHealthFinding(alarm))).toMatchObject([
-    { title: 'zk-1:2181 is 500 changes behind', why: 'Its clients read old data.' },
+    { title: 'zk-1:2181 is 500 transactions behind the leader', why: 'Clients of this server read stale data.' },
   ]);
 });
 
 test('a dead follower is down, although the leader still counts it as synced', async () => {
   const servers = useKeeperReplies(new SimulatedHealthEnsemble());
   servers.at(1).state = 'down';
-  expect((await simulateHealthCheck(servers, keeperOptions)).text).toMatch(/zk-1:2181 is down\n +2 of 3 voters/);
+  expect((await simulateHealthCheck(servers, keeperOptions)).text).toMatch(
+    /zk-1:2181 is down\n +Voting members online: 2 of 3/,
+  );
 });
 
 test('a learner in /keeper/config has no vote, and its priority is not a port', () => {

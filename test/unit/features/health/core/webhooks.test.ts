@@ -40,7 +40,7 @@ async function deliver(options: string, respond: string | ((response: ServerResp
   const receivers = createAlertReceivers(rules, createNodeJsAlertSender(''), { ...nodeJsClock, wallMs: () => NOW_MS });
   expect(receivers).toHaveLength(1);
   const [failure = null] = await sendTestAlerts(receivers, ensemble, NOW_MS);
-  return { ...received, failure: failure?.replace(/^webhook 127.0.0.1:\d+: /, '') ?? null };
+  return { ...received, failure: failure?.text.replace(/^webhook 127.0.0.1:\d+: /, '') ?? null };
 }
 
 const TEXT: unknown = expect.stringMatching(/^orders: \S/);
@@ -93,23 +93,31 @@ describe('the request', () => {
 
 describe('a response with status 200', () => {
   test.each([
-    ['dingtalk', '{"errcode":310000,"errmsg":"sign not match"}', 'it responded with error 310000: sign not match'],
+    [
+      'dingtalk',
+      '{"errcode":310000,"errmsg":"sign not match"}',
+      'the service responded with error 310000: sign not match',
+    ],
     [
       'wecom',
       '{"errcode":45009,"errmsg":"api freq out of limit"}',
-      'it responded with error 45009: api freq out of limit',
+      'the service responded with error 45009: api freq out of limit',
     ],
-    ['feishu', '{"code":19024,"msg":"Key Words Not Found"}', 'it responded with error 19024: Key Words Not Found'],
-    ['feishu', '<html>Sign in</html>', 'delivery is unknown, because the response is not in the feishu format'],
+    [
+      'feishu',
+      '{"code":19024,"msg":"Key Words Not Found"}',
+      'the service responded with error 19024: Key Words Not Found',
+    ],
+    ['feishu', '<html>Sign in</html>', 'cannot confirm the delivery, because the response is not in the feishu format'],
     [
       'teams',
       'Microsoft Teams endpoint returned HTTP error 429',
-      'it responded with an error: Microsoft Teams endpoint returned HTTP error 429',
+      'the service responded with an error: Microsoft Teams endpoint returned HTTP error 429',
     ],
-    ['', '{"errcode":40035,"errmsg":"缺少参数"}', 'it responded with error 40035: 缺少参数'],
-    ['', '\ufeff{"code":19002,"msg":"msg_type need"}', 'it responded with error 19002: msg_type need'],
-    ['', '{"ok":false,"error":"channel_not_found"}', 'it responded with an error: channel_not_found'],
-    ['', '{"code":500,"msg":"发送不成功"}', 'it responded with error 500: 发送不成功'],
+    ['', '{"errcode":40035,"errmsg":"缺少参数"}', 'the service responded with error 40035: 缺少参数'],
+    ['', '\ufeff{"code":19002,"msg":"msg_type need"}', 'the service responded with error 19002: msg_type need'],
+    ['', '{"ok":false,"error":"channel_not_found"}', 'the service responded with an error: channel_not_found'],
+    ['', '{"code":500,"msg":"发送不成功"}', 'the service responded with error 500: 发送不成功'],
   ])('is a failure in the format "%s" if the body is %s', async (format, body, failure) => {
     expect((await deliver(format, body)).failure).toBe(failure);
   });
@@ -134,7 +142,7 @@ describe('a failure', () => {
   test('quotes the message of an HTTP error without the token or the signing key', async () => {
     const body = JSON.stringify({ error: { message: `${TOKEN} was not signed with SEC1` } });
     const { failure } = await deliver('feishu secret SEC1', (response) => response.writeHead(401).end(body));
-    expect(failure).toBe('it responded with HTTP status 401: *** was not signed with ***');
+    expect(failure).toBe('the service responded with HTTP status 401: *** was not signed with ***');
   });
 
   test('identifies one of several webhooks by its position', () => {
@@ -147,8 +155,8 @@ describe('a failure', () => {
 
   test('names the format that a known service needs', () => {
     const webhook = parseWebhook('https://oapi.dingtalk.com/robot/send?access_token=abc')!;
-    expect(findWebhookDeliveryFailure(webhook, { status: 200, body: '{"errcode":40035}' })).toBe(
-      'it responded with error 40035. Add "dingtalk" after the URL, or use --webhook-format dingtalk',
+    expect(findWebhookDeliveryFailure(webhook, { status: 200, body: '{"errcode":40035}' })?.text).toBe(
+      'the service responded with error 40035. Add "dingtalk" after the URL, or use --webhook-format dingtalk',
     );
   });
 });
