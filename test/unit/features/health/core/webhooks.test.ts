@@ -148,8 +148,8 @@ describe('a failure', () => {
   test('identifies one of several webhooks by its position', () => {
     const { rules } = parseAlertRules('webhook https://chat.example/a\nwebhook https://chat.example/b');
     expect(createAlertReceivers(rules, createNodeJsAlertSender(''), nodeJsClock).map(({ name }) => name)).toEqual([
-      'webhook 1 at chat.example',
-      'webhook 2 at chat.example',
+      'webhook #1 chat.example',
+      'webhook #2 chat.example',
     ]);
   });
 
