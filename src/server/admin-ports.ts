@@ -27,9 +27,9 @@ export async function openAdminPorts(
     try {
       const listener = await listenHttp(portSettings, handler(portSettings));
       listeners.push(listener);
-      logger.log('info', `${name} is open`, { port: listener.port });
+      logger.log('info', `started ${name}`, { port: listener.port });
     } catch (error) {
-      logger.log('error', `${name} could not be opened; the server serves without it`, {
+      logger.log('error', `cannot start ${name}. The server continues without it`, {
         reason: getErrorMessage(error),
       });
     }
@@ -37,6 +37,6 @@ export async function openAdminPorts(
   await add('the AdminServer', settings.adminServer, (portSettings) =>
     createAdminServerHandler(server, portSettings.commandUrl, portSettings.stateCommands),
   );
-  await add('the port of the metrics', settings.prometheus, () => createMetricsHandler(server));
+  await add('the metrics endpoint', settings.prometheus, () => createMetricsHandler(server));
   return listeners;
 }

@@ -130,9 +130,9 @@ export class ServerHousekeeping {
     const { snapshots, logs, logger } = this.#deps;
     try {
       const removed = await purgeOldDataFiles(snapshots, this.#options.snapRetainCount, logs);
-      if (removed.length > 0) logger.log('info', 'old files purged', { removed });
+      if (removed.length > 0) logger.log('info', 'purge task completed', { removed });
     } catch (error) {
-      logger.log('error', 'old files could not be purged', { error });
+      logger.log('error', 'cannot purge old snapshots and transaction logs', { error });
     }
   }
 }

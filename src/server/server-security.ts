@@ -55,7 +55,7 @@ export function createSaslServer(
   const users = jaas === null ? null : readJaasUsers(jaas, saslSection, saslSuperPassword);
   if (users === null) return null;
   if (digests.digest('MD5', EMPTY_BYTES) === null)
-    throw new ConfigError('SASL DIGEST-MD5 needs MD5, which this machine refuses');
+    throw new ConfigError('SASL DIGEST-MD5 requires MD5, which is disabled on this host');
   return new SaslServer(settings, { random, digests, users });
 }
 

@@ -216,7 +216,7 @@ export class StandaloneServer {
       },
       restore: async (snapshot) => {
         if (this.#restoring !== null || this.#stopping)
-          throw new UsageError('Busy', 'a snapshot is being restored, or the server stops');
+          throw new UsageError('Busy', 'another restore is in progress, or the server is shutting down');
         this.#restoring = this.#restore(snapshot, createDatabaseFactory(this.#config.settings, random)()).finally(
           () => {
             this.#restoring = null;
@@ -238,7 +238,7 @@ export class StandaloneServer {
     if (database.digestMismatches > 0)
       logger.log(
         'warn',
-        'the restored snapshot was written while its server was at work: it may be no state that ever was',
+        'the restored snapshot was taken during writes, so the restored state may be inconsistent',
         {},
       );
     const previous = this.#instance;

@@ -210,7 +210,7 @@ export class SyncRequestProcessor {
     const limitMs = this.#options.fsyncWarningMs;
     if (elapsedMs <= limitMs) return;
     stats.count('fsync_threshold_exceed_count');
-    logger.log('warn', 'the disk is slow to take the transaction log, which makes every write wait', {
+    logger.log('warn', 'fsync-ing the write ahead log was slow, which delays every write', {
       tookMs: elapsedMs,
       limitMs,
     });
@@ -245,7 +245,7 @@ export class SyncRequestProcessor {
       // A failed snapshot is not fatal, because the transaction log still has all transactions. The server continues
       // and tries again later.
       this.#deps.stats.count('snapshot_error_count');
-      this.#deps.logger.log('error', 'a snapshot could not be written', { error });
+      this.#deps.logger.log('error', 'cannot write a snapshot', { error });
     }
   }
 

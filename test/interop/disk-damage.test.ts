@@ -178,21 +178,21 @@ const cases: readonly DamageCase[] = [
     name: 'a changed byte in the last entry',
     ours: 'refused',
     apache: 'refused',
-    says: /the checksum of an entry is wrong.*needs a backup/,
+    says: /CRC check failed for an entry.*restore a backup/,
     damage: (p) => p.changeByte(p.last.file, lastEntry(p.last.entries).at + 40, (byte) => byte ^ 0x10),
   },
   {
     name: 'a changed mark in the middle',
     ours: 'refused',
     apache: 'less',
-    says: /the mark behind an entry is missing.*\d+ transactions that come after it/,
+    says: /an entry has no end-of-record marker.*\d+ later transactions?/,
     damage: (p) => p.changeByte(p.last.file, middleEntry(p.last.entries).end - 1, (byte) => byte ^ 0x10),
   },
   {
     name: 'a length of 0 in the middle',
     ours: 'refused',
     apache: 'less',
-    says: /there are bytes behind its end/,
+    says: /unexpected data after the end of the log/,
     damage: (p) => {
       for (let i = 0; i < 4; i++) p.changeByte(p.last.file, middleEntry(p.last.entries).at + 8 + i, () => 0);
     },
@@ -201,14 +201,14 @@ const cases: readonly DamageCase[] = [
     name: 'a length beyond the file',
     ours: 'refused',
     apache: 'less',
-    says: /an entry of \d+ bytes/,
+    says: /unreasonable length of an entry \(\d+ bytes\)/,
     damage: (p) => p.changeByte(p.last.file, middleEntry(p.last.entries).at + 9, () => 5),
   },
   {
     name: 'a log that was taken from the middle, and the snapshot that covered it',
     ours: 'refused',
     apache: 'all',
-    says: /transactions are missing: after 0x\w+ comes 0x\w+ in log/,
+    says: /transactions are missing between 0x\w+ and 0x\w+ in log/,
     damage: (p) => {
       rmSync(p.path(p.logs.at(-2)));
       rmSync(p.path(p.snapshots.at(-1)));
@@ -230,7 +230,7 @@ const cases: readonly DamageCase[] = [
     name: 'a newest snapshot cut short, and the log before it gone',
     ours: 'refused',
     apache: 'less',
-    says: /snapshot\.\w+ cannot be used.*transactions up to 0x\w+ are missing.*move that file away/,
+    says: /snapshot\.\w+ is invalid.*transactions up to 0x\w+ are missing.*move the snapshot elsewhere/,
     damage: (p) => {
       truncateSync(p.path(p.snapshots.at(-1)), 200);
       for (const name of p.logs.slice(p.logs.findLastIndex((log) => zxidOf(log) <= zxidOf(p.snapshots.at(-1)))))
@@ -242,7 +242,7 @@ const cases: readonly DamageCase[] = [
     name: 'every snapshot gone',
     ours: 'refused',
     apache: 'refused',
-    says: /no snapshot.*Put the snapshots back/,
+    says: /no snapshot.*Restore the snapshots/,
     damage: (p) => {
       for (const name of p.snapshots) rmSync(p.path(name));
     },
@@ -251,7 +251,7 @@ const cases: readonly DamageCase[] = [
     name: 'every snapshot cut short',
     ours: 'refused',
     apache: 'refused',
-    says: /no snapshot can be used: snapshot\.\w+ was not written to its end/,
+    says: /no valid snapshot found: snapshot\.\w+ is incomplete/,
     damage: (p) => {
       for (const name of p.snapshots) truncateSync(p.path(name), 100);
     },
@@ -261,7 +261,7 @@ const cases: readonly DamageCase[] = [
     damage: (p) => p.changeByte(p.last.file, 1, () => 0),
     ours: 'refused',
     apache: 'refused',
-    says: /does not begin as a transaction log does/,
+    says: /invalid transaction log header/,
   },
 ];
 

@@ -80,7 +80,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a full disk', () => {
     const acknowledged = await writeUntilDisconnected(server);
     await waitForExit(server);
     expect(server.log()).toMatch(
-      /zooscope: the server stops: the transaction log cannot be written: .*EFBIG.*Check the disk for space/,
+      /zooscope: shutting down: cannot write the transaction log: .*EFBIG.*Check the disk for free space/,
     );
     expect(acknowledged).toBeGreaterThan(20);
     expect(acknowledged).toBeLessThan(WRITES);
@@ -107,7 +107,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a full disk', () => {
       expect((await client.request(1, requestBodyEncoders.create(`/n${i}`, VALUE))).err).toBe(0);
     const mntr = await server.fourLetterWord('mntr');
     expect(Number(/^zk_snapshot_error_count\t(\d+)/m.exec(mntr)?.[1])).toBeGreaterThan(0);
-    expect(server.log()).toMatch(/a snapshot could not be written.*EFBIG/);
+    expect(server.log()).toMatch(/cannot write a snapshot.*EFBIG/);
     client.destroy();
     await server.kill();
     const { target, txnsReplayed } = await recoverDataDir(dataDir);

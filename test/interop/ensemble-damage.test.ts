@@ -74,7 +74,7 @@ interface DamageCase {
   readonly says: RegExp;
 }
 
-const RESYNC_ADVICE = /[Ee]mpty this server’s version-2 and let it copy the data from the others/;
+const RESYNC_ADVICE = /[Ee]mpty this server’s version-2 directory so that it resyncs from the leader/;
 
 const DAMAGE_CASES: readonly DamageCase[] = [
   {
@@ -91,7 +91,9 @@ const DAMAGE_CASES: readonly DamageCase[] = [
       for (const name of readdirSync(getVersionDir(server)))
         if (name.startsWith('snapshot.')) rmSync(join(getVersionDir(server), name));
     },
-    says: new RegExp(`transaction logs \\(from log\\.[0-9a-f]+\\) but no snapshot.*${RESYNC_ADVICE.source}`),
+    says: new RegExp(
+      `no snapshot found, but there are log entries \\(starting with log\\.[0-9a-f]+\\).*${RESYNC_ADVICE.source}`,
+    ),
   },
   {
     name: 'its only snapshot cut short',
@@ -101,22 +103,22 @@ const DAMAGE_CASES: readonly DamageCase[] = [
       for (const name of readdirSync(getVersionDir(server)))
         if (name.startsWith('snapshot.') && !snapshot.endsWith(name)) rmSync(join(getVersionDir(server), name));
     },
-    says: new RegExp(`snapshot\\.[0-9a-f]+ was not written to its end.*${RESYNC_ADVICE.source}`),
+    says: new RegExp(`snapshot\\.[0-9a-f]+ is incomplete.*${RESYNC_ADVICE.source}`),
   },
   {
     name: 'letters in currentEpoch',
     damage: (server) => writeFileSync(join(getVersionDir(server), 'currentEpoch'), 'one'),
-    says: new RegExp(`currentEpoch holds "one", which is no epoch.*${RESYNC_ADVICE.source}`),
+    says: new RegExp(`currentEpoch contains "one", which is not a valid epoch.*${RESYNC_ADVICE.source}`),
   },
   {
     name: 'nothing in acceptedEpoch',
     damage: (server) => writeFileSync(join(getVersionDir(server), 'acceptedEpoch'), ''),
-    says: new RegExp(`acceptedEpoch holds "", which is no epoch.*${RESYNC_ADVICE.source}`),
+    says: new RegExp(`acceptedEpoch contains "", which is not a valid epoch.*${RESYNC_ADVICE.source}`),
   },
   {
     name: 'a currentEpoch that it never accepted',
     damage: (server) => writeFileSync(join(getVersionDir(server), 'currentEpoch'), '77'),
-    says: new RegExp(`acceptedEpoch says \\d+, and currentEpoch 77, which is later.*${RESYNC_ADVICE.source}`),
+    says: new RegExp(`the accepted epoch, \\d+, is less than the current epoch, 77.*${RESYNC_ADVICE.source}`),
   },
 ];
 
@@ -188,7 +190,7 @@ describeWithPrerequisites(['kazoo'], 'a member of a three-server ensemble', () =
     expect(end).toBeGreaterThan(offset);
     truncateSync(file, offset + 5);
     await victim.start();
-    expect(victim.log()).toContain('the unfinished end of a log is cut off');
+    expect(victim.log()).toContain('truncating an incomplete transaction at the end of the log');
     await expectEqualTrees(servers);
   });
 
@@ -215,15 +217,15 @@ describeWithPrerequisites(['kazoo'], 'a member of a three-server ensemble', () =
     await victim.stop();
     const file = join(victim.dataDir, 'myid');
     writeFileSync(file, '9\n');
-    expect(await startExpectingFailure(victim)).toMatch(
-      /myid says server 9, and there is no server\.9 in the configuration/,
-    );
+    expect(await startExpectingFailure(victim)).toMatch(/my id 9 is not in the peer list/);
     writeFileSync(file, 'two\n');
-    expect(await startExpectingFailure(victim)).toMatch(/myid holds "two"; a number from 0 to 255 is needed/);
+    expect(await startExpectingFailure(victim)).toMatch(
+      /myid file contains "two", but must contain a number from 0 to 255/,
+    );
     writeFileSync(file, `${other}\n`);
     expect(await startExpectingFailure(victim)).toMatch(/EADDRINUSE|is taken|in use/);
     rmSync(file);
-    expect(await startExpectingFailure(victim)).toMatch(/myid is not there: it has to hold the number of this server/);
+    expect(await startExpectingFailure(victim)).toMatch(/myid file is missing\. Create .*myid containing only/);
     await writeMore();
     writeFileSync(file, `${victim.id}\n`);
     await victim.start();
@@ -240,7 +242,7 @@ describeWithPrerequisites(['kazoo'], 'a member of a three-server ensemble', () =
       await victim.start();
       if (role === 'leader') await makeLeader(victim);
       await writeUntilExit(victim);
-      expect(victim.log()).toMatch(/the server stops: [^\n]*cannot be written: [^\n]*EFBIG/);
+      expect(victim.log()).toMatch(/shutting down: [^\n]*cannot write [^\n]*EFBIG/);
       await writeMore();
       fileSizeLimits.delete(victim.configFile);
       await victim.start();

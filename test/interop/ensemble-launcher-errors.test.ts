@@ -200,11 +200,7 @@ describeWithPrerequisites(['kazoo'], 'an existing ensemble', () => {
     renameSync(file, `${file}.away`);
     expectRefused(await runLauncherUntilExit(['--dir', dir()]), `${file}: `, dir());
     writeFileSync(file, 'dataDir=/x\nclientPort=many\n');
-    expectRefused(
-      await runLauncherUntilExit(['--dir', dir()]),
-      `${file}: clientPort=many: a whole number is needed`,
-      dir(),
-    );
+    expectRefused(await runLauncherUntilExit(['--dir', dir()]), `${file}: clientPort=many: must be an integer`, dir());
     renameSync(`${file}.away`, file);
     await expectIntactTree();
   });
@@ -265,7 +261,7 @@ describeWithPrerequisites(['kazoo'], 'a full disk', () => {
     await pollUntil('it is told', () => limited.err().endsWith('\n'));
     const { err } = await limited.stop();
     expect(err).toMatch(
-      /^(zooscope: server \d \(pid \d+\) exited unexpectedly: exit code 1: [^\n]*cannot be written: [^\n]*EFBIG[^\n]*\n)+$/,
+      /^(zooscope: server \d \(pid \d+\) exited unexpectedly: exit code 1: [^\n]*cannot write [^\n]*EFBIG[^\n]*\n)+$/,
     );
     expect(findProcessesUsingDirectory(dir)).toEqual([]);
     expect(acknowledged).toBeGreaterThan(20);

@@ -187,7 +187,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a returning member', () => {
       expect((await servers.leader()).id).toBe(2);
       await replaceSnapshotsWithLatest(oldLeader);
       await oldLeader.start();
-      expect(oldLeader.log()).toContain('its tree is asked for');
+      expect(oldLeader.log()).toContain('Requesting a full snapshot');
       await expectEqualTrees(servers);
       await createZnodesOnServer(oldLeader, '/after', 20);
       await oldLeader.restart();

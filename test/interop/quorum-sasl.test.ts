@@ -119,10 +119,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'SASL between member
       async () => (await servers.server(1).mode()) !== undefined && (await servers.server(2).mode()) !== undefined,
     );
     await pollUntil('they say it', () =>
-      /an election connection is closed: incorrect password/.test(servers.server(1).log() + servers.server(2).log()),
+      /closing an election connection: incorrect password/.test(servers.server(1).log() + servers.server(2).log()),
     );
     await pollUntil('it says so itself', () =>
-      (kind === 'apache' ? /Authentication failed against server/ : /it does not believe this server/).test(
+      (kind === 'apache' ? /Authentication failed against server/ : /the peer rejected this server’s credentials/).test(
         servers.server(3).log(),
       ),
     );
@@ -145,7 +145,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'SASL between member
       async () => (await servers.server(1).mode()) !== undefined && (await servers.server(2).mode()) !== undefined,
     );
     await pollUntil('it says so itself', () =>
-      /it does not believe this server|the server does not know the password/.test(servers.server(3).log()),
+      /the peer rejected this server’s credentials|the server does not know the password/.test(servers.server(3).log()),
     );
     expect(await servers.server(3).mode()).toBeUndefined();
     updateZooCfg(servers.server(3), {
@@ -184,14 +184,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'SASL between member
         async () => (await servers.server(1).mode()) !== undefined && (await servers.server(2).mode()) !== undefined,
       );
       await pollUntil('they say it', () =>
-        /does not prove who it is/.test(servers.server(1).log() + servers.server(2).log()),
+        /did not authenticate/.test(servers.server(1).log() + servers.server(2).log()),
       );
       expect(await servers.server(3).mode()).toBeUndefined();
     },
   );
 
   test.each([
-    ['no JAAS file', SASL_REQUIRED, [], /java\.security\.auth\.login\.config must name a JAAS file/],
+    ['no JAAS file', SASL_REQUIRED, [], /java\.security\.auth\.login\.config must specify a JAAS file/],
     [
       'no such section',
       { ...SASL_REQUIRED, 'quorum.auth.server.saslLoginContext': 'Other' },

@@ -110,7 +110,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
           .log()
           .split('\n')
           .filter((expectedMessage) =>
-            /rejected a connection from another server|cannot connect to another server over TLS|election connection is closed/.test(
+            /rejected a connection from another server|cannot connect to another server over TLS|cannot open channel|closing an election connection/.test(
               expectedMessage,
             ),
           ).length,

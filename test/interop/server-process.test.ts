@@ -81,11 +81,11 @@ describe('the command line', () => {
   });
 
   test.each([
-    ['no file', [], /no configuration file given/],
+    ['no file', [], /no configuration file specified/],
     ['an unknown option', ['--fast', 'zoo.cfg'], /unknown option --fast/],
     ['two files', ['a', 'b'], /one configuration file/],
-    ['-D without a name', ['-D', '=x', 'a'], /-D needs name=value/],
-    ['a missing file', ['/nowhere/zoo.cfg'], /cannot be read.*nowhere/],
+    ['-D without a name', ['-D', '=x', 'a'], /-D requires name=value/],
+    ['a missing file', ['/nowhere/zoo.cfg'], /cannot read the configuration file.*nowhere/],
   ])('refuses %s', async (_what, args, message) => {
     await expectRefused(runServer(...args), message);
   });
@@ -94,17 +94,13 @@ describe('the command line', () => {
     ['server.1', 'a:1', /server\.1=a:1: does not have the form/],
     ['oraclePath', '/x', /oraclePath: not supported yet/],
     ['secureClientPort', '2281', /ssl\.keyStore\.location is not set/],
-    ['tickTime', 'soon', /tickTime=soon: a whole number is needed/],
+    ['tickTime', 'soon', /tickTime=soon: must be an integer/],
     ['clientPort', '70000', /clientPort=70000/],
-    [
-      'clientPort',
-      '2181 # clients',
-      /clientPort=2181 # clients: a whole number is needed.*comments have lines of their own/,
-    ],
+    ['clientPort', '2181 # clients', /clientPort=2181 # clients: must be an integer.*Put comments on separate lines/],
     [
       'initLimit',
       '5\nsyncLimit=2\nserver.1=a:1:2\nserver.2=b:1:2',
-      /myid is not there: it has to hold the number of this server and nothing else, 1 for a:1, 2 for b:1$/m,
+      /myid file is missing\. Create .*myid containing only this server's ID: 1 for a:1, 2 for b:1$/m,
     ],
     ['snapCount', 'x', /zookeeper\.snapCount=x/],
     ['standaloneEnabled', 'maybe', /standaloneEnabled=maybe/],
@@ -133,7 +129,9 @@ describe('the command line', () => {
       writeFileSync(file, `${base}clientPort=${spare}\n`);
       await expectRefused(
         runServer(file),
-        new RegExp(`clientPort=${spare}: server\\.1 says that clients come to 127\\.0\\.0\\.1, port ${port}`),
+        new RegExp(
+          `clientPort=${spare}: conflicts with the client address in server\\.1 \\(127\\.0\\.0\\.1, port ${port}`,
+        ),
       );
     },
   );
@@ -164,7 +162,10 @@ describe('directories and ports', () => {
     const taken = createServer();
     await new Promise<void>((resolve) => taken.listen(0, () => resolve()));
     const { port } = taken.address() as { port: number };
-    await expectRefused(runServer(writeConfig(port)), new RegExp(`cannot listen on port ${port}: it is in use`));
+    await expectRefused(
+      runServer(writeConfig(port)),
+      new RegExp(`cannot listen on port ${port}: address already in use`),
+    );
     taken.close();
   });
 
@@ -202,7 +203,7 @@ describe('directories and ports', () => {
     const dataDir = relative(process.cwd(), join(directory, '~', 'zk'));
     const server = runServer(writeConfig(await pickFreePort(), { dataDir, dataLogDir: `./${dataDir}-log` }));
     await waitUntilServing(server);
-    expect(server.err()).toMatch(/^zooscope: warn: dataDir is relative, .* leadsTo="[^"]*~[\\/]+zk"\n$/);
+    expect(server.err()).toMatch(/^zooscope: warn: dataDir is a relative path, .* leadsTo="[^"]*~[\\/]+zk"\n$/);
   });
 
   test('supports a separate dataLogDir', async () => {

@@ -27,7 +27,7 @@ describe('the simulation detects', () => {
     expect(violations.length).toBeGreaterThan(5);
     for (const message of violations)
       expect(message).toMatch(
-        /it does not start again: StorageError: .*(transactions are missing|needs the transactions|is damaged)/,
+        /it does not start again: StorageError: .*(transactions are missing|requires the transactions|is damaged)/,
       );
   });
 });

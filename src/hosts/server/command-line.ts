@@ -23,12 +23,16 @@ export const SERVER_HELP_TEXT = `Usage: ${SYNOPSIS}
 run one embedded ZooKeeper server in the foreground
 
 Options:
-  -D <name=value>           a system property, as Apache's server takes it
-  --exit-with-parent        stop when standard input closes
-  --events <file|tcp:port>  tell what the server does, as lines of JSON
+  -D <name=value>           set a system property, as with Apache ZooKeeper
+  --exit-with-parent        stop the server when standard input is closed
+  --events <file|tcp:port>  write server events to a file or TCP port as JSON lines
   -h, --help                print this help
 
-More in docs/reference/server-configuration.md and docs/reference/server-events.md.`;
+Examples:
+  # Start a server with TTL znodes enabled
+  zooscope server -D zookeeper.extendedTypesEnabled=true conf/zoo.cfg
+
+Documentation: docs/reference/server-configuration.md, docs/reference/server-events.md`;
 
 /**
  * Parses the server's arguments.
@@ -48,11 +52,11 @@ export function parseServerCommandLine(argv: readonly string[]): ServerCommandLi
       exitWithParent = true;
     } else if (argument === '--events') {
       labOptions.events = argv[++i] ?? '';
-      if (labOptions.events === '') throw new UsageError('BadOption', `--events needs a file or tcp:PORT; ${USAGE}`);
+      if (labOptions.events === '') throw new UsageError('BadOption', `--events requires a file or tcp:PORT; ${USAGE}`);
     } else if (argument === '--lab-proxy') {
       labOptions.proxyPort = Number.parseInt(argv[++i] ?? '', 10);
       if (!(labOptions.proxyPort > 0 && labOptions.proxyPort <= 65_535))
-        throw new UsageError('BadOption', '--lab-proxy needs a port');
+        throw new UsageError('BadOption', '--lab-proxy requires a port');
     } else if (argument === '-D') {
       i++;
       addSystemProperty(defines, argv[i] ?? '');
@@ -65,9 +69,9 @@ export function parseServerCommandLine(argv: readonly string[]): ServerCommandLi
     }
   }
   const [configFile, ...extraFiles] = files;
-  if (configFile === undefined) throw new UsageError('BadOption', `no configuration file given; ${USAGE}`);
+  if (configFile === undefined) throw new UsageError('BadOption', `no configuration file specified; ${USAGE}`);
   if (extraFiles.length > 0)
-    throw new UsageError('BadOption', `one configuration file is needed, not ${files.length}; ${USAGE}`);
+    throw new UsageError('BadOption', `expected one configuration file, but got ${files.length}; ${USAGE}`);
   return { configFile, defines, exitWithParent, ...labOptions };
 }
 
@@ -75,6 +79,6 @@ export function parseServerCommandLine(argv: readonly string[]): ServerCommandLi
 function addSystemProperty(defines: Map<string, string>, text: string): void {
   const at = text.indexOf('=');
   const name = at < 0 ? text : text.slice(0, at);
-  if (name === '') throw new UsageError('BadOption', `-D needs name=value; ${USAGE}`);
+  if (name === '') throw new UsageError('BadOption', `-D requires name=value; ${USAGE}`);
   defines.set(name, at < 0 ? '' : text.slice(at + 1));
 }

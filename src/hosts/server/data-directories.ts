@@ -50,7 +50,7 @@ export async function openDataDirectories(
   } catch (error) {
     await release();
     if (error instanceof UsageError || !(error instanceof Error)) throw error;
-    throw new UsageError('DataDir', `the data directory cannot be used: ${error.message}`);
+    throw new UsageError('DataDir', `cannot use the data directory: ${error.message}`);
   }
 }
 

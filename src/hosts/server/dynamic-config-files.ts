@@ -38,11 +38,11 @@ export function parseDynamicConfigVersion(name: string): bigint {
 export function createDynamicConfigFiles(file: string, sid: bigint, logger: Logger): DynamicConfigFiles {
   // Use an absolute path, so that the reference to the dynamic file works from any working directory.
   const configFile = resolve(file);
-  const attempt = (fileName: string, write: () => void, verb = 'written'): void => {
+  const attempt = (fileName: string, write: () => void, verb = 'write'): void => {
     try {
       write();
     } catch (error) {
-      logger.log('error', `${fileName} could not be ${verb}`, { error });
+      logger.log('error', `cannot ${verb} ${fileName}`, { error });
     }
   };
   const next = `${configFile}.dynamic.next`;
@@ -62,7 +62,7 @@ export function createDynamicConfigFiles(file: string, sid: bigint, logger: Logg
       return text;
     },
     deleteNext() {
-      attempt(next, () => rmSync(next, { force: true }), 'removed');
+      attempt(next, () => rmSync(next, { force: true }), 'delete');
     },
     saveCurrent(membership) {
       const dynamic = `${configFile}.dynamic.${BigInt.asUintN(64, membership.version).toString(16)}`;

@@ -22,9 +22,9 @@ const MAX_BUFFERED_BYTES = 4 * 1024 * 1024;
  */
 export async function openServerEventStream(target: string, server: number, logger: Logger): Promise<ServerEventSink> {
   const out = await openTarget(target).catch((error: Error) => {
-    throw new UsageError('BadOption', `--events ${target} cannot be opened: ${error.message}`);
+    throw new UsageError('BadOption', `cannot open --events ${target}: ${error.message}`);
   });
-  out.on('error', (error) => logger.log('warn', `the stream of events has ended: ${error.message}`));
+  out.on('error', (error) => logger.log('warn', `the event stream was closed: ${error.message}`));
   const now = createHighResolutionWallClock();
   let dropped = 0;
   const emit: ServerEventSink = (event) => {

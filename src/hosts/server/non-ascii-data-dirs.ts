@@ -38,18 +38,18 @@ async function chooseDirectory(key: string, ownPath: string, apachePath: string,
   const warn = (detail: string, used: string): void => {
     logger.log(
       'warn',
-      `${key}: Apache's server reads its letters beyond ASCII otherwise. ${detail}. Both servers mean ${resolve(used)} with this line: ${key}=${escapePathForJavaProperties(used)}`,
+      `${key} contains non-ASCII characters, which Apache ZooKeeper decodes differently. ${detail}. To make both servers use ${resolve(used)}, set ${key}=${escapePathForJavaProperties(used)}`,
     );
   };
   if (!(await containsDataFiles(apachePath))) {
-    warn(`It would begin an empty tree in ${resolve(apachePath)}`, ownPath);
+    warn(`Apache ZooKeeper would start with an empty tree in ${resolve(apachePath)}`, ownPath);
     return ownPath;
   }
   if (await containsDataFiles(ownPath)) {
-    warn(`There are data in ${resolve(ownPath)}, which are used, and others in ${resolve(apachePath)}`, ownPath);
+    warn(`Using the data in ${resolve(ownPath)}, although ${resolve(apachePath)} also contains data`, ownPath);
     return ownPath;
   }
-  warn(`Its data in ${resolve(apachePath)} are used`, apachePath);
+  warn(`Using Apache ZooKeeper's data in ${resolve(apachePath)}`, apachePath);
   return apachePath;
 }
 

@@ -47,7 +47,7 @@ export async function readServerConfiguration(
   logger: Logger,
 ): Promise<ServerStartupConfig> {
   const bytes = await readFile(configFile).catch((error: unknown) => {
-    throw createUnreadableError('the configuration', error);
+    throw createUnreadableError('the configuration file', error);
   });
   const { text } = decodeTextFile(bytes);
   try {
@@ -65,7 +65,7 @@ export async function readServerConfiguration(
     for (const key of findKeysWithTrailingComments(text)) {
       logger.log(
         'warn',
-        `${configFile}: what stands behind the # belongs to the value of ${key}: comments have lines of their own`,
+        `${configFile}: the text after # is part of the value of ${key}. Put comments on separate lines`,
       );
     }
     return { file: configFile, config, text, ensemble };
@@ -106,7 +106,7 @@ export async function readMyIdAndApplyServerLine(
     if (!isMissing(error)) throw createUnreadableError(file, error);
     throw new UsageError(
       'Config',
-      `${file} is not there: it has to hold the number of this server and nothing else, ${formatServerIds(membership)}`,
+      `the myid file is missing. Create ${file} containing only this server's ID: ${formatServerIds(membership)}`,
     );
   });
   const sid = parseMyId(myid, membership);
@@ -185,4 +185,4 @@ async function readDynamicConfig(text: string): Promise<DynamicConfigFile | null
 const isMissing = (error: unknown): boolean => error instanceof Error && 'code' in error && error.code === 'ENOENT';
 
 const createUnreadableError = (label: string, error: unknown): UsageError =>
-  new UsageError('ConfigFile', `${label} cannot be read: ${getErrorMessage(error)}`);
+  new UsageError('ConfigFile', `cannot read ${label}: ${getErrorMessage(error)}`);

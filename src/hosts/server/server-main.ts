@@ -115,7 +115,7 @@ async function runServer(
     const stopReason = await Promise.race([stopped.promise, failed.promise]);
     if (stopReason !== STOP) {
       process.stderr.write(
-        escapeControlCharacters(`zooscope: the server stops: ${toSingleLine(getErrorMessage(stopReason))}\n`),
+        escapeControlCharacters(`zooscope: shutting down: ${toSingleLine(getErrorMessage(stopReason))}\n`),
       );
       return EXIT_FAILED;
     }
@@ -149,7 +149,7 @@ function warnAboutRelativeDirs({ dataDir, dataLogDir }: ZooCfg, logger: Logger):
     if (isAbsolute(path) || /^\.([\\/]|$)/.test(path)) continue;
     logger.log(
       'warn',
-      `${key} is relative, and leads elsewhere when the server is started elsewhere; write ./ before it if that is meant`,
+      `${key} is a relative path, so it depends on the working directory. If this is intended, start the path with ./`,
       { [key]: path, leadsTo: resolve(path) },
     );
   }
@@ -221,7 +221,7 @@ async function startMember(
   const { sid, config } = await readMyIdAndApplyServerLine(options.config, ensemble);
   const tls = readQuorumTlsSettings(config.properties);
   if (proxyPort !== undefined && tls?.callsOverTls === true)
-    throw new ConfigError('the lab’s proxy does not carry TLS between servers: switch sslQuorum off');
+    throw new ConfigError('the Lab proxy does not support TLS between servers. Set sslQuorum=false');
   warnAboutCipherSuites(config, tls, environment.logger);
   const quorum = createNodeJsQuorumNetwork(
     tls === null ? null : await QuorumTls.open(tls, environment.logger),

@@ -24,7 +24,7 @@ export function formatWaitingForQuorumMessage(server: Server, membership: Ensemb
     .filter(({ role }) => role === 'participant')
     .map(({ sid }) => `server.${sid}`);
   const voterList = voters.length > MAX_LISTED_VOTERS ? `${voters.length} servers` : voters.join(', ');
-  return `waiting for a quorum of ${voterList}; clients are served then, on ${formatClientAddresses(server)}\n`;
+  return `waiting for a quorum of ${voterList}; will then serve clients on ${formatClientAddresses(server)}\n`;
 }
 
 /** Formats the server's plaintext and TLS client addresses. */

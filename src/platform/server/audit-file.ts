@@ -58,7 +58,10 @@ export function openAuditFile({ directory, logger, fileBytesMax = MAX_FILE_BYTES
       isRotationBlocked = false;
     } catch (error) {
       if (!isRotationBlocked)
-        logger.log('warn', 'the audit log cannot be rotated, so it keeps growing', { path, reason: String(error) });
+        logger.log('warn', 'cannot rotate the audit log, so the file will keep growing', {
+          path,
+          reason: String(error),
+        });
       isRotationBlocked = true;
     }
     return reopen();
@@ -75,7 +78,10 @@ export function openAuditFile({ directory, logger, fileBytesMax = MAX_FILE_BYTES
       hasLoggedFailure = false;
     } catch (error) {
       if (!hasLoggedFailure)
-        logger.log('error', 'the audit log cannot be written: lines are lost', { path, reason: String(error) });
+        logger.log('error', 'cannot write to the audit log, so audit entries are being lost', {
+          path,
+          reason: String(error),
+        });
       hasLoggedFailure = true;
     }
   };

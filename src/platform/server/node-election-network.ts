@@ -59,7 +59,7 @@ export class TcpElectionNetwork {
     this.#server = server;
     await listenExclusively(server, { host, port }).catch((error: unknown) => {
       const { message, code = 'unknown' } = error as NodeJS.ErrnoException;
-      throw new ListenError(`the election port ${host ?? ''}:${port} cannot be listened on: ${message}`, code);
+      throw new ListenError(`cannot listen on the election port ${host ?? ''}:${port}: ${message}`, code);
     });
     // `close()` may have been called while `listenExclusively` was still pending.
     if (this.#closed) server.close();
@@ -91,7 +91,7 @@ export class TcpElectionNetwork {
     if (server !== null) await new Promise<void>((resolve) => server.close(() => resolve()));
   }
 
-  #connect(effect: ConnectEffect, index: number, reason = 'it has no address'): void {
+  #connect(effect: ConnectEffect, index: number, reason = 'the server has no address'): void {
     const { sid, addresses, timeoutMs } = effect;
     const address = addresses[index];
     if (address === undefined || this.#closed) {

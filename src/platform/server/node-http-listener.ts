@@ -55,7 +55,7 @@ export const startNodeJsHttpListener: HttpListenerFactory = async ({ host, port,
 async function bind(server: Server, host: string | null, port: number): Promise<void> {
   await listenExclusively(server, { host, port }).catch((error: unknown) => {
     const { message, code = 'unknown' } = error as NodeJS.ErrnoException;
-    const reason = code === 'EADDRINUSE' ? 'it is in use' : message;
+    const reason = code === 'EADDRINUSE' ? 'address already in use' : message;
     throw new ListenError(`cannot listen on ${host ?? '0.0.0.0'}, port ${port}: ${reason}`, code);
   });
 }

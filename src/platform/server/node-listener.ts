@@ -112,10 +112,10 @@ async function openTlsAcceptor(
 function toListenError(error: NodeJS.ErrnoException, host: string | null, port: number): ListenError {
   const where = host === null ? `port ${port}` : `${host}, port ${port}`;
   const reasons: Readonly<Record<string, string>> = {
-    EADDRINUSE: 'it is in use',
-    EACCES: 'the system forbids it',
-    EADDRNOTAVAIL: 'this machine has no such address',
-    ENOTFOUND: 'the host is not known',
+    EADDRINUSE: 'address already in use',
+    EACCES: 'permission denied',
+    EADDRNOTAVAIL: 'the address is not available on this host',
+    ENOTFOUND: 'unknown host',
   };
   const code = error.code ?? 'unknown';
   return new ListenError(`cannot listen on ${where}: ${reasons[code] ?? error.message}`, code);

@@ -22,7 +22,7 @@ export function createNodeJsQuorumNetwork(tls: QuorumTls | null, proxyPort?: num
     election: (onInput) => new TcpElectionNetwork(onInput, tls, proxyPort),
     listen({ host, port }, accept) {
       const admit = (socket: Socket): void => attachSocketHandler(socket, accept);
-      const acceptor = tls?.createAcceptor('the leader port', admit) ?? null;
+      const acceptor = tls?.createAcceptor('the quorum port', admit) ?? null;
       return listenForSockets({ host, port, backlog: BACKLOG }, acceptor?.accept ?? admit, () => acceptor?.close());
     },
     connect({ to, timeoutMs }, onOpen, onFail) {

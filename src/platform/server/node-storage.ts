@@ -111,7 +111,7 @@ class NodeStorage implements DataDirStorage {
   async create(name: string, first: Uint8Array): Promise<StorageFile> {
     // The server has exclusive use of the directory, so no other process can create the file between this check and the
     // rename.
-    if (await pathExists(this.#path(name))) throw new UsageError('FileExists', `${name} is there already`);
+    if (await pathExists(this.#path(name))) throw new UsageError('FileExists', `${name} already exists`);
     await this.writeAtomically(name, [first]);
     return new NodeFile(await open(this.#path(name), 'r+'), first.length);
   }

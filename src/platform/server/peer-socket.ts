@@ -44,7 +44,7 @@ export function connectToPeer(
   const socket =
     tls === null ? connectPlaintext(to, proxyPort, succeed, fail) : tls.connect(to, { onOpen: succeed, onFail: fail });
   const timer = setTimeout(() => {
-    reason = 'it took too long';
+    reason = 'the connection timed out';
     socket.destroy();
   }, timeoutMs);
   return socket;

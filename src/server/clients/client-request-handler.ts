@@ -197,7 +197,9 @@ export class ClientRequestHandler {
   #rejectUnauthenticated(connection: ClientConnection, xid: number): boolean {
     const { guards, logger } = this.#deps;
     if (guards.isAuthenticated(connection.identities)) return false;
-    logger.log('warn', 'a request before the authentication that is demanded', { remote: connection.remoteAddress });
+    logger.log('warn', 'closing the connection, because the client sent a request before the required authentication', {
+      remote: connection.remoteAddress,
+    });
     this.#send(connection, encodeReplyFrame(xid, 0n, ErrorCode.SessionClosedRequireSaslAuth));
     connection.end();
     return true;

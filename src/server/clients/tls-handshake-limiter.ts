@@ -69,7 +69,10 @@ export class TlsHandshakeLimiter implements TlsHandshakeGate {
 
   onCertificatesReloaded(failure: string | null): void {
     const { logger } = this.#deps;
-    if (failure === null) logger.log('info', 'keys and certificates were read anew', {});
-    else logger.log('error', 'new keys or certificates cannot be used; those from before stay', { reason: failure });
+    if (failure === null) logger.log('info', 'reloaded the TLS keys and certificates', {});
+    else
+      logger.log('error', 'cannot load the new TLS keys or certificates. The previous ones remain in use', {
+        reason: failure,
+      });
   }
 }

@@ -76,7 +76,7 @@ export function readAdminSettings(properties: JavaProperties): AdminSettings {
     !provider.endsWith('.DefaultMetricsProvider')
   ) {
     throw new ConfigError(
-      `metricsProvider.className=${provider}: not supported; there are DefaultMetricsProvider and PrometheusMetricsProvider`,
+      `metricsProvider.className=${provider}: not supported. Use DefaultMetricsProvider or PrometheusMetricsProvider`,
     );
   }
   const prometheus =
@@ -106,6 +106,6 @@ const toBindHost = (text: string | null): string | null =>
 function commandUrl(text: string): string {
   const url = text.replace(/\/+$/, '');
   if (!url.startsWith('/'))
-    throw new ConfigError(`admin.commandURL=${text}: it has to begin with a slash, and name something`);
+    throw new ConfigError(`admin.commandURL=${text}: must be a path that starts with a slash, such as /commands`);
   return url;
 }

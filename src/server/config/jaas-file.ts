@@ -65,13 +65,13 @@ export function readJaasLogin(
   const user = options?.get('username');
   const password = options?.get('password');
   if (user === undefined || password === undefined)
-    throw new ConfigError(`the JAAS section ${section} must have username and password`);
+    throw new ConfigError(`the JAAS section ${section} must specify a username and a password`);
   return { user, password };
 }
 
 function assertSupportedModule(section: string, name: string): void {
   if (!SUPPORTED_MODULES.has(name))
-    throw new ConfigError(`the JAAS section ${section} names ${name}: only ${DIGEST_MODULE} is supported`);
+    throw new ConfigError(`the JAAS section ${section} uses ${name}, but only ${DIGEST_MODULE} is supported`);
 }
 
 /**
@@ -104,7 +104,7 @@ class TokenReader {
 
   take(): string {
     const token = this.#tokens[this.#at++];
-    if (token === undefined) throw this.#syntaxError('the file ends in the middle of a section');
+    if (token === undefined) throw this.#syntaxError('unexpected end of file inside a section');
     return token.text;
   }
 
@@ -116,7 +116,7 @@ class TokenReader {
   expect(matches: (text: string) => boolean, description: string): string {
     const { next } = this;
     if (next !== undefined && !matches(next))
-      throw this.#syntaxError(`${next} stands where ${description} is needed`, this.#tokens[this.#at]);
+      throw this.#syntaxError(`expected ${description}, but found ${next}`, this.#tokens[this.#at]);
     return this.take();
   }
 
@@ -129,7 +129,7 @@ class TokenReader {
    * token.
    */
   expectSemicolon(): void {
-    if (this.next !== ';') throw this.#syntaxError(`a ; is missing behind ${this.#before?.text ?? ''}`);
+    if (this.next !== ';') throw this.#syntaxError(`missing ";" after ${this.#before?.text ?? ''}`);
     this.#at++;
   }
 
@@ -159,7 +159,7 @@ function parseJaas(text: string): Map<string, LoginModule[]> {
 
 function readModule(tokens: TokenReader): LoginModule {
   const name = tokens.take();
-  tokens.expect((text) => CONTROL_FLAGS.has(text.toLowerCase()), 'a flag such as required');
+  tokens.expect((text) => CONTROL_FLAGS.has(text.toLowerCase()), 'a control flag such as "required"');
   const options = new Map<string, string>();
   while (tokens.next !== ';' && tokens.next !== '}') {
     const key = tokens.take();
@@ -184,6 +184,6 @@ function tokenize(text: string): Token[] {
 
 function unquote(token: string): string {
   if (!token.startsWith('"')) return token;
-  if (token.length < 2) throw new ConfigError('the JAAS file has a quote that is not closed');
+  if (token.length < 2) throw new ConfigError('the JAAS file contains an unclosed quote');
   return token.slice(1, -1).replace(/\\(.)/g, '$1');
 }

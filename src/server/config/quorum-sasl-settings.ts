@@ -35,7 +35,7 @@ export function readQuorumSaslSettings(properties: JavaProperties): QuorumSaslSe
   const callerProves = flag('learnerRequireSasl');
   const demanded = flag('serverRequireSasl');
   const throwMissingPrerequisite = (key: string, other: string): never => {
-    throw new ConfigError(`${PREFIX}${key}=true: ${PREFIX}${other} must be true as well`);
+    throw new ConfigError(`${PREFIX}${key}=true requires ${PREFIX}${other}=true`);
   };
   if (demanded && !enabled) throwMissingPrerequisite('serverRequireSasl', 'enableSasl');
   if (callerProves && !enabled) throwMissingPrerequisite('learnerRequireSasl', 'enableSasl');
@@ -44,7 +44,7 @@ export function readQuorumSaslSettings(properties: JavaProperties): QuorumSaslSe
   const principal = text('kerberos.servicePrincipal');
   if (principal !== '')
     throw new ConfigError(
-      `${PREFIX}kerberos.servicePrincipal=${principal}: not supported; members prove who they are by DIGEST-MD5`,
+      `${PREFIX}kerberos.servicePrincipal=${principal}: not supported. Quorum authentication supports only DIGEST-MD5`,
     );
   const settings = {
     callerProves,

@@ -56,11 +56,13 @@ export function readQuorumTlsSettings(properties: JavaProperties): QuorumTlsSett
   }
   const supplier = properties.get(`zookeeper.${PREFIX}context.supplier.class`);
   if (supplier !== undefined)
-    throw new ConfigError(`${PREFIX}context.supplier.class=${supplier}: a Java class cannot be used here`);
+    throw new ConfigError(
+      `${PREFIX}context.supplier.class=${supplier}: not supported, because the embedded server cannot load Java classes`,
+    );
   const port = readCommonTlsSettings(properties, PREFIX);
   if (port.trustStore === null)
     throw new ConfigError(
-      `${PREFIX}trustStore.location is not set: no member could show a certificate that is trusted`,
+      `${PREFIX}trustStore.location is not set. A trust store is required to verify the other members' certificates`,
     );
   const checksCalled = flag(`${PREFIX}hostnameVerification`);
   return {

@@ -48,7 +48,7 @@ function readEnforcedSchemes(properties: JavaProperties): ReadonlySet<string> | 
     .map((scheme) => scheme.trim())
     .filter((scheme) => scheme !== '');
   if (schemes.length === 0)
-    throw new ConfigError(`zookeeper.enforce.auth.enabled=true: ${SCHEMES_PROPERTY} must be set as well`);
+    throw new ConfigError(`zookeeper.enforce.auth.enabled=true requires ${SCHEMES_PROPERTY} to be set`);
   return new Set(schemes);
 }
 

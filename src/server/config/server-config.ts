@@ -36,9 +36,9 @@ export function readServerConfig(cfg: ZooCfg, logger: Logger): ServerConfig {
   const settings = readServerSettings(properties);
   rejectUnsupportedProperties(properties);
   for (const ignored of findIgnoredSettings(properties))
-    logger.log('warn', 'a setting is left out: it is for something that this server does not have', { ...ignored });
+    logger.log('warn', 'ignoring a setting for a feature that the embedded server does not support', { ...ignored });
   for (const key of findUnknownProperties(properties))
-    logger.log('warn', 'a key that no server knows is passed over', { key });
+    logger.log('warn', 'ignoring an unknown configuration key', { key });
   return { ...cfg, settings, admin: readAdminSettings(properties), clientPorts: readClientPortSettings(cfg) };
 }
 

@@ -152,7 +152,7 @@ function readCompression(text: string): ServerSettings['snapshotCompression'] {
   const value = text.trim();
   if (value === '' || value === 'checked') return 'none';
   if (value === 'gz' || value === 'snappy') return value;
-  throw new ConfigError(`snapshot.compression.method=${text}: gz, snappy or nothing is needed`);
+  throw new ConfigError(`snapshot.compression.method=${text}: must be gz, snappy or empty`);
 }
 
 /**

@@ -68,7 +68,7 @@ export function parseTlsVersions(key: string, text: string): readonly TlsVersion
   for (const name of requested) {
     if (!(TLS_VERSIONS as readonly string[]).includes(name)) {
       throw new ConfigError(
-        `${key}: the protocol ${name === '' ? '(none)' : name} is not supported; there are ${TLS_VERSIONS.join(' and ')}`,
+        `${key}: the protocol ${name === '' ? '(none)' : name} is not supported. Use ${TLS_VERSIONS.join(' or ')}`,
       );
     }
   }

@@ -64,7 +64,7 @@ export function readTlsSettings(properties: JavaProperties): TlsSettings {
   const port = readCommonTlsSettings(properties, 'ssl.');
   if (port.clientAuth === 'need' && port.trustStore === null) {
     throw new ConfigError(
-      'ssl.trustStore.location is not set: no client could show a certificate that is trusted; set it, or ssl.clientAuth=none',
+      'ssl.trustStore.location is not set. Set it to verify client certificates, or set ssl.clientAuth=none',
     );
   }
   const keys = new ConfigKeyReader(properties);
@@ -86,7 +86,7 @@ export function readCommonTlsSettings(properties: JavaProperties, prefix: string
   const get = (name: string): string | null => keys.text(prefix + name)?.trim() ?? null;
   const keyStore = readStore(prefix, 'keyStore', get);
   if (keyStore === null)
-    throw new ConfigError(`${prefix}keyStore.location is not set: a port for TLS needs a key and a certificate`);
+    throw new ConfigError(`${prefix}keyStore.location is not set. A TLS port requires a private key and a certificate`);
   const suites = get('ciphersuites');
   const detectionMs = keys.number(`${prefix}handshakeDetectionTimeoutMillis`);
   return {
@@ -107,7 +107,9 @@ function rejectUnsupported(properties: JavaProperties): void {
   }
   const supplier = properties.get(`${PREFIX}context.supplier.class`);
   if (supplier !== undefined)
-    throw new ConfigError(`ssl.context.supplier.class=${supplier}: a Java class cannot be used here`);
+    throw new ConfigError(
+      `ssl.context.supplier.class=${supplier}: not supported, because the embedded server cannot load Java classes`,
+    );
   for (const name of properties.keys()) {
     // Reject the `ssl.x509.*` keys, which only forks of ZooKeeper support. These keys change how a client's identity is
     // derived from its certificate. This server always uses the certificate's subject name.
@@ -143,13 +145,13 @@ const STORE_TYPES: ReadonlySet<string> = new Set(['PEM', 'PKCS12', 'JKS']);
 
 function checkStoreType(key: string, type: string | null): void {
   if (type !== null && !STORE_TYPES.has(type.toUpperCase()))
-    throw new ConfigError(`${key}.type=${type}: not supported; there are PEM, PKCS12 and JKS`);
+    throw new ConfigError(`${key}.type=${type}: not supported. Use PEM, PKCS12 or JKS`);
 }
 
 function readClientAuth(prefix: string, text: string | null): TlsSettings['clientAuth'] {
   const value = text?.toLowerCase() ?? 'need';
   if (value === 'need' || value === 'want' || value === 'none') return value;
-  throw new ConfigError(`${prefix}clientAuth=${text}: need, want or none is needed`);
+  throw new ConfigError(`${prefix}clientAuth=${text}: must be need, want or none`);
 }
 
 /**

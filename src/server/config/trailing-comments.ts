@@ -19,6 +19,6 @@ export function findKeysWithTrailingComments(text: string): string[] {
 /** Appends a hint to an error message if the invalid value seems to include a trailing comment. */
 export function appendTrailingCommentHint(message: string): string {
   return TRAILING_COMMENT.test(message)
-    ? `${message}. What stands behind a # belongs to the value: comments have lines of their own`
+    ? `${message}. The text after # is part of the value. Put comments on separate lines`
     : message;
 }

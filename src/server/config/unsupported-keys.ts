@@ -14,7 +14,7 @@ const PREFIX = 'zookeeper.';
  */
 const KNOWN_KEY_PATTERNS = [/^authProvider\./, /^superUser(\.|$)/, /^ssl\.x509\./, /^readonlymode\.enabled$/];
 const REJECTED_KEYS: readonly ConfigKeyDefinition[] = CONFIG_KEY_GROUPS.flat().filter(
-  ({ here, byPart }) => here === 'refused' && byPart !== true,
+  ({ here, byPart }) => here === 'rejected' && byPart !== true,
 );
 
 /**
@@ -29,7 +29,9 @@ export function rejectUnsupportedProperties(properties: JavaProperties): void {
     if (standard === null) throw new ConfigError(`${key}: not supported`);
     const isBoolean = standard === 'true' || standard === 'false';
     if ((isBoolean ? String(parseConfigBoolean(key, text)) : text) === standard) continue;
-    throw new ConfigError(`${key}=${text}: not supported${isBoolean ? '' : `; there is only ${standard}`}`);
+    throw new ConfigError(
+      `${key}=${text}: not supported${isBoolean ? '' : `. The only supported value is ${standard}`}`,
+    );
   }
 }
 
@@ -49,7 +51,11 @@ export function findIgnoredSettings(properties: JavaProperties): IgnoredSetting[
   const providers = [...properties].flatMap(([name, value]): IgnoredSetting[] => {
     if (!AUTH_PROVIDER_KEY_PATTERN.test(name) || SUPPORTED_AUTH_PROVIDER_CLASSES.has(value.trim())) return [];
     return [
-      { key: name.slice(PREFIX.length), value, so: 'nobody has an identity of its scheme, and no ACL can name one' },
+      {
+        key: name.slice(PREFIX.length),
+        value,
+        so: 'Clients cannot authenticate with this provider’s scheme, and ACLs cannot use it.',
+      },
     ];
   });
   return [...rows, ...providers];

@@ -21,7 +21,7 @@ export function parseConfigInteger(key: string, text: string, range: Partial<Int
   const { min = -MAX_INT32 - 1, max = MAX_INT32 } = range;
   const value = text.trim();
   const number = /^[+-]?\d{1,15}$/.test(value) ? Number(value) : Number.NaN;
-  if (Number.isNaN(number)) throw new ConfigError(`${key}=${text}: a whole number is needed`);
+  if (Number.isNaN(number)) throw new ConfigError(`${key}=${text}: must be an integer`);
   if (number < min || number > max) throw new ConfigError(`${key}=${text}: must be between ${min} and ${max}`);
   return number;
 }
@@ -51,7 +51,7 @@ const UNIT_MS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 } as c
 export function parseConfigDurationMs(key: string, text: string, unit: keyof typeof UNIT_MS): number {
   const [, number = '', suffix = ''] = /^\s*([+-]?\d{1,10})(ms|[smhd])?\s*$/i.exec(text) ?? [];
   if (number === '')
-    throw new ConfigError(`${key}=${text}: a whole number is needed, with or without a unit: ms, s, m, h or d`);
+    throw new ConfigError(`${key}=${text}: must be an integer with an optional unit (ms, s, m, h or d)`);
   return (
     parseConfigInteger(key, number) * UNIT_MS[(suffix === '' ? unit : suffix.toLowerCase()) as keyof typeof UNIT_MS]
   );
@@ -66,7 +66,7 @@ export function parseConfigBoolean(key: string, text: string): boolean {
   const value = text.trim().toLowerCase();
   if (value === 'true') return true;
   if (value === 'false') return false;
-  throw new ConfigError(`${key}=${text}: true or false is needed`);
+  throw new ConfigError(`${key}=${text}: must be true or false`);
 }
 
 /**
@@ -78,7 +78,7 @@ export function parseConfigYesNo(key: string, text: string): boolean {
   const value = text.trim().toLowerCase();
   if (value === 'yes' || value === 'true') return true;
   if (value === 'no' || value === 'false') return false;
-  throw new ConfigError(`${key}=${text}: yes or no is needed`);
+  throw new ConfigError(`${key}=${text}: must be yes or no`);
 }
 
 /**
@@ -89,6 +89,6 @@ export function parseConfigYesNo(key: string, text: string): boolean {
 export function parseConfigDecimal(key: string, text: string): number {
   const value = text.trim();
   if (!/^[+-]?\d{1,15}(\.\d{0,15})?$|^[+-]?\.\d{1,15}$/.test(value))
-    throw new ConfigError(`${key}=${text}: a number is needed`);
+    throw new ConfigError(`${key}=${text}: must be a number`);
   return Number(value);
 }

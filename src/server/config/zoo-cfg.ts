@@ -151,7 +151,7 @@ function readKeys(reader: ZooCfgReader): Omit<ZooCfg, 'properties'> {
   const maxSessionTimeoutMs = orDefault(reader.integer('maxSessionTimeout'), tickMs * 20);
   if (minSessionTimeoutMs > maxSessionTimeoutMs) {
     throw new ConfigError(
-      `minSessionTimeout=${minSessionTimeoutMs}: must not be above maxSessionTimeout=${maxSessionTimeoutMs}`,
+      `minSessionTimeout=${minSessionTimeoutMs}: must not be larger than maxSessionTimeout=${maxSessionTimeoutMs}`,
     );
   }
   const portText = reader.string('clientPort');
@@ -187,7 +187,7 @@ function checkPorts(
   portElsewhere: boolean,
 ): void {
   if (secureClientPort < 0 && secureClientPortAddress !== null) {
-    throw new ConfigError('secureClientPortAddress is set, and secureClientPort is not');
+    throw new ConfigError('secureClientPortAddress is set but secureClientPort is not set');
   }
   if (clientPort < 0 && secureClientPort < 0 && !portElsewhere) throw new ConfigError('clientPort is not set');
 }
@@ -207,8 +207,8 @@ function checkEnsembleKeys(reader: ZooCfgReader): void {
   const peerType = reader.string('peerType');
   if (peerType === null || peerType.toLowerCase() === 'participant') return;
   if (peerType.toLowerCase() === 'observer')
-    throw new ConfigError('peerType=observer: an ensemble is not supported yet');
-  throw new ConfigError(`peerType=${peerType}: participant or observer is needed`);
+    throw new ConfigError('peerType=observer: not supported for a standalone server');
+  throw new ConfigError(`peerType=${peerType}: must be participant or observer`);
 }
 
 function rejectUnsupported(key: string, value: string): void {

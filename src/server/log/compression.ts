@@ -47,7 +47,7 @@ export class SnapshotCodecs {
     if (codec !== undefined) return asWireErrors(codec.decompress(chunks));
     throw new StorageError(
       'SnapshotUnsupported',
-      `${name} is compressed in a way (${extension}) that this server cannot read`,
+      `${name} uses an unsupported compression format (${extension})`,
       name,
     );
   }

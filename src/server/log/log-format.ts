@@ -89,7 +89,7 @@ export function throwInvalidLogHeader(name: string): never {
   throw createLogCorruptError({
     file: name,
     offset: 0,
-    what: 'it does not begin as a transaction log does',
+    what: 'invalid transaction log header',
     torn: false,
     entriesAfter: 0,
   });
@@ -129,17 +129,17 @@ export function* parseLogEntries(
   const stop = (what: string | null, unknown = false): LogParseStop => ({ at: base + at, what, unknown, need });
   for (; at + LOG_ENTRY_OVERHEAD_BYTES <= bytes.length; need = LOG_ENTRY_OVERHEAD_BYTES) {
     const length = view.getInt32(at + 8);
-    if (length === 0) return stop('there are bytes behind its end');
+    if (length === 0) return stop('unexpected data after the end of the log');
     const end = at + length + LOG_ENTRY_OVERHEAD_BYTES;
-    if (length < 0 || base + end > fileBytes) return stop(`an entry of ${length} bytes`);
+    if (length < 0 || base + end > fileBytes) return stop(`unreasonable length of an entry (${length} bytes)`);
     need = end - at;
     if (end > bytes.length) return stop(null);
     const txn = bytes.subarray(at + 12, end - 1);
     if (view.getUint32(at) !== 0 || view.getUint32(at + 4) !== adler32(txn))
-      return stop('the checksum of an entry is wrong');
-    if (bytes[end - 1] !== END_OF_RECORD) return stop('the mark behind an entry is missing');
+      return stop('CRC check failed for an entry');
+    if (bytes[end - 1] !== END_OF_RECORD) return stop('an entry has no end-of-record marker');
     const decoded = decodeEntry(txn);
-    if (typeof decoded === 'string') return stop(`an entry cannot be read: ${decoded}`, true);
+    if (typeof decoded === 'string') return stop(`cannot decode an entry: ${decoded}`, true);
     yield { txn: decoded, bytes: txn, offset: base + at, end: base + end };
     at = end;
   }
@@ -161,7 +161,7 @@ export function classifyLogEnd(
   rest: Uint8Array,
   base: number,
 ): LogCorruption | null {
-  const location = { file, offset: at, what: what ?? 'an entry is cut short' };
+  const location = { file, offset: at, what: what ?? 'an entry is truncated' };
   if (unknown) return { ...location, torn: false, entriesAfter: 0 };
   const tail = diagnoseLogTail(rest, at - base);
   return tail === null ? null : { ...location, ...tail };
@@ -195,12 +195,15 @@ function decodeEntry(bytes: Uint8Array): Transaction | string {
 
 /** Creates the error for a corrupt log, including advice on how to recover. */
 export function createLogCorruptError({ file, offset, what, entriesAfter }: LogCorruption): StorageError {
-  const lost = entriesAfter === 0 ? 'what comes after it' : `${entriesAfter} transactions that come after it`;
+  const lost =
+    entriesAfter === 0
+      ? 'all later data'
+      : `${entriesAfter} later ${entriesAfter === 1 ? 'transaction' : 'transactions'}`;
   return new StorageError(
     'LogCorrupt',
-    `${file} is damaged at byte ${offset}: ${what}. Everything before that byte is sound. ` +
-      'In an ensemble, empty this server’s version-2 and let it copy the data from the others; ' +
-      `a server on its own needs a backup, or the file cut at that byte, which loses ${lost}.`,
+    `${file} is damaged at byte ${offset}: ${what}. The data before that byte is intact. ` +
+      'In an ensemble, empty this server’s version-2 directory so that it resyncs from the leader. ' +
+      `On a standalone server, restore a backup, or truncate the file at that byte and lose ${lost}.`,
     file,
     offset,
   );
@@ -210,9 +213,9 @@ export function createLogCorruptError({ file, offset, what, entriesAfter }: LogC
 export function createLogGapError(name: string, before: bigint, after: bigint): StorageError {
   return new StorageError(
     'LogGap',
-    `transactions are missing: after ${formatHexId(before)} comes ${formatHexId(after)} in ${name}. ` +
-      'A log or a newer snapshot was removed, or the end of a log was lost. ' +
-      'Put the missing files back, or, in an ensemble, empty this server’s version-2 and let it copy from the others.',
+    `transactions are missing between ${formatHexId(before)} and ${formatHexId(after)} in ${name}. ` +
+      'A transaction log or a newer snapshot was deleted, or the end of a log was lost. ' +
+      'Restore the missing files. In an ensemble, you can instead empty this server’s version-2 directory so that it resyncs from the leader.',
     name,
   );
 }

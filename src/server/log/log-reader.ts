@@ -43,7 +43,7 @@ export async function readLogFile(
   const from = Math.floor(stop.at / DISK_SECTOR_BYTES) * DISK_SECTOR_BYTES;
   const rest = await readTail(storage, name, from);
   if (rest === TAIL_TOO_LARGE)
-    return { file: name, offset: stop.at, what: stop.what ?? 'an entry is cut short', torn: false, entriesAfter: 0 };
+    return { file: name, offset: stop.at, what: stop.what ?? 'an entry is truncated', torn: false, entriesAfter: 0 };
   return classifyLogEnd(name, stop, rest, from);
 }
 

@@ -94,9 +94,9 @@ export class TxnLogReplayer {
     if (awaited !== null && snapshot !== null) {
       throw new StorageError(
         'LogGap',
-        `${snapshot} was written while the server was at work and needs the transactions up to ${formatHexId(awaited.zxid)}, ` +
-          `but the logs end at ${formatHexId(this.zxid)}. A log is missing, or its end was lost. Put the missing files back, or, ` +
-          'in an ensemble, empty this server’s version-2 and let it copy the data from the others.',
+        `${snapshot} is a fuzzy snapshot that requires the transactions up to ${formatHexId(awaited.zxid)}, ` +
+          `but the logs end at ${formatHexId(this.zxid)}. A transaction log is missing or truncated. Restore the missing files. ` +
+          'In an ensemble, you can instead empty this server’s version-2 directory so that it resyncs from the leader.',
         snapshot,
       );
     }

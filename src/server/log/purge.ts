@@ -33,7 +33,7 @@ export async function purgeOldDataFiles(
   if (!Number.isInteger(retainCount) || retainCount < MIN_SNAP_RETAIN_COUNT) {
     throw new UsageError(
       'BadRetainCount',
-      `at least ${MIN_SNAP_RETAIN_COUNT} snapshots must be kept, not ${retainCount}`,
+      `the number of snapshots to retain must be at least ${MIN_SNAP_RETAIN_COUNT}, but is ${retainCount}`,
     );
   }
   const snapshots = selectSnapshotFiles(await storage.list());

@@ -116,10 +116,14 @@ export async function recoverFromDataDir<T extends SnapshotLoadTarget>(
     await awaitRecoveryWrite(name, logStorage.truncate(name, end, lastBatchOffset));
   }
   for (const name of replay.emptyLogs) {
-    logger.log('warn', 'a log without a whole transaction is removed', { file: name });
+    logger.log('warn', 'deleting a transaction log that contains no complete transaction', { file: name });
     await awaitRecoveryWrite(name, logStorage.remove(name));
   }
-  logger.log('info', 'data recovered', { snapshot: base.snapshot, txns: replay.count, zxid: formatHexId(replay.zxid) });
+  logger.log('info', 'loaded the snapshot and transaction logs', {
+    snapshot: base.snapshot,
+    txns: replay.count,
+    zxid: formatHexId(replay.zxid),
+  });
   return {
     target: base.target,
     zxid: replay.zxid,
@@ -141,14 +145,14 @@ function checkFileLocations(names: readonly string[], logNames: readonly string[
   if (log !== undefined) {
     throw new StorageError(
       'Misplaced',
-      `${log.name} lies in dataDir, but dataLogDir says that logs lie elsewhere: move all logs there, or take dataLogDir away`,
+      `the snapshot directory (dataDir) has log files, such as ${log.name}. Move all transaction logs to dataLogDir, or remove the dataLogDir setting`,
       log.name,
     );
   }
   if (snapshot !== undefined) {
     throw new StorageError(
       'Misplaced',
-      `${snapshot.name} lies in dataLogDir, but snapshots belong in dataDir: move it there, or correct the two settings`,
+      `the log directory (dataLogDir) has snapshot files, such as ${snapshot.name}. Move the snapshots to dataDir, or correct the two settings`,
       snapshot.name,
     );
   }
@@ -167,12 +171,16 @@ async function truncateTornWrite(storage: DataDirStorage, corruption: LogCorrupt
       storage.writeAtomically(`torn-end-of-${file}-at-${offset}`, readFileChunks(storage, file, offset)),
     );
   }
-  logger.log('warn', 'the unfinished end of a log is cut off: it was never acknowledged', {
-    file,
-    offset,
-    what,
-    entriesAfter,
-  });
+  logger.log(
+    'warn',
+    'truncating an incomplete transaction at the end of the log. The transaction was never acknowledged',
+    {
+      file,
+      offset,
+      what,
+      entriesAfter,
+    },
+  );
   await awaitRecoveryWrite(file, storage.truncate(file, offset));
 }
 
@@ -198,7 +206,7 @@ async function loadNewestValidSnapshot<T extends SnapshotLoadTarget>(
       return { target, zxid, snapshot: name, newer: failures.length === 0 ? null : (snapshots[0] ?? null) };
     } catch (error) {
       if (!(error instanceof StorageError)) throw error;
-      logger.log('warn', 'a snapshot cannot be used', { file: name, reason: error.message });
+      logger.log('warn', 'skipping an invalid snapshot', { file: name, reason: error.message });
       failures.push(error);
     }
   }
@@ -210,7 +218,11 @@ async function loadNewestValidSnapshot<T extends SnapshotLoadTarget>(
     throw noUsableSnapshotError(failure, failures.length);
   if (logs.length === 0) return null;
   if (options.trustEmpty !== true) throw snapshotMissingError(logs);
-  logger.log('warn', 'there is no snapshot; starting from the logs alone, as told', { first: logs[0]?.name });
+  logger.log(
+    'warn',
+    'no snapshot found. Starting from the transaction logs only, because snapshot.trust.empty is true',
+    { first: logs[0]?.name },
+  );
   return { target: options.newTarget(), zxid: 0n, snapshot: null, newer: null };
 }
 
@@ -221,16 +233,16 @@ async function loadNewestValidSnapshot<T extends SnapshotLoadTarget>(
 async function assertSnapshotComplete(storage: DataDirStorage, name: string): Promise<void> {
   if (getCompressionExtension(name) !== null) return;
   if (!hasSnapshotEndMarker(await awaitStorageRead(name, storage.readTail(name, MIN_SNAPSHOT_BYTES)))) {
-    throw new StorageError('SnapshotCorrupt', `${name} was not written to its end`, name);
+    throw new StorageError('SnapshotCorrupt', `${name} is incomplete`, name);
   }
 }
 
 function noUsableSnapshotError(first: StorageError, count: number): StorageError {
-  const rest = count === 1 ? '' : ` (and ${count - 1} older ones)`;
+  const rest = count === 1 ? '' : ` (older invalid snapshots: ${count - 1})`;
   return new StorageError(
     first.code,
-    `no snapshot can be used: ${first.message}${rest}. Put a sound one back, or, in an ensemble, ` +
-      'empty this server’s version-2 and let it copy the data from the others.',
+    `no valid snapshot found: ${first.message}${rest}. Restore a valid snapshot. In an ensemble, you can instead ` +
+      'empty this server’s version-2 directory so that it resyncs from the leader.',
     first.file,
     first.offset,
   );
@@ -243,9 +255,9 @@ function noUsableSnapshotError(first: StorageError, count: number): StorageError
 function logBehindSnapshotError({ name, zxid }: LogOrSnapshotFile, end: bigint): StorageError {
   return new StorageError(
     'LogGap',
-    `${name} cannot be used, and without it the data ends at ${formatHexId(end)}: transactions up to ${formatHexId(zxid)} are ` +
-      'missing. Put a sound copy of it, or the logs before it, back. Only to go on without those transactions, ' +
-      'or in an ensemble, whose other servers have them, move that file away and start again.',
+    `${name} is invalid, and the remaining data ends at ${formatHexId(end)}, so the transactions up to ${formatHexId(zxid)} are ` +
+      'missing. Restore a valid copy of the snapshot, or the transaction logs before it. Only if you accept losing those transactions, ' +
+      'or if other ensemble members have them, move the snapshot elsewhere and restart the server.',
     name,
   );
 }
@@ -253,8 +265,8 @@ function logBehindSnapshotError({ name, zxid }: LogOrSnapshotFile, end: bigint):
 function snapshotMissingError(logs: readonly LogOrSnapshotFile[]): StorageError {
   return new StorageError(
     'SnapshotMissing',
-    `there are transaction logs (from ${logs[0]?.name}) but no snapshot, so the beginning may be missing. ` +
-      'Put the snapshots back, or, in an ensemble, empty this server’s version-2 and let it copy the data from the ' +
-      'others. Only if the logs begin with the very first transaction (an upgrade from 3.4), start once with snapshot.trust.empty=true.',
+    `no snapshot found, but there are log entries (starting with ${logs[0]?.name}), so earlier data may be missing. ` +
+      'Restore the snapshots. In an ensemble, you can instead empty this server’s version-2 directory so that it resyncs from the ' +
+      'leader. Only if the logs start with the very first transaction (after an upgrade from 3.4), start the server once with snapshot.trust.empty=true.',
   );
 }

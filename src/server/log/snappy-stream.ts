@@ -57,9 +57,9 @@ export async function* decompressSnappyStream(chunks: ByteChunks): AsyncIterable
     while (buffered.length - at >= LENGTH_BYTES) {
       const length = new DataView(buffered.buffer, buffered.byteOffset + at).getInt32(0);
       const isHeader = length === HEADER_AS_LENGTH;
-      if (!hasReadHeader && !isHeader) throw new SnappyError('it does not begin as a snappy stream does');
+      if (!hasReadHeader && !isHeader) throw new SnappyError('invalid Snappy stream header');
       if (!isHeader && (length < 0 || length > MAX_BLOCK_BYTES))
-        throw new SnappyError(`a snappy block of ${length} bytes`);
+        throw new SnappyError(`invalid Snappy block length (${length} bytes)`);
       const bytes = isHeader ? HEADER.length : LENGTH_BYTES + length;
       if (buffered.length - at < bytes) break;
       if (isHeader) checkMagic(buffered.subarray(at));
@@ -69,11 +69,11 @@ export async function* decompressSnappyStream(chunks: ByteChunks): AsyncIterable
     }
     buffered = buffered.subarray(at);
   }
-  if (buffered.length > 0 || !hasReadHeader) throw new SnappyError('a snappy stream is cut short');
+  if (buffered.length > 0 || !hasReadHeader) throw new SnappyError('the Snappy stream is truncated');
 }
 
 function checkMagic(bytes: Uint8Array): void {
   for (let i = 0; i < MAGIC_BYTES; i++) {
-    if (bytes[i] !== HEADER[i]) throw new SnappyError('it does not begin as a snappy stream does');
+    if (bytes[i] !== HEADER[i]) throw new SnappyError('invalid Snappy stream header');
   }
 }

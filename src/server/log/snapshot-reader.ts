@@ -53,7 +53,7 @@ export async function readSnapshot(
   const input = new SnapshotStreamReader(chunks);
   try {
     const magic = await input.next((reader) => reader.int());
-    if (magic !== SNAPSHOT_MAGIC) throw new WireError('it does not begin as a snapshot does');
+    if (magic !== SNAPSHOT_MAGIC) throw new WireError('invalid snapshot header');
     await input.next((reader) => [reader.int(), reader.long()]);
     await readSnapshotContent(input, target);
     await checkSeal(input);
@@ -91,7 +91,7 @@ export async function readUploadedSnapshot(chunks: ByteChunks, target: SnapshotL
   };
   try {
     const magic = await input.next((reader) => reader.int());
-    if (magic !== SNAPSHOT_MAGIC) throw new WireError('it does not begin as a snapshot does');
+    if (magic !== SNAPSHOT_MAGIC) throw new WireError('invalid snapshot header');
     await input.next((reader) => [reader.int(), reader.long()]);
     await readSnapshotContent(input, content);
     await checkSeal(input);
@@ -148,7 +148,7 @@ async function readEach<T>(
 
 function readCount(reader: JuteReader): number {
   const count = reader.int();
-  if (count < 0) throw new WireError(`a count of ${count}`);
+  if (count < 0) throw new WireError(`invalid count ${count}`);
   return count;
 }
 
@@ -200,7 +200,7 @@ async function readTrailer(
   }
   if (input.remaining > 0) {
     if (input.remaining !== LAST_ZXID_BYTES + SNAPSHOT_CHECKSUM_TRAILER_BYTES)
-      throw new WireError(`${input.remaining} bytes too many`);
+      throw new WireError(`unexpected data after the end of the snapshot (${input.remaining} bytes)`);
     lastZxid = await input.next((reader) => reader.long());
     await checkSeal(input);
   }
@@ -211,6 +211,6 @@ async function readTrailer(
 async function checkSeal(input: SnapshotStreamReader): Promise<void> {
   const actual = input.adler;
   const seal = await input.next((reader) => ({ expected: reader.long(), end: reader.ustring() }));
-  if (seal.expected !== BigInt(actual)) throw new WireError('the checksum is wrong');
-  if (seal.end !== '/') throw new WireError('a seal does not end as it should');
+  if (seal.expected !== BigInt(actual)) throw new WireError('CRC corruption (checksum mismatch)');
+  if (seal.end !== '/') throw new WireError('invalid end marker after a checksum');
 }

@@ -89,7 +89,7 @@ export class SnapshotStreamReader {
     void this.adler;
     const unread = this.#window.subarray(this.#reader.offset);
     if (unread.length + this.#missing > MAX_VALUE_BYTES)
-      throw new WireError(`a value of more than ${MAX_VALUE_BYTES} bytes`);
+      throw new WireError(`a value exceeds the limit of ${MAX_VALUE_BYTES} bytes`);
     this.#windowStart += this.#reader.offset;
     this.#window = concatBytes([unread, ...(await this.#readAtLeast(this.#missing))]);
     this.#missing = 1;

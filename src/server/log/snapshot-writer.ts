@@ -153,7 +153,7 @@ export async function writeSnapshot(
     );
   } catch (error) {
     if (error instanceof InvariantError) throw error;
-    throw new StorageError('WriteFailed', `${name} cannot be written: ${String(error)}`, name);
+    throw new StorageError('WriteFailed', `cannot write ${name}: ${String(error)}`, name);
   } finally {
     // `serializeSnapshotFile` releases `source` too, but only if its generator has started. An early error can prevent
     // that.

@@ -13,7 +13,7 @@ export async function awaitStorageRead<T>(name: string | null, operation: Promis
   try {
     return await operation;
   } catch (error) {
-    throw new StorageError('ReadFailed', `${name ?? 'the data directory'} cannot be read: ${String(error)}`, name);
+    throw new StorageError('ReadFailed', `cannot read ${name ?? 'the data directory'}: ${String(error)}`, name);
   }
 }
 
@@ -28,8 +28,8 @@ export async function awaitRecoveryWrite<T>(name: string, operation: Promise<T>)
   } catch (error) {
     throw new StorageError(
       'WriteFailed',
-      `${name} cannot be made ready for use: ${String(error)}. At its start the server must be able to write in its data ` +
-        'directory: check its permissions, and the disk for space.',
+      `cannot prepare ${name} for use: ${String(error)}. The server needs write access to its data ` +
+        'directory at startup. Check the directory’s permissions and the free disk space.',
       name,
     );
   }

@@ -99,7 +99,7 @@ export class TxnLog {
   append(bytes: Uint8Array, zxid: bigint): void {
     // Call `invariant` only if a condition has failed. This is a hot path, and building the error message would cost
     // more than the append itself.
-    if (bytes.length === 0) invariant(false, `an empty transaction ${formatHexId(zxid)}`);
+    if (bytes.length === 0) invariant(false, `transaction ${formatHexId(zxid)} is empty`);
     if (this.#lastZxid !== null && zxid <= this.#lastZxid)
       invariant(false, `${formatHexId(zxid)} logged after ${formatHexId(this.#lastZxid)}`);
     this.#lastZxid = zxid;
@@ -196,8 +196,8 @@ export class TxnLog {
     } catch (error) {
       this.#failure = new StorageError(
         'WriteFailed',
-        `the transaction log cannot be written: ${String(error)}. Nothing after the last acknowledged write is durable; ` +
-          'the server must stop. Check the disk for space and errors before it is started again.',
+        `cannot write the transaction log: ${String(error)}. Writes after the last acknowledged write are not durable, ` +
+          'so the server must stop. Check the disk for free space and errors before you restart the server.',
       );
       throw this.#failure;
     }
@@ -215,7 +215,7 @@ export class TxnLog {
 
   async #appendToFile(bytes: Uint8Array): Promise<void> {
     const open = this.#open;
-    invariant(open !== null, 'a log entry without a file');
+    invariant(open !== null, 'no log file is open for the entry');
     const end = open.written + bytes.length;
     await this.#preallocate(open, end);
     await open.file.append(bytes);

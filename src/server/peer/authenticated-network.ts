@@ -38,7 +38,7 @@ export function withQuorumAuthentication(
       const pendingHandlers = new Set<AuthenticatingHandler>();
       const listener = await network.listen(address, (socket) => {
         const handler = new AuthenticatingHandler(socket, auth.createIncomingExchange(), parts, accept, (reason) => {
-          warnings.warn(`learner ${socket.remoteAddress}`, 'a learner is not let in', {
+          warnings.warn(`learner ${socket.remoteAddress}`, 'failed to authenticate a learner', {
             remote: socket.remoteAddress,
             reason,
           });
@@ -68,7 +68,7 @@ export function withQuorumAuthentication(
         (socket) =>
           new AuthenticatingHandler(socket, createOutgoingExchange(), parts, onOpen, (reason) => {
             const { host, port } = options.to;
-            warnings.warn(`leader ${host}:${port}`, 'a leader does not let this server in', {
+            warnings.warn(`leader ${host}:${port}`, 'failed to authenticate with the leader', {
               leader: `${host}:${port}`,
               reason,
             });
@@ -103,7 +103,7 @@ class AuthenticatingHandler implements SocketHandler {
     this.#exchange = exchange;
     this.#open = open;
     this.#fail = fail;
-    this.#cancelTimer = clock.after(timeoutMs, () => this.#end(exchange.abort('it took too long')));
+    this.#cancelTimer = clock.after(timeoutMs, () => this.#end(exchange.abort('authentication timed out')));
     this.#applyProgress(exchange.begin());
   }
 
@@ -120,7 +120,7 @@ class AuthenticatingHandler implements SocketHandler {
     if (this.#inner !== null) this.#inner.onClose();
     else if (!this.#isSettled) {
       this.#settle();
-      this.#fail('the connection was closed before it was known who is there');
+      this.#fail('the connection was closed before authentication completed');
     }
   }
 

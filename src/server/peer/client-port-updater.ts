@@ -52,7 +52,7 @@ export class ClientPortUpdater {
       } catch (error) {
         this.#logger.log(
           'error',
-          `the new ${secure ? 'secure client' : 'client'} port cannot be listened on; the old one stays`,
+          `cannot listen on the new ${secure ? 'secure client' : 'client'} port. The previous port remains open`,
           { error },
         );
       }

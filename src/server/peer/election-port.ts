@@ -32,7 +32,7 @@ export async function bindElectionPortWithRetry(
       return;
     } catch (error) {
       if (attempt === attempts) throw error;
-      logger.log('warn', 'the election port cannot be listened on yet', { error, attempt });
+      logger.log('warn', 'cannot listen on the election port yet', { error, attempt });
     }
     await new Promise<void>((resolve) => void clock.after(BIND_RETRY_MS, resolve));
   }

@@ -57,7 +57,7 @@ export function readEnsembleConfig(text: string, dynamic: DynamicConfigFile | nu
   if (membership === null || (membership.members.size === 1 && standaloneEnabled)) return null;
   const limit = (key: string): number => {
     const value = entries.get(key)?.trim();
-    if (value === undefined) throw new ConfigError(`${key} is not set, which an ensemble needs`);
+    if (value === undefined) throw new ConfigError(`${key} is not set. This setting is required for an ensemble`);
     return parseConfigInteger(key, value, { min: 1 });
   };
   const connectLimit = parseConfigInteger(
@@ -102,11 +102,12 @@ function readMembers(
   const memberEntries = dynamic === null ? entries : parseJavaProperties(dynamic.text);
   if (dynamic !== null) {
     const here = [...entries.keys()].find((key) => isMembershipKey(key) && key !== 'version');
-    if (here !== undefined) throw new ConfigError(`${here}: with dynamicConfigFile it belongs into that file`);
+    if (here !== undefined)
+      throw new ConfigError(`${here}: must be in the dynamic configuration file when dynamicConfigFile is set`);
     const unexpectedKey = [...memberEntries.keys()].find((key) => !isMembershipKey(key));
     if (unexpectedKey !== undefined)
       throw new ConfigError(
-        `${unexpectedKey}: stands in the dynamic file, where only server, group, weight and version may`,
+        `${unexpectedKey}: not allowed in the dynamic configuration file, which may contain only server, group, weight and version keys`,
       );
   }
   if (![...memberEntries.keys()].some(isMembershipKey)) return null;
@@ -133,9 +134,13 @@ export function parseMyId(myid: string, { members }: EnsembleMembership): bigint
   const digits = myid.trim();
   const sid = /^\d{1,19}$/.test(digits) ? BigInt(digits) : null;
   if (sid === null || sid > MAX_SID)
-    throw new ConfigError(`myid holds ${JSON.stringify(digits)}; a number from 0 to ${MAX_SID} is needed`);
+    throw new ConfigError(
+      `the myid file contains ${JSON.stringify(digits)}, but must contain a number from 0 to ${MAX_SID}`,
+    );
   if (!members.has(sid))
-    throw new ConfigError(`myid says server ${sid}, and there is no server.${sid} in the configuration`);
+    throw new ConfigError(
+      `my id ${sid} is not in the peer list. Add server.${sid} to the configuration, or correct the myid file`,
+    );
   return sid;
 }
 
@@ -163,7 +168,7 @@ export async function applyServerLineClientPorts(
     if (port === endpoint.port && sameHost) return;
     const here = address === null ? '' : ` and ${key}Address=${address}`;
     throw new ConfigError(
-      `${key}=${port}${here}: server.${sid} says that clients come to ${endpoint.host}, port ${endpoint.port}; leave out one of the two`,
+      `${key}=${port}${here}: conflicts with the client address in server.${sid} (${endpoint.host}, port ${endpoint.port}). Remove one of the two settings`,
     );
   };
   if (client !== null) await check('clientPort', client, config.clientPort, config.clientPortAddress);
@@ -182,5 +187,5 @@ export async function applyServerLineClientPorts(
 function checkPeerType(text: string | undefined): void {
   const peerType = text?.trim().toLowerCase() ?? 'participant';
   if (peerType !== 'observer' && peerType !== 'participant')
-    throw new ConfigError(`peerType=${text}: participant or observer is needed`);
+    throw new ConfigError(`peerType=${text}: must be participant or observer`);
 }

@@ -22,7 +22,7 @@ const ANNOUNCED_EPOCH_FILE = 'currentEpoch.tmp';
  * The repair advice in error messages about damaged epoch files. A lost acceptedEpoch cannot be recovered from other
  * data. The only safe repair is to copy all data from the other servers again.
  */
-const RESYNC_ADVICE = 'Empty this server’s version-2 and let it copy the data from the others.';
+const RESYNC_ADVICE = 'Empty this server’s version-2 directory so that it resyncs from the leader.';
 
 export class EpochFiles {
   readonly #storage: DataDirStorage;
@@ -52,7 +52,7 @@ export class EpochFiles {
     if (accepted < current) {
       throw new StorageError(
         'LogCorrupt',
-        `acceptedEpoch says ${accepted}, and currentEpoch ${current}, which is later: one of them is damaged. ${RESYNC_ADVICE}`,
+        `the accepted epoch, ${accepted}, is less than the current epoch, ${current}, so acceptedEpoch or currentEpoch is damaged. ${RESYNC_ADVICE}`,
         ACCEPTED_EPOCH_FILE,
       );
     }
@@ -89,7 +89,7 @@ async function readEpoch(storage: DataDirStorage, name: string): Promise<number>
   if (Number.isNaN(epoch))
     throw new StorageError(
       'LogCorrupt',
-      `${name} holds ${JSON.stringify(text)}, which is no epoch. ${RESYNC_ADVICE}`,
+      `${name} contains ${JSON.stringify(text)}, which is not a valid epoch. ${RESYNC_ADVICE}`,
       name,
     );
   return epoch;
@@ -99,6 +99,6 @@ async function writeEpoch(storage: DataDirStorage, name: string, epoch: number):
   try {
     await storage.writeAtomically(name, [encodeUtf8(String(epoch))]);
   } catch (error) {
-    throw new StorageError('WriteFailed', `${name} cannot be written: ${String(error)}`, name);
+    throw new StorageError('WriteFailed', `cannot write ${name}: ${String(error)}`, name);
   }
 }

@@ -84,7 +84,7 @@ export class LeaderConnection implements SocketHandler {
   }
 
   onClose(): void {
-    if (!this.#closed) this.#fail('the connection is gone');
+    if (!this.#closed) this.#fail('the connection was closed');
   }
 
   #pause(reason: 'disk' | 'tree', isActive: boolean): void {
@@ -130,7 +130,8 @@ export class LeaderConnection implements SocketHandler {
     try {
       await readSnapshotContent(input, tree);
       const signature = await input.next((reader) => reader.ustring());
-      if (signature !== SNAPSHOT_SIGNATURE) throw new WireError('a snapshot did not end as it should');
+      if (signature !== SNAPSHOT_SIGNATURE)
+        throw new WireError('the snapshot from the leader has an invalid end marker');
       tree.finish(zxid, null);
       tree.setFuzzy(true);
     } catch (error) {

@@ -74,7 +74,7 @@ export class LeaderConnector {
     if (this.#stopped) return;
     const target = this.#chooseTarget();
     if (target === null) {
-      this.#events.onFail(`server ${this.#leader}, which leads, is no member`);
+      this.#events.onFail(`the leader, server ${this.#leader}, is not a member of the ensemble`);
       return;
     }
     this.#master = target.sid;
@@ -93,10 +93,10 @@ export class LeaderConnector {
       settings: { leaderRetryMs },
     } = this.#deps;
     if (this.#stopped) return;
-    logger.log('info', 'the leader cannot be reached', { leader: this.#leader, server: sid, reason, attempt });
+    logger.log('info', 'cannot connect to the leader', { leader: this.#leader, server: sid, reason, attempt });
     const pauseMs = Math.min(EARLY_RETRIES_MS[attempt - 1] ?? leaderRetryMs, leaderRetryMs);
     if (attempt >= MAX_CONNECT_ATTEMPTS || clock.monotonicMs() + pauseMs >= this.#deadlineMs)
-      this.#events.onFail('the leader cannot be reached');
+      this.#events.onFail('cannot connect to the leader');
     else clock.after(pauseMs, () => this.#connect(attempt + 1));
   }
 

@@ -98,14 +98,14 @@ export class LeaderEpochRunner implements LeaderOrLearnerEpoch {
     if (epochWaitMs === null || startedMs === null || this.#machine.epoch !== null || !this.#voters.has(sid)) return;
     if (this.#nowMs() - startedMs <= epochWaitMs) return;
     this.#deps.stats.count('quit_leading_due_to_disloyal_voter');
-    this.stop(`server ${sid} elected this one and looks for a leader again`);
+    this.stop(`server ${sid} voted for this server but has started a new election`);
   }
 
   /** Stops leading if too many voters switch to another candidate. Apache's leader would wait for initLimit. */
   onVoteChanged(sid: bigint): void {
     if (this.#machine.epoch !== null || !this.#voters.delete(sid)) return;
     if (!this.#deps.configurations.current.verifier.hasQuorum(this.#voters))
-      this.stop(`server ${sid} elected this one and has turned to another`);
+      this.stop(`server ${sid} voted for this server but now supports another leader`);
   }
 
   stop(reason: string, designated: DesignatedLeader | null = null): void {
@@ -137,7 +137,7 @@ export class LeaderEpochRunner implements LeaderOrLearnerEpoch {
     const { sid, configurations, network, logger, onAllAddresses } = this.#deps;
     const own = configurations.current.members.get(sid)?.addresses[0];
     if (own === undefined) {
-      this.stop('this server is no member any more');
+      this.stop('this server is no longer a member of the ensemble');
       return;
     }
     try {
@@ -146,8 +146,8 @@ export class LeaderEpochRunner implements LeaderOrLearnerEpoch {
         (socket) => (this.#stopped ? null : this.#handlers.accept(socket)),
       );
     } catch (error) {
-      logger.log('error', 'the quorum port cannot be listened on', { error });
-      this.stop('the quorum port cannot be listened on');
+      logger.log('error', 'cannot listen on the quorum port', { error });
+      this.stop('cannot listen on the quorum port');
       return;
     }
     if (this.#stopped) {
@@ -167,7 +167,7 @@ export class LeaderEpochRunner implements LeaderOrLearnerEpoch {
   /** Ends the epoch if a reconfiguration chose another leader and all learners have disconnected. */
   #handOver(): void {
     if (this.#successor !== null && this.#handlers.learners === 0)
-      this.stop('another server leads from now on', this.#successor);
+      this.stop('another server has taken over as leader', this.#successor);
   }
 
   #armTick(): void {

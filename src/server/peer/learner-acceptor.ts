@@ -65,7 +65,7 @@ export class LearnerAcceptor {
           this.#events.onMessage(link, message);
         },
         onClosed: (reason) => {
-          logger.log('info', 'a learner is gone', { remote: handler.remote, reason });
+          logger.log('info', 'a learner disconnected', { remote: handler.remote, reason });
           this.#remove(link);
           this.#events.onClosed(link);
         },

@@ -236,7 +236,7 @@ export class LearnerRoleForEpoch implements LeaderOrLearnerEpoch {
   #recordConfig(text: string): EnsembleMembership | null {
     const { configurations, logger } = this.#deps;
     const parsed = configurations.parse(text);
-    if (parsed === null) logger.log('warn', 'a configuration from the leader cannot be read', { text });
+    if (parsed === null) logger.log('warn', 'cannot parse the configuration received from the leader', { text });
     else configurations.setLastSeen(parsed);
     return parsed;
   }
@@ -377,8 +377,8 @@ export class LearnerRoleForEpoch implements LeaderOrLearnerEpoch {
       this.#deps.events.onFailure(
         new StorageError(
           'SnapshotMissing',
-          'the leader wants the end of the log cut off, nothing whole would be left here, and it does not ' +
-            'send its tree. Empty this server’s version-2 and let it copy the data from the others.',
+          'cannot apply the leader’s TRUNC, because no valid snapshot would remain, and the leader did not ' +
+            'send a full snapshot (SNAP). Empty this server’s version-2 directory so that it resyncs from the leader.',
         ),
       );
       return;
@@ -386,7 +386,7 @@ export class LearnerRoleForEpoch implements LeaderOrLearnerEpoch {
     this.#needsSnap = true;
     this.#deps.logger.log(
       'warn',
-      'nothing whole would be left without what the leader wants cut off: its tree is asked for',
+      'cannot apply the leader’s TRUNC, because no valid snapshot would remain. Requesting a full snapshot (SNAP)',
     );
     this.#connection?.close();
     this.#connection = null;

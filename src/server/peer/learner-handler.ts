@@ -167,7 +167,7 @@ export class LearnerHandler implements SocketHandler {
   }
 
   onClose(): void {
-    if (!this.#closed) this.#fail('the connection is gone');
+    if (!this.#closed) this.#fail('the connection was closed');
   }
 
   #beginSync(mode: LearnerSyncMode): void {

@@ -27,6 +27,7 @@ export function createMemberAdminControl(
       return { zxid, bytes: await snapshots.size(name), read: () => snapshots.stream(name) };
     },
     // Restoring a single member would make its state diverge from the rest of the ensemble.
-    restore: () => Promise.reject(new UsageError('Unsupported', 'a member of an ensemble cannot be restored alone')),
+    restore: () =>
+      Promise.reject(new UsageError('Unsupported', 'cannot restore a snapshot on a single member of an ensemble')),
   };
 }

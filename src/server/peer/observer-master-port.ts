@@ -83,7 +83,10 @@ export class ObserverMasterPort {
     this.#opening = network
       .listen({ host, port }, (socket) => (this.#closed ? null : this.#handlers.accept(socket)))
       .catch((error: unknown) => {
-        logger.log('error', 'observerMasterPort cannot be listened on; observers go to other servers', { port, error });
+        logger.log('error', 'cannot listen on observerMasterPort. Observers will connect to other servers', {
+          port,
+          error,
+        });
         return null;
       });
     this.#armTick();

@@ -105,7 +105,7 @@ export class QuorumConfigTracker {
     this.#lastWarned = unparsed;
     this.#options.logger?.log(
       'warn',
-      'this server follows and does not stand for election: it cannot read all of the configuration that the ensemble has agreed on, which a later version may have made',
+      'this server cannot parse part of the committed configuration, which may come from a newer version. The server can follow, but cannot become the leader',
       { problem: unparsed.unread?.problem, version: unparsed.version },
     );
   }

@@ -95,7 +95,7 @@ export function readLearnerMessage(packet: QuorumPacket): LearnerMessage | null 
     if (sid === null)
       throw new QuorumWireError(
         'PayloadMissing',
-        'a learner that does not say its id is of a version before 3.4, which is not served',
+        'the learner did not send its server ID. Versions before 3.4 are not supported',
       );
     return { kind: 'info', observer, acceptedEpoch, sid, configVersion };
   }
@@ -124,6 +124,9 @@ function decodePacketTransaction(zxid: bigint, bytes: Uint8Array): Transaction {
   // Copy the bytes, because the transaction is retained and a view would keep the whole network buffer alive.
   const txn = decodeTransaction(bytes.slice());
   if (txn.header.zxid !== zxid)
-    throw new QuorumWireError('PayloadTruncated', `a packet of zxid ${zxid} holds transaction ${txn.header.zxid}`);
+    throw new QuorumWireError(
+      'PayloadTruncated',
+      `the packet for zxid ${zxid} contains transaction ${txn.header.zxid}`,
+    );
   return txn;
 }

@@ -186,7 +186,7 @@ export class QuorumPeer {
     if (epoch !== null) {
       await new Promise<void>((resolve) => {
         this.#ended = resolve;
-        epoch.stop('this server stops');
+        epoch.stop('the server is shutting down');
       });
     }
     await Promise.all([this.#ports?.close(), this.#election.close(), ...this.#http.map((port) => port.close())]);
@@ -260,7 +260,7 @@ export class QuorumPeer {
 
   #onElected({ state, vote, supporters }: ElectionOutcome): void {
     const { logger } = this.#environment;
-    logger.log('info', 'a leader is elected', { leader: vote.leader, own: this.#options.sid, round: vote.round });
+    logger.log('info', 'leader election finished', { leader: vote.leader, own: this.#options.sid, round: vote.round });
     this.#readOnly.stop();
     this.#beginEpoch(state, vote.leader, supporters);
   }
@@ -309,7 +309,7 @@ export class QuorumPeer {
   }
 
   #onEnded(reason: string, designated: DesignatedLeader | null): void {
-    this.#environment.logger.log('info', 'a term has ended', { reason });
+    this.#environment.logger.log('info', 'stopped leading or following', { reason });
     this.#environment.events?.({ kind: 'ended', reason });
     this.#epoch = null;
     this.#ended();

@@ -41,16 +41,15 @@ export function createQuorumSaslAuth(
 ): PeerAuthenticator {
   const { callerProves, demanded: isRequired, serverSection, learnerSection } = settings;
   if (jaas === null)
-    throw new ConfigError('quorum.auth.enableSasl=true: java.security.auth.login.config must name a JAAS file');
+    throw new ConfigError('quorum.auth.enableSasl=true: java.security.auth.login.config must specify a JAAS file');
   const requireSection = <T>(section: string, value: T | null): T => {
-    if (value === null)
-      throw new ConfigError(`quorum.auth.enableSasl=true: there is no section ${section} in the JAAS file`);
+    if (value === null) throw new ConfigError(`quorum.auth.enableSasl=true: the JAAS file has no section ${section}`);
     return value;
   };
   const users = requireSection(serverSection, readJaasUsers(jaas, serverSection, null));
   const { user, password } = requireSection(learnerSection, readJaasLogin(jaas, learnerSection));
   if (digests.digest('MD5', EMPTY_BYTES) === null)
-    throw new ConfigError('SASL DIGEST-MD5 needs MD5, which this machine refuses');
+    throw new ConfigError('SASL DIGEST-MD5 requires MD5, which is disabled on this host');
   const saslOptions = { random, digests, service: QUORUM_SASL_SERVICE };
   return {
     createOutgoingExchange: callerProves
@@ -60,7 +59,7 @@ export function createQuorumSaslAuth(
       new AcceptorExchange(new DigestMd5ServerExchange({ ...saslOptions, users }), isRequired, (reason) => {
         logger.log(
           'warn',
-          'a server could not prove who it is, and is let in: quorum.auth.serverRequireSasl is false',
+          'accepting a server that failed to authenticate, because quorum.auth.serverRequireSasl is false',
           { reason },
         );
       }),
@@ -71,7 +70,7 @@ export function createQuorumSaslAuth(
  * The advice that is added to the error message if a peer never authenticates. An Apache server in FIPS mode connects,
  * but does not start the SASL exchange (SecurityUtils.createSaslClient).
  */
-const FIPS_MODE_HINT = ". If it is Apache's 3.9.4 or later, it needs fips-mode=false for DIGEST-MD5";
+const FIPS_MODE_HINT = '. If the peer is Apache ZooKeeper 3.9.4 or later, it requires fips-mode=false for DIGEST-MD5';
 
 const packet = (status: QuorumAuthStatus, token: Uint8Array): Uint8Array => encodeQuorumAuthPacket({ status, token });
 const failed = (reason: string): PeerAuthResult => ({ passed: false, reason });
@@ -101,14 +100,16 @@ class InitiatorExchange implements PeerAuthExchange {
   }
 
   abort(reason: string): PeerAuthResult {
-    return failed(`it did not take the proof of who this server is: ${reason}`);
+    return failed(`the peer did not complete SASL authentication: ${reason}`);
   }
 
   #handleReply({ status, token }: QuorumAuthPacket): PeerAuthStepResult {
     if (status === QUORUM_AUTH_STATUS.error)
       return {
         send: [],
-        end: failed('it does not believe this server (user or password of the section for learners)'),
+        end: failed(
+          'the peer rejected this server’s credentials. Check the username and password in the learner section of the JAAS file',
+        ),
       };
     const step = this.#sasl.next(token);
     if (step.kind === 'refused') return { send: [], end: failed(step.reason) };
@@ -116,7 +117,7 @@ class InitiatorExchange implements PeerAuthExchange {
       // The peer has not yet proved that it knows the password, so a success status at this step is an authentication
       // failure.
       return status === QUORUM_AUTH_STATUS.success
-        ? { send: [], end: failed('it asks for no password') }
+        ? { send: [], end: failed('the peer reported success without verifying the password') }
         : { send: [packet(QUORUM_AUTH_STATUS.inProgress, step.token)], end: null };
     }
     return {
@@ -124,7 +125,7 @@ class InitiatorExchange implements PeerAuthExchange {
       end:
         status === QUORUM_AUTH_STATUS.success
           ? { passed: true, rest: this.#reader.rest() }
-          : failed('it goes on asking after its proof'),
+          : failed('the peer continued the SASL exchange after authentication had completed'),
     };
   }
 }
@@ -155,7 +156,9 @@ class AcceptorExchange implements PeerAuthExchange {
       if (!begins)
         return {
           send: [],
-          end: this.#isRequired ? failed('it does not prove who it is (quorum.auth.serverRequireSasl)') : this.#pass(),
+          end: this.#isRequired
+            ? failed('the peer did not authenticate, but quorum.auth.serverRequireSasl is true')
+            : this.#pass(),
         };
       this.#isAuthenticating = true;
     }
@@ -164,7 +167,9 @@ class AcceptorExchange implements PeerAuthExchange {
 
   abort(reason: string): PeerAuthResult {
     if (this.#isRequired)
-      return failed(`it does not prove who it is (quorum.auth.serverRequireSasl): ${reason}${FIPS_MODE_HINT}`);
+      return failed(
+        `the peer did not authenticate, but quorum.auth.serverRequireSasl is true: ${reason}${FIPS_MODE_HINT}`,
+      );
     return this.#pass();
   }
 

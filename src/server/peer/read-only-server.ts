@@ -72,6 +72,6 @@ export class ReadOnlyServer {
       createRole: () => new ReadOnlyRole(),
     });
     this.#serving.start();
-    logger.log('info', 'no leader: clients that may read only are served', {});
+    logger.log('info', 'read-only server started, because there is no leader', {});
   }
 }

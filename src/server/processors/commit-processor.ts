@@ -43,8 +43,7 @@ export class CommitProcessor {
    */
   onWriteCommitted(sessionId: bigint): readonly ServerRequest[] {
     const queue = this.#sessions.get(sessionId);
-    if (queue === undefined || queue[0] !== null)
-      throw new InvariantError(`no write of session ${sessionId} is awaited`);
+    if (queue === undefined || queue[0] !== null) throw new InvariantError(`session ${sessionId} has no pending write`);
     if (queue.length === 1) {
       this.#sessions.delete(sessionId);
       return NO_REQUESTS;

@@ -28,18 +28,21 @@ export type ConnectDecision =
 export function decideConnectReply(request: ConnectRequest, context: HandshakeServerState): ConnectDecision {
   const { readOnly } = context;
   if (readOnly !== null && request.readOnly !== true)
-    return { kind: 'close', reason: 'the client may not read only, and this server is read-only' };
+    return {
+      kind: 'close',
+      reason: 'refusing session request for not-read-only client, because this server is in read-only mode',
+    };
   if (request.lastZxidSeen > context.lastZxid) {
     return {
       kind: 'close',
-      reason: `the client has seen zxid ${request.lastZxidSeen}, this server ${context.lastZxid}`,
+      reason: `refusing session request, because the client has seen zxid ${request.lastZxidSeen} and this server’s last zxid is ${context.lastZxid}`,
     };
   }
   const timeoutMs = Math.min(Math.max(request.timeoutMs, context.minTimeoutMs), context.maxTimeoutMs);
   if (request.sessionId === 0n) return { kind: 'create', timeoutMs };
   // Only a leader can validate a global session (ReadOnlyZooKeeperServer.validateSession).
   if (readOnly?.isEnsembleSession(request.sessionId) === true)
-    return { kind: 'close', reason: 'the session is the ensemble’s, and this server is read-only' };
+    return { kind: 'close', reason: 'refusing global session reconnection, because this server is in read-only mode' };
   const passwordFits = isValidSessionPassword(request.sessionId, request.password);
   return { kind: 'attach', sessionId: request.sessionId, timeoutMs, passwordFits };
 }

@@ -151,7 +151,7 @@ export class ByteBlockAllocator {
       // Start a new chunk, and leave its first 8-byte unit unused. As a result, no block has the reference 0, which
       // means the empty string. The last block of a chunk also needs no special handling.
       this.#top = (this.#chunks.length << CHUNK_UNITS_SHIFT) + 1;
-      invariant(this.#top > 0, `${this.#chunks.length} chunks of names and data`);
+      invariant(this.#top > 0, `names and data exceed the limit of ${this.#chunks.length} chunks`);
       this.#chunks.push(new Uint8Array(CHUNK_BYTES));
     }
     const ref = this.#top;

@@ -312,7 +312,7 @@ export class DataTree implements MutableTree {
 
   *#paths(ids: Iterable<NodeRecordId>): IterableIterator<string> {
     for (const id of [...ids]) {
-      invariant(id !== ROOT_NODE_ID, 'the root has an owner');
+      invariant(id !== ROOT_NODE_ID, 'the root znode has an ephemeral owner');
       yield this.state.pathOf(id);
     }
   }

@@ -168,7 +168,7 @@ export class NodeRecordStore {
 
   /** Removes a znode that has no children. */
   remove(id: NodeRecordId): void {
-    invariant(this.firstChild(id) === NO_NODE_ID && id !== ROOT_NODE_ID, `node ${id} cannot be taken out`);
+    invariant(this.firstChild(id) === NO_NODE_ID && id !== ROOT_NODE_ID, `cannot remove znode ${id}`);
     this.#unchain(id);
     this.#unlink(id);
     this.#lists.invalidate(this.parent(id));

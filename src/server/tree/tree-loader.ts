@@ -53,7 +53,7 @@ export class SnapshotTreeLoader {
    * @throws WireError if the snapshot had no root.
    */
   finish(): void {
-    if (!this.#hasRoot) throw new WireError('a snapshot without a root');
+    if (!this.#hasRoot) throw new WireError('the snapshot has no root znode');
     this.#state.acls.purgeUnused();
     this.#state.addSystemNodes();
     this.#state.quotas.rebuild();
@@ -65,7 +65,7 @@ export class SnapshotTreeLoader {
   }
 
   #root(): NodeRecordId {
-    if (this.#hasRoot) throw new WireError('a snapshot with two roots');
+    if (this.#hasRoot) throw new WireError('the snapshot has two root znodes');
     this.#hasRoot = true;
     return ROOT_NODE_ID;
   }
@@ -74,10 +74,9 @@ export class SnapshotTreeLoader {
     const { path, store } = this.#state;
     const slash = path.lastSlash();
     const parent = slash < 0 || !this.#hasRoot ? NO_NODE_ID : this.#state.locate(slash);
-    if (parent === NO_NODE_ID || slash === path.length - 1)
-      throw new WireError('a node whose parent did not come before it');
+    if (parent === NO_NODE_ID || slash === path.length - 1) throw new WireError('a znode appears before its parent');
     if (store.find(parent, path.bytes, slash + 1, path.length) !== NO_NODE_ID)
-      throw new WireError('a node that comes twice');
+      throw new WireError('a znode appears twice');
     return store.add(parent, path.bytes, slash + 1, path.length);
   }
 }

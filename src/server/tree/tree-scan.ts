@@ -103,7 +103,7 @@ export class FuzzySnapshotTreeWalk {
    */
   #oldKey(id: NodeRecordId): bigint {
     const key = this.#oldKeys.get(id);
-    invariant(key !== undefined, `node ${id} has an ACL that nobody set`);
+    invariant(key !== undefined, `znode ${id} refers to an unknown ACL`);
     return key;
   }
 }

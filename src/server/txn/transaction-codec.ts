@@ -48,7 +48,8 @@ export function encodeTransactionIntoSharedBuffer(txn: Transaction): Uint8Array 
   // A `check` operation (type 13) may be logged only inside a multi. Apache's server fails to start if its log contains
   // a standalone `check` (ZOOKEEPER-2623).
   if (txn.body.type === 13) invariant(false, `a check outside a multi must not be logged: zxid ${txn.header.zxid}`);
-  if (txn.body.type !== txn.header.type) invariant(false, `header says type ${txn.header.type}, body ${txn.body.type}`);
+  if (txn.body.type !== txn.header.type)
+    invariant(false, `the transaction header has type ${txn.header.type}, but the body has type ${txn.body.type}`);
   const writer = scratch;
   writer.clear();
   writer.long(txn.header.sessionId);
@@ -166,14 +167,14 @@ function readBody(bytes: Uint8Array, reader: JuteReader, type: number): TxnBody 
  * @throws WireError if the bytes are shorter than a header.
  */
 export function readTransactionZxid(bytes: Uint8Array): bigint {
-  if (bytes.length < HEADER_BYTES) throw new WireError(`a transaction of ${bytes.length} bytes`);
+  if (bytes.length < HEADER_BYTES) throw new WireError(`invalid transaction length (${bytes.length} bytes)`);
   return new JuteReader(bytes, 12).long();
 }
 
 function readDigest(reader: JuteReader): bigint | null {
   if (reader.remaining === 0) return null;
   if (reader.remaining < DIGEST_BYTES) {
-    throw new WireError(`${reader.remaining} bytes after a transaction, which are no digest`);
+    throw new WireError(`unexpected data after a transaction (${reader.remaining} bytes that are not a digest)`);
   }
   const version = reader.int();
   const digest = reader.long();
@@ -188,7 +189,7 @@ function readMulti(reader: JuteReader): TxnBody {
   for (let i = 0; i < count; i++) {
     const type = reader.int();
     const data = reader.buffer();
-    if (data === null) throw new WireError(`part ${i} of a multi has no record`);
+    if (data === null) throw new WireError(`operation ${i} of a multi has no record`);
     parts.push(readPart(new JuteReader(data), type));
   }
   return { type: 14, parts };
@@ -214,7 +215,7 @@ function readPart(reader: JuteReader, type: number): TxnPart {
     case -1:
       return { type, err: reader.int() };
     default:
-      throw new WireError(`a transaction of type ${type}, which is not known here`);
+      throw new WireError(`unknown transaction type ${type}`);
   }
 }
 

@@ -62,7 +62,7 @@ test('every server of a new ensemble serves long before initLimit, whenever the 
   for (let seed = 1; seed <= seeds; seed++) {
     const { elapsedMs, trace } = await startEnsemble(seed);
     expect(elapsedMs, `seed ${seed}\n${trace.join('\n')}`).toBeLessThan(MAX_START_MS);
-    if (trace.some((line) => line.includes('has turned to another'))) abandonedElections++;
+    if (trace.some((line) => line.includes('now supports another leader'))) abandonedElections++;
   }
   expect(abandonedElections, 'no seed produced the race that this test is about').toBeGreaterThan(0);
 });

@@ -158,7 +158,7 @@ export const INJECTED_BUGS: readonly InjectedBug[] = [
         replace: 'buildSyncMessages(plan, observer ? [] : [])',
       },
     ],
-    finds: /not the next one|something is missing/,
+    finds: /not the next pending|transactions are missing/,
     seeds: 100,
   },
   {
@@ -238,7 +238,7 @@ export const INJECTED_BUGS: readonly InjectedBug[] = [
           "for (const step of [...effects.steps].sort((a, b) => (a.kind === b.kind ? 0 : a.kind === 'apply' ? -1 : 1))) {",
       },
     ],
-    finds: /is answered .* was due|no write of session/,
+    finds: /is answered .* was due|has no pending write/,
     seeds: 400,
     firstSeed: 16,
   },

@@ -59,7 +59,7 @@ describe('the audit file', () => {
       file.write('more', false);
       await nextTurn();
     }
-    expect(warnings).toEqual(['the audit log cannot be written: lines are lost']);
+    expect(warnings).toEqual(['cannot write to the audit log, so audit entries are being lost']);
     mkdirSync(directory);
     file.write('again', false);
     file.close();

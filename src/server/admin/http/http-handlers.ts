@@ -41,8 +41,7 @@ export function createAdminServerHandler(
         ? textResponse(200, renderCommandLinks(url), 'text/html; charset=utf-8')
         : textResponse(405, `${method} is not allowed\n`);
     }
-    if (!path.startsWith(`${url}/`))
-      return textResponse(404, `there is nothing at ${path}; the commands are at ${url}\n`);
+    if (!path.startsWith(`${url}/`)) return textResponse(404, `${path} not found. The commands are at ${url}\n`);
     const name = path.slice(url.length + 1);
     const snapshotCommand = findSnapshotOrRestoreCommand(name);
     if (snapshotCommand === undefined ? !READ_METHODS.has(method) : method !== snapshotCommand.method)
@@ -75,7 +74,7 @@ export function createMetricsHandler(server: Pick<AdminServerOperations, 'view'>
   return ({ method, path }) => {
     if (!READ_METHODS.has(method)) return Promise.resolve(textResponse(405, `${method} is not allowed\n`));
     if (path !== '/metrics')
-      return Promise.resolve(textResponse(404, `there is nothing at ${path}; the metrics are at /metrics\n`));
+      return Promise.resolve(textResponse(404, `${path} not found. The metrics are at /metrics\n`));
     // Return 200 even without a leader. Failed scrapes would make a lost quorum look as if the servers were down.
     return Promise.resolve(
       textResponse(

@@ -77,7 +77,7 @@ export class SnapshotAndRestoreHandler {
       return command === SNAPSHOT ? await this.#snapshot(request) : await this.#restore(request);
     } catch (error) {
       stats.count(command === SNAPSHOT ? 'snapshot_error_count' : 'restore_error_count');
-      this.#server.warn(`the AdminServer's ${command.names[0] ?? ''} failed`, getErrorMessage(error));
+      this.#server.warn(`the AdminServer command ${command.names[0] ?? ''} failed`, getErrorMessage(error));
       return jsonResponse(command, error instanceof UsageError && error.code === TOO_LARGE ? 413 : 500);
     }
   }
@@ -101,7 +101,7 @@ async function* limitStreamSize(chunks: AsyncIterable<Uint8Array>, maxBytes: num
   for await (const chunk of chunks) {
     bytes += chunk.length;
     if (bytes > maxBytes)
-      throw new UsageError(TOO_LARGE, `the snapshot has more than ${maxBytes} bytes (zooscope.restoreBytesMax)`);
+      throw new UsageError(TOO_LARGE, `the snapshot exceeds the limit of ${maxBytes} bytes (zooscope.restoreBytesMax)`);
     yield chunk;
   }
 }

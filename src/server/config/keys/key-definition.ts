@@ -10,14 +10,14 @@
 export type ConfigValueKind = 'text' | 'whole' | 'hexWhole' | 'port' | 'decimal' | 'flag' | 'yesNo';
 
 /** How this server treats a key. `ensemble` means that only ensemble members use it, not a standalone server. */
-export type ConfigKeySupportLevel = 'honoured' | 'ensemble' | 'no effect' | 'refused';
+export type ConfigKeySupportLevel = 'supported' | 'ensemble' | 'ignored' | 'rejected';
 
 export interface ConfigKeyDefinition {
   readonly key: string;
   readonly kind: ConfigValueKind;
   /**
    * The default value as it would be written in zoo.cfg, or null if there is no default. If this server rejects the key
-   * (`here` is 'refused'), the key may still be set to this default value.
+   * (`here` is 'rejected'), the key may still be set to this default value.
    */
   readonly standard: string | null;
   readonly here: ConfigKeySupportLevel;
@@ -51,7 +51,14 @@ type KeyDefinitionFactory = (
 
 const defineSupportedKey =
   (kind: ConfigValueKind): KeyDefinitionFactory =>
-  (key, standard, does, { of, ...options } = {}) => ({ key, kind, standard, here: of ?? 'honoured', does, ...options });
+  (key, standard, does, { of, ...options } = {}) => ({
+    key,
+    kind,
+    standard,
+    here: of ?? 'supported',
+    does,
+    ...options,
+  });
 const defineUnsupportedKey =
   (here: ConfigKeySupportLevel): KeyDefinitionFactory =>
   (key, standard, does) => ({ key, kind: 'text', standard, here, does });
@@ -67,13 +74,13 @@ export const defineYesNoConfigKey = defineSupportedKey('yesNo');
  * Defines a key that is accepted but has no effect. Such keys tune or monitor parts of Apache's server that work
  * differently here.
  */
-export const defineIgnoredConfigKey = defineUnsupportedKey('no effect');
+export const defineIgnoredConfigKey = defineUnsupportedKey('ignored');
 /** Defines a key for an optional feature that this server does not implement. Setting it logs a warning. */
 export const defineIgnoredConfigKeyWithWarning: KeyDefinitionFactory = (key, standard, does) => ({
   ...defineIgnoredConfigKey(key, standard, does),
   told: true,
 });
-export const defineRejectedConfigKey = defineUnsupportedKey('refused');
+export const defineRejectedConfigKey = defineUnsupportedKey('rejected');
 export const defineConfigKeyRejectedIfEnabled: KeyDefinitionFactory = (key, standard, does, { named } = {}) => ({
   ...defineRejectedConfigKey(key, standard, does),
   byPart: true,

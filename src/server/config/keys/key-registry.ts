@@ -40,6 +40,6 @@ export function isKnownSystemProperty(key: string): boolean {
  */
 export function getConfigKeyDefinition(key: string): ConfigKeyDefinition {
   const definition = DEFINITIONS.get(key);
-  if (definition === undefined) throw new InvariantError(`${key} has no row among the keys of the configuration`);
+  if (definition === undefined) throw new InvariantError(`the configuration key ${key} is not defined`);
   return definition;
 }

@@ -21,7 +21,7 @@ export function computeDigestAclId(userAndPassword: string, algorithm: string, d
   const colon = userAndPassword.indexOf(':');
   const user = colon < 0 ? userAndPassword : userAndPassword.slice(0, colon);
   const hash = digests.digest(algorithm, encodeUtf8(userAndPassword));
-  if (hash === null) throw new InvariantError(`the digest algorithm ${algorithm} was not checked at the start`);
+  if (hash === null) throw new InvariantError(`the digest algorithm ${algorithm} was not validated at startup`);
   return `${user}:${toBase64(hash)}`;
 }
 

@@ -124,7 +124,7 @@ export class OutstandingChanges {
 
   /** Starts a multi. Later changes can be undone with `rollBack`. */
   begin(): void {
-    invariant(this.#undo === null, 'a multi within a multi');
+    invariant(this.#undo === null, 'multi operations cannot be nested');
     this.#undo = { length: this.#queue.length, digest: this.digest ?? 0n, previous: [] };
   }
 
@@ -136,7 +136,7 @@ export class OutstandingChanges {
   /** Undoes the changes that were made since `begin`. */
   rollBack(): void {
     const undo = this.#undo;
-    invariant(undo !== null, 'rollBack without begin');
+    invariant(undo !== null, 'rollBack was called without begin');
     this.#undo = null;
     this.#queue.length = undo.length;
     this.#digest = undo.digest;

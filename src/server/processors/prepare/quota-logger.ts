@@ -22,7 +22,7 @@ export function createQuotaWarningLogger(logger: Logger, clock: Clock): QuotaExc
     loggedAtMs.set(key, nowMs);
     const [oldest] = loggedAtMs.keys();
     if (loggedAtMs.size > MAX_TRACKED_QUOTAS && oldest !== undefined) loggedAtMs.delete(oldest);
-    logger.log('warn', hard ? 'a quota is used up: what would go over it is refused' : 'a quota is passed', {
+    logger.log('warn', hard ? 'quota exceeded (hard limit). The write was rejected' : 'quota exceeded (soft limit)', {
       path,
       what,
       used,

@@ -19,7 +19,7 @@ const WATCHER_TYPES: ReadonlySet<number> = new Set(Object.values(WatcherType));
 
 /** @throws WireError if the watcher type is unknown. */
 function parseWatcherType(type: number): WatcherType {
-  if (!WATCHER_TYPES.has(type)) throw new WireError(`watcher type ${type}`);
+  if (!WATCHER_TYPES.has(type)) throw new WireError(`unknown watcher type ${type}`);
   return type as WatcherType;
 }
 
@@ -41,7 +41,7 @@ function handleSetWatches(
 export const WATCH_REQUEST_HANDLERS: readonly (readonly [number, ReadHandler])[] = [
   defineReadHandler(ADD_WATCH_OPERATION, (deps, { path, mode }, { connection }) => {
     if (mode !== AddWatchMode.PERSISTENT && mode !== AddWatchMode.PERSISTENT_RECURSIVE)
-      throw new WireError(`watch mode ${mode}`);
+      throw new WireError(`unknown watch mode ${mode}`);
     deps.watches.add(connection, path, mode === AddWatchMode.PERSISTENT ? 'persistent' : 'recursive');
     return { err: 0 };
   }),

@@ -44,6 +44,6 @@ function toMultiResult(part: TxnApplyResult, withStat: boolean): MultiResult {
     case OpCode.error:
       return { type: OpCode.error, err: part.err };
     default:
-      invariant(false, `a part of type ${part.type} within a multi`);
+      invariant(false, `unexpected operation of type ${part.type} in a multi`);
   }
 }

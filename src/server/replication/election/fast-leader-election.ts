@@ -172,7 +172,7 @@ export class FastLeaderElection {
       return decodeElectionNotification(payload);
     } catch (error) {
       if (!(error instanceof QuorumWireError)) throw error;
-      this.#options.logger.log('warn', `a notification is passed over: ${error.message}`, { sid });
+      this.#options.logger.log('warn', `ignoring an election notification: ${error.message}`, { sid });
       return null;
     }
   }
@@ -213,7 +213,7 @@ export class FastLeaderElection {
     const { logger, reconfigEnabled } = this.#options;
     const received = parseMembershipLeniently(config);
     if (typeof received === 'string') {
-      logger.log('warn', `the configuration in a notification is passed over: ${received}`, { sid });
+      logger.log('warn', `ignoring the configuration in an election notification: ${received}`, { sid });
       return false;
     }
     const looking = this.#looking;
@@ -222,7 +222,7 @@ export class FastLeaderElection {
     this.#memberships = changed.memberships;
     this.#effects.adopted = received;
     if (changed.same) return false;
-    logger.log('info', 'a newer configuration is adopted, and the election begins anew', {
+    logger.log('info', 'restarting leader election with a newer configuration', {
       sid,
       version: received.version,
     });

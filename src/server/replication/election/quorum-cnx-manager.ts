@@ -157,10 +157,10 @@ export class QuorumCnxManager {
   /** Closes the connections that have not identified themselves or authenticated in time. */
   tick(nowMs: number): QuorumCnxManagerOutput {
     for (const [link, { deadlineMs }] of this.#authenticating) {
-      if (deadlineMs <= nowMs) this.#abortAuth(link, 'it took too long');
+      if (deadlineMs <= nowMs) this.#abortAuth(link, 'the connection timed out');
     }
     for (const [link, { deadlineMs }] of this.#unidentified) {
-      if (deadlineMs <= nowMs) this.#reject(link, 'it did not say who it is');
+      if (deadlineMs <= nowMs) this.#reject(link, 'the peer did not send its server ID');
     }
     return this.#takeEffects();
   }
@@ -173,7 +173,7 @@ export class QuorumCnxManager {
     if (this.#unidentified.size + this.#authenticating.size <= MAX_UNKNOWN_ELECTION_PEERS) return;
     // Too many connections are unidentified. Drop the oldest, because a real member identifies itself immediately.
     const [oldest = link] = this.#unidentified.keys();
-    this.#reject(oldest, 'too many callers have not said who they are');
+    this.#reject(oldest, 'too many connecting peers have not sent their server ID');
   }
 
   #onConnected(sid: bigint, link: ElectionLinkId, nowMs: number): void {
@@ -266,12 +266,12 @@ export class QuorumCnxManager {
   #finishIncoming(link: ElectionLinkId, sid: bigint, addresses: readonly HostPort[]): void {
     const { sid: ownSid, logger, addressesOf } = this.#options;
     if (sid === ownSid) {
-      logger.log('warn', 'another server has the id of this one, or this one calls itself', { sid });
+      logger.log('warn', 'another server has the same ID as this server, or this server connected to itself', { sid });
       this.#network.push({ kind: 'close', link });
       return;
     }
     if (this.#isNonMember(sid) && this.#countNonMembers() >= MAX_UNKNOWN_ELECTION_PEERS) {
-      this.#reject(link, 'too many servers that are no members are connected');
+      this.#reject(link, 'too many connections from servers that are not ensemble members');
       return;
     }
     if (sid > ownSid) {
@@ -327,7 +327,7 @@ export class QuorumCnxManager {
   #connect(sid: bigint, addresses: readonly HostPort[]): void {
     if (this.#bySid.has(sid) || this.#connecting.has(sid)) return;
     if (addresses.length === 0) {
-      this.#options.logger.log('warn', 'a server that is no member cannot be called', { sid });
+      this.#options.logger.log('warn', 'cannot connect to a server that is not an ensemble member', { sid });
       this.#forgetNonMember(sid);
       return;
     }
@@ -336,7 +336,7 @@ export class QuorumCnxManager {
   }
 
   #reject(link: ElectionLinkId, reason: string, sid: bigint | null = this.#byLink.get(link)?.sid ?? null): void {
-    this.#options.logger.log('warn', `an election connection is closed: ${reason}`, { sid });
+    this.#options.logger.log('warn', `closing an election connection: ${reason}`, { sid });
     this.#unidentified.delete(link);
     this.#forget(link);
     this.#network.push({ kind: 'close', link });

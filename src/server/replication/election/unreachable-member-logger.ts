@@ -48,7 +48,7 @@ export class UnreachableMemberLogger {
     )
       return;
     streak.warnedMs = nowMs;
-    this.#logger.log('warn', 'a member cannot be called for elections', {
+    this.#logger.log('warn', 'cannot open channel to the election address of a member', {
       sid,
       reason,
       seconds: Math.round((nowMs - streak.sinceMs) / 1000),

@@ -92,7 +92,7 @@ export class ZabBroadcast {
     const proposals = this.#proposals;
     invariant(proposals !== null, `${formatHexId(txn.header.zxid)} proposed before the epoch is established`);
     if (getZxidCounter(txn.header.zxid) === MAX_ZXID_COUNTER) {
-      this.#out.end('the counter of zxids has reached its end: a new epoch is needed');
+      this.#out.end('zxid lower 32 bits have rolled over, forcing re-election');
       return;
     }
     proposals.add(txn, getRequiredQuorumRules(this.#options));
@@ -150,7 +150,7 @@ export class ZabBroadcast {
     const { tickMs, syncLimit } = this.#options;
     const { durable = 0n, zxidAwaitingLocalLog = 0n } = this.#proposals ?? {};
     if (this.#disk.measureLagMs(durable, zxidAwaitingLocalLog, nowMs) > tickMs * syncLimit)
-      this.#out.end(`this server’s disk did not take in for ${syncLimit} ticks what the others have`);
+      this.#out.end(`this server’s transaction log has lagged behind the quorum for ${syncLimit} ticks`);
   }
 
   /**

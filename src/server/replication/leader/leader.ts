@@ -209,7 +209,9 @@ export class LeaderStateMachine {
   #onTaskDone(task: ReplicationDiskTask, txns: readonly Transaction[]): void {
     const { sid, currentEpoch, lastZxid } = this.#options;
     if (task.kind === 'saveAcceptedEpoch' && task.epoch > this.#epoch()) {
-      this.#out.end(`a voter has promised epoch ${task.epoch}, and cannot follow epoch ${this.#epoch()}`);
+      this.#out.end(
+        `a voting member has already accepted epoch ${task.epoch} and cannot follow epoch ${this.#epoch()}`,
+      );
     } else if (task.kind === 'saveAcceptedEpoch') {
       this.#broadcast.open(task.epoch);
       for (const { link } of this.#learners.listInStage('epoch')) this.#offerEpoch(link);
@@ -326,7 +328,7 @@ export class LeaderStateMachine {
     const zxid = this.#broadcast.lastProposed;
     for (const link of this.#liveness.findUnresponsive(zxid, nowMs)) this.#drop(link, true);
     if (!this.#serving) {
-      if (nowMs - this.#startedMs > initLimit * tickMs) this.#out.end(`no quorum came within ${initLimit} ticks`);
+      if (nowMs - this.#startedMs > initLimit * tickMs) this.#out.end(`no quorum formed within ${initLimit} ticks`);
       return;
     }
     this.#broadcast.checkDisk(nowMs);
@@ -335,7 +337,7 @@ export class LeaderStateMachine {
       this.#liveness.recordPingSent(link, nowMs);
     }
     if (++this.#halfTicks % 2 === 0 && !this.#liveness.hasQuorum(sid, getRequiredQuorumRules(this.#options), nowMs)) {
-      this.#out.end('fewer learners than a quorum are in step');
+      this.#out.end('too few followers are in sync to form a quorum');
     }
   }
 
@@ -359,7 +361,7 @@ export class LeaderStateMachine {
 
   #epoch(): number {
     const { epoch } = this.#agreement;
-    invariant(epoch !== null, 'no epoch is agreed');
+    invariant(epoch !== null, 'no epoch has been established');
     return epoch;
   }
 }

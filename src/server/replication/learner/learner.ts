@@ -196,7 +196,7 @@ export class LearnerStateMachine {
   }
 
   #onStreamed(message: StreamedMessage): void {
-    if (!STREAMING_PHASES.has(this.#phase)) return this.#end(`${message.kind} before the leader said where to begin`);
+    if (!STREAMING_PHASES.has(this.#phase)) return this.#end(`received ${message.kind} before DIFF, TRUNC or SNAP`);
     if (this.#isInSnapshot(message)) return;
     switch (message.kind) {
       case 'proposal':
@@ -234,9 +234,9 @@ export class LearnerStateMachine {
 
   #onLeaderInfo(epoch: number): void {
     const { acceptedEpoch } = this.#options;
-    if (this.#phase !== 'discovery') return this.#end('the leader offered an epoch twice');
+    if (this.#phase !== 'discovery') return this.#end('the leader proposed an epoch twice');
     if (epoch < acceptedEpoch)
-      return this.#end(`the leader offers epoch ${epoch}, and epoch ${acceptedEpoch} was promised`);
+      return this.#end(`the leader’s epoch, ${epoch}, is less than the accepted epoch, ${acceptedEpoch}`);
     this.#epoch = epoch;
     if (epoch === acceptedEpoch) return this.#sendAckEpoch(-1);
     this.#phase = 'promising';
@@ -254,7 +254,7 @@ export class LearnerStateMachine {
 
   #choose(startSync: () => void): void {
     if (this.#phase === 'choosing') startSync();
-    else this.#end('the leader said twice where to begin');
+    else this.#end('the leader sent DIFF, TRUNC or SNAP twice');
   }
 
   #replace(task: ReplicationDiskTask): void {
@@ -286,15 +286,14 @@ export class LearnerStateMachine {
   }
 
   #newLeader(epoch: number, config: string | null): void {
-    if (this.#phase !== 'syncing' || epoch !== this.#epoch)
-      return this.#end(`NEWLEADER of epoch ${epoch} is not awaited`);
+    if (this.#phase !== 'syncing' || epoch !== this.#epoch) return this.#end(`unexpected NEWLEADER for epoch ${epoch}`);
     if (config !== null) this.#event({ kind: 'configSeen', config });
     this.#draft.tasks.push({ kind: 'saveCurrentEpoch', epoch });
     this.#phase = 'accepting';
   }
 
   #upToDate(): void {
-    if (this.#phase !== 'acked') return this.#end('UPTODATE is not awaited');
+    if (this.#phase !== 'acked') return this.#end('unexpected UPTODATE');
     this.#draft.send.push({ kind: 'ack', zxid: makeZxid(this.#epoch, 0) });
     this.#phase = 'serving';
     this.#queue.enqueueEvent({ kind: 'serve', epoch: this.#epoch });
@@ -306,9 +305,7 @@ export class LearnerStateMachine {
     const last = this.#lastLogged;
     const next = zxid === last + 1n || (getZxidCounter(zxid) === 1 && getZxidEpoch(zxid) > getZxidEpoch(last));
     if (!next) {
-      this.#end(
-        `the leader proposes ${formatHexId(zxid)} after ${formatHexId(last)}: something is missing between them`,
-      );
+      this.#end(`the leader proposed ${formatHexId(zxid)} after ${formatHexId(last)}, so transactions are missing`);
       return false;
     }
     this.#lastLogged = zxid;
@@ -319,7 +316,7 @@ export class LearnerStateMachine {
 
   #commit(zxid: bigint): Transaction | null {
     const txn = this.#queue.commit(zxid);
-    if (txn === null) this.#end(`the leader commits ${formatHexId(zxid)}, which is not the next one`);
+    if (txn === null) this.#end(`the leader committed ${formatHexId(zxid)}, which is not the next pending transaction`);
     return txn;
   }
 
@@ -359,13 +356,13 @@ export class LearnerStateMachine {
     const { tickMs, initLimit, syncLimit } = this.#options;
     const isSynced = this.#phase === 'acked' || this.#phase === 'serving';
     const limit = isSynced ? syncLimit : initLimit;
-    if (nowMs - this.#lastMessageMs > limit * tickMs) this.#end(`nothing was heard of the leader for ${limit} ticks`);
+    if (nowMs - this.#lastMessageMs > limit * tickMs) this.#end(`no message from the leader for ${limit} ticks`);
     // Leave the leader if the disk stalls. Otherwise clients would read stale data, and their writes would hang.
     if (
       this.#phase === 'serving' &&
       this.#disk.measureLagMs(this.#durable, this.#lastLogged, nowMs) > syncLimit * tickMs
     ) {
-      this.#end(`this server’s disk did not take in for ${syncLimit} ticks what the leader has`);
+      this.#end(`this server’s transaction log has lagged behind the leader for ${syncLimit} ticks`);
     }
   }
 

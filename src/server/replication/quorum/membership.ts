@@ -60,7 +60,7 @@ const DEFAULT_WEIGHT = 1n;
 export function parseMembershipText(text: string, options: MembershipOptions = {}): EnsembleMembership {
   const entries = parseJavaProperties(text);
   for (const key of entries.keys()) {
-    if (!isMembershipKey(key)) throw new ConfigError(`${key}: does not belong in a membership`);
+    if (!isMembershipKey(key)) throw new ConfigError(`${key}: not a valid membership key`);
   }
   return parseMembership(entries, options);
 }
@@ -166,14 +166,14 @@ function parseGrouping(
     for (const sid of valueOf(key)
       .split(':')
       .map((text) => parseLong(key, text))) {
-      if (groupOf.has(sid)) throw new ConfigError(`${key}=${valueOf(key)}: server ${sid} is in several groups`);
+      if (groupOf.has(sid)) throw new ConfigError(`${key}=${valueOf(key)}: server ${sid} is in more than one group`);
       groupOf.set(sid, id);
     }
     groups.set(id, []);
   }
   for (const { sid, role } of members.values()) {
     if (role !== 'participant') continue;
-    if (!groupOf.has(sid)) throw new ConfigError(`server.${sid}: is in no group`);
+    if (!groupOf.has(sid)) throw new ConfigError(`server.${sid}: the server is not in any group`);
     if (!weights.has(sid)) weights.set(sid, DEFAULT_WEIGHT);
   }
   for (const sid of sortLikeJavaLongMap([...groupOf.keys()])) {
@@ -197,11 +197,11 @@ function checkRoles(
   const specs = [...members.values()];
   const participants = specs.filter(({ role }) => role === 'participant').length;
   if (participants === 0 && !standaloneEnabled)
-    throw new ConfigError('standaloneEnabled=false: at least one participant is needed');
+    throw new ConfigError('standaloneEnabled=false: at least one participant is required');
   if (participants === 0 && specs.length > 0)
-    throw new ConfigError('an ensemble of observers only has nobody to observe');
+    throw new ConfigError('observers without participants is an invalid configuration');
   if (participants === 1 && standaloneEnabled && specs.length > 1) {
-    throw new ConfigError('observers of a single server need standaloneEnabled=false');
+    throw new ConfigError('observers with a single participant require standaloneEnabled=false');
   }
 }
 
@@ -210,7 +210,7 @@ function numberAfterDot(key: string): bigint {
 }
 
 function parseLong(key: string, text: string): bigint {
-  if (!INTEGER_PATTERN.test(text)) throw new ConfigError(`${key}: ${JSON.stringify(text)} is no whole number`);
+  if (!INTEGER_PATTERN.test(text)) throw new ConfigError(`${key}: ${JSON.stringify(text)} is not an integer`);
   return BigInt.asIntN(64, BigInt(text));
 }
 
@@ -220,7 +220,7 @@ function parseLong(key: string, text: string): bigint {
  * @throws ConfigError if the text is not a hexadecimal number.
  */
 export function parseMembershipVersion(text: string): bigint {
-  if (!VERSION_PATTERN.test(text)) throw new ConfigError(`version=${text}: a hexadecimal number is needed`);
+  if (!VERSION_PATTERN.test(text)) throw new ConfigError(`version=${text}: must be a hexadecimal number`);
   const negative = text.startsWith('-');
   const value = BigInt(`0x${text.replace(/^[+-]/, '')}`);
   return BigInt.asIntN(64, negative ? -value : value);

@@ -50,17 +50,19 @@ function applyIncrementalChange(
   { joiningServers, leavingServers }: MembershipChange,
 ): readonly QuorumServerSpec[] {
   if (previous.grouping !== null)
-    throw new ConfigError('an ensemble with groups can only be reconfigured as a whole (newMembers)');
+    throw new ConfigError(
+      'incremental reconfiguration is not supported for an ensemble with groups. Specify the complete membership (newMembers)',
+    );
   const members = new Map(previous.members);
   for (const leaving of splitList(leavingServers)) members.delete(parseServerId(leaving));
   for (const joining of splitList(joiningServers)) {
     const [key, value, ...more] = joining.split('=').filter((part) => part !== '');
     if (key === undefined || value === undefined || more.length > 0)
-      throw new ConfigError(`${joining}: the form server.N=host:port:port;port is needed`);
+      throw new ConfigError(`${joining}: must have the form server.N=host:port:port;port`);
     const sid = parseServerId(key.slice(key.lastIndexOf('.') + 1));
     const spec = parseServerSpec(sid, value);
     if (spec.client === null && spec.secureClient === null)
-      throw new ConfigError(`${joining}: a server that joins must have three ports`);
+      throw new ConfigError(`${joining}: a joining server must specify quorum, election and client ports`);
     for (const other of members.values()) if (other.sid !== sid) rejectSharedPorts(spec, other);
     members.delete(sid);
     members.set(sid, spec);
@@ -78,7 +80,7 @@ const LOCAL_OR_WILDCARD_HOST = /^(0\.0\.0\.0|127(\.\d{1,3}){3}|localhost|(0{0,4}
 function rejectSharedPorts(spec: QuorumServerSpec, other: QuorumServerSpec): void {
   const own = endpointsOf(spec);
   for (const endpoint of endpointsOf(other)) {
-    if (own.has(endpoint)) throw new ConfigError(`server.${spec.sid} and server.${other.sid} share ${endpoint}`);
+    if (own.has(endpoint)) throw new ConfigError(`server.${spec.sid} and server.${other.sid} both use ${endpoint}`);
   }
 }
 
@@ -101,6 +103,6 @@ function splitList(text: string | null): string[] {
 }
 
 function parseServerId(text: string): bigint {
-  if (!/^-?\d{1,19}$/.test(text)) throw new ConfigError(`${text} is no server id`);
+  if (!/^-?\d{1,19}$/.test(text)) throw new ConfigError(`${text} is not a valid server ID`);
   return BigInt(text);
 }

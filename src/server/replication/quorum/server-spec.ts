@@ -64,9 +64,9 @@ export function parseServerSpec(sid: bigint, text: string, options: ServerSpecOp
   const [servers = '', ...clients] = javaSplit(text, ';');
   const addresses = javaSplit(servers, '|').map((one) => parseAddress(sid, text, one));
   const roles = [...new Set(addresses.flatMap(({ role }) => (role === null ? [] : [role])))];
-  if (roles.length > 1) throw specError(sid, text, 'gives its addresses different roles');
+  if (roles.length > 1) throw specError(sid, text, 'all addresses of a server must have the same role');
   if (addresses.length > 1 && options.multiAddress !== true) {
-    throw specError(sid, text, 'has several addresses, and multiAddress.enabled is off');
+    throw specError(sid, text, 'multiple addresses are specified, but multiAddress.enabled is false');
   }
   return {
     sid,
@@ -123,7 +123,8 @@ function parseAddress(
   if (host === undefined || quorum === undefined || election === undefined || more.length > 0)
     throw specError(sid, text, BAD_FORMAT_MESSAGE);
   const address = { host, quorumPort: port(sid, text, quorum), electionPort: port(sid, text, election) };
-  if (address.quorumPort === address.electionPort) throw specError(sid, text, 'has the same port twice');
+  if (address.quorumPort === address.electionPort)
+    throw specError(sid, text, 'the quorum port and the election port must be different');
   return { address, role: role === undefined ? null : parseRole(sid, text, role) };
 }
 
@@ -138,22 +139,22 @@ function parseClient(sid: bigint, text: string, part: string): HostPort {
 function parseRole(sid: bigint, text: string, role: string): MemberRole {
   const name = role.trim().toLowerCase();
   if (name === 'participant' || name === 'observer') return name;
-  throw specError(sid, text, `has the role ${role}; participant or observer is needed`);
+  throw specError(sid, text, `invalid role ${role}. Use participant or observer`);
 }
 
 /** Splits an address at its colons, and removes the brackets from an IPv6 host (ConfigUtils.getHostAndPort). */
 function splitHostAndPorts(sid: bigint, text: string, part: string): string[] {
   if (!part.startsWith('[')) return javaSplit(part, ':');
   const end = part.indexOf(']');
-  if (end < 0) throw specError(sid, text, "has a '[' without its ']'");
+  if (end < 0) throw specError(sid, text, "missing ']' after '['");
   const host = part.slice(1, end);
-  if (end + 2 === part.length) throw specError(sid, text, 'has no port after a colon');
+  if (end + 2 === part.length) throw specError(sid, text, 'missing port after a colon');
   return end + 2 < part.length ? [host, ...javaSplit(part.slice(end + 2), ':')] : [host];
 }
 
 function port(sid: bigint, text: string, digits: string): number {
   const value = /^[+-]?\d{1,10}$/.test(digits) ? Number(digits) : Number.NaN;
-  if (!(value >= 0 && value <= MAX_PORT)) throw specError(sid, text, `has the port ${digits}`);
+  if (!(value >= 0 && value <= MAX_PORT)) throw specError(sid, text, `invalid port ${digits}`);
   return value;
 }
 

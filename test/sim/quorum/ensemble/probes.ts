@@ -91,7 +91,8 @@ function install(): void {
   };
 }
 
-const STREAM_GAP_PATTERN = /not the next one|something is missing|before the leader said|said twice|is not awaited/;
+const STREAM_GAP_PATTERN =
+  /not the next pending|transactions are missing|before DIFF, TRUNC or SNAP|TRUNC or SNAP twice|unexpected (NEWLEADER|UPTODATE)/;
 
 /** Maps each leader to the last logged zxids of its learners. The inner map is keyed by the learner's connection ID. */
 const learnerLastZxids = new WeakMap<LeaderStateMachine, Map<LearnerConnectionId, bigint>>();

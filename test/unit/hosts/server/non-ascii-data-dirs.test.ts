@@ -34,19 +34,19 @@ describe('a dataDir with non-ASCII characters', () => {
     const apacheDir = createDataDir('zoÃ«');
     const { dataDir, dataLogDir, said } = await resolveDirs(`dataDir=${join(folder, 'zoë')}`);
     expect([dataDir, dataLogDir]).toEqual([apacheDir, apacheDir]);
-    expect(said).toEqual([expect.stringContaining(`Its data in ${apacheDir} are used`)]);
+    expect(said).toEqual([expect.stringContaining(`Using Apache ZooKeeper's data in ${apacheDir}.`)]);
   });
 
   test('resolves to the UTF-8 spelling if that has data, and logs the other spelling', async () => {
     const utf8Dir = createDataDir('zoë');
     expect(await resolveDirs(`dataDir=${utf8Dir}`)).toMatchObject({
       dataDir: utf8Dir,
-      said: [expect.stringContaining('would begin an empty tree')],
+      said: [expect.stringContaining('would start with an empty tree')],
     });
     createDataDir('zoÃ«');
     expect(await resolveDirs(`dataDir=${utf8Dir}`)).toMatchObject({
       dataDir: utf8Dir,
-      said: [expect.stringContaining(`others in ${join(folder, 'zoÃ«')}`)],
+      said: [expect.stringContaining(`${join(folder, 'zoÃ«')} also contains data`)],
     });
   });
 

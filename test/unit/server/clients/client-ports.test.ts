@@ -25,7 +25,7 @@ async function openPorts(text: string) {
     clock: new TestClock(),
     logger: silentLogger,
     listen: (options, accept) => {
-      if (options.port === 7) return Promise.reject(new Error('it is in use'));
+      if (options.port === 7) return Promise.reject(new Error('address already in use'));
       const listener = { ...options, closed: false };
       opened.push(listener);
       accept({} as Parameters<typeof accept>[0]);

@@ -119,27 +119,24 @@ snapCount=7
 
   test.each([
     ['clientPort=1', 'dataDir is not set'],
-    [
-      `${base}autopurge.purgeInterval=2x`,
-      'autopurge.purgeInterval=2x: a whole number is needed, with or without a unit',
-    ],
+    [`${base}autopurge.purgeInterval=2x`, 'autopurge.purgeInterval=2x: must be an integer with an optional unit'],
     ['dataDir=/d', 'clientPort is not set'],
-    [`${base}tickTime=x`, 'tickTime=x: a whole number is needed'],
+    [`${base}tickTime=x`, 'tickTime=x: must be an integer'],
     [`${base}tickTime=0`, 'tickTime=0: must be between'],
     [`${base}clientPort=65536`, 'clientPort=65536: must be between 0 and 65535'],
-    [`${base}minSessionTimeout=9\nmaxSessionTimeout=8`, 'minSessionTimeout=9: must not be above'],
-    [`${base}standaloneEnabled=perhaps`, 'standaloneEnabled=perhaps: true or false'],
+    [`${base}minSessionTimeout=9\nmaxSessionTimeout=8`, 'minSessionTimeout=9: must not be larger than'],
+    [`${base}standaloneEnabled=perhaps`, 'standaloneEnabled=perhaps: must be true or false'],
     [`${base}electionAlg=2`, 'electionAlg=2: only 3'],
     [`${base}peerType=king`, 'peerType=king'],
-    [`${base}peerType=observer`, 'peerType=observer: an ensemble is not supported yet'],
+    [`${base}peerType=observer`, 'peerType=observer: not supported for a standalone server'],
     [`${base}server.1=a:1:2`, 'server.1: not supported yet'],
     [`${base}weight.1=2`, 'weight.1: not supported yet'],
     ['dataDir=/data', 'clientPort is not set'],
-    [`${base}secureClientPort=no`, 'secureClientPort=no: a whole number is needed'],
-    [`${base}secureClientPortAddress=::1`, 'secureClientPortAddress is set, and secureClientPort is not'],
+    [`${base}secureClientPort=no`, 'secureClientPort=no: must be an integer'],
+    [`${base}secureClientPortAddress=::1`, 'secureClientPortAddress is set but secureClientPort is not set'],
     [`${base}dynamicConfigFile=x`, 'dynamicConfigFile: not supported yet'],
     [`${base}multiAddress.enabled=true`, 'multiAddress.enabled=true: not supported yet'],
-    [`${base}localSessionsEnabled=perhaps`, 'localSessionsEnabled=perhaps: true or false'],
+    [`${base}localSessionsEnabled=perhaps`, 'localSessionsEnabled=perhaps: must be true or false'],
   ])('rejects %j', (text, message) => {
     expect(() => parseZooCfg(text)).toThrow(message);
   });
@@ -159,11 +156,11 @@ describe('trailing comments in values', () => {
   });
 
   test('are mentioned in the error when they make a value invalid', () => {
-    expect(appendTrailingCommentHint('clientPort=2181 # x: a whole number is needed')).toMatch(
-      /needed\. .*comments have lines of their own$/,
+    expect(appendTrailingCommentHint('clientPort=2181 # x: must be an integer')).toMatch(
+      /integer\. .*Put comments on separate lines$/,
     );
-    expect(appendTrailingCommentHint('clientPort=2181#: a whole number is needed')).toBe(
-      'clientPort=2181#: a whole number is needed',
+    expect(appendTrailingCommentHint('clientPort=2181#: must be an integer')).toBe(
+      'clientPort=2181#: must be an integer',
     );
   });
 });
@@ -174,7 +171,7 @@ describe('readServerSettings', () => {
   test('accepts hexadecimal numbers, as Java does', () => {
     expect(settings({ 'jute.maxbuffer': '0x200000' }).requestBytesMax).toBe(0x200000);
     expect(settings({ 'zookeeper.snapCount': ' #FF ' }).snapCount).toBe(255);
-    expect(() => settings({ 'jute.maxbuffer': '0xg' })).toThrow('jute.maxbuffer=0xg: a whole number is needed');
+    expect(() => settings({ 'jute.maxbuffer': '0xg' })).toThrow('jute.maxbuffer=0xg: must be an integer');
     expect(() => settings({ 'jute.maxbuffer': '-0x200000' })).toThrow('must be between 1 ');
   });
 
@@ -214,9 +211,7 @@ describe('readServerSettings', () => {
   });
 
   test('names the invalid key and value in its error', () => {
-    expect(() => settings({ 'zookeeper.skipACL': 'perhaps' })).toThrow(
-      'zookeeper.skipACL=perhaps: yes or no is needed',
-    );
+    expect(() => settings({ 'zookeeper.skipACL': 'perhaps' })).toThrow('zookeeper.skipACL=perhaps: must be yes or no');
     expect(() => settings({ 'zookeeper.snapCount': 'x' })).toThrow('zookeeper.snapCount=x');
   });
 

@@ -31,11 +31,11 @@ const page = readFileSync(new URL('../../../../docs/reference/server-configurati
 
 const rows: readonly DocRow[] = page.split('\n').flatMap((line) => {
   const cells = line.split('|').map((cell) => cell.trim());
-  const [, key] = /^`([^`]+)`$/.exec(cells[1] ?? '') ?? [];
-  if (key === undefined) return [];
+  if (!/^`[^`]+`(, `[^`]+`)*$/.test(cells[1] ?? '')) return [];
+  const keys = (cells[1] ?? '').replaceAll('`', '').split(', ');
   const hasDefaultColumn = cells.length > 4;
   const [, standard = null] = (hasDefaultColumn && /^`([^`]+)`$/.exec(cells[2] ?? '')) || [];
-  return [{ key, standard, standing: cells[hasDefaultColumn ? 3 : 2] ?? '' }];
+  return keys.map((key) => ({ key, standard, standing: cells[hasDefaultColumn ? 3 : 2] ?? '' }));
 });
 
 const keysWithStatus = (standing: string): string[] =>
@@ -54,12 +54,12 @@ const filterKeys = (of: (row: ConfigKeyDefinition) => boolean): readonly string[
   CONFIG_KEY_GROUPS.flat()
     .filter(of)
     .map(({ key }) => key);
-const WITHOUT_EFFECT = filterKeys(({ here }) => here === 'no effect');
+const WITHOUT_EFFECT = filterKeys(({ here }) => here === 'ignored');
 const ENSEMBLE_ONLY = filterKeys(({ here, named }) => here === 'ensemble' && named !== 'in file');
 const findAlwaysRefused = (standard: (text: string | null) => boolean): ReadonlyMap<string, string | null> =>
   new Map(
     CONFIG_KEY_GROUPS.flat().flatMap((row) =>
-      row.here === 'refused' && row.byPart !== true && standard(row.standard) ? [[row.key, row.standard]] : [],
+      row.here === 'rejected' && row.byPart !== true && standard(row.standard) ? [[row.key, row.standard]] : [],
     ),
   );
 const REFUSED = [...findAlwaysRefused((text) => text === null).keys()];
@@ -107,18 +107,29 @@ function collectReadProperties(): ReadonlySet<string> {
   return requested;
 }
 
+/** Renders the rows of one table. An ignored key without a description shares the row of the ignored key before it. */
+function renderRows(table: readonly ConfigKeyDefinition[]): string {
+  const isPlainIgnored = ({ here, standard }: ConfigKeyDefinition): boolean => here === 'ignored' && standard === null;
+  const groups: { first: ConfigKeyDefinition; keys: string[] }[] = [];
+  for (const definition of table) {
+    const last = groups.at(-1);
+    if (last !== undefined && isPlainIgnored(last.first) && isPlainIgnored(definition) && definition.does === '')
+      last.keys.push(definition.key);
+    else groups.push({ first: definition, keys: [definition.key] });
+  }
+  return groups
+    .map(
+      ({ first: { standard, here, does }, keys }) =>
+        `| \`${keys.join('`, `')}\` | ${standard === null ? '–' : `\`${standard}\``} | ${here} | ${does} |`,
+    )
+    .join('\n');
+}
+
 /** Returns the page with its tables regenerated from the code. */
 function renderPage(): string {
-  const tables = CONFIG_KEY_GROUPS.map((table) =>
-    table
-      .map(
-        ({ key, standard, here, does }) =>
-          `| \`${key}\` | ${standard === null ? '–' : `\`${standard}\``} | ${here} | ${does} |`,
-      )
-      .join('\n'),
-  );
+  const tables = CONFIG_KEY_GROUPS.map(renderRows);
   return page.replace(
-    /(\| key \| default \| here \| \|\n\| --- \| --- \| --- \| --- \|\n)(?:\|.*\n)*/g,
+    /(\| key \| default \| support \| description \|\n\| --- \| --- \| --- \| --- \|\n)(?:\|.*\n)*/g,
     (_all, head: string) => `${head}${tables.shift() ?? ''}\n`,
   );
 }
@@ -148,18 +159,18 @@ describe('docs/reference/server-configuration.md', () => {
     expect(keys.filter((key, at) => keys.indexOf(key) !== at)).toEqual([]);
     expect(keys.length).toBeGreaterThan(200);
     expect(new Set(rows.map(({ standing }) => standing))).toEqual(
-      new Set(['honoured', 'ensemble', 'no effect', 'refused']),
+      new Set(['supported', 'ensemble', 'ignored', 'rejected']),
     );
   });
 
-  test('lists every key that the code reads, and marks no other key as honoured', () => {
+  test('lists every key that the code reads, and marks no other key as supported', () => {
     const requested = [...collectReadProperties()].map((name) => name.replace(/^zookeeper\./, ''));
     const known = new Set(rows.map(({ key }) => key));
     expect(
       [...requested, ...listNativeZooCfgKeys()].filter((key) => !known.has(key) && key !== 'authProvider.x509'),
     ).toEqual([]);
     const read = new Set([...requested, ...listNativeZooCfgKeys(), 'authProvider.N', 'superUser']);
-    expect(keysWithStatus('honoured').filter((key) => !read.has(key))).toEqual([]);
+    expect(keysWithStatus('supported').filter((key) => !read.has(key))).toEqual([]);
   });
 
   test.each(rows.filter(({ standard }) => standard !== null))(
@@ -169,7 +180,7 @@ describe('docs/reference/server-configuration.md', () => {
     },
   );
 
-  test.each(keysWithStatus('refused'))('%s is rejected with an error that says it is unsupported', (key) => {
+  test.each(keysWithStatus('rejected'))('%s is rejected with an error that says it is unsupported', (key) => {
     const errors = ['true', 'false', 'x'].flatMap((value) => {
       try {
         read(key, value);
@@ -179,18 +190,13 @@ describe('docs/reference/server-configuration.md', () => {
         return [(error as ConfigError).message];
       }
     });
-    expect(
-      errors.some(
-        (message) =>
-          (message.includes(key) && message.includes('not supported')) || /cannot be used here/.test(message),
-      ),
-    ).toBe(true);
+    expect(errors.some((message) => message.includes(key) && message.includes('not supported'))).toBe(true);
   });
 
   test('gives each key the same status as the code', () => {
-    expect(new Set(keysWithStatus('no effect'))).toEqual(new Set(WITHOUT_EFFECT));
+    expect(new Set(keysWithStatus('ignored'))).toEqual(new Set(WITHOUT_EFFECT));
     expect(ENSEMBLE_ONLY.filter((key) => !keysWithStatus('ensemble').includes(key))).toEqual([]);
-    const refused = keysWithStatus('refused');
+    const refused = keysWithStatus('rejected');
     expect(
       [...REFUSED, ...REFUSED_UNLESS.keys(), ...ONLY_CLASS.keys()].filter((key) => !refused.includes(key)),
     ).toEqual([]);

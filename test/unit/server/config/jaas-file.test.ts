@@ -25,12 +25,12 @@ describe('SASL users in a JAAS file', () => {
   test.each([
     [
       'Server { com.sun.security.auth.module.Krb5LoginModule required; };',
-      'names com.sun.security.auth.module.Krb5LoginModule',
+      'uses com.sun.security.auth.module.Krb5LoginModule',
     ],
-    [`Server { ${MODULE} needed; };`, 'needed stands where a flag'],
-    [`Server { ${MODULE} required user_a "x"; };`, 'where = is needed'],
-    [`Server { ${MODULE} required user_a="x; };`, 'quote that is not closed'],
-    [`Server { ${MODULE} required`, 'ends in the middle'],
+    [`Server { ${MODULE} needed; };`, 'but found needed'],
+    [`Server { ${MODULE} required user_a "x"; };`, 'expected =, but found'],
+    [`Server { ${MODULE} required user_a="x; };`, 'unclosed quote'],
+    [`Server { ${MODULE} required`, 'unexpected end of file'],
   ])('are rejected for %s', (text, message) => {
     expect(() => readJaasUsers(text, 'Server', null)).toThrow(message);
   });
@@ -44,13 +44,13 @@ describe('SASL users in a JAAS file', () => {
   test.each([
     [
       `Server {\n ${MODULE} required\n /* two\n lines */ user_a="b"\n\n};\n`,
-      'line 4 of the JAAS file: a ; is missing behind "b"',
+      'line 4 of the JAAS file: missing ";" after "b"',
     ],
-    [`Server {\n ${MODULE} required user_a="b";\n}\n`, 'line 3 of the JAAS file: a ; is missing behind }'],
-    [`// c\nServer {\n ${MODULE} required;\n}\nClient {\n};`, 'line 4 of the JAAS file: a ; is missing behind }'],
+    [`Server {\n ${MODULE} required user_a="b";\n}\n`, 'line 3 of the JAAS file: missing ";" after }'],
+    [`// c\nServer {\n ${MODULE} required;\n}\nClient {\n};`, 'line 4 of the JAAS file: missing ";" after }'],
     [
       `Server {\n ${MODULE}\n user_a="b";\n};`,
-      'line 3 of the JAAS file: user_a stands where a flag such as required is needed',
+      'line 3 of the JAAS file: expected a control flag such as "required", but found user_a',
     ],
   ])('report the line of the syntax error in %j', (text, message) => {
     expect(() => validateJaasSyntax(text)).toThrow(message);
@@ -69,10 +69,10 @@ describe("a server's login in a JAAS file", () => {
   });
 
   test.each([
-    [`L { ${MODULE} required username="a"; };`, 'L must have username and password'],
+    [`L { ${MODULE} required username="a"; };`, 'L must specify a username and a password'],
     [
       'L { com.sun.security.auth.module.Krb5LoginModule required; };',
-      'names com.sun.security.auth.module.Krb5LoginModule',
+      'uses com.sun.security.auth.module.Krb5LoginModule',
     ],
   ])('is rejected for %s', (text, message) => {
     expect(() => readJaasLogin(text, 'L')).toThrow(message);

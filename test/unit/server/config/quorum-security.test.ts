@@ -57,7 +57,7 @@ describe('quorum TLS', () => {
     [`portUnification=true\n${STORES}ssl.quorum.keyStore.type=BCFKS`, 'ssl.quorum.keyStore.type=BCFKS: not supported'],
     [`sslQuorum=true\n${STORES}ssl.quorum.crl=true`, 'ssl.quorum.crl=true: not supported'],
     [`sslQuorum=true\n${STORES}ssl.quorum.protocol=SSLv3`, 'ssl.quorum.protocol'],
-    ['sslQuorum=yes', 'sslQuorum=yes: true or false'],
+    ['sslQuorum=yes', 'sslQuorum=yes: must be true or false'],
   ])('rejects %j', (keys, message) => {
     expect(() => read(readQuorumTlsSettings, keys)).toThrow(message);
   });
@@ -90,12 +90,9 @@ describe('quorum SASL', () => {
   });
 
   test.each([
-    ['quorum.auth.serverRequireSasl=true', 'quorum.auth.enableSasl must be true as well'],
-    ['quorum.auth.learnerRequireSasl=true', 'quorum.auth.enableSasl must be true as well'],
-    [
-      'quorum.auth.enableSasl=true\nquorum.auth.serverRequireSasl=true',
-      'quorum.auth.learnerRequireSasl must be true as well',
-    ],
+    ['quorum.auth.serverRequireSasl=true', 'requires quorum.auth.enableSasl=true'],
+    ['quorum.auth.learnerRequireSasl=true', 'requires quorum.auth.enableSasl=true'],
+    ['quorum.auth.enableSasl=true\nquorum.auth.serverRequireSasl=true', 'requires quorum.auth.learnerRequireSasl=true'],
     ['quorum.auth.enableSasl=true\nquorum.auth.kerberos.servicePrincipal=zkquorum/h', 'not supported'],
   ])('rejects %j', (keys, message) => {
     expect(() => read(readQuorumSaslSettings, keys)).toThrow(message);

@@ -53,9 +53,9 @@ describe('readTlsSettings', () => {
 
   test.each<[Record<string, string>, string]>([
     [{ 'ssl.keyStore.location': '' }, 'ssl.keyStore.location is not set'],
-    [{ 'ssl.trustStore.location': '' }, 'ssl.trustStore.location is not set: no client could'],
-    [{ 'ssl.keyStore.type': 'BCFKS' }, 'ssl.keyStore.type=BCFKS: not supported; there are PEM, PKCS12 and JKS'],
-    [{ 'ssl.clientAuth': 'perhaps' }, 'ssl.clientAuth=perhaps: need, want or none is needed'],
+    [{ 'ssl.trustStore.location': '' }, 'ssl.trustStore.location is not set. Set it to verify client'],
+    [{ 'ssl.keyStore.type': 'BCFKS' }, 'ssl.keyStore.type=BCFKS: not supported. Use PEM, PKCS12 or JKS'],
+    [{ 'ssl.clientAuth': 'perhaps' }, 'ssl.clientAuth=perhaps: must be need, want or none'],
     [{ 'ssl.enabledProtocols': 'TLSv1.2,TLSv1.1' }, 'ssl.enabledProtocols: the protocol TLSv1.1 is not supported'],
     [{ 'ssl.protocol': 'SSLv3' }, 'ssl.protocol: the protocol SSLv3 is not supported'],
     [
@@ -65,12 +65,12 @@ describe('readTlsSettings', () => {
     [{ 'ssl.crl': 'true' }, 'ssl.crl=true: not supported'],
     [{ 'ssl.ocsp': 'true' }, 'ssl.ocsp=true: not supported'],
     [{ 'ssl.clientHostnameVerification': 'true' }, 'ssl.clientHostnameVerification=true: not supported'],
-    [{ 'client.certReload': 'perhaps' }, 'client.certReload=perhaps: true or false is needed'],
-    [{ 'ssl.context.supplier.class': 'a.B' }, 'ssl.context.supplier.class=a.B: a Java class'],
+    [{ 'client.certReload': 'perhaps' }, 'client.certReload=perhaps: must be true or false'],
+    [{ 'ssl.context.supplier.class': 'a.B' }, 'ssl.context.supplier.class=a.B: not supported, because'],
     [{ 'ssl.x509.clientCertIdType': 'SAN' }, 'ssl.x509.clientCertIdType: not supported'],
     [{ 'ssl.authProvider': 'mine' }, 'ssl.authProvider=mine: only x509'],
     [{ 'authProvider.x509': 'a.B' }, 'authProvider.x509=a.B: not supported'],
-    [{ 'ssl.handshakeDetectionTimeoutMillis': 'x' }, 'ssl.handshakeDetectionTimeoutMillis=x: a whole number'],
+    [{ 'ssl.handshakeDetectionTimeoutMillis': 'x' }, 'ssl.handshakeDetectionTimeoutMillis=x: must be an integer'],
   ])('rejects %j', (keys, message) => {
     expect(() => tls(keys)).toThrow(message);
   });
@@ -110,7 +110,7 @@ describe('enforced authentication', () => {
   });
 
   test('rejects a missing or unavailable scheme', () => {
-    expect(() => schemes({ 'enforce.auth.enabled': 'true' })).toThrow('zookeeper.enforce.auth.schemes must be set');
+    expect(() => schemes({ 'enforce.auth.enabled': 'true' })).toThrow('zookeeper.enforce.auth.schemes to be set');
     const settings = readSecuritySettings(
       properties({ 'enforce.auth.enabled': 'true', 'enforce.auth.schemes': 'ip,x509' }),
     );

@@ -195,7 +195,7 @@ describe('recovery fails with a specific error', () => {
     expect(await expectStorageError(written.disk)).toMatchObject({
       code: 'SnapshotCorrupt',
       file: name,
-      message: expect.stringContaining('1 older') as string,
+      message: expect.stringContaining('older invalid snapshots: 1') as string,
     });
   });
 
@@ -214,7 +214,7 @@ describe('recovery fails with a specific error', () => {
     const all = Object.fromEntries([...written.disk.files].map(([name, { bytes }]) => [name, bytes]));
     const without = (name: string): MemoryDisk =>
       createMemoryDisk(Object.fromEntries(Object.entries(all).filter(([other]) => other !== name)));
-    const message = 'after 0xa comes 0x15 in log.15';
+    const message = 'between 0xa and 0x15 in log.15';
     expect(await expectStorageError(without('log.b'))).toMatchObject({
       code: 'LogGap',
       file: 'log.15',
@@ -226,7 +226,7 @@ describe('recovery fails with a specific error', () => {
     expect(await expectStorageError(truncated)).toMatchObject({
       code: 'LogCorrupt',
       file: 'log.b',
-      message: expect.stringContaining('needs a backup') as string,
+      message: expect.stringContaining('restore a backup') as string,
     });
   });
 
@@ -239,8 +239,8 @@ describe('recovery fails with a specific error', () => {
     written.disk.put('log.1', bytes);
     const error = await expectStorageError(written.disk);
     expect(error).toMatchObject({ code: 'LogCorrupt', file: 'log.1', offset: fifth.offset });
-    expect(error.message).toContain(`log.1 is damaged at byte ${fifth.offset}: the checksum of an entry is wrong`);
-    expect(error.message).toContain('needs a backup');
+    expect(error.message).toContain(`log.1 is damaged at byte ${fifth.offset}: CRC check failed for an entry`);
+    expect(error.message).toContain('restore a backup');
   });
 
   test('for an entry with an unknown transaction type', async () => {
@@ -271,7 +271,7 @@ describe('recovery fails with a specific error', () => {
     const error = await expectStorageError(written.disk);
     expect(error).toMatchObject({ code: 'LogGap', file: name });
     expect(error.message).toMatch(
-      /snapshot\.14 cannot be used.*ends at 0xa.*up to 0x14 are missing.*move that file away/,
+      /snapshot\.14 is invalid.*ends at 0xa.*up to 0x14 are missing.*move the snapshot elsewhere/,
     );
     await written.disk.remove(name);
     expect(await runRecovery(written.disk)).toMatchObject({ zxid: 10n });
@@ -296,7 +296,7 @@ describe('recovery fails with a specific error', () => {
     expect(await expectStorageError(written.disk)).toMatchObject({
       code: 'WriteFailed',
       file: 'log.1',
-      message: expect.stringMatching(/EROFS.*must be able to write/) as string,
+      message: expect.stringMatching(/EROFS.*needs write access/) as string,
     });
   });
 

@@ -170,6 +170,6 @@ describe('TxnLog errors', () => {
     const log = new TxnLog(createMemoryDisk());
     log.append(encodeErrorTxn(5n), 5n);
     expect(() => log.append(encodeErrorTxn(5n), 5n)).toThrow('0x5 logged after 0x5');
-    expect(() => log.append(new Uint8Array(0), 6n)).toThrow('an empty transaction');
+    expect(() => log.append(new Uint8Array(0), 6n)).toThrow('is empty');
   });
 });

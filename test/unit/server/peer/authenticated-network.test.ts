@@ -123,7 +123,7 @@ describe('an authenticated listener', () => {
       state.accept?.(socket)?.onData(Uint8Array.of(INVALID_CREDENTIAL));
       expect(socket.calls).toEqual(['write 9', 'end']);
     }
-    expect(state.logged).toEqual(['warn a learner is not let in: it is not believed']);
+    expect(state.logged).toEqual(['warn failed to authenticate a learner: it is not believed']);
   });
 
   test('closes a connection that does not authenticate in time', async () => {
@@ -165,7 +165,7 @@ describe('an outgoing connection', () => {
     expect([received, failures]).toEqual([[[4]], []]);
     state.open?.(new RecordingSocket()).onData(Uint8Array.of(INVALID_CREDENTIAL));
     state.open?.(new RecordingSocket()).onClose();
-    expect(failures).toEqual(['it is not believed', 'the connection was closed before it was known who is there']);
+    expect(failures).toEqual(['it is not believed', 'the connection was closed before authentication completed']);
   });
 
   test('skips the exchange if this server does not need to authenticate', () => {

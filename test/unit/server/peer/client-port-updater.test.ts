@@ -46,6 +46,6 @@ test('zoo.cfg ports stay until a server line names ports, and no port changes if
   expect(await applyServerLines('', ';3', ';;4', '')).toEqual(['3 4', '-1 4', '-1 -1']);
   expect(await applyServerLines(';3;4', ';5;6;8', ';7;4')).toEqual([
     '3 4',
-    '3 4 the new client port cannot be listened on; the old one stays',
+    '3 4 cannot listen on the new client port. The previous port remains open',
   ]);
 });

@@ -29,20 +29,22 @@ describe('the ensemble configuration in zoo.cfg', () => {
   });
 
   test('requires initLimit, syncLimit and a valid peerType', () => {
-    expect(() => readEnsembleConfig(THREE_SERVERS, null)).toThrow('initLimit is not set, which an ensemble needs');
+    expect(() => readEnsembleConfig(THREE_SERVERS, null)).toThrow(
+      'initLimit is not set. This setting is required for an ensemble',
+    );
     expect(() => readEnsembleConfig(`${THREE_SERVERS}initLimit=10\nsyncLimit=0\n`, null)).toThrow('syncLimit');
     expect(() => readEnsembleConfig(`${THREE_SERVERS}${LIMITS}peerType=boss\n`, null)).toThrow(
-      'peerType=boss: participant or observer is needed',
+      'peerType=boss: must be participant or observer',
     );
   });
 
   test('must have all server lines, and nothing else, in the dynamic file if there is one', () => {
     const dynamic = { text: THREE_SERVERS, version: 0n };
     expect(() => readEnsembleConfig(`${LIMITS}server.1=a:1:2\n`, dynamic)).toThrow(
-      'server.1: with dynamicConfigFile it belongs into that file',
+      'server.1: must be in the dynamic configuration file',
     );
     expect(() => readEnsembleConfig(LIMITS, { text: `${THREE_SERVERS}tickTime=1\n`, version: 0n })).toThrow(
-      'tickTime: stands in the dynamic file',
+      'tickTime: not allowed in the dynamic configuration file',
     );
     expect(readEnsembleConfig('', { text: 'server.1=a:1:2\n', version: 0n })).toBeNull();
     expect([
@@ -67,8 +69,10 @@ describe('a member', () => {
 
   test('reads its id from myid and rejects an invalid or unknown id', () => {
     expect(parseMyId(' 2\n', membership)).toBe(2n);
-    expect(() => parseMyId('two', membership)).toThrow('myid holds "two"; a number from 0 to 255 is needed');
-    expect(() => parseMyId('7', membership)).toThrow('there is no server.7 in the configuration');
+    expect(() => parseMyId('two', membership)).toThrow(
+      'myid file contains "two", but must contain a number from 0 to 255',
+    );
+    expect(() => parseMyId('7', membership)).toThrow('my id 7 is not in the peer list');
   });
 
   test('takes its client port from its own server line', async () => {
@@ -99,18 +103,18 @@ describe('a member', () => {
     });
     await expect(
       applyServerLineClientPorts({ ...config, secureClientPort: 6 }, own, 1n, resolveUnchanged),
-    ).rejects.toThrow('secureClientPort=6: server.1 says that clients come to 0.0.0.0, port 5');
+    ).rejects.toThrow('secureClientPort=6: conflicts with the client address in server.1 (0.0.0.0, port 5');
   });
 
   test('rejects a client port or address in zoo.cfg that conflicts with its server line', async () => {
     await expect(applyOwnLine('clientPort=9\n', 2n)).rejects.toThrow(
-      'clientPort=9: server.2 says that clients come to ::1, port 4; leave out one of the two',
+      'clientPort=9: conflicts with the client address in server.2 (::1, port 4). Remove one of the two settings',
     );
     await expect(applyOwnLine('clientPort=4\nclientPortAddress=::2\n', 2n)).rejects.toThrow(
-      'clientPort=4 and clientPortAddress=::2: server.2 says',
+      'clientPort=4 and clientPortAddress=::2: conflicts with the client address in server.2',
     );
     await expect(applyOwnLine('clientPort=3\nclientPortAddress=::2\n', 1n)).rejects.toThrow(
-      'server.1 says that clients come to 0.0.0.0, port 3',
+      'conflicts with the client address in server.1 (0.0.0.0, port 3',
     );
   });
 

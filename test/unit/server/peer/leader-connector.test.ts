@@ -74,7 +74,7 @@ test('the connector gives up on a silent leader after one overall timeout, not o
   const { clock, tries, failed } = startConnector(() => null);
   await clock.advance(20 * CONNECT_TIMEOUT_MS);
   expect(tries).toEqual([[0, CONNECT_TIMEOUT_MS]]);
-  expect(failed).toEqual([[CONNECT_TIMEOUT_MS, 'the leader cannot be reached']]);
+  expect(failed).toEqual([[CONNECT_TIMEOUT_MS, 'cannot connect to the leader']]);
 });
 
 test('a retry gets the remaining time as its timeout', async () => {
@@ -84,14 +84,14 @@ test('a retry gets the remaining time as its timeout', async () => {
     [0, CONNECT_TIMEOUT_MS],
     [6, CONNECT_TIMEOUT_MS - 6],
   ]);
-  expect(failed).toEqual([[CONNECT_TIMEOUT_MS, 'the leader cannot be reached']]);
+  expect(failed).toEqual([[CONNECT_TIMEOUT_MS, 'cannot connect to the leader']]);
 });
 
 test('a refused connection is retried quickly at first, and given up before the timeout', async () => {
   const { clock, tries, failed } = startConnector(() => 'refused');
   await clock.advance(20 * CONNECT_TIMEOUT_MS);
   expect(tries.length).toBe(12);
-  expect(failed.map(([, reason]) => reason)).toEqual(['the leader cannot be reached']);
+  expect(failed.map(([, reason]) => reason)).toEqual(['cannot connect to the leader']);
   expect(failed[0]?.[0]).toBeLessThan(CONNECT_TIMEOUT_MS);
 });
 
@@ -107,5 +107,8 @@ test('the connector makes no attempt after stop, or for a leader that is not a m
   await clock.advance(CONNECT_TIMEOUT_MS);
   expect([tries.length, failed]).toEqual([1, []]);
   const nonMember = startConnector(() => true, 9n);
-  expect([nonMember.tries, nonMember.failed]).toEqual([[], [[0, 'server 9, which leads, is no member']]]);
+  expect([nonMember.tries, nonMember.failed]).toEqual([
+    [],
+    [[0, 'the leader, server 9, is not a member of the ensemble']],
+  ]);
 });

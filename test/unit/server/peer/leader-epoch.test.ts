@@ -66,7 +66,7 @@ test('the leader steps down if one of its voters is LOOKING again after maxTimeT
   expect(ended).toEqual([]);
   term.onPeerLooking(2n);
   await waitUntilIdle();
-  expect(ended).toEqual(['server 2 elected this one and looks for a leader again']);
+  expect(ended).toEqual(['server 2 voted for this server but has started a new election']);
   expect(new Map(stats.counters()).get('quit_leading_due_to_disloyal_voter')).toBe(1);
 });
 
@@ -85,5 +85,5 @@ test('the leader steps down immediately when a changed vote leaves it without a 
   expect(ended).toEqual([]);
   term.onVoteChanged(2n);
   await waitUntilIdle();
-  expect(ended).toEqual(['server 2 elected this one and has turned to another']);
+  expect(ended).toEqual(['server 2 voted for this server but now supports another leader']);
 });

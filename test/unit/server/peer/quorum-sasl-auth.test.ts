@@ -98,7 +98,7 @@ describe('the quorum SASL exchange', () => {
   ])('rejects the user %s with the password %s', (user, password, reason) => {
     const fixture = createAuth(user, password);
     expect(runExchange(createCallerExchange(fixture), fixture.auth.createIncomingExchange())).toEqual({
-      caller: { passed: false, reason: expect.stringContaining('does not believe') as string },
+      caller: { passed: false, reason: expect.stringContaining('rejected this server’s credentials') as string },
       called: { passed: false, reason },
     });
   });
@@ -106,7 +106,7 @@ describe('the quorum SASL exchange', () => {
   test('logs a wrong password and accepts the peer if authentication is optional', () => {
     const fixture = createAuth('ann', 'guess', { demanded: false });
     expect(runExchange(createCallerExchange(fixture), fixture.auth.createIncomingExchange()).called?.passed).toBe(true);
-    expect(fixture.logged).toEqual([expect.stringMatching(/^warn a server could not prove who it is/)]);
+    expect(fixture.logged).toEqual([expect.stringMatching(/^warn accepting a server that failed to authenticate/)]);
   });
 
   test('rejects a server that reports success without knowing the password', () => {

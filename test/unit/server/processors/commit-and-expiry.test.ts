@@ -42,7 +42,7 @@ describe('CommitProcessor', () => {
   });
 
   test('throws on a commit for a session without a pending write', () => {
-    expect(() => new CommitProcessor().onWriteCommitted(1n)).toThrow('no write of session 1 is awaited');
+    expect(() => new CommitProcessor().onWriteCommitted(1n)).toThrow('session 1 has no pending write');
   });
 });
 

@@ -15,9 +15,9 @@ test('an exceeded quota is logged once a minute', () => {
   nowMs += 60_000;
   logQuota('/q', 'count', 8, 3, false);
   expect(logged).toEqual([
-    ['warn', 'a quota is passed', { path: '/q', what: 'count', used: 4, limit: 3 }],
-    ['warn', 'a quota is used up: what would go over it is refused', { path: '/q', what: 'bytes', used: 9, limit: 8 }],
-    ['warn', 'a quota is passed', { path: '/q', what: 'count', used: 8, limit: 3 }],
+    ['warn', 'quota exceeded (soft limit)', { path: '/q', what: 'count', used: 4, limit: 3 }],
+    ['warn', 'quota exceeded (hard limit). The write was rejected', { path: '/q', what: 'bytes', used: 9, limit: 8 }],
+    ['warn', 'quota exceeded (soft limit)', { path: '/q', what: 'count', used: 8, limit: 3 }],
   ]);
   for (let i = 0; i < 3000; i++) logQuota(`/${i}`, 'count', 2, 1, false);
   expect(logged.length).toBe(3003);

@@ -82,7 +82,7 @@ describe('ConnectionThrottle', () => {
   test('names the key of an invalid setting', () => {
     expect(() => settings({ connection_throttle_tokens: '-1' })).toThrow('zookeeper.connection_throttle_tokens=-1');
     expect(() => settings({ connection_throttle_drop_increase: 'much' })).toThrow(
-      'zookeeper.connection_throttle_drop_increase=much: a number is needed',
+      'zookeeper.connection_throttle_drop_increase=much: must be a number',
     );
   });
 });

@@ -93,7 +93,7 @@ describe('a connecting server', () => {
   test('logs the reason when authentication fails, and can connect again', () => {
     const host = connectTo(1n);
     expect(host.data(bytes('x'))).toEqual(['x', 'close']);
-    expect(host.logged).toEqual(['an election connection is closed: it is not believed']);
+    expect(host.logged).toEqual(['closing an election connection: it is not believed']);
     expect(ElectionHost.describeEffects(host.connections.send(1n, bytes('vote')))).toEqual(['call 1']);
   });
 
@@ -134,7 +134,7 @@ describe('an accepting server', () => {
     expect(acceptFrom(1n).host.data(bytes('x'))).toEqual(['x', 'close']);
     const { host } = acceptFrom(1n);
     expect(ElectionHost.describeEffects(host.connections.tick(100))).toEqual(['close']);
-    expect(host.logged).toEqual(['an election connection is closed: it took too long']);
+    expect(host.logged).toEqual(['closing an election connection: the connection timed out']);
   });
 
   test('connects back to a peer that disconnects after its initial message if authentication is optional', () => {

@@ -86,7 +86,7 @@ describe('a leader with a stalled disk', () => {
     const leader = createServingLeader().propose('1:1').ack(2, '1:1').ack(3, '1:1');
     expect(takeDisconnects(tickWithPingReplies(leader, SYNC_LIMIT_HALF_TICKS + 1, [2, 3]))).toEqual([]);
     expect(takeDisconnects(tickWithPingReplies(leader, 1, [2, 3]))).toEqual([
-      'END this server’s disk did not take in for 5 ticks what the others have',
+      'END this server’s transaction log has lagged behind the quorum for 5 ticks',
     ]);
   });
 

@@ -91,7 +91,7 @@ describe('a leader that starts an epoch', () => {
       '< 3 FOLLOWERINFO accepted 4',
       'disk: write acceptedEpoch 4',
       'disk: done',
-      'END a voter has promised epoch 4, and cannot follow epoch 1',
+      'END a voting member has already accepted epoch 4 and cannot follow epoch 1',
     ]);
   });
 
@@ -157,7 +157,7 @@ describe('a leader that starts an epoch', () => {
   test('gives up after initLimit without a quorum', () => {
     expect(new LeaderTestDriver().info(4, 0, true).ticks(21).takeLines()).toEqual([
       '< 4 OBSERVERINFO accepted 0',
-      'END no quorum came within 10 ticks',
+      'END no quorum formed within 10 ticks',
     ]);
   });
 
@@ -477,7 +477,7 @@ describe('a leader that was paused for syncLimit and may have been replaced', ()
       'touched',
       '< 2 is gone',
       'ask: sync',
-      'END fewer learners than a quorum are in step',
+      'END too few followers are in sync to form a quorum',
     ]);
   });
 
@@ -525,7 +525,10 @@ describe('an epoch', () => {
   test('ends when no quorum has responded for syncLimit ticks', () => {
     const leader = createServingLeader();
     leader.ticks(10).takeLines();
-    expect(leader.ticks(2).takeLines()).toEqual(['> 2 is let go', 'END fewer learners than a quorum are in step']);
+    expect(leader.ticks(2).takeLines()).toEqual([
+      '> 2 is let go',
+      'END too few followers are in sync to form a quorum',
+    ]);
   });
 
   test('continues while a quorum answers pings', () => {
@@ -540,13 +543,13 @@ describe('an epoch', () => {
     leader.takeLines();
     for (let i = 0; i < 6 && leader.machine.serving; i++)
       leader.receive(4, { kind: 'ping', zxid: 0n, sessions: [] }).ticks(2);
-    expect(leader.takeLines().at(-1)).toBe('END fewer learners than a quorum are in step');
+    expect(leader.takeLines().at(-1)).toBe('END too few followers are in sync to form a quorum');
   });
 
   test('ends before the zxid counter reaches 0xffffffff', () => {
     expect(createServingLeader().propose('1:4294967295').takeLines()).toEqual([
       'ask: 1:4294967295',
-      'END the counter of zxids has reached its end: a new epoch is needed',
+      'END zxid lower 32 bits have rolled over, forcing re-election',
     ]);
   });
 });

@@ -51,7 +51,7 @@ describe('a learner that joins an epoch', () => {
     ).toEqual([
       '> FOLLOWERINFO accepted 4',
       '< LEADERINFO epoch 3',
-      'END the leader offers epoch 3, and epoch 4 was promised',
+      'END the leader’s epoch, 3, is less than the accepted epoch, 4',
     ]);
   });
 
@@ -227,7 +227,7 @@ describe('a learner that joins an epoch', () => {
   test('leaves a silent leader after initLimit', () => {
     expect(new LearnerTestDriver().ticks(21).takeLines()).toEqual([
       '> FOLLOWERINFO accepted 0',
-      'END nothing was heard of the leader for 10 ticks',
+      'END no message from the leader for 10 ticks',
     ]);
   });
 
@@ -235,7 +235,7 @@ describe('a learner that joins an epoch', () => {
     expect(new LearnerTestDriver().receive(leaderMessageBuilders.proposal('1:1')).takeLines()).toEqual([
       '> FOLLOWERINFO accepted 0',
       '< PROPOSAL 1:1',
-      'END proposal before the leader said where to begin',
+      'END received proposal before DIFF, TRUNC or SNAP',
     ]);
     expect(
       new LearnerTestDriver()
@@ -244,7 +244,7 @@ describe('a learner that joins an epoch', () => {
         .receive(leaderMessageBuilders.diff('0:0'), leaderMessageBuilders.newLeader(2))
         .takeLines()
         .slice(-1),
-    ).toEqual(['END NEWLEADER of epoch 2 is not awaited']);
+    ).toEqual(['END unexpected NEWLEADER for epoch 2']);
     expect(
       new LearnerTestDriver()
         .receive(leaderMessageBuilders.leaderInfo(1))
@@ -252,7 +252,7 @@ describe('a learner that joins an epoch', () => {
         .receive(leaderMessageBuilders.diff('0:0'), leaderMessageBuilders.upToDate())
         .takeLines()
         .slice(-1),
-    ).toEqual(['END UPTODATE is not awaited']);
+    ).toEqual(['END unexpected UPTODATE']);
   });
 });
 
@@ -313,7 +313,7 @@ describe('a learner that receives transactions', () => {
   test('leaves on a gap in the proposals or commits', () => {
     expect(createServingLearner().receive(leaderMessageBuilders.proposal('1:2')).takeLines()).toEqual([
       '< PROPOSAL 1:2',
-      'END the leader proposes 1:2 after 0:0: something is missing between them',
+      'END the leader proposed 1:2 after 0:0, so transactions are missing',
     ]);
     expect(
       createServingLearner()
@@ -324,7 +324,7 @@ describe('a learner that receives transactions', () => {
         )
         .takeLines()
         .slice(-1),
-    ).toEqual(['END the leader commits 1:2, which is not the next one']);
+    ).toEqual(['END the leader committed 1:2, which is not the next pending transaction']);
   });
 
   test('answers a ping with the sessions that were touched', () => {
@@ -380,7 +380,7 @@ describe('a learner that receives transactions', () => {
   });
 
   test('leaves a silent leader after syncLimit', () => {
-    expect(createServingLearner().ticks(11).takeLines()).toEqual(['END nothing was heard of the leader for 5 ticks']);
+    expect(createServingLearner().ticks(11).takeLines()).toEqual(['END no message from the leader for 5 ticks']);
   });
 
   test('leaves when its own disk stalls, but not when the disk is only slow', () => {
@@ -392,7 +392,9 @@ describe('a learner that receives transactions', () => {
     for (let i = 0; i < 11; i++) learner.receive(leaderMessageBuilders.ping('1:2')).ticks(1);
     expect(learner.machine.serving).toBe(true);
     learner.receive(leaderMessageBuilders.ping('1:2')).ticks(1);
-    expect(learner.takeLines().at(-1)).toBe('END this server’s disk did not take in for 5 ticks what the leader has');
+    expect(learner.takeLines().at(-1)).toBe(
+      'END this server’s transaction log has lagged behind the leader for 5 ticks',
+    );
     const slow = createServingLearner();
     for (let i = 1; i <= 8; i++) {
       slow.receive(leaderMessageBuilders.proposal(`1:${i}`));

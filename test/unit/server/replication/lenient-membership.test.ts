@@ -47,8 +47,8 @@ describe('a configuration that the members have agreed on', () => {
   });
 
   test.each([
-    ['a key', [...lines, 'zone.1=1:2'], 'zone.1: does not belong in a membership', [1n, 3n]],
-    ['a role', [...lines.slice(0, 2), 'server.3=c:1:2:witness;h:3'], 'has the role witness', [1n, 3n]],
+    ['a key', [...lines, 'zone.1=1:2'], 'zone.1: not a valid membership key', [1n, 3n]],
+    ['a role', [...lines.slice(0, 2), 'server.3=c:1:2:witness;h:3'], 'invalid role witness', [1n, 3n]],
     ['another form of address', [...lines, 'server.4=quic!d'], 'server.4=quic!d', [1n, 3n]],
   ])(
     'is preserved verbatim with %s that is unknown, and its readable part still yields the voters',
@@ -126,6 +126,8 @@ describe('a server that cannot parse the whole configuration', () => {
     const next = configurations.parse(config) as EnsembleMembership;
     configurations.setLastSeen(next);
     configurations.activate(next, 3n, 1n, null);
-    expect(reported).toEqual([expect.stringMatching(/^warn: this server follows and does not stand for election/)]);
+    expect(reported).toEqual([
+      expect.stringMatching(/^warn: this server cannot parse part of the committed configuration/),
+    ]);
   });
 });

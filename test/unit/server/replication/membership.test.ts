@@ -48,7 +48,7 @@ describe('a server line', () => {
     );
     expect(() => parseServerSpec(1n, 'z:1:2|a:3:4')).toThrow(ConfigError);
     expect(() => parseServerSpec(1n, 'z:1:2:observer|a:3:4:participant', { multiAddress: true })).toThrow(
-      'different roles',
+      'must have the same role',
     );
   });
 
@@ -115,12 +115,12 @@ describe('a membership', () => {
   });
 
   test.each([
-    ['server.x=a:1:2', 'no whole number'],
+    ['server.x=a:1:2', 'not an integer'],
     ['server.1=a:1:2\nversion=zz', 'hexadecimal'],
-    ['server.1=a:1:2:observer', 'nobody to observe'],
+    ['server.1=a:1:2:observer', 'observers without participants'],
     ['server.1=a:1:2\nserver.2=b:1:2:observer', 'standaloneEnabled'],
-    ['server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1', 'in no group'],
-    ['server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2\ngroup.2=2', 'several groups'],
+    ['server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1', 'not in any group'],
+    ['server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2\ngroup.2=2', 'more than one group'],
     ['server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2:9', 'no weight'],
   ])('%j is rejected with "%s"', (text, message) => {
     expect(() => parseMembershipText(text)).toThrow(message);

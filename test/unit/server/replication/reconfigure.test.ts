@@ -47,7 +47,9 @@ describe('a joining server', () => {
     expect(applyJoin(['server.1=a:1:2;10', 'server.2=b:1:2;10'], 'server.3=c:1:2;;11')).toContain(
       'server.3=c:1:2:participant;;0.0.0.0:11',
     );
-    expect(() => applyJoin(['server.1=a:1:2;10', 'server.2=b:1:2;10'], 'server.3=c:1:2')).toThrow('three ports');
+    expect(() => applyJoin(['server.1=a:1:2;10', 'server.2=b:1:2;10'], 'server.3=c:1:2')).toThrow(
+      'quorum, election and client ports',
+    );
   });
 
   test('may keep its own existing addresses', () => {

@@ -17,9 +17,13 @@ test('a member that is unreachable for ten seconds is logged with the reason, on
   expect(lines).toEqual([]);
   unreached.recordFailure(2n, 'zk2:3888: the name is not known', 12_000);
   unreached.recordFailure(2n, 'zk2:3888: the name is not known', 60_000);
-  expect(lines).toEqual(['warn: a member cannot be called for elections 2 zk2:3888: the name is not known 12']);
+  expect(lines).toEqual([
+    'warn: cannot open channel to the election address of a member 2 zk2:3888: the name is not known 12',
+  ]);
   unreached.recordFailure(2n, 'zk2:3888: connection refused', 72_000);
-  expect(lines[1]).toBe('warn: a member cannot be called for elections 2 zk2:3888: connection refused 72');
+  expect(lines[1]).toBe(
+    'warn: cannot open channel to the election address of a member 2 zk2:3888: connection refused 72',
+  );
 });
 
 test('a member is not logged if it was reached in between or was not contacted for a long time', () => {

@@ -124,7 +124,7 @@ describe('invalid transaction bytes', () => {
   test('with an unknown type give an error that names the type', () => {
     const bytes = Buffer.from(encodeTransaction(withBody({ type: 2, path: '/a' }, null)));
     bytes.writeInt32BE(77, 28);
-    expect(() => decodeTransaction(bytes)).toThrow(new WireError('a transaction of type 77, which is not known here'));
+    expect(() => decodeTransaction(bytes)).toThrow(new WireError('unknown transaction type 77'));
   });
 
   test.each([14, -10, -11, 0])('with an operation of type %i inside a multi are rejected', (type) => {
