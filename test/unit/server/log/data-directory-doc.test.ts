@@ -90,26 +90,26 @@ const removeFiles = async (disk: MemoryDisk, ...names: string[]): Promise<Memory
  * Functions that corrupt a data directory. Each key is a fragment of the error message that recovery must then report.
  */
 const corruptions: Readonly<Record<string, Corrupt>> = {
-  'Everything before that byte is sound': async ({ disk, newest }) => {
+  'The data before that byte is intact': async ({ disk, newest }) => {
     await removeFiles(disk, newest);
     const bytes = getMemoryDiskFileBytes(disk, 'log.1').slice();
     bytes[80] = (bytes[80] as number) ^ 1;
     disk.put('log.1', bytes);
     return disk;
   },
-  'an entry cannot be read': async ({ disk, txns, newest }) => {
+  'cannot decode an entry': async ({ disk, txns, newest }) => {
     await removeFiles(disk, newest, 'log.b');
     const unknownTxn = Buffer.from(encodeTransaction({ ...(txns[9] as (typeof txns)[0]), digest: null }));
     unknownTxn.writeInt32BE(99, 28);
     disk.put('log.b', Buffer.concat([encodeLogHeader(), encodeLogEntry(unknownTxn)]));
     return disk;
   },
-  'transactions are missing: after': ({ disk, newest }) => removeFiles(disk, 'log.1', newest),
-  'cannot be used, and without it': ({ disk, newest }) => {
+  'transactions are missing between': ({ disk, newest }) => removeFiles(disk, 'log.1', newest),
+  'is invalid, and the remaining data': ({ disk, newest }) => {
     disk.put(newest, getMemoryDiskFileBytes(disk, newest).slice(0, -1));
     return removeFiles(disk, 'log.b');
   },
-  'was written while the server was at work': async ({ disk, database, step, log, newest }) => {
+  'is a fuzzy snapshot': async ({ disk, database, step, log, newest }) => {
     await removeFiles(disk, newest);
     const source = database.snapshot();
     const late = { ...source, digest: () => ({ zxid: 30n, digestVersion: 2, digest: 1n }) };
@@ -118,17 +118,17 @@ const corruptions: Readonly<Record<string, Corrupt>> = {
     await log.sync();
     return disk;
   },
-  'there are transaction logs': ({ disk, newest }) => removeFiles(disk, 'snapshot.0', newest),
-  'no snapshot can be used': ({ disk, newest }) => {
+  'there are log entries': ({ disk, newest }) => removeFiles(disk, 'snapshot.0', newest),
+  'no valid snapshot found': ({ disk, newest }) => {
     for (const name of ['snapshot.0', newest]) disk.put(name, getMemoryDiskFileBytes(disk, name).slice(0, -3));
     return disk;
   },
-  'is compressed in a way': async ({ disk, newest }) => {
+  'unsupported compression format': async ({ disk, newest }) => {
     disk.put('snapshot.14.zst', getMemoryDiskFileBytes(disk, newest));
     return removeFiles(disk, 'snapshot.0', newest);
   },
-  '... cannot be read': ({ disk }) => ({ ...disk, readTail: () => Promise.reject(new Error('EACCES')) }),
-  'cannot be made ready for use': ({ disk }) => {
+  'cannot read ...': ({ disk }) => ({ ...disk, readTail: () => Promise.reject(new Error('EACCES')) }),
+  'cannot prepare': ({ disk }) => {
     disk.failWith(new Error('EROFS'));
     return disk;
   },
@@ -139,8 +139,8 @@ const corruptions: Readonly<Record<string, Corrupt>> = {
  * fragment of the error message.
  */
 const misplaced: Readonly<Record<string, (disk: MemoryDisk) => readonly [snapshots: MemoryDisk, logs: MemoryDisk]>> = {
-  'lies in dataDir': (disk) => [disk, createMemoryDisk()],
-  'lies in dataLogDir': (disk) => [createMemoryDisk(), disk],
+  'has log files': (disk) => [disk, createMemoryDisk()],
+  'has snapshot files': (disk) => [createMemoryDisk(), disk],
 };
 
 /** Converts a documented message with placeholders to a regular expression. */
@@ -195,7 +195,7 @@ describe('the documented recovery errors', () => {
 
   test.each(Object.entries(misplaced))('match the real message for "%s"', async (key, assignDirectories) => {
     const { disk, newest } = await writeTwoLogsAndSnapshot();
-    const moved = await removeFiles(disk, ...(key === 'lies in dataDir' ? [] : ['log.1', 'log.b', newest]));
+    const moved = await removeFiles(disk, ...(key === 'has log files' ? [] : ['log.1', 'log.b', newest]));
     const message = await getRecoveryError(...assignDirectories(moved));
     const quoted = recoveryErrors.find((row) => row.includes(key)) as string;
     expect(message).toMatch(toPattern(quoted));
