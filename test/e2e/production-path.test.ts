@@ -214,7 +214,7 @@ describeWithPrerequisites(
         .filter({ hasText: 'is not signed by a trusted CA' })
         .or(page.getByRole('alert').filter({ hasText: 'is not trusted' }));
       await banner.getByRole('button', { name: 'Reopen' }).waitFor();
-      expect(await banner.textContent()).not.toContain('cannot be reached');
+      expect(await banner.textContent()).not.toMatch(/cannot be reached|unreachable/);
       await captureScreenshotVariants(app, page, 'mistake-opened');
       await banner.getByRole('button', { name: 'Edit connection…' }).click();
       await dialog.getByLabel('CA certificate').fill(rootCa.own.certificateFile);

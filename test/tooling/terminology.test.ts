@@ -14,6 +14,7 @@ interface Text {
 /** Places where an avoided word is correct. Each `phrase` is removed from the text of matching files first. */
 const EXCEPTIONS: readonly { files: RegExp; phrase: RegExp; reason: string }[] = [
   { files: /./, phrase: /\bNode(\.js)?\b(?! (does|already|history))/g, reason: 'the JavaScript runtime' },
+  { files: /askpass-listener/, phrase: /node:net/g, reason: 'a module that an embedded script loads' },
   { files: /lenses/, phrase: /\b(Solr|live) nodes?\b|\bNODE\b/g, reason: "Solr's term for its servers" },
   { files: /lenses/, phrase: /"nodes"/g, reason: 'a field of lens files' },
   { files: /console/, phrase: /\bNode (does not exist|already exists)/g, reason: "zkCli's messages" },

@@ -100,7 +100,7 @@ export function createPasswordProviders(
       return null;
     },
     async prompt(name, what) {
-      const answer = answers.get(what) ?? (terminal.isTty ? ((await terminal.askHidden(`${what}: `)) ?? '') : '');
+      const answer = answers.get(what) ?? (terminal.isTty ? ((await terminal.askHidden(`Enter ${what}: `)) ?? '') : '');
       if (answer === '') throw createMissingPasswordsError([{ name, what }]);
       answers.set(what, answer);
       return answer;

@@ -25,15 +25,16 @@ import { createConnectionFailureTracker, type ConnectionFailureTracker } from '.
 const NO_RESPONSE_AFTER_MS = 1_000;
 
 const TLS_FILE_ADVICE = 'check --ca, --cert and --key';
-const ADVICE_BY_FAILURE_CODE: Readonly<Partial<Record<FailureCode, string>>> = {
+/** The failures that retrying cannot fix. The advice is null if the failure's own message already gives it. */
+const ADVICE_BY_FAILURE_CODE: Readonly<Partial<Record<FailureCode, string | null>>> = {
   SpeaksTls: 'use --tls',
   SpeaksPlain: 'omit --tls, --ca, --cert and --key to disable TLS',
   SpeaksHttp: 'use the client port, which is usually 2181',
   CertificateUntrusted: 'use --ca FILE to trust the CA',
   CertificateSelfSigned: 'use --ca FILE to trust the certificate',
-  CertificateName: 'use a host name from the certificate in the connection string',
-  CertificateExpired: 'the server needs a new certificate',
-  CertificateNotYetValid: 'check the clocks',
+  CertificateName: null,
+  CertificateExpired: null,
+  CertificateNotYetValid: null,
   CertificateRefused: 'use --ca FILE to specify the trusted CAs',
   ClientCertificateNeeded: 'use --cert FILE',
   ClientCertificateRefused: 'use --cert FILE to specify another certificate',
@@ -53,7 +54,9 @@ function describePermanentFailure(
 ): string | null {
   if (failure.layer === 'tunnel') return requiresUserAction(failure) ? reason : null;
   const advice = ADVICE_BY_FAILURE_CODE[failure.code];
-  return advice === undefined ? null : `${formatServer(server)}: ${reason}${usesOptions ? ` (${advice})` : ''}`;
+  return advice === undefined
+    ? null
+    : `${formatServer(server)}: ${reason}${usesOptions && advice !== null ? ` (${advice})` : ''}`;
 }
 
 /** Reports why the connection attempts to an ensemble fail, mainly before any of its servers has responded. */

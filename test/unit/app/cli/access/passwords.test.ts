@@ -89,7 +89,7 @@ test('the user is prompted once for both sides, and without a terminal the error
     await getProvider('FROM').prompt('sasl', 'the password of ann'),
     await getProvider('TO').prompt('sasl', 'the password of ann'),
   ]).toStrictEqual(['typed', 'typed']);
-  expect(prompts).toStrictEqual(['the password of ann: ']);
+  expect(prompts).toStrictEqual(['Enter the password of ann: ']);
   await expect(
     createPasswordProviders({}, nonInteractiveTerminal)('TO').prompt('sasl', 'the password of ann'),
   ).rejects.toThrow('the password of ann is required. Set ZOOSCOPE_SASL_PASSWORD, or set ZOOSCOPE_SASL_PASSWORD_FILE');
