@@ -1,8 +1,8 @@
 /** Tests that `severity` agrees with the released field `tone` in the command line's output and input. */
 
-import { expect, onTestFinished, test } from 'vitest';
-import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { runHealthCommand } from '../../../../src/features/health/cli/run-health.ts';
+import { expect, test, vi } from 'vitest';
+import { runCheckCommand } from '../../../../src/features/health/cli/check.ts';
+import { runHealthCheck } from '../../../../src/features/health/core/checkup/health-check.ts';
 import { createHealthFinding } from '../../../../src/features/health/core/rules/violations.ts';
 import { toAlertEnvironmentVariables, toAlertMessage } from '../../../../src/features/health/service/alert-outbox.ts';
 import { toLensReportJson } from '../../../../src/features/lenses/cli/format-lens.ts';
@@ -14,10 +14,10 @@ import {
 import { LENS_READ_BUDGETS, LensReader } from '../../../../src/features/lenses/core/kit/reader.ts';
 import { readLensReport } from '../../../../src/features/lenses/core/read-report.ts';
 import { parseCliArguments } from '../../../../src/hosts/cli/command-line.ts';
-import { startFakeKeeper } from '../../../support/keeper.ts';
-import { createTemporaryDirectory, removeTemporaryDirectory } from '../../../support/process-guard.ts';
 import { createFixtureLensSource } from '../../../support/products/tree-fixture.ts';
 import { CANAL_TREE } from '../../../support/products/trees.ts';
+
+vi.mock('../../../../src/features/health/core/checkup/health-check.ts', { spy: true });
 
 const LEVELS = [
   ['wrong', 'error'],
@@ -63,59 +63,30 @@ test.each(LEVELS)('an alert with the tone %s has the severity %s, also in the en
   });
 });
 
-interface CheckJson {
-  readonly point: string;
-  readonly state: string;
-  readonly severity: string | null;
-  readonly findings: readonly { readonly tone: string; readonly severity: string }[];
-}
-
-async function runCheck(...args: string[]): Promise<{ exitCode: number; checks: CheckJson[] }> {
-  const command = parseCliArguments(['check', ...args, '--json'], '0');
-  if (command.kind !== 'monitoring') throw new TypeError(JSON.stringify(command));
-  const dataDirectory = createTemporaryDirectory();
-  onTestFinished(() => removeTemporaryDirectory(dataDirectory));
-  const decline = () => Promise.resolve(null);
-  let output = '';
-  const exitCode = await runHealthCommand({
-    command,
-    dataDirectory,
-    env: {},
-    terminal: { isTty: false, prompt: decline, askHidden: decline, print: () => undefined },
-    logger: silentLogger,
-    signal: new AbortController().signal,
-    stdout: { write: (text: string) => (output += text) } as unknown as NodeJS.WriteStream,
-    stderr: () => undefined,
-  });
-  return {
-    exitCode,
-    checks: output
-      .trim()
-      .split('\n')
-      .map((line) => JSON.parse(line) as CheckJson),
-  };
-}
-
-test('check prints the severity of each result, and --fail-on sets the lowest severity that fails', async () => {
-  // A server that allows only some four-letter commands causes an info finding.
-  await using keeper = await startFakeKeeper('new', { commands: ['srvr', 'mntr', 'ruok'] });
-  const { checks } = await runCheck(keeper.connectString);
-  const severities = new Map<string, string>(LEVELS);
-  for (const { state, severity, findings } of checks) {
-    expect(severity).toBe(severities.get(state) ?? null);
-    for (const finding of findings) expect(finding.severity).toBe(severities.get(finding.tone));
-  }
-  for (const [remaining, expected] of [
-    ['warning', [0, 1, 1]],
-    ['info', [0, 0, 1]],
-  ] as const) {
-    expect(checks.map(({ severity }) => severity)).toContain(remaining);
-    const skipped = checks.filter(({ severity }) => severity !== remaining).map(({ point }) => point);
-    const results = await Promise.all(
-      ['error', 'warning', 'info'].map((level) =>
-        runCheck(keeper.connectString, '--skip', skipped.join(), '--fail-on', level),
-      ),
-    );
-    expect(results.map(({ exitCode }) => exitCode)).toEqual(expected);
-  }
-});
+test.each([
+  ['wrong', 'error', { error: 3, warning: 3, info: 3 }],
+  ['risky', 'warning', { error: 0, warning: 1, info: 1 }],
+  ['note', 'info', { error: 0, warning: 0, info: 1 }],
+] as const)(
+  'check prints the tone %s with the severity %s, and --fail-on applies to it',
+  async (tone, severity, codes) => {
+    const points = [
+      { point: 'acl', state: tone, confidence: 'confirmed', findings: [createHealthFinding('test', tone, [], {})] },
+      { point: 'version', state: 'fine', confidence: 'confirmed', findings: [] },
+    ];
+    vi.mocked(runHealthCheck).mockResolvedValue({ points, requests: 0 } as never);
+    for (const [level, exitCode] of Object.entries(codes)) {
+      const command = parseCliArguments(['check', 'zk1', '--fail-on', level], '0');
+      if (command.kind !== 'monitoring') throw new TypeError(JSON.stringify(command));
+      const lines: string[] = [];
+      const stdout = { write: (text: string) => lines.push(...text.trim().split('\n')) };
+      expect(await runCheckCommand({} as never, { options: command.options, json: true, stdout } as never)).toBe(
+        exitCode,
+      );
+      expect(lines.map((line): unknown => JSON.parse(line))).toMatchObject([
+        { state: tone, severity, findings: [{ tone, severity }] },
+        { state: 'fine', severity: null },
+      ]);
+    }
+  },
+);
