@@ -110,5 +110,5 @@ export const treeListingCommands: ConsoleCommandGroup = {
   tree: { usage: '[path] [max_depth]', run: tree },
   summary: { usage: '[path] [top]', run: summary },
   child_count: { usage: '[path] [depth]', run: childCount },
-  du: { usage: '[--top count] [--depth levels] [--rate nodes] [path]', run: du },
+  du: { usage: '[--top count] [--depth levels] [--rate znodes] [path]', run: du },
 };

@@ -114,10 +114,10 @@ function childMatches(call: CommandInvocation): Promise<void> {
 }
 
 const findCommand = {
-  usage: `${OPTIONS.map(({ usage }) => usage).join(' ')} [--limit hits] [--rate nodes] [filter...]`,
+  usage: `${OPTIONS.map(({ usage }) => usage).join(' ')} [--limit hits] [--rate znodes] [filter...]`,
   run: find,
 };
-const grepCommand = { usage: '[-i] [--limit hits] [--rate nodes] [path] [content]', older: 'show_matches', run: grep };
+const grepCommand = { usage: '[-i] [--limit hits] [--rate znodes] [path] [content]', older: 'show_matches', run: grep };
 
 export const searchCommands: ConsoleCommandGroup = {
   find: findCommand,
