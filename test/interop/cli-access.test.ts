@@ -143,7 +143,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'CL
     const { connectString } = group;
     expect(await run(['check', connectString])).toMatchObject({
       code: 3,
-      out: expect.stringMatching(/^Wrong\n +login +The servers demand a login/),
+      out: expect.stringMatching(/^Errors\n +login +The servers require authentication/),
     });
     for (const verb of ['locks', 'find'])
       expect(await run([verb, connectString])).toMatchObject({

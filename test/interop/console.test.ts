@@ -317,7 +317,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     ['deleteall ""', 'Invalid path'],
     ['cd /none; create /never', 'Node does not exist: /none'],
     ['set /a two words', 'Put quotes around'],
-    ["create /a it's", "ends within '"],
+    ["create /a it's", "unclosed '"],
     ['create /a x world:anyone:xyz', 'Invalid ACL'],
     ['ls / | wc', 'does not support "|"'],
     ['gte /a', 'Similar commands: get'],

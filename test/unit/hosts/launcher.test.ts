@@ -121,12 +121,12 @@ test('the launcher explains a package that has neither build nor sources', () =>
   rmSync(join(root, 'src'), { recursive: true });
   const { status, stderr } = run();
   expect(status).toBe(1);
-  expect(stderr).toMatch(/^zooscope: .*without the built app.*--ignore-scripts.*\n$/);
+  expect(stderr).toMatch(/^zooscope: .*does not contain the built app.*--ignore-scripts.*\n$/);
 });
 
 test('the launcher rejects an old Node version with one line', () => {
   const script = `Object.defineProperty(process.versions, 'node', { value: '20.18.3' }); await import(${JSON.stringify(join(root, 'bin', 'zooscope.js'))})`;
   const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
   expect(status).toBe(1);
-  expect(stderr).toBe('zooscope: this needs Node 20.19 or newer; this is 20.18.3\n');
+  expect(stderr).toBe('zooscope: Node 20.19 or later is required, but this is Node 20.18.3. Upgrade Node\n');
 });
