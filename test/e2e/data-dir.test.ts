@@ -73,10 +73,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     await getTreeRow(page, '/catalogue').getByText('now deleted').waitFor();
     await navigateToNode(page, '/catalogue/7');
     await waitForEditorText(page, '/catalogue/7', '"price": 11');
-    await page
-      .getByRole('region', { name: 'Point in time' })
-      .getByText('Change to this znode', { exact: true })
-      .click();
+    await page.getByRole('region', { name: 'Point in time' }).getByText('Znode change', { exact: true }).click();
     await retryUntilPasses(async () => {
       await clickButton(page, 'Step back');
       await waitForEditorText(page, '/catalogue/7', '"price": 12', 1_000);

@@ -6,7 +6,7 @@ import { encodeUtf8 } from '../../base/utf8.ts';
 import { OPEN_ACL, parseAcl, type Acl } from '../../model/acl.ts';
 import { MAX_TTL_MS } from '../../model/create-mode.ts';
 import type { Stat } from '../../model/stat.ts';
-import { describeInvalidPath } from '../../model/znode-path.ts';
+import { getInvalidPathText } from '../../model/znode-path.ts';
 import { parseHexId } from '../../model/zxid.ts';
 import type { Base64Codec } from '../ports.ts';
 import { NODE_KINDS, type NodeKind, type NodeRecord } from '../record.ts';
@@ -52,7 +52,7 @@ export function parseExportHeader(fields: Fields): ExportHeader {
     rejectLine(exportFileMessages.newerVersion({ version, supported: EXPORT_FORMAT_VERSION }));
   if (version < 1) rejectLine(exportFileMessages.invalidVersion({ version }));
   const root = text(fields['root'], 'root');
-  const problem = describeInvalidPath(root);
+  const problem = getInvalidPathText(root);
   if (problem !== null) rejectLine(prefixMessage('root', problem));
   const options = fields['options'];
   if (typeof options !== 'object' || options === null) rejectLine(exportFileMessages.missingField({ name: 'options' }));
@@ -74,7 +74,7 @@ export function parseExportHeader(fields: Fields): ExportHeader {
 
 export function parseExportNode(fields: Fields, base64: Base64Codec): NodeRecord {
   const path = text(fields['path'], 'path');
-  const problem = path === '' ? null : describeInvalidPath(`/${path}`);
+  const problem = path === '' ? null : getInvalidPathText(`/${path}`);
   if (problem !== null) rejectLine(prefixMessage('path', problem));
   const kind = fields['kind'] === undefined ? 'persistent' : fields['kind'];
   if (!NODE_KINDS.includes(kind as NodeKind))

@@ -56,7 +56,7 @@ export const dataDirMessages = {
     steps: {
       change: 'Transaction',
       minute: 'Minute',
-      node: 'Change to this znode',
+      node: 'Znode change',
     },
     noStep: 'There are no more transactions in this direction.',
     noNode: 'Open a znode to step through its changes.',
@@ -157,7 +157,7 @@ export const dataDirMessages = {
     subtree: 'Restore subtree…',
     change: 'Undo this change…',
     nodeText: 'Restores the data and the ACL.',
-    sessionSince: 'Undo session’s changes from here on…',
+    sessionSince: 'Undo this and later changes by this session…',
     session: 'Undo all changes by this session…',
     sessionText:
       'Only the znodes that the session changed are restored. Later writes to these znodes by other clients are overwritten.',

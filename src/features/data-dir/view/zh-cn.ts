@@ -44,7 +44,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     steps: {
       change: '事务',
       minute: '分钟',
-      node: '当前节点的变更',
+      node: '节点变更',
     },
     noStep: '该方向上没有更多事务。',
     noNode: '请先打开一个节点，再逐步查看节点的变更。',
@@ -145,7 +145,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     subtree: '恢复子树…',
     change: '撤销此变更…',
     nodeText: '恢复节点的数据和 ACL。',
-    sessionSince: '撤销该会话自此之后的变更…',
+    sessionSince: '撤销此变更及该会话的后续变更…',
     session: '撤销此会话的全部变更…',
     sessionText: '仅恢复该会话改动过的节点。其他客户端此后对这些节点的写入会被覆盖。',
     within: '恢复范围仅限于 {path} 及其子树。',
