@@ -18,6 +18,7 @@ const EXCEPTIONS: readonly { files: RegExp; phrase: RegExp; reason: string }[] =
   { files: /lenses/, phrase: /\b(Solr|live) nodes?\b|\bNODE\b/g, reason: "Solr's term for its servers" },
   { files: /lenses/, phrase: /"nodes"/g, reason: 'a field of lens files' },
   { files: /console/, phrase: /\bNode (does not exist|already exists)/g, reason: "zkCli's messages" },
+  { files: /cli\/du\.md/, phrase: /&quot;nodes&quot;/g, reason: 'a value of du --by' },
   { files: /charsets/, phrase: /你/g, reason: 'a table of frequent Chinese characters' },
 ];
 

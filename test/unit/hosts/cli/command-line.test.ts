@@ -83,7 +83,7 @@ describe('a usage error', () => {
     [['serve', '--host', ''], /host name or an IP address/],
     [['serve', '--connect', ''], /at least one server/],
     [['serve', '--connect', 'a:99999'], /99999/],
-    [['serve', '--connect', 'a:1/x//y'], /not a path/],
+    [['serve', '--connect', 'a:1/x//y'], /invalid chroot/],
   ])('exits with code 2 and prints one line for %j', (argv, message) => {
     const result = parse(...argv);
     expect(result).toMatchObject({ kind: 'end', exitCode: 2, out: '', err: expect.stringMatching(message) });

@@ -2,7 +2,7 @@
 
 import { expect, test, vi } from 'vitest';
 import { runCheckCommand } from '../../../../src/features/health/cli/check.ts';
-import { runHealthCheck } from '../../../../src/features/health/core/checkup/health-check.ts';
+import { runHealthCheck } from '../../../../src/features/health/service/run-health-check.ts';
 import { createHealthFinding } from '../../../../src/features/health/core/rules/violations.ts';
 import { toAlertEnvironmentVariables, toAlertMessage } from '../../../../src/features/health/service/alert-outbox.ts';
 import { toLensReportJson } from '../../../../src/features/lenses/cli/format-lens.ts';
@@ -17,7 +17,7 @@ import { parseCliArguments } from '../../../../src/hosts/cli/command-line.ts';
 import { createFixtureLensSource } from '../../../support/products/tree-fixture.ts';
 import { CANAL_TREE } from '../../../support/products/trees.ts';
 
-vi.mock('../../../../src/features/health/core/checkup/health-check.ts', { spy: true });
+vi.mock('../../../../src/features/health/service/run-health-check.ts', { spy: true });
 
 const LEVELS = [
   ['wrong', 'error'],
@@ -52,7 +52,13 @@ test.each([{}, { tone: 'wrong', severity: 'info' }, { severity: 'risky' }])(
 );
 
 test.each(LEVELS)('an alert with the tone %s has the severity %s, also in the environment', (tone, severity) => {
-  const alarm = { ...createHealthFinding('test', tone, [], {}), key: 'test', rule: 'test', sinceMs: 0 };
+  const alarm = {
+    ...createHealthFinding('test', tone, [], {}),
+    key: 'test',
+    rule: 'test',
+    sinceMs: 0,
+    silentUntilMs: null,
+  };
   const message = toAlertMessage('orders', { state: 'firing', atMs: 0, alarm });
   expect(message).toMatchObject({ tone, severity });
   expect(toAlertEnvironmentVariables(message)).toMatchObject({
