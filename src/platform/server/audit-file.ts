@@ -78,7 +78,7 @@ export function openAuditFile({ directory, logger, fileBytesMax = MAX_FILE_BYTES
       hasLoggedFailure = false;
     } catch (error) {
       if (!hasLoggedFailure)
-        logger.log('error', 'cannot write to the audit log, so audit entries are being lost', {
+        logger.log('error', 'cannot write the audit log, so entries are lost', {
           path,
           reason: String(error),
         });

@@ -59,7 +59,7 @@ describe('the audit file', () => {
       file.write('more', false);
       await nextTurn();
     }
-    expect(warnings).toEqual(['cannot write to the audit log, so audit entries are being lost']);
+    expect(warnings).toEqual(['cannot write the audit log, so entries are lost']);
     mkdirSync(directory);
     file.write('again', false);
     file.close();

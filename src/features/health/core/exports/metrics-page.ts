@@ -35,9 +35,7 @@ export function formatHealthMetricsPage(
   const checked = rules.paths.filter(({ text }) => current.has(text));
   const serves = status.servers.some(({ reach }) => reach === 'up');
   return [
-    formatGauge('reading_timestamp_seconds', 'Time of the most recent poll, in seconds since the Unix epoch.', [
-      [{}, sample.atMs / MS_PER_SECOND],
-    ]),
+    formatGauge('reading_timestamp_seconds', 'Unix time of the last poll.', [[{}, sample.atMs / MS_PER_SECOND]]),
     formatGauge(
       'up',
       'Whether the server is serving clients.',
@@ -51,28 +49,20 @@ export function formatHealthMetricsPage(
     formatGauge('has_leader', 'Whether the ensemble has a leader and accepts writes.', [
       [{}, sample.leader === null ? 0 : serves ? 1 : NaN],
     ]),
-    formatGauge('epoch', 'Current epoch, which increases with each new leader.', [[{}, sample.epoch ?? NaN]]),
+    formatGauge('epoch', 'Current leader epoch.', [[{}, sample.epoch ?? NaN]]),
     formatGauge(
       'lag_transactions',
       'Number of transactions that the ensemble had at the previous poll and the server does not have yet.',
       perServer('lag'),
     ),
-    formatGauge(
-      'latency_seconds',
-      'Average request latency between the last two polls.',
-      perServer('latency', MS_PER_SECOND),
-    ),
+    formatGauge('latency_seconds', 'Average latency since the last poll.', perServer('latency', MS_PER_SECOND)),
     formatGauge('disk_bytes', 'Disk space used by snapshots and transaction logs.', perServer('disk')),
     formatGauge(
       'probe_success',
       'Whether the last probe write produced a watch event.',
       [...probes].map(([server, { kind }]) => [{ server }, kind === 'refused' ? NaN : Number(kind === 'delivered')]),
     ),
-    formatGauge(
-      'probe_seconds',
-      'Time between the probe write and its watch event.',
-      perServer('probe', MS_PER_SECOND),
-    ),
+    formatGauge('probe_seconds', 'Time from the probe write to its event.', perServer('probe', MS_PER_SECOND)),
     formatGauge(
       'busiest_client_requests_per_second',
       'Request rate of the busiest client. Reported only while a server exceeds the threshold of the flood rule.',
