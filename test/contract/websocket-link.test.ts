@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
+import { toEnglish } from '../../src/core/base/keyed-message.ts';
 import { silentLogger } from '../../src/core/base/logger.ts';
 import { MAX_RENDERER_FRAME_BYTES } from '../../src/app/contract/wire-api.ts';
 import { startWebHost, type WebHost } from '../../src/hosts/web/web-host.ts';
@@ -91,7 +92,7 @@ test("closes permanently when the host no longer accepts the page's login", asyn
   accepted = () => Promise.resolve(false);
   sockets[0]?.terminate();
   await vi.waitFor(() => expect(link.state.kind).toBe('closed'), { timeout: 5_000 });
-  expect(link.state.reason).toContain('open the address');
+  expect(toEnglish(link.state.reason ?? '')).toContain('Open the new URL');
   expect(sockets).toHaveLength(1);
 });
 

@@ -145,7 +145,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'SASL between member
       async () => (await servers.server(1).mode()) !== undefined && (await servers.server(2).mode()) !== undefined,
     );
     await pollUntil('it says so itself', () =>
-      /the peer rejected this server’s credentials|the server does not know the password/.test(servers.server(3).log()),
+      /the peer rejected this server’s credentials|the server failed to prove that it knows the password/.test(
+        servers.server(3).log(),
+      ),
     );
     expect(await servers.server(3).mode()).toBeUndefined();
     updateZooCfg(servers.server(3), {

@@ -100,7 +100,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Znodes in a browsed file': formatNumber(MAX_INDEXED_NODES),
   'Browser windows of `zooscope serve`': formatNumber(MAX_BROWSER_CLIENTS),
   'Decoded data of an open znode': formatMebibytes(MAX_DECODED_VALUE_BYTES),
-  'Decoded data per znode in a scan or bulk edit': formatMebibytes(MAX_BULK_DECODED_VALUE_BYTES),
+  'Decoded data per znode in a search or bulk edit': formatMebibytes(MAX_BULK_DECODED_VALUE_BYTES),
   'Total decoded data in a bulk edit': formatMebibytes(MAX_PREVIEW_DECODED_BYTES),
   'Nested encodings': formatNumber(MAX_VALUE_LAYERS),
   'Binary format shown as JSON': `${formatMebibytes(MAX_BINARY_DECODE_BYTES)}, ${MAX_DECODE_DEPTH} levels`,

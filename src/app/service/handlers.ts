@@ -12,7 +12,8 @@ import { createAppHandlers, type StartupConnectionOrFile, type SettingsService }
 import type { UserNotificationService } from './shell/notices.ts';
 import type { createWindowBridge } from './shell/window-bridge.ts';
 import { createClusterHandlers, type ClusterService } from './cluster/cluster-service.ts';
-import { createConnectionHandlers, type ConnectionsService } from './connections/connections-service.ts';
+import { createConnectionHandlers } from './connections/connection-handlers.ts';
+import type { ConnectionsService } from './connections/connections-service.ts';
 import type { CommandHandlersFor, ServiceEventEmitFn } from './context.ts';
 import { createHistoryHandlers } from './history/history-handlers.ts';
 import type { UndoJournal } from './history/journal.ts';

@@ -6,7 +6,7 @@
 import type { Clock } from '../../../src/core/base/clock.ts';
 import { silentLogger } from '../../../src/core/base/logger.ts';
 import type { ZooKeeper } from '../../../src/core/client/api.ts';
-import { ConnectionLostError } from '../../../src/core/model/errors.ts';
+import { ConnectionLostError, ResponseTimeoutError } from '../../../src/core/model/errors.ts';
 import { DEFAULT_ALERT_RULES } from '../../../src/features/health/core/rules/rules.ts';
 import { pollAllServers, createClusterPollState } from '../../../src/app/service/cluster/cluster-poll.ts';
 import { HealthMonitor, type HealthPollResult } from '../../../src/features/health/service/health-monitor.ts';
@@ -77,8 +77,8 @@ export class SimulatedHealthEnsemble {
     this.#atMs = nowMs;
     const { state, counted, outstanding, nodes, figures, answers, counter } = this.at(id);
     if (state === 'down') throw new ConnectionLostError(`zk-${id}: connection refused`, false);
-    if (state === 'timesOut' || state === 'hangs')
-      throw new ConnectionLostError(`zk-${id}: no answer`, state === 'hangs');
+    if (state === 'timesOut') throw new ConnectionLostError(`zk-${id}: connection timed out`, false);
+    if (state === 'hangs') throw new ResponseTimeoutError(`zk-${id}`, 3_000);
     if (this.allowed?.includes(command) === false)
       return `${command} is not executed because it is not in the whitelist.\n`;
     if (state === 'looking') return 'This ZooKeeper instance is not currently serving requests\n';

@@ -9,7 +9,7 @@ import { feedMessages } from '../../../core/messages/feed.ts';
 import { serviceMessages } from '../../../core/messages/service.ts';
 import type { ConnectionState, ConnectionProfile, SessionCloseImpact } from '../../contract/connections.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { CommandHandlersFor, ServiceEventEmitFn } from '../context.ts';
+import type { ServiceEventEmitFn } from '../context.ts';
 import type { PlatformAdapters, ConnectionRoute, RouteSettings } from '../ports.ts';
 import { toAuthInfo, type AuthCredentials } from '../profiles/credentials.ts';
 import type { ConnectionSecretsProvider } from '../profiles/required-secrets.ts';
@@ -378,32 +378,4 @@ function reportSkippedCredentials(connection: ActiveEnsembleConnection, skippedC
       ...toTextFields('detail', feedMessages.secretMissing({ entry })),
     });
   }
-}
-
-/** Creates the `connections.*` handlers that need a ZooKeeper session. Listing and closing are handled elsewhere. */
-export function createConnectionHandlers(
-  connections: ConnectionsService,
-): CommandHandlersFor<
-  | 'connections.open'
-  | 'connections.reopen'
-  | 'connections.makeChroot'
-  | 'connections.ending'
-  | 'connections.addAuth'
-  | 'connections.allowWrites'
-> {
-  return {
-    'connections.allowWrites': ({ connectionId, allowed }) => {
-      const connection = connections.get(connectionId);
-      connection.writePermit.set(allowed);
-      return connection.state();
-    },
-    'connections.open': ({ profileId }) => connections.open(profileId),
-    'connections.reopen': ({ connectionId }) => connections.reopen(connectionId),
-    'connections.makeChroot': ({ connectionId }, { signal }) => connections.createChroot(connectionId, signal),
-    'connections.ending': ({ connectionId }, { signal }) => connections.previewSessionEnd(connectionId, signal),
-    'connections.addAuth': async ({ connectionId, scheme, user, secret }, { signal }) => {
-      await connections.addAuth(connectionId, { scheme, user, secret }, signal);
-      return null;
-    },
-  };
 }

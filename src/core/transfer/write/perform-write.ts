@@ -120,7 +120,7 @@ async function writeIfSameNode(
     const outcome = classifyWriteError(error);
     // The connection was lost during the czxid check. The write itself was never sent, so it is safe to retry.
     return outcome.kind === 'again' && isConnectionFailure(error)
-      ? { kind: 'again', error: new ConnectionLostError(error.message, false) }
+      ? { kind: 'again', error: new ConnectionLostError(error.text, false) }
       : outcome;
   }
   return removes ? remove(endpoint, path, act.version) : change(endpoint, path, act);
