@@ -3,8 +3,8 @@
  * manual-examples.test.ts runs their examples.
  */
 
-import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { locateAppFiles } from '../../src/app/node/app-files.ts';
 import { parseCliArguments } from '../../src/hosts/cli/command-line.ts';
@@ -18,6 +18,7 @@ import {
   MANUAL_PAGES,
   REPOSITORY_ROOT,
   listCodeSpans,
+  listCodeSpansInColumn,
   readMarkdownTokens,
 } from '../support/manual/pages.ts';
 
@@ -107,6 +108,21 @@ test('the names of buttons and menu items that open a dialog match the UI', () =
   ).filter(({ text }) => /\w…$/.test(text));
   expect(mentionedLabels.length).toBeGreaterThan(20);
   expect(mentionedLabels.filter(({ text }) => !texts.includes(text))).toEqual([]);
+});
+
+test("the troubleshooting page quotes messages that are in Zooscope's source", () => {
+  const source = readdirSync(join(REPOSITORY_ROOT, 'src'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.ts'))
+    .map((file) => readFileSync(join(REPOSITORY_ROOT, 'src', file), 'utf8'))
+    .join('\n');
+  const messages = listCodeSpansInColumn('docs/troubleshooting.md', 'message');
+  expect(messages.length).toBeGreaterThan(20);
+  expect(messages.filter((message) => !source.includes(message))).toEqual([]);
+});
+
+test('every screenshot is used by a page', () => {
+  const linked = MANUAL_PAGES.flatMap(listLinks).map(({ file }) => basename(file));
+  expect(readdirSync(join(REPOSITORY_ROOT, 'docs/images')).filter((name) => !linked.includes(name))).toEqual([]);
 });
 
 test('the install instructions use the tarball name of the current version', () => {
