@@ -19,6 +19,7 @@ const EXCEPTIONS: readonly { files: RegExp; phrase: RegExp; reason: string }[] =
   { files: /lenses/, phrase: /"nodes"/g, reason: 'a field of lens files' },
   { files: /console/, phrase: /\bNode (does not exist|already exists)/g, reason: "zkCli's messages" },
   { files: /cli\/du\.md/, phrase: /&quot;nodes&quot;/g, reason: 'a value of du --by' },
+  { files: /connection-commands/, phrase: /ephemeral nodes dump/g, reason: "Apache's output of dump" },
   { files: /charsets/, phrase: /你/g, reason: 'a table of frequent Chinese characters' },
 ];
 

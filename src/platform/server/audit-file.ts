@@ -58,10 +58,7 @@ export function openAuditFile({ directory, logger, fileBytesMax = MAX_FILE_BYTES
       isRotationBlocked = false;
     } catch (error) {
       if (!isRotationBlocked)
-        logger.log('warn', 'cannot rotate the audit log, so the file will keep growing', {
-          path,
-          reason: String(error),
-        });
+        logger.log('warn', 'cannot rotate the audit log, so it keeps growing', { path, reason: String(error) });
       isRotationBlocked = true;
     }
     return reopen();
@@ -78,10 +75,7 @@ export function openAuditFile({ directory, logger, fileBytesMax = MAX_FILE_BYTES
       hasLoggedFailure = false;
     } catch (error) {
       if (!hasLoggedFailure)
-        logger.log('error', 'cannot write the audit log, so entries are lost', {
-          path,
-          reason: String(error),
-        });
+        logger.log('error', 'cannot write the audit log, so entries are lost', { path, reason: String(error) });
       hasLoggedFailure = true;
     }
   };

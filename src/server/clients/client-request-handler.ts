@@ -197,9 +197,7 @@ export class ClientRequestHandler {
   #rejectUnauthenticated(connection: ClientConnection, xid: number): boolean {
     const { guards, logger } = this.#deps;
     if (guards.isAuthenticated(connection.identities)) return false;
-    logger.log('warn', 'client authentication is required; closing connection', {
-      remote: connection.remoteAddress,
-    });
+    logger.log('warn', 'closing an unauthenticated client connection', { remote: connection.remoteAddress });
     this.#send(connection, encodeReplyFrame(xid, 0n, ErrorCode.SessionClosedRequireSaslAuth));
     connection.end();
     return true;

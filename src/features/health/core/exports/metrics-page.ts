@@ -55,7 +55,7 @@ export function formatHealthMetricsPage(
       'Number of transactions that the ensemble had at the previous poll and the server does not have yet.',
       perServer('lag'),
     ),
-    formatGauge('latency_seconds', 'Average latency since the last poll.', perServer('latency', MS_PER_SECOND)),
+    formatGauge('latency_seconds', 'Average latency between polls.', perServer('latency', MS_PER_SECOND)),
     formatGauge('disk_bytes', 'Disk space used by snapshots and transaction logs.', perServer('disk')),
     formatGauge(
       'probe_success',
