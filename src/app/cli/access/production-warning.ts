@@ -56,5 +56,5 @@ export async function checkIfEnsembleIsProduction(
 
 function describeMatch(target: string, { name, readOnly }: ConnectionProfile): string {
   const saved = `the ${readOnly ? 'read-only ' : ''}production connection '${name}'`;
-  return `${target} uses the servers of ${saved}. Use --connection '${name}' to apply its safeguards`;
+  return `${target} uses the servers of ${saved}. Use --connection '${name}' to apply that connection's safeguards`;
 }

@@ -40,7 +40,8 @@ export interface NodeWriteRefusal {
 
 const UNKNOWN_ACL: NodeWriteRefusal = {
   reason: 'aclMasked',
-  message: 'the source ACL is unknown, and this session has no identity to put in a new ACL. Add credentials and retry',
+  message:
+    'the source ACL is unknown, and this session has no authenticated identity to use in a new ACL. Add credentials and retry',
 };
 
 const NEEDS_LOGIN: NodeWriteRefusal = {

@@ -29,7 +29,7 @@ const UNKNOWN_PARENT_ACL: NodeWriteRefusal = {
 const DISJOINT_ACLS: NodeWriteRefusal = {
   reason: 'parentAclDisjoint',
   message:
-    "the znode is needed only as an ancestor, and its ACL has no permissions in common with its parent's ACL. Select the znode explicitly",
+    'cannot create this ancestor of the selected znodes, because its source ACL and the ACL of the target parent have no permissions in common. Select this znode explicitly',
 };
 
 /** During a depth-first tree walk, tracks the ACLs of the current znode's ancestors. All paths are absolute. */

@@ -117,7 +117,7 @@ export function addDataDirCommands(program: Command, onParsed: (command: DataDir
     .addHelpText(
       'after',
       formatHelpFooter(
-        '0 a server can start, or the repaired copy was written,\n1 a server cannot start or would miss data',
+        '0 a server can start, or the repaired copy was written,\n1 a server cannot start or would start with missing data',
       ),
     )
     .action((path: string, { repairTo, juteMaxbuffer, json = false }: InspectOptions) =>

@@ -70,7 +70,7 @@ export function formatRestoreHint(
 ): string {
   const args = `${quoteFileArgument(files)} ${quoteZnodePath(path)} HOST:PORT ${quoteZnodePath(path)} --undo-session ${formatHexId(session)} --at ${formatHexId(firstZxid - 1n)}`;
   const restore = `
-To restore the first deletion in the table, preview it with this command, then run the command without --dry-run:
+To restore the znodes of the first deletion in the table, run this command as a preview, then again without --dry-run:
   zooscope copy ${args} --policy skip --dry-run
 `;
   if (!mayOverwrite) return restore;

@@ -81,7 +81,7 @@ export const DATA_DIR_PROBLEM_MESSAGES = {
   misnamed: { code: 'fileName', text: 'The name of {file} does not match the zxid of its first transaction' },
   shadowed: {
     code: 'fileName',
-    text: 'A server needs {file} but skips it, because the name of a later log implies that the snapshot already contains its transactions',
+    text: 'A server needs {file} but would skip it. The name of a later log wrongly implies that the snapshot already contains the transactions in this file',
   },
   conflictRead: {
     code: 'strayLog',
@@ -105,7 +105,7 @@ export type DataDirProblemReason = keyof typeof DATA_DIR_PROBLEM_MESSAGES;
 /** The messages that explain why a file in a data directory was skipped. */
 export const SKIPPED_FILE_MESSAGES = {
   conflict:
-    'Skipped {name}, which has different transactions from {other} at the same zxids and is a worse match for the other files. The file may be from another ensemble. To read it, open it separately',
+    'Skipped {name}, because it has different transactions from {other} at the same zxids, and {other} matches the remaining files better. The skipped file may be from another ensemble. To read it, open it separately',
   duplicate: 'Skipped {name}, because {other} contains the same transactions',
   extraSnapshot:
     'Skipped {name}, because a server would not load this snapshot from this folder. To read the snapshot, open it separately',

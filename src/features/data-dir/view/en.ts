@@ -40,7 +40,7 @@ export const dataDirMessages = {
   since: {
     gone: 'now deleted',
     changed: 'now modified',
-    text: 'Status of this znode on the live ensemble that you restore to',
+    text: 'Current status of this znode on the target ensemble',
   },
   time: {
     label: 'Point in time',
@@ -58,7 +58,7 @@ export const dataDirMessages = {
       minute: 'Minute',
       node: 'Znode change',
     },
-    noStep: 'There are no more transactions in this direction.',
+    noStep: 'You have reached the start or the end of the transaction logs.',
     noNode: 'Open a znode to step through its changes.',
     failed: 'Could not load the tree at this point in time',
     zoomIn: 'Zoom in',
@@ -161,7 +161,7 @@ export const dataDirMessages = {
     session: 'Undo all changes by this session…',
     sessionText:
       'Only the znodes that the session changed are restored. Later writes to these znodes by other clients are overwritten.',
-    within: 'The restore is limited to {path} and its descendants.',
+    within: 'Only {path} and its descendants are restored.',
     didMoreText:
       'The session also made other changes. Restoring the deleted znodes skips any that were recreated. Undoing all of the session’s changes also overwrites later writes by other clients.',
     deletionText:

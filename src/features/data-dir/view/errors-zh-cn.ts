@@ -27,6 +27,6 @@ export const dataDirTranslations: BackendTranslations<typeof dataDirErrors> = {
     noZnode: '在 zxid {zxid} 时，节点 {path} 不存在',
     outsideChroot: '{path} 不在目标连接的 chroot（{chroot}）之内，请使用不带 chroot 的连接',
     tooManyZnodes:
-      '该会话改动的节点超过 {limit} 个，超出了界面中恢复操作的上限。请改用不限数量的 zooscope copy --undo-session',
+      '该会话修改的节点超过 {limit} 个，超出了界面中恢复操作的上限。请改用不限数量的 zooscope copy --undo-session',
   },
 };

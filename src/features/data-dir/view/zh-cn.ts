@@ -46,7 +46,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
       minute: '分钟',
       node: '节点变更',
     },
-    noStep: '该方向上没有更多事务。',
+    noStep: '已到达事务日志的开头或末尾。',
     noNode: '请先打开一个节点，再逐步查看节点的变更。',
     failed: '无法加载该时间点的节点树',
     zoomIn: '放大',
@@ -115,9 +115,9 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     about: '按时间倒序排列，时间以 Leader 的时钟为准。',
     none: '事务日志中没有符合条件的变更',
     multi: 'multi（{n} 个操作）',
-    since: '起始',
+    since: '开始时间',
     sinceExample: '2026-01-31 14:05',
-    until: '截止',
+    until: '结束时间',
     search: '搜索',
     badPath: '请输入路径，例如 /app/config',
     badSession: '请输入会话 ID，例如 0x1000a1f3c5e0003',
@@ -147,8 +147,8 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     nodeText: '恢复节点的数据和 ACL。',
     sessionSince: '撤销此变更及该会话的后续变更…',
     session: '撤销此会话的全部变更…',
-    sessionText: '仅恢复该会话改动过的节点。其他客户端此后对这些节点的写入会被覆盖。',
-    within: '恢复范围仅限于 {path} 及其子树。',
+    sessionText: '仅恢复该会话修改过的节点。其他客户端此后对这些节点的写入会被覆盖。',
+    within: '恢复范围仅限于 {path} 及其后代节点。',
     didMoreText:
       '该会话还有其他变更。恢复被删除的节点时，会跳过已重新创建的节点；撤销该会话的全部变更时，还会覆盖其他客户端此后的写入。',
     deletionText: '仅恢复本次删除的节点，不撤销该会话的其他变更。已重新创建的节点会被跳过。',
@@ -156,7 +156,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
   health: {
     title: '文件完整性',
     starts: '服务器可以使用这些文件启动',
-    fails: '服务器无法使用这些文件启动，或启动后会丢失数据',
+    fails: '服务器无法使用这些文件启动，或启动后会缺少数据',
     unknown: '服务器的文件可能不完整',
     assumption: '此结论假定 ZooKeeper 的版本和配置与写入这些文件时相同，未检查文件权限和其他配置。',
     check: '校验文件（{size}）',
@@ -182,7 +182,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
       logDamaged: '事务日志 {file} 已损坏',
       logUnknownEntry:
         '{file} 中有一条记录校验和正确，但 Zooscope 无法解码。如果该文件由更新的 ZooKeeper 版本或衍生版本写入，请使用相应的版本启动',
-      notALog: '{file} 的文件名是事务日志，但内容是压缩文件或快照，服务器无法读取',
+      notALog: '{file} 的文件名符合事务日志的命名格式，但实际是压缩文件或快照，服务器无法读取',
       logEmpty: '{file} 没有文件头，也没有事务。请将该文件移出 version-2',
       lastLogEmpty:
         '{file} 没有文件头，也没有事务，常见于磁盘写满之后。较新的 ZooKeeper 版本会自动删除此类文件；较旧的版本需要先将文件移出 version-2 才能启动',
@@ -212,7 +212,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
       misplaced: '{file} 的存放位置有误：事务日志应放在 dataLogDir，快照应放在 dataDir。请移动文件或修改 zoo.cfg',
       notRead: '服务器需要 {file}，但无法识别该文件名。请重命名该文件',
       originalNameNeeded:
-        '服务器不会加载名为 {file} 的快照，请恢复原来的文件名。文件名中的 zxid 决定了日志重放的起点，猜错可能导致数据丢失',
+        '服务器不会加载名为 {file} 的快照，请恢复原来的文件名。文件名中的 zxid 决定了日志重放的起点，zxid 有误可能导致数据丢失，请勿猜测文件名',
       misnamed: '{file} 的文件名与第一个事务的 zxid 不一致',
       shadowed: '服务器需要 {file}，却会跳过该文件：根据后一个日志的文件名，服务器会误认为快照已包含这些事务',
       conflictRead: '服务器会重放 {file}，但该文件与另一个事务日志冲突。启动前请先确认哪个日志属于该服务器',

@@ -115,7 +115,7 @@ function addReadCommands(add: AddCommand): void {
       options: [
         new Option(
           '-o, --output <file>',
-          'write the export to this file, or to standard output if it is -',
+          'write the export to this file (use - for standard output)',
         ).makeOptionMandatory(),
         new Option('--gzip', 'compress with gzip (default if the file name ends with .gz)'),
         new Option(
@@ -124,7 +124,7 @@ function addReadCommands(add: AddCommand): void {
         ).conflicts('gzip'),
         new Option(
           '--format <format>',
-          'write editable path=name=value lines, without binary data, ACLs or create modes',
+          'export in the zkui text format (path=name=value lines), without binary data, ACLs or create modes',
         ).choices(['zkui']),
         new Option('--overwrite-file', 'overwrite the output file if it exists'),
         new Option('--ephemerals', 'include ephemeral znodes'),
@@ -177,7 +177,7 @@ function selectCompression(file: string, gzip: boolean, zstd: boolean): ExportCo
 function addWriteCommands(add: AddCommand): void {
   const policy = new Option(
     '--policy <policy>',
-    'action when a target znode exists and differs: stop, skip, overwrite, or unchanged, which overwrites the znode only if it has not changed since the export (default: stop)',
+    'what to do when a target znode exists and differs: stop, skip, overwrite or unchanged (default: stop). The unchanged policy overwrites only znodes that have not changed since the export',
   ).argParser(parseConflictPolicy);
   const inheritAcl = new Option('--inherit-acl', "give new znodes their parent's ACL instead of the source's ACL");
   const removeExtra = new Option(
@@ -268,7 +268,7 @@ function addDeleteCommand(add: AddCommand): void {
 }
 
 const createDataDirOption = (): Option =>
-  new Option('--data-dir <folder>', 'identify container and TTL znodes from this data directory of a source server');
+  new Option('--data-dir <folder>', "read a source server's data directory to identify container and TTL znodes");
 const createAtToOption = (): Option =>
   new Option('--at-to <moment>', 'read the second data directory as of this zxid or time').argParser(
     parsePointInTimeArgument,

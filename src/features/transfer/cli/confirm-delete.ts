@@ -6,7 +6,7 @@ import type { Terminal } from '../../../app/cli/terminal.ts';
 export async function confirmSubtreeDeletion(terminal: Terminal, connect: string, path: string): Promise<boolean> {
   const name = getZnodeName(path);
   const typedName = await terminal.prompt(
-    `This deletes ${escapeForDisplay(path)} on ${connect} and all its descendants. You cannot undo this.\nType the znode's name (${escapeForDisplay(name)}) to confirm: `,
+    `This deletes ${escapeForDisplay(path)} and all its descendants on ${connect}. You cannot undo this.\nType the znode's name (${escapeForDisplay(name)}) to confirm: `,
   );
   return typedName !== null && matchesTypedConfirmation(typedName, name);
 }

@@ -14,7 +14,8 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
     `the new ACLs lock this session out of ${nodes}: ${paths}. To keep access, authenticate as a user listed in the ACLs.`,
   possibleLockout: (nodes, paths) =>
     `the new ACLs may lock this session out of ${nodes}: ${paths}. Check that the ACLs list one of your identities.`,
-  widensAccess: (nodes, paths) => `the source's ACLs grant wider access to ${nodes} already in the target: ${paths}.`,
+  widensAccess: (nodes, paths) =>
+    `the source's ACLs are more permissive than the current ACLs of ${nodes} in the target: ${paths}.`,
   temporaryAcl: (nodes, paths) =>
     `a temporary ACL may remain on ${nodes}: ${paths}. Run the command again with --resume to set the final ACLs.`,
 };

@@ -22,7 +22,7 @@ export const CONSOLE_HELP_TEXTS_EN = {
     'Prints the data of a znode. A pipe or a file receives the exact bytes.\n  -s        also print the stat\n  -w        set a watch\n  -o        write the data to a file\n  -b        print as Base64\n  -x        print as hexadecimal\n  --decode  decompress and decode the data as text',
   'help.stat': 'Prints the stat of a znode.\n  -w  set a watch, even if the znode does not exist yet',
   'help.cd':
-    'Changes the current path, which relative paths start from. Use ".." for the parent and "-" for the previous path.',
+    'Changes the current path, which is the base for relative paths. Use ".." for the parent and "-" for the previous path.',
   'help.pwd': 'Prints the current path.',
   'help.sync': 'Waits until the connected server has caught up with the leader.',
   'help.getAllChildrenNumber': 'Counts all descendants of a znode in one request.',
@@ -59,7 +59,7 @@ export const CONSOLE_HELP_TEXTS_EN = {
   'help.tree': 'Prints a subtree as a tree, optionally limited to a depth.',
   'help.summary':
     'Lists the children of a znode with their creation time, modification time, owner, size and child count.',
-  'help.child_count': 'Counts the descendants of each child, and prints the counts down to the given depth.',
+  'help.child_count': 'Prints the number of descendants of each child znode, down to the given depth.',
   'help.du': 'Prints the total data size of a subtree.\n  --top  list the largest subtrees',
   'help.json_valid': 'Checks whether the data of a znode is valid JSON.',
   'help.json_cat': 'Pretty-prints the JSON data of a znode.',
@@ -99,7 +99,7 @@ export const CONSOLE_HELP_TEXTS_EN = {
   'help.reconfig':
     "Changes the ensemble's membership.\n  -v  apply only if the configuration has this version\nExample: reconfig -add server.4=HOST:2888:3888;2181 -remove 2",
   'help.who':
-    'Prints the session ID, client address and server for an ephemeral znode or a session (0x…).\n  -R  include all ephemeral descendants',
+    'Shows the owner of an ephemeral znode: the session ID, client address and server. Also accepts a session ID (0x…).\n  -R  include all ephemeral descendants',
   'help.connect': 'Opens a new session with the given hosts, or with the current hosts if none are given.',
   'help.close': 'Closes the session, which removes its ephemeral znodes and watches.',
   'help.reconnect': 'Disconnects and reconnects, keeping the same session.',

@@ -14,20 +14,18 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   zkcliWarningAtLine:
     'Warning: line {line}: {difference} To use zkCli\'s quoting rules, pass --zkcli or start the script with "quoting zkcli". To hide this warning, use "quoting shell".',
   zkcliIgnored:
-    'Warning: "{command}" ignores {count:extra argument}, as zkCli does. Quote a value that contains spaces.',
+    'Warning: "{command}" ignores {count:extra argument}, as zkCli does. Put quotes around a value that contains spaces.',
   badJsonPath:
-    '{keys} is not a valid JSON path. Write db.hosts.0, or \'$.config["retention.ms"]\' in single quotes if a key ' +
-    'contains a dot.',
+    '{keys} is not a valid JSON path. Use a path such as db.hosts.0. If a key contains a dot, use brackets and single quotes, as in \'$.config["retention.ms"]\'.',
   jsonPathNotUnique:
-    '{keys} can match several fields, and this command changes only one. Name the field without * or "..". A key ' +
-    'named * is written ["*"].',
+    '{keys} can match several fields, but this command changes only one. Specify a path without the wildcards * and "..". For a key that is named *, write ["*"].',
   dottedKeyExists:
-    'Warning: {keys} creates nested objects, although the key {key} exists. To change that key, write [{key}] in ' +
+    'Warning: the dots in {keys} create nested objects, although a key named {key} exists. To change that key instead, write [{key}] in ' +
     'the path and put the path in single quotes.',
   encodingGuessed:
     'Warning: the data of {path} is not UTF-8. The encoding appears to be {encoding}, so the new text is written in {encoding}.',
   encodingNotExact:
-    'The data of {path} appears to be {encoding}, but saving it would change bytes that you did not edit. Use "get -o FILE" and "set PATH @FILE" instead.',
+    'The data of {path} appears to be encoded as {encoding}, but saving it would change bytes that you did not edit. Use "get -o FILE" and "set PATH @FILE" instead.',
   fileFailed: '{message}',
   unknownEncoding:
     'The new text for {path} is not UTF-8 or UTF-16, and its encoding cannot be determined. Convert the file to ' +
@@ -36,8 +34,7 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   editingLayers: 'The data was decoded from {layers} and will be saved with the same encoding.',
   lineEndingsChanged: 'The editor changed the line endings of {path}.',
   openUnderProtected:
-    'Warning: {path} gets the default ACL world:anyone:cdrwa, although {parent} is protected. ACLs are not ' +
-    'inherited; pass --acl to restrict it.',
+    'Warning: {path} gets the default ACL world:anyone:cdrwa, although {parent} is protected. ACLs are not inherited. Use --acl to restrict access to the new znode.',
   parentsAcl: 'The new parent znodes get the ACL {acl}.',
   parentsStayOpen:
     'Warning: the ACL of the new parent znodes allows other clients to delete {path}, even though that znode has a more restrictive ACL.',

@@ -55,9 +55,9 @@ export const CONSOLE_TEXTS_EN = {
   badAcl:
     'Invalid ACL "{word}": expected scheme:id:permissions, such as world:anyone:cdrwa or auth::cdrwa. Put quotes around a value that contains spaces.',
   maskedAcl:
-    '"USER:x" is a digest that the server has masked. Writing this entry would lock the user out. Read the ACL with ADMIN permission to get the real digest.',
+    '"USER:x" is a placeholder for a password hash that the server has hidden. Writing this entry would lock the user out. Read the ACL with ADMIN permission to get the real digest.',
   digestIsNoHash:
-    'This digest entry appears to contain a password instead of a hash, so no client will match the entry. To have the hash computed, use username_password:USER:PASSWORD:cdrwa.',
+    'This digest entry appears to contain a password instead of a hash, so no client will match the entry. To let the console compute the hash, use username_password:USER:PASSWORD:cdrwa.',
   locksOut: "This ACL removes your session's ADMIN permission, so you will not be able to change the ACL again.",
   notBase64: 'The data is not valid Base64, which the -b option requires.',
   valueTooLarge: 'The data would exceed the jute.maxbuffer limit of {most:byte}.',
@@ -73,7 +73,7 @@ export const CONSOLE_TEXTS_EN = {
   unreachable: 'Cannot connect to {name}: {reason}',
   loginFailed: 'Authentication failed: {reason}',
   noServer:
-    'No server of {name} accepts the session. Run "srvr --all" to check the servers. If the servers have lost their data, run "connect" to open a new session.',
+    'Cannot connect to any server of {name} with this session. Run "srvr --all" to check the servers. If the servers have lost their data, run "connect" to open a new session.',
   sessionOver:
     'The session has ended ({reason}). Its ephemeral znodes and watches were removed. Run "connect" to open a new session.',
   connected: 'Connected to {server}, session {session}.',
@@ -130,14 +130,14 @@ export const CONSOLE_TEXTS_EN = {
   utf16File:
     '{file} is encoded as UTF-16, which is the default in Windows PowerShell. The bytes are stored unchanged, but most applications expect UTF-8.',
   emptyFile: "{file} is empty, so the znode's data will be empty.",
-  noMatch: 'No znode has matching data.',
+  noMatch: 'No znodes with matching data were found.',
   unopened: 'Could not search {count:encoded value} (corrupt or too large), starting with {path}.',
-  ownerUnknown: 'Skipped {count:znode} with an owner session that no server reports, starting with {path}.',
+  ownerUnknown: 'Skipped {count:znode}, starting with {path}, because the owner session was not found on any server.',
   undoing: 'Undoing "{command}".',
   putBack: 'Restored {nodes:znode}.',
   nothingToUndo:
     'This console has no changes to undo. To undo an earlier change, run "undo --list" and then "undo ID".',
-  notUndoable: '"{command}" cannot be undone. Run "undo" again to undo the previous change.',
+  notUndoable: '"{command}" cannot be undone. Run "undo" again to undo the change before it.',
   undoElsewhere: '"{command}" changed a different ensemble. Connect to that ensemble first.',
   unknownOperation: 'Operation {id} was not found for this ensemble. Run "undo --list" to list the operations.',
   undoConflict:
@@ -162,7 +162,7 @@ export const CONSOLE_TEXTS_EN = {
   oneValueInFile:
     'file:// can only copy the data of a single znode to or from the current ensemble. For a subtree, use json://.',
   wholeExport:
-    'To write an export file, use an ensemble as the source, and give only the file name as the destination.',
+    'To write an export file, the source must be a znode on an ensemble, and the destination must be json://FILE without a znode path.',
   fileExists: '{file} already exists. Use "-f" to overwrite the file.',
   exported: "Exported {nodes:znode} to {file} in Zooscope's export format.",
   noQuota: 'Quota does not exist for {path}',

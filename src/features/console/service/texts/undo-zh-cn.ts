@@ -9,10 +9,10 @@ export const CONSOLE_UNDO_TEXTS_ZH_CN: Record<keyof typeof CONSOLE_UNDO_TEXTS_EN
     '未收到服务器响应，无法确定上述 {nodes} 个节点是否由此命令创建。请先检查，再执行“undo --overwrite {id}”删除。',
   undoUnnamed:
     '未收到服务器响应，无法确定上述 {nodes} 个节点是否由此命令创建，节点序号也未知。请先用“ls”检查，再用“delete”删除。',
-  'cannotUndo.notRecorded': '无法读取 {path}，因此本次修改无法撤销。',
-  'cannotUndo.aclMasked': '当前会话无法读取 {path} 的完整 ACL，因此本次修改无法撤销。',
+  'cannotUndo.notRecorded': '无法读取 {path}，因此本次变更无法撤销。',
+  'cannotUndo.aclMasked': '当前会话无法读取 {path} 的完整 ACL，因此本次变更无法撤销。',
   'cannotUndo.ephemeral': '{path} 是临时节点，删除后无法撤销。',
-  changesTooFast: '{path} 变更过于频繁，未能记录最新状态。撤销将恢复到稍早的状态。',
+  changesTooFast: '{path} 的变更过于频繁，未能记录最新状态。撤销将恢复到稍早的状态。',
   'undoReason.changed': '节点在该操作之后已被修改',
   'undoReason.exists': '该路径上已存在另一个节点',
   'undoReason.vanished': '节点在该操作之后已被删除',

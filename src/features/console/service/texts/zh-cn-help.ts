@@ -40,7 +40,7 @@ export const CONSOLE_HELP_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_HELP
   'help.txn': '通过一个 multi 请求原子执行多个操作。\n示例：txn "check /a 3" "set /a x" "delete /b"',
   'help.check': '检查节点版本，不匹配时报错。',
   'help.undo':
-    '撤销当前控制台的上一次写操作，或指定 ID 的操作。\n  --list [路径]  列出操作及 ID\n  --overwrite    同时覆盖该操作之后发生的修改',
+    '撤销当前控制台的上一次写操作，或指定 ID 的操作。\n  --list [路径]  列出操作及 ID\n  --overwrite    同时覆盖该操作之后发生的变更',
   'help.deleteall':
     '预览后递归删除子树。\n  --name  仅删除名称匹配的子节点，例如 deleteall --name test-* /app\n  -b      无实际作用，仅为兼容 zkCli',
   'help.cp':
@@ -49,7 +49,7 @@ export const CONSOLE_HELP_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_HELP
   'help.mv': '预览后将子树从 src 移动到 dst。\n  -f  覆盖已有节点',
   'help.diff': '比较两棵子树。输出中，-- 表示仅 src 中存在，++ 表示仅 dst 中存在，+- 表示内容不同。',
   'help.find':
-    '按选项或搜索语法在子树中查找节点。只有一个条件参数时，将作为匹配路径的正则表达式。\n示例：find /app name *.json value db-7\n示例：find / lock',
+    '按选项或搜索语法在子树中查找节点。如果只指定一个条件，则将该条件视为匹配路径的正则表达式。\n示例：find /app name *.json value db-7\n示例：find / lock',
   'help.ifind': '与“find”相同，但正则表达式不区分大小写。',
   'help.grep': '查找数据与正则表达式匹配的节点。\n  -i  不区分大小写',
   'help.igrep': '查找数据与正则表达式匹配的节点，不区分大小写，等同于“grep -i”。',
@@ -90,7 +90,7 @@ export const CONSOLE_HELP_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_HELP
   'help.chkzk': '检查集群是否有且只有一个 Leader，以及各服务器的 zxid 和节点数是否与 Leader 接近。',
   'help.config': '输出集群成员配置。\n  -c  仅输出版本和客户端地址\n  -w  设置监听\n  -s  同时输出 Stat',
   'help.reconfig':
-    '变更集群成员。\n  -v  仅当配置版本匹配时执行\n示例：reconfig -add server.4=主机:2888:3888;2181 -remove 2',
+    '修改集群成员配置。\n  -v  仅当配置版本匹配时执行\n示例：reconfig -add server.4=主机:2888:3888;2181 -remove 2',
   'help.who': '输出临时节点或会话（0x…）对应的会话 ID、客户端地址和服务器。\n  -R  包含子树中的所有临时节点',
   'help.connect': '连接指定主机并建立新会话；未指定时使用当前主机。',
   'help.close': '关闭会话，同时删除该会话的临时节点和监听。',

@@ -18,7 +18,7 @@ export const CONSOLE_SAFETY_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_SA
   badJsonPath:
     '{keys} 不是有效的 JSON 路径。请写成 db.hosts.0；如果键中含有点号，请用单引号写成 ' +
     '\'$.config["retention.ms"]\'。',
-  jsonPathNotUnique: '{keys} 可能匹配多个字段，而此命令只修改一个。请不要使用 * 或“..”。名为 * 的键请写成 ["*"]。',
+  jsonPathNotUnique: '{keys} 可能匹配多个字段，而此命令只修改一个。请勿使用通配符 * 或“..”。名为 * 的键请写成 ["*"]。',
   dottedKeyExists:
     '警告：虽然键 {key} 已存在，{keys} 仍会创建嵌套对象。要修改该键，请在路径中写 [{key}]，并给路径加单引号。',
   encodingGuessed: '警告：{path} 的数据不是 UTF-8，疑似 {encoding} 编码，因此新文本将以 {encoding} 写入。',
@@ -29,7 +29,7 @@ export const CONSOLE_SAFETY_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_SA
     '要写入 {path} 的文本不是 UTF-8 或 UTF-16，且无法识别编码。请将文件转换为 UTF-8，或去掉 --encode 以写入原始字节。',
   assumedEncoding: '新文本不是 UTF-8，将按 {encoding} 读取。如果编码有误，请将文件转换为 UTF-8。',
   editingLayers: '数据已按 {layers} 解码，保存时将使用相同的编码。',
-  lineEndingsChanged: '编辑器更改了 {path} 的换行符。',
+  lineEndingsChanged: '编辑器修改了 {path} 的换行符。',
   openUnderProtected:
     '警告：{parent} 受 ACL 保护，但 {path} 使用默认 ACL world:anyone:cdrwa。ACL 不会继承；如需限制访问，请使用 ' +
     '--acl。',
@@ -44,13 +44,13 @@ export const CONSOLE_SAFETY_TEXTS_ZH_CN: Readonly<Record<keyof typeof CONSOLE_SA
   willCreateParents:
     '将创建 {path}。当前会话无法读取 {parent} 的完整 ACL，因此新建的父节点将使用 {acl}，其他用户可能无法访问。',
   createRecovered: '未收到服务器响应，但 {path} 已按请求的数据和 ACL 创建，因此没有重试。',
-  sequentialUnknown: '重复此命令可能会创建重复的节点。请先检查 {path} 的子节点。',
-  'warning.lockout': '新的 ACL 会使当前会话无法访问 {paths}（共 {nodes} 个）。',
-  'warning.possibleLockout': '新的 ACL 可能使当前会话无法访问 {paths}（共 {nodes} 个）。',
-  'warning.widensAccess': '{paths} 的访问权限会扩大（共 {nodes} 个）。',
-  'warning.temporaryAcl': '{paths} 上可能留有临时 ACL（共 {nodes} 个）。再次运行该命令即可替换。',
-  'warning.notUndoable': '当前会话无法完整读取 {paths}（共 {nodes} 个），撤销时无法恢复。',
-  'warning.undoLimit': '任务过大，未能完整记录，撤销时无法删除 {paths}（共 {nodes} 个）。',
+  sequentialUnknown: '再次执行此命令可能会重复创建节点。请先检查 {path} 的子节点。',
+  'warning.lockout': '新的 ACL 会使当前会话无法访问 {paths}（共 {nodes} 个节点）。',
+  'warning.possibleLockout': '新的 ACL 可能使当前会话无法访问 {paths}（共 {nodes} 个节点）。',
+  'warning.widensAccess': '{paths} 的访问权限会扩大（共 {nodes} 个节点）。',
+  'warning.temporaryAcl': '{paths} 上可能留有临时 ACL（共 {nodes} 个节点）。再次运行该命令即可替换。',
+  'warning.notUndoable': '当前会话无法完整读取 {paths}（共 {nodes} 个节点），撤销时无法恢复。',
+  'warning.undoLimit': '任务过大，未能完整记录，撤销时无法删除 {paths}（共 {nodes} 个节点）。',
   deleteNotUndoable: '警告：当前会话无法读取完整的 ACL，撤销时将有 {nodes} 个节点无法恢复，例如 {path}。',
   deleteUnconfirmed: '未收到服务器响应，无法确定 {path} 是否已删除。',
   deleteEphemerals: '警告：撤销时无法恢复 {ephemerals} 个临时节点。',
