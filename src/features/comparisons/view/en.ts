@@ -4,7 +4,7 @@ export const comparisonMessages = {
   subject: 'Comparison type',
   failed: 'The comparison could not be run',
   model: 'Simplified model',
-  ownCode: 'Embedded server’s code',
+  ownCode: 'Real implementation',
   thisEnsemble: 'This ensemble',
   protocols: {
     name: 'Protocols',
@@ -33,7 +33,7 @@ export const comparisonMessages = {
     threePhase:
       'An extra pre-commit phase lets the participants decide without the coordinator. This is safe only if a machine that does not respond has really crashed.',
     paxos:
-      'Any two of the three machines can decide. A later proposer must adopt the value that either of the two has already accepted.',
+      'Any two of the three machines can decide. If one of those two machines has already accepted a value, a later proposer must adopt that value.',
     zab: 'ZAB is ZooKeeper’s protocol. Any two of the three machines can elect the machine with the newest log as the leader. The proposals in that log are committed, and all others are discarded.',
     table:
       'The client that inserts the row holds the lock until the row is deleted. Client B polls four times per second.',

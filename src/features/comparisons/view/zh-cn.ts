@@ -7,7 +7,7 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
   subject: '对比类型',
   failed: '无法运行对比',
   model: '简化模型',
-  ownCode: '内置服务器的实现',
+  ownCode: '真实实现',
   thisEnsemble: '当前集群',
   protocols: {
     name: '协议',
@@ -51,7 +51,7 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
     kept: '仍然可用。',
   },
   outcomes: {
-    disagrees: '写入在{commit} 上已提交，在{abort} 上却已中止，且不一致无法自行恢复。',
+    disagrees: '{commit} 已提交这次写入，{abort} 却已中止，数据将永久不一致。',
     blocks: '{blocked} 无法得知机器 3 的决定，只能等待机器 3 恢复。',
     dropped: '机器 1 和机器 2 无需等待机器 3。这次写入尚未在任何机器上提交，因此被丢弃。',
     kept: '机器 1 和机器 2 无需等待机器 3。这次写入最终在三台机器上都已提交。',
@@ -78,7 +78,7 @@ export const comparisonMessages: TranslationOf<typeof en.comparisonMessages> = {
   fate: '持有者故障类型',
   fates: {
     dies: '持有者崩溃',
-    slow: '持有者执行超过租期',
+    slow: '持有者执行超时',
     paused: '持有者停顿',
   },
   run: '运行',

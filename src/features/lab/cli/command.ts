@@ -30,8 +30,8 @@ WHO is a server ID, leader, follower, observer, a name, or "server of NAME" (the
 connected to). "cut NAME" disconnects a program or client from all servers. Programs get the connection string in
 $ZOOKEEPER_CONNECT. Quote a TEXT or VALUE that contains spaces.
 
-"says" searches the output since the last fault, repair or match. "does not say" searches all output since the last
-fault or repair, or since SUCCESSOR printed the same text.
+"says" searches the output since the previous match, or since a fault was last injected or removed. "does not say"
+searches all output since a fault was last injected or removed, or since SUCCESSOR printed the same text.
 
 Sample script:
   spawn svc python3 -u service.py
@@ -53,7 +53,7 @@ export function addLabCommand(program: Command, onParsed: (command: LabCommand) 
     .addArgument(new Argument('<action>', 'run the script, or only check its syntax').choices(['run', 'check']))
     .argument('<file>', 'the Lab script file')
     .addOption(
-      new Option('--engine <engine>', 'server implementation, which overrides the engine in the script').choices(
+      new Option('--engine <engine>', 'server implementation (overrides the engine set in the script)').choices(
         LOCAL_SERVER_ENGINES,
       ),
     )

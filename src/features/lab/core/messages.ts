@@ -33,7 +33,7 @@ export const labErrors = defineMessages('lab', {
   notProgram: '{name} is not a program',
   notClient:
     '{name} is a program, so the script cannot send requests through it. Use a “client” step to create a client',
-  ownSuccessor: 'the name after “after” must be different from {name}',
+  ownSuccessor: 'the “after” clause must name a client or program other than {name}',
   programInWindow: 'the app cannot start programs. Run this script with “zooscope lab run”',
 
   timedOut: 'timed out after {seconds} s: {cause}',
@@ -62,7 +62,7 @@ export const labErrors = defineMessages('lab', {
   dynamicConfig:
     'the Lab cannot change the members of an ensemble that uses a dynamic configuration or groups. Use reconfig in the console',
   configNotUpdated: 'cannot update the servers’ configuration files: {cause}',
-  tooManyClients: 'the limit of {n} clients and programs is reached. Reuse an existing name',
+  tooManyClients: 'the limit of {n} clients and programs has been reached. Reuse an existing name',
   lockNotHeld: 'the client does not hold the lock {path}',
   notOpen: 'the Lab is not open on this ensemble',
   unavailable: 'the Lab is not available on this host',
@@ -75,9 +75,10 @@ export const labErrors = defineMessages('lab', {
   znodeExists: 'znode {path} exists, with the data “{data}”',
   childCount: 'znode {path} has {n} {n|child|children}',
   notPrinted: '{name} has not printed the text',
-  printedEarlier: '{name} printed the text only before the last fault, repair or match',
+  printedEarlier:
+    '{name} printed the text earlier, but not since the previous match or since a fault was last injected or removed',
   printedTimes: '{name} printed the text {n} {n|time|times}',
-  printedAfterAction: '{name} printed “{text}” {seconds} s after the last fault or repair',
+  printedAfterAction: '{name} printed “{text}” {seconds} s after a fault was last injected or removed',
   printedAfterStart: '{name} printed “{text}” {seconds} s after it started',
   printedAfterSuccessor: '{name} printed “{text}” {seconds} s after {successor} printed “{first}”',
   withLastLine: '{cause} (last output: “{text}”)',

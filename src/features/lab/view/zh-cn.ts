@@ -9,7 +9,7 @@ export const labMessages: TranslationOf<typeof en> = {
   title: '在本地集群上了解 ZooKeeper 的原理',
   notRunning: '实验室未运行',
   intro:
-    '您可以跟随导览学习，也可以手动终止、暂停或隔离服务器，观察每一次投票和提议。打开或关闭实验室都会重启服务器，数据不受影响。',
+    '您可以跟随导览学习，也可以手动强制终止、暂停或隔离服务器，观察每一次投票和提议。打开或关闭实验室都会重启服务器，数据不受影响。',
   samplesRest: '实验室打开期间，示例客户端会停止运行，相应的锁和服务也会消失。',
   learn: '了解原理',
   alone: '故障注入需要多台服务器。请在起始页启动一个本地集群。',
@@ -132,7 +132,7 @@ export const labMessages: TranslationOf<typeof en> = {
       '提议、ACK、提交：Leader 将每个写请求作为提议（Proposal）发给 Follower，各服务器落盘后返回 ACK，收到过半 ACK 后 Leader 提交事务。',
     catchUp: 'DIFF、TRUNC、SNAP：服务器重新加入集群时的三种同步方式，分别是增量同步、截断未提交的提议和全量快照同步。',
     sync: 'sync：等待客户端所连的服务器追平 Leader 的数据后才返回的请求。',
-    watch: '监听（Watch）：节点下一次变化时的一次性通知。',
+    watch: '监听（Watch）：节点下一次发生变更时触发的一次性通知。',
     session: '会话：客户端在集群中的状态。重连后会话仍然有效，直到主动关闭或超时。',
     ephemeral: '临时节点：创建者的会话结束时会被自动删除的节点。',
     sequential: '顺序节点：名称末尾带有递增序号的节点，序号由 Leader 分配。',

@@ -86,7 +86,7 @@ export function addEnsembleCommand(program: Command, onParsed: (command: Ensembl
     .addOption(
       new Option(
         '--client-port <port>',
-        'first of the consecutive client ports, or 0 to select free ports (default: 2181)',
+        'client port of the first server (default: 2181), or 0 to select free ports. Other servers use the next ports',
       ).argParser(parsePort),
     )
     .option(
@@ -96,7 +96,7 @@ export function addEnsembleCommand(program: Command, onParsed: (command: Ensembl
     .option('--sample', 'load sample data')
     .option('--json', 'print the connection string and the servers as one line of JSON')
     .option('--exec <command>', 'run a shell command with ZOOKEEPER_CONNECT set, then stop the ensemble')
-    .option('--detach', 'continue in the background when the ensemble is ready')
+    .option('--detach', 'run the ensemble in the background, and return when it is ready')
     .option('--stop', 'stop the ensemble that is running in the directory')
     .addHelpText('after', HELP_FOOTER)
     .allowExcessArguments(false);

@@ -112,7 +112,7 @@ export function assertBelowLocalEnsembleLimit(servers: readonly StoredLocalEnsem
   if (servers.length < MAX_LOCAL_ENSEMBLES) return;
   throw new UsageError(
     'TooManyLabs',
-    `the limit of ${MAX_LOCAL_ENSEMBLES} local ensembles is reached. Delete one first`,
+    `the limit of ${MAX_LOCAL_ENSEMBLES} local ensembles has been reached. Delete one first`,
     {
       key: 'reason.limit.ensembles',
       params: { most: MAX_LOCAL_ENSEMBLES },

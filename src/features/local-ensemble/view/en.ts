@@ -83,7 +83,7 @@ export const localEnsembleMessages = {
   engine: 'Engine',
   engines: { embedded: 'Embedded', apache: 'Apache ZooKeeper' },
   embeddedHint: 'Zooscope’s embedded server starts quickly and does not need Java.',
-  engineTitle: 'Engine of “{name}”',
+  engineTitle: 'Engine for “{name}”',
   engineText:
     'Both engines use the same data directory and zoo.cfg, so nothing is converted or copied. The change takes effect at the next start.',
   engineSave: 'Save',

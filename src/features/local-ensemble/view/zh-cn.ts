@@ -21,7 +21,7 @@ export const localEnsembleMessages: TranslationOf<typeof en> = {
     stopped: '已停止',
     starting: '正在启动',
     running: '运行中',
-    noQuorum: '未过半',
+    noQuorum: '可用服务器未过半',
     failed: '失败',
   },
   phase: {
@@ -79,7 +79,7 @@ export const localEnsembleMessages: TranslationOf<typeof en> = {
   engines: { embedded: '内置', apache: 'Apache ZooKeeper' },
   embeddedHint: 'Zooscope 的内置服务器启动快，且无需 Java。',
   engineTitle: '“{name}”的引擎',
-  engineText: '两种引擎使用相同的数据目录和 zoo.cfg，无需转换或复制数据。更改将在下次启动时生效。',
+  engineText: '两种引擎使用相同的数据目录和 zoo.cfg，无需转换或复制数据。变更将在下次启动时生效。',
   engineSave: '保存',
   folder: 'Apache ZooKeeper 安装目录',
   folderPlaceholder: '自动检测',
@@ -176,7 +176,7 @@ export const localEnsembleMessages: TranslationOf<typeof en> = {
       noWrite: '集群在 {seconds} 秒内未能完成写入（{serving} 台服务器在线）。请检查服务器日志。',
       runsAlready: '服务器 {id} 已由其他程序启动，请先停止该服务器。',
       notMade: '无法在 {dir} 中创建服务器文件：{why}',
-      portClient: '服务器 {id} 的客户端端口 {port} 已被其他程序占用。请结束该程序，或修改 {file} 中的 clientPort。',
+      portClient: '服务器 {id} 的客户端端口 {port} 已被其他程序占用。请停止该程序，或修改 {file} 中的 clientPort。',
       portQuorum:
         '服务器 {id} 的集群通信端口 {port} 已被其他程序占用。请停止该程序，或修改每个 zoo.cfg（例如 {file}）中 server.{id} 行的端口。',
       portElection:

@@ -53,7 +53,7 @@ export const playgroundMessages = {
       waits:
         'Each client has a sequential znode, and the waiter watches the znode before its own. Release the lock or simulate a crash to see when the waiter acquires the lock.',
       crashed:
-        'The client crashed without closing its session. The servers keep the session and the lock until they have received no heartbeat for {timeout}.',
+        'The client crashed without closing its session. The client keeps the lock until the session expires, after {timeout} without a heartbeat.',
       tookOver:
         'The session expired and its znode was deleted, so the next client holds the lock. A process that was only paused would still assume that it holds the lock. Other systems can reject that process because its fencing token is lower.',
     },
@@ -62,27 +62,27 @@ export const playgroundMessages = {
       alone:
         'The client whose znode has the lowest sequence number is the leader. Now join the election with the other client.',
       waits:
-        'The other candidates are on standby. Make the leader leave the election or crash to see when the next candidate takes over.',
+        'The other candidates are on standby. To see when the next candidate takes over, let the leader leave the election, or simulate a crash.',
       crashed:
-        'The leader crashed without closing its session. There is no active leader until the servers have received no heartbeat for {timeout}.',
+        'The leader crashed without closing its session. There is no active leader until the session expires, after {timeout} without a heartbeat.',
       tookOver: 'The session expired and its znode was deleted, so the next candidate is now the leader.',
     },
     queue: {
       idle: 'Each queue item is processed by one client. Add a few items, then take them from the queue.',
       alone:
-        'The item stays in the queue, marked as taken, until the client completes it. Simulate a crash before that to see which client gets the item.',
+        'The item stays in the queue, marked as taken, until the client completes it. Simulate a crash now to see which client gets the item.',
       waits: 'A client is waiting because no item is available. Add an item, and the client takes it immediately.',
       crashed:
-        'The item is still marked as taken. When the servers have received no heartbeat for {timeout}, the mark is deleted and another client can take the item.',
+        'The item is still marked as taken. After {timeout} without a heartbeat, the session expires and another client can take the item.',
       tookOver:
-        'The mark was deleted when the session expired, and the other client is now processing the item. No item is lost, but an item may be processed twice.',
+        'The item was released when the session expired, and the other client is now processing the item. No item is lost, but an item may be processed twice.',
     },
     service: {
       idle: 'A service instance publishes its address in an ephemeral znode. Register an instance, then open the Services view.',
       alone:
         'Consumers discover the instance through its znode. If you delete the znode, the instance registers again.',
       crashed:
-        'Consumers still discover the crashed instance, and their calls fail. The znode is deleted when the servers have received no heartbeat for {timeout}.',
+        'Consumers still discover the crashed instance, and their calls fail. The znode is deleted when the session expires, after {timeout} without a heartbeat.',
     },
     counter:
       'Both clients can increment the counter concurrently. After a version conflict, a client reads the counter again and retries, so no increment is lost or applied twice.',

@@ -32,13 +32,13 @@ export const timelineMessagesEn = {
   ended: '{server} stops serving: {reason}.',
   'catchUp.none': 'Server {peer} is up to date, so {server} sends an empty DIFF.',
   'catchUp.empty': 'Server {peer} has no data yet, so {server} sends a full snapshot (SNAP).',
-  'catchUp.DIFF': 'Server {peer} is behind at zxid {from}, so {server} sends the missing transactions (DIFF).',
+  'catchUp.DIFF': 'Server {peer} is behind (last zxid {from}), so {server} sends the missing transactions (DIFF).',
   'catchUp.TRUNC':
     'Server {peer} has uncommitted proposals up to zxid {from}. {server} tells it to truncate its log to {zxid} (TRUNC).',
   'catchUp.SNAP':
-    'Server {peer} is at zxid {from}, and the log of {server} does not continue from that zxid. Server {peer} receives a full snapshot at {zxid} (SNAP).',
+    'Server {peer} is at zxid {from}, and the log of {server} cannot be used to synchronise from that zxid. Server {peer} receives a full snapshot at {zxid} (SNAP).',
   'catchUp.astray':
-    'Server {peer} has logged {from}, which {server} never received. A log cannot be truncated across epochs, so Server {peer} receives a full snapshot at {zxid} (SNAP).',
+    'Server {peer} has logged transaction {from}, which {server} never received. A log cannot be truncated across epochs, so Server {peer} receives a full snapshot at {zxid} (SNAP).',
   missed: ' Missed transactions: {list}.',
   missedAmong: ' Missed transactions that the Lab recorded: {list}.',
   discarded: ' Discarded proposals: {list}.',
@@ -47,7 +47,8 @@ export const timelineMessagesEn = {
   unconfirmed: ' The proposal is not committed, because no quorum has acknowledged it.',
   logged: '{server} has logged all transactions up to {zxid} to disk.',
   quorum: '{server} commits {change} with zxid {zxid}, after ACKs from servers {acks} ({n} of {voters}).',
-  enough: ' A quorum needs only {needed} servers, but an embedded leader also waits for its own disk write.',
+  enough:
+    ' A quorum needs only {needed} servers, but on the embedded server, the leader also waits for its own disk write.',
   request: '{server} receives a request from {client}: {change}.',
   reply: '{server} replies to {client} after {ms} ms: {change}, {result}.',
   attached: '{server} accepts a connection from {client}.',

@@ -37,7 +37,7 @@ export const configPushWalkthrough: Walkthrough = {
         why: 'A watch is stored only on the server that the client is connected to. That server triggers the watch when it applies the commit. The leader’s load is the same for two watchers as for ten thousand.',
       },
       'zh-CN': {
-        action: '客户端 B 和 C 连接在不同的服务器上，监听同一个配置项。客户端 A 修改该配置项。',
+        action: '客户端 B 和 C 分别连接到不同的服务器，监听同一个配置项。客户端 A 修改该配置项。',
         question: '监听事件由谁发出？',
         answers: ['Leader', '各客户端所连的服务器', '客户端 A'],
         why: '监听只保存在客户端所连的服务器上，由该服务器在应用已提交的事务时触发。无论有两个还是一万个监听者，Leader 的负载都不变。',

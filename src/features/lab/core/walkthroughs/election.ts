@@ -39,7 +39,7 @@ export const leaderElectionWalkthrough: Walkthrough = {
         question: 'Which role does the former leader get?',
         answers: [
           'It becomes the leader again',
-          'A new election among all three servers decides',
+          'All three servers hold a new election',
           'It becomes a follower of Server {new}',
         ],
         why: 'Server {old} voted for itself, and the other servers replied that they already have a leader. A joining server never replaces a leader that has a quorum, even if its server ID is higher.',

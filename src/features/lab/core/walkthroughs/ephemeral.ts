@@ -25,7 +25,7 @@ export const ephemeralNodeWalkthrough: Walkthrough = {
         why: 'Sessions are replicated to all servers. Client A reconnected within its session timeout, so the other clients saw no change.',
       },
       'zh-CN': {
-        action: '客户端 A 连接在服务器 {spot} 上，并创建了一个临时节点。强制终止该服务器，然后重新启动。',
+        action: '客户端 A 连接到服务器 {spot}，并创建了一个临时节点。强制终止该服务器，然后重新启动。',
         question: '客户端 A 断连期间，临时节点还存在吗？',
         answers: ['不存在，连接断开时即被删除', '存在，临时节点属于会话'],
         why: '会话信息会同步到所有服务器。客户端 A 在会话超时之前完成了重连，因此其他客户端毫无感知。',
@@ -48,7 +48,7 @@ export const ephemeralNodeWalkthrough: Walkthrough = {
         why: 'The servers cannot distinguish a crash from a network failure. The leader waits for the session timeout, rounded up to the next tick. It then expires the session with a closeSession transaction, which deletes the znode.',
       },
       'zh-CN': {
-        action: '客户端 C 的会话超时为 4 秒，在创建临时节点后崩溃。',
+        action: '客户端 C 的会话超时时间为 4 秒。该客户端创建一个临时节点后崩溃。',
         question: '临时节点何时被删除？',
         answers: ['立即删除', '永不删除', '4 到 6 秒后删除'],
         why: '服务器无法区分客户端崩溃和网络故障。Leader 会等到会话超时（向上取整到下一个 tick），再通过 closeSession 事务关闭会话并删除临时节点。',

@@ -24,7 +24,7 @@ export const fairLockWalkthrough: Walkthrough = {
       right: 2,
       en: {
         action:
-          'A simple lock is a single znode. Client A holds the lock. Client B watches the znode first, and client C second. Client A releases the lock.',
+          'A simple lock is a single znode. Client A holds the lock. Client B sets a watch on the znode, and then client C does the same. Client A releases the lock.',
         question: 'Which clients are notified?',
         answers: ['Client B, which has waited longest', 'One randomly selected client', 'Both clients'],
         why: 'All waiters are notified and try to acquire the lock, but only one succeeds. This is the herd effect. Here client C tries first and gets the lock, although client B has waited longer.',
@@ -85,7 +85,7 @@ export const fairLockWalkthrough: Walkthrough = {
         why: 'The lock znodes are ephemeral, so the end of a session releases the lock. Client C is notified and finds that its sequence number, 2, is now the lowest.',
       },
       'zh-CN': {
-        action: '客户端 B 在持有锁期间会话结束。',
+        action: '客户端 B 还没有释放锁，会话就结束了。',
         question: '客户端 C 会怎样？',
         answers: ['一直等待', '获得锁'],
         why: '锁节点是临时节点，会话结束时锁会自动释放。客户端 C 收到通知，发现自己的序号 2 已是最小。',

@@ -40,7 +40,7 @@ export const introductionWalkthrough: Walkthrough = {
       right: 2,
       en: {
         action: 'Client B also tries to create “boss”, with the data “Bob”.',
-        question: 'Which data does the znode contain now?',
+        question: 'What data does the znode contain now?',
         answers: [
           '“Bob”, because the last write wins',
           '“Ann” on one server and “Bob” on the other',

@@ -23,7 +23,7 @@ export const lostWriteWalkthrough: Walkthrough = {
       en: {
         action: 'Isolate the leader, Server {old}, and write the value 2 through it. Kill the leader one second later.',
         question: 'Where is the value 2 stored afterwards?',
-        answers: ['On no server', 'On all three servers', 'Only in the transaction log of Server {old}'],
+        answers: ['Nowhere', 'On all three servers', 'Only in the transaction log of Server {old}'],
         why: 'A leader logs a proposal while it sends the proposal to the followers. This proposal reached no follower, so the client got no confirmation. The new leader, Server {new}, does not have the proposal.',
       },
       'zh-CN': {

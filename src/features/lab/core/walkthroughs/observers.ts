@@ -24,7 +24,7 @@ export const observersWalkthrough: Walkthrough = {
         action: '添加一台 Observer，并通过该 Observer 写入数据。',
         question: 'Observer 会如何处理这次写入？',
         answers: ['拒绝写入，因为 Observer 是只读的', '像 Follower 一样返回 ACK', '转发给 Leader，之后接收提交结果'],
-        why: 'Observer 不接收提议，也不返回 ACK，只在事务提交后收到 INFORM 消息。过半要求仍是三个投票成员中的两个。',
+        why: 'Observer 不接收提议，也不返回 ACK，只在事务提交后收到 INFORM 消息。投票成员仍是三个，两票即可过半。',
       },
     },
     {

@@ -23,7 +23,7 @@ export const queueWalkthrough: Walkthrough = {
         why: 'The leader processes all writes in a single order. It takes each sequence number from a counter in the parent znode, so the numbers are unique.',
       },
       'zh-CN': {
-        action: '客户端 A 和 B 连接在不同的服务器上，各创建一个前缀为“job-”的顺序节点。',
+        action: '客户端 A 和 B 分别连接到不同的服务器，各创建一个前缀为“job-”的顺序节点。',
         question: '序号由谁分配？',
         answers: ['各客户端', 'Leader', '各客户端所连的服务器'],
         why: '所有写请求都由 Leader 按顺序处理。序号取自父节点的计数器，因此不会重复。',

@@ -36,7 +36,7 @@ export const serversDownWalkthrough: Walkthrough = {
         action: 'Kill Server {first}, and write again.',
         question: 'What happens to the write?',
         answers: ['The write waits for Server {first}', 'The write succeeds', 'The write is rejected'],
-        why: 'Two of three servers are still a quorum. The leader does not need an ACK from the third server.',
+        why: 'Two servers out of three still form a quorum. The leader does not need an ACK from the third server.',
       },
       'zh-CN': {
         action: '强制终止服务器 {first}，然后再次写入。',
@@ -61,14 +61,14 @@ export const serversDownWalkthrough: Walkthrough = {
       right: 2,
       en: {
         action:
-          'Disconnect Server {second} from the leader and kill it too, while client B sends a write to the leader.',
-        question: 'Which result does client B get?',
+          'While client B sends a write to the leader, disconnect Server {second} from the leader and kill that server too.',
+        question: 'What result does client B get?',
         answers: [
           'Success, because the leader has logged the write',
-          'An error that confirms that nothing was written',
+          'An error confirming that nothing was written',
           'ConnectionLoss, so the outcome is unknown',
         ],
-        why: 'One of three servers is not a quorum. The leader steps down and closes all client connections. ConnectionLoss does not mean that the write failed, because the proposal may be in the leader’s transaction log.',
+        why: 'One server out of three is not a quorum. The leader steps down and closes all client connections. ConnectionLoss does not mean that the write failed, because the proposal may be in the leader’s transaction log.',
       },
       'zh-CN': {
         action: '在客户端 B 向 Leader 写入的同时，断开服务器 {second} 与 Leader 的链路，并强制终止该服务器。',

@@ -3,7 +3,7 @@
 import type { Walkthrough } from './walkthrough.ts';
 
 export const staleReadWalkthrough: Walkthrough = {
-  title: { en: 'Stale reads and sync', 'zh-CN': '读到旧数据与 sync' },
+  title: { en: 'Stale reads and sync', 'zh-CN': '为什么会读到旧数据：sync 的作用' },
   terms: ['staleRead', 'quorum', 'sync'],
   setup: [
     'name leader as head',

@@ -70,7 +70,10 @@ test('the expectation passes after its full duration, ignoring earlier output an
 
 test('the expectation fails immediately with the matching line and its time', async () => {
   const step = await runToLastStep('resume a; expect a does not say working for 1min', [[600, 'a', 'working 7']]);
-  expect(step).toMatchObject({ ok: false, note: 'a printed “working 7” 0.60 s after the last fault or repair' });
+  expect(step).toMatchObject({
+    ok: false,
+    note: 'a printed “working 7” 0.60 s after a fault was last injected or removed',
+  });
   expect(step?.ms).toBeLessThan(1_000);
   expect(translateBackendMessage('zh-CN', step?.noteKeyed ?? '')).toBe(
     '上一次注入或恢复故障 0.60 秒后，a 输出了“working 7”',
