@@ -378,7 +378,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
   test('lets the user select the engine, and reports the path at which Apache ZooKeeper was not found', async () => {
     const { page } = opened;
     await clickEnsembleAction(page, 'Local server', 'Change engine…');
-    const dialog = page.getByRole('dialog', { name: 'Engine of “Local server”' });
+    const dialog = page.getByRole('dialog', { name: 'Engine for “Local server”' });
     await dialog.getByRole('radio', { name: 'Apache ZooKeeper' }).click();
     await dialog.getByLabel('Apache ZooKeeper directory').fill('/nowhere');
     await dialog.getByText('Apache ZooKeeper was not found').waitFor();

@@ -76,7 +76,7 @@ test('the expectation fails immediately with the matching line and its time', as
   });
   expect(step?.ms).toBeLessThan(1_000);
   expect(translateBackendMessage('zh-CN', step?.noteKeyed ?? '')).toBe(
-    '上一次注入或恢复故障 0.60 秒后，a 输出了“working 7”',
+    '上一次注入或解除故障 0.60 秒后，a 输出了“working 7”',
   );
 });
 

@@ -74,7 +74,7 @@ test.each([
     'the name “s” is not defined, because “as” can name only a server. Use “name server of b as s”',
   ],
   ['name 1 as s; cut server of s', 's is not a client or a program'],
-  ['expect b does not say x after b for 1s', 'the name after “after” must be different from b'],
+  ['expect b does not say x after b for 1s', 'the “after” clause must name a client or program other than b'],
 ])('the error for %j suggests a correction', (line, hint) => {
   expect(listErrors(`spawn b node\n${line}`)).toEqual([expect.stringContaining(`”: ${hint}`)]);
 });
