@@ -40,7 +40,7 @@ export const bulkEditMessages: TranslationOf<typeof en.bulkEditMessages> = {
   differences: '差异',
   sum: '共 {n} 个节点，将修改 {taken} 个',
   leftOut: '已排除',
-  readAgain: '已被并发修改，已重新读取',
+  readAgain: '检测到并发修改，已重新读取',
   stays: {
     gone: '已不存在',
     denied: '已跳过：没有 READ 权限',
@@ -61,7 +61,7 @@ export const bulkEditMessages: TranslationOf<typeof en.bulkEditMessages> = {
   tooMany: '一次最多修改 {n} 个节点，请减少所选节点。',
   apply: '修改 {n} 个节点',
   done: '已修改 {n} 个节点',
-  unconfirmed: '响应丢失：{n} 个节点可能已写入',
+  unconfirmed: '未收到响应，{n} 个节点可能已写入',
   unconfirmedText: '请在连接恢复后重试。已包含此修改的节点不会被重复修改。',
   uncertain: '{n} 个节点可能已包含此修改，已排除',
   uncertainText: '响应丢失后，其他客户端又写入过这些节点。请先检查各节点的值，再决定是否勾选。',

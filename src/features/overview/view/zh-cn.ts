@@ -14,7 +14,7 @@ export const overviewMessages: TranslationOf<typeof en> = {
     znodes: '节点数',
     dataBytes: '数据大小',
     sessions: '会话数',
-    watches: 'Watch 数',
+    watches: '监听数',
     requests: '请求数/秒',
     outstanding: '排队请求数',
   },

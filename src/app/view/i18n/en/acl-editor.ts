@@ -99,7 +99,8 @@ export const aclEditorMessages = {
   notUndoable: 'The change is not atomic. Undoing it may require other credentials.',
   apply: 'Apply to {n} znode… | Apply to {n} znodes…',
   confirmTitle: 'Change the ACL of {n} znode on {connection}? | Change the ACLs of {n} znodes on {connection}?',
-  confirmText: 'Znodes in {path} are changed one by one, and only if their ACL matches a checked row of the preview.',
+  confirmText:
+    'The znodes under {path} are changed one at a time. A znode is changed only if its ACL matches a checked row of the preview.',
   confirm: 'Apply to {n} znode | Apply to {n} znodes',
   applying: 'Applying: {n} znode changed | Applying: {n} znodes changed',
   applyFailed: 'The ACL change could not be started',

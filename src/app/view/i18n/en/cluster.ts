@@ -12,7 +12,8 @@ export const clusterMessages = {
   observers: '1 observer | {n} observers',
   unmatched:
     'Member {ids} could not be matched to an address of this connection. | Members {ids} could not be matched to addresses of this connection.',
-  needsConf: 'To show myid, enable conf on the servers, or list their client ports in the configuration.',
+  needsConf:
+    'To show each server’s myid, enable the conf command on the servers, or list their client ports in the ensemble’s configuration.',
   field: {
     myid: 'myid',
     server: 'Server',
@@ -37,7 +38,7 @@ export const clusterMessages = {
     role: 'The mode that the server reports',
     zxid: 'The last transaction that the server has applied. A higher zxid is newer.',
     epoch: 'The upper 32 bits of the zxid. Each leader election starts a new epoch.',
-    lag: 'The number of transactions by which this server trails the most up-to-date server. A small lag is normal under load.',
+    lag: 'How many transactions this server is behind the most up-to-date server. A small lag is normal under load.',
     uptime: 'Time since the server started or changed its role (needs mntr)',
     version: 'The software version of the server',
     latency: 'Average request latency inside the server since its statistics were reset',
@@ -102,7 +103,7 @@ export const clusterMessages = {
   },
   elections: {
     title: 'Leader elections',
-    source: 'Elections observed while connected in the last {days} days',
+    source: 'Elections that Zooscope observed while connected during the last {days} days',
     none: 'No elections have been observed.',
     elected: 'Elected',
     leaderless: 'Time without a leader',

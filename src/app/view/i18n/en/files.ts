@@ -23,7 +23,7 @@ export const exportFileMessages = {
   noAclsText: 'This file was exported without ACLs.',
   noTarget: 'No writable connection is open. Open a connection first.',
   notThere:
-    'This znode does not exist at the selected point in time. The data shown is from the previously selected point.',
+    'This znode does not exist at the selected point in time. The data shown is from the time that you selected before.',
   lookBack: 'Recover from transaction logs…',
   folderHint: 'You can also enter the absolute path of a folder, such as /var/lib/zookeeper.',
   chooseFolder: 'Folder…',

@@ -7,7 +7,7 @@ export const glossaryMessages = {
   session:
     'A session identifies a client to the ensemble. It survives disconnections that are shorter than the session timeout.',
   zxid: 'A zxid is a transaction ID. Each change gets a higher zxid than the previous change.',
-  epoch: 'An epoch is the term of one leader. Each election starts a new epoch.',
+  epoch: 'An epoch is the period during which one server is the leader. Each election starts a new epoch.',
   quorum: 'A quorum is a majority of the voting servers. Without a quorum, the ensemble cannot accept writes.',
   leader: 'The leader orders all writes and replicates them to the other servers.',
   follower: 'A follower serves reads, forwards writes to the leader, and votes.',

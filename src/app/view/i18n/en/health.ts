@@ -16,7 +16,7 @@ export const ensembleStatusMessages = {
     seen: 'The ensemble is serving, but only {up} of {all} servers are reachable',
     atLeast: 'At least {up} of {all} servers online. The others are not in the connection string',
     adrift: '{up} of {all} servers running without a leader. The others are not in the connection string',
-    uneven: '{up} of {all} servers online. Votes are weighted, and it is unknown which servers are missing',
+    uneven: '{up} of {all} servers online. Votes are weighted, and Zooscope cannot determine which servers are missing',
     mute: '{up} of {all} servers respond, but their state is unknown',
     member: 'Server online. The other members of its ensemble are unknown',
     single: 'Standalone server online',

@@ -93,9 +93,9 @@ export const transferMessages = {
     needsLogin: 'The znode’s ACL would not allow this session to create children. Add credentials first.',
     parentAclUnknown: 'The parent’s ACL cannot be read in full. Add credentials with ADMIN permission on the parent.',
     parentAclDisjoint:
-      'The znode’s ACL and its parent’s ACL have no permissions in common. Select the znode explicitly.',
+      'This znode is needed only as an ancestor, and its ACL has no permissions in common with its parent’s ACL. Select the znode to include it.',
     wouldExpose:
-      'The data was not written, because the target’s ACL allows more readers than the source’s and cannot be changed.',
+      'The data was not written, because the target’s ACL cannot be changed and would let more clients read the data than the source’s ACL does.',
     unconfirmed: 'The reply to the create request was lost, so another client may have created this znode.',
     parentMissing: 'The parent does not exist. Restore the parent first.',
     sourceNotRestored: 'The copy was not deleted, because the original znode could not be restored.',
@@ -185,7 +185,7 @@ export const transferMessages = {
     leftOut: 'Skipped: {list}',
     incomplete: 'Incomplete',
     interruptedText:
-      'Zooscope exited while this job was running. You can resume the job. A temporary ACL may remain until you do, and undo may miss the last znodes that were created.',
+      'Zooscope exited while this job was running. You can resume the job. Until then, some znodes may keep a temporary ACL, and an undo may not delete the last znodes that the job created.',
     report: 'Skipped and failed znodes',
     copyReport: 'Copy report',
     saveReport: 'Save report',

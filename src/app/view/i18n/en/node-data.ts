@@ -1,7 +1,7 @@
 /** Messages for the Data tab of a znode. */
 
 export const nodeDataMessages = {
-  savedEscaped: 'Saved with Unicode escapes',
+  savedEscaped: 'Will be saved with Unicode escapes',
   showDiff: 'Show diff',
   showChildren: 'Show {n} child | Show {n} children',
   editor: 'Data of {path}',
@@ -45,7 +45,7 @@ export const nodeDataMessages = {
     formatted: 'Pretty-print the data without changing it',
     table: 'Show a list of similar objects as rows',
   },
-  savedPacked: 'Saved on one line',
+  savedPacked: 'Will be saved on one line',
   formattedOf: 'Data of {path}, formatted',
   formattedLocked: 'The formatted text is read-only. Select “Raw” to edit the data.',
   format: 'Format data',
@@ -55,8 +55,8 @@ export const nodeDataMessages = {
   setEmpty: 'Set to empty',
   isNull: 'The data is null, which is different from empty.',
   isEmpty: 'The data is empty (0 bytes), which is different from null.',
-  nullPlaceholder: 'null. Type to add data.',
-  emptyPlaceholder: 'Empty. Type to add data.',
+  nullPlaceholder: 'The data is null. Type to add data.',
+  emptyPlaceholder: 'The data is empty. Type to add data.',
   loadFile: 'Load from file…',
   saveFile: 'Save to file',
   loaded: 'Loaded {name} ({size}). Click Save to write it to the znode.',

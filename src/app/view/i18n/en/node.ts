@@ -58,7 +58,8 @@ export const nodeMessages = {
     wide: '{n} child | {n} children',
     listAll: 'List children',
     byNumber: 'Sequential znodes are sorted by their sequence numbers.',
-    notSortable: 'Sorting by this column reads every child, so it is limited to {most} children.',
+    notSortable:
+      'Sorting by this column requires reading every child, so it is available only for up to {most} children.',
     long: 'too large to preview',
     binary: 'binary',
     denied: 'no READ permission',
@@ -193,7 +194,7 @@ export const nodeMessages = {
     rights: 'Effective permissions',
     right: { yes: '{right}: yes', no: '{right}: no', unknown: '{right}: unknown' },
     identities: 'Authenticated as',
-    identitiesUnknown: 'Servers before 3.7 do not report the identities of a session.',
+    identitiesUnknown: 'Servers before ZooKeeper 3.7 do not report the identities of a session.',
     version: 'ACL version {version}',
     revert: 'Revert',
     saved: 'Saved the ACL of {path}',
@@ -256,7 +257,7 @@ export const nodeMessages = {
       ephemeralSequential:
         'The znode is deleted when this session ends. The server appends a ten-digit sequence number to the name.',
       container: 'The server deletes the znode some time after its last child is deleted.',
-      ttl: 'The server deletes the znode if it has no children and is not modified within the TTL. The servers must have extendedTypesEnabled set.',
+      ttl: 'The server deletes the znode if it has no children and is not modified within the TTL. The servers must run with extendedTypesEnabled=true.',
       ttlSequential: 'A TTL znode. The server appends a ten-digit sequence number to the name.',
     },
     preview: 'Creates {path} with the parent’s next sequence number.',

@@ -8,7 +8,7 @@ export const valueFormatMessages = {
   showLayers: 'Compression and encoding…',
   sizes: '{stored} stored, {content} decoded',
   guessed: 'Encoding guessed from the bytes',
-  chosenFor: 'Selected manually for {kind}',
+  chosenFor: 'Format selected manually for {kind}',
   recognise: 'Detect automatically',
   readAs: 'Read as…',
   readAsTitle: 'Decode the data in another format. The stored bytes do not change.',
@@ -25,9 +25,9 @@ export const valueFormatMessages = {
     around: 'Add outer layer',
   },
   inexact:
-    'Changes are saved as {form} again. The stored bytes will differ from the original encoder’s output, but decoding them gives exactly the data that you saved.',
+    'Your changes will be re-encoded as {form}. The stored bytes will differ from the original encoder’s output, but decoding them gives exactly the data that you saved.',
   untried:
-    'Changes are saved as {form} again. The stored bytes may differ from the original encoder’s output, but decoding them gives exactly the data that you saved.',
+    'Your changes will be re-encoded as {form}. The stored bytes may differ from the original encoder’s output, but decoding them gives exactly the data that you saved.',
   inexactEncoding:
     'The data uses two different {form} codes for the same character. If you save a change, the first code is used for both.',
   unwritable:

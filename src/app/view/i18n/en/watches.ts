@@ -51,9 +51,10 @@ export const watchMessages = {
       'Some znodes are unreadable or exceed the baseline limit ({limit} znodes, 4 MiB). No old value is shown for their first change.',
     partlyWatched:
       'This server does not support persistent watches. Znodes that are unreadable or exceed the limit ({limit} znodes, 4 MiB) are not watched.',
-    unread: 'This session lacks READ permission. Since 3.8.4 and 3.9.2, servers send no events for unreadable znodes.',
+    unread:
+      'This session lacks READ permission. Since ZooKeeper 3.8.4 and 3.9.2, servers send no events for unreadable znodes.',
     unreadRecursive:
-      'This session lacks READ permission. Since 3.8.4 and 3.9.2, servers send events only for readable descendants.',
+      'This session lacks READ permission. Since ZooKeeper 3.8.4 and 3.9.2, servers send events only for readable descendants.',
   },
   resume: {
     offer:

@@ -92,7 +92,7 @@ export const workbenchMessages = {
   lostTitle: 'Not connected',
   lostText: '{reason}. Zooscope keeps retrying. Your edits are kept, and the data shown may be stale.',
   behindText:
-    'The servers reject this session because it has seen a higher zxid than they have. The servers may have lost data. Reopen the connection to see their current state. Your edits are kept.',
+    'The servers reject this session because it has seen a zxid that is newer than their latest zxid. The servers may have lost data. Reopen the connection to see their current state. Your edits are kept.',
   waitingTitle: 'Not connected yet',
   waitingText: '{reason}. Zooscope keeps retrying.',
   waitingSince: '{reason}. Zooscope has been retrying since {time}.',

@@ -30,7 +30,7 @@ export const connectionAccessMessages: TranslationOf<typeof en> = {
     keytabHint: '文件须位于运行 Zooscope 的计算机上。留空则使用 kinit 获取的票据。',
     principal: '主体 (Principal)',
     usualServer: '服务名为 zookeeper，realm 取自系统的 krb5.conf',
-    change: '更改',
+    change: '修改',
     server: '服务端主体',
     serverHint: "格式为 service/host{'@'}REALM，host 和 REALM 可省略。",
     config: 'krb5.conf',

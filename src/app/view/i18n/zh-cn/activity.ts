@@ -68,7 +68,7 @@ export const compareMessages: TranslationOf<typeof en.compareMessages> = {
   differences: '{n} 处差异',
   identicalCount: '{n} 个节点相同',
   identical: '两个子树完全相同',
-  edited: '比较条件已更改，请点击“比较”更新结果。',
+  edited: '比较条件已修改，请点击“比较”更新结果。',
   outdated: '比较完成后有节点被写入，结果已过期。',
   partial: '结果不完整',
   leftSource: '左侧连接：{name}',

@@ -27,7 +27,7 @@ export const commandMessages: TranslationOf<typeof en> = {
   filterTree: '按名称筛选节点树',
   focusNode: '聚焦到节点编辑器',
   refresh: '刷新',
-  readNewest: 'sync 后刷新',
+  readNewest: '同步并刷新',
   refreshBranch: '刷新子树',
   back: '后退',
   forward: '前进',

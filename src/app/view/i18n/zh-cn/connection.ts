@@ -67,7 +67,7 @@ export const connectionMessages: TranslationOf<typeof en> = {
     failed: '切换只读模式失败',
   },
   canBeReadOnly: '允许连接只读服务器 (canBeReadOnly)',
-  canBeReadOnlyHint: '集群可用服务器不过半时，仍可从服务器读取数据。服务器须已开启只读模式。',
+  canBeReadOnlyHint: '集群可用服务器未过半时，仍可从服务器读取数据。服务器须已开启只读模式。',
   auth: '凭据',
   authCaption: 'Digest 认证',
   authNone: '添加用户名和密码或其他凭据，相当于 zkCli 的 addauth。',
@@ -159,7 +159,7 @@ export const connectionMessages: TranslationOf<typeof en> = {
   testFailedAt: '连接失败，“{step}”步骤未通过。',
   save: '保存',
   saveAndOpen: '保存并连接',
-  discardTitle: '放弃未保存的更改？',
+  discardTitle: '放弃未保存的修改？',
   discard: '放弃',
   keepEditing: '继续编辑',
   state: {

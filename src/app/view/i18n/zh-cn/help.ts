@@ -16,5 +16,5 @@ export const editorMenuMessages: TranslationOf<typeof enEditorMenu> = {
   cut: '剪切',
   copy: '复制',
   paste: '粘贴',
-  changeAll: '更改所有匹配项',
+  changeAll: '修改所有匹配项',
 };

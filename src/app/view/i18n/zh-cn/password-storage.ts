@@ -12,7 +12,7 @@ export const passwordStorageMessages: TranslationOf<typeof en> = {
     passphraseFile: '密码保存在用口令加密的文件中。',
     memory: '密码不会保存，退出 Zooscope 后需重新输入。',
   },
-  change: '更改…',
+  change: '修改…',
   title: '密码存储方式',
   text: '此设置对所有连接生效。已保存的密码会迁移到新的存储位置。',
   kinds: {
@@ -33,7 +33,7 @@ export const passwordStorageMessages: TranslationOf<typeof en> = {
   differs: '两次输入的口令不一致。',
   anew: '我忘记了口令',
   anewHint: '已保存的密码将全部丢失，连接不受影响。',
-  keepFailed: '更改密码存储方式失败',
+  keepFailed: '修改密码存储方式失败',
   unlockTitle: '解锁已保存的密码',
   unlockText: '请输入口令以解锁已保存的密码。退出 Zooscope 前无需再次输入。',
   unlock: '解锁',

@@ -47,8 +47,8 @@ export const watchMessages: TranslationOf<typeof en> = {
   warnings: {
     incomplete: '部分节点无法读取或超出基线上限（{limit} 个节点、4 MiB），这些节点首次变更时无法显示旧值。',
     partlyWatched: '该服务器不支持持久监听。不可读或超出上限（{limit} 个节点、4 MiB）的节点未被监听。',
-    unread: '当前会话没有 READ 权限。自 3.8.4 和 3.9.2 起，服务器不再发送不可读节点的事件。',
-    unreadRecursive: '当前会话没有 READ 权限。自 3.8.4 和 3.9.2 起，服务器只发送可读后代节点的事件。',
+    unread: '当前会话没有 READ 权限。自 ZooKeeper 3.8.4 和 3.9.2 起，服务器不再发送不可读节点的事件。',
+    unreadRecursive: '当前会话没有 READ 权限。自 ZooKeeper 3.8.4 和 3.9.2 起，服务器只发送可读后代节点的事件。',
   },
   resume: { offer: '上次使用此连接时有 {n} 个生效的监听。', action: '恢复监听', failed: '部分监听未能恢复' },
   events: {
@@ -113,7 +113,7 @@ export const watchMessages: TranslationOf<typeof en> = {
     copy: '您复制了节点',
     move: '您移动了节点',
     putBack: '您恢复了节点',
-    undo: '您撤销了更改',
+    undo: '您撤销了变更',
   },
   value: {
     absent: '不存在',
