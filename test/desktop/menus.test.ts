@@ -172,12 +172,13 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
   test('the Help menu shows the manual, the shortcuts and the version', async () => {
     const dialog = page.getByRole('dialog');
     await runMenuItem(session, 'alt+h', HELP.manual);
-    await dialog.getByRole('link', { name: 'the window', exact: true }).click();
-    await dialog.getByRole('heading', { name: 'The window' }).waitFor();
+    await dialog.getByRole('link', { name: 'Browse, edit and watch znodes', exact: true }).click();
+    await dialog.getByRole('heading', { name: 'Browse, edit and watch znodes' }).waitFor();
     await session.screenshot('manual');
     await dialog.getByRole('button', { name: 'Back' }).click();
-    await dialog.getByRole('link', { name: 'trying it out' }).click();
-    const heading = dialog.getByRole('heading', { name: 'Trying it out' });
+    await dialog.getByRole('link', { name: 'Create a znode' }).click();
+    await dialog.getByRole('link', { name: 'ACL reference' }).click();
+    const heading = dialog.getByRole('heading', { name: 'New znodes' });
     await retryUntilPasses(async () => expect((await heading.boundingBox())?.y).toBeLessThan(700));
     await closeDialog();
 

@@ -124,7 +124,7 @@ function testLinuxCommand(): void {
     symlinkSync('first', join(session.home, 'second'));
     const { exitCode, output } = start(join(session.home, 'second'), ['open', 'missing.jsonl'], createEnvironment());
     expect(await exitCode).toBe(1);
-    expect(output()).toContain('missing.jsonl: there is no such file');
+    expect(output()).toContain('missing.jsonl: no such file or directory');
   });
 
   test('serves the app to a browser if no display is available', async () => {

@@ -30,7 +30,7 @@ export const sessionsMessages: TranslationOf<typeof en> = {
     load: '请求/秒',
     total: '请求数',
     ephemerals: '临时节点数',
-    watches: 'Watch 数',
+    watches: '监听数',
     among: '示例节点',
   },
   unknownWho: '未知客户端',

@@ -151,7 +151,7 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
     next: '请排查客户端连接泄漏，或增加 Observer。',
   },
   watches: {
-    title: '{server} 的 Watch 数达到 {value}',
+    title: '{server} 的监听数达到 {value}',
     why: '监听会占用内存，而且每次选举后客户端都要重新注册（阈值 {limit}）。',
     next: '请找出注册监听最多的会话。',
   },
@@ -272,7 +272,7 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   },
   words: {
     title: '{server} 未启用部分四字命令',
-    why: 'ZooKeeper 默认只允许 srvr。获取 fsync 耗时、Watch 数、数据量、文件描述符、堆内存、配置和客户端信息需要启用其他四字命令。',
+    why: 'ZooKeeper 默认只允许 srvr。获取 fsync 耗时、监听数、数据量、文件描述符、堆内存、配置和客户端信息需要启用其他四字命令。',
     next: '请在 zoo.cfg 中添加以下配置，确认所有服务器在线后再逐台重启：{setting}',
   },
   test: {
@@ -320,7 +320,7 @@ export const keeperFindingMessages: TranslationOf<typeof KEEPER_FINDING_TEXT_OVE
     next: '请检查 coordination_settings 中的 snapshots_to_keep 和 reserved_log_items。',
   },
   words: {
-    why: '获取同步延迟、Watch 数、数据量、文件描述符和配置需要启用更多四字命令。',
+    why: '获取同步延迟、监听数、数据量、文件描述符和配置需要启用更多四字命令。',
     next: '请将以下命令加入 four_letter_word_white_list：{setting}',
   },
 };
