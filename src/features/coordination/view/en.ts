@@ -92,9 +92,9 @@ export const lockMessages = {
     break: 'Force release…',
     product: 'Managed by {name}',
     productText:
-      'The application manages these znodes by its own rules. Open the application’s report for details and suggested fixes.',
+      'These znodes belong to this application. Open the application’s report for details and suggested fixes.',
     inferred:
-      'The type was inferred from the znode names. The roles and order that are shown may not match how the application uses these znodes.',
+      'The type was inferred from the znode names. The roles and the order shown here may not match how the application uses these znodes.',
   },
   ring: {
     title: 'Possible deadlock',
@@ -243,7 +243,7 @@ export const coordinationFindingMessages = {
   },
   unverifiedProvider: {
     title: 'Cannot determine whether {name} has a provider | Cannot determine whether {n} interfaces have a provider',
-    text: 'The consumers depend on application instances. The interfaces that those instances export are not stored in ZooKeeper, or were not read.',
+    text: 'An application instance may provide the interface, but the list of exported interfaces is not stored in ZooKeeper, or was not read.',
   },
   registeredTwice: {
     title: '{address} is registered {count} times for {name}',
@@ -251,7 +251,7 @@ export const coordinationFindingMessages = {
   },
   twoLeaders: {
     title: '{name} may have two leaders: {who} and {other}',
-    text: 'The data of both znodes indicates the leader role. The two members may lead different shards, or the data of one znode may be out of date.',
+    text: 'Both members claim the leader role in their znode data. The two members may lead different shards, or the data of one znode may be out of date.',
   },
   repair: { delete: 'Delete…', open: 'Show details' },
 };

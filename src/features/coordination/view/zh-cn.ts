@@ -27,7 +27,7 @@ const lockMessages: TranslationOf<typeof enLocks> = {
   unreadable: '{n} 个节点无法读取',
   more: '列表可能不完整',
   wholeTree: '已扫描整棵树',
-  allEphemerals: '已检查全部临时节点，列表中可能缺少队列和持久的锁节点。',
+  allEphemerals: '已检查全部临时节点，列表中可能缺少队列以及使用持久节点的锁。',
   further: '扫描更多路径…',
   back: '仅显示常用路径',
   searching: '已扫描 {nodes} 个节点，找到 {found} 项',
@@ -80,7 +80,7 @@ const lockMessages: TranslationOf<typeof enLocks> = {
     noConnection: '未连接到任何服务器',
     connectionUnknown: '连接状态未知',
     endsIn: '会话将在 {time}后过期',
-    lasting: '这是持久节点，不删除就会一直存在。',
+    lasting: '这是持久节点，在被删除之前会一直存在。',
     moreWait: '另有 {n} 个等待者',
     about: '详情',
     usually: '持有者变更间隔',
@@ -173,7 +173,7 @@ const serviceRegistryMessages: TranslationOf<typeof enServices> = {
     show: '显示',
     takeOut: '注销…',
     afterwards:
-      '注销只会删除这一个节点，运行中的实例可能无感知。如果该实例采用了双注册，Dubbo 3 消费者仍可能发现该实例。',
+      '注销只会删除这一个节点，运行中的实例可能不会察觉。如果该实例采用了双注册，Dubbo 3 消费者仍可能发现该实例。',
   },
 };
 
@@ -212,16 +212,16 @@ const coordinationFindingMessages: TranslationOf<typeof enFinding> = {
   noInstance: { title: '{name} 没有实例', text: '该服务节点下没有子节点，客户端无法发现任何实例。' },
   noServingInstance: {
     title: '{name} 的所有实例都已停用',
-    text: '这些实例仍已注册，但因状态不可用，不会被客户端调用。',
+    text: '这些实例已注册，但状态为不可用，因此不会被客户端调用。',
   },
   noProvider: {
     title: '{name} 有 {n} 个消费者找不到提供者',
-    text: '此注册中心内，没有已启用的提供者与 {who} 所需的版本、分组和协议匹配。',
+    text: '此注册中心内已启用的提供者均不符合 {who} 要求的版本、分组和协议。',
     interfaceOnly: '消费者 {who} 需要提供者 URL（接口级服务发现），但目前只有应用级实例可用。',
   },
   unverifiedProvider: {
     title: '无法确定 {n} 个接口（包括 {name}）是否有提供者',
-    text: '消费者依赖应用级实例，但这些实例暴露的接口未保存在 ZooKeeper 中，或尚未读取。',
+    text: '可能有应用实例提供该接口，但应用暴露的接口列表未保存在 ZooKeeper 中，或尚未读取。',
   },
   registeredTwice: {
     title: '{address} 在 {name} 下重复注册了 {count} 次',

@@ -63,7 +63,7 @@ const createFindings = createLensFindingFactory({
     confidence: 'inferred',
     title: ['These znodes may belong to {product}', '这些节点疑似属于 {product}'],
     text: [
-      'The znode names match, but the data does not confirm the application. The identifying znodes are missing, empty or unreadable.',
+      'The znode names match, but the znodes that would confirm the match are missing, empty or unreadable.',
       '节点名称匹配，但无法通过数据确认：用于识别的节点不存在、为空或无权读取。',
     ],
   },

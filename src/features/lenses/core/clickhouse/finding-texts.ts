@@ -29,7 +29,7 @@ export const CLICKHOUSE_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['No replicated tables were found under this path', '此路径下未找到复制表'],
     text: [
-      'If tables are read-only, their metadata is lost or is stored at another path.',
+      'If your tables are read-only, their ZooKeeper metadata has been lost or is stored at another path.',
       '如果有表处于只读状态，说明表的元数据已丢失或位于其他路径。',
     ],
     steps: [
@@ -60,7 +60,7 @@ export const CLICKHOUSE_FINDING_TEXTS = {
         'destructive',
       ],
       [
-        'Then recreate the znodes from the same servers (ClickHouse 21.7 or later). Start with the replica that has the most complete data. The other replicas move their data parts to detached/ and copy the data from that replica.',
+        'Then run this statement on the same servers to recreate the znodes (ClickHouse 21.7 or later). Start with the replica that has the most complete data. The other replicas move their data parts to detached/ and copy the data from that replica.',
         '然后在这些服务器上重建节点（需要 ClickHouse 21.7 及以上版本）。请从数据最完整的副本开始，因为其他副本会把本地的 part 移到 detached/，再从该副本同步数据。',
         'ATTACH TABLE {database:id}.{table:id}; SYSTEM RESTORE REPLICA {database:id}.{table:id}',
         'destructive',
@@ -72,7 +72,7 @@ export const CLICKHOUSE_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['Table {names} has no active replica | Tables {names} have no active replica', '表 {names} 没有活跃的副本'],
     text: [
-      'No server accepts inserts into {name}. The servers that host the table are down or have lost their ZooKeeper sessions. This finding also appears for a table that is detached or was just dropped.',
+      'Inserts into {name} fail on every server. The servers that host the table are down or have lost their ZooKeeper sessions. This finding also appears for a table that is detached or was just dropped.',
       '{name} 当前无法写入：该表所在的服务器均已宕机或丢失了 ZooKeeper 会话。已 DETACH 或刚删除的表也会出现此提示。',
     ],
     steps: [RESTART_REPLICA],
@@ -95,7 +95,7 @@ export const CLICKHOUSE_FINDING_TEXTS = {
       '副本 {names} 正在重启或已宕机',
     ],
     text: [
-      'The znodes do not show how long replica {replica} has been inactive. This finding becomes an error 5 minutes after the replica first misses a write.',
+      'The znodes do not show how long replica {replica} has been inactive. This finding becomes an error if a write does not reach the replica within 5 minutes.',
       '无法从节点判断副本 {replica} 已离线多久。如果有写入超过 5 分钟仍未同步到该副本，此项会升级为错误。',
     ],
     steps: [RESTART_REPLICA],
@@ -113,7 +113,7 @@ export const CLICKHOUSE_FINDING_TEXTS = {
     ],
     steps: [
       [
-        'Start the server that hosts replica {replica}. Do not set is_lost to 0, because the replica would then lack data parts without reporting an error.',
+        'Start the server that hosts replica {replica}. Do not set is_lost to 0, because the replica would then be missing data without reporting an error.',
         '启动副本 {replica} 所在的服务器。请勿把 is_lost 改为 0，否则该副本会缺失数据且不报错。',
       ],
       DROP_REPLICA,
@@ -214,7 +214,7 @@ export const CLICKHOUSE_FINDING_TEXTS = {
     tone: 'risky',
     confidence: 'confirmed',
     title: [
-      'An ON CLUSTER query is waiting for {waits} | {n} ON CLUSTER queries are waiting, and the oldest is waiting for {waits}',
+      'An ON CLUSTER query is waiting for {waits} | {n} ON CLUSTER queries are pending, and the oldest is waiting for {waits}',
       '{n} 个 ON CLUSTER 查询正在等待 {waits}',
     ],
     text: [

@@ -46,7 +46,7 @@ export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     '**/replicas/{replica}/is_active',
     [
       'This znode exists while replica {replica} has a ZooKeeper session. If the znode is missing, the table is read-only on that replica.',
-      '副本 {replica} 的会话有效期间，该节点存在。该节点不存在时，此副本上的表为只读。',
+      '该节点仅在副本 {replica} 的会话有效时存在。节点消失后，此副本上的表变为只读。',
     ],
   ],
   [
@@ -67,7 +67,7 @@ export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     '**/replicas/{replica}/log_pointer',
     [
       'The number of the next log entry that replica {replica} will copy into its queue. If you increase this number, the replica misses data.',
-      '副本 {replica} 下一条要拉取到队列的日志编号。调大该值会导致副本缺失数据。',
+      '副本 {replica} 将要拉取的下一条日志的编号。调大该值会导致副本缺失数据。',
     ],
   ],
   [
@@ -77,8 +77,8 @@ export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     '**/replicas/{replica}/queue/*',
     [
-      'A pending replication task of replica {replica}. The server keeps a copy of the task in memory until you run SYSTEM RESTART REPLICA.',
-      '副本 {replica} 待执行的同步任务。执行 SYSTEM RESTART REPLICA 之前，服务器内存中会一直保留一份该任务。',
+      'A pending replication task of replica {replica}. Even if you delete this znode, the server keeps the task in memory until you run SYSTEM RESTART REPLICA.',
+      '副本 {replica} 待执行的同步任务。即使删除此节点，该任务仍会保留在服务器内存中，直到执行 SYSTEM RESTART REPLICA。',
     ],
     getEntryFields,
   ],
@@ -132,7 +132,7 @@ export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
       '副本 {replica} 的元数据。如需移除已下线的副本，请使用 SYSTEM DROP REPLICA。',
     ],
   ],
-  ['**/replicas', ['All replicas of this table, including inactive replicas.', '此表的所有副本，包括已宕机的副本。']],
+  ['**/replicas', ['All replicas of this table, including inactive replicas.', '此表的所有副本，包括非活跃的副本。']],
   [
     '**/log/log-*',
     [
@@ -195,8 +195,8 @@ export const CLICKHOUSE_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     'tables/**',
     [
-      'Part of the ZooKeeper path of a ReplicatedMergeTree table, as set in CREATE TABLE.',
-      '建表时为 ReplicatedMergeTree 指定的 ZooKeeper 路径的一部分。',
+      'This znode is part of the ZooKeeper path that CREATE TABLE specifies for a ReplicatedMergeTree table.',
+      '该节点是 ReplicatedMergeTree 表的 ZooKeeper 路径中的一级，该路径在建表时指定。',
     ],
   ],
 ];

@@ -10,7 +10,7 @@ export const CLICKHOUSE_LABELS = {
   allActive: ['{n} replica is active | {n} replicas are active', '{n} 个副本处于活跃状态'],
   behindBy: ['{name}, with {n} pending entry | {name}, with {n} pending entries', '{name}，积压 {n} 个任务'],
   nodes: [
-    '{name}, with {n} znode for its log, blocks, partitions, parts and queues | {name}, with {n} znodes for its log, blocks, partitions, parts and queues',
+    '{name}, with {n} znode (log, blocks, partitions, parts and queues) | {name}, with {n} znodes (log, blocks, partitions, parts and queues)',
     '{name}，日志、去重块、分区、part 和队列共占用 {n} 个节点',
   ],
   oldest: [' The oldest entry, “{action}”, has been waiting for {age}.', '最早的任务“{action}”已等待 {age}。'],

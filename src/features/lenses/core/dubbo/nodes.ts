@@ -42,8 +42,8 @@ export const DUBBO_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     '{service}/providers/*',
     [
-      'A provider of {service}. The provider does not detect if this znode is deleted. After a deletion, only consumers that use application-level discovery can still call the provider.',
-      '{service} 的一个提供者。删除该节点后提供者无感知，只有使用应用级服务发现的消费者还能调用该提供者。',
+      'A provider of {service}. If you delete this znode, the provider does not notice, and only consumers that use application-level discovery can still call the provider.',
+      '{service} 的一个提供者。提供者不会察觉该节点被删除。删除后，只有使用应用级服务发现的消费者还能调用该提供者。',
     ],
     getUrlFields,
   ],

@@ -24,7 +24,7 @@ export const DUBBO_LABELS = {
 export const DUBBO_DIAGNOSTIC_QUESTIONS = {
   registered: ['Which applications provide services?', '哪些应用在提供服务？'],
   unserved: ['Which consumers have no provider?', '哪些消费者找不到提供者？'],
-  rules: ['Which services have override or routing rules?', '哪些服务配置了动态配置或路由规则？'],
+  rules: ['Which services have override or routing rules?', '哪些服务设有动态配置或路由规则？'],
 } as const;
 
 const name = ['Interface', '接口', 'mono'] as const;
@@ -98,7 +98,7 @@ export const DUBBO_FINDING_TEXTS = {
       ],
       [
         'If the provider is running, restart it. A provider does not detect that its znode was deleted.',
-        '如果提供者仍在运行，请重启提供者。注册节点被删除时，提供者无感知。',
+        '如果提供者仍在运行，请重启提供者。提供者不会察觉注册节点已被删除。',
       ],
     ],
   },
@@ -187,7 +187,7 @@ export const DUBBO_FINDING_TEXTS = {
     tone: 'note',
     title: ['Provider {address} has just restarted | {n} providers have just restarted', '{n} 个提供者刚刚重启'],
     text: [
-      'The previous znode of {address} for {name} disappears when its session expires.',
+      'The old registration of {address} for {name} will disappear when its session expires.',
       '{address} 在 {name} 下的旧节点会在会话过期后消失。',
     ],
   },

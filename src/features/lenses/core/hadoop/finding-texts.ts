@@ -121,7 +121,7 @@ export const HADOOP_FINDING_TEXTS = {
       '{winner} 正在接替 {last}，成为 {name} 的 Active ResourceManager',
     ],
     text: [
-      'ResourceManagers do not fence each other, so the takeover normally takes less than a second. Refresh the report to check.',
+      'ResourceManagers do not fence each other, so the takeover normally takes less than a second. Refresh the report to check whether it has finished.',
       'ResourceManager 之间不执行隔离（fencing），切换通常不到一秒即可完成。请刷新后确认。',
     ],
     steps: [CHECK_MANAGERS],
@@ -176,7 +176,7 @@ export const HADOOP_FINDING_TEXTS = {
     confidence: 'inferred',
     title: [
       '{name} uses {size} in the state store | {names} each use up to {size} in the state store',
-      '{names} 在状态存储中占用较大，单个最多 {size}',
+      '{names} 在状态存储中占用空间较大（最大 {size}）',
     ],
     text: [
       'This size is close to the default limit of 1 MiB (yarn.resourcemanager.zk-max-znode-size.bytes). The stored application is not affected, but YARN rejects the submission of an application that exceeds the limit.',

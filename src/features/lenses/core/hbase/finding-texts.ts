@@ -4,8 +4,8 @@
  */
 
 const START_MASTER = [
-  'Start a master without --backup. A master that was started with --backup waits until another master has been active.',
-  '启动一个不带 --backup 参数的 Master。带 --backup 启动的 Master 会一直等待，直到有其他 Master 成为过 Active Master。',
+  'Start a master without --backup. A master that was started with --backup cannot become active until another master has been active first.',
+  '启动一个不带 --backup 参数的 Master。带 --backup 启动的 Master 必须等集群中先出现过 Active Master，才会参与选举。',
   'hbase-daemon.sh start master',
 ] as const;
 const START_REGION_SERVER = [
@@ -89,7 +89,7 @@ export const HBASE_FINDING_TEXTS = {
     title: ['All region servers are draining', '所有 RegionServer 都处于 draining 状态'],
     text: [
       'The master cannot assign regions. New tables stay offline, and so do the regions of any region server that stops.',
-      'Master 无法分配 Region。新建的表以及已停止服务器上的 Region 都将保持离线。',
+      'Master 无法分配 Region。新建的表无法上线；RegionServer 停止后，原有的 Region 也无法重新上线。',
     ],
     steps: [RECOMMISSION],
   },
@@ -98,7 +98,7 @@ export const HBASE_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['hbase:meta is assigned to {server}, which is not registered', 'hbase:meta 所在的 {server} 未注册'],
     text: [
-      'Clients cannot look up regions. The active master normally reassigns hbase:meta soon after a region server stops. Refresh the report to check.',
+      'Clients cannot look up regions. The active master normally reassigns hbase:meta soon after a region server stops. Refresh the report to see the new location.',
       '客户端无法定位 Region。RegionServer 停止后，Active Master 通常很快会重新分配 hbase:meta，请刷新后确认。',
     ],
     steps: [CHECK_ASSIGNMENT],
@@ -125,7 +125,7 @@ export const HBASE_FINDING_TEXTS = {
     title: ['The location of hbase:meta has not been published yet', 'hbase:meta 的位置尚未写入 ZooKeeper'],
     text: [
       'The master publishes the location during its startup, as soon as a region server has opened hbase:meta.',
-      'Master 启动期间，待 RegionServer 打开 hbase:meta 后，才会写入该位置。',
+      'Master 在启动过程中，要等 RegionServer 打开 hbase:meta 后才会写入位置信息。',
     ],
   },
   metaMissing: {

@@ -133,7 +133,7 @@ export const HBASE_NODE_TEXTS = {
     'Replication Peer 和复制队列。HBase 无法重建这些节点，删除后 Peer 配置会丢失，尚未复制的数据也不会再复制。',
   ],
   mirror: [
-    'A mirror of the table states or namespaces, which the master maintains.',
+    'A copy of the table states or namespaces. The master keeps this copy up to date.',
     '表状态或命名空间的镜像，由 Master 维护。',
   ],
   splitWal: [

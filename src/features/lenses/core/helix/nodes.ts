@@ -11,8 +11,8 @@ export const HELIX_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     'CONTROLLER/PAUSE',
     [
-      'While this znode exists, the controller does not react to failures.',
-      '该节点存在期间，Controller 不会处理故障。',
+      'While this znode exists, the cluster is paused and the controller does not react to failures.',
+      '该节点存在期间，集群处于暂停状态，Controller 不会处理故障。',
     ],
   ],
   [
@@ -30,7 +30,7 @@ export const HELIX_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     'LIVEINSTANCES/{instance}',
     [
       'This znode exists while instance {instance} has a ZooKeeper session.',
-      '实例 {instance} 的会话有效期间，该节点存在。',
+      '该节点仅在实例 {instance} 的会话有效时存在。',
     ],
   ],
   ['LIVEINSTANCES', ['Contains one ephemeral znode for each live instance.', '每个在线实例对应一个临时节点。']],
@@ -95,7 +95,7 @@ export const HELIX_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     'PROPERTYSTORE/**',
     [
-      'Data of the application that is built on Helix. Pinot stores schemas, table configurations and segment metadata here.',
+      'Application data (the Helix property store). Pinot stores schemas, table configurations and segment metadata here.',
       '上层应用的数据。Pinot 在此保存 Schema、表配置和 Segment 元数据。',
     ],
   ],

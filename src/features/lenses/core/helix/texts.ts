@@ -67,7 +67,7 @@ export const HELIX_TABLE_TEXTS = {
 
 const RESTORE_REPLICAS = [
   'Start or enable the instances that should host the partition. Then fix any replicas in the ERROR state and any pending state transitions.',
-  '启动或启用该分区应在的实例，并处理 ERROR 状态的副本和未完成的状态转换。',
+  '启动或启用应承载该分区的实例，并处理 ERROR 状态的副本和未完成的状态转换。',
 ] as const;
 
 export const HELIX_FINDING_TEXTS = {
@@ -113,7 +113,7 @@ export const HELIX_FINDING_TEXTS = {
   maintenance: {
     tone: 'risky',
     confidence: 'confirmed',
-    title: ['Cluster {cluster} has been in maintenance mode for {age}', '集群 {cluster} 已处于维护模式 {age}'],
+    title: ['Cluster {cluster} has been in maintenance mode for {age}', '集群 {cluster} 进入维护模式已有 {age}'],
     text: [
       'Top-state replicas still fail over, but Helix does not replace lost replicas of FULL_AUTO resources. Reason for the maintenance: {reason}.',
       'Top State 副本仍可故障转移，但 FULL_AUTO 资源丢失的副本不会补齐。维护原因：{reason}。',
@@ -180,7 +180,7 @@ export const HELIX_FINDING_TEXTS = {
     ],
     text: [
       'Instance {name} has not completed the transition of {partition} from {from} to {to} after {age}. Loading a large partition can also take this long.',
-      '实例 {name} 将 {partition} 从 {from} 转换到 {to} 已耗时 {age}，仍未完成。加载较大的分区时也可能耗时这么久。',
+      '实例 {name} 将 {partition} 从 {from} 转换到 {to} 已耗时 {age}，仍未完成。也可能只是分区较大，加载较慢。',
     ],
     steps: [['Check the log and a thread dump of {name}.', '请查看 {name} 的日志和线程堆栈（thread dump）。']],
   },
@@ -189,7 +189,7 @@ export const HELIX_FINDING_TEXTS = {
     confidence: 'confirmed',
     title: ['Instance {names} is offline | {n} instances are offline', '{n} 个实例离线'],
     text: [
-      'An instance is normally offline during a restart. This finding becomes a warning 5 minutes after a controller has recorded the instance as offline.',
+      'It is normal for an instance to be offline while it restarts. This finding becomes a warning 5 minutes after a controller has recorded the instance as offline.',
       '重启期间实例离线属于正常现象。Controller 记录该实例离线满 5 分钟后，此项会升级为警告。',
     ],
   },

@@ -36,8 +36,8 @@ export const KAFKA_FINDING_TEXTS = {
     confidence: 'inferred',
     title: ['Broker {names} may be restarting | Brokers {names} may be restarting', 'Broker {names} 可能正在重启'],
     text: [
-      'The broker is not registered, and the state of its {held} changed less than {grace} ago. ZooKeeper cannot distinguish a restart from a crash, so this finding becomes an error after {grace}. | The brokers are not registered, and the state of their {held} changed less than {grace} ago. ZooKeeper cannot distinguish a restart from a crash, so this finding becomes an error after {grace}.',
-      '该 Broker 当前未注册，相关 {held}的状态在最近 {grace}内有过变化。仅凭 ZooKeeper 无法区分重启和崩溃，因此 {grace}后此项会升级为错误。',
+      'The broker is not registered. It hosts replicas of {held}, whose state changed less than {grace} ago. ZooKeeper cannot distinguish a restart from a crash, so this finding becomes an error after {grace}. | The brokers are not registered. They host replicas of {held}, whose state changed less than {grace} ago. ZooKeeper cannot distinguish a restart from a crash, so this finding becomes an error after {grace}.',
+      '该 Broker 当前未注册，所承载的 {held}的状态在最近 {grace}内有过变化。仅凭 ZooKeeper 无法区分重启和崩溃，因此 {grace}后此项会升级为错误。',
     ],
   },
   staleSession: {
@@ -66,7 +66,7 @@ export const KAFKA_FINDING_TEXTS = {
       '{names} 应为临时节点，实际却是持久节点',
     ],
     text: [
-      'Kafka did not create this znode, and the znode never expires. A persistent znode under brokers/ids makes that broker fail to start with NodeExists. A persistent /controller znode prevents the controller election.',
+      'Kafka did not create this znode, and the znode never expires. A persistent znode under brokers/ids prevents that broker from starting (NodeExists). A persistent /controller znode prevents the controller election.',
       '该节点不是 Kafka 创建的，且不会过期。Broker 的注册节点若是持久节点，该 Broker 启动时会报 NodeExists；/controller 若是持久节点，则无法选举 Controller。',
     ],
     steps: [
@@ -113,7 +113,7 @@ export const KAFKA_FINDING_TEXTS = {
     steps: [
       [
         'Start a broker from the last ISR, with its data intact. No committed messages are lost.',
-        '启动一个位于最后的 ISR 中且数据完好的 Broker。这样不会丢失已提交的消息。',
+        '从最后的 ISR 中选择一个数据完好的 Broker 并启动。这样不会丢失已提交的消息。',
       ],
       [
         'If that broker’s disks are lost, run an unclean leader election. Messages that the new leader has not replicated are lost permanently.',
@@ -164,7 +164,7 @@ export const KAFKA_FINDING_TEXTS = {
     ],
     steps: [
       [
-        'Start the missing brokers. If a replica on a running broker stays out of sync, check whether a log directory reports an error.',
+        'Start the missing brokers. If a replica on a running broker stays out of sync, check the broker’s log directories for errors.',
         '启动已离线的 Broker。如果 Broker 在运行而副本一直未同步，请检查是否有日志目录报错。',
         'kafka-log-dirs.sh --bootstrap-server {server} --describe --topic-list {topic}',
       ],
@@ -288,7 +288,7 @@ export const KAFKA_FINDING_TEXTS = {
     title: ['A KRaft controller manages this cluster', '此集群由 KRaft Controller 管理'],
     text: [
       'The /controller znode is persistent by design. Deleting it is one of the steps that roll back the migration. Brokers in KRaft mode do not register in ZooKeeper. After the migration is finalised, Kafka no longer updates these znodes.',
-      '此时 /controller 本就是持久节点，删除该节点是回滚迁移的步骤之一。KRaft 模式的 Broker 不会注册到 ZooKeeper。迁移完成后，Kafka 不再更新这些节点。',
+      '此时 /controller 是持久节点，属于正常现象；删除该节点是回滚迁移的步骤之一。KRaft 模式的 Broker 不会注册到 ZooKeeper。迁移完成后，Kafka 不再更新这些节点。',
     ],
   },
 } as const;

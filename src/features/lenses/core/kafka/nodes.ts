@@ -14,7 +14,7 @@ export const KAFKA_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
     'controller',
     [
       'Identifies the active controller. If this znode is ephemeral, deleting it starts a new controller election. During a migration to KRaft, this znode is persistent, and deleting it is one of the rollback steps.',
-      '记录当前的 Controller。该节点为临时节点时，删除会触发重新选举。迁移到 KRaft 期间，该节点是持久节点，删除该节点是回滚的步骤之一。',
+      '记录当前的 Controller。该节点为临时节点时，删除会触发重新选举。迁移到 KRaft 期间，该节点是持久节点，回滚迁移时需要删除。',
     ],
   ],
   [
@@ -124,7 +124,7 @@ export const KAFKA_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   ],
   [
     'admin/preferred_replica_election',
-    ['Requests a preferred leader election from the controller.', '请求 Controller 执行优先副本选举。'],
+    ['A request for the controller to run a preferred leader election.', '请求 Controller 执行优先副本选举。'],
   ],
   ['admin', ['Administrative requests for the controller.', '提交给 Controller 的管理请求。']],
   [
@@ -137,7 +137,7 @@ export const KAFKA_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     'log_dir_event_notification/**',
     [
-      'Notifications from brokers to the controller that a log directory has failed.',
+      'Brokers use this znode to notify the controller that a log directory has failed.',
       'Broker 发给 Controller 的日志目录故障通知。',
     ],
   ],

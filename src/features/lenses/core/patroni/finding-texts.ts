@@ -70,7 +70,7 @@ const FINDINGS = {
     title: ['A leader election is in progress', '正在选举主库'],
     text: [
       'The leader lock was released less than {ttl} ago, which is normal during a switchover. Writes fail until a replica is promoted.',
-      'Leader 锁在最近 {ttl}内刚被释放，主备切换时会出现这种情况。备库提升为主库之前，写入会失败。',
+      'Leader 锁在最近 {ttl}内被释放，主备切换时会出现这种情况。备库提升为主库之前，写入会失败。',
     ],
   },
   pausedWithoutLeader: {
@@ -169,7 +169,7 @@ const FINDINGS = {
     tone: 'risky',
     confidence: 'confirmed',
     title: ['The cluster is paused', '集群已暂停'],
-    text: ['If the leader fails, there is no automatic failover.', '主库发生故障时不会自动故障转移。'],
+    text: ['If the leader fails, there is no automatic failover.', '主库宕机时不会自动进行故障转移。'],
     steps: [RESUME],
   },
   oldTimeline: {

@@ -148,7 +148,7 @@ export const PATRONI_NODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     'failsafe',
     [
-      'The members that the leader must reach to stay primary while ZooKeeper is unavailable.',
+      'The members for failsafe mode. While ZooKeeper is unavailable, the leader stays primary only if it can reach these members.',
       'ZooKeeper 不可用时，主库必须能连通这些成员，才会继续作为主库运行。',
     ],
   ],

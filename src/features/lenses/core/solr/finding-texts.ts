@@ -22,7 +22,7 @@ export const SOLR_FINDING_TEXTS = {
       ],
       [
         'If the Solr node is permanently lost, add a new replica to each affected shard that has a leader. Start by replacing {name}.',
-        '如果该 Solr 节点已永久下线，请为每个仍有 Leader 的受影响分片添加新副本，先替换 {name}。',
+        '如果该 Solr 节点已永久下线，请为受影响且仍有 Leader 的分片逐一添加新副本。可先从 {name} 开始替换。',
         'curl {addUrl}',
       ],
       [
@@ -89,7 +89,7 @@ export const SOLR_FINDING_TEXTS = {
     steps: [
       [
         'Restart the Solr node that has the lowest sequence number under overseer_elect/election. If that znode has no children, start a Solr node.',
-        '请重启 overseer_elect/election 下序号最小的 Solr 节点。如果该路径下为空，请启动一个 Solr 节点。',
+        '请重启 overseer_elect/election 下序号最小的 Solr 节点。如果该路径下没有子节点，请启动一个 Solr 节点。',
       ],
     ],
   },

@@ -118,7 +118,7 @@ export const SOLR_ZNODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     'collections/{name}/leader_elect/**',
     [
-      'The leader election queues for the shards of collection {name}. The replica with the lowest sequence number is first.',
+      'The leader election queues for the shards of collection {name}. The replica with the lowest sequence number is first in the queue.',
       'Collection {name} 各分片的 Leader 选举队列，序号最小的副本优先。',
     ],
   ],
@@ -164,7 +164,7 @@ export const SOLR_ZNODE_DESCRIPTIONS: readonly LensNodeDescription[] = [
   [
     'overseer_elect/**',
     [
-      'The Overseer election queue. The Solr node with the lowest sequence number is first.',
+      'The Overseer election queue. The Solr node with the lowest sequence number is first in the queue.',
       'Overseer 的选举队列，序号最小的 Solr 节点优先。',
     ],
   ],

@@ -103,7 +103,7 @@ export const ZOOKEEPER_LENS_FINDING_TEXTS = {
     tone: 'note',
     confidence: 'confirmed',
     title: [
-      '{voters} voting members tolerate no more failures than {fewer} voting members',
+      '{voters} voting members provide the same fault tolerance as {fewer}',
       '{voters} 个投票成员的容错能力与 {fewer} 个相同',
     ],
     text: ['A quorum requires more than half of the voting members.', '集群需要过半的投票成员在线才能工作。'],
