@@ -256,8 +256,8 @@ function logBehindSnapshotError({ name, zxid }: LogOrSnapshotFile, end: bigint):
   return new StorageError(
     'LogGap',
     `${name} is invalid, and the remaining data ends at ${formatHexId(end)}, so the transactions up to ${formatHexId(zxid)} are ` +
-      'missing. Restore a valid copy of the snapshot, or the transaction logs before it. Only if you accept losing those transactions, ' +
-      'or if other ensemble members have them, move the snapshot elsewhere and restart the server.',
+      'missing. Restore a valid copy of the snapshot, or the transaction logs before it. To start without those transactions, ' +
+      'move the snapshot elsewhere. Do this only if other ensemble members have the transactions, or if you accept losing them.',
     name,
   );
 }
@@ -267,6 +267,6 @@ function snapshotMissingError(logs: readonly LogOrSnapshotFile[]): StorageError 
     'SnapshotMissing',
     `no snapshot found, but there are log entries (starting with ${logs[0]?.name}), so earlier data may be missing. ` +
       'Restore the snapshots. In an ensemble, you can instead empty this server’s version-2 directory so that it resyncs from the ' +
-      'leader. Only if the logs start with the very first transaction (after an upgrade from 3.4), start the server once with snapshot.trust.empty=true.',
+      'leader. After an upgrade from 3.4, start the server once with snapshot.trust.empty=true, but only if the logs start with the very first transaction.',
   );
 }

@@ -68,7 +68,7 @@ function formatUpCount({ verdict, confidence, up, all }: EnsembleHealth): string
     case 'singleMute':
       return '1 of 1 responding, state unknown';
     case 'member':
-      return 'online, other members unknown';
+      return 'server online, state of other members unknown';
     default:
       return `${verdict === 'atLeast' ? 'at least ' : ''}${up} of ${all} online${formatConfidenceLabel(confidence)}`;
   }

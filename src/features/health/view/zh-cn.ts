@@ -42,7 +42,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     descriptors: '文件描述符使用率低于阈值',
     memory: '堆内存使用率低于阈值',
     nodes: '节点数低于阈值',
-    data: '数据量低于阈值',
+    data: '数据大小低于阈值',
     watches: '监听数低于阈值',
     clients: '各客户端主机的连接数均未接近 maxClientCnxns',
     quotas: '没有即将用尽的配额',
@@ -65,7 +65,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     nodes: '当前连接无法读取所需的全部节点',
     tooLarge: '节点过多，无法全部检查（已检查的节点均正常）',
     members: '集群的成员列表为空或无法读取',
-    noServer: '没有服务器报告正在提供服务',
+    noServer: '没有服务器报告自己处于服务状态',
     oneServer: '只有一台服务器报告了状态',
     partial: '此项检查要求连接字符串包含所有成员，且每个成员都报告状态',
     untold: '有服务器拒绝了四字命令 {needs}，或返回的响应无法使用',
@@ -93,7 +93,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     webhookFormat:
       '消息格式 dingtalk、feishu、wecom 或 teams，写在 URL 之后（仅 dingtalk 和 feishu 支持“secret 密钥”）',
     command: '程序名（位于 alarm-commands 文件夹中，不带路径和参数）',
-    fewer: '最多 50 条路径规则、10 个 Webhook 和 10 个命令',
+    fewer: '不超过 50 条路径规则、10 个 Webhook 和 10 个命令',
     version: '版本 1 或 2，这些规则由更高版本的 Zooscope 生成',
   },
   headings: { wrong: '错误', risky: '警告', note: '提示', unknown: '未检查', fine: '通过' },
@@ -130,7 +130,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     legendLeader: 'Leader',
   },
   events: {
-    down: '{server} 失联',
+    down: '{server} 宕机',
     back: '{server} 已恢复',
     rejoined: '{server} 已重启',
     election: '{server} 当选 Leader',
@@ -209,7 +209,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     tooLarge: '文件过大，不是有效的规则文件。',
     paths: '路径规则，每行一条',
     pathsHint:
-      '以“in 路径”（子节点）或“below 路径”（所有后代节点）开头，后跟 only、never、at least N 或 at most N，再加上搜索条件。持续时间默认为 1 分钟，可在末尾用“for 5 min”等修改。',
+      '以“in 路径”（子节点）或“below 路径”（所有后代节点）开头，后跟 only、never、at least N 或 at most N，再加上搜索条件。持续时间默认为 1 分钟，如需修改，可在末尾加上时长，例如“for 5 min”。',
     probe: '允许探针写入',
     probeHint:
       '探针用于发现看似正常却不推送监听事件的服务器。探针会在每台服务器上建立会话，最多每 10 秒写入一次临时节点，并等待监听事件。',

@@ -36,10 +36,10 @@ export const searchMessages: TranslationOf<typeof en.searchMessages> = {
   oftenAsked: '示例',
   allWords: '语法',
   often: {
-    odd: '名称不匹配的节点',
+    odd: '名称不符合指定模式的节点',
     large: '数据超过 jute.maxbuffer 的一半',
     open: '任何人都可写的节点',
-    wide: '子节点过多的节点',
+    wide: '包含大量子节点的节点',
     fresh: '最近修改的节点',
     left: '长期存在的空节点',
     field: '任意层级的 JSON 字段',

@@ -105,7 +105,7 @@ export function formatSessionTableNotes({
     ...(unlistedServers.length === 0 ? explainIncompleteConnectionList(gap) : []),
     ...(nodesBy === 'reading'
       ? [
-          `${looked.length === 0 ? 'none of the paths that commonly hold ephemeral znodes exists' : `sessions were found by scanning for ephemeral znodes under ${looked.map(escapeForDisplay).join(', ')}`}. Use --deep to scan more paths`,
+          `${looked.length === 0 ? 'no sessions were found by scanning, because the usual paths for ephemeral znodes do not exist' : `sessions were found by scanning for ephemeral znodes under ${looked.map(escapeForDisplay).join(', ')}`}. Use --deep to scan more paths`,
         ]
       : []),
     ...(dumpLeft

@@ -58,7 +58,7 @@ export const sessionsMessages = {
     ask: 'Load owners',
   },
   looked: 'These sessions were found by scanning for ephemeral znodes under {paths}',
-  lookedNowhere: 'Sessions are found by scanning for ephemeral znodes, but none of the commonly used paths exists',
+  lookedNowhere: 'The scan found no sessions, because the usual paths for ephemeral znodes do not exist',
   further: 'Scan more paths',
   furtherCost: 'Reads up to 5,000 znodes',
   more: '{n} more session is not shown | {n} more sessions are not shown',

@@ -57,7 +57,7 @@ export const LIMIT_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineIntegerConfigKey(
     'maxClientCnxns',
     '60',
-    'Maximum connections per address and port. 0 or less means unlimited.',
+    'Maximum connections per client address on each port. 0 or less means unlimited.',
     {
       named: 'in file',
     },

@@ -16,7 +16,7 @@ export const STORAGE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineHexIntegerConfigKey(
     'snapCount',
     '100000',
-    'The server takes a snapshot after a random number of transactions between half this value and this value.',
+    'Transactions per snapshot, randomised between 50% and 100% of this value.',
     {
       min: 0,
     },
@@ -39,7 +39,7 @@ export const STORAGE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineHexIntegerConfigKey(
     'fsync.warningthresholdms',
     '1000',
-    'Slower fsyncs are logged and counted. The `zookeeper.` prefix is optional.',
+    'An fsync that takes longer is logged and counted. The `zookeeper.` prefix is optional.',
     { min: 0, named: 'both' },
   ),
   defineIgnoredConfigKey('flushDelay', null, 'Each fsync starts as soon as the previous one finishes.'),
@@ -59,7 +59,7 @@ export const STORAGE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineBooleanConfigKey(
     'serializeLastProcessedZxid.enabled',
     'true',
-    'Appends the last zxid to snapshots. Servers before 3.9 ignore it. `false` also disables `snapshot` and `restore`.',
+    'Appends the last zxid to snapshots. Servers before 3.9 ignore that zxid. `false` also disables `snapshot` and `restore`.',
   ),
   defineBooleanConfigKey('digest.enabled', 'true', 'Records and verifies digests of the tree.'),
   defineBooleanConfigKey(
@@ -89,12 +89,12 @@ export const ZNODE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineHexIntegerConfigKey(
     'znode.container.maxNeverUsedIntervalMs',
     '0',
-    '0 keeps containers that never had a child. ZooKeeper 3.10 deletes them after 5 minutes.',
+    'With 0, containers that never had a child are kept. ZooKeeper 3.10 deletes them after 5 minutes.',
     { min: 0, named: 'both' },
   ),
   defineBooleanConfigKey('enforceQuota', 'false', 'Enforces hard quotas.'),
   defineYesNoConfigKey('skipACL', 'no', '`yes` disables all ACL checks.'),
-  defineIgnoredConfigKey('watchManagerName', null, 'There is only one watch manager.'),
+  defineIgnoredConfigKey('watchManagerName', null, 'The watch manager is not configurable.'),
   defineIgnoredConfigKey('bitHashCacheSize', null, ''),
   defineIgnoredConfigKey('watcherCleanThreadsNum', null, ''),
   defineIgnoredConfigKey('watcherCleanIntervalInSeconds', null, ''),

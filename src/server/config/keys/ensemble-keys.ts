@@ -31,7 +31,7 @@ export const ENSEMBLE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineBooleanConfigKey(
     'reconfigEnabled',
     'false',
-    'Must be the same on all members. A member without it cannot lead members that have a newer configuration.',
+    'Must be the same on all members. If `false`, this server cannot lead members that have a newer configuration.',
     { named: 'in file' },
   ),
   defineIntegerConfigKey(
@@ -69,10 +69,10 @@ export const ENSEMBLE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineConfigKeyRejectedIfEnabled(
     'oraclePath',
     null,
-    'An oracle file cannot prevent both of two servers from committing independently.',
+    'Oracle quorums are unsafe, because both servers could commit independently.',
     { named: 'in file' },
   ),
-  defineIgnoredConfigKey('tcpKeepAlive', null, 'Members ping each other instead.'),
+  defineIgnoredConfigKey('tcpKeepAlive', null, 'Members use pings to detect dead connections.'),
 ];
 
 export const REPLICATION_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
@@ -83,13 +83,13 @@ export const REPLICATION_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineHexIntegerConfigKey(
     'quorumCnxnTimeoutMs',
     '-1',
-    'Milliseconds that a peer has to identify itself on the election port. Below 1, `syncLimit` applies.',
+    'Milliseconds to wait for a peer’s ID on the election port. 0 or less uses `syncLimit`.',
     { min: -1, of: 'ensemble' },
   ),
   defineHexIntegerConfigKey(
     'electionPortBindRetry',
     '3',
-    'Attempts to bind the election port, one second apart. 0 means unlimited.',
+    'Number of attempts to bind the election port, one second apart. 0 means unlimited.',
     {
       min: 0,
       of: 'ensemble',
@@ -113,7 +113,7 @@ export const REPLICATION_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineHexIntegerConfigKey(
     'leader.maxTimeToWaitForEpoch',
     '-1',
-    'Milliseconds after which a leader without a quorum steps down if one of its voters starts a new election. Below 0, `initLimit` applies.',
+    'Milliseconds after which a leader without a quorum steps down if one of its voters starts a new election. Negative values use `initLimit`.',
     { min: -1, of: 'ensemble' },
   ),
   defineHexIntegerConfigKey(
@@ -134,13 +134,13 @@ export const REPLICATION_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineHexIntegerConfigKey(
     'leader.maxConcurrentSnapSyncs',
     '10',
-    'Concurrent SNAP syncs above which observers are rejected.',
+    'The leader rejects observers above this many concurrent SNAP syncs.',
     { min: 1, of: 'ensemble' },
   ),
   defineHexIntegerConfigKey(
     'leader.maxConcurrentDiffSyncs',
     '100',
-    'Concurrent DIFF syncs above which observers are rejected.',
+    'The leader rejects observers above this many concurrent DIFF syncs.',
     {
       min: 1,
       of: 'ensemble',
@@ -149,7 +149,7 @@ export const REPLICATION_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   defineHexIntegerConfigKey(
     'commitLogCount',
     '500',
-    'Committed transactions kept in memory for syncing learners. The minimum is 500.',
+    'Number of committed transactions kept in memory for syncing learners. The minimum is 500.',
     {
       min: 0,
       of: 'ensemble',

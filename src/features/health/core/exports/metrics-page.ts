@@ -52,10 +52,14 @@ export function formatHealthMetricsPage(
     formatGauge('epoch', 'Current leader epoch.', [[{}, sample.epoch ?? NaN]]),
     formatGauge(
       'lag_transactions',
-      'Number of transactions that the ensemble had at the previous poll and the server does not have yet.',
+      'Replication lag in transactions, measured against the zxid of the ensemble at the previous poll.',
       perServer('lag'),
     ),
-    formatGauge('latency_seconds', 'Average latency between polls.', perServer('latency', MS_PER_SECOND)),
+    formatGauge(
+      'latency_seconds',
+      'Average request latency since the previous poll.',
+      perServer('latency', MS_PER_SECOND),
+    ),
     formatGauge('disk_bytes', 'Disk space used by snapshots and transaction logs.', perServer('disk')),
     formatGauge(
       'probe_success',
@@ -78,13 +82,13 @@ export function formatHealthMetricsPage(
     ),
     formatGauge(
       'path_rule_nodes',
-      'Number of znodes that the path rule counts or that violate the rule.',
+      'Number of matching znodes (at least, at most) or violating znodes (only, never) for the path rule.',
       [...current].map(([rule, { found }]) => [{ rule }, found]),
     ),
     formatGauge('alarms', 'Number of firing alerts.', [[{}, alerts.length]]),
     formatGauge(
       'alarm',
-      'Has the value 1 for each firing alert.',
+      'One series with the value 1 for each firing alert.',
       alerts.map(({ key, rule, tone }) => [{ key, rule, tone }, 1]),
     ),
   ].join('');

@@ -6,7 +6,7 @@ export const HEALTH_METRIC_LABELS = {
   outstanding: { name: 'Outstanding', unit: 'requests' },
   lag: { name: 'Replication lag', unit: 'transactions' },
   fsync: { name: 'fsync time', unit: 'per fsync' },
-  probe: { name: 'Probe latency', unit: 'write to watch event' },
+  probe: { name: 'Probe latency', unit: 'from write to event' },
   connections: { name: 'Connections', unit: 'count' },
   watches: { name: 'Watches', unit: 'count' },
   nodes: { name: 'Znodes', unit: 'count' },

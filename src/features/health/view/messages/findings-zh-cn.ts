@@ -52,7 +52,7 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   },
   outside: {
     title: '{server} 正在运行，但未加入集群',
-    why: '该服务器不接受写入，也不参与投票。{all} 个投票成员中有 {up} 个在线。',
+    why: '该服务器不接受写入，也不计入过半所需的成员数。{all} 个投票成员中有 {up} 个在线。',
     next: '请查看该服务器的日志。常见原因是 Quorum 端口不通，或 initLimit 过小导致数据来不及加载。',
   },
   unseen: {
@@ -78,7 +78,7 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   errors: {
     title: '{server} 报告数据损坏或致命错误',
     why: '摘要（digest）不一致、快照失败和不可恢复错误共 {value} 次。摘要不一致表示该服务器的数据与 Leader 不同。',
-    next: '请查看服务器日志，确认错误类型。如果是摘要不一致，请先备份每台服务器的数据目录，再对比数据。损坏的也可能是 Leader 的数据。',
+    next: '请查看服务器日志，确认错误类型。如果是摘要不一致，请先备份每台服务器的数据目录，再对比数据。注意，Leader 上的数据也可能已损坏。',
   },
   diverged: {
     title: '各服务器在同一 zxid 下的数据不一致',
@@ -143,7 +143,7 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   memory: {
     title: '{server} 的堆内存使用率达到 {value}',
     why: '堆内存接近耗尽时，GC 停顿会变长，可能导致会话过期。',
-    next: '请在 GC 日志中查看回收后的占用是否仍然很高。如果是，请调高 -Xmx，但要避免主机使用 swap。',
+    next: '请通过 GC 日志确认回收后的堆内存占用是否仍然很高。如果是，请调高 -Xmx，但要避免主机使用 swap。',
   },
   connections: {
     title: '{server} 的连接数达到 {value}',
@@ -161,7 +161,7 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
     next: '请通过“空间分析”或 zooscope du 找出最大的子树。',
   },
   data: {
-    title: '集群的数据量达到 {value}',
+    title: '集群的数据大小达到 {value}',
     why: '每台服务器都在内存中保存全量数据，Follower 必须在 initLimit 内完成加载（阈值 {limit}）。',
     next: '请通过“空间分析”或 zooscope du 找出最大的子树。',
   },
@@ -272,7 +272,7 @@ export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> =
   },
   words: {
     title: '{server} 未启用部分四字命令',
-    why: 'ZooKeeper 默认只允许 srvr。获取 fsync 耗时、监听数、数据量、文件描述符、堆内存、配置和客户端信息需要启用其他四字命令。',
+    why: 'ZooKeeper 默认只允许 srvr。获取 fsync 耗时、监听数、数据大小、文件描述符、堆内存、配置和客户端信息需要启用其他四字命令。',
     next: '请在 zoo.cfg 中添加以下配置，确认所有服务器在线后再逐台重启：{setting}',
   },
   test: {
@@ -320,7 +320,7 @@ export const keeperFindingMessages: TranslationOf<typeof KEEPER_FINDING_TEXT_OVE
     next: '请检查 coordination_settings 中的 snapshots_to_keep 和 reserved_log_items。',
   },
   words: {
-    why: '获取同步延迟、监听数、数据量、文件描述符和配置需要启用更多四字命令。',
+    why: '获取同步延迟、监听数、数据大小、文件描述符和配置需要启用更多四字命令。',
     next: '请将以下命令加入 four_letter_word_white_list：{setting}',
   },
 };

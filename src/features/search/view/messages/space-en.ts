@@ -24,7 +24,7 @@ export const spaceUsageMessages = {
   enter: 'Drill down',
   map: 'Treemap of subtree sizes. The table below shows the same data.',
   rest: 'Other',
-  largest: 'Ranking',
+  largest: 'Rankings',
   tables: {
     subtrees: 'Largest subtrees',
     values: 'Largest znodes',
