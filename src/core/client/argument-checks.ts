@@ -57,7 +57,7 @@ export function checkAuthArgument({ auth }: AuthInfo): void {
 export function checkAclArgument(acl: readonly Acl[]): void {
   for (const { perms } of acl)
     if (!Number.isInteger(perms))
-      throw badArgumentError('the perms of an ACL entry must be a sum of Perms values', perms);
+      throw badArgumentError('perms in an ACL entry must be a combination of Perms flags', perms);
 }
 
 /** @throws UsageError (BadArguments) if the watcher is not a function. */

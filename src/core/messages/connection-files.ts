@@ -31,7 +31,7 @@ export const connectionFileMessages = defineMessages('connectionFile', {
     'the SSH key {file} was not imported. Add it to ~/.ssh/config as IdentityFile, or to your SSH agent',
   encryptionManager: "Zooscope cannot run ZooInspector's encryption manager, so znode data is shown without decryption",
   unresolvedServers:
-    'the connection string is not a literal value in this file. Run env in the container and import its output',
+    'this file does not contain the actual value of the connection string. Run "env" in the ZooNavigator container and import the output',
   jaasNotImported:
     'the credentials are in a jaas.conf file and were not imported. Edit the connection and paste that file into the connection string field',
   checkTlsPaths: "the TLS file paths come from ZooNavigator's environment. Check that they are valid on this computer",

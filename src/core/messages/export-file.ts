@@ -66,7 +66,7 @@ export const exportFileMessages = defineMessages('exportFile', {
   exists: '{file} already exists',
   createdMeanwhile: 'another process created {file} during the export, so the export was saved as {partial}',
   concurrentExport: 'another export is also writing to {file}. Wait for it to finish, or use another file name',
-  partialTooShort: 'cannot resume the export: {file} is shorter than the recorded progress. Start the export over',
+  partialTooShort: 'cannot resume the export: {file} is shorter than the recorded progress. Restart the export',
   partialKept: 'The partial export is in {file}',
   noFreeName: 'cannot suggest a file name, because too many exports named {name} already exist',
   notAbsolute: '{file} is not an absolute path. Enter the full path',

@@ -3,7 +3,7 @@
 import { defineMessages } from '../base/keyed-message.ts';
 
 export const kerberosMessages = defineMessages('kerberos', {
-  unavailable: 'this app does not support Kerberos authentication',
+  unavailable: 'this build of Zooscope does not support Kerberos authentication',
   windowsSettings:
     'on Windows, Kerberos always authenticates as the current Windows user. Leave the principal, keytab and krb5.conf empty',
   unreadableConfig: 'cannot read the Kerberos configuration {file}: {cause}',
@@ -16,10 +16,10 @@ export const kerberosMessages = defineMessages('kerberos', {
   ticketRejected:
     "the server rejected a valid ticket for {server}. Either the server's clock is off by more than 5 minutes, the server runs as a different principal, or its keytab is outdated. Check the server log for the cause",
   clockAhead:
-    'the clock of {server} is {minutes} minutes ahead of this computer, but Kerberos allows only 5 minutes. Synchronize the clocks with NTP',
+    'the clock of {server} is {minutes} minutes ahead of this computer, but Kerberos allows a difference of only 5 minutes. Synchronise the clocks with NTP',
   clockBehind:
-    'the clock of {server} is {minutes} minutes behind this computer, but Kerberos allows only 5 minutes. Synchronize the clocks with NTP',
-  kdcClockSkew: 'the clock skew between this computer and the KDC is too great. Synchronize the clocks with NTP',
+    'the clock of {server} is {minutes} minutes behind this computer, but Kerberos allows a difference of only 5 minutes. Synchronise the clocks with NTP',
+  kdcClockSkew: 'the clock skew between this computer and the KDC is too great. Synchronise the clocks with NTP',
   noTicket: 'no Kerberos ticket was found. Run kinit, or specify a keytab',
   noTicketForUser: 'no Kerberos ticket was found for {user}. Run kinit for this principal, or specify a keytab',
   ticketExpired: 'the Kerberos ticket has expired. Run kinit, or specify a keytab',

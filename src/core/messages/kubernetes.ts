@@ -11,7 +11,7 @@ export const kubernetesMessages = defineMessages('kubernetes', {
   portClosed:
     "nothing in the pod is listening on localhost:{port}. Check the port and the server's clientPortAddress setting",
   forbidden:
-    'the cluster denied access ({detail}). Request permission to get pods and services and to create pods/portforward',
+    'the cluster denied access ({detail}). You need the "get" permission on pods and services, and the "create" permission on pods/portforward',
   unauthorized:
     'the cluster rejected your credentials ({detail}). Log in again, and check that kubectl works in a terminal',
   invalidKubeconfig: 'cannot use the kubeconfig: {detail}',

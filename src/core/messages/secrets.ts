@@ -19,6 +19,6 @@ export const secretMessages = defineMessages('secret', {
   fileBusy: 'cannot save the passwords because other processes keep changing the file. Try again',
   fileUnreadable:
     'cannot read the saved passwords: {file} is corrupt or was written by a newer version of Zooscope. To start over without saved passwords, move the file elsewhere',
-  memoryOnly: 'this app cannot save passwords',
+  memoryOnly: 'this build of Zooscope cannot save passwords',
   notSaved: 'Failed to save the password: {cause}',
 });

@@ -25,7 +25,7 @@ export const serviceMessages = defineMessages('service', {
   renameTarget: 'the new path must have the same parent and a different name',
   renameTooLarge: '{path} is too large to rename in one transaction. Move the znode instead',
   renameIncomplete: 'cannot rename {path} because this session cannot copy the whole subtree',
-  notInExport: 'the file does not contain {path}. The exported znode {root} appears as / in the file',
+  notInExport: 'the file does not contain {path}. Paths in the file are relative to the exported znode {root}',
   aclNotInExport: 'the file does not contain the ACL of {path}',
   notAbsolute: '{file} is not an absolute path. Enter the full path',
   notOwnServer: '{server} is not a server of this connection',

@@ -4,7 +4,7 @@ import { defineMessages } from '../base/keyed-message.ts';
 
 export const sshMessages = defineMessages('ssh', {
   tunnelFailed: 'SSH to {destination}: {cause}',
-  unavailable: 'this app cannot open SSH tunnels',
+  unavailable: 'this build of Zooscope cannot open SSH tunnels',
   startFailed: 'failed to start ssh ({cause})',
   notInstalled: 'ssh was not found on this computer. {advice}',
   installOnWindows: 'Install "OpenSSH Client" under Settings > System > Optional features',
@@ -46,15 +46,15 @@ export const sshMessages = defineMessages('ssh', {
   serverUnreachable: 'the SSH host cannot reach {server} ({cause})',
   loginCancelled: 'the login was cancelled. Reopen the connection to log in again',
   passphraseWithheld:
-    "the host asks for a password, but the given secret is a key's passphrase and was not sent. Authorize the key on the host. If the passphrase is also the login password, set PubkeyAuthentication no for the host",
+    "the host asks for a password, but the value that you provided is a key's passphrase, so it was not sent. Add the key to authorized_keys on the host. If the passphrase is also the login password, set PubkeyAuthentication no for the host",
   cannotPromptForHostKey:
     'the host key of {host} is unknown, and Zooscope cannot prompt for confirmation. Run "ssh {destination}" once in a terminal, and verify the fingerprint',
   cannotPromptForPassphrase:
-    'the key {key} requires a passphrase, and Zooscope cannot prompt for it. Set ZOOSCOPE_SSH_PASSWORD, or add the key to the SSH agent with ssh-add',
+    'the key {key} requires a passphrase, but Zooscope cannot prompt for it. Set ZOOSCOPE_SSH_PASSWORD, or add the key to the SSH agent with ssh-add',
   cannotPromptForPassword:
-    'ssh asks "{prompt}", and Zooscope cannot prompt for input. Set ZOOSCOPE_SSH_PASSWORD, use a key from the SSH agent, or run the command in a terminal',
+    'ssh asks "{prompt}", but Zooscope cannot prompt for input. Set ZOOSCOPE_SSH_PASSWORD, use a key from the SSH agent, or run the command in a terminal',
   cannotPrompt:
-    'ssh asks "{prompt}", and Zooscope cannot prompt for input. Use a key from the SSH agent, or run the command in a terminal',
+    'ssh asks "{prompt}", but Zooscope cannot prompt for input. Use a key from the SSH agent, or run the command in a terminal',
   jumpHostNeedsPassword:
     'the jump host {jumpHost} asks for a password, but a saved password or ZOOSCOPE_SSH_PASSWORD is only sent to {destination}. Use a key for the jump host, or run the command in a terminal',
   wrongPassphrase: 'the passphrase for the key {key} is incorrect',

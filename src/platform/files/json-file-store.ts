@@ -117,5 +117,5 @@ async function moveDamagedFile(file: string): Promise<string> {
     }
     return target;
   }
-  throw new RangeError(`${file}: ${MAX_DAMAGED_FILES} damaged files are kept already`);
+  throw new RangeError(`cannot back up ${file}: ${MAX_DAMAGED_FILES} corrupt copies already exist`);
 }

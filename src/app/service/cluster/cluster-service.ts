@@ -287,7 +287,7 @@ class ClusterPoller implements ClusterService {
     try {
       emit('cluster.changed', await this.#joinOrStartPoll(connection, needsMetrics || getPollRate(entry) === 'often'));
     } catch (error) {
-      ports.logger.log('debug', 'a status poll of the servers ended early', {
+      ports.logger.log('debug', 'polling the server status was interrupted', {
         connectionId,
         reason: String(error),
       });

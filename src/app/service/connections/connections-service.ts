@@ -114,7 +114,7 @@ class Connections implements ConnectionsService {
     deps.profiles.changed.on(({ before, now }) => {
       if (before !== null) deps.needs.onProfileChanged(before, now);
       this.#matchProduction().catch((error: unknown) => {
-        deps.ports.logger.log('warn', 'failed to check which connections lead to a production ensemble', {
+        deps.ports.logger.log('warn', 'failed to check which connections point to a production ensemble', {
           reason: String(error),
         });
       });

@@ -92,7 +92,7 @@ export class DigestMd5ClientExchange {
     if (proof === computeDigestMd5Proof(this.#options.digests, login, '')) return { kind: 'done' };
     return refused(
       proof === undefined
-        ? 'the response of the server has no rspauth value'
+        ? 'the server response has no rspauth value'
         : 'the server failed to prove that it knows the password',
     );
   }

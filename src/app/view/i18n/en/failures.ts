@@ -74,7 +74,7 @@ export const errorTitleMessages = {
   Unreachable: 'The ensemble is unreachable',
   BadDataDirectory: 'Invalid data directory',
   NotInFile: 'The file does not contain this znode',
-  NotCopied: 'This session cannot copy the znode completely',
+  NotCopied: 'This session cannot make a complete copy of the znode',
   TooLargeAtOnce: 'The change is too large for one transaction',
   TooManyNodes: 'The file contains too many znodes to browse',
   SystemPath: 'ZooKeeper’s system znodes cannot be modified',
@@ -84,7 +84,7 @@ export const errorTitleMessages = {
   MoveIncomplete: 'Some znodes cannot be moved to the target',
   TooManyJobs: 'Too many jobs are running',
   NotResumable: 'This job cannot be resumed',
-  UnknownOperation: 'This change is no longer in Activity',
+  UnknownOperation: 'This change is no longer in the undo history',
   OtherEnsemble: 'This change was made on another ensemble',
   HistoryDamaged: 'The undo data of this change cannot be read',
   Cancelled: 'Cancelled',
@@ -144,7 +144,7 @@ export const errorTitleMessages = {
   BadWord: 'Invalid four-letter command',
   WatchConflict: 'The watch conflicts with an existing watch',
   InvalidParams: 'Invalid parameter',
-  LogMismatch: 'The progress log does not match the job',
+  LogMismatch: 'The progress file does not match the job',
   DuplicateCall: 'This operation is already in progress',
   UnknownCommand: 'Unknown command',
   TooLarge: 'The request is too large to send',
@@ -158,7 +158,7 @@ export const errorTitleMessages = {
   UnknownJob: 'The job no longer exists',
   JobRuns: 'The job is still running',
   NotUndoable:
-    'Nothing was saved, because the znode is no longer readable and the change could not be undone. To overwrite the data anyway, use the console',
+    'Nothing was saved. The znode is no longer readable, so you would not be able to undo the change. To overwrite the data anyway, use the console',
 } satisfies Readonly<Record<BuiltInFailureCode, string>>;
 
 export const errorHintMessages = {
@@ -166,7 +166,7 @@ export const errorHintMessages = {
   checkPort: 'Check the host, the port and the firewall, and make sure that the server is running.',
   clientPort: 'Use the client port (clientPort in zoo.cfg), which is usually 2181.',
   checkServer:
-    'Check that the port is a ZooKeeper client port, whether the port requires TLS, and that the ensemble has a quorum.',
+    'Make sure that the port is a ZooKeeper client port and that the ensemble has a quorum. Also check whether the port requires TLS.',
   checkConnectString: 'Use the format host1:2181,host2:2181/chroot.',
   trust:
     'Verify the certificate’s fingerprint with the server’s administrator. Then accept the certificate, or add its issuer to your CA certificates.',
@@ -175,7 +175,7 @@ export const errorHintMessages = {
   clientCertificate: 'Select your client certificate. The certificate must be signed by a CA that the server trusts.',
   otherKind: 'Change the TLS setting of this connection, or use a port that matches the setting.',
   tlsFields:
-    'Check the TLS files in the connection settings. If the private key is a separate file, enter it in the field below the client certificate.',
+    'Check the TLS files in the connection settings. If the private key is in a separate file, enter its path in the field below the client certificate.',
   tlsFile: 'Enter the file’s password again, or select another file.',
   serverTls: 'Check the server’s TLS settings and log.',
   checkCredentials: 'Check the user name and password of this connection.',
@@ -226,7 +226,7 @@ export const errorReasonMessages = {
     notUtf8: 'Line {line} is not UTF-8. Save the file as UTF-8, or export again',
   },
   editedExport:
-    'The file was modified after it was exported. Its order, counts or checksum no longer match (line {line})',
+    'The file was modified after it was exported. The znode order, the counts or the checksum no longer match (line {line})',
   file: {
     missing: 'File not found: {file}',
     path: 'Part of the path {file} is not a folder',
@@ -271,9 +271,9 @@ export const errorReasonMessages = {
   existsAcl: '{path} already exists with a different ACL.',
   existsBoth: '{path} already exists with different data and a different ACL.',
   moveIncomplete:
-    'Nothing was deleted, because the target does not match the source. Znodes that are missing or different: {nodes}, starting with {path}.',
+    'Nothing was deleted, because the target does not match the source. Missing or different znodes: {nodes} (the first is {path}).',
   moveWouldNot:
-    'Nothing would be deleted, because the target would not match the source. Znodes that would be missing or different: {nodes}, starting with {path}.',
+    'Nothing would be deleted, because the target would not match the source. Missing or different znodes: {nodes} (the first is {path}).',
   secretsMissing: 'Cannot open {name} without these credentials: {what}',
   ancestorAclUnknown: 'This session cannot read the complete ACL of {path}, so new znodes cannot inherit that ACL',
 };

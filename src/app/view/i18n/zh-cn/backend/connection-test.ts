@@ -12,7 +12,7 @@ export const connectionTest: BackendTranslations<typeof connectionTestMessages> 
     routeClosed: 'Zooscope 已关闭连接',
     closedImmediately: '服务器立即关闭了连接',
     sessionTimedOut: '{ms} 毫秒内未能建立会话',
-    readOnlyServer: '集群可用服务器不过半，该服务器只处理读请求',
+    readOnlyServer: '该服务器与过半成员失联，只处理读请求',
     authTimedOut: '{scheme} 认证超时（{ms} 毫秒）',
     passwordsMissing: '以下凭据未保存密码，测试时已跳过：{names}',
     rootTimedOut: '读取根节点超时（{ms} 毫秒）',

@@ -8,7 +8,7 @@ export const exportFile: BackendTranslations<typeof exportFileMessages> = {
     empty: '导出文件为空',
     unknownFormat: '无法识别文件格式。支持 Zooscope、zk_shell、ZooNavigator 和 zkui 的导出文件',
     prettyPrinted: '导出文件经过了格式化，但每个 JSON 对象必须独占一行。请使用 jq -c 重新处理该文件',
-    noHeader: '文件开头没有导出文件头。如需将文件内容写入单个节点，请在控制台中运行 `create PATH @FILE`',
+    noHeader: '文件缺少导出文件头。如需将文件内容写入单个节点，请在控制台中运行 `create PATH @FILE`',
     newerVersion: '文件的格式版本为 {version}，而当前 Zooscope 最高支持版本 {supported}。请升级 Zooscope',
     invalidVersion: '格式版本 {version} 无效',
     notJsonObject: '内容不是 JSON 对象',

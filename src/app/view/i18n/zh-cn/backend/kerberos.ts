@@ -4,7 +4,7 @@ import type { BackendTranslations } from '../../backend-messages.ts';
 export const kerberos: BackendTranslations<typeof kerberosMessages> = {
   area: 'kerberos',
   messages: {
-    unavailable: '此应用不支持 Kerberos 认证',
+    unavailable: '此版本的 Zooscope 不支持 Kerberos 认证',
     windowsSettings: '在 Windows 上，Kerberos 始终以当前 Windows 用户身份认证。请将主体、keytab 和 krb5.conf 留空',
     unreadableConfig: '无法读取 Kerberos 配置文件 {file}：{cause}',
     unreadableKeytab: '无法读取 keytab 文件 {file}：{cause}',
@@ -22,7 +22,7 @@ export const kerberos: BackendTranslations<typeof kerberosMessages> = {
     noTicketForUser: '未找到 {user} 的 Kerberos 票据。请用该主体运行 kinit，或指定 keytab',
     ticketExpired: 'Kerberos 票据已过期。请运行 kinit，或指定 keytab',
     kdcUnreachable: 'KDC 无响应。即使通过隧道连接服务器，本机也必须能直接访问 KDC（端口 88）',
-    unknownRealm: 'realm {realm} 未知或不受信任。请检查 krb5.conf 和 realm 的拼写（区分大小写）',
+    unknownRealm: 'Kerberos realm“{realm}”未知或不受信任。请检查 krb5.conf 和 realm 的拼写（区分大小写）',
     unknownServer:
       'Kerberos 数据库中没有服务端主体 {server}。请使用服务端主体中的主机名连接，或按服务器的 jaas.conf 填写服务端主体',
     unknownClient: 'Kerberos 数据库中没有 {user}。请检查主体名称和 realm',

@@ -30,7 +30,7 @@ export const keyFile: BackendTranslations<typeof keyFileMessages> = {
     keyOrCertificateMissing: '文件必须包含私钥及对应的证书链',
     keyMismatch: '私钥与所有证书都不匹配',
     corruptKey: '私钥已损坏',
-    sshKey: '文件中是 SSH 密钥。TLS 需要与证书配对的私钥',
+    sshKey: '该文件是 SSH 密钥。TLS 需要与证书配对的私钥',
     corruptOrUnsupportedKey: '私钥已损坏，或{runtime}不支持该类型的私钥',
     unsupportedKeyType:
       '{runtime}不支持 {type} 类型的私钥。请使用 RSA、ECDSA（P-256、P-384、P-521）或 Ed25519 密钥，或在 Node 上运行 Zooscope',

@@ -6,7 +6,7 @@ export const secret: BackendTranslations<typeof secretMessages> = {
   messages: {
     wrongPassphrase: '口令不正确，无法解锁已保存的密码',
     passphraseRequired: '需要设置口令才能加密保存密码',
-    currentPassphraseRequired: '已保存的密码处于锁定状态。请输入当前口令后再更改存储方式',
+    currentPassphraseRequired: '已保存的密码处于锁定状态。请输入当前口令后再修改存储方式',
     locked: '密码存储处于锁定状态，无法保存密码。请先输入口令解锁',
     keychainUnavailable: '系统钥匙串不可用：{cause}',
     noKeychain: '未找到钥匙串',
@@ -17,8 +17,8 @@ export const secret: BackendTranslations<typeof secretMessages> = {
     fileFailed: '无法访问密码文件：{cause}',
     fileBusy: '其他进程正在反复修改密码文件，无法保存。请重试',
     fileUnreadable:
-      '无法读取已保存的密码：{file} 已损坏，或由更新版本的 Zooscope 写入。如需放弃这些密码并重新开始，请移走该文件',
-    memoryOnly: '此应用不支持保存密码',
+      '无法读取已保存的密码：{file} 已损坏，或由较新版本的 Zooscope 写入。如需放弃这些密码并重新开始，请移走该文件',
+    memoryOnly: '此版本的 Zooscope 不支持保存密码',
     notSaved: '保存密码失败：{cause}',
   },
 };

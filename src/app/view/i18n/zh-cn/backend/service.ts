@@ -25,7 +25,7 @@ export const service: BackendTranslations<typeof serviceMessages> = {
     renameTarget: '新路径的父节点必须相同，且名称必须不同',
     renameTooLarge: '{path} 过大，无法在一个事务中重命名。请改用移动操作',
     renameIncomplete: '当前会话无法复制整个子树，因此不能重命名 {path}',
-    notInExport: '文件中没有 {path}。导出的节点 {root} 在文件中对应 /',
+    notInExport: '文件中没有 {path}。文件中的路径是相对于导出节点 {root} 的路径',
     aclNotInExport: '文件中没有 {path} 的 ACL',
     notAbsolute: '{file} 不是绝对路径。请输入完整路径',
     notOwnServer: '{server} 不是此连接的服务器',

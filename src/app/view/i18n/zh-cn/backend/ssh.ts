@@ -5,7 +5,7 @@ export const ssh: BackendTranslations<typeof sshMessages> = {
   area: 'ssh',
   messages: {
     tunnelFailed: 'SSH 连接 {destination}：{cause}',
-    unavailable: '此应用不支持 SSH 隧道',
+    unavailable: '此版本的 Zooscope 不支持 SSH 隧道',
     startFailed: '无法启动 ssh（{cause}）',
     notInstalled: '本机未找到 ssh。{advice}',
     installOnWindows: '请在“设置 > 系统 > 可选功能”中安装“OpenSSH 客户端”',
@@ -41,13 +41,13 @@ export const ssh: BackendTranslations<typeof sshMessages> = {
     closedDuringLogin: '主机在认证完成前关闭了连接',
     exitedSilently: 'ssh 已退出，未输出错误信息',
     forwardingForbidden:
-      'SSH 主机不允许向 {server} 转发端口。请检查 sshd_config 中的 AllowTcpForwarding 和 PermitOpen，以及 authorized_keys 中该密钥的选项',
+      'SSH 主机不允许到 {server} 的端口转发。请检查 sshd_config 中的 AllowTcpForwarding 和 PermitOpen，以及 authorized_keys 中该密钥的选项',
     serverRefused: '{server} 拒绝了来自 SSH 主机的连接',
     serverNotFound: 'SSH 主机无法解析 {server}（{cause}）',
     serverUnreachable: 'SSH 主机无法连接 {server}（{cause}）',
     loginCancelled: '登录已取消。如需再次登录，请重新打开连接',
     passphraseWithheld:
-      '主机要求输入密码，但提供的是私钥口令，因此未发送。请在主机上授权该密钥。如果私钥口令同时也是登录密码，请为该主机设置 PubkeyAuthentication no',
+      '主机要求输入密码，但提供的是私钥口令，因此未发送。请将公钥加入主机的 authorized_keys。如果私钥口令同时也是登录密码，请为该主机设置 PubkeyAuthentication no',
     cannotPromptForHostKey:
       '{host} 的主机密钥未知，且当前无法交互确认。请先在终端中运行一次“ssh {destination}”并核对指纹',
     cannotPromptForPassphrase:

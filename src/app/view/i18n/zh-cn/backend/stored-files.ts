@@ -16,7 +16,7 @@ export const storedFile: BackendTranslations<typeof storedFileMessages> = {
     setAsideForRepair:
       '无法读取已保存的{title}：{cause}。原文件已重命名为 {copy}。如需恢复，请退出 Zooscope，修复该文件后重命名为 {file}。',
     originalName: '原文件名',
-    newerRelease: '文件由更新的版本写入（格式版本为 {found}，当前支持 {known}）',
+    newerRelease: '文件由较新版本的 Zooscope 写入（格式版本为 {found}，当前支持 {known}）',
     empty: '文件为空',
     notUtf8: '文件不完整或不是 UTF-8 编码',
     truncatedJson: 'JSON 不完整',

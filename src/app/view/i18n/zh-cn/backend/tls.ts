@@ -20,9 +20,9 @@ export const tls: BackendTranslations<typeof tlsMessages> = {
     alertCertificateRequired: '服务器未接受此客户端证书，请更换证书（certificate_required）',
     noCommonVersion: '服务器不支持 TLS 1.2 和 TLS 1.3。请在服务器上至少启用一个版本（ssl.enabledProtocols）',
     noCommonCipher:
-      '服务器与 Zooscope 没有共同支持的加密套件或证书类型。请启用 ECDHE 的 GCM 套件（ssl.ciphersuites），并使用 RSA、ECDSA 或 Ed25519 证书',
+      '服务器与 Zooscope 没有共同支持的加密套件或证书类型。请启用 ECDHE + GCM 套件（ssl.ciphersuites），并使用 RSA、ECDSA 或 Ed25519 证书',
     noCommonCipherOnDesktop:
-      '服务器与桌面应用没有共同支持的加密套件或证书类型。桌面应用不支持 DHE 套件、大多数使用 SHA-2 的 CBC 套件，以及 RSA-PSS、Ed448 和 DSA 密钥。请启用 ECDHE 的 GCM 套件（ssl.ciphersuites）并使用 RSA、ECDSA 或 Ed25519 证书，或在 Node 上运行 Zooscope',
+      '服务器与桌面应用没有共同支持的加密套件或证书类型。桌面应用不支持 DHE 套件、大多数使用 SHA-2 的 CBC 套件，以及 RSA-PSS、Ed448 和 DSA 密钥。请启用 ECDHE + GCM 套件（ssl.ciphersuites）并使用 RSA、ECDSA 或 Ed25519 证书，或在 Node 上运行 Zooscope',
     handshakeTimedOut: 'TLS 握手超时。请重试，并检查服务器负载',
     handshakeClosed: '服务器在 TLS 握手期间关闭了连接，可能是双方没有共同支持的加密套件或证书类型。请查看服务器日志',
     handshakeClosedOnDesktop:
@@ -31,8 +31,8 @@ export const tls: BackendTranslations<typeof tlsMessages> = {
     unverifiableChain:
       '服务器的证书链使用了 {algorithm}，桌面应用无法验证。请核对指纹后接受该证书，或在 Node 上运行 Zooscope',
     noServerCertificate: '服务器未提供证书',
-    wrongHost: '服务器证书适用于 {names}，与 {host} 不匹配。请使用证书中的主机名连接，或为此服务器接受该证书',
-    noHostNames: '服务器证书不含任何主机名，无法匹配 {host}。请重新签发证书，或为此服务器接受该证书',
+    wrongHost: '服务器证书适用于 {names}，与 {host} 不匹配。请使用证书中的主机名连接，或针对此服务器接受该证书',
+    noHostNames: '服务器证书不含任何主机名，无法匹配 {host}。请重新签发证书，或针对此服务器接受该证书',
     moreNames: '{names} 及另外 {n} 个主机名',
     expired: '服务器证书已于 {day} 过期。请在服务器上更新证书',
     caExpired: 'CA 证书 {subject} 已于 {day} 过期。请在服务器上更新证书',
