@@ -181,7 +181,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 
       join(installDir, 'bin/zooscope.js'),
     );
     expect(output).toContain(
-      `the optional package kerberos is missing or not built: run "npm install --omit=dev" in ${installDir}`,
+      `the optional package kerberos is missing or not built. Run "npm install --omit=dev" in ${installDir}`,
     );
   });
 });

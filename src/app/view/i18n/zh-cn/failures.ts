@@ -89,7 +89,7 @@ export const errorTitleMessages: TranslationOf<typeof enError> = {
   MoveIncomplete: '部分节点无法移动到目标位置',
   TooManyJobs: '正在运行的任务过多',
   NotResumable: '此任务无法继续',
-  UnknownOperation: '撤销历史中已没有此变更',
+  UnknownOperation: '操作记录中已没有此变更',
   OtherEnsemble: '此变更是在另一个集群上进行的',
   HistoryDamaged: '无法读取此变更的撤销数据',
   Cancelled: '已取消',
@@ -234,7 +234,8 @@ export const errorReasonMessages: TranslationOf<typeof enReason> = {
     hardQuotas: '{server} 不支持硬配额。需要 ZooKeeper 3.7 或更高版本。',
     otherAclSchemes: '{server} 只支持 world、auth 和 digest 这三种 ACL 权限模式。',
     restrictedWorldAcl: '{server} 会丢弃权限受限的 world:anyone 条目。需要 Keeper 25.7 或更高版本。',
-    combinedOpenAcl: '{server} 会从含有其他条目的 ACL 中丢弃 world:anyone:cdrwa。请移除 world:anyone:cdrwa，或移除其余所有条目。',
+    combinedOpenAcl:
+      '{server} 会从含有其他条目的 ACL 中丢弃 world:anyone:cdrwa。请移除 world:anyone:cdrwa，或移除其余所有条目。',
   },
   exportEncoding: {
     codePage:

@@ -22,7 +22,7 @@ export const job: BackendTranslations<typeof jobMessages> = {
     stillRunning: '任务仍在运行，请先取消',
     shuttingDown: 'Zooscope 正在退出',
     readOnly: '连接 {name} 为只读',
-    unknownOperation: '撤销历史中已没有此变更',
+    unknownOperation: '操作记录中已没有此变更',
     unknownEntry: '该变更中没有第 {index} 条记录',
     otherConnection: '此变更是在 {name} 上执行的，请打开该连接后再撤销',
     corruptHistory: '此变更的撤销记录已损坏',
