@@ -207,7 +207,7 @@ export const errorHintMessages: TranslationOf<typeof enHint> = {
   fileRights: '请检查该文件及所在文件夹的权限。',
   makeParent: '请先创建父节点，或使用其他路径。',
   checkDisk: '请检查磁盘剩余空间和写入权限。',
-  keepOtherwise: '如需改用其他方式保存密码，请点击凭据下方或起始页上的“更改…”。',
+  keepOtherwise: '如需改用其他方式保存密码，请点击凭据下方或起始页上的“修改…”。',
   localServer: '如需查看原因，请在服务器菜单中选择“查看日志与配置”。',
   notServing: '集群正在选举 Leader，或运行中的服务器未过半。',
   appLost: 'Zooscope 会自动重连。如果问题仍然存在，请重启 Zooscope。',
