@@ -5,7 +5,7 @@
 
 export const connectionAccessMessages = {
   taken: 'Applied from the pasted text: {what}.',
-  takenLeft: 'Ignored {n} line that is not a connection setting. | Ignored {n} lines that are not connection settings.',
+  takenLeft: 'Ignored {n} pasted line that is not a connection setting. | Ignored {n} pasted lines that are not connection settings.',
   jaasUnused:
     'No credentials were found in the JAAS configuration. It must have one valid Client section with a user name or Kerberos settings.',
   jaasUnresolved:
@@ -26,7 +26,7 @@ export const connectionAccessMessages = {
     byKeytab: 'Using the keytab',
     useKeytab: 'Use keytab…',
     keytab: 'Keytab',
-    keytabHint: 'A file on the computer that runs Zooscope. Leave empty to use the ticket from kinit.',
+    keytabHint: 'The file must be on the computer that runs Zooscope. Leave empty to use the ticket from kinit.',
     principal: 'Principal',
     usualServer: 'Using the service name “zookeeper” and the realm from the system’s krb5.conf',
     change: 'Change',
@@ -42,7 +42,7 @@ export const connectionAccessMessages = {
     find: 'Find servers',
     service: 'Service {name}:{port}',
     pods: '{name}:{port} ({n} pod) | {name}:{port} ({n} pods)',
-    hint: 'Zooscope connects with kubectl port-forward. A service forwards to only one pod. To see every server, list each pod in the connection string.',
+    hint: 'Zooscope connects with kubectl port-forward. If you connect to a service, kubectl forwards to only one of its pods. To see every server, list each pod in the connection string.',
     noneFound:
       'No service or pod in this namespace uses a common ZooKeeper port. Try another namespace, or enter the service or pod names in the connection string.',
   },
@@ -50,7 +50,7 @@ export const connectionAccessMessages = {
   encryptions: { none: 'None', tls: 'TLS' },
   trustFile: 'CA certificate',
   trustFileHint:
-    'A PEM, PKCS#12 or JKS file on the computer that runs Zooscope. Leave empty to use the system’s CA certificates.',
+    'Select a PEM, PKCS#12 or JKS file on the computer that runs Zooscope. Leave empty to use the system’s CA certificates.',
   certificateFile: 'Client certificate',
   certificateFileHint:
     'Needed only if the servers require a client certificate. The file can also contain the private key.',
@@ -60,7 +60,7 @@ export const connectionAccessMessages = {
   acceptedRemove: 'Remove certificate exception for {server}',
   login: 'Authentication',
   logins: { none: 'None', sasl: 'SASL', kerberos: 'Kerberos' },
-  loginHint: 'A SASL DIGEST-MD5 user that is defined in the servers’ jaas.conf.',
+  loginHint: 'Enter a SASL DIGEST-MD5 user that is defined in the servers’ jaas.conf.',
   way: 'Connect through',
   ways: { direct: 'Direct', ssh: 'SSH tunnel', kubernetes: 'Kubernetes' },
   sshDestination: 'SSH host',
@@ -70,7 +70,7 @@ export const connectionAccessMessages = {
   sshPasswordHint: 'Leave empty to be prompted when you connect.',
   addresses: 'Host overrides',
   addressesHint:
-    'Map server host names that this computer cannot resolve, one per line. For example: zk-1 = 10.0.3.11 or zk-1:2181 = localhost:32181.',
+    'If this computer cannot resolve a server’s host name, map the name to an address. Enter one mapping per line. For example: zk-1 = 10.0.3.11 or zk-1:2181 = localhost:32181.',
   certificate: {
     problem: {
       name: 'The certificate is not valid for {host}. It was issued for {names}.',

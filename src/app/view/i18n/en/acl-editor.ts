@@ -62,8 +62,8 @@ export const aclEditorMessages = {
       'The server hides the digest hashes because you lack ADMIN permission. Add credentials to include these znodes.',
     unreadable: 'Not readable',
     unreadableText:
-      'You lack READ permission, so the descendants were not scanned. Add credentials to include these znodes.',
-    emptyText: 'No entry would remain, and ZooKeeper rejects an empty ACL.',
+      'You lack READ permission on these znodes, so their descendants were not scanned. Add credentials to include the skipped znodes.',
+    emptyText: 'This change would remove every ACL entry, and ZooKeeper rejects an empty ACL.',
   },
   deniedText: 'The server will probably reject this change.',
   permissions: { CREATE: 'CREATE', DELETE: 'DELETE', READ: 'READ', WRITE: 'WRITE', ADMIN: 'ADMIN' },
@@ -72,10 +72,10 @@ export const aclEditorMessages = {
     loses: '{id} loses {perms}.',
     everyoneGains: 'Everyone gains {perms}.',
     othersLose: 'Clients that match no other entry lose {perms}.',
-    othersLoseAll: 'Clients without these credentials lose all access.',
+    othersLoseAll: 'Clients that match no entry of the new ACL lose all access.',
     separator: ' ',
   },
-  widens: 'Access widens on {n} znode. | Access widens on {n} znodes.',
+  widens: '{n} znode will get a more permissive ACL. | {n} znodes will get a more permissive ACL.',
   wouldGain: '{ids} would gain permissions on {path}. | {ids} would gain permissions on {path} and {others} more.',
   everyone: 'Everyone',
   moreIds: '{n} more',
@@ -91,7 +91,7 @@ export const aclEditorMessages = {
       possible: 'You may lose READ on {n} znode. | You may lose READ on {n} znodes.',
       text: 'Without READ permission, you cannot read data or list children.',
     },
-    unknown: 'Zooscope cannot determine whether this session matches the new entries.',
+    unknown: 'Zooscope cannot determine whether the new ACL entries apply to this session.',
   },
   acceptLockout: 'I understand that I may lose access and be unable to undo this change',
   keepsAdmin: 'You keep ADMIN on the {n} changed znode. | You keep ADMIN on all {n} changed znodes.',
@@ -100,7 +100,7 @@ export const aclEditorMessages = {
   apply: 'Apply to {n} znode… | Apply to {n} znodes…',
   confirmTitle: 'Change the ACL of {n} znode on {connection}? | Change the ACLs of {n} znodes on {connection}?',
   confirmText:
-    'The znodes under {path} are changed one at a time. A znode is changed only if its ACL matches a checked row of the preview.',
+    'The znodes under {path} are changed one at a time. A znode is changed only if its current ACL appears in a selected row of the preview.',
   confirm: 'Apply to {n} znode | Apply to {n} znodes',
   applying: 'Applying: {n} znode changed | Applying: {n} znodes changed',
   applyFailed: 'The ACL change could not be started',
@@ -112,7 +112,7 @@ export const aclEditorMessages = {
   saveAnyway: 'Save anyway',
   saveUnconfirmed:
     'The server did not confirm the save, so the ACL may or may not have changed. Your changes are still in the editor.',
-  differentAcls: 'The selected znodes have different ACLs. Add the entries to set on all of them.',
+  differentAcls: 'The selected znodes have different ACLs. Enter the ACL that you want all of these znodes to have.',
   maskedSelection:
     'Znodes with a masked ACL are skipped, because you lack ADMIN permission on them. The first such znode is {path}.',
 };

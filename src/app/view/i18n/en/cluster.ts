@@ -69,7 +69,7 @@ export const clusterMessages = {
     note: 'Nothing has been written since the election, so followers still report a zxid of an earlier epoch.',
     syncedHelp: 'The leader lists the followers as synced.',
     unconfirmedHelp:
-      'The lag is unknown until the next write, unless the leader’s mntr output confirms that the followers are synced.',
+      'The leader’s mntr output has not confirmed that the followers are synced. Their lag is unknown until the next write.',
   },
   outlier: {
     lag: 'Lags behind the other servers',
@@ -103,7 +103,7 @@ export const clusterMessages = {
   },
   elections: {
     title: 'Leader elections',
-    source: 'Elections that Zooscope observed while connected during the last {days} days',
+    source: 'Elections in the last {days} days, recorded only while Zooscope was connected',
     none: 'No elections have been observed.',
     elected: 'Elected',
     leaderless: 'Time without a leader',
@@ -118,7 +118,7 @@ export const clusterMessages = {
       'Could not read the configuration znode. Reading it requires READ permission and ZooKeeper 3.5 or later.',
   },
   membership: {
-    differs: 'The ensemble’s members differ from the saved connection.',
+    differs: 'The ensemble’s members differ from the servers in the saved connection.',
     added: 'Added: {servers}.',
     removed: 'Removed: {servers}.',
     update: 'Update connection',

@@ -32,7 +32,7 @@ export const commonMessages = {
   confidence: { inferred: 'Inferred', unknown: 'Unknown' },
   confidenceHint: {
     inferred: 'The data suggests this conclusion, but another explanation is possible. Verify it before you act.',
-    unknown: 'The data needed for a conclusion could not be read completely.',
+    unknown: 'Zooscope could not read all the data that it needs to reach a conclusion.',
   },
   readAt: 'read at {time}',
   requestCount: '{n} request sent | {n} requests sent',
@@ -49,5 +49,5 @@ export const commonMessages = {
   between: '; ',
   copyAsCommand: 'Copy as command',
   copiedWithFile:
-    'Copied. The data is too long for a command line, so the command reads it from a file. Save the data under the file name in the command.',
+    'Copied. The data is too long for a command line, so the command reads it from a file. Before you run the command, save the data to that file.',
 };

@@ -189,7 +189,7 @@ export const errorHintMessages = {
   refresh: 'Refresh to see the current state.',
   compare: 'Compare your changes with the current data before you save again.',
   chooseOtherName: 'Choose another name.',
-  children: 'Delete the children first, or run the preview again.',
+  children: 'Delete the children first, or refresh the preview to include any new children.',
   newPreview: 'Run the preview again.',
   checkAcl: 'Check the scheme and ID of each ACL entry.',
   tooBig: 'Reduce the data size, or increase jute.maxbuffer on every server and in the connection settings.',
@@ -213,7 +213,7 @@ export const errorHintMessages = {
   appLost: 'Zooscope reconnects automatically. If the problem persists, restart Zooscope.',
   report: 'This is a bug in Zooscope. Please copy this error and report it.',
   chooseAcl:
-    'Add credentials that have the ADMIN permission on that znode, or create the znodes one at a time and set their ACLs yourself.',
+    'To read a znode’s complete ACL, add credentials with ADMIN permission on it. Alternatively, create the new znodes one at a time and set their ACLs yourself.',
 };
 
 /** Detailed error messages for failures that carry a message key and parameters. */
@@ -246,12 +246,12 @@ export const errorReasonMessages = {
     create2: '{server} does not support create2.',
     containers:
       '{server} does not support container znodes. This feature requires ZooKeeper 3.5 or later on every server.',
-    ttl: '{server} does not support TTL znodes. This feature requires ZooKeeper 3.5 or later on every server. ClickHouse Keeper requires the feature flag create_ttl.',
+    ttl: '{server} does not support TTL znodes. This feature requires ZooKeeper 3.5 or later on every server. On ClickHouse Keeper, enable the feature flag create_ttl.',
     reconfig: '{server} does not support reconfig. This operation requires ZooKeeper 3.5 or later on every server.',
     removeWatches: '{server} does not support removing watches.',
     multiRead: '{server} does not support multiRead.',
     persistentWatches:
-      '{server} does not support persistent watches. This feature requires ZooKeeper 3.6 or later. ClickHouse Keeper requires the feature flag persistent_watches.',
+      '{server} does not support persistent watches. This feature requires ZooKeeper 3.6 or later. On ClickHouse Keeper, enable the feature flag persistent_watches.',
     getEphemerals: '{server} does not support getEphemerals. This operation requires ZooKeeper 3.6 or later.',
     getAllChildrenNumber:
       '{server} does not support getAllChildrenNumber. This operation requires ZooKeeper 3.6 or later.',
@@ -262,18 +262,18 @@ export const errorReasonMessages = {
     hardQuotas: '{server} does not support hard quotas. This feature requires ZooKeeper 3.7 or later.',
     otherAclSchemes: '{server} supports only the ACL schemes world, auth and digest.',
     restrictedWorldAcl:
-      '{server} would discard a world:anyone entry with limited permissions. Such an entry requires Keeper 25.7 or later.',
+      '{server} does not support a world:anyone ACL entry with limited permissions and would discard it. Such an entry requires ClickHouse Keeper 25.7 or later.',
     combinedOpenAcl:
-      '{server} would discard world:anyone:cdrwa from an ACL that has other entries. Remove either world:anyone:cdrwa or the other entries.',
+      '{server} discards world:anyone:cdrwa if an ACL also has other entries. Remove either world:anyone:cdrwa or the other entries.',
   },
   noParent: 'The parent znode {path} does not exist (NoNode)',
   existsData: '{path} already exists with different data.',
   existsAcl: '{path} already exists with a different ACL.',
   existsBoth: '{path} already exists with different data and a different ACL.',
   moveIncomplete:
-    'Nothing was deleted, because the target does not match the source. Missing or different znodes: {nodes} (the first is {path}).',
+    'The move did not delete the source, because the target does not match it. Missing or different znodes: {nodes} (the first is {path}).',
   moveWouldNot:
-    'Nothing would be deleted, because the target would not match the source. Missing or different znodes: {nodes} (the first is {path}).',
+    'This move would not delete the source, because the target would still differ from it after copying. Missing or different znodes: {nodes} (the first is {path}).',
   secretsMissing: 'Cannot open {name} without these credentials: {what}',
   ancestorAclUnknown: 'This session cannot read the complete ACL of {path}, so new znodes cannot inherit that ACL',
 };

@@ -4,7 +4,7 @@ export const exportFileMessages = {
   notSaved: 'The file was not saved',
   open: 'Open file…',
   title: 'Open an export or a data directory',
-  text: 'Open an export from Zooscope, zk_shell, ZooNavigator or zkui. To see past changes and restore deleted znodes, open a server’s dataDir, zoo.cfg, snapshot or transaction log, or a tar or zip archive of them. The files are never modified.',
+  text: 'Open an export from Zooscope, zk_shell, ZooNavigator or zkui. To see past changes and restore deleted znodes, open a server’s dataDir, zoo.cfg, snapshot or transaction log. These files can also be in a tar or zip archive. The files are never modified.',
   begin: 'Open',
   reading: '{n} znode read | {n} znodes read',
   failed: 'The file cannot be opened',
@@ -23,7 +23,7 @@ export const exportFileMessages = {
   noAclsText: 'This file was exported without ACLs.',
   noTarget: 'No writable connection is open. Open a connection first.',
   notThere:
-    'This znode does not exist at the selected point in time. The data shown is from the time that you selected before.',
+    'This znode does not exist at the selected point in time. The editor still shows its data from the previously selected point in time.',
   lookBack: 'Recover from transaction logs…',
   folderHint: 'You can also enter the absolute path of a folder, such as /var/lib/zookeeper.',
   chooseFolder: 'Folder…',

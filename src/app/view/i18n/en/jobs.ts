@@ -17,7 +17,7 @@ export const transferMessages = {
     to: 'To',
     file: 'File on this machine',
     fileHintDownload:
-      'Enter a path on the machine that runs Zooscope. Files in the suggested folder can be downloaded.',
+      'Enter a path on the machine that runs Zooscope. If you save the file in the suggested folder, you can download it afterwards.',
     fileHint: 'Enter a path on the machine that runs Zooscope.',
     browse: 'Browse…',
     upload: 'Upload…',
@@ -64,7 +64,7 @@ export const transferMessages = {
     moreSecrets:
       'The export may contain secrets in {paths} and other znodes. The file is not encrypted, so store it securely.',
     sequence:
-      'Sequence counters cannot be copied. New sequential znodes under {paths} and similar parents will sort before the copied znodes or conflict with their names.',
+      'Sequence counters cannot be copied. As a result, new sequential znodes will sort before the copied znodes or conflict with their names. The affected parent znodes include {paths}.',
   },
   warnings: {
     lockout:
@@ -74,7 +74,7 @@ export const transferMessages = {
     widensAccess:
       '{n} existing znode gets a more permissive ACL: {paths}. | {n} existing znodes get a more permissive ACL: {paths}.',
     temporaryAcl:
-      'A temporary ACL may remain on {n} znode: {paths}. Resume the job to set the final ACL. | A temporary ACL may remain on {n} znodes: {paths}. Resume the job to set the final ACLs.',
+      '{n} znode may still have a temporary ACL that let the job create children: {paths}. Resume the job to set the final ACL. | {n} znodes may still have a temporary ACL that let the job create children: {paths}. Resume the job to set the final ACLs.',
     notUndoable:
       'Undo cannot restore {n} znode, because this session has no permission to read its data or its full ACL: {paths}. | Undo cannot restore {n} znodes, because this session has no permission to read their data or their full ACLs: {paths}.',
     undoLimit:
@@ -93,12 +93,12 @@ export const transferMessages = {
     needsLogin: 'The znode’s ACL would not allow this session to create children. Add credentials first.',
     parentAclUnknown: 'The parent’s ACL cannot be read in full. Add credentials with ADMIN permission on the parent.',
     parentAclDisjoint:
-      'This znode is needed only as an ancestor, and its ACL has no permissions in common with its parent’s ACL. Select the znode to include it.',
+      'This ancestor of the selected znodes cannot be created automatically. Its source ACL shares no permissions with the ACL of its parent in the target. To copy this znode, select it too.',
     wouldExpose:
-      'The data was not written, because the target’s ACL cannot be changed and would let more clients read the data than the source’s ACL does.',
-    unconfirmed: 'The reply to the create request was lost, so another client may have created this znode.',
+      'The data was not written, to avoid exposing it. The target’s ACL allows more readers than the source’s ACL and cannot be changed.',
+    unconfirmed: 'The reply to the create request was lost. It is unknown whether this job or another client created the znode.',
     parentMissing: 'The parent does not exist. Restore the parent first.',
-    sourceNotRestored: 'The copy was not deleted, because the original znode could not be restored.',
+    sourceNotRestored: 'The undo kept this copy, because the original znode could not be restored.',
     notRecorded: 'No backup was recorded, because the znode was not readable.',
     ephemeral: 'ephemeral znode',
     system: 'system znode',
@@ -185,7 +185,7 @@ export const transferMessages = {
     leftOut: 'Skipped: {list}',
     incomplete: 'Incomplete',
     interruptedText:
-      'Zooscope exited while this job was running. You can resume the job. Until then, some znodes may keep a temporary ACL, and an undo may not delete the last znodes that the job created.',
+      'Zooscope exited while this job was running. Until you resume the job, some znodes may still have a temporary ACL instead of their final ACL. If you undo the job without resuming it, the most recently created znodes might remain.',
     report: 'Skipped and failed znodes',
     copyReport: 'Copy report',
     saveReport: 'Save report',

@@ -72,7 +72,7 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
     loses: '{id} 失去{perms}权限。',
     everyoneGains: '所有人获得{perms}权限。',
     othersLose: '不匹配其他条目的客户端失去{perms}权限。',
-    othersLoseAll: '没有这些凭据的客户端失去全部权限。',
+    othersLoseAll: '不匹配新 ACL 中任何条目的客户端将失去全部权限。',
     separator: ' ',
   },
   widens: '{n} 个节点的权限将放宽。',

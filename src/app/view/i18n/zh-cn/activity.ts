@@ -86,7 +86,7 @@ export const compareMessages: TranslationOf<typeof en.compareMessages> = {
   onlyIn: '仅存在于 {name}',
   skipped: '未比较',
   notCompared: '未比较：{reason}',
-  truncated: '仅列出前 {n} 处差异。如需查看更多，请选择一种类型或比较更小的子树。',
+  truncated: '仅列出前 {n} 处差异。如需查看更多，请按差异类型筛选，或比较更小的子树。',
   table: '差异',
   difference: '差异',
   binary: '二进制，{size}',

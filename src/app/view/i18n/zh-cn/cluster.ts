@@ -63,7 +63,7 @@ export const clusterMessages: TranslationOf<typeof en> = {
     unconfirmed: '未知',
     note: '选举后尚无写入，因此 Follower 仍报告旧 epoch 的 zxid。',
     syncedHelp: 'Leader 报告 Follower 已同步。',
-    unconfirmedHelp: '除非 Leader 的 mntr 确认已同步，否则下次写入前无法得知同步延迟。',
+    unconfirmedHelp: 'Leader 的 mntr 输出尚未确认 Follower 已同步，同步延迟要到下次写入后才能得知。',
   },
   outlier: {
     lag: '落后于其他服务器',
@@ -111,7 +111,7 @@ export const clusterMessages: TranslationOf<typeof en> = {
     unavailable: '无法读取配置节点。需要 READ 权限，且 ZooKeeper 版本不低于 3.5。',
   },
   membership: {
-    differs: '集群成员与已保存的连接不一致。',
+    differs: '集群成员与已保存的连接中的服务器不一致。',
     added: '新增：{servers}。',
     removed: '已移除：{servers}。',
     update: '更新连接',

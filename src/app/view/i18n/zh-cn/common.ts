@@ -50,5 +50,5 @@ export const commonMessages: TranslationOf<typeof en> = {
   sentences: '。',
   between: '；',
   copyAsCommand: '复制为命令',
-  copiedWithFile: '已复制。数据较长，命令将从文件读取数据，请按命令中的文件名保存数据。',
+  copiedWithFile: '已复制。数据较长，命令将从文件读取数据，运行命令前，请先将数据保存到该文件。',
 };

@@ -189,7 +189,7 @@ export const errorHintMessages: TranslationOf<typeof enHint> = {
   refresh: '请刷新以查看最新状态。',
   compare: '再次保存之前，请先将您的修改与当前数据进行比较。',
   chooseOtherName: '请换一个名称。',
-  children: '请先删除子节点，或重新预览。',
+  children: '请先删除子节点，或重新预览以包含新增的子节点。',
   newPreview: '请重新预览。',
   checkAcl: '请检查每个 ACL 条目的权限模式和授权对象。',
   tooBig: '请减小数据量，或在每台服务器和连接设置中调大 jute.maxbuffer。',
@@ -212,7 +212,7 @@ export const errorHintMessages: TranslationOf<typeof enHint> = {
   notServing: '集群正在选举 Leader，或运行中的服务器未过半。',
   appLost: 'Zooscope 会自动重连。如果问题仍然存在，请重启 Zooscope。',
   report: '这是 Zooscope 的缺陷。请复制此错误信息并反馈给我们。',
-  chooseAcl: '请添加对该节点有 ADMIN 权限的凭据，或逐个创建节点并自行设置 ACL。',
+  chooseAcl: '如需读取节点的完整 ACL，请添加对该节点有 ADMIN 权限的凭据。也可以逐个创建新节点并自行设置 ACL。',
 };
 
 export const errorReasonMessages: TranslationOf<typeof enReason> = {
@@ -233,7 +233,7 @@ export const errorReasonMessages: TranslationOf<typeof enReason> = {
     quotas: '{server} 不支持配额。',
     hardQuotas: '{server} 不支持硬配额。需要 ZooKeeper 3.7 或更高版本。',
     otherAclSchemes: '{server} 只支持 world、auth 和 digest 这三种 ACL 权限模式。',
-    restrictedWorldAcl: '{server} 会丢弃权限受限的 world:anyone 条目。需要 Keeper 25.7 或更高版本。',
+    restrictedWorldAcl: '{server} 不支持权限受限的 world:anyone 条目，会将该条目丢弃。此类条目需要 ClickHouse Keeper 25.7 或更高版本。',
     combinedOpenAcl:
       '{server} 会从含有其他条目的 ACL 中丢弃 world:anyone:cdrwa。请移除 world:anyone:cdrwa，或移除其余所有条目。',
   },
@@ -263,8 +263,8 @@ export const errorReasonMessages: TranslationOf<typeof enReason> = {
   existsData: '{path} 已存在，且数据不同。',
   existsAcl: '{path} 已存在，且 ACL 不同。',
   existsBoth: '{path} 已存在，且数据和 ACL 都不同。',
-  moveIncomplete: '目标中有 {nodes} 个节点缺失或与源不一致（第一个是 {path}），因此未删除任何节点。',
-  moveWouldNot: '目标中将有 {nodes} 个节点缺失或与源不一致（第一个是 {path}），因此不会删除任何节点。',
+  moveIncomplete: '目标中有 {nodes} 个节点缺失或与源不一致（第一个是 {path}），因此本次移动未删除源节点。',
+  moveWouldNot: '目标中将有 {nodes} 个节点缺失或与源不一致（第一个是 {path}），因此本次移动不会删除源节点。',
   secretsMissing: '需要先提供以下凭据才能打开 {name}：{what}',
   ancestorAclUnknown: '当前会话无法读取 {path} 的完整 ACL，因此新节点无法继承该 ACL',
 };

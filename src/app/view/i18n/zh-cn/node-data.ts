@@ -54,7 +54,7 @@ export const nodeDataMessages: TranslationOf<typeof en> = {
     decoded: '将 Unicode 转义显示为字符，不改变数据',
     stored: '按存储的原样显示数据',
     formatted: '格式化显示，不改变数据',
-    table: '以表格显示结构相似的对象',
+    table: '以表格显示对象列表，每个对象一行',
   },
   savedPacked: '将保存为单行',
   formattedOf: '{path} 的数据（格式化）',
