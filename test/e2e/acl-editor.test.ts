@@ -156,7 +156,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await selectNodeTab(page, 'ACL');
     await checkbox(page, 'Apply to descendants').click();
     await page.getByRole('radio', { name: 'Remove' }).click();
-    await page.getByText('No entry would remain').waitFor();
+    await page.getByText('This change would remove every ACL entry').waitFor();
     await clickButton(page, 'Remove entry 2');
     for (const name of ['Read', 'Write', 'Create', 'Delete'])
       await checkbox(page, `${name} permission for entry 1`).click();

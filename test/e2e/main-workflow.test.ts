@@ -204,7 +204,7 @@ describeWithPrerequisites(
       await page.getByRole('alert').getByText('1 of 3 servers running. No quorum, so writes fail').waitFor();
       // The app may poll the surviving server before that server notices that the other two are down. One extra
       // announcement is therefore allowed.
-      const transientAnnouncement = 'orders: The ensemble is serving, but only 1 of 3 servers are reachable';
+      const transientAnnouncement = 'orders: The ensemble is serving requests, but only 1 of 3 servers are reachable';
       await retryUntilPasses(() =>
         expect(announcements.filter((text, index) => index !== 1 || text !== transientAnnouncement)).toEqual([
           'orders: 3 of 3 servers online',

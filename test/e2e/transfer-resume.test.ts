@@ -103,7 +103,7 @@ describeWithPrerequisites(
       await captureScreenshot(restartedPage, 'activity-no-connection');
       await row.getByRole('button', { name: 'Open' }).click();
       const interruptedJob = getJobTab(restartedPage, 'Copy');
-      await interruptedJob.getByText('Zooscope exited while this job was running. You can resume the job.').waitFor();
+      await interruptedJob.getByText('Zooscope exited while this job was running. Until you resume the job').waitFor();
       await captureScreenshot(restartedPage, 'transfer-interrupted');
       await interruptedJob.getByRole('button', { name: 'Resume' }).click();
       await interruptedJob.getByLabel('Rate limit (znodes/s)').fill('');

@@ -5,7 +5,8 @@
 
 export const connectionAccessMessages = {
   taken: 'Applied from the pasted text: {what}.',
-  takenLeft: 'Ignored {n} pasted line that is not a connection setting. | Ignored {n} pasted lines that are not connection settings.',
+  takenLeft:
+    'Ignored {n} pasted line that is not a connection setting. | Ignored {n} pasted lines that are not connection settings.',
   jaasUnused:
     'No credentials were found in the JAAS configuration. It must have one valid Client section with a user name or Kerberos settings.',
   jaasUnresolved:

@@ -55,7 +55,8 @@ export const activityMessages = {
   changesOn: 'Changes on {name}',
   showChanges: 'Show changes',
   more: '{n} more | {n} more',
-  parts: 'This job was recorded in {n} parts. To revert it completely, undo the parts in the listed order, from top to bottom.',
+  parts:
+    'This job was recorded in {n} parts. To revert it completely, undo the parts in the listed order, from top to bottom.',
   clear: 'Clear history…',
   clearTitle: 'Clear history?',
   clearText:
@@ -92,7 +93,8 @@ export const compareMessages = {
   onlyIn: 'Only in {name}',
   skipped: 'Not compared',
   notCompared: 'Not compared: {reason}',
-  truncated: 'Only the first {n} differences are listed. To see more, filter by type of difference or compare smaller subtrees.',
+  truncated:
+    'Only the first {n} differences are listed. To see more, filter by type of difference or compare smaller subtrees.',
   table: 'Differences',
   difference: 'Difference',
   binary: 'binary, {size}',

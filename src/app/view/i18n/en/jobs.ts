@@ -96,7 +96,8 @@ export const transferMessages = {
       'This ancestor of the selected znodes cannot be created automatically. Its source ACL shares no permissions with the ACL of its parent in the target. To copy this znode, select it too.',
     wouldExpose:
       'The data was not written, to avoid exposing it. The target’s ACL allows more readers than the source’s ACL and cannot be changed.',
-    unconfirmed: 'The reply to the create request was lost. It is unknown whether this job or another client created the znode.',
+    unconfirmed:
+      'The reply to the create request was lost. It is unknown whether this job or another client created the znode.',
     parentMissing: 'The parent does not exist. Restore the parent first.',
     sourceNotRestored: 'The undo kept this copy, because the original znode could not be restored.',
     notRecorded: 'No backup was recorded, because the znode was not readable.',

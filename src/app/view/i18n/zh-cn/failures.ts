@@ -233,7 +233,8 @@ export const errorReasonMessages: TranslationOf<typeof enReason> = {
     quotas: '{server} 不支持配额。',
     hardQuotas: '{server} 不支持硬配额。需要 ZooKeeper 3.7 或更高版本。',
     otherAclSchemes: '{server} 只支持 world、auth 和 digest 这三种 ACL 权限模式。',
-    restrictedWorldAcl: '{server} 不支持权限受限的 world:anyone 条目，会将该条目丢弃。此类条目需要 ClickHouse Keeper 25.7 或更高版本。',
+    restrictedWorldAcl:
+      '{server} 不支持权限受限的 world:anyone 条目，会将该条目丢弃。此类条目需要 ClickHouse Keeper 25.7 或更高版本。',
     combinedOpenAcl:
       '{server} 会从含有其他条目的 ACL 中丢弃 world:anyone:cdrwa。请移除 world:anyone:cdrwa，或移除其余所有条目。',
   },

@@ -74,7 +74,8 @@ export const transferMessages: TranslationOf<typeof enTransfer> = {
     aclRepaired: '替换任务中断后残留的临时 ACL',
     needsLogin: '该节点的 ACL 不允许当前会话创建子节点，请先添加凭据',
     parentAclUnknown: '无法完整读取父节点的 ACL，请添加对父节点有 ADMIN 权限的凭据',
-    parentAclDisjoint: '该节点是所选节点的祖先节点，但源 ACL 与目标父节点的 ACL 没有共同的权限，因此无法自动创建。如需复制，请同时选中该节点',
+    parentAclDisjoint:
+      '该节点是所选节点的祖先节点，但源 ACL 与目标父节点的 ACL 没有共同的权限，因此无法自动创建。如需复制，请同时选中该节点',
     wouldExpose: '未写入数据：目标节点的读权限比源节点更宽，且无法修改 ACL',
     unconfirmed: '创建请求的响应丢失，无法确定该节点由本任务还是其他客户端创建',
     parentMissing: '父节点不存在，请先恢复父节点',
